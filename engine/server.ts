@@ -10,6 +10,7 @@ import { createEvmChain, withChainReads } from './adapters/evm'
 import { createHttp, hostRateOf, shareHostLimits } from './adapters/http'
 import { createNodes } from './adapters/nodes/create-nodes'
 import { createNodeEndpoint } from './adapters/nodes/endpoint'
+import { afterCommit } from './adapters/prisma/shared-transaction'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
 import { secretsOf } from './adapters/vault/secret-keys'
@@ -52,6 +53,7 @@ import { operatorCases } from './runtime/use-cases/operators'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { publishingCases } from './runtime/use-cases/publishing'
 import { loadRecordedRun } from './runtime/use-cases/recorded-run'
+import { announceStatus } from './runtime/use-cases/recovery/announce-status'
 import { createRecoveryCases } from './runtime/use-cases/recovery/create-recovery-cases'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
@@ -152,7 +154,11 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
     readNodeLoads: (planned) => readNodeLoads(cases, planned),
-    act: (signed) => act({ ...cases, known, runs }, signed),
+    async act(signed) {
+      const result = await act({ ...cases, known, runs }, signed)
+      if (!result.run) afterCommit(() => void announceStatus({ ...cases, nodes: operatorNodes }, result.deployment))
+      return result
+    },
     applyAdminOrder: (id, order) => applyAdminOrder({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
     deliver: (id, message) => deliverWebhook({ ...cases, gate, runs, known }, id, message),

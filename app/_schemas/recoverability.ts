@@ -11,11 +11,9 @@ export const recoverabilitySchema = z.object({
     z.object({
       name: z.string(),
       address: evmAddress,
-      copy: z
-        .enum(['confirmed', 'pending', 'refused', 'outdated', 'offline', 'unknown'])
-        .meta({
-          description: '`outdated`: its version cannot recover deployments. `unknown`: it is not an operator of this installation.',
-        }),
+      copy: z.enum(['confirmed', 'pending', 'refused', 'outdated', 'offline', 'unknown']).meta({
+        description: '`outdated`: its version cannot recover deployments. `unknown`: it is not an operator of this installation.',
+      }),
     }),
   ),
   problems: z.array(z.object({ code: z.string(), message: z.string(), remedy: z.string() })),

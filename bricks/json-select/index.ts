@@ -1,7 +1,6 @@
 import { defineBrick, formatType, type InputTypes, keysOfPath, type WireType } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
 import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
-import { mentionsTotal } from '../kit/tables/total-labels'
 import { checkSettings } from './check'
 import { checkedSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
 import { earlierVersions } from './earlier'
@@ -53,9 +52,8 @@ const jsonSelect = defineBrick({
     return { value: config.take === 'all' ? `list<${type}>` : type }
   },
   check: ({ config }) => checkSettings(config),
-  // An index, a slice or a filter that names a total can tell it from its parts.
-  itemUse: ({ path, take }) =>
-    take !== 'all' || /\[\s*[-\d:]/.test(path) || mentionsTotal(/\[\s*\?.*\]/s.exec(path)?.[0] ?? '') ? 'picks' : 'passes',
+  // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
+  itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
   outputName: ({ path }) => path,
   words: ({ path }) => `select ${path}`,
   subtitle: ({ path }) => path,

@@ -1,5 +1,4 @@
 import { type BrickRow, defineBrick, type InputPort, type ItemUse } from '../kit'
-import { mentionsTotal } from '../kit/tables/total-labels'
 import { ANY_LIST } from '../kit/types/list-types'
 import { givesList, guardedListConfig, isWeighted, type ListConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
 import { computeGuarded } from './run'
@@ -109,10 +108,13 @@ export default { ...list, earlier: [firstVersion(list)] }
 function itemUse({ operation, formula }: ListConfig): ItemUse | undefined {
   if (operation === 'sum') return 'sums'
   if (operation === 'count' || operation === 'min') return undefined
-  if (['first', 'last', 'slice', 'max', 'mode', 'unique'].includes(operation)) return 'picks'
-  if (operation !== 'map' && operation !== 'filter' && operation !== 'sort') return 'combines'
-  // A formula can tell a total from its parts by its position, its size or its label.
-  return /\bindex\b|</.test(formula) || mentionsTotal(formula) ? 'picks' : 'passes'
+  if (['first', 'last', 'max', 'mode', 'unique'].includes(operation)) return 'picks'
+  if (operation === 'sort') return 'passes'
+  if (operation === 'slice') return 'filters'
+  // A filter of empty or negative items cannot tell a total from its parts. Any other can, and so can a map with a condition.
+  if (operation === 'filter') return /^\s*item\s*(?:!=\s*null|(?:!=|>=?)\s*0)\s*$/.test(formula) ? 'passes' : 'filters'
+  if (operation === 'map') return /\bindex\b|\?/.test(formula) ? 'filters' : 'passes'
+  return 'combines'
 }
 
 function rowsOf(config: ListConfig): BrickRow[] {

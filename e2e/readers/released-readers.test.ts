@@ -68,7 +68,13 @@ const CASES: [name: string, body: string, steps: Step[], results: [string, strin
     [amounts('all'), sum],
     ['17400?', 'total_row', 'total_row'],
   ],
-  ['a total in filtered rows', RESERVES, [csv(), select('$[?@.Amount>0].Amount', 'all'), sum], ['1250000', '1250000', '1250000']],
+  ['a total in filtered rows', RESERVES, [csv(), select('$[?@.Amount>0].Amount', 'all'), sum], ['total_row', '1250000?', 'total_row']],
+  [
+    'a subtotal picked by a filter',
+    'Level,Name,Amount\n2,Bills,900000\n2,Repos,300000\n1,Total securities,1200000\n1,Cash,50000\n0,Total,1250000\n',
+    [csv(), select('$[?@.Level==1].Amount', 'all'), sum],
+    ['1250000?', '50000?', 'total_row'],
+  ],
   ['a count of trades', bars('<Count>1532</Count>'), [xml('all'), sum], ['21.2?', 'more_pages', 'more_pages']],
   [
     'the highest item of one page',
@@ -127,16 +133,18 @@ test.each([
   expect((await resultOf([FETCH_JSON, reader, sum], json)).result).toBe(body.includes('Cold') ? '10000' : expected)
 })
 
+test('“read only the rows that the total adds up” keeps the items of a subtotal', async () => {
+  const body = table('Bills,900123', 'Repos,300456', 'Securities,1200579', 'Cash,50000', 'Total,1250579', 'Issued,7')
+  expect((await resultOf([FETCH_TEXT, amounts('all', { totals: 'parts' }), sum], body)).result).toBe('1250579')
+})
+
 test.each([
-  ['sum', 'item_repeated'],
-  ['max', '30?'],
-])('the %s of a list with an item on two pages is %s', async (operation, expected) => {
+  ['sum', '$[*].amount', 'item_repeated'],
+  ['sum', '$[?@.amount>0].amount', 'item_repeated'],
+  ['max', '$[?@.amount>0].amount', '30?'],
+])('the %s of %s with an item on two pages is %s', async (operation, path, expected) => {
   const pages = [[1, 2], [2, 3], []].map((ids) => ({ json: ids.map((id) => ({ id: `t${id}`, amount: id * 10 })) }))
-  const steps: Step[] = [
-    ['http-fetch', 3, { url: SOURCE_URL, pages: 'number', firstPage: 1 }],
-    select('$[*].amount', 'all'),
-    list(operation),
-  ]
+  const steps: Step[] = [['http-fetch', 3, { url: SOURCE_URL, pages: 'number', firstPage: 1 }], select(path, 'all'), list(operation)]
   expect((await resultOf(steps, ...pages)).result).toBe(expected)
 })
 

@@ -15,15 +15,15 @@ export interface SettledValue {
   otherValue?: boolean
 }
 
-/** What a brick does with a list: it adds up all items, combines them otherwise as a mean does, passes each on, or picks some. */
-export type ItemUse = 'sums' | 'combines' | 'passes' | 'picks'
+/** What a brick does with a list: it adds up all items, combines them otherwise as a mean does, passes each on, passes some on, or picks some as its result. */
+export type ItemUse = 'sums' | 'combines' | 'passes' | 'filters' | 'picks'
 
 /** What a brick may know about the workflow around it. It follows from the bundle alone. */
 export interface WorkflowFacts {
   /** Whether the workflow has a setting or a source that no release before 50df2656 had. */
   needs50df2656: boolean
-  /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. */
-  itemUses: readonly (Exclude<ItemUse, 'passes'> | 'other')[]
+  /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. A filter counts as a pick, and a sum behind it as `other`. */
+  itemUses: readonly (Exclude<ItemUse, 'passes' | 'filters'> | 'other')[]
 }
 
 /** The argument of a brick’s `execute`. */

@@ -1,5 +1,8 @@
 import { SUM_TOLERANCE } from './total-sums'
 
+/** The relative error of adding doubles. */
+const EXACT = 1e-12
+
 /**
  * Lets the labelled totals decide about rows that equal a sum. Such a row is an `item` if a total includes it, and a `subtotal` if the total
  * adds up only without it. The result lacks the rows that no total decides.
@@ -32,7 +35,10 @@ export function checkSuspects(
     for (const [from, to] of ranges) {
       const errorOf = (sums: number[]) => Math.abs(((sums[to] ?? 0) - (sums[from] ?? 0)) / (numbers[at] ?? 1) - 1)
       const [asItems, asSubtotals] = [errorOf(withSuspects), errorOf(withoutSuspects)]
-      if (Math.min(asItems, asSubtotals) > SUM_TOLERANCE || asItems === asSubtotals || decided.has(`${from} ${to}`)) continue
+      const [better, worse] = [Math.min(asItems, asSubtotals), Math.max(asItems, asSubtotals)]
+      // A rounded total cannot decide about a row that is smaller than its rounding.
+      const isDecisive = better <= SUM_TOLERANCE && worse > (better < EXACT ? EXACT : SUM_TOLERANCE)
+      if (!isDecisive || decided.has(`${from} ${to}`)) continue
       // A total that equals the suspect alone, such as a footer below it, does not add it to anything.
       if (withoutSuspects[to] === withoutSuspects[from]) continue
       decided.add(`${from} ${to}`)

@@ -1,6 +1,6 @@
 import { checkSuspects } from './check-suspects'
 import { isDate } from './row-times'
-import { ALL_ITEMS, AVERAGE, HOMONYM, INSIDE_NAME, TOTAL, WORLDWIDE_NAME } from './total-labels'
+import { ALL_ITEMS, AVERAGE, HOMONYM, INSIDE_NAME, PROPER_NAME, TOTAL } from './total-labels'
 import { significantDigits } from './total-sums'
 
 type Rows = readonly (readonly string[])[]
@@ -76,7 +76,7 @@ export function likelyTotals(rows: Rows, numbers: readonly number[], labels: rea
 /** Whether a row has the name of an item, whatever its other cells hold. A text that the row above has too names their group. */
 function hasItemName(rows: Rows, at: number): boolean {
   const name = rows[at]?.find((text, column) => /\p{L}/u.test(text) && text !== rows[at - 1]?.[column])
-  return name !== undefined && (!ALL_ITEMS.test(name) || WORLDWIDE_NAME.test(name))
+  return name !== undefined && (!ALL_ITEMS.test(name) || PROPER_NAME.test(name))
 }
 
 /** Whether a row is called “All” or the like, or has a blank where the rows above it have their names. */

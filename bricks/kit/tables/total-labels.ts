@@ -20,8 +20,8 @@ export const AVERAGE = /^(?:average|avg|mean|durchschnitt|mittel(?:wert)?|moyenn
 /** Labels that name a total only if the number is a sum. */
 export const ALL_ITEMS =
   /^(?:(?:all|alle|tous|toutes|todos|todas|tutti|overall|combined|aggregate|consolidated|world|global|net|tot|ttl|ytd)(?!\p{L})|[Σ∑計计]$)/iu
-/** A name such as “World Bank”, which starts like one of {@link ALL_ITEMS}. */
-export const WORLDWIDE_NAME = /^(?:World|Global) \p{Lu}/u
+/** A name such as “World Bank” or “All Saints”, which may start like one of {@link ALL_ITEMS}. */
+export const PROPER_NAME = /^\p{L}+ \p{Lu}\p{Ll}/u
 /** Labels that are also the name of a currency, a place or a person. */
 export const HOMONYM = /^s[uo]m(?:me|a)?$/i
 /** A name such as “Vanguard Total Stock Market”. */
@@ -30,8 +30,5 @@ export const INSIDE_NAME = /\p{L}(?<!Grand|Sub|Net) Total \p{Lu}\p{Ll}/u
 /** Splits a name such as `TotalAssets` or `total_assets` into words. */
 export const splitWords = (name: string): string => name.replace(/(?<=\p{Ll})(?=\p{Lu})|_/gu, ' ')
 
-/** Whether a text has a word for “total” in any language. */
-export const mentionsTotal = (text: string): boolean => MENTIONS_TOTAL.test(splitWords(text))
-
 /** Whether a text says that its row is a total, or may say so. */
-export const isTotalLabel = (text: string): boolean => text.length <= 80 && /\p{L}/u.test(text) && mentionsTotal(text)
+export const isTotalLabel = (text: string): boolean => text.length <= 80 && /\p{L}/u.test(text) && MENTIONS_TOTAL.test(splitWords(text))

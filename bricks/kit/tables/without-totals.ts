@@ -124,6 +124,14 @@ export function findingsOf<Row extends Cells>(
     if (finding.isItem) found.delete(row)
     else found.set(row, finding)
   }
+  // The total includes the items of a subtotal that it includes, so they are not outside it.
+  for (const [at, row] of rows.entries()) {
+    const { isItem, isOutside } = found.get(row) ?? {}
+    if (isItem !== false || isOutside) continue
+    for (const step of [-1, 1])
+      for (let next = at + step, item = rows[next]; item && found.get(item)?.role === 'outside'; next += step, item = rows[next])
+        found.delete(item)
+  }
   return found
 }
 

@@ -4,6 +4,7 @@ import type { Prisma, PrismaClient } from '../../../prisma/client/client'
 /** `tx` is cleared when the transaction ends, because timers and sockets that were created inside it keep their async context. */
 interface Scope {
   tx: Prisma.TransactionClient | undefined
+  onCommit?: (() => void)[]
 }
 
 declare global {
@@ -24,15 +25,25 @@ export const sharedTransaction = (): Prisma.TransactionClient | undefined => sco
  * so they must not run concurrently. The web app uses this to commit an action together with its audit entry.
  */
 export async function inSharedTransaction<Result>(db: PrismaClient, work: () => Promise<Result>): Promise<Result> {
+  const onCommit: (() => void)[] = []
   const run = async (tx: Prisma.TransactionClient) => {
-    const scope: Scope = { tx }
+    const scope: Scope = { tx, onCommit }
     try {
       return await scopes.run(scope, work)
     } finally {
       scope.tx = undefined
     }
   }
-  return db.$transaction(run, { timeout: TIMEOUT_MS })
+  const result = await db.$transaction(run, { timeout: TIMEOUT_MS })
+  for (const callback of onCommit) callback()
+  return result
+}
+
+/** Calls `callback` once the enclosing `inSharedTransaction` has committed, or immediately if there is none. */
+export function afterCommit(callback: () => void): void {
+  const scope = scopes.getStore()
+  if (scope?.tx) scope.onCommit?.push(callback)
+  else callback()
 }
 
 /** Runs `work` so that it does not join the enclosing `inSharedTransaction`. */

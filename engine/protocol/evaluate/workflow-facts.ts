@@ -14,13 +14,16 @@ const passesListOn = ({ loop, checksAge, kind }: Brick): boolean => Boolean(loop
 
 /** Follows a step’s outputs through the bricks that pass a list on, to those that do something else with it. */
 function itemUsesOf(id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts['itemUses'] {
-  const carriers = new Set([id])
+  /** The steps that output the list, and whether a filter may have removed items on the way. */
+  const carriers = new Map([[id, { isFiltered: false }]])
   return plan.flatMap((step) => {
-    if (!Object.entries(step.inputs).some(([port, { node }]) => port !== 'run' && carriers.has(node))) return []
+    const sources = Object.entries(step.inputs).flatMap(([port, { node }]) => (port === 'run' ? [] : (carriers.get(node) ?? [])))
+    if (sources.length === 0) return []
+    const isFiltered = sources.every((source) => source.isFiltered)
     const brick = findBrick(catalogue, step.brick, step.version)
     const use = step.loop !== undefined || (brick && passesListOn(brick)) ? 'passes' : (brick?.itemUse?.(step.config) ?? 'other')
-    if (use !== 'passes') return [use]
-    carriers.add(step.id)
-    return []
+    if (use !== 'passes' && use !== 'filters') return [isFiltered && use !== 'picks' ? 'other' : use]
+    carriers.set(step.id, { isFiltered: isFiltered || use === 'filters' })
+    return use === 'filters' ? ['picks'] : []
   })
 }

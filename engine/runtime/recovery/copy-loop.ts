@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { Fault } from '../../../bricks/kit'
+import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import type { DueCopy } from '../../adapters/prisma/store'
 import type { CopyProblem } from '../../interfaces'
 import { canRecover } from '../../protocol/deploy/node-features'
@@ -12,8 +12,9 @@ import { sendCopy } from './send-copy'
 const INTERVAL_MS = 3_000
 /** Finding due copies reads every deployment, so it waits this long unless a deployment or a node has changed. */
 const SCAN_INTERVAL_MS = 20_000
-/** A node does not report every change of its policy, so both a refusal and a confirmation are checked again. */
+/** A node does not report every change of its policy, so both a refusal and a confirmation are checked again. Retries back off. */
 const RETRY_MS = 40_000
+const MAX_RETRY_MS = 900_000
 const RECHECK_MS = 3_600_000
 const MAX_COPIES_PER_SCAN = 100
 /** How many copies a node is sent at a time, which leaves its queue free for runs. */
@@ -66,7 +67,7 @@ export async function sendCopies(deps: RuntimeDeps, node: ConnectedNode, copies:
   const send = async (copy: DueCopy) => {
     const problem = await sendCopy(deps, copy.deployment, node).then(() => null, toProblem)
     if (signal?.aborted) return null
-    const recheckMs = deps.clock.nowMs() + (problem && !copy.isClosed ? RETRY_MS : RECHECK_MS)
+    const recheckMs = deps.clock.nowMs() + (problem && !copy.isClosed ? backoffDelayMs(copy.failures, RETRY_MS, MAX_RETRY_MS) : RECHECK_MS)
     await deps.store.saveCopy(copy, { problem, recheckMs })
     return problem
   }

@@ -1,13 +1,16 @@
 import type { Hex } from 'viem'
 import { canonicalJson, Fault } from '../../../bricks/kit'
-import type { DeploymentRecallTask, RecalledDeployment, StateProof } from '../../interfaces'
+import type { DeploymentRecallTask, RecalledDeployment, RecalledProposal, StateProof } from '../../interfaces'
 import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
+import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, type LoadedVersion, loadVersion } from '../runs/load'
 import { isStateful, locateState, writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
 import { compareStates, isSameState, termsNonceOfState } from './verify-recalled'
+
+const RECENT_RUNS = 20
 
 /**
  * Brings a node’s copy of a deployment up to date, and resolves once the node has returned all that a recovery needs. Each later run keeps
@@ -44,7 +47,7 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
   const lacksState = () => state !== null && !hasState(copy, state, loaded)
   const lacksAccounts = () =>
     Object.entries(accounts).some(([chain, one]) => canonicalJson(copy.accounts[chain] ?? null) !== canonicalJson(one))
-  if ((lacksState() || lacksAccounts()) && node.features.includes(STATE_COPIES_FEATURE))
+  if ((lacksState() || lacksAccounts()) && node.features.includes(STATE_COPIES_FEATURE) && !(await hasEarlierRunInProgress(deps, loaded)))
     copy = await send({ accounts, ...(state && lacksState() && { state }) })
   if (lacksState() || lacksAccounts())
     throw new Fault('copy_incomplete', `The node lacks the deployment’s ${lacksState() ? 'newest state' : 'Substrate account'}.`, {
@@ -76,5 +79,20 @@ function hasState({ state: kept, proposals }: RecalledDeployment, state: StatePr
   const { nonce } = version.signedAct.act
   if (terms.stateFrom !== undefined && termsNonceOfState(state) < nonce)
     return states.some((one) => isSameState(one, state) || termsNonceOfState(one) >= nonce)
-  return states.some((one) => compareStates(one, state) >= 0) || proposals.some(({ run }) => run.id === state.run)
+  return (
+    states.some((one) => compareStates(one, state) >= 0) || proposals.some((one) => one.run.id === state.run && canComplete(terms, one))
+  )
+}
+
+/** A recovery turns a proposal into a state with the operators and chains of the proposal’s own terms, so the current terms must have them. */
+function canComplete(terms: LoadedVersion['terms'], { signedAct: { act } }: RecalledProposal): boolean {
+  if (!('terms' in act)) return false
+  const addressesOf = (of: LoadedVersion['terms']) => canonicalJson((operatorsOf(of) ?? []).map(({ address }) => address))
+  return addressesOf(act.terms) === addressesOf(terms) && Object.keys(act.terms.chains ?? {}).every((chain) => terms.chains?.[chain])
+}
+
+/** A node that takes a state under new terms refuses runs of earlier ones, so those must finish first. */
+async function hasEarlierRunInProgress({ store }: RuntimeDeps, { deployment, version }: LoadedVersion): Promise<boolean> {
+  const runs = await store.runs({ deployment: deployment.id, limit: RECENT_RUNS })
+  return runs.some((run) => run.version < version.n && run.endedMs === null)
 }

@@ -8,6 +8,7 @@ CREATE TABLE "node_copy" (
     "revision" INTEGER NOT NULL,
     "problem" JSONB,
     "recheck_ms" BIGINT NOT NULL,
+    "failures" INTEGER NOT NULL,
 
     CONSTRAINT "node_copy_pkey" PRIMARY KEY ("deployment_id","address")
 );

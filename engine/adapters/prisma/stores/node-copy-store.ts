@@ -14,6 +14,8 @@ export interface DueCopy {
   /** The operator’s revision, which rises whenever its node connects or describes itself differently. */
   revision: number
   isClosed: boolean
+  /** How often in a row the node has failed to confirm this content at this revision. */
+  failures: number
 }
 
 const copiesSchema = z.object({
@@ -52,8 +54,9 @@ const ADDRESSES_SQL = `jsonb_path_query_array(d.terms, '$.committee.operators[*]
 
 // A confirmed close is never sent again, because a node that has lost its journal has nothing that could be reopened.
 const DUE_SQL = `with d as (${ON_NODES_SQL})
-  select deployment, address, "contentKey", revision, "isClosed" from (
-    select d.id as deployment, o.address, d.content_key as "contentKey", o.revision, d.is_closed as "isClosed", row_number() over (
+  select deployment, address, "contentKey", revision, "isClosed", failures from (
+    select d.id as deployment, o.address, d.content_key as "contentKey", o.revision, d.is_closed as "isClosed",
+      case when c.content_key = d.content_key and c.revision = o.revision then c.failures else 0 end as failures, row_number() over (
       partition by o.address order by c.content_key is distinct from d.content_key desc, d.updated_ms desc) as place
     from d cross join jsonb_array_elements_text(${ADDRESSES_SQL}) named(address)
       join operator o on o.address = named.address and o.address = any($1::text[])
@@ -62,10 +65,11 @@ const DUE_SQL = `with d as (${ON_NODES_SQL})
       or not (d.is_closed and c.problem is null) and (c.revision <> o.revision or c.recheck_ms <= $2)) due
   where place <= $3 order by place`
 
-const SAVE_SQL = `insert into node_copy (deployment_id, address, content_key, revision, problem, recheck_ms)
-  select $1, address, $3, $4, $5::jsonb, $6 from operator where address = $2
+const SAVE_SQL = `insert into node_copy (deployment_id, address, content_key, revision, problem, recheck_ms, failures)
+  select $1, address, $3, $4, $5::jsonb, $6, $7 from operator where address = $2
   on conflict (deployment_id, address) do update
-    set content_key = excluded.content_key, revision = excluded.revision, problem = excluded.problem, recheck_ms = excluded.recheck_ms`
+    set content_key = excluded.content_key, revision = excluded.revision, problem = excluded.problem, recheck_ms = excluded.recheck_ms,
+      failures = excluded.failures`
 
 // The founders control a chain until its first signer set is registered. A Substrate account records the version that it was handed to.
 const COPIES_SQL = `with d as (${ON_NODES_SQL} and d.status <> 'closed' and d.id = any($1::text[]))
@@ -88,7 +92,7 @@ const CONNECTED_SQL = `select address, revision, coalesce(about->'features', '[]
 export const createNodeCopyStore = (sql: Sql): NodeCopyStore => ({
   connectedNodes: (sinceMs) => sql.ask('connected_nodes', CONNECTED_SQL, [Math.round(sinceMs)]),
   dueCopies: (addresses, nowMs, limit) => sql.ask('due_copies', DUE_SQL, [addresses, Math.round(nowMs), limit]),
-  async saveCopy({ deployment, address, contentKey, revision }, { problem, recheckMs }) {
+  async saveCopy({ deployment, address, contentKey, revision, failures }, { problem, recheckMs }) {
     await sql.ask('save_copy', SAVE_SQL, [
       deployment,
       address,
@@ -96,6 +100,7 @@ export const createNodeCopyStore = (sql: Sql): NodeCopyStore => ({
       revision,
       problem && JSON.stringify(problem),
       Math.round(recheckMs),
+      problem ? failures + 1 : 0,
     ])
   },
   deploymentCopies: async (ids) => z.array(copiesSchema).parse(await sql.ask('deployment_copies', COPIES_SQL, [ids])),

@@ -6,7 +6,7 @@ import { CALL_ONLY_CHAINS_FEATURE } from '../../../protocol/deploy/node-features
 import { openCoordinator, type TestCoordinator } from '../../member/coordinator.fixture'
 import { counterGraph, runOnce, upgradeTo } from '../../member/counter.fixture'
 import type { NodeHost } from '../../member/deps'
-import { startCopyLoop } from '../../recovery/copy-loop'
+import { sendCopies, startCopyLoop } from '../../recovery/copy-loop'
 import { handOver } from '../../signer-sets/handover-loop'
 import { stateProof } from '../../signer-sets/state-proof'
 import { createOwner, deployGraph, type TestOwner } from '../../testing/installation.fixture'
@@ -121,6 +121,10 @@ test('nodes that refuse or do not answer are named with their reason, and are as
   restart(first)
   const due = async (afterMs: number) => (await home.deps.store.dueCopies([first.address], base.clock.nowMs() + afterMs, 9)).length
   expect([await due(0), await due(60_000)]).toEqual([0, 1])
+  const retries = await home.deps.store.dueCopies([second.address], base.clock.nowMs() + 60_000, 9)
+  await sendCopies(home.deps, { address: second.address, revision: 0, features: [] }, retries)
+  const dueAgain = async (afterMs: number) => (await home.deps.store.dueCopies([second.address], base.clock.nowMs() + afterMs, 9)).length
+  expect([await dueAgain(60_000), await dueAgain(90_000)]).toEqual([0, 1])
 })
 
 test('nodes that ran a deployment before they kept any get its state without another run, if their version takes it', async () => {
@@ -145,6 +149,20 @@ test('a deployment whose operators were replaced is recoverable once its chain h
   expect(await recoveryOf(id)).toMatchObject({ state: 'pending', problems: [{ code: 'handover_pending' }] })
   await handOver(home.deps, id, 2)
   expect(await recoveryOf(id)).toMatchObject({ state: 'recoverable', problems: [] })
+})
+
+test('a deployment that shows as recoverable after its committee has shrunk is recovered without the former operators', async () => {
+  const id = await deploy()
+  await runOnce(home, id)
+  await upgradeTo(home, id, counterGraph(base), secondGeneration([first]))
+  await handOver(home.deps, id, 2)
+  await connectAll()
+  await home.sendCopies()
+  expect(await recoveryOf(id)).toMatchObject({ state: 'recoverable' })
+  const next = await open()
+  for (const { address } of operators.slice(1)) next.connected.delete(address)
+  await next.recover(id)
+  expect(await runOnce(next, id)).toMatchObject({ status: 'settled', prepared: { stateVersion: 1 } })
 })
 
 test('a node keeps no copy that it would refuse in a run', async () => {
