@@ -17,7 +17,8 @@ export const comparesMethod = (name, method) => method === 'execute' || name ===
 export function comparesRun(name, { calls, replies = [] }, results) {
   if (name !== 'bcccaf7' && name !== 'ea396256') return true
   const hasNul = results.some((result) => result.throws?.of?.message?.includes('\0'))
+  const isRejected = results.some((result) => result.throws?.of?.code === 'webhook_payload')
   const hasSunset = replies.some(([, , reply]) => reply?.headers?.sunset !== undefined)
   const hasIntegerKey = /\\"\d+\\":/.test(JSON.stringify(calls))
-  return !hasNul && !hasSunset && !(name === 'bcccaf7' && hasIntegerKey)
+  return !hasNul && !isRejected && !hasSunset && !(name === 'bcccaf7' && hasIntegerKey)
 }
