@@ -32,7 +32,7 @@ it('lets only released versions use an example', () => {
   // Never add to this list: a new brick or version sets `refusesExamples`.
   expect(lenient.map(({ id, version }) => `${id}@${version}`)).toEqual([
     ...['chain-event@2', 'chain-threshold@2', 'constant@1', 'convert@1', 'decode@2', 'encode@2', 'evm-read@3'],
-    ...['hysteresis@1', 'json-select@3', 'substrate-read@1'],
+    ...['hysteresis@1', 'substrate-read@1'],
   ])
 })
 

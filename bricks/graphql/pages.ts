@@ -51,7 +51,9 @@ export async function readAllPages(config: PagedGraphqlConfig, variables: JsonOb
     }
     const itemKeys = itemKeysOf(values)
     const whole = join(values, (lists, keys) =>
-      keys.length === 0 || itemKeys.includes(keys.join()) ? joinPages(lists, config, 'graphql_partial_list', reading) : lists.flat(),
+      keys.length === 0 || itemKeys.includes(keys.join())
+        ? joinPages(lists, config, { code: 'graphql_partial_list', reading })
+        : lists.flat(),
     )
     const startsLater = skipped > 0 || startsAtCursor(field, variables)
     if (config.statedTotal !== 'ignore') checkTotalCount(first, values, whole, !startsLater, reading)

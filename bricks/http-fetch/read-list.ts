@@ -34,7 +34,7 @@ export async function readList(config: HttpFetchConfig, first: HttpRequest, read
   try {
     const list = await reader.readPages(config, first, read)
     reader.checkEnd?.(replies.map(({ body }) => body))
-    const items = joinPages(list.pages, config, 'item_repeated', reader.reading)
+    const items = joinPages(list.pages, config, { code: 'item_repeated', reading: reader.reading })
     checkComplete(config, { ...list, first, replies, items }, reader.reading)
     return { items, last }
   } catch (error) {

@@ -12,7 +12,7 @@ export const earlierVersions = (newest: Brick): Brick[] => [
   {
     ...newest,
     version: 3,
-    replaced: { differs: doubtRisk },
+    replaced: { differs: doubtRisk, upgrade },
     ...releasedTwice('json-select', ({ config, inputs }: ExecuteContext<CheckedSelectConfig, never>, reading) =>
       select(asJson(inputs.json), config, reading),
     ),
@@ -26,6 +26,7 @@ const uncheckedVersion = (newest: Brick, version: 1 | 2): Brick => ({
   config: jsonSelectConfig,
   only: TYPE_SETTINGS,
   replaced: {
+    upgrade,
     differs(config: JsonSelectConfig, settings, workflow) {
       const risk = missingDataRisk(config)
       const hasOtherOrder = version === 1 && risk !== undefined && config.path.includes('.*')
@@ -46,6 +47,9 @@ const uncheckedVersion = (newest: Brick, version: 1 | 2): Brick => ({
     )
   }),
 })
+
+/** Version 4 requires a path, so an upgrade writes out the earlier default. */
+const upgrade = (settings: Readonly<Record<string, unknown>>) => ({ path: '$.price', ...settings })
 
 const doubtRisk: VersionDifference<JsonSelectConfig>['differs'] = ({ as, take }, _, workflow) => {
   if (as !== 'decimal' || workflow?.needs50df2656) return undefined

@@ -76,4 +76,4 @@ const jsonSelect = defineBrick({
   execute: readingWith(STRICT_RULES, ({ config, inputs }, reading) => select(asJson(inputs.json), config, reading)),
 })
 
-export default { ...jsonSelect, earlier: earlierVersions(jsonSelect) }
+export default { ...jsonSelect, refusesExamples: true as const, earlier: earlierVersions(jsonSelect) }

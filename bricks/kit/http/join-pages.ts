@@ -43,7 +43,11 @@ export const describeTotalRisk = ({ statedTotal }: JoinConfig, workflow?: Pick<W
     : 'This version only warns if a total in the response differs from the number of items; the newest refuses such a list.'
 
 /** Joins the pages of a list, and refuses or drops items that came twice. @throws {Fault} with the given code. */
-export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfig, code: string, reading: Reading): Json[] {
+export function joinPages(
+  pages: readonly Json[][],
+  { repeatedItems }: JoinConfig,
+  { code, reading }: { code: string; reading: Reading },
+): Json[] {
   const { doubts, explain } = reading
   const all = pages.flat()
   if (doubts === 'ignore') return all
