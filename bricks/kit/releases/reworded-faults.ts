@@ -20,6 +20,12 @@ export const REWORDINGS: Readonly<Record<string, readonly Rewording[]>> = {
       today: /^The body is not valid JSON, but its content type is JSON\.$/,
       before: 'The body is no JSON, which its type says.',
     },
+    {
+      bricks: ['http-send'],
+      today: /^The body must be a record to be sent as a form\.$/,
+      before: 'The body has no fields, as a form has.',
+    },
+    { bricks: ['http-send'], today: /^The body is larger than 1 MB\.$/, before: 'The body has more than 1 MB.' },
   ],
 }
 
