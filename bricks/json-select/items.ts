@@ -43,7 +43,10 @@ function findTotalItems(json: Json, matches: readonly PathMatch[], { path, total
     return { match, cells: [keys.join(' '), decimalLiteral(value) ?? '', ...labels] }
   })
   if (!rows.some(({ cells }) => cells.some((text) => isTotalLabel(text) || ALL_ITEMS.test(text)))) return new Set()
-  const found = [...findingsOf({ rows, table: rows, column: 1 }, reading)].filter(([, { role }]) => role === 'total' || role === 'likely')
+  const found = [...findingsOf({ rows, table: rows, column: 1 }, reading)].filter(
+    // Versions 1 to 3 keep a subtotal that only the table’s total reveals, as they did in release 50df2656.
+    ([, { role, isItem }]) => role === 'total' || role === 'likely' || (isItem === false && reading.refusesPickedTotals),
+  )
   const [row, finding] = found.find(([, { role }]) => role === 'total') ?? found[0] ?? []
   if (!row) return new Set()
   const describe = ({ match, cells: [key, number, label] }: typeof row) =>

@@ -54,7 +54,7 @@ export function checkWholeList(
     fixes: [{ title: 'Use this page only', settings: { partialList: 'accept' } }],
   })
   // Only a sum needs every page. One is enough for the newest item, or for the mean of the latest.
-  const isSummed = reading.itemUses.length === 0 ? reads === 'list' : reading.itemUses.includes('sums')
+  const isSummed = reading.itemUses.length === 0 ? reads === 'list' : reading.itemUses.some((use) => use === 'sums' || use === 'sums-some')
   raiseDoubt(reading, fault, isExplicit && isSummed && reads !== 'some')
 }
 

@@ -82,6 +82,12 @@ const CASES: [name: string, body: string, steps: Step[], results: [string, strin
     [xml('all'), list('max')],
     ['10.7?', 'more_pages', 'more_pages'],
   ],
+  [
+    'a filtered sum of one page',
+    bars('<IsTruncated>true</IsTruncated>'),
+    [xml('all'), ['list', 2, { operation: 'filter', formula: 'item > 8' }], sum],
+    ['more_pages', 'more_pages', 'more_pages'],
+  ],
   ['the sum of one page', bars('<IsTruncated>true</IsTruncated>'), [xml('all'), sum], ['more_pages', 'more_pages', 'more_pages']],
   ['a total added to its parts', DUTCH, [amounts('all'), list('sort'), sum], ['350', '350', '350']],
   ['a total added to its parts as JSON', RESERVES, [csv(), select('$[*].Amount', 'all'), sum], ['1250000', '1250000', '1250000']],
@@ -121,7 +127,8 @@ test.each([
   [table('A,1250.25', 'B,1250.25', 'World Bank,2500.50'), 'total_row'],
   [table('A,1250.25', 'B,1250.25', 'Total,2500.50', 'Tokens issued,2500.50'), '2500.5'],
   [table('Germany,1200.50', 'France,800.25', 'Europe,2000.75', 'USA,950.10', 'Total,2950.85'), '2950.85'],
-  [table('Hot,1000', 'Warm,4000', 'All wallets,5000'), '5000'],
+  [table('Hot,1000', 'Warm,4000', 'All Wallets,5000'), '5000'],
+  [table('Ash,10', 'Elm,20', 'All Saints,30', 'Oak,7'), 'total_row'],
 ])('“leave out” drops no row only because it equals a sum: %j gives %s', async (body, expected) => {
   const rows = body.trim().split('\n').slice(1)
   const json = JSON.stringify(rows.map((row) => ({ name: row.split(',')[0], amount: row.split(',')[1] })))
@@ -131,6 +138,13 @@ test.each([
   }
   const reader: Step = ['json-select', 3, { path: '$[*].amount', take: 'all', totals: 'leave-out' }]
   expect((await resultOf([FETCH_JSON, reader, sum], json)).result).toBe(body.includes('Cold') ? '10000' : expected)
+})
+
+test('JSON select 4 leaves out the subtotals that the total reveals', async () => {
+  const amounts = { A: 1234, B: 2345, North: 3579, C: 1111, D: 2223, South: 3334, Total: 6913 }
+  const json = Object.entries(amounts).map(([name, amount]) => ({ name, amount }))
+  const reader: Step = ['json-select', 4, { path: '$[*].amount', take: 'all', totals: 'leave-out' }]
+  expect((await resultOf([FETCH_JSON, reader, sum], { json })).result).toBe('6913')
 })
 
 test('“read only the rows that the total adds up” keeps the items of a subtotal', async () => {

@@ -22,8 +22,8 @@ export type ItemUse = 'sums' | 'combines' | 'passes' | 'filters' | 'picks'
 export interface WorkflowFacts {
   /** Whether the workflow has a setting or a source that no release before 50df2656 had. */
   needs50df2656: boolean
-  /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. A filter counts as a pick, and a sum behind it as `other`. */
-  itemUses: readonly (Exclude<ItemUse, 'passes' | 'filters'> | 'other')[]
+  /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. A filter counts as a pick, and a sum behind it as `sums-some`. */
+  itemUses: readonly (Exclude<ItemUse, 'passes' | 'filters'> | 'sums-some' | 'other')[]
 }
 
 /** The argument of a brick’s `execute`. */

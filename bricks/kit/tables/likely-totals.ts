@@ -76,7 +76,9 @@ export function likelyTotals(rows: Rows, numbers: readonly number[], labels: rea
 /** Whether a row has the name of an item, whatever its other cells hold. A text that the row above has too names their group. */
 function hasItemName(rows: Rows, at: number): boolean {
   const name = rows[at]?.find((text, column) => /\p{L}/u.test(text) && text !== rows[at - 1]?.[column])
-  return name !== undefined && (!ALL_ITEMS.test(name) || PROPER_NAME.test(name))
+  if (name === undefined || !ALL_ITEMS.test(name)) return name !== undefined
+  // At either end of a table, “All Regions” is a label in title case.
+  return PROPER_NAME.test(name) && (/^(?:World|Global)/.test(name) || (at > 0 && at < rows.length - 1))
 }
 
 /** Whether a row is called “All” or the like, or has a blank where the rows above it have their names. */

@@ -10,6 +10,8 @@ export const workflowFactsOf = (id: string, plan: Plan, catalogue: Catalogue): W
   itemUses: itemUsesOf(id, plan, catalogue),
 })
 
+const BEHIND_FILTER = { sums: 'sums-some', combines: 'other', picks: 'picks', other: 'other' } as const
+
 const passesListOn = ({ loop, checksAge, kind }: Brick): boolean => Boolean(loop ?? checksAge) || kind === 'agree' || kind === 'flow'
 
 /** Follows a step’s outputs through the bricks that pass a list on, to those that do something else with it. */
@@ -22,7 +24,7 @@ function itemUsesOf(id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts
     const isFiltered = sources.every((source) => source.isFiltered)
     const brick = findBrick(catalogue, step.brick, step.version)
     const use = step.loop !== undefined || (brick && passesListOn(brick)) ? 'passes' : (brick?.itemUse?.(step.config) ?? 'other')
-    if (use !== 'passes' && use !== 'filters') return [isFiltered && use !== 'picks' ? 'other' : use]
+    if (use !== 'passes' && use !== 'filters') return [isFiltered ? BEHIND_FILTER[use] : use]
     carriers.set(step.id, { isFiltered: isFiltered || use === 'filters' })
     return use === 'filters' ? ['picks'] : []
   })
