@@ -1,6 +1,3 @@
-import type { Brick } from '../brick'
-import { REWORDINGS, withEarlierMessages } from './reworded-faults'
-
 /** The releases that gave some brick versions other results than today, newest first. They share version numbers, so commits name them. */
 export const PAST_RELEASES = ['50df2656', '48f47810', 'ea396256', 'bcccaf7'] as const
 
@@ -11,10 +8,3 @@ const VERSIONS: Readonly<Record<PastRelease, string>> = { '50df2656': '0.2.0', '
 
 /** Names a release in messages, such as `0.2.0 (48f47810)`. */
 export const describeRelease = (release: PastRelease): string => `${VERSIONS[release]} (${release})`
-
-/** Returns a brick version as a past release ran it, which is the brick itself if its results never differed. Only replays use this. */
-export function withRulesOf(release: PastRelease, brick: Brick): Brick {
-  const differences = brick.asReleased?.(release)
-  const laterRewordings = PAST_RELEASES.slice(0, PAST_RELEASES.indexOf(release)).flatMap((later) => REWORDINGS[later] ?? [])
-  return withEarlierMessages(differences ? { ...brick, ...differences } : brick, laterRewordings)
-}

@@ -70,7 +70,7 @@ describe('evidence of named operators', async () => {
     ['operator name', member({ name: 'Mallory' }), /^committee: committee\.members\.1\.name/],
     ['operator address', member({ address: address('01') }), /^committee: committee\.members\.1\.address/],
     ['number of operators', (e) => e.committee.members.pop(), /^committee: The number of committee\.members/],
-    ['operator with a roster field', member({ city: 'Oslo' }), /^format: committee\.members\.1/],
+    ['operator with a roster field', member({ city: 'Oslo' }), /^format: .* “committee\.members\.1\.city”/],
   ])('refuses an altered %s', async (_, change, expected) => {
     expect(await firstDifference(evidence, change)).toMatch(expected)
   })

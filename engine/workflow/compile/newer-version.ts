@@ -2,11 +2,10 @@ import { type Brick, needs50df2656, type WorkflowFacts } from '../../../bricks/k
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Catalogue, newestBrick } from './catalogue'
-import type { ResolvedNode } from './resolve'
 
 /** Warns if a newer version of the brick would behave differently with these settings, and offers the upgrade. */
 export function checkVersion(
-  { node, brick, config }: ResolvedNode,
+  { node, brick, config }: { node: GraphNode; brick: Brick; config?: Record<string, unknown> },
   workflow: Pick<WorkflowFacts, 'needs50df2656'>,
   catalogue: Catalogue,
 ): Diagnostic[] {
