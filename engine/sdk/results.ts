@@ -151,6 +151,8 @@ export interface VerifyResult {
   failure?: { end: string; reason: string }
   /** Set if the run matches only under the rules of past releases, such as `0.2.0 (48f47810)`. */
   releases?: string[]
+  /** Set if steps doubted their input, such as a row that may be a total. Each starts with the step’s id. */
+  warnings?: string[]
   /** Set if the file has a brick version or a field that this version lacks. It is then neither confirmed nor refuted. */
   needsUpgrade?: true
 }

@@ -218,6 +218,9 @@ export const runTexts = {
     failedText: 'The evidence did not load, so nothing was verified.',
     unreadable: 'The server’s response is not in an evidence format that this page can read.',
     limits: 'What this does not prove',
+    warning: 'Warning',
+    pastRules: (releases: readonly string[]) =>
+      `The run follows the rules of release ${releases.join(' and ')}. This version gives another result for the same input.`,
     took: (ms: number) => `${ms}\u00a0ms`,
     more: (count: number) => `${count} more checks passed`,
     notReached: {

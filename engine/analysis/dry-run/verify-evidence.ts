@@ -41,6 +41,8 @@ export interface Verification {
   signers?: SignerSummary
   /** Present if valid evidence needed the rules of past releases, such as `0.2.0 (48f47810)`. */
   releases?: string[]
+  /** Present if steps of a valid run doubted their input, such as a row that may be a total. Each starts with the step’s id. */
+  warnings?: string[]
   /** Set if the check failed because the file has a brick version or a field that this version lacks. */
   needsUpgrade?: true
 }
@@ -120,7 +122,17 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
   })
   if (!bundleOk || !bundle || !catalogue) return failed()
   const pastRules = pastRulesOf(bundle, catalogue)
-  const replay: Replay = { evidence, catalogue, pastRules, needed: new Set(), bundle, agreement: null, again: new Map(), tail: null }
+  const replay: Replay = {
+    evidence,
+    catalogue,
+    pastRules,
+    needed: new Set(),
+    warnings: new Map(),
+    bundle,
+    agreement: null,
+    again: new Map(),
+    tail: null,
+  }
   const steps: Step[] = [
     ['owner', checkOwner],
     ['trigger', checkTrigger],
@@ -139,6 +151,7 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
     checks,
     ...(isSecondGeneration(evidence) && { signers: summarizeSigners(replay) }),
     ...(replay.needed.size > 0 && { releases: [...replay.needed].map(describeRelease) }),
+    ...(replay.warnings.size > 0 && { warnings: [...replay.warnings].map(([step, warning]) => `${step}: ${warning}`) }),
     replay,
   }
 }

@@ -35,7 +35,7 @@ An ipfs:// or ar:// address is fetched first, and its content is verified agains
 --gateway  A gateway to fetch from. Repeat it for up to 5, which are tried in order. The default is
            PHAT_IPFS_GATEWAY for IPFS, and PHAT_ARWEAVE_GATEWAY or https://arweave.net for Arweave.
 --timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
---json     Print {ok, checks}, and failure, bundle, source, releases or needsUpgrade where they apply.
+--json     Print {ok, checks}, and failure, bundle, source, releases, warnings or needsUpgrade where they apply.
 
 Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
 2: the address or a gateway is invalid, or no IPFS gateway is set.
@@ -44,8 +44,8 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const input = onlyFile(positionals, 'evidence file')
     const { bytes, source } = await readInput(input, values)
-    const { ok, checks, signers, failure, bundle, releases, needsUpgrade } = await verifyBytes(input, bytes)
-    if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, needsUpgrade }))
+    const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade } = await verifyBytes(input, bytes)
+    if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, warnings, needsUpgrade }))
     else {
       const lines = [
         ...(source ? sourceLines(source) : []),
@@ -57,6 +57,7 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
               `note  The run needs the rules of release ${releases.join(' and ')}. This version gives its bricks other results on these inputs.`,
             ]
           : []),
+        ...(warnings ?? []).map((warning) => `note  Warning of ${warning}`),
         ...(failure ? [`note  The file states that the run ended as ${failure.end}: ${failure.reason}`] : []),
       ]
       for (const line of lines) console.log(oneLine(line))

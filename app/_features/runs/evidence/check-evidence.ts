@@ -26,6 +26,9 @@ export interface EvidenceVerdict {
   lines: EvidenceLine[]
   /** Present for valid evidence of a second-generation deployment. */
   signers?: SignerSummary | undefined
+  /** The past releases whose rules the run needs, and its steps’ doubts about their input. */
+  releases?: string[] | undefined
+  warnings?: string[] | undefined
   bytes: number
   tookMs: number
 }
@@ -38,7 +41,7 @@ export async function checkEvidence(text: string, view: RunView, now: () => numb
   const startedMs = now()
   const bytes = new TextEncoder().encode(text).length
   const input = readJson(text)
-  const { ok, checks, signers } = await verifyEvidence(input, catalogueOf(bricks))
+  const { ok, checks, signers, releases, warnings } = await verifyEvidence(input, catalogueOf(bricks))
   const lines: EvidenceLine[] = [...checks]
   const parsed = evidenceSchema.safeParse(input)
   if (ok && parsed.success) {
@@ -50,7 +53,7 @@ export async function checkEvidence(text: string, view: RunView, now: () => numb
       detail: mismatch ?? `${view.events.length} events`,
     })
   }
-  return { ok: lines.every((line) => line.ok), lines, signers, bytes, tookMs: Math.round(now() - startedMs) }
+  return { ok: lines.every((line) => line.ok), lines, signers, releases, warnings, bytes, tookMs: Math.round(now() - startedMs) }
 }
 
 function readJson(text: string): unknown {

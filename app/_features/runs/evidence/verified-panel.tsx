@@ -1,4 +1,4 @@
-import { Check, Minus, X } from 'lucide-react'
+import { Check, Minus, TriangleAlert, X } from 'lucide-react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
 import { shortenId } from '@/app/_ui/format'
@@ -51,7 +51,7 @@ function Body({ verified }: { verified: Verified }) {
         </Button>
       </div>
     )
-  const { lines, ok, signers } = verified.verdict
+  const { lines, ok, signers, releases, warnings = [] } = verified.verdict
   const first = PRIMARY_CHECKS.flatMap((id) => lines.find((line) => line.id === id) ?? [])
   const rest = lines.filter(({ id }) => !PRIMARY_CHECKS.includes(id))
   const failed = lines.filter((line) => !line.ok)
@@ -68,6 +68,13 @@ function Body({ verified }: { verified: Verified }) {
           </li>
         ))}
       </ul>
+      {ok &&
+        [...(releases ? [texts.pastRules(releases)] : []), ...warnings].map((note) => (
+          <p key={note} className="flex gap-2 py-1 text-ink-2 text-xs">
+            <TriangleAlert size={14} role="img" aria-label={texts.warning} className="mt-px shrink-0 text-warn" />
+            <span className="min-w-0 break-words">{note}</span>
+          </p>
+        ))}
       {ok && signers && <Signers signers={signers} />}
       {ok && rest.length > 0 && (
         <details className="mt-1 text-xs">

@@ -35,6 +35,7 @@ test('verifies the real evidence of a total that 48f47810 read by its position, 
   const verification = await verifyEvidence(reserves, catalogue)
   expect(verification.ok).toBe(true)
   expect(verification.releases).toBeUndefined()
+  expect(verification.warnings).toEqual([expect.stringContaining('“Total reserves 1250000”) is read as data')])
 })
 
 test('names the release whose rules the members needed', async () => {

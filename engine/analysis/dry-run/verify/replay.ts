@@ -51,6 +51,8 @@ export interface Replay {
   pastRules: readonly PastRules[]
   /** The past releases whose rules a check needed. */
   needed: Set<PastRelease>
+  /** Step → its first warning in the replay of a member. */
+  warnings: Map<string, string>
   bundle: Bundle
   agreement: Agreement | null
   /** Member → the values recomputed from its recorded exchanges. */

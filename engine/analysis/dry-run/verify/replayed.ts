@@ -1,9 +1,11 @@
 import { canonicalJson, type PastRelease } from '../../../../bricks/kit'
+import { splitReason } from '../../../../bricks/kit/warning'
 import { agreeOn } from '../../../protocol/agree/agree-on'
 import { evaluateSigned } from '../../../protocol/attest/evaluate-signed'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import { quorumOf } from '../../../protocol/committee/committee'
 import { termsNonceOf } from '../../../protocol/deploy/terms'
+import type { StepTrace } from '../../../protocol/evaluate/trace'
 import { replayExchanges } from '../../../protocol/observe/exchanges'
 import { observe } from '../../../protocol/observe/observe'
 import { ALREADY_ANSWERED, type Evidence, isSecondGeneration, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
@@ -61,7 +63,8 @@ export async function checkReplay(replay: Replay): Promise<string> {
   const divergentOutliers: string[] = []
   for (const recorded of evidence.observations) {
     const { body } = recorded.observation
-    const { values, release } = await replayMember(replay, recorded)
+    const { values, traces, release } = await replayMember(replay, recorded)
+    if (inliers.has(body.worker)) keepWarnings(replay, traces)
     replay.again.set(body.worker, values)
     if (release) {
       replay.needed.add(release)
@@ -87,7 +90,7 @@ async function replayMember(
   { evidence, bundle, catalogue, pastRules }: Replay,
   { observation: { body }, exchanges }: Evidence['observations'][number],
 ) {
-  const valuesWith = async (bricks: Catalogue) => {
+  const observeWith = async (bricks: Catalogue) => {
     const again = await observe({
       bundle,
       catalogue: bricks,
@@ -99,14 +102,24 @@ async function replayMember(
       nowMs: body.observedAtMs,
       http: replayExchanges(exchanges),
     })
-    return again.body.values
+    return { values: again.body.values, traces: again.traces }
   }
   const signed = canonicalJson(body.values)
-  const values = await valuesWith(catalogue)
-  if (canonicalJson(values) !== signed)
-    for (const { release, catalogue: past } of pastRules)
-      if (canonicalJson(await valuesWith(past)) === signed) return { values: body.values, release }
-  return { values }
+  const today = await observeWith(catalogue)
+  if (canonicalJson(today.values) !== signed)
+    for (const { release, catalogue: bricks } of pastRules) {
+      const past = await observeWith(bricks)
+      if (canonicalJson(past.values) === signed) return { ...past, release }
+    }
+  return { ...today, release: undefined }
+}
+
+/** Keeps the steps’ doubts about their inputs. Nobody signs those, so a run stores none and only its replay shows them. */
+function keepWarnings({ warnings }: Replay, traces: Readonly<Record<string, StepTrace>>): void {
+  for (const [step, { state, reason = '' }] of Object.entries(traces)) {
+    const { warning } = splitReason(state === 'ok' ? reason : '')
+    if (warning && !warnings.has(step)) warnings.set(step, warning)
+  }
 }
 
 /** Checks that the agreement produces exactly the recorded reports. */
@@ -152,6 +165,7 @@ export async function checkReports(replay: Replay): Promise<string> {
   checkSettlements(replay, tail)
   if (evidence.reports.length !== tail.reports.length)
     throwDifference(`The file has ${evidence.reports.length} reports, but the observations give ${tail.reports.length}.`)
+  keepWarnings(replay, tail.traces)
   return tail.reports.length === 0 ? tail.reason : tail.reports.map(({ digest }) => digest).join(', ')
 }
 
