@@ -38,6 +38,19 @@ test('verifies the real evidence of a total that 48f47810 read by its position, 
   expect(verification.warnings).toEqual([expect.stringContaining('“Total reserves 1250000”) is read as data')])
 })
 
+test('shows no warning that only a faulty minority’s recordings give', async () => {
+  const graph = graphSchema.parse({
+    ...feed,
+    nodes: feed.nodes.map((one) => (one.id === 'pick' ? { ...one, config: { path: '$[*]', take: 'last' } } : one)),
+  })
+  const warningsIf = async (members: number) => {
+    const answer = ({ index }) => (index < members ? '[5,-999]' : '[-998,-1000,-999]')
+    return (await verifyEvidence(await makeEvidence({}, undefined, { graph, answer }), catalogue)).warnings
+  }
+  expect(await warningsIf(2)).toBeUndefined()
+  expect(await warningsIf(3)).toEqual([expect.stringContaining('-999')])
+})
+
 test('names the release whose rules the members needed', async () => {
   const evidence = await makeEvidence({}, undefined, { ...fillValue, releases: everyMember('50df2656') })
   const { ok, checks, releases } = await verifyEvidence(evidence, catalogue)

@@ -51,7 +51,7 @@ export interface Replay {
   pastRules: readonly PastRules[]
   /** The past releases whose rules a check needed. */
   needed: Set<PastRelease>
-  /** Step → its first warning in the replay of a member. */
+  /** Step → its warning in the replay. */
   warnings: Map<string, string>
   bundle: Bundle
   agreement: Agreement | null

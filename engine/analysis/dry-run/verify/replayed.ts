@@ -1,5 +1,4 @@
 import { canonicalJson, type PastRelease } from '../../../../bricks/kit'
-import { splitReason } from '../../../../bricks/kit/warning'
 import { agreeOn } from '../../../protocol/agree/agree-on'
 import { evaluateSigned } from '../../../protocol/attest/evaluate-signed'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -13,6 +12,7 @@ import { labelIn } from '../../../protocol/record/evidence-members'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
 import { underRulesOf } from './past-rules'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference } from './replay'
+import { keepWarnings } from './step-warnings'
 
 /** Checks that the observations produce the recorded agreement. */
 export function checkAgreement(replay: Replay): string {
@@ -59,12 +59,13 @@ export async function checkReplay(replay: Replay): Promise<string> {
   const { f } = quorumOf(evidence.committee.members.length)
   let equal = 0
   const equalByRelease = new Map<PastRelease, number>()
+  const inlierTraces: Record<string, StepTrace>[] = []
   const divergentInliers: string[] = []
   const divergentOutliers: string[] = []
   for (const recorded of evidence.observations) {
     const { body } = recorded.observation
     const { values, traces, release } = await replayMember(replay, recorded)
-    if (inliers.has(body.worker)) keepWarnings(replay, traces)
+    if (inliers.has(body.worker)) inlierTraces.push(traces)
     replay.again.set(body.worker, values)
     if (release) {
       replay.needed.add(release)
@@ -75,6 +76,7 @@ export async function checkReplay(replay: Replay): Promise<string> {
     else if (!inliers.has(body.worker)) divergentOutliers.push(label)
     else if (divergentInliers.push(label) > f) assertEqual(`The values of ${label}`, body.values, values)
   }
+  keepWarnings(replay, inlierTraces, f)
   const describeDivergent = (who: string[], what: string) =>
     who.length === 0 ? [] : [`${who.join(', ')} reported values that differ from their recordings, ${what}`]
   return [
@@ -112,14 +114,6 @@ async function replayMember(
       if (canonicalJson(past.values) === signed) return { ...past, release }
     }
   return { ...today, release: undefined }
-}
-
-/** Keeps the steps’ doubts about their inputs. Nobody signs those, so a run stores none and only its replay shows them. */
-function keepWarnings({ warnings }: Replay, traces: Readonly<Record<string, StepTrace>>): void {
-  for (const [step, { state, reason = '' }] of Object.entries(traces)) {
-    const { warning } = splitReason(state === 'ok' ? reason : '')
-    if (warning && !warnings.has(step)) warnings.set(step, warning)
-  }
 }
 
 /** Checks that the agreement produces exactly the recorded reports. */
@@ -165,7 +159,7 @@ export async function checkReports(replay: Replay): Promise<string> {
   checkSettlements(replay, tail)
   if (evidence.reports.length !== tail.reports.length)
     throwDifference(`The file has ${evidence.reports.length} reports, but the observations give ${tail.reports.length}.`)
-  keepWarnings(replay, tail.traces)
+  keepWarnings(replay, [tail.traces], 0)
   return tail.reports.length === 0 ? tail.reason : tail.reports.map(({ digest }) => digest).join(', ')
 }
 
