@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import packageJson from '../../../package.json'
+import packageJson from '../../../package.json' with { type: 'json' }
 import type { OperatorRuns } from '../../adapters/prisma/store'
 import type { OpenPool, OperatorRecord, PoolSnapshot, StoredOperator } from '../../interfaces'
 import { type Operator, operatorSchema } from '../../protocol/deploy/act'
