@@ -9,15 +9,21 @@ afterAll(() => transport.close())
 
 test('a node that cannot recover gets no recall, and gets it once it polls as a newer version', async () => {
   const signer = await transport.addOperator()
-  const handle = vi.fn(async () => ({ result: { deployments: [], next: null } }))
   const nodes = transport.openNodes()
   const { task } = taskFor(signer)
-  const { stop } = await transport.connect(signer, handle)
-  await expect(nodes.recall(task)).rejects.toMatchObject({ code: 'node_task_invalid', remedy: expect.stringContaining('must upgrade') })
-  expect(handle).not.toHaveBeenCalled()
-  await stop()
+  // These polls do not wait, so none of the older version is still open when the second recall is stored.
+  const received: { id: string; method: string }[] = []
+  const poll = async (change?: object) => received.push(...(await transport.poll(signer, change)).tasks)
+  const refused = vi.fn()
+  nodes.recall(task).catch(refused)
+  await expect.poll(() => poll().then(() => refused.mock.calls), { interval: 200 }).toHaveLength(1)
+  expect(refused.mock.calls[0][0]).toMatchObject({ code: 'node_task_invalid', remedy: expect.stringContaining('must upgrade') })
+  expect(received).toEqual([])
+
   const recalled = nodes.recall(task)
-  await transport.connect(signer, handle, { about: () => ({ ...about, features: ['call-only-chains'] }) })
+  const upgraded = { about: { ...about, features: ['call-only-chains'] } }
+  await expect.poll(() => poll(upgraded), { interval: 200 }).toBe(1)
+  await transport.send(signer, 'answer', { id: received[0].id, result: { deployments: [], next: null } })
   expect(await recalled).toEqual({ deployments: [], next: null })
 })
 
