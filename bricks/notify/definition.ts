@@ -26,6 +26,12 @@ const SETTING_CONDITIONS = {
   subject: EMAIL,
 }
 
+/** Says how the versions before 4 differ in what they count as sent. */
+export const describeUnconfirmed = ({ channel }: NotifyConfig): string | undefined =>
+  channel === 'discord'
+    ? 'This version counts a message as sent before Discord has stored it, so a lost message goes unnoticed; version 4 waits for Discord’s confirmation.'
+    : undefined
+
 /** Defines one version of the brick, with that version’s way of composing a message. */
 export const defineNotify = (version: number, compose: Compose) =>
   defineBrick({
@@ -69,7 +75,7 @@ export const defineNotify = (version: number, compose: Compose) =>
       context.explain(`To ${destinationHost(context.config)}, once it is agreed: ${compose(context).preview}`)
       return {}
     },
-    effect: { perform: (context) => send(context, compose(context)) },
+    effect: { perform: (context) => send(context, compose(context), { waitsForDiscord: version >= 4 }) },
   })
 
 /** Returns the input names that the templates use. A message without placeholders is wired only through its `run` port. */

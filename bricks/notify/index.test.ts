@@ -5,6 +5,7 @@ import notify from '.'
 import type { NotifyConfig } from './config'
 import v1 from './v1'
 
+const DISCORD_MESSAGE = '{"type":0,"content":"Hi","flags":0,"id":"1322944010853646398","channel_id":"9","webhook_id":"123"}'
 const codes = (config: object) => notify.check?.({ config: notify.config.parse(config), inputs: {} }).map(({ code }) => code)
 const mail = () => {
   const sent: Parameters<Host['mail']['send']>[0][] = []
@@ -18,7 +19,7 @@ const mail = () => {
 async function perform(
   config: object,
   more: Partial<EffectContext<NotifyConfig, 'http' | 'mail'>> = {},
-  answer: Parameters<typeof fakeHttp>[0] = () => ({}),
+  answer: Parameters<typeof fakeHttp>[0] = () => ({ body: DISCORD_MESSAGE }),
   brick: Brick = notify,
 ) {
   const { http, asked } = fakeHttp(answer)
@@ -94,6 +95,25 @@ it('speaks to each service as it wants to be spoken to', async () => {
   expect(sent).toMatchObject([
     { server: 'smtp.example.com:587', password: '{secret:SMTP_PASSWORD}', subject: 'Now 1999.25', messageId: '<abc@phat-bricks.invalid>' },
   ])
+})
+
+it('waits for Discord to store the message, and keeps the other parameters of the URL', async () => {
+  const url = 'https://discord.com/api/webhooks/123/{secret:HOOK}'
+  for (const [given, sent] of [
+    ['', '?wait=true'],
+    ['?thread_id={secret:THREAD}', '?thread_id={secret:THREAD}&wait=true'],
+    ['?wait=false&thread_id=5#top', '?thread_id=5&wait=true'],
+  ])
+    expect((await perform({ channel: 'discord', url: url + given })).asked).toMatchObject([{ url: url + sent }])
+  await expect(perform({ channel: 'discord', url }, {}, () => ({ status: 204 }))).rejects.toMatchObject({ code: 'notify_refused' })
+})
+
+it('offers the newest version to every earlier one that posts to Discord', () => {
+  const differing = (channel: string) =>
+    notify.earlier
+      .filter(({ config, replaced }) => replaced.differs(config.parse({ channel, message: 'Hi' })))
+      .map(({ version }) => version)
+  expect([differing('discord'), differing('slack')]).toEqual([[1, 2, 3], []])
 })
 
 it('says why it was not taken', async () => {

@@ -1,6 +1,9 @@
-import { requireExamples } from '../kit'
 import { compose } from './compose'
-import { defineNotify } from './definition'
+import { defineNotify, describeUnconfirmed } from './definition'
 import v1 from './v1'
 
-export default requireExamples({ ...defineNotify(2, compose), earlier: [v1] })
+const replaced = { differs: describeUnconfirmed }
+const v2 = { ...defineNotify(2, compose), replaced }
+const v3 = { ...defineNotify(3, compose), refusesExamples: true as const, replaced }
+
+export default { ...defineNotify(4, compose), refusesExamples: true as const, earlier: [v1, v2, v3] }

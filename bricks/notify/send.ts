@@ -6,6 +6,11 @@ import { sendMail } from './send-mail'
 
 type Context = EffectContext<NotifyConfig, 'http' | 'mail'>
 
+/** How a version of the brick sends. With `waitsForDiscord`, only Discord’s reply with the stored message counts as a confirmation. */
+export interface SendRules {
+  waitsForDiscord: boolean
+}
+
 const TELEGRAM = 'api.telegram.org'
 const MAX_REPLY_BYTES = 65_536
 
@@ -27,25 +32,41 @@ export function secretTexts(config: NotifyConfig): string[] {
  * Sends one notification and returns where it went. Retries carry the same idempotency key. @throws {Fault} `notify_refused`, and those of
  * the host.
  */
-export async function send(context: Context, message: Message): Promise<string> {
+export async function send(context: Context, message: Message, rules: SendRules): Promise<string> {
   const { config } = context
-  const caveat = config.channel === 'email' ? await sendMail(context, message) : await sendHttp(context, message)
+  const caveat = config.channel === 'email' ? await sendMail(context, message) : await sendHttp(context, message, rules)
   return [`Sent to ${destinationHost(config)}.`, caveat, message.cutNotice].filter(Boolean).join(' ')
 }
 
 /** Posts a notification, and returns a sentence on what the reply leaves unknown, if anything. */
-async function sendHttp(context: Context, message: Message): Promise<string | undefined> {
+async function sendHttp(context: Context, message: Message, { waitsForDiscord }: SendRules): Promise<string | undefined> {
   const { channel, url } = context.config
   const options = {
     code: 'notify_refused',
     ...(channel === 'webhook' ? { bodyErrors: installationPolicy(context, url) } : { rejectsHtml: true }),
   }
-  const { reply, caveat } = await sendRequest(context.host.http, requestOf(context, message), options)
+  const waits = channel === 'discord' && waitsForDiscord
+  const request = { ...requestOf(context, message), ...(waits && { url: withWait(url) }) }
+  const { reply, caveat } = await sendRequest(context.host.http, request, options)
+  if (waits && !/"id"\s*:\s*"\d+"/.test(reply.body))
+    throw new Fault('notify_refused', 'Discord did not confirm the message.', {
+      remedy: 'Check that the URL is the one that Discord shows for the webhook.',
+    })
   if (channel === 'telegram' && !/"ok"\s*:\s*true/.test(reply.body))
     throw new Fault('notify_refused', 'Telegram did not confirm the message.', {
       remedy: 'Check the chat ID, and that the bot is a member of the chat.',
     })
   return caveat
+}
+
+/**
+ * Adds Discord’s `wait=true`, without which it replies before it has stored the message, and reports no error if storing fails. The URL is
+ * edited as text, because parsing it would escape its secret placeholders.
+ */
+function withWait(url: string): string {
+  const [, path = '', query = ''] = /^([^?#]*)(?:\?([^#]*))?/.exec(url) ?? []
+  const others = query.split('&').filter((pair) => pair !== '' && !/^wait(?:=|$)/.test(pair))
+  return `${path}?${[...others, 'wait=true'].join('&')}`
 }
 
 function requestOf({ config, deployment, run, idempotencyKey, nowMs }: Context, { text }: Message): HttpRequest {

@@ -1,6 +1,6 @@
 import type { Compose } from './compose'
 import type { NotifyConfig } from './config'
-import { defineNotify } from './definition'
+import { defineNotify, describeUnconfirmed } from './definition'
 import { ESCAPES, fillTemplate, placeholdersOf } from './template'
 
 const MAX_LENGTH = 1900
@@ -17,7 +17,8 @@ const compose: Compose = ({ config: { channel, message, subject }, inputs }) => 
 export default {
   ...defineNotify(1, compose),
   replaced: {
-    differs({ channel, message, subject }: NotifyConfig) {
+    differs(config: NotifyConfig) {
+      const { channel, message, subject } = config
       const isEmail = channel === 'email'
       const mayDiffer = isEmail
         ? placeholdersOf(`${message} ${subject}`).length > 0
@@ -25,7 +26,7 @@ export default {
       const cut = isEmail ? 'a subject at 200' : 'a message at 1,900'
       return mayDiffer
         ? `This version prints times as Unix milliseconds and silently cuts ${cut} characters; version 2 prints dates, cuts only at the channel’s own limit, and reports a cut.`
-        : undefined
+        : describeUnconfirmed(config)
     },
   },
 }
