@@ -158,3 +158,4 @@ export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './
 export { type Json, pathIn, valueAt, withValueAt } from './workflow/graph/settings-path'
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './workflow/graph/share'
 export { applyUpgrades, upgradeFixOf } from './workflow/graph/upgrade'
+export { type BrickRename, carryState } from './workflow/upgrade/carry-state'

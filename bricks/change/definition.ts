@@ -64,6 +64,7 @@ export const changeAt = (version: number, rules: Rules) =>
     outputs: ({ inputs }) => ({ moved: 'signal', value: inputs.value ? formatType(inputs.value) : 'decimal', percent: 'decimal' }),
     onward: { aside: ['percent'] },
     stateful: true,
+    withholds: ['value', 'percent'],
     compares: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
     words: ({ percent, windowMs, direction, strict }) =>
       `continue when it ${DIRECTIONS[direction].verb} by ${strict ? 'more than ' : ''}${percent}\u00a0% within ${formatDuration(windowMs)}`,

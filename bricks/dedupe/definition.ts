@@ -53,6 +53,8 @@ export const dedupeAt = (version: 1 | 2) =>
     }),
     onward: { aside: ['isNew'] },
     stateful: true,
+    withholds: ['value'],
+    storedKeys: ({ path, keep }) => ({ input: 'value', format: path, capacity: keep }),
     check: ({ config }) => checkPath(config.path),
     words: ({ path }) => `continue if ${path === '' ? 'it' : path} is new`,
     subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),

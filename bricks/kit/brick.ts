@@ -129,6 +129,16 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   reads?: 'settled'
   /** Set to keep state between runs, through `state` and `remember` in the execute context. */
   stateful?: boolean
+  /**
+   * For stateful bricks that filter values: the data outputs that a run may leave empty. A write that depends on one has no heartbeat.
+   * Signals always count as such outputs.
+   */
+  withholds?: readonly string[]
+  /**
+   * For stateful bricks that store a key for each value of `input`. The keys stop matching if that input or `format` changes, and only
+   * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.
+   */
+  storedKeys?(config: z.output<Schema>): { input: string; format: string; capacity: number }
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
   preventsRepeats?: true
   loop?: LoopEnd<z.output<Schema>>

@@ -112,6 +112,8 @@ export interface DeliverySpec<Config> {
    * @throws {Fault}
    */
   verify(config: Config, input: Value, dueMs: number): string
+  /** Identifies how `verify` derives a key. Two configs with the same format give a message the same key, so it runs only once. */
+  keyFormat(config: Config): string
   /** Returns the response to a handshake request, or undefined for a message that should start a run. @throws {Fault} */
   greet?(config: Config, delivery: Delivery, atMs: number, secret: string | undefined): HandshakeResponse | undefined
   /** Chooses the response to a message that started a run. Defaults to 202 with a description of the run. */

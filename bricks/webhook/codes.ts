@@ -17,6 +17,12 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
     cause: 'The settings of a custom sender use a message ID, but do not say where to find it.',
     remedy: 'Set “Message ID” to a header, or to a body field such as body.id.',
   },
+  id_unused: {
+    title: 'The message ID is not used for deduplication',
+    cause:
+      '“Message ID” is set, but “Deduplicate by” is not ID. By time and body, a retry with a new timestamp starts a second run. By body, two messages with the same body start only one.',
+    remedy: 'Set “Deduplicate by” to ID. An ID in a header should be part of “Signed content”.',
+  },
   id_unsigned: {
     title: 'The message ID is not signed',
     cause:

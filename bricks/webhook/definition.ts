@@ -1,15 +1,16 @@
 import type * as z from 'zod'
-import { type ConfigIssue, defineBrick, Fault, formatDuration } from '../kit'
+import { defineBrick, formatDuration } from '../kit'
+import { checkSettings } from './check-settings'
 import { codes } from './codes'
 import type { WebhookConfig } from './config'
 import { exampleOf } from './example'
 import { greet, isEndpointVerification } from './handshakes'
-import { admitMessage, parseMessage, secretOf, timeOf, usesPublicKey, verify } from './message'
+import { admitMessage, keyFormatOf, parseMessage, secretOf, timeOf, usesPublicKey, verify } from './message'
 import { payloadTypes, readBody, readPayload } from './payload'
 import { SECRET_TOKEN_NAME } from './secret-token'
 import { signSample } from './send'
 import type { BodyForm } from './senders'
-import { publicKeyOf, type Scheme } from './signature'
+import type { Scheme } from './signature'
 import { bodiesOf, senderOf, signingOf } from './signing-settings'
 
 const SCHEME_NAMES: Readonly<Record<Scheme, string>> = { ed25519: 'Ed25519', secp256k1: 'secp256k1', p256: 'P-256', hmac: 'HMAC-SHA256' }
@@ -62,6 +63,7 @@ export const defineWebhook = <Schema extends z.ZodObject>(
         secret: (config) => secretOf(read(config)),
         admit: (config, ...rest) => admitMessage(read(config), ...rest),
         verify: (config, ...rest) => verify(read(config), ...rest),
+        keyFormat: (config) => keyFormatOf(signingOf(read(config))),
         greet: (config, ...rest) => greet(read(config), ...rest),
         // Some senders accept only status 200, and Slack shows the response to a slash command to its users.
         receipt: (config, { headers }) => ({
@@ -112,56 +114,4 @@ function rowsOf(config: WebhookConfig) {
     { label: 'Payload', value: payload === 'json' ? 'JSON' : Object.keys(fields).join(', ') },
     ...(signing.time ? [{ label: 'Time tolerance', value: `up to ${formatDuration(windowMs)}` }] : []),
   ]
-}
-
-function checkSettings(config: WebhookConfig): ConfigIssue[] {
-  const issues: ConfigIssue[] = config.sender === 'own' ? checkCustomSender(config) : []
-  if (config.payload === 'fields' && Object.keys(config.fields).length === 0)
-    issues.push({
-      code: 'no_fields',
-      path: 'fields',
-      message: 'Add the payload’s fields with their types.',
-      fix: { title: 'Output it as JSON', path: 'payload', value: 'json' },
-    })
-  try {
-    readPayload(config, readBody(bodiesOf(config), config.sample))
-  } catch (error) {
-    const { code, message } = Fault.from(error)
-    issues.push({ code, severity: 'warning', path: 'sample', message: `The sample payload is invalid: ${message}` })
-  }
-  return issues
-}
-
-function checkCustomSender(config: WebhookConfig): ConfigIssue[] {
-  const { auth, publicKey, signed, idAt, repeats } = config
-  const issues: ConfigIssue[] = []
-  try {
-    if (auth !== 'hmac') publicKeyOf(auth, publicKey)
-  } catch (error) {
-    const { code, message, remedy } = Fault.from(error)
-    issues.push({ code, path: 'publicKey', message: `${message} ${remedy}` })
-  }
-  const inBody = idAt.startsWith('body.')
-  const signsId = signed.includes('{id}')
-  if (signsId && (idAt === '' || inBody))
-    issues.push({
-      code: 'id_place',
-      path: 'idAt',
-      message: '“Signed content” includes {id}, so set “Message ID” to the header that holds the ID.',
-    })
-  else if (repeats === 'id' && idAt === '')
-    issues.push({
-      code: 'id_place',
-      path: 'idAt',
-      message: 'Duplicates are detected by ID, so set “Message ID” to the header or field that holds it.',
-    })
-  else if (repeats === 'id' && !inBody && !signsId)
-    issues.push({
-      code: 'id_unsigned',
-      severity: auth === 'hmac' ? 'warning' : 'error',
-      path: 'repeats',
-      message: 'The ID header is not signed, so anyone who intercepts a message can replay it with another ID and start a second run.',
-      fix: { title: 'Deduplicate by body', path: 'repeats', value: 'body' },
-    })
-  return issues
 }

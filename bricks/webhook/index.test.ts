@@ -176,6 +176,17 @@ describe('a sender of your own', () => {
     expect(codeOf(() => delivery.admit(config, { headers, body: '{}' }, nowMs, 'ab12'))).toBe('none')
     expect(codeOf(() => delivery.admit(config, { headers, body: '{}' }, nowMs, 'no hex'))).toBe('webhook_secret')
   })
+  it('is warned about an id that is not used for deduplication, with a fix that compiles', () => {
+    const withKey = { auth: 'ed25519', publicKey: pem(pairs.ed25519) }
+    const fixOf = (settings: object) =>
+      webhook.check?.({ config: webhook.config.parse(settings), inputs: {} }).find(({ code }) => code === 'id_unused')?.fix
+    for (const settings of [{ idAt: 'body.id' }, { idAt: 'body.id', repeats: 'body' }, { idAt: 'x-id', signed: '{id}.{time}.{body}' }])
+      expect(fixOf({ ...withKey, ...settings })).toMatchObject({ path: 'repeats', value: 'id' })
+    expect(fixOf({ ...withKey, idAt: 'x-id' })).toMatchObject({ path: 'idAt', value: '' })
+    expect(issues({ idAt: 'body.id' })).toEqual(['id_unused warning'])
+    expect(issues({ idAt: 'x-id', signed: '{id}.{body}', repeats: 'body' })).toEqual([])
+    expect(issues({ sender: 'github', idAt: 'body.id' })).toEqual([])
+  })
   it('is not believed about an id that it does not sign', () => {
     const publicKey = pem(pairs.ed25519)
     expect(issues({ idAt: 'x-id', repeats: 'id' })).toEqual(['id_unsigned warning'])

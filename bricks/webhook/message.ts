@@ -133,6 +133,13 @@ function deduplicationKeyOf(signing: Signing, parts: SignedParts, json: Json): s
   return deduplicationKey(repeats === 'body' ? encoder.encode(parts.body) : signedBytes(signing, parts))
 }
 
+/** Describes the parts of a message from which `deduplicationKeyOf` derives its key. */
+export function keyFormatOf({ repeats, signed, id }: Signing): string {
+  const idLocation = !id ? '' : 'path' in id ? `body.${id.path.join('.')}` : id.headers[0]
+  if (repeats === 'id') return `id ${idLocation}`
+  return repeats === 'time' ? `signed ${signed.replaceAll('{id}', `{${idLocation}}`)}` : repeats
+}
+
 function withoutNul(body: string): string {
   if (!body.includes('\u0000') && !body.includes('\\u0000')) return body
   throw new Fault('webhook_payload', 'The message contains a NUL character, which is not allowed.', {

@@ -136,3 +136,10 @@ it('names no stateFrom in a changeover', () => {
     committee: { operators },
   })
 })
+
+it('signs an upgrade that may repeat calls only once its warning is confirmed', () => {
+  const warning = { code: 'state_discarded', message: 'Calls may be repeated.', remedy: '', needsConfirmation: true as const }
+  const options = { running: runningTerms, quote: { warnings: [warning] } }
+  expect(draft({}, options)).toMatch(/may repeat calls/)
+  expect(draft({ confirmed: [warning.message] }, options)).toMatchObject({ action: 'upgrade' })
+})

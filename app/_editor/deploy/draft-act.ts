@@ -20,6 +20,7 @@ import type { OfferedChain } from './chain-terms'
 import { availableStake, type DeployForm, readTerms } from './deploy-form'
 import { feedTexts } from './feed-texts'
 import { operatorTexts } from './operator-texts'
+import { mayRepeatCalls } from './state-warnings'
 import { deployTexts } from './texts'
 
 interface ActInput {
@@ -62,7 +63,8 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
   const unconfirmedWarning = quote.warnings.find(({ needsConfirmation, message }) => needsConfirmation && !form.confirmed.includes(message))
   if (unconfirmedWarning) {
     const chain = chains.find(({ id }) => id === unconfirmedWarning.chain)
-    return { ok: false, missing: chain ? feedTexts.undecided(chain.name) : deployTexts.demoUnconfirmed }
+    const general = mayRepeatCalls(unconfirmedWarning) ? deployTexts.repeatsUnconfirmed : deployTexts.demoUnconfirmed
+    return { ok: false, missing: chain ? feedTexts.undecided(chain.name) : general }
   }
   const common = {
     text: { version: generation === 2 ? (3 as const) : (2 as const), name: deployedName(graph), address: account.address },

@@ -56,6 +56,8 @@ export interface DeploySheetProps {
   dryRun?: DryRunControl
   /** Gives the workflow the name that it was deployed under, if the sheet asked for one. */
   onRename?: (name: string) => void
+  /** Replaces the workflow with one in which a warning is resolved. Absent outside the editor. */
+  onEdit?: (graph: Graph) => void
   /** Opens the stress test’s findings. Absent outside the editor, where no guard can be added. */
   onOpenStressTest?: () => void
   /** Applies a setting that was picked in a backtest. Absent outside the editor, where the sheet offers no backtest. */
@@ -121,7 +123,7 @@ export function FormSheet(props: FormSheetProps) {
           {quoteProblem && <DeployError problem={quoteProblem} onRetry={deploying.refresh} />}
           <PurposeSection purpose={purpose} feeds={quote?.change?.feeds} />
           {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}
-          <WarningsSection {...policy} graph={graph} diagnostics={diagnostics} />
+          <WarningsSection {...policy} graph={graph} diagnostics={diagnostics} onEdit={props.onEdit} />
           {isReplacing && (
             <SheetSection title={operatorTexts.replace}>
               <p className="text-ink-2 text-xs">{operatorTexts.replaceHow}</p>

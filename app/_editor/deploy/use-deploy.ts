@@ -14,6 +14,7 @@ import { type DeployForm, generationFor, initialForm, mayRewindState, readCommit
 import { draftAct } from './draft-act'
 import { startFirstRun, startsFirstRun, waitsForSchedule } from './first-run'
 import { operatorTexts } from './operator-texts'
+import { withoutStateWarnings } from './state-warnings'
 import { withPlaceholderController } from './substrate/substrate-terms'
 import { deployTexts } from './texts'
 import { useOperators } from './use-operators'
@@ -89,7 +90,9 @@ export function useDeploy(
           calls,
         }
       : undefined
-  const { quote, isQuoteLoading, problem, refresh } = useQuote(request, directory.fingerprint)
+  const { quote: quoted, isQuoteLoading, problem, refresh } = useQuote(request, directory.fingerprint)
+  const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
+  const quote = quoted && rewindsState ? withoutStateWarnings(quoted) : quoted
   const named = { ...graph, name }
   // A workflow that draws from a real beacon refuses manual runs.
   const isScheduledOnly = compiled?.plan.steps.some(
@@ -173,8 +176,7 @@ export function useDeploy(
       ...(request.chains && { chains: request.chains }),
       committee: request.committee,
       validityMs: form.validityMinutes * 60_000,
-      ...(form.state !== 'keep' &&
-        mayRewindState(form, upgrade?.terms) && { stateFrom: form.state === 'empty' ? 0 : (quote?.stateVersion ?? 0) }),
+      ...(rewindsState && { stateFrom: form.state === 'empty' ? 0 : (quote?.stateVersion ?? 0) }),
     },
     /** Undefined while the targets or the committee are incomplete. */
     quoteRequest: committee && request,

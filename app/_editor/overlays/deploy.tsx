@@ -37,6 +37,10 @@ export function Deploy() {
         commit(rename(history.present, name))
         shell.saveNow()
       }}
+      onEdit={(edited) => {
+        store.getState().commit({ graph: edited })
+        shell.saveNow()
+      }}
       onApplySettings={applySettings}
       onOpenStressTest={() => store.getState().set({ overlay: { kind: 'stress' } })}
     />

@@ -8,7 +8,8 @@ import { installation } from '../installation'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
 import { recoveryWarnings } from './operator-views'
-import { termsWarnings, type Version } from './terms-warnings'
+import { stateWarnings } from './state-warnings'
+import { termsWarnings } from './terms-warnings'
 import { findRevisionOfBundle } from './version-graphs'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']
@@ -97,6 +98,7 @@ async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): P
     'terms' in act
       ? [
           ...termsWarnings({ content: bundle.content, terms: act.terms }, running, await readChainFacts(act.terms)),
+          ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
           ...(await recoveryWarnings(act.terms)),
         ]
       : []
@@ -104,7 +106,7 @@ async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): P
 }
 
 /** The version that an upgrade replaces. An unknown deployment is left for the engine to refuse, which checks the signature first. */
-async function runningVersionOf(act: OwnerAct): Promise<Version | undefined> {
+async function runningVersionOf(act: OwnerAct) {
   if (act.action !== 'upgrade' || (await database().deployment.count({ where: { id: act.deployment } })) === 0) return undefined
   const newest = newestVersionOf(await findDeployment(database(), act.deployment))
   return { content: readBundle(newest.text).content, terms: newest.act.terms }

@@ -27,6 +27,7 @@ import { readChainFacts } from '../deployments/chain-facts'
 import { deliveryOf, findDeployment, newestVersionOf } from '../deployments/deployments'
 import { evmPartOf } from '../deployments/evm-part'
 import { policyViewOf } from '../deployments/policy-view'
+import { stateWarnings } from '../deployments/state-warnings'
 import { viewTargets } from '../deployments/target-views'
 import { termsWarnings } from '../deployments/terms-warnings'
 import { installation } from '../installation'
@@ -131,6 +132,7 @@ export async function quote(
       substrate.substrateCosts.map(async (cost) => ({ ...cost, warnings: [...cost.warnings, ...(await overspentOn(cost.chain))] })),
     ),
   ])
+  const replaced = running ? { content: running.bundle.content, terms: running.terms } : undefined
   return {
     instance,
     bundleId,
@@ -177,7 +179,8 @@ export async function quote(
         terms: before.act.terms,
       },
     warnings: [
-      ...termsWarnings({ content, terms }, running ? { content: running.bundle.content, terms: running.terms } : undefined, chainFacts),
+      ...termsWarnings({ content, terms }, replaced, chainFacts),
+      ...stateWarnings({ content, terms }, replaced),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
       ...(watchQuote?.watch.warnings ?? []),
       ...overspent.flat(),

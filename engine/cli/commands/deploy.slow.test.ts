@@ -13,6 +13,7 @@ import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
 import { type Client, createClient } from '../../sdk/client'
 import { type Graph, withReusables } from '../../workflow/graph/graph'
+import { payoutGraph } from '../../workflow/upgrade/payout.fixture'
 import { type Interceptor, serveApi } from '../deploying/api.fixture'
 import { readKey, type Signer } from '../deploying/read-key'
 import { main } from '../main'
@@ -141,6 +142,29 @@ test('--set fills parameters, and --name gives one file a second deployment', as
   const renamed = await deploy('--set', 'decimals=6', '--name', 'Six', '--deployment', deployment.id, '--abandon-feeds')
   expect(renamed).toMatchObject({ action: 'upgrade', deployment: { id: deployment.id } })
   expect(await deploy('--name', 'Six')).toMatchObject({ code: 3, fault: { code: 'deployment_ambiguous' } })
+})
+
+test('an upgrade that discards state before a call needs --carry-state or --discard-state', async () => {
+  const { name } = graph
+  const deployAs = (id: string, ...args: string[]) => {
+    graph = { ...payoutGraph({ id, nodes: { tick: ['manual'] } }), name }
+    return deploy('--target', `pay=eip155:31337/0x${'11'.repeat(20)}`, ...args)
+  }
+  const { bundleId } = await deployAs('dedupe')
+  const remedy = expect.stringContaining('add --carry-state once=dedupe ')
+  expect(await deployAs('once')).toMatchObject({ code: 3, fault: { code: 'state_discarded', remedy } })
+  expect(await deployAs('once', '--carry-state', 'once=dedupe')).toMatchObject({ code: 0, action: 'none', bundleId })
+  expect(await deployAs('once', '--carry-state', 'once=other')).toMatchObject({ code: 3, fault: { code: 'carry_unfit' } })
+
+  let upgraded: unknown
+  intercept = async (operation, reply) => {
+    const response = await reply()
+    if (operation === 'upgradeDeployment') upgraded = await response.clone().json()
+    return response
+  }
+  expect(await deployAs('once', '--discard-state')).toMatchObject({ code: 0, action: 'upgrade' })
+  expect(upgraded).toMatchObject({ warnings: expect.arrayContaining([expect.objectContaining({ code: 'state_discarded' })]) })
+  expect(await deployAs('guard', '--state-from', 'empty')).toMatchObject({ code: 0, text: expect.not.stringContaining('state_discarded') })
 })
 
 test('a paused deployment stays paused, and a closed one needs --recreate', async () => {

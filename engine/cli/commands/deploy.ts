@@ -7,6 +7,7 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import { withoutPins } from '../../workflow/graph/graph'
+import { type BrickRename, carryState } from '../../workflow/upgrade/carry-state'
 import { type Command, EXIT, onlyFile, UsageError } from '../command'
 import { deployWorkflow } from '../deploying/deploy-workflow'
 import { loadWorkflow, setParameters } from '../deploying/load-workflow'
@@ -14,6 +15,7 @@ import { readId, readOwner, readTermsOverrides, TERMS_OPTIONS } from '../deployi
 import { printOutcome, printPlan } from '../deploying/print-outcome'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { printRehearsal, rehearsePlan } from '../deploying/rehearse-plan'
+import { readRename } from '../deploying/state-options'
 import { connect, REMOTE_OPTIONS } from '../remote'
 import { oneLine } from '../terminal/safe-console'
 import { formatDiagnostic } from './compile'
@@ -27,6 +29,8 @@ const OPTIONS = {
   deployment: { type: 'string' },
   recreate: { type: 'boolean', default: false },
   'abandon-feeds': { type: 'boolean', default: false },
+  'carry-state': { type: 'string', multiple: true },
+  'discard-state': { type: 'boolean', default: false },
   'dry-run': { type: 'boolean', default: false },
   owner: { type: 'string' },
   json: { type: 'boolean', default: false },
@@ -52,6 +56,8 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --deployment ID                upgrade this deployment, whatever its name
   --recreate                     deploy again if the deployment of this name was closed
   --abandon-feeds                allow an upgrade that stops writing a feed
+  --carry-state NEW=OLD          deploy the renamed brick NEW under its former id OLD, so that it keeps its state; repeatable
+  --discard-state                allow an upgrade that discards the state before a call; earlier calls may be repeated
 
 Terms. An upgrade keeps those that you leave out:
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
@@ -68,14 +74,15 @@ Terms. An upgrade keeps those that you leave out:
   --state-from stored|empty|N    let the state go back once, as a last resort; the workflow may repeat what it has done
                                  It signs a new version even if nothing else changes, so keep it out of CI
 
-The installation’s warnings are printed before signing, and do not stop the command. An explicit --controller or --history removes
-the warning about that setting.
+The installation’s warnings are printed before signing. Only an abandoned feed or discarded state stops the command. An explicit
+--controller, --history or --state-from removes the warning about that setting.
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const { json, 'dry-run': isDryRun } = values
     const file = onlyFile(positionals, 'workflow file')
     const choices = readTermsOverrides(values)
+    const renames = (values['carry-state'] ?? []).map(readRename)
     const deploymentId = values.deployment === undefined ? undefined : readId(values.deployment, 'deployment')
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')
     if (values.owner !== undefined && (!isDryRun || values['key-file'] !== undefined))
@@ -87,7 +94,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
     const signer = values.owner === undefined ? await readKey(values) : undefined
     const account = signer ?? accountOf(values.owner ?? '')
 
-    const { graph, bundle, diagnostics } = await compileFile(file, values.set ?? [], values.name)
+    const { graph, bundle, diagnostics } = await compileFile(file, values.set ?? [], values.name, renames)
     if (!json) for (const diagnostic of diagnostics) console.error(oneLine(formatDiagnostic(diagnostic)))
     if (!graph || !bundle) {
       if (json) console.log(JSON.stringify({ ok: false, diagnostics }))
@@ -96,10 +103,11 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
     const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
     const result = await deployWorkflow(
       remote.client,
-      { graph, bundle, account, choices, deploymentId, mayRecreate: values.recreate },
+      { graph, bundle, account, choices, renames, deploymentId, mayRecreate: values.recreate },
       {
         signer: isDryRun ? undefined : signer,
         mayAbandonFeeds: values['abandon-feeds'],
+        mayDiscardState: values['discard-state'],
         onPlan: (plan) => printPlan(plan, subject, json),
       },
     )
@@ -115,12 +123,12 @@ function accountOf(address: string) {
   return { owner, address: addressOf(owner) }
 }
 
-async function compileFile(file: string, settings: readonly string[], name: string | undefined) {
+async function compileFile(file: string, settings: readonly string[], name: string | undefined, renames: readonly BrickRename[]) {
   const loaded = await loadWorkflow(file)
   const filled = loaded.ok ? setParameters(loaded.graph, settings) : loaded
   if (!filled.ok) return { diagnostics: filled.diagnostics }
   // Pinned values may have been fetched with a secret, so they never leave this machine.
-  const graph = withoutPins({ ...filled.graph, name: name?.trim() ?? filled.graph.name })
+  const graph = withoutPins({ ...renames.reduce(carryState, filled.graph), name: name?.trim() ?? filled.graph.name })
   const result = compile(graph, await loadWholeCatalogue(), { deploying: true, allowedHosts: allowedAddresses() })
   const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...(filled.warnings ?? []), ...result.diagnostics]
   return { graph, bundle: result.compiled && makeBundle(result.compiled), diagnostics }

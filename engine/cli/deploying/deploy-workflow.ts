@@ -6,12 +6,15 @@ import { type DeployRequest, type Plan, planDeployment } from './plan-deployment
 import type { Signer } from './read-key'
 import { createSender } from './sender'
 import { withRetries } from './signed-action'
+import { refuseDiscardedState } from './state-options'
 
 export interface DeployOptions {
   /** Undefined for a dry run. */
   signer: Signer | undefined
   /** Whether an upgrade may stop writing a feed. */
   mayAbandonFeeds: boolean
+  /** Whether an upgrade may discard state that guards a call. */
+  mayDiscardState: boolean
   /** Called with each plan before it is applied. */
   onPlan(plan: Plan): void
 }
@@ -20,7 +23,7 @@ export interface DeployOptions {
 export async function deployWorkflow(
   client: Client,
   request: DeployRequest,
-  { signer, mayAbandonFeeds, onPlan }: DeployOptions,
+  { signer, mayAbandonFeeds, mayDiscardState, onPlan }: DeployOptions,
 ): Promise<{ plan: Plan; deployment: Deployment | undefined }> {
   const sender = createSender(client, request.graph)
   const sent = new Map<string, Plan>()
@@ -39,6 +42,7 @@ export async function deployWorkflow(
       throw new Fault('feed_left', `The upgrade was refused, because it would abandon a feed. ${abandonedFeedWarning.message}`, {
         remedy: `${abandonedFeedWarning.remedy} To upgrade anyway, add --abandon-feeds.`,
       })
+    if (!mayDiscardState) refuseDiscardedState(plan.warnings)
     if (!plan.act || !signer) return plan
     const signed = signer.sign(plan.act)
     sent.set(signed.signature, plan)

@@ -6,6 +6,7 @@ import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import type { Client, ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Graph } from '../../workflow/graph/graph'
+import { type BrickRename, checkCarriedState } from '../../workflow/upgrade/carry-state'
 import { buildTerms } from './build-terms'
 import { type Deployment, findDeployment, runningVersion } from './find-deployment'
 import { type Change, listChanges } from './list-changes'
@@ -20,6 +21,8 @@ export interface DeployRequest {
   bundle: Bundle
   account: { owner: OwnerKey; address: string }
   choices: TermsOverrides
+  /** The bricks that `graph` has under their former ids. */
+  renames: readonly BrickRename[]
   deploymentId: string | undefined
   mayRecreate: boolean
 }
@@ -38,7 +41,7 @@ export interface Plan {
 
 /** Works out what a request changes, without changing anything. No bundle id or target in the action comes from the server. */
 export async function planDeployment(client: Client, request: DeployRequest): Promise<Plan> {
-  const { graph, bundle, account, choices, deploymentId, mayRecreate } = request
+  const { graph, bundle, account, choices, renames, deploymentId, mayRecreate } = request
   const { owner, address } = account
   const name = deployedName(graph)
   // The nonce is read first: see withRetries.
@@ -48,6 +51,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
     client.listChains(),
   ])
   const running = deployment && (await runningVersion(deployment))
+  if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
   const built = buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains })
   const changes = listChanges(running, { name, bundle, terms: built })
   const plan = { deployment, signature: running?.signature, terms: built, changes }
@@ -105,5 +109,7 @@ function resolveStateFrom({ stateFrom }: TermsOverrides, stored: number | null):
  * Whether a warning is about a term that the command line set explicitly. The installation cannot tell a default from a choice, so it warns
  * about both.
  */
-const isChosen = ({ code, chain = '' }: Warning, { controllers, keepsAll }: TermsOverrides): boolean =>
-  (code === 'no_controller' && controllers.has(chain)) || (code === 'short_history' && keepsAll.has(chain))
+const isChosen = ({ code, chain = '' }: Warning, { controllers, keepsAll, stateFrom }: TermsOverrides): boolean =>
+  (code === 'state_discarded' && stateFrom !== undefined) ||
+  (code === 'no_controller' && controllers.has(chain)) ||
+  (code === 'short_history' && keepsAll.has(chain))

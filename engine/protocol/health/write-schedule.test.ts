@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { bricks } from '../../../bricks'
+import { graphOf } from '../../analysis/rehearse/record.fixture'
 import { bundleOf, feedGraph, guardedGraph } from '../../runtime/testing/installation.fixture'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
+import { writeGapOf } from '../schedule/write-gap'
 import { maxSkipMsOf } from './write-schedule'
 
 const catalogue = catalogueOf(bricks)
@@ -30,4 +32,17 @@ it('expects a write from a feed that can stop, but not from a keeper', () => {
   const steps = [tail('stop', 'stop'), tail('write', 'feed-write')]
   expect(maxSkipMs(steps)).toBe(0)
   expect(maxSkipMs(steps, { settlements: [{ slot: 0, node: 'write', interface: 'poke()' }] })).toBeNull()
+})
+
+it.each<[Parameters<typeof graphOf>[0], string, boolean]>([
+  [{ b: ['counter', { count: 'sum' }] }, 'a.value>b.value', true],
+  [{ b: ['rate-limit'] }, 'a.value>b.value', false],
+  [{ b: ['dedupe'] }, 'a.value>b.value', false],
+  [{ b: ['change'] }, 'a.value>b.value', false],
+  [{ b: ['counter'], c: ['hysteresis'] }, 'a.value>c.value c.turnedOn>b.reset tick.run>b.run', true],
+  [{ b: ['counter'] }, 'a.reached>b.run', false],
+])('promises a write after a Counter and %j, wired as %s: %s', (nodes, wires, isPromised) => {
+  const all: typeof nodes = { tick: ['interval', { everyMs: 15_000 }], a: ['counter'], write: ['feed-write'], ...nodes }
+  const { content } = bundleOf(graphOf(all, `tick.run>a.run ${wires} b.value>write.value`))
+  expect([maxSkipMsOf(content, catalogue), writeGapOf(content, catalogue, 'write', 0)]).toEqual(isPromised ? [0, 15_000] : [null, null])
 })

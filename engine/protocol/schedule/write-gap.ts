@@ -1,6 +1,7 @@
 import type { BundleContent } from '../../workflow/bundle/bundle'
-import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
+import type { Catalogue } from '../../workflow/compile/resolve'
 import { type Trigger, triggerOf } from './due'
+import { writeSkipsOf } from './write-skip'
 
 /** How many due times are sampled: two months of a daily schedule. */
 const SAMPLED_DUE_TIMES = 60
@@ -12,12 +13,8 @@ const SAMPLED_DUE_TIMES = 60
 export function writeGapOf(content: BundleContent, catalogue: Catalogue, settle: string, nowMs: number): number | null {
   const trigger = triggerOf(content, catalogue)
   const intervalMs = trigger && longestInterval(trigger, nowMs)
-  if (intervalMs === null) return null
-  const stepOf = (id: string | undefined) => content.plan.steps.find((step) => step.id === id)
-  const gate = stepOf(stepOf(settle)?.inputs.run?.node)
-  if (!gate || gate.part === 'trigger') return intervalMs
-  const gateHeartbeat = findBrick(catalogue, gate.brick, gate.version)?.heartbeat?.(gate.config)
-  return gateHeartbeat ? gateHeartbeat.everyMs + intervalMs : null
+  const skipMs = writeSkipsOf(content, catalogue).get(settle)
+  return intervalMs === null || skipMs === undefined ? null : skipMs + intervalMs
 }
 
 /** Returns the longest interval between two due times, or null if no schedule starts the runs. */

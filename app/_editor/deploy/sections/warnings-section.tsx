@@ -7,24 +7,26 @@ import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { bricks } from '@/bricks'
 import { catalogueOf, type Diagnostic, type Graph } from '@/engine/core'
 import { brickTitle } from '../brick-title'
+import { mayRepeatCalls } from '../state-warnings'
 import { deployTexts } from '../texts'
+import { CarryStateButton } from './carry-state-button'
 import type { PolicyProps } from './policy-sections'
 
 const catalogue = catalogueOf(bricks)
+const LISTED_CODES = ['demo_data', 'first_generation', 'untested_chain', 'webhook_limit_capped', 'over_limit', 'node_cannot_recover']
 
 /** The quote’s warnings that this section lists. Each of the others is shown beside the setting that it concerns. */
 export const listedWarnings = (quote: PolicyProps['quote']): DeploymentWarning[] =>
-  quote?.warnings.filter(({ code }) =>
-    ['demo_data', 'first_generation', 'untested_chain', 'webhook_limit_capped', 'over_limit', 'node_cannot_recover'].includes(code),
-  ) ?? []
+  quote?.warnings.filter((warning) => mayRepeatCalls(warning) || LISTED_CODES.includes(warning.code)) ?? []
 
 /** The warnings about the whole deployment, then the compiler’s. Renders nothing if there are none. */
 export function WarningsSection({
   graph,
   diagnostics,
   quote,
+  onEdit,
   ...editing
-}: PolicyProps & { graph: Graph; diagnostics: readonly Diagnostic[] }) {
+}: PolicyProps & { graph: Graph; diagnostics: readonly Diagnostic[]; onEdit?: ((graph: Graph) => void) | undefined }) {
   const warnings = listedWarnings(quote)
   if (warnings.length + diagnostics.length === 0) return null
   const isBlocking = warnings.some(({ needsConfirmation }) => needsConfirmation)
@@ -35,7 +37,12 @@ export function WarningsSection({
           <li key={warning.message}>
             <ToneText tone={warning.needsConfirmation ? 'bad' : 'warn'}>{warning.message}</ToneText>
             <Explanation text={warning.remedy} code={warning.code} />
-            <Confirmation {...editing} warning={warning} label={deployTexts.confirmDemo} />
+            {warning.renamed && onEdit && <CarryStateButton graph={graph} rename={warning.renamed} onEdit={onEdit} />}
+            <Confirmation
+              {...editing}
+              warning={warning}
+              label={mayRepeatCalls(warning) ? deployTexts.confirmRepeats : deployTexts.confirmDemo}
+            />
           </li>
         ))}
         {diagnostics.map(({ node, inside, code, path, port, message }) => (

@@ -229,6 +229,25 @@ export const ownerCodes: CodeGroup = {
         'A feed’s address is derived from its deployment, brick, decimals and description, and in the second generation also from its first controller and its history. The new version changes one of them, so it writes to a new feed, and the old feed keeps its last value.',
       remedy: 'Give the new address to the old feed’s consumers, or undo the change. For a different pair, create a new deployment.',
     },
+    state_discarded: {
+      title: 'The upgrade discards state that guards a call',
+      cause:
+        'State is stored under its brick’s id. It is lost if the brick is renamed, removed or replaced, if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made.',
+      remedy:
+        'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or confirm it in the sheet or with --discard-state.',
+    },
+    deduplication_changed: {
+      title: 'The upgrade changes how duplicate messages are detected',
+      cause:
+        'The Webhook of the new version gives messages other keys. A retry of a message that has already run starts a second run, and may repeat its calls.',
+      remedy:
+        'Keep the Webhook’s settings, or upgrade once the queue is empty and the sender has stopped retrying. Confirm it in the deploy sheet or with --discard-state.',
+    },
+    carry_unfit: {
+      title: 'The state cannot be carried over',
+      cause: 'One of the two ids is unknown, they belong to different bricks, or another brick of the workflow has the former id.',
+      remedy: 'Pass --carry-state NEW=OLD with the ids from the refusal. A brick inside a custom brick has its id in the bundle.',
+    },
     feed_not_moved: {
       title: 'The feed has another writer',
       cause:

@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest'
+import { bundleOf } from '@/engine/analysis/rehearse/record.fixture'
+import type { DeploymentTerms, Graph } from '@/engine/core'
+import { payoutGraph, webhookGraph } from '@/engine/workflow/upgrade/payout.fixture'
+import { stateWarnings } from './state-warnings'
+
+const address = `0x${'11'.repeat(20)}` as const
+const version = (graph: Graph, terms: Partial<DeploymentTerms> = {}) => ({
+  content: bundleOf(graph).content,
+  terms: { targets: { pay: [{ chain: 'eip155:1', contract: address }] }, committee: { n: 4, minConfidence: 3 }, ...terms },
+})
+const codesOf = (...versions: Parameters<typeof stateWarnings>) => stateWarnings(...versions).map(({ code }) => code)
+
+it('names the brick and the call, and offers the former id', () => {
+  expect(stateWarnings(version(payoutGraph({ id: 'once' })), version(payoutGraph()))).toMatchObject([
+    {
+      message: 'The Dedupe brick “dedupe” is now “once”, which starts with an empty state. Earlier calls of “pay” may be repeated.',
+      needsConfirmation: true,
+      renamed: { id: 'once', formerId: 'dedupe' },
+    },
+  ])
+})
+
+it('warns about the change to operators, but not about their later versions', () => {
+  const onOperators = version(payoutGraph(), { committee: { operators: [{ name: 'One', address }] } })
+  expect(codesOf(onOperators, version(payoutGraph()))).toEqual(['state_discarded'])
+  expect(codesOf(onOperators, onOperators)).toEqual([])
+})
+
+it('takes stateFrom as the confirmation for state, but not for message keys', () => {
+  expect(codesOf(version(payoutGraph({ id: 'once' }), { stateFrom: 0 }), version(payoutGraph()))).toEqual([])
+  expect(codesOf(version(webhookGraph({ repeats: 'body' }), { stateFrom: 0 }), version(webhookGraph()))).toEqual(['deduplication_changed'])
+})
+
+it('counts a Feed write as a call only if its target is no feed', () => {
+  const feed = (id: string) => payoutGraph({ id, nodes: { pay: ['feed-write'] }, wires: `agree.value>${id}.value ${id}.value>pay.value` })
+  const renaming = (target: DeploymentTerms['targets'][string][number]) =>
+    codesOf(version(feed('once'), { targets: { pay: [target] } }), version(feed('dedupe'), { targets: { pay: [target] } }))
+  expect(renaming({ chain: 'eip155:1', contract: 'feed' })).toEqual([])
+  expect(renaming({ chain: 'eip155:1', contract: address, feed: true })).toEqual([])
+  expect(renaming({ chain: 'eip155:1', contract: address })).toEqual(['state_discarded'])
+})

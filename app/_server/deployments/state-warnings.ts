@@ -1,0 +1,83 @@
+import type { DeploymentWarning } from '@/app/_schemas'
+import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
+import { type DiscardedState, listDiscardedState } from '@/engine/server'
+import { catalogue } from '../catalogue'
+
+/** A version of a deployment, signed or not. */
+interface StatefulVersion {
+  content: Pick<BundleContent, 'plan' | 'types' | 'settlements'>
+  terms: Pick<DeploymentTerms, 'targets' | 'committee' | 'stateFrom'>
+}
+
+/**
+ * Warns about each brick whose state an upgrade discards, if that may repeat a call. An owner who signs `stateFrom` has accepted that for
+ * the workflow’s state, which does not include a trigger’s message keys.
+ */
+export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): DeploymentWarning[] {
+  if (!running) return []
+  const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
+  return listDiscardedState(withCalls(running), withCalls(next), catalogue, { isChangeover })
+    .filter(({ cause }) => cause === 'deduplication' || next.terms.stateFrom === undefined)
+    .map(warningOf)
+}
+
+/** A Feed write whose target is a contract of the owner calls that contract. */
+function withCalls({ content, terms }: StatefulVersion) {
+  const withContracts = Object.entries(terms.targets).filter(([, targets]) =>
+    targets.some(({ contract, feed }) => contract !== 'feed' && !feed),
+  )
+  const calls = content.settlements.filter(({ node, feed }) => !feed || withContracts.some(([id]) => id === node))
+  return { content, calls: calls.map(({ node }) => node) }
+}
+
+const titleOf = ({ brick, version }: DiscardedState['step']): string => findBrick(catalogue, brick, version)?.title ?? brick
+
+function warningOf(discarded: DiscardedState): DeploymentWarning {
+  const { step, calls } = discarded
+  const [change, remedy] = explain(discarded)
+  return {
+    code: discarded.cause === 'deduplication' ? 'deduplication_changed' : 'state_discarded',
+    message: `The ${titleOf(step)} brick “${step.id}” ${change}. Earlier calls of ${calls.map((id) => `“${id}”`).join(', ')} may be repeated.`,
+    remedy,
+    needsConfirmation: true,
+    ...(discarded.cause === 'renamed' && { renamed: { id: discarded.newId, formerId: step.id } }),
+  }
+}
+
+const CHECK_SOURCE = 'make sure that the source no longer offers work that is already done'
+
+function explain(discarded: DiscardedState): [change: string, remedy: string] {
+  switch (discarded.cause) {
+    case 'renamed':
+      return [
+        `is now “${discarded.newId}”, which starts with an empty state`,
+        'Carry the state over, which deploys the brick under its former id.',
+      ]
+    case 'removed':
+      return [
+        'is removed, and its state with it',
+        `Keep the brick, or ${CHECK_SOURCE}. If it was only renamed, deploy it with --carry-state NEW=${discarded.step.id}.`,
+      ]
+    case 'replaced':
+      return [`is replaced by ${titleOf(discarded.by)}, which cannot use its state`, `Keep the brick, or ${CHECK_SOURCE}.`]
+    case 'changeover':
+      return [
+        'loses its state in the change to operators',
+        `Operators cannot verify the state of simulated workers, so first ${CHECK_SOURCE}.`,
+      ]
+    case 'keys':
+      return ['identifies values in another way, so its stored keys no longer match', `Keep its settings and version, or ${CHECK_SOURCE}.`]
+    case 'input':
+      return [
+        'gets another input, so its stored keys may no longer match',
+        `Check that the same data still gives the same value, or ${CHECK_SOURCE}.`,
+      ]
+    case 'capacity':
+      return ['stores fewer values, so it forgets the oldest', `Keep its size, or ${CHECK_SOURCE}.`]
+    case 'deduplication':
+      return [
+        'detects duplicates in another way, so a retry of an earlier message starts a new run, and messages that are still queued become open items',
+        'Keep its sender and deduplication settings, or wait until the queue is empty and the sender has stopped retrying.',
+      ]
+  }
+}

@@ -1,0 +1,44 @@
+import { inputPorts } from '../../../bricks/kit'
+import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
+import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
+import type { PortRef } from '../../workflow/graph/graph'
+
+/**
+ * Returns how long each write of a scheduled workflow may be skipped, in ms, by the id of its step: a brick’s heartbeat, or 0 if every run
+ * writes. A write that happens only when a condition holds is left out.
+ */
+export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalogue: Catalogue): Map<string, number> {
+  const steps = new Map(plan.steps.map((step) => [step.id, step]))
+  const brickOf = ({ brick, version }: BundleStep) => findBrick(catalogue, brick, version)
+  const gateOf = ({ inputs }: BundleStep) => {
+    const gate = steps.get(inputs.run?.node ?? '')
+    return gate?.part === 'trigger' ? undefined : gate
+  }
+  const conditional = new Set<string>()
+  function mayBeEmpty({ node, port }: PortRef): boolean {
+    const source = steps.get(node)
+    if (conditional.has(node)) return true
+    return source?.kind === 'state' && (types[`${node}.${port}`] === 'signal' || brickOf(source)?.withholds?.includes(port) === true)
+  }
+  function isConditional(step: BundleStep): boolean {
+    const brick = brickOf(step)
+    // A stateful brick runs without its optional inputs, such as a reset. Other bricks need one of theirs.
+    const ports = brick?.stateful ? inputPorts(brick, step.config) : {}
+    return (
+      gateOf(step) !== undefined || Object.entries(step.inputs).some(([port, from]) => ports[port]?.absent !== 'omit' && mayBeEmpty(from))
+    )
+  }
+  for (const step of plan.steps) if (step.part === 'tail' && isConditional(step)) conditional.add(step.id)
+  const canStop = plan.steps.some((step) => brickOf(step)?.stops)
+
+  const skips = new Map<string, number>()
+  for (const { node, feed } of settlements) {
+    const write = steps.get(node)
+    const gate = write && gateOf(write)
+    const heartbeat = gate && brickOf(gate)?.heartbeat?.(gate.config)
+    if (heartbeat) skips.set(node, heartbeat.everyMs)
+    // A stopped run leaves a feed stale, whereas a keeper stops whenever its contract needs no call.
+    else if (!conditional.has(node) && (feed || !canStop)) skips.set(node, 0)
+  }
+  return skips
+}

@@ -1,0 +1,42 @@
+import { canonicalJson } from '../../../bricks/kit'
+import type { BundleContent, BundleStep } from '../bundle/bundle'
+import type { PortRef } from '../graph/graph'
+import { ownEntryOf } from '../graph/of-node'
+
+type Content = Pick<BundleContent, 'plan' | 'types'>
+
+/** Whether two steps agree on the settings that both have. A newer brick version may add settings. */
+export const hasSameSettings = ({ config: old }: BundleStep, { config: now }: BundleStep): boolean =>
+  Object.entries(old).every(([name, value]) => !Object.hasOwn(now, name) || canonicalJson(value) === canonicalJson(now[name]))
+
+/**
+ * Returns a function that tells whether an input gets the same value from the same data in two versions: it has the same type, and comes
+ * from the same bricks and ports. Step ids do not count. Neither do the settings of bricks that only fetch, agree on or hold back a value,
+ * such as a URL or a timeout.
+ */
+export function compareInputs(running: Content, next: Content): (old: BundleStep, now: BundleStep, port: string) => boolean {
+  const [oldSteps, newSteps] = [running, next].map(({ plan }) => new Map(plan.steps.map((step) => [step.id, step])))
+  // Branches that join again would otherwise be compared once for each path.
+  const compared = new Map<string, boolean>()
+
+  function isSameOutput(was: PortRef | undefined, is: PortRef | undefined): boolean {
+    const [old, now] = [was && oldSteps?.get(was.node), is && newSteps?.get(is.node)]
+    if (!old || !now || was?.port !== is?.port || old.brick !== now.brick) return false
+    const pair = `${old.id} ${now.id}`
+    const isSame = compared.get(pair) ?? isSameStep(old, now)
+    compared.set(pair, isSame)
+    return isSame
+  }
+
+  function isSameStep(old: BundleStep, now: BundleStep): boolean {
+    if (old.kind === 'observe') return true
+    if (old.kind === 'transform' && !hasSameSettings(old, now)) return false
+    const ports = Object.keys({ ...old.inputs, ...now.inputs }).filter((port) => port !== 'run')
+    return ports.every((port) => isSameOutput(ownEntryOf(old.inputs, port), ownEntryOf(now.inputs, port)))
+  }
+
+  return (old, now, port) => {
+    const [was, is] = [ownEntryOf(old.inputs, port), ownEntryOf(now.inputs, port)]
+    return isSameOutput(was, is) && running.types[`${was?.node}.${was?.port}`] === next.types[`${is?.node}.${is?.port}`]
+  }
+}

@@ -1,0 +1,97 @@
+import type { BundleContent, BundleStep } from '../bundle/bundle'
+import { type Catalogue, findBrick } from '../compile/catalogue'
+import { compareInputs, hasSameSettings } from './compare-inputs'
+
+/** One version of a deployment. `calls` are the ids of its steps that write to anything but a feed. */
+export interface VersionSteps {
+  content: Pick<BundleContent, 'plan' | 'types'>
+  calls: readonly string[]
+}
+
+/** Why a step’s state is of no use to the next version. */
+export type StateLoss =
+  /** `newId` is the id of the brick that would continue from this state if it had the step’s id. */
+  | { cause: 'renamed'; newId: string }
+  | { cause: 'replaced'; by: BundleStep }
+  | { cause: 'changeover' | 'removed' | 'keys' | 'input' | 'capacity' | 'deduplication' }
+
+/** A step of the running version whose state is lost, and the calls that may be repeated as a result. */
+export type DiscardedState = StateLoss & { step: BundleStep; calls: string[] }
+
+/**
+ * Lists the state that an upgrade discards and that guards a call in either version. State is stored by step id. A trigger’s state is the
+ * ids of its past runs, which depend on its message keys but not on its step id, and which survive a changeover to operators.
+ *
+ * @example
+ * listDiscardedState(running, next, catalogue, { isChangeover: false })
+ * // => [{ step: { id: 'dedupe', … }, cause: 'renamed', newId: 'once', calls: ['pay'] }]
+ */
+export function listDiscardedState(
+  running: VersionSteps,
+  next: VersionSteps,
+  catalogue: Catalogue,
+  { isChangeover }: { isChangeover: boolean },
+): DiscardedState[] {
+  const [oldSteps, newSteps] = [running.content.plan.steps, next.content.plan.steps]
+  const brickOf = ({ brick, version }: BundleStep) => findBrick(catalogue, brick, version)
+  const isSameInput = compareInputs(running.content, next.content)
+  /** The steps with this step’s brick that the other version does not have under their id. */
+  const unmatched = (steps: BundleStep[], others: BundleStep[], { brick }: BundleStep) =>
+    steps.filter((step) => step.brick === brick && !others.some((other) => other.id === step.id && other.brick === brick))
+
+  function compareKeys(old: BundleStep, now: BundleStep): StateLoss | undefined {
+    const [was, is] = [old, now].map((step) => brickOf(step)?.storedKeys?.(step.config))
+    if (!was || !is) return undefined
+    // A brick version reads the keys of earlier versions, but not those of later ones.
+    if (was.format !== is.format || now.version < old.version) return { cause: 'keys' }
+    if (!isSameInput(old, now, was.input)) return { cause: 'input' }
+    return is.capacity < was.capacity ? { cause: 'capacity' } : undefined
+  }
+
+  /** Finds the renamed step. An ambiguous match is none, because the state of another brick would hold back the wrong calls. */
+  function findRenamed(old: BundleStep): BundleStep | undefined {
+    const [sources, targets] = [unmatched(oldSteps, newSteps, old), unmatched(newSteps, oldSteps, old)]
+    const isUsable = (from: BundleStep, to: BundleStep) => compareKeys(from, to) === undefined
+    const isEqual = (from: BundleStep, to: BundleStep) =>
+      isUsable(from, to) && hasSameSettings(from, to) && Object.keys(from.inputs).every((port) => isSameInput(from, to, port))
+    for (const fits of [isUsable, isEqual]) {
+      const [match, ...others] = targets.filter((to) => fits(old, to))
+      if (match && others.length === 0 && sources.filter((from) => fits(from, match)).length === 1) return match
+    }
+    return undefined
+  }
+
+  function lossOf(old: BundleStep, now: BundleStep | undefined): StateLoss | undefined {
+    if (isChangeover) return { cause: 'changeover' }
+    if (now) return now.brick === old.brick ? compareKeys(old, now) : { cause: 'replaced', by: now }
+    const renamed = findRenamed(old)
+    return renamed ? { cause: 'renamed', newId: renamed.id } : { cause: 'removed' }
+  }
+
+  return oldSteps.flatMap((step): DiscardedState[] => {
+    if (step.kind === 'trigger') {
+      const now = newSteps.find(({ kind }) => kind === 'trigger')
+      const [was, is] = [step, now].map((one) => one && brickOf(one)?.trigger?.delivery?.keyFormat(one.config))
+      const isReset = was !== undefined && is !== undefined && (was !== is || step.brick !== now?.brick)
+      return isReset && next.calls.length > 0 ? [{ step, cause: 'deduplication', calls: [...next.calls] }] : []
+    }
+    const now = newSteps.find(({ id }) => id === step.id)
+    const loss = brickOf(step)?.stateful && lossOf(step, now)
+    if (!loss) return []
+    const successors = now?.brick === step.brick ? [now] : unmatched(newSteps, oldSteps, step)
+    const guardedNow = callsAfter(successors, next, catalogue)
+    const calls = guardedNow.length > 0 ? guardedNow : callsAfter([step], running, catalogue)
+    return calls.length > 0 ? [{ step, ...loss, calls }] : []
+  })
+}
+
+/** Returns the calls that depend on any of these steps. A step that stops the run holds back every call, wired to it or not. */
+function callsAfter(sources: readonly BundleStep[], { content, calls }: VersionSteps, catalogue: Catalogue): string[] {
+  const reached = new Set(sources.map(({ id }) => id))
+  for (const { id, brick, version, inputs } of content.plan.steps) {
+    if (!Object.values(inputs).some(({ node }) => reached.has(node))) continue
+    if (findBrick(catalogue, brick, version)?.stops) return [...calls]
+    reached.add(id)
+  }
+  return calls.filter((id) => reached.has(id))
+}
