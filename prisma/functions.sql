@@ -10,7 +10,33 @@
 --
 -- Postgres does not store the comments above a definition. They are in the migrations that each "Defined in" line names, oldest first.
 
--- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries
+-- Defined in 20261229200000_queues
+CREATE OR REPLACE FUNCTION public.advance_queues(now_ms bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+AS $function$
+DECLARE
+  deployment TEXT := '';
+  first TEXT;
+BEGIN
+  LOOP
+    SELECT "deployment_id", "turn" INTO deployment, first FROM "run" WHERE "deployment_id" > deployment AND "turn" IN ('active', 'waiting')
+      ORDER BY "deployment_id", "turn", "number" LIMIT 1;
+    EXIT WHEN NOT FOUND;
+    CONTINUE WHEN first = 'active';
+    -- The lock keeps out other engines, and `dequeue_deployment`.
+    PERFORM FROM "deployment" WHERE "id" = deployment FOR NO KEY UPDATE SKIP LOCKED;
+    CONTINUE WHEN NOT FOUND;
+    UPDATE "run" SET "turn" = 'active', "wake_ms" = now_ms WHERE "id" = (
+      SELECT "id" FROM "run" WHERE "turn" = 'waiting' AND "id" = (
+        SELECT "id" FROM "run" WHERE "deployment_id" = deployment AND "turn" IN ('active', 'waiting') ORDER BY "turn", "number" LIMIT 1)
+      FOR NO KEY UPDATE SKIP LOCKED);
+  END LOOP;
+END $function$;
+
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues
 CREATE OR REPLACE FUNCTION public.advance_run(change jsonb)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -21,6 +47,7 @@ DECLARE
   ended BIGINT;
   wake BIGINT;
   seq INT;
+  next_turn TEXT;
 BEGIN
   SELECT * INTO current FROM "run" WHERE "id" = change->>'run' FOR UPDATE;
   IF NOT FOUND OR NOT (change->'from' ? current."status") THEN
@@ -119,6 +146,25 @@ BEGIN
       AND NOT EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
     wake := NULL;
   END IF;
+  -- A queued run lets the next one start once it has ended or only retries its effects. An earlier hand-over is in `change`.
+  next_turn := CASE WHEN current."turn" IS NULL THEN NULL WHEN ended IS NOT NULL OR change ? 'retryingSinceMs' THEN 'passed'
+    ELSE COALESCE(change->>'turn', current."turn") END;
+  IF change ? 'openItems' AND (change->'openItems' <> '[]' OR EXISTS (SELECT FROM "open_item" WHERE "run_id" = current."id")) THEN
+    PERFORM set_open_items(current."id", current."deployment_id", current."number", change->'openItems', at_ms);
+  END IF;
+  IF change ? 'supersedes' THEN
+    UPDATE "open_item" SET "closed_ms" = at_ms, "closed_as" = 'superseded' WHERE ("run_id", "slot") IN (
+      SELECT "run_id", "slot" FROM "open_item" WHERE "deployment_id" = current."deployment_id" AND "closed_ms" IS NULL AND "key" IS NOT NULL
+        AND "key" = ANY(ARRAY(SELECT jsonb_array_elements_text(change->'supersedes'))) AND "run_number" < current."number"
+      FOR NO KEY UPDATE SKIP LOCKED);
+  END IF;
+  -- An effect can be given up after its run has ended for another reason.
+  IF current."turn" IS NOT NULL AND ended IS NOT NULL AND COALESCE(change->>'to', current."status") IN ('failed', 'partly_settled') THEN
+    INSERT INTO "open_item" ("run_id", "slot", "deployment_id", "run_number", "kind", "reason", "remedy", "opened_ms")
+      SELECT current."id", -1, current."deployment_id", current."number", 'trigger', "detail", "remedy", at_ms FROM "effect"
+      WHERE "run_id" = current."id" AND "status" = 'failed' ORDER BY "step" LIMIT 1
+      ON CONFLICT DO NOTHING;
+  END IF;
   seq := append_events(current."id", current."last_seq", change->'events', at_ms);
   UPDATE "run" SET
       "status" = COALESCE(change->>'to', "status"),
@@ -128,9 +174,14 @@ BEGIN
       "ended_ms" = ended,
       "retrying_since_ms" = COALESCE((change->>'retryingSinceMs')::bigint, CASE WHEN NOT change ? 'endedMs' THEN "retrying_since_ms" END),
       "wake_ms" = wake,
+      "turn" = next_turn,
+      "version" = COALESCE((change->>'version')::int, "version"),
+      "epoch" = COALESCE((change->>'epoch')::int, "epoch"),
+      "sent_ms" = COALESCE((change#>>'{times,sentMs}')::bigint, "sent_ms"),
+      "report_ms" = COALESCE((change#>>'{times,reportMs}')::bigint, "report_ms"),
       "last_seq" = seq
     WHERE "id" = current."id";
-  IF change ? 'wakeMs' AND wake <= at_ms THEN
+  IF (change ? 'wakeMs' AND wake <= at_ms) OR next_turn <> current."turn" THEN
     PERFORM pg_notify('phat_runs', '');
   END IF;
   RETURN TRUE;
@@ -418,31 +469,52 @@ BEGIN
   RETURN new_runs;
 END $function$;
 
--- Defined in 00000000000000_init, 20261220170000_driven_runs, 20261226032140_effect_retries
+-- Defined in 00000000000000_init, 20261220170000_driven_runs, 20261226032140_effect_retries, 20261229200000_queues
 CREATE OR REPLACE FUNCTION public.create_run(change jsonb)
  RETURNS text
  LANGUAGE plpgsql
 AS $function$
 DECLARE
   next_number INT;
+  own_turn TEXT;
 BEGIN
   PERFORM 1 FROM "deployment" WHERE "id" = change->>'deployment' FOR UPDATE;
   IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" WHERE "deployment_id" = change->>'deployment' AND "ended_ms" IS NULL
       AND "retrying_since_ms" IS NULL AND "trigger_key" <> change->>'triggerKey') THEN
     RETURN 'busy';
   END IF;
+  IF change ? 'retries' THEN
+    PERFORM FROM "open_item" WHERE "run_id" = change#>>'{retries,run}' AND "slot" = (change#>>'{retries,slot}')::int AND "closed_ms" IS NULL
+      FOR NO KEY UPDATE;
+    IF NOT FOUND THEN
+      RETURN 'busy';
+    END IF;
+  END IF;
+  IF change->>'queue' = 'ordered' THEN
+    own_turn := CASE WHEN first_turn(change->>'deployment') IS NULL THEN 'active' ELSE 'waiting' END;
+  ELSIF change ? 'queue' THEN
+    own_turn := 'passed';
+  END IF;
   SELECT COALESCE(MAX("number"), 0) + 1 INTO next_number FROM "run" WHERE "deployment_id" = change->>'deployment';
   INSERT INTO "run" ("id", "number", "deployment_id", "version", "trigger_key", "input", "due_ms", "epoch", "status", "reason", "act",
-      "created_ms", "ended_ms", "wake_ms", "last_seq")
+      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn")
     VALUES (change->>'run', next_number, change->>'deployment', (change->>'version')::int, change->>'triggerKey', change->'input',
       (change->>'dueMs')::bigint, (change->>'epoch')::int, change->>'status', COALESCE(change->>'reason', ''),
       NULLIF(change->'act', 'null'), (change->>'atMs')::bigint, (change->>'endedMs')::bigint,
       -- No clock that is ahead makes a run wait that is not put off.
-      CASE WHEN change->>'endedMs' IS NULL THEN COALESCE((change->>'wakeMs')::bigint, LEAST((change->>'atMs')::bigint, clock_ms())) END,
-      jsonb_array_length(change->'events'))
+      CASE WHEN change->>'endedMs' IS NULL AND own_turn IS DISTINCT FROM 'waiting'
+        THEN COALESCE((change->>'wakeMs')::bigint, LEAST((change->>'atMs')::bigint, clock_ms())) END,
+      jsonb_array_length(change->'events'), own_turn)
     ON CONFLICT ("deployment_id", "trigger_key") DO NOTHING;
   IF NOT FOUND THEN
     RETURN 'exists';
+  END IF;
+  IF change ? 'retries' THEN
+    UPDATE "open_item" SET "closed_ms" = (change->>'atMs')::bigint, "closed_as" = 'retried', "retry_run_id" = change->>'run'
+      WHERE "run_id" = change#>>'{retries,run}' AND "slot" = (change#>>'{retries,slot}')::int;
+  END IF;
+  IF change ? 'openItems' THEN
+    PERFORM set_open_items(change->>'run', change->>'deployment', next_number, change->'openItems', (change->>'atMs')::bigint);
   END IF;
   PERFORM append_events(change->>'run', 0, change->'events', (change->>'atMs')::bigint);
   PERFORM pg_notify('phat_runs', '');
@@ -473,6 +545,18 @@ BEGIN
   END IF;
 END $function$;
 
+-- Defined in 20261229200000_queues
+CREATE OR REPLACE FUNCTION public.first_turn(deployment text)
+ RETURNS text
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+AS $function$
+BEGIN
+  RETURN (SELECT "turn" FROM "run" WHERE "deployment_id" = deployment AND "turn" IN ('active', 'waiting') ORDER BY "turn", "number" LIMIT 1);
+END $function$;
+
 -- Defined in 20261227010000_indexed_claims
 CREATE OR REPLACE FUNCTION public.has_active_run(deployment text)
  RETURNS boolean
@@ -493,6 +577,21 @@ CREATE OR REPLACE FUNCTION public.is_dated_trigger(trigger_key text, due_ms bigi
 AS $function$
   SELECT starts_with(trigger_key, 'act:') OR trigger_key = split_part(trigger_key, ':', 1) || ':' || due_ms::text
 $function$;
+
+-- Defined in 20261229200000_queues
+CREATE OR REPLACE FUNCTION public.is_queue_full(deployment text, max_length integer)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+AS $function$
+BEGIN
+  IF ((SELECT max("number") - min("number") + 1 FROM "run" WHERE "deployment_id" = deployment AND "turn" = 'waiting') >= max_length) IS NOT TRUE THEN
+    RETURN FALSE;
+  END IF;
+  RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "turn" = 'waiting' OFFSET max_length - 1);
+END $function$;
 
 -- Defined in 20261227010000_indexed_claims
 CREATE OR REPLACE FUNCTION public.is_unclaimed(run_id text)
@@ -911,6 +1010,23 @@ BEGIN
   RETURN true;
 END $function$;
 
+-- Defined in 20261229200000_queues
+CREATE OR REPLACE FUNCTION public.set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  DELETE FROM "open_item" WHERE "run_id" = target AND "closed_ms" IS NULL AND NOT items @> jsonb_build_array(jsonb_build_object('slot', "slot"));
+  INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
+      "reason", "remedy", "opened_ms")
+    SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",
+      i."reason", i."remedy", at_ms
+    FROM jsonb_to_recordset(items) AS i("slot" INT, "kind" TEXT, "chain" TEXT, "receiver" TEXT, "validUntilMs" BIGINT, "canRetry" BOOLEAN,
+      "key" TEXT, "reason" TEXT, "remedy" TEXT)
+    ON CONFLICT ("run_id", "slot") DO UPDATE SET "can_retry" = EXCLUDED."can_retry", "key" = EXCLUDED."key", "reason" = EXCLUDED."reason",
+      "remedy" = EXCLUDED."remedy" WHERE kept."closed_ms" IS NULL;
+END $function$;
+
 -- Defined in 20261229051000_deleted_runs
 CREATE OR REPLACE FUNCTION public.skip_deleted_run()
  RETURNS trigger
@@ -930,7 +1046,7 @@ AS $function$
   SELECT LEAST(GREATEST(stake_pha::numeric * 100, 1), 4294967295)::double precision
 $function$;
 
--- Defined in 20261220181000_start_runs, 20261227020000_admission
+-- Defined in 20261220181000_start_runs, 20261227020000_admission, 20261229200000_queues
 CREATE OR REPLACE FUNCTION public.start_run(start jsonb, backlog integer)
  RETURNS text
  LANGUAGE plpgsql
@@ -970,6 +1086,9 @@ BEGIN
     ELSIF owner_runs >= (limits->>'perOwner')::bigint THEN
       RETURN 'owner_limit';
     END IF;
+    IF new_run->>'queue' = 'ordered' AND is_queue_full(target, (limits->>'maxQueue')::int) THEN
+      RETURN 'queue_limit';
+    END IF;
     -- While the backlog is full, each deployment may still have 1% of the limit waiting, so that a flood does not lock out the others.
     IF backlog >= max_backlog THEN
       reserve := (max_backlog + 99) / 100;
@@ -979,11 +1098,7 @@ BEGIN
     END IF;
   END IF;
   outcome := create_run(new_run);
-  IF outcome = 'busy' AND start ? 'otherwise' THEN
-    PERFORM create_run(start->'otherwise');
-    outcome := 'skipped';
-  END IF;
-  IF limits IS NOT NULL AND outcome IN ('created', 'skipped') THEN
+  IF limits IS NOT NULL AND outcome = 'created' THEN
     INSERT INTO "run_count" AS counted ("subject", "minute", "runs") VALUES (own_subject, this_minute, 1), (owner_subject, this_minute, 1)
       ON CONFLICT ("subject", "minute") DO UPDATE SET "runs" = counted."runs" + 1;
     IF own_runs IS NULL THEN
@@ -1193,7 +1308,7 @@ BEGIN
   CLOSE deployments;
 END $function$;
 
--- Defined in 20261221005500_fair_queue, 20261221020300_longest_waiting_first, 20261225045000_first_runs_by_size, 20261227010000_indexed_claims
+-- Defined in 20261221005500_fair_queue, 20261221020300_longest_waiting_first, 20261225045000_first_runs_by_size, 20261227010000_indexed_claims, 20261229200000_queues
 CREATE OR REPLACE FUNCTION public.take_runs(most integer, now_ms bigint, held text[], done jsonb)
  RETURNS SETOF run
  LANGUAGE plpgsql
@@ -1221,6 +1336,8 @@ BEGIN
   IF done <> '[]' THEN
     PERFORM pg_advisory_unlock(hashtextextended(one->>'run', 1)) FROM jsonb_array_elements(done) AS one;
   END IF;
+
+  PERFORM advance_queues(now_ms);
 
   -- The scan goes backwards, because a backlog leaves its dead index entries at the front. Runs of the same millisecond are
   -- returned in the order of their transactions.
@@ -1418,6 +1535,9 @@ CREATE TRIGGER run_publish AFTER UPDATE ON public.run FOR EACH ROW WHEN (((new.e
 
 -- Defined in 20261227010000_indexed_claims
 CREATE TRIGGER run_queue_deployment AFTER INSERT ON public.run FOR EACH ROW WHEN (((new.status = 'due'::text) AND (new.wake_ms IS NOT NULL))) EXECUTE FUNCTION queue_deployment();
+
+-- Defined in 20261229200000_queues
+CREATE TRIGGER run_queue_turn AFTER UPDATE OF turn ON public.run FOR EACH ROW WHEN (((old.turn = 'waiting'::text) AND (new.turn = 'active'::text))) EXECUTE FUNCTION queue_deployment();
 
 -- Defined in 20261226031048_failed_deliveries
 CREATE TRIGGER run_recount AFTER UPDATE ON public.run FOR EACH ROW WHEN ((((old.ended_ms IS NULL) <> (new.ended_ms IS NULL)) AND (('settling'::text = old.status) OR ('settling'::text = new.status)))) EXECUTE FUNCTION recount_run();

@@ -18,7 +18,7 @@ import type { OwnerAct } from '@/engine/core'
 import { LostKeyHint } from './lost-key-hint'
 import { deployTexts } from './texts'
 
-type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer'>
+type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry'>
 
 /** The owner’s actions on a deployment: run now, pause or resume, and close. Each asks the wallet for one signature. */
 export function DeploymentActions({

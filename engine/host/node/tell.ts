@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { systemClock } from '../../adapters/clock/system-clock'
 import { createJournal } from '../../adapters/prisma/journal'
 import { recoverSigner } from '../../adapters/vault/keys'
-import { type OwnerAct, type SignedAct, signedActSchema } from '../../protocol/deploy/act'
+import { type OwnerAct, type SignedAct, signedActSchema, startsRun } from '../../protocol/deploy/act'
 import { notifyNodeOfAct } from '../../runtime/member/recovery/notify'
 import type { NodeFolder } from './folder'
 import { withJournalUrl } from './journal-url'
@@ -24,7 +24,7 @@ function searchActs(value: unknown, depth: number): SignedAct[] {
  */
 export function findActs(document: unknown): SignedAct[] {
   const found = searchActs(document, 0)
-  const acts = new Map(found.filter(({ act }) => act.action !== 'run').map((signed) => [signed.signature, signed]))
+  const acts = new Map(found.filter(({ act }) => !startsRun(act)).map((signed) => [signed.signature, signed]))
   if (acts.size > 0) return [...acts.values()].sort((a, b) => a.act.nonce - b.act.nonce)
   throw new Fault('act_unfit', found.length > 0 ? 'The file’s signed action only starts a run.' : 'The file contains no signed action.', {
     remedy: 'Use a signed pause, resume, close or upgrade as {"act", "signature"}, a deployment from the API, or a run’s evidence.',

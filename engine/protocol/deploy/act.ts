@@ -121,12 +121,23 @@ export const transferActSchema = z.strictObject({
   status: z.enum(['running', 'paused']),
 })
 
+/** Asks the committee to sign the call in `slot` of `run` again, after it has expired undelivered. Like `run`, it starts a run. */
+export const retryActSchema = z.strictObject({
+  action: z.literal('retry'),
+  ...common,
+  text: actTextSchema,
+  deployment: deploymentIdSchema,
+  run: hexSchema(32),
+  slot: z.int().min(0).max(1_000_000),
+})
+
 /** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
 export const ownerActSchema = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('deploy'), ...common, founders: foundersSchema.exactOptional(), terms: deploymentTermsSchema }),
   z.strictObject({ action: z.literal('upgrade'), ...common, deployment: deploymentIdSchema, terms: deploymentTermsSchema }),
   z.strictObject({ action: z.enum(['pause', 'resume', 'close', 'run']), ...common, deployment: deploymentIdSchema }),
   transferActSchema,
+  retryActSchema,
 ])
 
 export type OwnerAct = z.output<typeof ownerActSchema>
@@ -138,10 +149,14 @@ export type ChainTerms = z.output<typeof chainTermsSchema>
 /** An act that sets terms: `deploy` or `upgrade`. */
 export type TermsAct = Extract<OwnerAct, { terms: unknown }>
 
+/** Whether an act only starts a run. Such an act says nothing about the deployment’s terms or status. */
+export const startsRun = ({ action }: OwnerAct): boolean => action === 'run' || action === 'retry'
+
 /** An act with the owner’s signature over its message (0x-hex). */
 export const signedActSchema = z.strictObject({ act: ownerActSchema, signature: z.string().regex(/^0x[0-9a-f]{128,134}$/) })
 export type SignedAct = z.output<typeof signedActSchema>
 
 export const signedTransferSchema = signedActSchema.extend({ act: transferActSchema })
 export type TransferAct = z.output<typeof transferActSchema>
+export type RetryAct = z.output<typeof retryActSchema>
 export type SignedTransfer = z.output<typeof signedTransferSchema>

@@ -11,7 +11,7 @@ import { thirdText } from './third-text'
  */
 export function actMessage(act: OwnerAct): string {
   checkGeneration(act)
-  if (act.action === 'transfer') return secondText(act, act.text)
+  if (act.action === 'transfer' || act.action === 'retry') return secondText(act, act.text)
   if (!act.text) return firstText(act)
   return act.text.version === 3 && 'terms' in act ? thirdText(act, act.text) : secondText(act, act.text)
 }

@@ -16,6 +16,7 @@ const ACTION_TITLES: Record<OwnerAct['action'], string> = {
   close: 'close a deployment, stake returned',
   run: 'run a deployment now',
   transfer: 'move a deployment to this installation',
+  retry: 'sign an undelivered call again',
 }
 
 const MINUTE_MS = 60_000
@@ -42,6 +43,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...('deployment' in act ? ['Deployment:', act.deployment.slice(0, 34), act.deployment.slice(34)] : []),
     ...(terms ? termLines(terms) : []),
     ...(act.action === 'transfer' ? transferLines(act) : []),
+    ...(act.action === 'retry' ? [`The call in slot ${act.slot} of run:`, act.run.slice(0, 34), act.run.slice(34)] : []),
     `Act number: ${act.nonce}`,
     `Installation: ${oneLine('Installation', act.instance)}`,
   ].join('\n')

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { MemberTask, SeenActs } from '../../interfaces'
-import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
+import { type OwnerAct, type SignedAct, startsRun } from '../../protocol/deploy/act'
 import { termsHash } from '../../protocol/deploy/terms'
 import { actHash, isPausing } from '../../protocol/deploy/transfer'
 import { createLruCachePerDeps } from '../async/lru-cache'
@@ -41,7 +41,7 @@ export async function verifyNewestAct(
   deps: MemberDeps,
 ): Promise<void> {
   // The owner may sign a run while the deployment is paused, and its higher nonce must not hide the pause.
-  if (newestAct.act.action === 'run') throw refuse('A signed action that starts a run says nothing about the deployment’s status.')
+  if (startsRun(newestAct.act)) throw refuse('A signed action that starts a run says nothing about the deployment’s status.')
   await verifyOwner(newestAct.act, newestAct, deployment, deps)
 }
 

@@ -31,6 +31,7 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
       remedy: 'Send it with the request that listed the deployment.',
     })
   if (action === 'run') return startManualRun(deps, signed, ownerAct)
+  if (action === 'retry') throw new Error('Not yet')
   const seen = await loadOwnedDeployment(deps, ownerAct)
   const { id, name, stakePha, version } = seen
   checkName(ownerAct, name)

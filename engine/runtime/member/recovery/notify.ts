@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
-import type { SignedAct } from '../../../protocol/deploy/act'
+import { type SignedAct, startsRun } from '../../../protocol/deploy/act'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { verifyAct } from '../../../protocol/deploy/verify-act'
 import { bindNonce } from '../check-acts'
@@ -18,7 +18,7 @@ export async function notifyNodeOfAct(
 ): Promise<{ deployment: Hex; isNewest: boolean }> {
   const { act, signature } = signed
   const { address } = deps.node.signer
-  if (act.action === 'run')
+  if (startsRun(act))
     throw new Fault('act_unfit', 'This signed action only starts a run.', { remedy: 'Use a pause, resume, close, upgrade or transfer.' })
   const deployment = act.action === 'deploy' ? deploymentIdOf(act) : act.deployment
   // Only an act that was verified with the deployment’s id shows who owns it.

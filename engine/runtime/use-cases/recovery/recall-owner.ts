@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { Nodes, RecalledDeployment } from '../../../interfaces'
+import { startsRun } from '../../../protocol/deploy/act'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { operatorsOf } from '../../../protocol/deploy/terms'
@@ -59,7 +60,7 @@ async function isGenuine({ recover }: RecallDeps, owner: Hex, node: Hex, recalle
   const { deployment, signedAct, newestAct, statusAct, runAct, bundleText } = recalled
   const { act } = signedAct
   if (deployment.owner !== owner || !deployment.founders || deploymentIdOf(deployment) !== deployment.id) return false
-  if (!('terms' in act) || !operatorsOf(act.terms)?.some(({ address }) => address === node) || newestAct.act.action === 'run') return false
+  if (!('terms' in act) || !operatorsOf(act.terms)?.some(({ address }) => address === node) || startsRun(newestAct.act)) return false
   const transfer = deployment.transfer?.act
   const isForHome = ({ instance, nonce }: typeof newestAct.act) =>
     transfer ? instance === transfer.instance && nonce >= transfer.nonce : instance === deployment.instance
