@@ -51,7 +51,7 @@ function explain(discarded: DiscardedState): [change: string, remedy: string] {
     case 'renamed':
       return [
         `is now “${discarded.newId}”, which starts with an empty state`,
-        'Carry the state over, which deploys the brick under its former id.',
+        `To keep its state, deploy the brick under its former id “${discarded.step.id}”.`,
       ]
     case 'removed':
       return [
