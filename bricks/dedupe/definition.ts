@@ -53,6 +53,7 @@ export const dedupeAt = (version: 1 | 2) =>
     }),
     onward: { aside: ['isNew'] },
     stateful: true,
+    onlyFilters: true,
     check: ({ config }) => checkPath(config.path),
     words: ({ path }) => `continue if ${path === '' ? 'it' : path} is new`,
     subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),

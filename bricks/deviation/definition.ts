@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { decimalSetting, defineBrick, durationSetting, formatDuration, formatType, type PortValues } from '../kit'
+import { memorySchema } from './baselines'
 import { quietRange } from './decide'
 import { DIRECTIONS, passes, type Rules } from './passes'
 
@@ -56,12 +57,17 @@ export const deviationAt = (version: number, rules: Rules) =>
     onward: { aside: ['due'], always: true },
     reads: 'settled',
     stateful: true,
+    onlyFilters: true,
     heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
     band: ({ percent }) => percent,
     gate: {
       bandPath: 'percent',
       passes: (context) => passes(context, rules),
       outputs: outputsOf,
+      lastPass(state) {
+        const last = memorySchema.safeParse(state).data
+        return last && { amount: last.amount, updatedAtMs: last.timeMs }
+      },
       // With a direction, every new low or high changes the state.
       quietRange: (config, last) => ((config.direction ?? 'either') === 'either' ? quietRange(last, config) : undefined),
     },

@@ -129,6 +129,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   reads?: 'settled'
   /** Set to keep state between runs, through `state` and `remember` in the execute context. */
   stateful?: boolean
+  /** Set if a stateful brick passes its input on unchanged or not at all. The outputs of any other may depend on all earlier runs. */
+  onlyFilters?: true
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
   preventsRepeats?: true
   loop?: LoopEnd<z.output<Schema>>

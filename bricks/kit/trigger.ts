@@ -26,7 +26,10 @@ export interface TriggerSpec<Config> {
   input(dueMs: number, deployment?: string): Value
   /** Returns a sample input for dry runs, for a trigger whose input comes from a message or a chain. */
   sample?(config: Config, nowMs: number): Value
-  /** The maximum age of a due time when a worker first receives the run, in ms. One week is both the default and the upper limit. */
+  /**
+   * The maximum age of a due time when a worker first receives the run, in ms. One week is both the default and the upper limit. A message
+   * may be older if it has waited in its queue, as long as no feed shows it as newer than this.
+   */
   freshMs?: number
   /** Whether runs start exactly at their due time. Otherwise, deployments that are due together are staggered by a few seconds. */
   punctual?(config: Config): boolean
@@ -112,6 +115,8 @@ export interface DeliverySpec<Config> {
    * @throws {Fault}
    */
   verify(config: Config, input: Value, dueMs: number): string
+  /** Returns when the message in a verified input was sent, in Unix ms. */
+  sentMs?(input: Value): number
   /** Returns the response to a handshake request, or undefined for a message that should start a run. @throws {Fault} */
   greet?(config: Config, delivery: Delivery, atMs: number, secret: string | undefined): HandshakeResponse | undefined
   /** Chooses the response to a message that started a run. Defaults to 202 with a description of the run. */

@@ -30,6 +30,7 @@ export const defineRateLimit = (version: number, clock: RunClock) =>
     }),
     onward: { aside: ['left'] },
     stateful: true,
+    onlyFilters: true,
     words: ({ most, windowMs }) => `continue at most ${formatTimes(most)} in any ${formatDuration(windowMs)}`,
     subtitle: ({ most, windowMs }) => `${most} in ${formatDuration(windowMs)}`,
     rows: ({ most, windowMs }) => [

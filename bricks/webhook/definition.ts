@@ -62,6 +62,7 @@ export const defineWebhook = <Schema extends z.ZodObject>(
         secret: (config) => secretOf(read(config)),
         admit: (config, ...rest) => admitMessage(read(config), ...rest),
         verify: (config, ...rest) => verify(read(config), ...rest),
+        sentMs: (input) => timeOf(parseMessage(input).timestamp),
         greet: (config, ...rest) => greet(read(config), ...rest),
         // Some senders accept only status 200, and Slack shows the response to a slash command to its users.
         receipt: (config, { headers }) => ({

@@ -33,6 +33,7 @@ export type RecallTask = OwnerRecallTask | DeploymentRecallTask
 /** The attest request of a run that changes the state, with the state that it started from. */
 export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' | 'bundleText' | 'state'> {
   targets: MemberTask['prepared']['targets']
+  queue?: NonNullable<MemberTask['prepared']['queue']>
   agreement: Agreement
 }
 

@@ -26,6 +26,8 @@ export interface GateSpec<Config> {
   bandPath: string
   passes(context: GateContext<Config>): boolean
   outputs(inputs: PortValues, passes: boolean): PortValues
+  /** Returns the value that passed last according to the brick’s state, and its time. */
+  lastPass(state: unknown): Pick<SettledValue, 'amount' | 'updatedAtMs'> | undefined
   /**
    * Returns a range in which `passes` is certain to return false and to leave its state unchanged, so that a backtest may skip the call.
    * `last` are the brick’s feeds or, without any, the value that passed last. Until the range ends, and before the brick has any state, a

@@ -8,6 +8,7 @@ import { deploymentIdSchema, foundersSchema, ownerKeySchema, signedActSchema, si
 import { signedRecoveryRequestSchema } from '../../protocol/deploy/recovery-request'
 import { observationSchema, settledReadSchema } from '../../protocol/observe/observation'
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
+import { queuedStartSchema } from '../../protocol/schedule/queue'
 
 const address = hexSchema(20)
 const hash = hexSchema(32)
@@ -76,6 +77,7 @@ const memberTask = z.object({
     accounts: z.record(z.string(), deploymentAccountSchema).exactOptional(),
     stateVersion: count,
     stateOffset: z.int().exactOptional(),
+    queue: queuedStartSchema.exactOptional(),
     note: z.string(),
   }),
   draw: z.null(),
@@ -139,7 +141,7 @@ export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newes
     .array(
       memberTask
         .pick({ run: true, signedAct: true, bundleText: true, state: true })
-        .extend({ targets: memberTask.shape.prepared.shape.targets, agreement }),
+        .extend({ targets: memberTask.shape.prepared.shape.targets, queue: queuedStartSchema.exactOptional(), agreement }),
     )
     .max(64),
 })

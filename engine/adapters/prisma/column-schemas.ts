@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { ReportBody } from '../../protocol/attest/report-digest'
 import { deploymentAccountSchema } from '../../protocol/polkadot/request'
+import { queuedStartSchema } from '../../protocol/schedule/queue'
 
 /** The schema of a 0x-hex string in a column. */
 export const hex = z.templateLiteral(['0x', z.string()])
@@ -32,6 +33,7 @@ export const preparedSchema = z.object({
   accounts: z.record(z.string(), deploymentAccountSchema).exactOptional(),
   stateVersion: z.int(),
   stateOffset: z.int().exactOptional(),
+  queue: queuedStartSchema.exactOptional(),
   note: z.string(),
 })
 

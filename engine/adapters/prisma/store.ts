@@ -22,6 +22,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createNetworkStore, type NetworkStore } from './stores/network-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
+import { createQueueStore, type QueueStore } from './stores/queue-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
@@ -63,6 +64,7 @@ export type * from './stores/worker-record-store'
 /** All of the engine’s persistent state. Each method is one transaction. Each part is declared beside its implementation, in `stores/`. */
 export interface Store
   extends RunStore,
+    QueueStore,
     DeploymentStore,
     DispatchStore,
     ScheduleStore,
@@ -135,6 +137,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
   return {
     ...monitor,
     ...createRunStore(db, sql),
+    ...createQueueStore(db, sql),
     ...createDeploymentStore(db, sql),
     ...createDispatchStore(databaseUrl, sql),
     ...createScheduleStore(db),

@@ -129,6 +129,7 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
     needed: new Set(),
     warnings: new Map(),
     bundle,
+    isQueued: false,
     agreement: null,
     again: new Map(),
     tail: null,

@@ -69,6 +69,7 @@ export async function executeNext(run: RecordedRun, before: Reproduction, next: 
     agreement,
     trigger: run.input,
     state: run.state,
+    notAfterMs: run.notAfterMs,
   })
   checkStateAvailable(run, next, agreement, tail, catalogue)
   return { bundle, heads, agreement, tail, reason: tail.reason }

@@ -26,6 +26,8 @@ export interface RecordedRun {
   bundle: Bundle
   terms: Pick<DeploymentTerms, 'committee' | 'validityMs'>
   termsNonce: number | undefined
+  /** The latest time that a queued run’s reports could carry. */
+  notAfterMs?: number | undefined
   targets: Targets
   /** The deployment’s account on each Substrate chain. */
   accounts: Readonly<Record<string, DeploymentAccount>>

@@ -2,7 +2,7 @@ import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import packageJson from '../../../package.json'
 import { MAX_HOST_LENGTH, MAX_REPORTED_HOSTS } from '../../adapters/nodes/protocol'
 import type { NodeAbout } from '../../interfaces'
-import { CALL_ONLY_CHAINS_FEATURE, STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
+import { CALL_ONLY_CHAINS_FEATURE, QUEUES_FEATURE, STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Policy } from './policy'
 import type { NodeSecret } from './secrets'
@@ -24,7 +24,13 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
   const bricks: Record<string, number[]> = {}
   for (const { id, version } of catalogue.values()) bricks[id] = [...(bricks[id] ?? []), version]
   const families: ChainFamily[] = ['evm', 'substrate']
-  const basics = { program: packageJson.version, bricks, chains, families, features: [CALL_ONLY_CHAINS_FEATURE, STATE_COPIES_FEATURE] }
+  const basics = {
+    program: packageJson.version,
+    bricks,
+    chains,
+    families,
+    features: [CALL_ONLY_CHAINS_FEATURE, STATE_COPIES_FEATURE, QUEUES_FEATURE],
+  }
   if (!offer) return { ...basics, secrets: [], owners: [] }
   const { owners, refusedCalls, refusedHosts, requestsPerDay, totalRequestsPerDay } = offer.policy
   return {

@@ -9,6 +9,7 @@ import type { Exchange, Observation } from '../../protocol/observe/observation'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { EffectStatus, RunStatus, SettlementStatus } from '../../protocol/record/statuses'
+import type { QueuedStart } from '../../protocol/schedule/queue'
 
 export type { EffectStatus, RunStatus, SettlementStatus } from '../../protocol/record/statuses'
 
@@ -65,8 +66,29 @@ export interface Prepared {
   stateVersion: number
   /** What is added to a signed state version to get its row in the database. Signed versions start again when the state is reset. */
   stateOffset?: number
+  /** Set for a queued run whose members support it. */
+  queue?: QueuedStart
   /** A remark that is added to the run’s final reason, for example about scheduled times that were missed before it. */
   note: string
+}
+
+/** A queued run’s place: it is `waiting` behind earlier runs, is `active`, or has `passed` its turn on to the next. */
+export type Turn = 'waiting' | 'active' | 'passed'
+
+/** Accepted work that was not carried out: a whole trigger, or one report. */
+export interface NewOpenItem {
+  kind: 'trigger' | 'call' | 'feed'
+  /** The report’s slot, or -1 for the trigger. */
+  slot: number
+  chain?: string
+  receiver?: Hex
+  validUntilMs?: number
+  /** Whether the owner may have the call signed again. */
+  canRetry?: boolean
+  /** A later run that lists this key in `supersedes` closes the item. */
+  key?: string
+  reason: string
+  remedy: string
 }
 
 /** A run’s row. Times are Unix ms. */
@@ -84,6 +106,8 @@ export interface RunRecord {
   reason: string
   /** The owner’s signed act, if the run was started manually. */
   act: SignedAct | null
+  /** Null for a scheduled or manual run, which is not queued. */
+  turn: Turn | null
   prepared: Prepared | null
   deadlineMs: number | null
   /** The time from which an engine should claim the run, as of this read. Null if there is nothing to do for it. */
@@ -112,6 +136,12 @@ export interface NewRun {
   endedMs?: number
   /** If true, the run is not created while another run of the deployment has not ended. */
   exclusive: boolean
+  /** Set for a queued run. An `ordered` one waits until the earlier ones have passed their turn. */
+  queue?: 'ordered' | 'concurrent'
+  /** For a run that has already ended. */
+  openItems?: NewOpenItem[]
+  /** The open item that this run signs again. It is closed, and unless it was open the run is not created. */
+  retries?: { run: Hex; slot: number }
   events: NewRunEvent[]
   /** The earliest time at which an engine may claim the run. Defaults to `atMs`. */
   wakeMs?: number
@@ -147,6 +177,17 @@ export interface RunChange {
   to?: RunStatus
   reason?: string
   prepared?: Prepared
+  /** A queued run takes the version and the epoch that are current when it starts. */
+  version?: number
+  epoch?: number
+  /** A queued run also passes its turn by ending, or by only retrying effects. */
+  turn?: Turn
+  /** When the run’s message was sent, and the time in its reports. */
+  times?: { sentMs: number; reportMs: number }
+  /** Replaces the run’s open items. */
+  openItems?: NewOpenItem[]
+  /** Closes the open items of earlier runs that have one of these keys. */
+  supersedes?: string[]
   deadlineMs?: number
   endedMs?: number | null
   /** If absent, it is reset to null by a change that has `endedMs`. */

@@ -12,6 +12,7 @@ import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
 import type { ReportBody } from './report-digest'
+import { findRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
 import { whyFailed, whyReported, withBlockedOutputs } from './tail-failures'
 import { callOf, dueEffects, kindOf, stopReasonOf } from './tail-result'
@@ -31,6 +32,8 @@ export interface TailInput {
   state: { version: number; values: Record<string, Value> }
   /** The nonce of the act that set the terms (`termsNonceOf`). A second-generation outcome commits to it, which orders states across upgrades. */
   termsNonce?: number | undefined
+  /** The latest time that the reports may carry, for a queued run that writes a feed. They are valid from the agreement all the same. */
+  notAfterMs?: number | undefined
   /** A monotonic clock in ms, for traces only. */
   tick?: () => number
   /** Set only in a dry run. */
@@ -50,6 +53,8 @@ export interface TailResult extends Outcome {
 export async function evaluateTail(input: TailInput): Promise<TailResult> {
   const { bundle, catalogue, agreement, staging, tick } = input
   const { steps } = bundle.content.plan
+  // Only a retry has no trigger step.
+  if (steps.length === 0) return evaluateRetry(input)
   const tail = tailProgram(bundle.content, catalogue)
   const { traces, remembered } = await evaluate({
     program: staging ? staging.stage(tail) : tail,
@@ -83,6 +88,15 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   return { ...outcome, ...(reported && { ...whyReported(reported, traces), reportsFailure: true as const }), traces }
 }
 
+/** Makes the one report of a run that signs an expired call again. */
+function evaluateRetry(input: TailInput): TailResult {
+  const old = retryInputSchema.parse(input.trigger)
+  const found = findRetryTarget(input.bundle, input.targets, old)
+  if (!found) throw new Fault('retry_refused', 'This version does not call the receiver.', { remedy: 'Have the work done another way.' })
+  const report = reportOf(input, found, old.payload, old.report.deliveryGas)
+  return { ...buildOutcome(input, {}, {}, [report]), reason: `The call of run ${old.report.run} was signed again.`, traces: {} }
+}
+
 /** Marks the writes and effects of a stopped run as skipped, both for display and for the member that performs effects. */
 function withoutWrites(steps: readonly BundleStep[], traces: Record<string, StepTrace>, reason: string): Record<string, StepTrace> {
   for (const { id, kind } of steps) {
@@ -102,31 +116,42 @@ function reportsOf(
   input: TailInput,
 ): { reports: SlotReport[]; failure?: Fault | undefined } {
   const { bundle, catalogue, deployment, run, agreement } = input
-  const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: agreement.nowMs })
+  const isFeed = bundle.content.settlements.some(({ node, feed }) => feed && node === step.id)
+  const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: isFeed ? reportTimeOf(input) : agreement.nowMs })
   if (!call) return { reports: [] }
   const { data, deliveryGas, refused, failure } = call
   if (refused && !input.allowLossyCalls) throw refused
-  const reports = (ownEntryOf(input.targets, step.id) ?? []).map(
-    ({ chain, anchor, receiver, setVersion, deliveryMultiplier = 1 }, targetIndex) => {
-      const slot = settleIndex * 256 + targetIndex
-      const report: ReportBody = {
-        deployment,
-        bundle: bundle.digest,
-        setVersion: BigInt(setVersion),
-        run,
-        slot,
-        receiver,
-        payloadHash: keccak256(data),
-        deliveryGas: Math.min(deliveryGas * deliveryMultiplier, MAX_GAS),
-        setHash: agreement.setHash,
-        observedAt: BigInt(agreement.nowMs),
-        validUntil: BigInt(agreement.nowMs + input.validityMs),
-      }
-      const digest = digestOfReport(report, { chain, anchor })
-      return { slot, node: step.id, targetIndex, chain, anchor, receiver, payload: data, report, digest }
-    },
-  )
+  const reports = (ownEntryOf(input.targets, step.id) ?? []).map((target, targetIndex) => {
+    const place = { node: step.id, slot: settleIndex * 256 + targetIndex, targetIndex, target }
+    return reportOf(input, place, data, Math.min(deliveryGas * (target.deliveryMultiplier ?? 1), MAX_GAS))
+  })
   return { reports, failure }
+}
+
+const reportTimeOf = ({ agreement: { nowMs }, notAfterMs = nowMs }: TailInput): number => Math.min(nowMs, notAfterMs)
+
+function reportOf(
+  input: TailInput,
+  { target, ...place }: Pick<SlotReport, 'node' | 'slot' | 'targetIndex'> & { target: ResolvedTarget },
+  payload: Hex,
+  deliveryGas: number,
+): SlotReport {
+  const { bundle, deployment, run, agreement, validityMs } = input
+  const { chain, anchor, receiver, setVersion } = target
+  const report: ReportBody = {
+    deployment,
+    bundle: bundle.digest,
+    setVersion: BigInt(setVersion),
+    run,
+    slot: place.slot,
+    receiver,
+    payloadHash: keccak256(payload),
+    deliveryGas,
+    setHash: agreement.setHash,
+    observedAt: BigInt(reportTimeOf(input)),
+    validUntil: BigInt(agreement.nowMs + validityMs),
+  }
+  return { ...place, chain, anchor, receiver, payload, report, digest: digestOfReport(report, { chain, anchor }) }
 }
 
 function buildOutcome(

@@ -1,7 +1,15 @@
 import * as z from 'zod'
-import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { ReportBody } from '../attest/report-digest'
+import {
+  anyAnchor,
+  anyReceiver,
+  evidenceReportSchema,
+  fitsFamily,
+  integerString,
+  OTHER_FAMILY,
+  placedReportShape,
+} from '../attest/report-schema'
 import { sealedDrawSchema } from '../committee/epoch-seal'
 import { committeePolicySchema, deploymentIdSchema, foundersSchema, operatorSchema, ownerKeySchema, signedActSchema } from '../deploy/act'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
@@ -14,7 +22,6 @@ export const WRITTEN_BEFORE_RESTORE = 'written_before_restore'
 /** The status of an answer that was not sent, because another transaction had answered its request. */
 export const ALREADY_ANSWERED = 'already_answered'
 
-const integerString = z.string().regex(/^\d+$/)
 const values = z.record(z.string(), z.record(z.string(), z.json()))
 
 /** Where one settle step wrote, with the committee’s set version there. */
@@ -26,37 +33,6 @@ export const evidenceTargetSchema = z.strictObject({
   feed: z.boolean(),
   deliveryMultiplier: z.int().min(2).exactOptional(),
 })
-
-/** A report’s body with its 64-bit numbers as decimal strings. */
-const evidenceReportSchema = z.strictObject({
-  deployment: hexSchema(32),
-  bundle: hexSchema(32),
-  setVersion: integerString,
-  run: hexSchema(32),
-  slot: z.int().min(0),
-  receiver: hexSchema(20),
-  payloadHash: hexSchema(32),
-  deliveryGas: z.int(),
-  setHash: hexSchema(32),
-  observedAt: integerString,
-  validUntil: integerString,
-})
-
-/** An anchor contract, or a deployment’s account on a Substrate chain. */
-const anyAnchor = z.union([hexSchema(20), hexSchema(32)])
-/** A contract, or a collection on a Substrate chain, followed by a feed’s attribute key. */
-const anyReceiver = z.union([hexSchema(20), hexSchema(4), hexSchema(36)])
-const anyReportSchema = evidenceReportSchema.extend({ receiver: anyReceiver })
-
-/** A report for a chain of either family, with the chain and anchor that its digest is bound to. Refine it with {@link fitsFamily}. */
-export const placedReportShape = { chain: z.string(), anchor: anyAnchor, report: anyReportSchema }
-
-/** Whether a report’s anchor and receiver have the lengths of its chain’s family. Otherwise it has no digest. */
-export function fitsFamily({ chain, anchor, report }: { chain: string; anchor: string; report: { receiver: string } }): boolean {
-  const isEvm = familyOf(chain) === 'evm'
-  return [anchor, report.receiver].every((hex) => hexSchema(20).safeParse(hex).success === isEvm)
-}
-export const OTHER_FAMILY = 'Its anchor or receiver is of another chain family.'
 
 /** Converts a report’s body to its form in evidence. */
 export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: ReportBody): z.output<typeof evidenceReportSchema> => ({

@@ -73,6 +73,7 @@ export interface DeliveryGate {
   secret: string | undefined
   admit(delivery: Delivery, atMs: number, secret: string | undefined): Value
   verify(input: Value, dueMs: number): string
+  sentMs(input: Value): number | undefined
   greet(delivery: Delivery, atMs: number, secret: string | undefined): HandshakeResponse | undefined
   receipt(delivery: Delivery): Receipt
 }
@@ -123,6 +124,7 @@ export function triggerOf(
           secret: delivery.secret(config),
           admit: (message, atMs, secret) => delivery.admit(config, message, atMs, secret),
           verify: (input, dueMs) => delivery.verify(config, input, dueMs),
+          sentMs: (input) => delivery.sentMs?.(input),
           greet: (message, atMs, secret) => delivery.greet?.(config, message, atMs, secret),
           receipt: (message) => delivery.receipt?.(config, message) ?? { status: 202, empty: false },
         }

@@ -25,7 +25,7 @@ const DOWNTIME_REMEDY =
  */
 export async function beginStep(deps: ChainTriggerDeps, blocks: Blocks, cursor: ChainCursor): Promise<Step> {
   const nowMs = deps.clock.nowMs()
-  const { watch } = await watchOf(deps, cursor)
+  const watch = await watchOf(deps, cursor)
   const final = await finalBlock(blocks, watch.finality)
   const place = cursor.place?.digest === watch.digest ? cursor.place : await initialCursor(blocks, cursor, watch, nowMs)
   const step = { cursor, watch, final, place }

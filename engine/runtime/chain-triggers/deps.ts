@@ -40,18 +40,12 @@ export interface StepResult {
   sighted: QueuedSighting[]
 }
 
-/**
- * Returns the chain trigger of a deployment version, and whether its runs are exclusive: each must end before the next starts.
- * @throws {Fault} `brick_unknown`.
- */
-export async function watchOf(
-  deps: ChainTriggerDeps,
-  { deployment, version }: WatchSession,
-): Promise<{ watch: PlannedWatch; exclusive: boolean }> {
-  const { trigger, exclusive } = await versionStart(deps, deployment, version)
+/** Returns the chain trigger of a deployment version. @throws {Fault} `brick_unknown`. */
+export async function watchOf(deps: ChainTriggerDeps, { deployment, version }: WatchSession): Promise<PlannedWatch> {
+  const { trigger } = await versionStart(deps, deployment, version)
   const { watch } = requireTrigger(trigger)
   if (!watch) throw new Error(`No chain triggers version ${version} of ${deployment}.`)
-  return { watch, exclusive }
+  return watch
 }
 
 /**

@@ -71,7 +71,7 @@ export function startContractCreator(deps: RuntimeDeps, chainId: string, options
     for (const cursor of cursors) {
       if (signal.aborted) break
       // The poller reports a trigger whose brick is missing.
-      const watch = (await watchOf(deps, cursor).catch(() => undefined))?.watch
+      const watch = await watchOf(deps, cursor).catch(() => undefined)
       if (watch?.kind !== 'event') continue
       const { address, requests } = watch
       if (requests?.contract !== 'requests' && requests?.contract !== 'randomness') continue

@@ -34,7 +34,7 @@ export function createLogRescanner(deps: ChainTriggerDeps, reader: ChainReader):
 
   async function stepOf(cachedReader: CachedChainReader, cursor: ChainCursor, { done, upTo }: Progress): Promise<Step<EventWatch> | null> {
     const { place } = cursor
-    const { watch } = await watchOf(deps, cursor)
+    const watch = await watchOf(deps, cursor)
     if (watch.kind !== 'event' || place?.digest !== watch.digest || Math.max(done, place.from - 1) >= upTo) return null
     const final = await finalBlock(cachedReader, watch.finality)
     const oldestMs = final.timeMs - watch.backfillMs - EXTRA_LOOKBACK_MS

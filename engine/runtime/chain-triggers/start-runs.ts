@@ -5,6 +5,7 @@ import { joinFilters } from '../../protocol/chain-watch/events'
 import { HistoryPruned, nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { ChainReader } from '../../protocol/chain-watch/reader'
 import { explainWatchMismatch, isKeyOf, type PlannedWatch } from '../../protocol/chain-watch/sighting'
+import { triggerItem } from '../../protocol/record/lost-work'
 import { createLruCache } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
 import { newRun, type Skip, skippedRun } from '../runs/new-run'
@@ -30,8 +31,8 @@ export interface SightingQueueStatus {
 }
 
 /**
- * Creates a function that turns the next queued sighting of each deployment on a chain into a run. A run starts only after the previous one
- * has reserved its nonces and performed its effects. Writes and messages therefore keep the chain’s order without waiting for finality.
+ * Creates a function that turns the next queued sighting of each deployment on a chain into a run. A sighting stays one until the deployment’s
+ * earlier runs have passed their turn on, because a reorg or a rescan can still remove it or put another before it.
  */
 export function createRunStarter(
   deps: ChainTriggerDeps,
@@ -46,8 +47,8 @@ export function createRunStarter(
 
   async function start(next: NextSighting): Promise<boolean> {
     const { deployment, version, key, sighting } = next
-    const { watch, exclusive } = await watchOf(deps, next)
-    if (next.isDriven || (exclusive && next.isBusy)) return false
+    const watch = await watchOf(deps, next)
+    if (next.isBusy) return false
     if (next.isRepeat) return store.dequeueSighting(next, null)
     if (counts.of(deployment, clock.nowMs()) >= watch.perMinute) return false
     const isLocal = pollSettingsOf(deps, chain)?.local
@@ -71,7 +72,11 @@ export function createRunStarter(
     if (own) why = ownWriteSkip(own)
     const atMs = clock.nowMs()
     const run = { deployment, version, triggerKey: key, input, dueMs: atMs, atMs }
-    const isDequeued = await store.dequeueSighting(next, why ? skippedRun(run, why) : newRun({ ...run, exclusive }))
+    const openItems = why && !own && watch.kind !== 'block' ? [triggerItem(why)] : []
+    const isDequeued = await store.dequeueSighting(
+      next,
+      why ? { ...skippedRun(run, why), openItems } : newRun({ ...run, queue: 'ordered' }),
+    )
     if (isDequeued && !why) counts.add(deployment, atMs)
     return isDequeued
   }

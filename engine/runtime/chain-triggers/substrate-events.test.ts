@@ -253,7 +253,7 @@ it('refutes an event that is invented, altered or not finalized', async () => {
   const { chain, reader, deps, cursor, pollAfter, sighted } = await follow({})
   chain.transfer(1_001, 1)
   await pollAfter(3)
-  const { watch } = await watchOf(deps, cursor)
+  const watch = await watchOf(deps, cursor)
   const real = readSighting('substrate-event', sighted()[0]?.sighting ?? null)
   const doubtOf = async (event: object, block: object = {}) => {
     const sighting: Sighting = { ...real, event: { ...real.event, ...event }, block: { ...real.block, ...block } }
@@ -269,7 +269,7 @@ it('finds the newest past events for a dry run', async () => {
   const { chain, reader, deps, cursor } = await follow({ arguments: { amount: '>= 100' } })
   chain.transfer(990, 100, 1, 200)
   chain.refuse = (_, block) => (block < 975 ? prunedFault() : undefined)
-  expect(await findRecentSightings(reader, (await watchOf(deps, cursor)).watch)).toMatchObject({
+  expect(await findRecentSightings(reader, await watchOf(deps, cursor))).toMatchObject({
     sightings: [{ event: { index: 8 } }, { event: { index: 2 } }],
     searched: { from: 975, to: 1_000, leftOut: 1, error: 'The state is gone.' },
   })

@@ -153,7 +153,7 @@ export async function openModel(coordinator: TestCoordinator, operators: readonl
     if (!trigger || !dueMs) throw new Error('The workflow has no schedule.')
     const start = { deployment, version, triggerKey: scheduledKey(trigger.brick, dueMs), input: trigger.input(dueMs), dueMs, atMs }
     const due = newRun({ ...start, exclusive: true })
-    await store.startRun(due, { ...due, exclusive: false, status: 'skipped', endedMs: atMs })
+    await store.startRun(due)
     return due.run
   }
 

@@ -5,14 +5,16 @@ import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { endRun } from '../runs/finish'
-import { type AttestedRun, isPrepared, type LoadedRun, loadVersion, type SharedTask } from '../runs/load'
+import { type AttestedRun, isPrepared, type LoadedRun, type SharedTask, withVersion } from '../runs/load'
 import { attest } from './attest'
 import { ATTESTED_STATUSES, performEffects, performSingleEffect } from './effect'
 import { followReports } from './follow-reports'
 import { memberTask } from './member-task'
 import { observe } from './observe'
+import { recheckDeployment } from './postpone'
 import { prepare } from './prepare'
-import { settle } from './settle'
+import { admitQueuedRun } from './queue-head'
+import { handOverTurn, settle } from './settle'
 import { uploadBeforeSettling } from './store-first'
 
 /**
@@ -20,7 +22,7 @@ import { uploadBeforeSettling } from './store-first'
  * completes, so a run that another process left resumes from its stored status. The transaction monitor tracks the signed settlements.
  */
 export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void> {
-  const attestedRun = await runUntilAttested(deps, { run, ...(await loadVersion(deps, run.deploymentId, run.version)) })
+  const attestedRun = await runUntilAttested(deps, await withVersion(deps, run))
   if (!attestedRun || (await performSingleEffect(deps, attestedRun))) return
   const hasReportsToSend = attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null
   const hasEndedIncomplete = ['failed', 'partly_settled', 'cancelled'].includes(attestedRun.run.status)
@@ -37,13 +39,16 @@ export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void>
     from: [...ATTESTED_STATUSES, 'cancelled'],
     wakeMs: next.length > 0 ? Math.min(...next) : null,
     seenWakeMs: run.wakeMs,
+    ...(hasReportsToSend && !held ? await handOverTurn(deps, attestedRun) : {}),
   })
 }
 
 /** Runs the phases up to and including attestation. Returns null if this process has nothing more to do for the run. */
 async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<AttestedRun | null> {
   const { status } = loaded.run
-  const overspent = status === 'due' ? await findBudgetSkipReason(deps, loaded) : undefined
+  const isQueued = loaded.run.turn !== null
+  if (isQueued && (status === 'due' || status === 'observing') && !(await admitQueuedRun(deps, loaded))) return null
+  const overspent = status === 'due' && !isQueued ? await findBudgetSkipReason(deps, loaded) : undefined
   if (overspent) {
     await endRun(deps, loaded.run, 'skipped', overspent)
     return null
@@ -53,6 +58,7 @@ async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<A
   if (status !== 'due' && status !== 'observing' && status !== 'attesting') return prepared
   const task = await memberTask(deps, prepared)
   const supersededReason = status === 'due' ? whySuperseded(task) : undefined
+  if (supersededReason && isQueued) return recheckDeployment(deps, loaded)
   if (supersededReason) {
     await endRun(deps, prepared.run, 'skipped', {
       reason: supersededReason,

@@ -37,7 +37,7 @@ async function add(deployment: Hex, count: number) {
     const start = { deployment, version: 1, triggerKey: `manual:${added++}`, input: null, dueMs: 1, atMs: 1 }
     return newRun({ ...start, exclusive: false })
   })
-  await Promise.all(runs.map((run) => store.startRun(run, run)))
+  await Promise.all(runs.map((run) => store.startRun(run)))
 }
 
 type Sorts = Awaited<ReturnType<typeof queue>>

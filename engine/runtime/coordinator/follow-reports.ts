@@ -4,6 +4,7 @@
 import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
 import { triggerOf } from '../../protocol/schedule/due'
+import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
 import { advanceRun } from '../runs/advance'
@@ -21,6 +22,8 @@ const MAX_FINALITY_WAIT_MS = 86_400_000
 /** The RPC node that is asked for a delivery may be this far behind the one that showed the expiry. */
 const MAX_NODE_LAG_MS = 60_000
 const LATER_RUN_POLL_MS = 5_000
+/** A whole queue of calls may be waiting for their receiver, so each is checked after this fraction of its age. */
+const QUEUED_BACKOFF = 32
 
 /** The shortest time between two checks of a report. Public RPC nodes are rate limited. */
 export function pollIntervalMs(deps: RuntimeDeps, { report: { chain } }: SlotResult): number {
@@ -48,10 +51,11 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
     return nowMs
   }
   const delays = undelivered.flatMap((slot, at) => {
-    const { observedAt, validUntil } = slot.report.report
+    const { validUntil } = slot.report.report
     if (!(areOpen[at] || isIncomplete) || nowMs > Number(validUntil) + MAX_FINALITY_WAIT_MS) return []
     // A report that only someone else would send is checked with backoff, because a busy deployment may have thousands of them.
-    return Math.max(pollIntervalMs(deps, slot), isWaiting ? 0 : (nowMs - Number(observedAt)) / 4)
+    const ageMs = nowMs - (Number(validUntil) - loaded.terms.validityMs)
+    return Math.max(pollIntervalMs(deps, slot), isWaiting ? (run.turn === null ? 0 : ageMs / QUEUED_BACKOFF) : ageMs / 4)
   })
   return delays.length > 0 ? nowMs + Math.ceil(Math.min(...delays, MAX_SLEEP_MS)) : null
 }
@@ -60,7 +64,12 @@ async function isOpen(deps: RuntimeDeps, { run }: PreparedRun, { report }: SlotR
   const reader = targetReaderOf(deps, report.chain)
   const delivery = deliveryOf(report, run.prepared)
   const validUntilMs = delivery.validUntilMs + (deps.chains.get(report.chain)?.settings.local ? 0 : MAX_NODE_LAG_MS)
-  return reader !== undefined && !(await reader.hasExpired({ ...delivery, validUntilMs }).catch(() => false))
+  if (!reader) return false
+  // A call can only be signed again once a block shows its expiry, which a chain that mines on demand must be made to do.
+  const hasExpired = delivery.isFeed
+    ? reader.hasExpired({ ...delivery, validUntilMs })
+    : destinationOf(report.chain).confirmExpiry(deps, run.id, { ...delivery, validUntilMs })
+  return !(await hasExpired.catch(() => false))
 }
 
 /** What the chain says about a run’s undelivered reports. */
@@ -111,6 +120,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
     if (!(await retries.isKept(deps, report)) || (await isSuperseded(deps, loaded, report.slot))) return 'never'
   const [deployment, events] = await Promise.all([deps.store.deployment(loaded.deployment.id), deps.store.events(loaded.run.id, 0)])
   if (deployment?.version !== loaded.run.version || deployment.status === 'closed') return 'never'
+  if ((await deps.store.itemState(loaded.run.id, report.slot))?.closedAs === 'dismissed') return 'never'
   if (deployment.status !== 'running' || isBackingOff(deps, slot, events) || (await findBudgetSkipReason(deps, loaded))) return 'later'
   return (await retries.wouldSucceed(deps, loaded, report)) ? 'now' : 'later'
 }
@@ -121,7 +131,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
  */
 async function isSuperseded({ store, catalogue }: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
   const trigger = triggerOf(bundle.content, catalogue, run.deploymentId)
-  const hasOwnWork = run.act === null && Boolean(trigger?.delivery ?? trigger?.watch)
+  const hasOwnWork = !trigger || isQueuedTrigger(trigger)
   return !hasOwnWork && store.hasNewerAttestation(run, slot)
 }
 

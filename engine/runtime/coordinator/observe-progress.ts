@@ -46,7 +46,7 @@ export function createProgressWriter(
             atMs: askedMs,
           } as const,
         ]
-    const change = isOpen ? {} : { prepared: run.prepared, deadlineMs }
+    const change = isOpen ? {} : { prepared: run.prepared, epoch: run.epoch, deadlineMs }
     isOpen = true
     return {
       ...change,

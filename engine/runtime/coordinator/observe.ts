@@ -5,6 +5,7 @@ import { commonCause, headFailures, type WorkerFailure } from '../../protocol/ag
 import { MAX_SKEW_MS, timesOf } from '../../protocol/agree/observation-times'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { derivedSteps } from '../../protocol/evaluate/evaluate'
+import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
 import { TIME_SLACK_MS } from '../member/time-limit'
@@ -12,12 +13,13 @@ import { basisOf } from '../runs/basis'
 import { endRun, joinSentences } from '../runs/finish'
 import type { PreparedRun, SharedTask } from '../runs/load'
 import { agreementRefusedEvent, whyRefused } from './agreement-events'
+import { skipHandledRun } from './already-handled'
 import { askMembers, countPendingMembers, type MemberRefusal, type MemberResponse } from './ask-members'
 import { observationDeadlineOf } from './deadline'
 import { addressTask } from './member-task'
 import { createProgressWriter } from './observe-progress'
 import { interruptionNote, waitingMembers, whyExpiredInOutage, whyPostponed, whyReplaced } from './outage'
-import { observationRejectedEvent, validateObservation } from './validate-observation'
+import { EarlierObservation, observationRejectedEvent, validateObservation } from './validate-observation'
 
 /** The longest single sleep, kept short so that a change of the system clock is noticed. */
 const MAX_WAIT_MS = 5_000
@@ -40,6 +42,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   const { committee } = run.prepared
   const { n, f, q } = committee
   const hasOperators = operatorsOf(terms) !== undefined
+  const isQueued = run.turn !== null
   const gracePeriodMs = Math.max(deps.timeouts.graceMs, hasOperators ? OPERATOR_GRACE_MS : 0)
   const nowMs = monotonicClock(deps.clock)
   const stored = run.status === 'observing' ? await deps.store.observations(run.id) : []
@@ -115,10 +118,20 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
         await endRun(deps, run, 'skipped', whyReplaced(replaced, committee), progress.takeUnsaved())
         return null
       }
-      const waiting = waitingMembers(responses.transientErrors)
+      const earlierTimes = responses.refusals.flatMap(({ fault }) => (fault instanceof EarlierObservation ? fault.observedAtMs : []))
+      if (isQueued && earlierTimes.length > Math.max(f, n - q)) {
+        await skipHandledRun(deps, loaded, Math.min(...earlierTimes), progress.takeUnsaved())
+        return null
+      }
+      // A queued run also waits for nodes that are offline, because no later run would do its work.
+      const silent = isQueued && hasOperators ? withCode(responses.refusals, 'worker_silent') : []
+      const waiting = [...waitingMembers(responses.transientErrors), ...silent]
       const isBlocked = isLate && waiting.length > n - q
       // A chain trigger does not fire again, so its run waits for lagging nodes until the members refuse the trigger as too old.
-      const mayPostpone = atMs < postponeUntilMs || withCode(waiting, 'chain_behind').length > n - q
+      const isBehind = withCode(waiting, 'chain_behind').length > n - q
+      // Observations expire, so a queued run waits longer only while the members that have made none are a quorum.
+      const canStartAnew = isQueued && observations.length <= n - q && atMs < run.dueMs + OLDEST_DUE_MS
+      const mayPostpone = atMs < postponeUntilMs || isBehind || canStartAnew
       if (isBlocked && mayPostpone) return await progress.postpone(whyPostponed(waiting, committee))
 
       const endMs = isLate ? observationDeadlineOf(deps, loaded, askedMs, timesOf(observations)) : deadlineMs
@@ -132,7 +145,10 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
         const { result, gapMs } = choice
         if (result.ok) {
           const remarks = [await explainMissingValues(result.agreement), gapMs > 0 ? interruptionNote(gapMs) : '']
-          return await progress.agreed(withExcusedMembers(result.agreement, waiting), joinSentences(remarks))
+          return await progress.agreed(
+            withExcusedMembers(result.agreement, waitingMembers(responses.transientErrors)),
+            joinSentences(remarks),
+          )
         }
         const canRecover = mayPostpone && waiting.length > 0 && result.shortfall.got + waiting.length >= q
         if (isFinished && canRecover) return await progress.postpone(whyPostponed(waiting, committee))

@@ -4,7 +4,7 @@ import type { EndReason } from '../runs/finish'
 import type { MemberRefusal } from './ask-members'
 
 /** The faults of a member that cannot observe until its chain or its database is back, or until an earlier run’s call has expired. */
-const OUTAGE_CODES = ['chain_behind', 'chain_unreachable', 'database_down', 'state_reserved']
+const OUTAGE_CODES = ['chain_behind', 'chain_unreachable', 'database_down', 'state_reserved', 'retry_too_early']
 const NEW_RUN = 'Start a new run, send the message again, or wait for the next scheduled run.'
 
 /** Returns the members that are being retried because of an outage. */
@@ -14,7 +14,9 @@ export const waitingMembers = (transientErrors: readonly MemberRefusal[]): Membe
 /** Returns the reason that a postponed run shows. */
 export function whyPostponed(waiting: readonly MemberRefusal[], policy: QuorumPolicy): string {
   const failures = waiting.map(({ fault }) => [{ fault }])
-  return commonCause(failures, policy)?.message ?? 'The run waits for workers that cannot reach their chain or their database.'
+  return (
+    commonCause(failures, policy)?.message ?? 'The run waits for workers that are offline, or cannot reach their chain or their database.'
+  )
 }
 
 /** Explains a run whose trigger a reorg has removed. It uses only wording that more than f members share. */

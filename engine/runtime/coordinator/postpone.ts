@@ -1,5 +1,5 @@
 import type { Fault } from '../../../bricks/kit'
-import { triggerOf } from '../../protocol/schedule/due'
+import { OLDEST_DUE_MS, triggerOf } from '../../protocol/schedule/due'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { endRun, joinSentences } from '../runs/finish'
@@ -7,6 +7,7 @@ import type { LoadedRun } from '../runs/load'
 import { TransientShortfall } from '../signer-sets/collect-quorum'
 
 const WAITING = 'The run waits until'
+const RECHECK_MS = 200
 const MINING_RETRY_MS = 2_000
 /** Each attempt makes several RPC requests, and may request signatures from every node. */
 const RETRY_MS = 5_000
@@ -31,23 +32,42 @@ function lastStartMs({ catalogue }: RuntimeDeps, { run, bundle }: LoadedRun): nu
   return trigger ? Math.min(run.dueMs + trigger.freshMs, trigger.next(run.dueMs) ?? Number.POSITIVE_INFINITY) : Number.POSITIVE_INFINITY
 }
 
+/** What a run waits for. `awaited` completes the sentence “The run waits until …”. */
+export interface Wait {
+  awaited: string
+  details?: readonly string[]
+  retryMs?: number
+}
+
+/** Postpones a run that has no agreement yet, and shows why on its page. */
+export function postpone(deps: RuntimeDeps, loaded: LoadedRun, { awaited, details = [], retryMs = RETRY_MS }: Wait): Promise<boolean> {
+  const reason = joinSentences([noteOf(loaded), `${WAITING} ${awaited}.`, ...details])
+  return advanceRun(deps, { run: loaded.run.id, from: ['due', 'observing'], reason, wakeMs: deps.clock.nowMs() + retryMs })
+}
+
+/** Has a queued run claimed again, after the owner has changed its deployment. `admitQueuedRun` then finds out how. */
+export async function recheckDeployment(deps: RuntimeDeps, loaded: LoadedRun): Promise<null> {
+  await postpone(deps, loaded, { awaited: 'the change to its deployment has taken effect', retryMs: RECHECK_MS })
+  return null
+}
+
 /** Postpones a run that could not be prepared while its fault may be transient, and otherwise ends it. */
 export async function endOrPostpone(deps: RuntimeDeps, loaded: LoadedRun, fault: Fault) {
   const { run, terms } = loaded
   const { code, message, remedy, retry } = fault
   const nowMs = deps.clock.nowMs()
+  const isQueued = run.turn !== null
+  if (code === 'run_overtaken' && isQueued && (await deps.store.deployment(run.deploymentId))?.version !== run.version)
+    return recheckDeployment(deps, loaded)
   if (code === 'run_overtaken') return endRun(deps, run, 'skipped', { reason: message, code, remedy })
   const { awaited, extraMs } = WAITS[code] ?? { awaited: 'its operators are registered on chain', extraMs: 0 }
   const isOutdated = (code === 'state_reserved' || code === 'state_unavailable') && nowMs + RETRY_MS >= lastStartMs(deps, loaded)
-  const mayWait = retry && !isOutdated && nowMs <= run.createdMs + terms.validityMs + extraMs
-  if (code === 'set_unvouched' && !(mayWait && fault instanceof TransientShortfall))
+  // No later run would do a queued run’s work, and the next one in the queue would meet the same fault.
+  const isInTime = isQueued ? nowMs <= run.dueMs + OLDEST_DUE_MS : !isOutdated && nowMs <= run.createdMs + terms.validityMs + extraMs
+  const mayWait = retry && isInTime
+  if (code === 'set_unvouched' && !(mayWait && (isQueued || fault instanceof TransientShortfall)))
     return endRun(deps, run, 'refused', { reason: message, code, remedy: UNSIGNED_REMEDY })
   if (!mayWait) return endRun(deps, run, 'failed', { reason: message, code, remedy })
-  const reason = joinSentences([run.reason, `${WAITING} ${awaited}.`, message, remedy])
-  return advanceRun(deps, {
-    run: run.id,
-    from: ['due'],
-    reason,
-    wakeMs: nowMs + (code === 'not_mined_yet' || code === 'account_opening' ? MINING_RETRY_MS : RETRY_MS),
-  })
+  const retryMs = code === 'not_mined_yet' || code === 'account_opening' ? MINING_RETRY_MS : RETRY_MS
+  return postpone(deps, loaded, { awaited, details: [message, remedy], retryMs })
 }

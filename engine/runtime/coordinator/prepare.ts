@@ -2,6 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import type { EpochSeal, Prepared } from '../../interfaces'
 import { type Committee, operatorCards, quorumOf, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { epochOf } from '../../protocol/schedule/due'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { openTargets } from '../destinations'
@@ -9,15 +10,19 @@ import type { LoadedRun, LoadedVersion, PreparedRun } from '../runs/load'
 import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
 import { endOrPostpone, noteOf } from './postpone'
+import { planQueuedStart } from './queued-start'
 import { startingState } from './starting-state'
 
 /** Step 1 of a run: determines the committee, and opens each target chain for it. Returns null if the run was ended or postponed instead. */
-export async function prepare(deps: RuntimeDeps, loaded: LoadedRun): Promise<PreparedRun | null> {
+export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<PreparedRun | null> {
+  const queue = await planQueuedStart(deps, due)
+  const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
   const { run, terms } = loaded
   const note = noteOf(loaded)
   try {
     const chosen = await chooseCommittee(deps, loaded)
-    const prepared = { ...chosen, ...(await openTargets(deps, loaded, chosen.committee)), ...(await startingState(deps, loaded)), note }
+    const targets = await openTargets(deps, loaded, chosen.committee)
+    const prepared = { ...chosen, ...targets, ...(await startingState(deps, loaded, queue !== undefined)), ...(queue && { queue }), note }
     return { ...loaded, run: { ...run, prepared } }
   } catch (error) {
     if (!(error instanceof Fault)) throw error

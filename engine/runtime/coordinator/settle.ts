@@ -6,11 +6,13 @@ import { unrecordedSinceMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
+import { passesTurnOnceSent, usesOutbox } from '../runs/outbox'
 import { outcomeOf } from '../runs/outcome'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
-import { reservesState } from '../runs/state'
+import { reservesState, statesOf } from '../runs/state'
 import { checkUndelivered, pollIntervalMs } from './follow-reports'
+import { reportTimesOf } from './queued-start'
 
 /**
  * Step 6 of a run that has just been attested: moves it to `settling` and stores `change`, which holds the attestations. With a single
@@ -25,12 +27,14 @@ export async function settleAttested(
   change: Partial<RunChange>,
 ): Promise<AttestedRun | null> {
   const { run } = loaded
-  const transition = { ...change, from: ['attesting'], to: 'settling' } as const
+  const outbox = outcome.reports.length > 0 && usesOutbox(deps.catalogue, loaded) ? statesOf(outcome, run.prepared) : {}
+  const transition = { ...change, ...outbox, ...(await reportTimesOf(deps, loaded, outcome)), from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   const deliverImmediately = report && destinationOf(report.chain).deliverImmediately
   // An upload that could not start has no effect row, but still holds the reports back.
   const hasEffects = change.effects || stepsBeforeSettlement(deps.catalogue, loaded.bundle).length > 0
-  const isSimple = others.length === 0 && !hasEffects && unrecordedSinceMs(run, deps.gaps) === null
+  const isSimple =
+    others.length === 0 && !hasEffects && (run.turn === null ? unrecordedSinceMs(run, deps.gaps) === null : !deps.gaps?.length)
   // Later runs need these signatures to prove their state, so the signatures are stored before an RPC node can see them.
   if (!deliverImmediately || !isSimple || (await reservesState(deps, loaded, outcome))) {
     const isStored = await advanceRun(deps, { ...transition, run: run.id })
@@ -69,4 +73,15 @@ export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<nu
   const reason = [...new Set(failures.map((failure) => failure.reason))].join(' ')
   if (reason !== '' || (hasProgressed && loaded.run.reason !== '')) await advanceRun(deps, { run: id, from: ['settling'], reason })
   return waits.length === 0 ? null : deps.clock.nowMs() + Math.min(...waits)
+}
+
+/** Returns the change that lets the next queued run start, if each of this run’s reports has a transaction or has failed. */
+export async function handOverTurn(deps: RuntimeDeps, loaded: PreparedRun): Promise<Pick<RunChange, 'turn' | 'states'>> {
+  const { run } = loaded
+  if (run.turn !== 'active') return {}
+  const outcome = await outcomeOf(deps, loaded)
+  if (!passesTurnOnceSent(deps.catalogue, loaded, outcome)) return {}
+  if ((await loadSlotResults(deps, run.id, outcome.reports)).some(({ state }) => state === 'unsent')) return {}
+  // The state is stored already, unless an earlier release attested the run.
+  return { turn: 'passed', ...statesOf(outcome, run.prepared) }
 }

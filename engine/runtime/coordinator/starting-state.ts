@@ -6,36 +6,31 @@ import { finalResultOf } from '../destinations/final-result'
 import { catchUpState } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
-import { isPrepared, type LoadedVersion, loadRun } from '../runs/load'
+import { isPrepared, type LoadedRun, type LoadedVersion, loadRun } from '../runs/load'
+import { usesOutbox } from '../runs/outbox'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults } from '../runs/slot-results'
-import {
-  isStateful,
-  locateState,
-  preventsRepeats,
-  reservesState,
-  type StateLocation,
-  statesOf,
-  tracksWritesOnly,
-  writerOf,
-} from '../runs/state'
+import { isStateful, locateState, reservesState, type StateLocation, statesOf, tracksWritesOnly, writerOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
+import { checkNewGuard } from './new-guard'
 
 /**
  * Chooses the state that a deployment’s next run starts from: the newest one, or the empty one after a reset.
+ * `hasQueues` says that its members need not wait for a call in the outbox.
  * @throws {Fault} `state_reserved`, `state_unavailable`.
  */
-export async function startingState(deps: RuntimeDeps, loaded: LoadedVersion): Promise<StateLocation> {
+export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, hasQueues: boolean): Promise<StateLocation> {
   const { store, catalogue } = deps
   const { deployment, bundle, terms, version } = loaded
   if (!isStateful(catalogue, bundle)) return { stateVersion: 0 }
   if (operatorsOf(terms)) await catchUpState(deps, loaded)
+  await checkNewGuard(deps, loaded)
   let newest = await store.state(deployment.id)
   // Members also remember the reports of an earlier version, whatever this one does.
   const mayHaveDelivered = version.n > 1 || (bundle.content.settlements.length > 0 && !tracksWritesOnly(catalogue, bundle))
   if (mayHaveDelivered) {
-    await reconcileUndeliveredRun(deps, loaded, newest)
+    await reconcileUndeliveredRun(deps, loaded, newest, hasQueues && usesOutbox(catalogue, loaded))
     // A run that was retried may also have ended meanwhile.
     newest = await store.state(deployment.id)
   }
@@ -45,13 +40,13 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedVersion): P
 /**
  * Deals with the last run whose signed reports were not all delivered. A signed call counts as possibly executed until a final block shows
  * that it was delivered or has expired, and no run may choose its state before that. If someone else has delivered a report, that run’s
- * state is stored.
+ * state is stored. A run with an outbox does not wait for the call of the run whose state it starts from.
  * @throws {Fault} `state_reserved`.
  */
-async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion, newest: StateSnapshot): Promise<void> {
+async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion, newest: StateSnapshot, isOutbox: boolean): Promise<void> {
   const newestWriter = newest.run
   const id = await deps.store.lastUndeliveredRun(loaded.deployment.id, newestWriter)
-  if (!id) return
+  if (!id || (isOutbox && id === newestWriter)) return
   const earlier = await loadRun(deps, id, ['failed', 'cancelled', 'settling', 'partly_settled'])
   // That run has just been completed.
   if (!earlier || !isPrepared(earlier)) return
@@ -59,15 +54,12 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   // A state from the nodes has superseded this run’s, and its writer may have no row that would end the search.
   const isEarlier = run.prepared.stateVersion + (run.prepared.stateOffset ?? 0) < newest.version
   if (isEarlier && id !== newestWriter && (await deps.store.recoveredState(run.deploymentId, newest.version))) return
-  const hasState = !tracksWritesOnly(deps.catalogue, earlier.bundle)
-  // A version that adds Perform once must also wait for the calls of the version without it.
-  const isGuardNew = preventsRepeats(deps.catalogue, loaded.bundle) && !preventsRepeats(deps.catalogue, earlier.bundle)
-  if (!hasState && !isGuardNew) return
+  if (tracksWritesOnly(deps.catalogue, earlier.bundle)) return
   // The outcome of a run with a brick that has since been removed is unknown, which must not stop the version that replaced it.
   if (earlier.bundle.content.plan.steps.some(({ brick, version }) => !findBrick(deps.catalogue, brick, version))) return
   const outcome = await outcomeOf(deps, earlier)
-  const isReserved = isGuardNew || (await reservesState(deps, earlier, outcome))
-  const hasUnstoredState = hasState && id !== newestWriter
+  const isReserved = await reservesState(deps, earlier, outcome)
+  const hasUnstoredState = id !== newestWriter
   // A state reset is the recovery for a chain that never shows the expiry, so in that case this engine’s clock decides whether a call has
   // expired.
   const isReset = loaded.terms.stateFrom !== undefined && run.version < loaded.version.n
@@ -82,8 +74,7 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
       isDelivered ||= hasUnstoredState && (await reader.isDelivered(runRef, delivery).catch(() => false))
     else if (hasUnstoredState || !isLongExpired(delivery, nowMs)) {
       const result = await finalResultOf(deps, reader, runRef, delivery)
-      // A newly added Perform once brick does not know of that call. A run that waited for it would check a block from before its delivery.
-      if (typeof result === 'string') throw stateReservedFault(id, delivery, result || failureOf(slot)?.message, !isGuardNew)
+      if (typeof result === 'string') throw stateReservedFault(id, delivery, result || failureOf(slot)?.message)
       isDelivered ||= result
     }
   }

@@ -41,8 +41,8 @@ export function validateObservation(
   const hash = observationHash(body)
   if (deps.recover(hash, signature) !== worker) throw invalidObservation('has an invalid signature.')
   if (body.exchangesHash !== exchangesHash(exchanges)) throw invalidObservation('does not commit to the exchanges that came with it.')
-  if (body.inputHash !== basis.inputHash) throw invalidObservation('started from another input.')
-  if (body.stateHash !== basis.stateHash) throw invalidObservation('started from another state.')
+  if (body.inputHash !== basis.inputHash) throw new EarlierObservation('input', body.observedAtMs)
+  if (body.stateHash !== basis.stateHash) throw new EarlierObservation('state', body.observedAtMs)
   if (!isStorable([body, exchanges, trace])) throw invalidObservation('contains invalid Unicode.')
   return { body, signature, exchanges, hash, worker, trace, tookMs, ...(clockMs === undefined ? {} : { clockMs }) }
 }
@@ -73,8 +73,18 @@ const responseSchema = z.object({
   clockMs: z.int().optional(),
 })
 
-const invalidObservation = (why: string): Fault =>
-  new Fault('observation_unfit', `Its observation ${why}`, { remedy: 'No action is needed: the observation is ignored.' })
+const IGNORED = { remedy: 'No action is needed: the observation is ignored.' }
+const invalidObservation = (why: string): Fault => new Fault('observation_unfit', `Its observation ${why}`, IGNORED)
+
+/** A valid observation of this run from another input or state. An honest member made it before the installation lost the run. */
+export class EarlierObservation extends Fault {
+  readonly observedAtMs: number
+
+  constructor(basis: 'input' | 'state', observedAtMs: number) {
+    super('observation_unfit', `Its observation started from another ${basis}.`, IGNORED)
+    this.observedAtMs = observedAtMs
+  }
+}
 
 /** Builds the `observation.received` run event. */
 export function observationReceivedEvent({

@@ -17,6 +17,7 @@ import { findWriteBeforeRestore } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { endUndelivered, joinSentences, rememberSentRun, revertedReason } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
+import { passesTurnOnceSent } from '../runs/outbox'
 import { anchorOf } from '../runs/targets'
 import { ensureTargetReady } from '../signer-sets/ensure-target'
 import { findLostSet } from '../signer-sets/lost-sets'
@@ -61,9 +62,9 @@ export const evmDestination: Destination = {
     let hasProgressed = false
     for (const { report, settlement } of slots) {
       try {
-        const hash = await findWriteBeforeRestore(deps, loaded, report)
-        if (hash) {
-          const data = { slot: report.slot, chain: report.chain, receiver: report.receiver, hash }
+        const written = await findWriteBeforeRestore(deps, loaded, report)
+        if (written) {
+          const data = { slot: report.slot, chain: report.chain, receiver: report.receiver, ...written }
           await advanceRun(deps, { run: id, from: ['settling'], events: [{ type: 'settlement.skipped', data }] })
         } else await submitReport(deps, loaded, report, attestations, { earlier: settlement })
         hasProgressed = true
@@ -83,9 +84,10 @@ export const evmDestination: Destination = {
 
   async deliverImmediately(deps, loaded, report, attestations, transition) {
     const { run } = loaded
+    const turn = passesTurnOnceSent(deps.catalogue, loaded, { reports: [report] }) ? ({ turn: 'passed' } as const) : {}
     let isSent = false
     try {
-      isSent = await submitReport(deps, loaded, report, attestations, { change: { ...transition, wakeMs: null } })
+      isSent = await submitReport(deps, loaded, report, attestations, { change: { ...transition, ...turn, wakeMs: null } })
     } catch (error) {
       if (error instanceof DeliveryReverts) {
         const { to: _, ...change } = transition

@@ -33,7 +33,7 @@ async function startRuns(name: string, count: number, stakePha = 100): Promise<H
   })
   const start = { deployment, version: 1, input: null, dueMs: clock.nowMs(), atMs: clock.nowMs(), exclusive: false }
   const runs = Array.from({ length: count }, () => newRun({ ...start, triggerKey: `manual:${started++}` }))
-  await Promise.all(runs.map((run) => store.startRun(run, run)))
+  await Promise.all(runs.map((run) => store.startRun(run)))
   return runs.map(({ run }) => run)
 }
 

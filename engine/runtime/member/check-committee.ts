@@ -28,8 +28,13 @@ export async function checkCommittee({ run, deployment, prepared, draw }: Member
   if (committee.n !== n || committee.f !== f || committee.q !== q) throw refuse('The quorum is not that of the committee’s size.')
 }
 
-/** Returns the addresses of the committee that wrote a state snapshot under `terms`. @throws {Fault} `task_refused`. */
-export async function committeeOfState(proof: StateWitness, terms: DeploymentTerms, deployment: Hex, deps: MemberDeps): Promise<Hex[]> {
+/** Returns the addresses of the committee that signed an earlier run under `terms`. @throws {Fault} `task_refused`. */
+export async function committeeOfState(
+  proof: Pick<StateWitness, 'epoch' | 'randomness' | 'epochBlock' | 'draw'>,
+  terms: DeploymentTerms,
+  deployment: Hex,
+  deps: MemberDeps,
+): Promise<Hex[]> {
   const operators = operatorsOf(terms)
   if (operators) return operators.map(({ address }) => address)
   const simulated = requireSimulated(deps)

@@ -36,9 +36,9 @@ async function emit(price: number): Promise<Sighting<'event'>> {
 async function taskFor(deployment: Hex, input: Sighting, key?: string) {
   const { deps } = coordinator
   const atMs = deps.clock.nowMs()
-  const { watch } = await watchOf(deps, { deployment, version: 1, sinceMs: 0 })
+  const watch = await watchOf(deps, { deployment, version: 1, sinceMs: 0 })
   const due = newRun({ deployment, version: 1, triggerKey: key ?? sightingKey(watch, input), input, dueMs: atMs, atMs, exclusive: false })
-  await deps.store.startRun(due, due)
+  await deps.store.startRun(due)
   const [task] = await tasksOf(deps, due.run)
   if (!task) throw new Error('The committee is empty.')
   return { ...task, run: { ...task.run, input } }

@@ -57,7 +57,7 @@ export async function prepareRun(coordinator: TestCoordinator, deployment: Hex, 
   const start = { deployment, version: 1, triggerKey: scheduledKey('cron', dueMs), input: { scheduledAtMs: dueMs }, dueMs, atMs }
   const due = newRun({ ...start, exclusive: false })
   const { run } = due
-  await deps.store.startRun(due, due)
+  await deps.store.startRun(due)
   const { prepared } = (await drawnRun(deps, run)).run
   await deps.store.advance({ run, from: ['due'], to: 'observing', prepared, deadlineMs: atMs + deps.timeouts.observeMs, atMs })
   return run

@@ -59,6 +59,7 @@ async function evaluate(
     agreement,
     trigger: run.input,
     state: { version: state.version, values: state.values },
+    notAfterMs: prepared.queue?.notAfterMs,
     termsNonce: termsNonceOf(task.signedAct.act),
   })
   return { ...verified, agreement, outcome }

@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
-import type { Http, MemberObservation, MemberTask, Prepared } from '../../interfaces'
-import { settledKeys } from '../../protocol/attest/settled-feeds'
-import { observationBodySchema, type SettledRead } from '../../protocol/observe/observation'
+import type { Http, MemberObservation, MemberTask } from '../../interfaces'
+import { isRetry } from '../../protocol/attest/retry'
+import { observationBodySchema } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
 import { withQueueBudget } from '../../protocol/observe/queue-budget'
 import { withSecrets } from '../../protocol/observe/secrets'
@@ -10,7 +10,6 @@ import { observationHash, signObservation } from '../../protocol/observe/witness
 import { distortAll, shiftOf } from '../../simulator/faults'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { crashAfter } from '../runs/crash-point'
-import { targetReaderOf } from '../runs/target-reader'
 import { checkAwaitedChain, deferIfChainIsDown } from './chain-outage'
 import { checkActs, refuseOlderActs } from './check-acts'
 import { checkSighting } from './check-sighting'
@@ -20,10 +19,12 @@ import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { createIdentityMemo } from './identity-memo'
 import { openSecrets } from './open-secrets'
+import { readSettled } from './read-settled'
 import { keepRun } from './recovery/keep'
 import { refuse } from './refuse'
 import { advanceStateLog } from './state-log'
 import { withTimeLimit } from './time-limit'
+import { checkRetriedCall } from './verify-retry'
 import { verifyTask } from './verify-task'
 
 /**
@@ -41,7 +42,8 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   await advanceStateLog(task, verified, deps)
   if ('node' in deps) await keepRun(task, verified, deps)
   if (trigger.watch) await checkSighting(task, trigger.watch, deps)
-  const settled = await readSettled(bundle, prepared, run.dueMs, deps)
+  if (isRetry(run)) await checkRetriedCall(task, deps)
+  const settled = await readSettled(task, verified, deps)
   const key = `${run.id}/${worker.address}`
   await checkAwaitedChain(key, deps)
   const startedMs = deps.clock.monotonicMs()
@@ -102,21 +104,4 @@ function refuseUnstorable(observation: MemberObservation) {
   throw new Fault('reply_unstorable', 'A response contains a NUL character or a lone surrogate, which is not valid text.', {
     remedy: 'Use a source that responds with text or JSON.',
   })
-}
-
-/**
- * Reads the latest settled value of each feed for the bricks that compare against it (`reads: 'settled'`). All members get the same value,
- * because they read at the newest final block at or before the run’s due time.
- */
-async function readSettled(bundle: Bundle, prepared: Prepared, dueMs: number, deps: MemberDeps): Promise<Record<string, SettledRead>> {
-  const keys = new Set(bundle.content.plan.steps.flatMap(({ guards }) => (guards ? settledKeys(guards, prepared.targets) : [])))
-  const entries = [...keys].map(async (key) => {
-    const [node = '', index = ''] = key.split('/')
-    const target = prepared.targets[node]?.[Number(index)]
-    const feed = bundle.content.settlements.find((point) => point.node === node)?.feed
-    const reader = target && targetReaderOf(deps, target.chain)
-    if (!target || !feed || !reader) throw refuse(`There is no feed at ${key}.`)
-    return [key, await reader.readFeed(target, feed.decimals, dueMs)] as const
-  })
-  return Object.fromEntries(await Promise.all(entries))
 }

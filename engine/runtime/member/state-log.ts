@@ -5,8 +5,10 @@ import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
+import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
+import { waitsForCalls } from '../runs/outbox'
 import { consumesState, isStateful } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import type { StateTask } from './check-state'
@@ -41,7 +43,8 @@ export async function advanceStateLog(task: MemberTask, verified: VerifiedTask, 
   const toDelivery = (report: SlotReport) => ({ ...deliveryOf(report, task.prepared), ...(isAnswer(report.node) && { isAnswer: true }) })
   const deliveries = outcome && consumesState(catalogue, bundle, outcome, task.state) ? outcome.reports.map(toDelivery) : []
   const key = canonicalJson([task.run.id, position, task.state.proof?.run ?? null, outcome?.outcomeDigest ?? null, deliveries])
-  await checks(deps).once(key, () => append(task, position, deliveries, deps))
+  const isOutbox = isQueuedTrigger(verified.trigger) && !waitsForCalls(catalogue, verified)
+  await checks(deps).once(key, () => append(task, { ...position, isOutbox }, deliveries, deps))
 }
 
 /** Applies the same protection to a state that is sent outside a run. @throws {Fault} `task_refused`, `state_reserved`. */
@@ -73,7 +76,7 @@ export function compareWithLog(position: Omit<Position, 'isReset'>, last: StateL
 
 async function append(
   task: StateTask & Partial<Pick<MemberTask, 'run'>>,
-  { isReset, ...position }: Position,
+  { isReset, isOutbox = false, ...position }: Position & { isOutbox?: boolean },
   deliveries: SignedDelivery[],
   deps: MemberDeps,
 ) {
@@ -88,7 +91,9 @@ async function append(
     // Only another run may replace the record of the reports that were signed from this state.
     if (order === 0 && !task.run) return
     const isSameRun = order === 0 && last?.run === task.run?.id
-    if (last?.run && !isSameRun && !isNewReset) await checkUndelivered(task, { ...last, run: last.run }, order === 0, deps)
+    // The state that a run has left records its call, so a run with an outbox cannot repeat it.
+    const isRecorded = isOutbox && order > 0 && task.state.proof?.run === last?.run
+    if (last?.run && !isSameRun && !isNewReset && !isRecorded) await checkUndelivered(task, { ...last, run: last.run }, order === 0, deps)
     const earlier = isSameRun && last ? last.deliveries : []
     const added = deliveries.filter((one) => !earlier.some((other) => canonicalJson(other) === canonicalJson(one)))
     if (order === 0 && added.length === 0 && (isSameRun || last?.run === null)) return
@@ -100,8 +105,8 @@ async function append(
 
 /**
  * Refuses a state that ignores the run in `last` if one of that run’s reports has been delivered. While one of its calls can still be
- * delivered, the member signs nothing, because a coordinator could collect two payouts and send both later. That also holds for the state
- * that the run has left: Perform once lets the next call pass if the contract is still due.
+ * delivered, the member signs nothing, because a coordinator could collect two payouts and send both later. Without an outbox, that also holds
+ * for the state that the run has left: Perform once lets the next call pass if the contract is still due.
  */
 async function checkUndelivered(task: StateTask, last: StateLogEntry & { run: Hex }, isSameState: boolean, deps: MemberDeps) {
   const { state, deployment } = task

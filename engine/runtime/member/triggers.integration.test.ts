@@ -21,7 +21,7 @@ afterAll(() => coordinator.close())
 
 async function startRun(deployment: Hex, triggerKey: string, input: Value, dueMs: number): Promise<MemberTask[]> {
   const run = newRun({ deployment, version: 1, triggerKey, input, dueMs, atMs: coordinator.deps.clock.nowMs(), exclusive: false })
-  await coordinator.deps.store.startRun(run, run)
+  await coordinator.deps.store.startRun(run)
   return tasksOf(coordinator.deps, run.run)
 }
 

@@ -1,6 +1,7 @@
 import { canonicalJson, formatDuration } from '../../../bricks/kit'
 import type { MemberTask, StateProof } from '../../interfaces'
-import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { bundleOfRun } from '../../protocol/attest/retry'
+import { type DeploymentTerms, startsRun } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
 import { runIdOf } from '../../protocol/observe/witness'
@@ -13,11 +14,13 @@ import type { Catalogue } from '../../workflow/compile/resolve'
 import { createLruCache } from '../async/lru-cache'
 import { resolveTargets } from '../runs/targets'
 import { checkCommittee } from './check-committee'
+import { checkQueuedStart } from './check-queued-start'
 import { checkState } from './check-state'
 import type { MemberDeps } from './deps'
 import { createIdentityMemo } from './identity-memo'
 import { checkJournalAge } from './journal-age'
 import { CHECK_CLOCKS, refuse } from './refuse'
+import { verifyRetry } from './verify-retry'
 import { verifyOwner, verifyTerms } from './verify-terms'
 
 /** How far a run’s due time may be ahead of the worker’s clock. */
@@ -34,6 +37,8 @@ export interface VerifiedTask {
   catalogue: Catalogue
   terms: DeploymentTerms
   trigger: Trigger
+  /** How long after its due time the run is accepted, in ms. */
+  maxAgeMs: number
   /** Whether the `deliveryMultiplier` of the run’s targets differs from their chains’ current setting. */
   hasOtherGas: boolean
   /** The task’s state, with only the valid signatures in its proof. */
@@ -76,7 +81,7 @@ export async function verifyTask(
     throw refuse('The chain’s setting “Gas multiplier” was changed during this run.', 'The next run uses the new value.')
   if (!prepared.committee.members.some(({ index, address }) => index === worker.index && address === worker.address))
     throw refuse(`Worker ${worker.operator ?? worker.index} is not in the committee.`)
-  checkTime(task, verified.trigger.freshMs + graceMs, deps)
+  checkTime(task, verified.maxAgeMs + graceMs, deps)
   if ('node' in deps) checkJournalAge(task, verified.trigger, deps.node.journalSinceMs)
   return verified
 }
@@ -92,7 +97,8 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   if (run.id !== runIdOf(deployment.id, run.triggerKey)) throw refuse('The run’s id is not that of its trigger.')
   const catalogue = await memoizeCatalogue([bundle, deps], () => deps.bricksOf(bundle))
   const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps, isPast)
-  if (run.epoch !== epochOf(run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')
+  const maxAgeMs = checkQueuedStart(task, { bundle, catalogue, terms, trigger }, deps.clock.nowMs())
+  if (run.epoch !== epochOf(prepared.queue?.startedMs ?? run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')
   await checkCommittee(task, terms, deps)
 
   const versions = Object.fromEntries(
@@ -104,7 +110,7 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const hasOtherGas = canonicalJson(targets) !== canonicalJson(prepared.targets)
   if (hasOtherGas && (generationOf(terms) === 2 || serializeWithoutMultiplier(targets) !== serializeWithoutMultiplier(prepared.targets)))
     throw refuse('The targets are not those that the owner signed.')
-  return { bundle, catalogue, terms, trigger, hasOtherGas, state: await checkState(task, deps) }
+  return { bundle: bundleOfRun(bundle, run), catalogue, terms, trigger, maxAgeMs, hasOtherGas, state: await checkState(task, deps) }
 }
 
 /** Serializes targets without `deliveryMultiplier`, the only field that an admin can change while a run on the v1 anchor is in progress. */
@@ -116,24 +122,29 @@ const serializeWithoutMultiplier = (targets: ReturnType<typeof resolveTargets>):
   )
 
 async function verifyTrigger(
-  { run, deployment }: MemberTask,
+  task: MemberTask,
   { bundle, catalogue, terms }: Pick<VerifiedTask, 'bundle' | 'catalogue' | 'terms'>,
   deps: MemberDeps,
   isPast: boolean,
 ): Promise<Trigger> {
+  const { run, deployment } = task
   const trigger = triggerOf(bundle.content, catalogue, deployment.id, requestContractOf(bundle.content, terms, deployment.id))
   if (!trigger || (trigger.witness === 'refetched' && !trigger.watch)) throw refuse('This worker does not know how to check the trigger.')
   if (trigger.witness === 'gateway' && !bundle.content.permissions.gatewayTrust)
     throw refuse('The owner did not sign to trust the gateway.')
-  const reason = explainInvalidTrigger(trigger, run)
+  const retryAct = run.act?.act.action === 'retry' ? run.act.act : undefined
+  const reason = retryAct ? undefined : explainInvalidTrigger(trigger, run)
   if (reason) throw refuse(reason)
   if (run.act === null) return trigger
   const { act } = run.act
   const remainingMs = act.expiryMs - run.dueMs
-  if (act.action !== 'run') throw refuse('The signed action did not request this run.')
+  if (!startsRun(act)) throw refuse('The signed action did not request this run.')
   if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The signed action was not valid at the run’s time.')
   await verifyOwner(act, run.act, deployment, deps, isPast)
-  return trigger
+  if (!retryAct) return trigger
+  await verifyRetry(task, retryAct, deps)
+  // The owner starts a retry, whatever the workflow’s trigger is.
+  return { ...trigger, delivery: null, watch: null }
 }
 
 /** Refuses a run that is due in the future by this worker’s clock, or was due too long ago. `maxAgeMs` does not apply to manual runs. */

@@ -4,6 +4,9 @@ import type { DeploymentRecallTask, RecalledDeployment, RecalledProposal, StateP
 import { operatorCards } from '../../protocol/committee/committee'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
+import { lostWorkRun } from '../../protocol/record/lost-work'
+import { triggerOf } from '../../protocol/schedule/due'
+import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, type LoadedVersion } from '../runs/load'
@@ -96,7 +99,28 @@ async function storeNewestState(deps: RuntimeDeps, loaded: LoadedVersion, sender
   if (compareStates(newest, own) < 0 && !isReset) return true
   // The database decides about its own attested runs, whose reports may never have been delivered.
   const isDisputed = (states.find(({ item }) => item === newest)?.count ?? 0) <= f && (await store.attestations(newest.run)).length > 0
-  return isDisputed || store.saveRecoveredState(deployment.id, row.version + 1, newest)
+  if (isDisputed) return true
+  await reportUnknownCalls(deps, loaded, newest)
+  return store.saveRecoveredState(deployment.id, row.version + 1, newest)
+}
+
+/** The state of a queued workflow counts a message as done once its call is signed, and nodes do not know which calls were then lost. */
+async function reportUnknownCalls(
+  { store, catalogue, clock }: RuntimeDeps,
+  { bundle, deployment, version }: LoadedVersion,
+  state: ProvedState,
+) {
+  const trigger = triggerOf(bundle.content, catalogue)
+  if (!trigger || !isQueuedTrigger(trigger) || bundle.content.settlements.every(({ feed }) => feed)) return
+  const why = {
+    code: 'state_recovered',
+    reason:
+      'The workflow’s state came from its nodes. This installation lacks the runs that led to it, so it cannot list their undelivered calls.',
+    remedy: 'Compare what your sender has sent since the backup with what your contract has received, and then dismiss this item.',
+  }
+  await store.recordRun(
+    lostWorkRun({ deployment: deployment.id, version: version.n, name: `recovered/${state.run}`, atMs: clock.nowMs() }, why),
+  )
 }
 
 /** Starts from the newest of `states` that the terms allow, and applies the proposals that count. Returns null for the empty state. */

@@ -5,6 +5,7 @@ import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
 import { deliveryOf, stateReservedFault } from '../runs/delivered'
+import { waitsForCalls } from '../runs/outbox'
 import { consumesState, NO_DRAW, tracksWritesOnly } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { askOperators, isRefused, stateUnavailableFault } from './ask-operators'
@@ -15,7 +16,7 @@ type Sender = Pick<MemberTask, 'deployment' | 'newestAct'>
 
 /**
  * Returns the state that one of these proposals has left, with its proof, or null if none counts. A proposal counts if its reports were
- * delivered, or if it is the newest and has none. Nodes may report one run in several variants, so pass the most reported first.
+ * delivered, or if it is the newest and has none or is in the outbox. Nodes may report one run in several variants, so pass the most reported first.
  * @throws {Fault} `state_reserved`, `state_unavailable`, `chain_unreachable`.
  */
 export async function findNextState(
@@ -30,8 +31,10 @@ export async function findNextState(
   for (const proposal of proposals) {
     const { kind, state, reports } = proposal.outcome
     if (kind === 'fail' || Object.keys(state).length === 0 || (await isRecordedHere(deps, proposal))) continue
-    if (reports.length === 0 && proposal.run.id === newestRun) withoutReports.push(proposal)
-    if (reports.length > 0 && (await isDelivered(deps, sender, proposal))) delivered.push(proposal)
+    const isNewest = proposal.run.id === newestRun
+    if (isNewest && reports.length === 0) withoutReports.push(proposal)
+    else if (isNewest && isInOutbox(deps, proposal)) delivered.push(proposal)
+    else if (reports.length > 0 && (await isDelivered(deps, sender, proposal))) delivered.push(proposal)
   }
   let shortfall: Error | undefined
   for (const proposal of [...delivered, ...withoutReports]) {
@@ -47,6 +50,11 @@ export async function findNextState(
   }
   if (shortfall) throw shortfall
   return null
+}
+
+/** A call in the outbox may have been signed again by a run that left no state, so its state counts whatever the chain says of it. */
+function isInOutbox({ catalogue }: RuntimeDeps, { prepared, bundle, signedAct: { act } }: ReplayedProposal): boolean {
+  return prepared.queue !== undefined && 'terms' in act && !waitsForCalls(catalogue, { bundle, terms: act.terms })
 }
 
 /** Whether the database knows how a run ended, or has what `startingState` needs to find out. */

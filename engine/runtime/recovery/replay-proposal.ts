@@ -28,7 +28,7 @@ export interface ReplayedProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 export async function replayProposal(
   deps: RuntimeDeps,
   deployment: MemberTask['deployment'],
-  { run, signedAct, bundleText, targets: claimed, state: claimedState, agreement: { set } }: RecalledProposal,
+  { run, signedAct, bundleText, targets: claimed, queue, state: claimedState, agreement: { set } }: RecalledProposal,
   state: StateProof,
 ): Promise<ReplayedProposal | null> {
   const { catalogue, recover } = deps
@@ -58,10 +58,12 @@ export async function replayProposal(
   const { agreement } = result
   const outcome = await evaluateTail({
     ...{ bundle, catalogue, targets, agreement, deployment: deployment.id, run: run.id, trigger: run.input },
+    notAfterMs: queue?.notAfterMs,
     ...{ validityMs: terms.validityMs, termsNonce: act.nonce, state: { version: state.version, values: state.values } },
   })
   const prepared = {
     ...{ committee: { ...policy, epoch: run.epoch, members }, randomness: '0x' as const, epochBlock: '0' },
+    ...(queue && { queue }),
     ...{ targets, stateVersion: state.version, note: '', ...(Object.keys(accounts).length > 0 && { accounts }) },
   }
   return { run, signedAct, bundleText, prepared, state, bundle, agreement, outcome }

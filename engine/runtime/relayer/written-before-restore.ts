@@ -6,11 +6,15 @@ import type { Hex } from 'viem'
 import { Fault, sightingSchema } from '../../../bricks/kit'
 import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
+import { retryKey } from '../../protocol/attest/retry'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
+import { runIdOf } from '../../protocol/observe/witness'
 import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
+import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import { RESTORE_SKEW_MS } from '../runs/restore-skew'
+import { isDeliveredOnEvm } from '../runs/target-reader'
 import { DeliveryReverts } from './check-delivery'
 import { writesMovableFeed } from './movable-feed'
 
@@ -32,13 +36,37 @@ export function unrecordedSinceMs({ input, dueMs }: Pick<RunRecord, 'input' | 'd
   return starts.length === 0 ? null : Math.max(triggerMs, Math.min(...starts)) - RESTORE_SKEW_MS
 }
 
+/** A call is rarely signed again more than once, so the search for its retries ends after this many. */
+const MAX_RETRY_DEPTH = 3
+
+/**
+ * Finds a delivery that a restore has lost the record of, and that the anchor would not recognise: this run’s write to a v2 feed, or a retry
+ * of its call.
+ */
+export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport) {
+  const { run } = loaded
+  const delivery = deliveryOf(report, run.prepared)
+  if (delivery.isFeed) {
+    const hash = await findFeedWrite(deps, loaded, report)
+    return hash && { hash }
+  }
+  // A message or a retry can come again at any time after the restore, under the same id.
+  if (!deps.gaps?.length || (run.turn === null && unrecordedSinceMs(run, deps.gaps) === null)) return null
+  for (let [id, depth] = [run.id, 0]; depth < MAX_RETRY_DEPTH; depth++) {
+    id = runIdOf(run.deploymentId, retryKey({ run: id, slot: report.slot }))
+    if (await isDeliveredOnEvm(chainOf(deps, report.chain), { deployment: run.deploymentId, run: id }, delivery))
+      return { hash: '', isRelayed: true as const }
+  }
+  return null
+}
+
 /**
  * Returns the hash of the transaction in which this run wrote a v2 feed before a restore. Returns null if there is none, or if the report
  * is not such a write.
  * @throws {DeliveryReverts} with the code `feed_history_missing` if no node can search that far.
  * @throws {Fault} `chain_unreachable` or `chain_refused` if a later attempt may succeed.
  */
-export async function findWriteBeforeRestore(deps: RuntimeDeps, { run }: PreparedRun, report: SlotReport): Promise<Hex | null> {
+async function findFeedWrite(deps: RuntimeDeps, { run }: PreparedRun, report: SlotReport): Promise<Hex | null> {
   const sinceMs = unrecordedSinceMs(run, deps.gaps)
   if (sinceMs === null) return null
   const chain = chainOf(deps, report.chain)

@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { type BundleRequests, bundleRequests } from '../../protocol/schedule/contention'
 import { runsSequentially, type Trigger, triggerOf } from '../../protocol/schedule/due'
+import { takesTurns } from '../../protocol/schedule/queue'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -12,6 +13,8 @@ import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 export interface BundleStart {
   /** Whether the bundle’s runs must not overlap. */
   exclusive: boolean
+  /** How its messages are queued. */
+  queue: 'ordered' | 'concurrent'
   /** How long a webhook caller waits for the run’s response, in ms; 0 if no brick responds to the caller. */
   answerMs: number
   requests: BundleRequests
@@ -32,6 +35,7 @@ export function readBundleStart(bundleText: string, bundleId: string, catalogue:
   return {
     answerMs: Math.max(0, ...waits),
     exclusive: runsSequentially(content, catalogue),
+    queue: takesTurns(content, catalogue) ? 'ordered' : 'concurrent',
     requests: bundleRequests(content, catalogue),
     triggerFor: (deployment, terms = {}) =>
       triggerOf({ plan }, catalogue, deployment, requestContractOf({ settlements }, terms, deployment)),

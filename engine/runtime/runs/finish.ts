@@ -11,6 +11,8 @@ import type { RuntimeDeps } from '../deps'
 import { advanceRun } from './advance'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
+import { itemsOfEnd, itemsOfReports } from './open-items'
+import { usesOutbox } from './outbox'
 import { outcomeOf } from './outcome'
 import { loadSlotResults, type SlotResult } from './slot-results'
 import { reservesState, statesOf, tracksWritesOnly, withoutLateState } from './state'
@@ -53,6 +55,7 @@ export async function endRun(
     to: end,
     reason,
     endedMs,
+    ...(await itemsOfEnd(deps, run, end, { ...why, reason })),
     ...change,
     events: [...(change.events ?? []), { type: 'run.ended', data: { ...why, end, reason } }],
   })
@@ -71,7 +74,10 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
   if (slots.some(({ state }) => state === 'unsent' || state === 'pending')) return false
   const delivered = slots.filter(({ state }) => state === 'delivered')
   const stored = await withoutLateState(deps, loaded, outcome)
-  if (delivered.length === slots.length) return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered) })
+  if (delivered.length === slots.length) {
+    const items = await itemsOfReports(deps, loaded, outcome, slots)
+    return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered) }, items)
+  }
   const states = delivered.length === 0 || tracksWritesOnly(deps.catalogue, loaded.bundle) ? {} : statesOf(stored, run.prepared)
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', undeliveredReason(run, slots), states)
   return true
@@ -88,9 +94,10 @@ export async function endUndelivered(
   const outcome = await outcomeOf(deps, loaded)
   const nowMs = deps.clock.nowMs()
   const untilMs = Math.max(...outcome.reports.map(({ report }) => Number(report.validUntil)))
-  const isReserved = nowMs < untilMs && (await reservesState(deps, loaded, outcome))
+  const isReserved = nowMs < untilMs && !usesOutbox(deps.catalogue, loaded) && (await reservesState(deps, loaded, outcome))
   const waiting = isReserved ? `Later runs wait until the call is delivered, or expires at ${new Date(untilMs).toISOString()}.` : ''
-  await endRun(deps, loaded.run, end, { ...why, reason: joinSentences([why.reason, waiting]) }, { ...change, wakeMs: nowMs })
+  const items = await itemsOfReports(deps, loaded, outcome, await loadSlotResults(deps, loaded.run.id, outcome.reports), why)
+  await endRun(deps, loaded.run, end, { ...why, reason: joinSentences([why.reason, waiting]) }, { ...items, ...change, wakeMs: nowMs })
 }
 
 const sentRuns = createLruCachePerDeps<PreparedRun>(1_000)
@@ -113,15 +120,17 @@ export async function finishSingleReport(deps: RuntimeDeps, settlement: Settleme
   const loaded = firstAttempt ?? (await loadRun(deps, settlement.run, ['settling']))
   if (!loaded || !isPrepared(loaded)) return false
   const outcome = await outcomeOf(deps, loaded)
-  if (outcome.reports.length !== 1 || outcome.code !== undefined || dueEffects(loaded.bundle, outcome.traces).length > 0) return false
+  const [report, ...others] = outcome.reports
+  if (!report || others.length > 0 || outcome.code !== undefined || dueEffects(loaded.bundle, outcome.traces).length > 0) return false
   return endRun(deps, loaded.run, 'settled', settledReason(outcome, [{ settlement }]), {
     ...statesOf(firstAttempt ? outcome : await withoutLateState(deps, loaded, outcome), loaded.run.prepared),
+    ...(await itemsOfReports(deps, loaded, outcome, [{ report, settlement, state: 'delivered' }])),
     ...change,
   })
 }
 
 /** Ends a run that has no undelivered report, as its effects decide. While one is pending, the run stays `settling` and false is returned. */
-async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: TailResult): Promise<boolean> {
+async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: TailResult, items: Partial<RunChange> = {}): Promise<boolean> {
   const { run, bundle } = loaded
   const verdict = verdictOf(deps, loaded, outcome, dueEffects(bundle, outcome.traces).length > 0 ? await deps.store.effects(run.id) : [])
   if (verdict.kind === 'sending') return false
@@ -131,7 +140,7 @@ async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: Tail
     await advanceRun(deps, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...statesToStore(run, outcome) })
     return false
   }
-  await endByVerdict(deps, run, outcome, verdict, { unlessEffectPending: true })
+  await endByVerdict(deps, run, outcome, verdict, { ...items, unlessEffectPending: true })
   return true
 }
 

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { SecretRecord } from '../../adapters/prisma/store'
 import type { MemberTask, Prepared, RunRecord, VersionRecord } from '../../interfaces'
 import type { Attestation } from '../../protocol/attest/attestation'
+import { bundleOfRun } from '../../protocol/attest/retry'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -61,10 +62,20 @@ export const deploymentOfTask = async (
 }
 
 /** Loads a run with its version. Returns null if the run does not exist or its status is not in `states`. */
-export async function loadRun(deps: RuntimeDeps, id: Hex, states: readonly RunRecord['status'][]): Promise<LoadedRun | null> {
+export async function loadRun(
+  deps: Pick<RuntimeDeps, 'store'>,
+  id: Hex,
+  states: readonly RunRecord['status'][],
+): Promise<LoadedRun | null> {
   const run = await deps.store.run(id)
   if (!run || !states.includes(run.status)) return null
-  return { run, ...(await loadVersion(deps, run.deploymentId, run.version)) }
+  return withVersion(deps, run)
+}
+
+/** Adds to a run the version that it executes. */
+export async function withVersion(deps: Pick<RuntimeDeps, 'store'>, run: RunRecord): Promise<LoadedRun> {
+  const loaded = await loadVersion(deps, run.deploymentId, run.version)
+  return { ...loaded, run, bundle: bundleOfRun(loaded.bundle, run) }
 }
 
 /** Whether a run’s committee has been drawn. */

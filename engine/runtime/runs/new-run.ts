@@ -31,11 +31,11 @@ export interface RunStart {
 
 /** Builds a run with status `due` and its `run.due` event. With `delayMs`, the run is stored now but cannot be claimed until later. */
 export function newRun({
-  exclusive,
+  exclusive = false,
   reason = '',
   delayMs = 0,
   ...start
-}: RunStart & { exclusive: boolean; reason?: string; delayMs?: number }): NewRun {
+}: RunStart & Pick<NewRun, 'queue'> & { exclusive?: boolean; reason?: string; delayMs?: number }): NewRun {
   const run = runIdOf(start.deployment, start.triggerKey)
   return {
     ...start,

@@ -43,6 +43,7 @@ export const outcomeOf = (deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded
       agreement,
       trigger: run.input,
       state: { version, values },
+      notAfterMs: run.prepared.queue?.notAfterMs,
       termsNonce: termsNonceOf(loaded.version.signedAct.act),
     }
     return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)

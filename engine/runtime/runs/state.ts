@@ -10,6 +10,7 @@ import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
 import { type LoadedVersion, loadVersion, type PreparedRun } from './load'
+import { usesOutbox } from './outbox'
 
 /** Locates a run’s state: the version that members sign, and the offset to add to get the version of its database row. */
 export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
@@ -38,7 +39,7 @@ export const preventsRepeats = (catalogue: Catalogue, bundle: Bundle): boolean =
 export const consumesState = (catalogue: Catalogue, bundle: Bundle, { state }: Outcome, from: Pick<StateSnapshot, 'values'>): boolean =>
   preventsRepeats(catalogue, bundle) || (!tracksWritesOnly(catalogue, bundle) && canonicalJson(state) !== canonicalJson(from.values))
 
-/** Whether a run signed a call that later runs must wait for, because they could repeat it. A feed write cannot be repeated to any effect. */
+/** Whether a run signed a call that another run from the same state could repeat. A feed write cannot be repeated to any effect. */
 export async function reservesState(
   { store, catalogue }: Pick<RuntimeDeps, 'store' | 'catalogue'>,
   { run, bundle }: PreparedRun,
@@ -59,7 +60,7 @@ export async function withoutLateState(
 ): Promise<Outcome> {
   const { store, catalogue } = deps
   const { run, bundle } = loaded
-  if (tracksWritesOnly(catalogue, bundle) || (await reservesState(deps, loaded, outcome))) return outcome
+  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, bundle) || (await reservesState(deps, loaded, outcome))) return outcome
   if (!(await store.events(run.id, 0)).some(({ type }) => type === 'run.ended')) return outcome
   // Until a later run has started from the old state, members accept only the new one.
   const isChanged = consumesState(catalogue, bundle, outcome, await loadState(store, run.deploymentId, run.prepared))
@@ -73,7 +74,8 @@ export async function isNextStateUndecided(
   outcome: Outcome,
 ): Promise<boolean> {
   const { store, catalogue } = deps
-  if (tracksWritesOnly(catalogue, loaded.bundle) || (await reservesState(deps, loaded, outcome))) return false
+  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, loaded.bundle) || (await reservesState(deps, loaded, outcome)))
+    return false
   return (await store.hasNewerRunInProgress(loaded.run)) && !(await store.hasNewerAttestation(loaded.run, OUTCOME_SLOT))
 }
 

@@ -16,6 +16,9 @@ export interface DrawDeps {
   roster: { seed: string; size: number }
 }
 
+/** `registrars` only sign the seals of early releases, which were stored without signatures. */
+export type SealDeps = DrawDeps & Pick<RuntimeDeps, 'registrars'>
+
 const rosters = createLruCachePerDeps<Roster>(3)
 const draws = createLruCachePerDeps<{ drawn: Entry[]; draw: SealedDraw }>(500)
 
@@ -41,7 +44,7 @@ export function drawForEpoch(
 }
 
 /** Adds the registrars’ signatures over the epoch’s roster and randomness to a seal. */
-export function signSeal(deps: RuntimeDeps, seal: EpochSeal): EpochSeal {
+export function signSeal(deps: SealDeps, seal: EpochSeal): EpochSeal {
   const { n: epoch, randomness } = seal
   const digest = epochDigest({ network: deps.roster.seed, epoch, randomness, roster: rosterIn(deps, seal)?.hash ?? null })
   return { ...seal, gatekeepers: deps.registrars.map(({ address, sign }) => ({ address, signature: sign(digest) })) }
@@ -51,13 +54,13 @@ export function signSeal(deps: RuntimeDeps, seal: EpochSeal): EpochSeal {
  * Returns a stored seal in the form that members accept. A seal from an earlier release has neither a roster nor signatures, and is signed
  * now. A seal that has a roster is never signed here: missing or wrong signatures on it mean tampering, and members refuse it.
  */
-export const withSealSignatures = (deps: RuntimeDeps, seal: EpochSeal): EpochSeal =>
+export const withSealSignatures = (deps: SealDeps, seal: EpochSeal): EpochSeal =>
   seal.roster === null && seal.gatekeepers.length === 0 ? signSeal(deps, seal) : seal
 
 const seals = createLruCachePerDeps<Promise<EpochSeal>>(100)
 
 /** Loads the seal under which an earlier draw was made. It is looked up by randomness too, because an epoch can be sealed again. */
-export const loadSeal = (deps: RuntimeDeps, n: number, randomness: Hex): Promise<EpochSeal> =>
+export const loadSeal = (deps: SealDeps, n: number, randomness: Hex): Promise<EpochSeal> =>
   seals(deps).once(`${n}/${randomness}`, async () => {
     const seal = await deps.store.epoch(n, randomness)
     if (!seal) throw new Error(`Epoch ${n} has no seal.`)

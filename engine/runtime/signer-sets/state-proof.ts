@@ -4,11 +4,11 @@ import { effectsHash } from '../../protocol/attest/evaluate-tail'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedVersion, loadVersion } from '../runs/load'
 import { loadState, type StateLocation } from '../runs/state'
-import { drawForEpoch, loadSeal } from './draw'
+import { drawForEpoch, loadSeal, type SealDeps } from './draw'
 
 /** Returns the inputs of a run’s committee draw, or null for named operators. */
 export async function drawOf(
-  deps: RuntimeDeps,
+  deps: SealDeps,
   { deployment, terms }: Pick<LoadedVersion, 'deployment' | 'terms'>,
   epoch: number,
   prepared: Prepared,

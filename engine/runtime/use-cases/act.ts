@@ -6,6 +6,7 @@ import { actMessage } from '../../protocol/deploy/message'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, admitAct, checkName, commitAct, loadOwnedDeployment, notRunning } from './admit-act'
 import { checkRunLimit, startManualRun } from './manual-run'
+import { retryCall } from './retry-call'
 import { nextDue } from './version-start'
 
 /** The result of an owner’s act. `run` is set if the act started a run. */
@@ -15,9 +16,9 @@ export interface ActResult {
 }
 
 /**
- * Executes an owner’s signed act: pauses, resumes or closes a deployment, or starts a manual run.
+ * Executes an owner’s signed act: pauses, resumes or closes a deployment, starts a manual run, or has a call signed again.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
- * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`.
+ * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`, and those of `retryCall`.
  */
 export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> {
   // Check the rate limit first, because verifying the signature is more expensive.
@@ -25,22 +26,21 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
   const { act: ownerAct } = await admitAct(deps, signed)
   if ('terms' in ownerAct)
     throw new Fault('act_unfit', 'This signed action sets terms.', { remedy: 'Send it as a deployment, with its bundle.' })
-  const { action } = ownerAct
-  if (action === 'transfer')
+  if (ownerAct.action === 'transfer')
     throw new Fault('act_unfit', 'This signed action moves a deployment.', {
       remedy: 'Send it with the request that listed the deployment.',
     })
-  if (action === 'run') return startManualRun(deps, signed, ownerAct)
-  if (action === 'retry') throw new Error('Not yet')
+  if (ownerAct.action === 'run') return startManualRun(deps, signed, ownerAct)
+  if (ownerAct.action === 'retry') return retryCall(deps, signed, ownerAct)
   const seen = await loadOwnedDeployment(deps, ownerAct)
   const { id, name, stakePha, version } = seen
   checkName(ownerAct, name)
-  const next = stateAfter(action, seen)
+  const next = stateAfter(ownerAct.action, seen)
   const isApplied = await commitAct(deps, {
     signed,
     message: actMessage(ownerAct),
     atMs: deps.clock.nowMs(),
-    balancePha: action === 'close' ? stakePha : 0,
+    balancePha: ownerAct.action === 'close' ? stakePha : 0,
     seen,
     deployment: { id, stakePha, ...next, nextMs: next.status === 'running' ? await nextDue(deps, id, version) : null },
   })

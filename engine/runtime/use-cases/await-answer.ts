@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { CallerAnswer } from '../../../bricks/kit'
 import { findBrick } from '../../workflow/compile/resolve'
-import { isPrepared, loadVersion } from '../runs/load'
+import { isPrepared, withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import type { CaseDeps } from './deps'
 import { type RunEventListener, streamEvents } from './stream-events'
@@ -21,7 +21,7 @@ export async function answerOf(deps: CaseDeps, id: Hex): Promise<CallerAnswer | 
   const due = new Set((await deps.store.effects(id)).map(({ step }) => step))
   const run = await deps.store.run(id)
   if (!run || run.clearedMs !== null) return null
-  const loaded = { run, ...(await loadVersion(deps, run.deploymentId, run.version)) }
+  const loaded = await withVersion(deps, run)
   if (!isPrepared(loaded)) return null
   for (const step of loaded.bundle.content.plan.steps) {
     const answer = findBrick(deps.catalogue, step.brick, step.version)?.effect?.answer

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { type Delivery, Fault, type HandshakeResponse, type Receipt } from '../../../bricks/kit'
 import { type DeliveryGate, deliveryKey } from '../../protocol/schedule/due'
-import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
+import { newRun } from '../runs/new-run'
 import type { CachedDeployment, DeploymentCache } from './deployment-cache'
 import type { CaseDeps } from './deps'
 import type { RunRateLimiter } from './limits/run-rate-limit'
@@ -18,7 +18,7 @@ export interface WebhookResult {
   run: Hex
   /** Whether the request is a duplicate. `run` is then the run that the first request started. */
   repeated: boolean
-  /** Whether the run was skipped because another run of the deployment was active. */
+  /** Whether the run of a duplicate has ended as skipped. */
   skipped: boolean
   /** The reply to the caller. If the workflow can respond itself, `answerMs` is how long to wait for that response first. */
   receipt: Receipt & { answerMs?: number }
@@ -28,15 +28,15 @@ export interface WebhookResult {
 export type GatewayDeps = Pick<CaseDeps, 'store' | 'clock'> & { gate: WebhookRateLimiter; runs: RunRateLimiter; known: DeploymentCache }
 
 /**
- * Handles a webhook request for a deployment and starts one run per distinct message. The run is stored before this returns. A provider’s
+ * Handles a webhook request for a deployment and queues one run per distinct message. The run is stored before this returns. A provider’s
  * handshake gets a `HandshakeResponse` and no run. Requests over the rate limit are refused without a database query. Workers repeat the gateway’s
  * checks as far as they can.
- * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `backlog_full`,
+ * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `backlog_full`, `queue_full`,
  * `message_type`, `message_too_large`, `secret_missing`, and the trigger’s own faults.
  */
 export async function deliverWebhook(deps: GatewayDeps, id: Hex, incoming: IncomingWebhook): Promise<WebhookResult | HandshakeResponse> {
   const { store, clock, gate, runs, known } = deps
-  const { deployment, brick, delivery, exclusive, answerMs, secret } = requireWebhook(await known.find(id), id)
+  const { deployment, brick, delivery, queue, answerMs, secret } = requireWebhook(await known.find(id), id)
   const sender = { deployment: id, owner: deployment.owner, messagesPerMinute: delivery.perMinute }
   gate.look(sender, clock.nowMs())
   checkType(incoming, delivery)
@@ -49,19 +49,16 @@ export async function deliverWebhook(deps: GatewayDeps, id: Hex, incoming: Incom
   const triggerKey = deliveryKey(brick, delivery.verify(input, atMs))
 
   const limitFault = runs.refusal(sender, atMs)
-  const start = { deployment: id, version: deployment.version, triggerKey, input, dueMs: atMs, atMs }
-  const due = newRun({ ...start, exclusive })
+  const due = newRun({ deployment: id, version: deployment.version, triggerKey, input, dueMs: atMs, atMs, queue })
   const { run } = due
   // At a limit, still look for an existing run, so that a duplicate gets its run id instead of a refusal.
-  const outcome = limitFault
-    ? 'exists'
-    : await runs.count(sender, atMs, (limits) => store.startRun(due, exclusive ? skippedRun(start, previousRunActive) : due, limits))
+  const outcome = limitFault ? 'exists' : await runs.count(sender, atMs, (limits) => store.startRun(due, limits))
   if (outcome === 'stale') {
     known.forget(id)
     return deliverWebhook(deps, id, message)
   }
   const receipt = { ...delivery.receipt(message), ...(answerMs > 0 ? { answerMs } : {}) }
-  if (outcome !== 'exists') return { run, repeated: false, skipped: outcome === 'skipped', receipt }
+  if (outcome !== 'exists') return { run, repeated: false, skipped: false, receipt }
   const existingRun = await store.run(run)
   if (!existingRun && limitFault) throw limitFault
   // A run that exists but has no row was deleted by retention, which keeps its id.

@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, RunRecord } from '../../interfaces'
 import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
+import { bundleOfRun } from '../../protocol/attest/retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
@@ -71,7 +72,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     agreement &&
     (await evaluateSigned(
       {
-        bundle,
+        bundle: bundleOfRun(bundle, run),
         catalogue: deps.catalogue,
         deployment: deployment.id,
         run: id,
@@ -80,6 +81,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
         agreement,
         trigger: run.input,
         state: snapshot,
+        notAfterMs: prepared.queue?.notAfterMs,
         termsNonce: termsNonceOf(act),
       },
       () => attestations,

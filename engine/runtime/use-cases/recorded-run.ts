@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import type { LoadedRecording } from '../../analysis/rehearse/rehearse'
+import { isRetry } from '../../protocol/attest/retry'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { runEndSchema } from '../../protocol/record/statuses'
 import { loadVersion } from '../runs/load'
@@ -14,7 +15,7 @@ export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex): P
   const run = await store.run(id)
   if (!run || run.clearedMs !== null) return 'pruned'
   const { prepared, deploymentId: deployment, dueMs, reason, input } = run
-  if (!prepared) return 'no_recording'
+  if (!prepared || isRetry(run)) return 'no_recording'
   const [{ bundle, terms, version }, state] = await Promise.all([
     loadVersion(deps, deployment, run.version),
     loadState(store, deployment, prepared),
@@ -31,6 +32,7 @@ export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex): P
     terms,
     termsNonce: termsNonceOf(version.signedAct.act),
     targets: prepared.targets,
+    notAfterMs: prepared.queue?.notAfterMs,
     accounts: prepared.accounts ?? {},
     state: { version: state.version, values: state.values },
     observations,

@@ -135,9 +135,7 @@ test('concurrent first runs of a minute keep to an owner’s limit of one', asyn
   const ids = await deploy('0x01', 3)
   const processes = ids.map((id) => ({ id, store: openStore() }))
   for (let minute = 0; minute < 5; minute++, nowMs += 60_000) {
-    const outcomes = await Promise.all(
-      processes.map(({ id, store }) => store.startRun(dueRun(id), dueRun(id), { ...UNLIMITED, perOwner: 1 })),
-    )
+    const outcomes = await Promise.all(processes.map(({ id, store }) => store.startRun(dueRun(id), { ...UNLIMITED, perOwner: 1 })))
     expect(outcomes.toSorted()).toEqual(['created', 'owner_limit', 'owner_limit'])
   }
 })
@@ -147,7 +145,7 @@ test('processes whose clocks differ do not reset each other’s counts, and old 
   const store = openStore()
   const startIn = (minute: number) => {
     const run = { ...dueRun(id), atMs: nowMs + minute * 60_000 }
-    return store.startRun(run, run, { ...UNLIMITED, perDeployment: 1 })
+    return store.startRun(run, { ...UNLIMITED, perDeployment: 1 })
   }
   const outcomes = [await startIn(0), await startIn(2), await startIn(0), await startIn(2), await startIn(60)]
   expect(outcomes).toEqual(['created', 'created', 'deployment_limit', 'deployment_limit', 'created'])
@@ -166,7 +164,7 @@ test('batches of several owners and audited manual runs do not deadlock', async 
           .filter((_, at) => (at * (index + 2) + round) % 5 < 3)
           .map(({ id, owner }, at) => {
             if (at === 0) return inSharedTransaction(db, () => store.pressRun(manualRun(id, owner, nonce++), '', UNLIMITED))
-            return store.startRun(dueRun(id), dueRun(id), UNLIMITED)
+            return store.startRun(dueRun(id), UNLIMITED)
           }),
       ),
     )

@@ -3,10 +3,10 @@ import { hexSchema } from '../../../bricks/kit/chains/hex'
 import { Fault } from '../../../bricks/kit/fault'
 import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
 import { digestOfReport, withBigints } from '../../protocol/attest/families'
+import { fitsFamily, OTHER_FAMILY, placedReportShape } from '../../protocol/attest/report-schema'
 import { observationSchema } from '../../protocol/observe/observation'
 import { recoverSigner } from '../../protocol/observe/signature'
 import { type Hex, observationHash } from '../../protocol/observe/witness'
-import { fitsFamily, OTHER_FAMILY, placedReportShape } from '../../protocol/record/evidence'
 import type { Strike } from './strike'
 
 const signature = hexSchema(65)

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { RunChange, StopChange } from '../../../interfaces'
 import { toStorableJson } from '../../../protocol/observe/storable'
+import { triggerItem } from '../../../protocol/record/lost-work'
 import { CANCELLABLE } from '../../../protocol/record/run-status'
 import type { Database, Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
@@ -37,8 +38,9 @@ async function cancelRuns(tx: Transaction, deployment: string, why: NonNullable<
   }
   // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
   const [{ runs }] = countSchema.parse(
-    await tx.$queryRaw`select count(*) filter (where advance_run(${toStorableJson(change)}::jsonb || jsonb_build_object('run', id)))::int as runs
-      from (select id from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]})
+    await tx.$queryRaw`select count(*) filter (where advance_run(${toStorableJson(change)}::jsonb || jsonb_build_object('run', id,
+        'openItems', case when turn is null then '[]' else ${toStorableJson([triggerItem(why)])}::jsonb end)))::int as runs
+      from (select id, turn from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]})
         order by id collate "C") as waiting`,
   )
   return runs

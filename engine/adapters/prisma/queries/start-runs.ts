@@ -8,18 +8,19 @@ import type { Sql } from '../sql'
 /**
  * The outcome of starting a run for an incoming message.
  * - `exists`: the message is a duplicate.
- * - `skipped`: the deployment allows only one run at a time, and another has not ended.
+ * - `busy`: the run is exclusive, and another has not ended.
  * - `stale`: the deployment is no longer running that version.
  */
-export type StartOutcome = 'created' | 'exists' | 'skipped' | 'stale'
+export type StartOutcome = 'created' | 'exists' | 'busy' | 'stale'
 
 /**
  * The outcome of starting a manual run from an owner’s act.
  * - `replayed`: the act’s nonce was already used.
- * - `busy`: the deployment allows only one run at a time, and another has not ended.
+ * - `busy`: the deployment allows only one run at a time and another has not ended, or the item that the run retries is not open.
+ * - `exists`: the call has already been signed again.
  * - `stale`: the deployment is no longer running that version.
  */
-export type ManualRunOutcome = 'created' | 'replayed' | 'busy' | 'stale'
+export type ManualRunOutcome = 'created' | 'replayed' | 'busy' | 'exists' | 'stale'
 
 /** The rate limits on starting runs, across all processes. A run counts towards the minute of its `atMs`. */
 export interface StartLimits {
@@ -32,20 +33,22 @@ export interface StartLimits {
    * refused at twice this number. Unlimited when absent.
    */
   maxBacklog?: number
+  /** The number of a deployment’s runs that may wait for their turn. Unlimited when absent. */
+  maxQueue?: number
 }
 
 /** The limit that kept a run from being stored. */
-export type LimitReached = 'trigger_limit' | 'deployment_limit' | 'owner_limit' | 'backlog_limit'
+export type LimitReached = 'trigger_limit' | 'deployment_limit' | 'owner_limit' | 'backlog_limit' | 'queue_limit'
 
 /** Creates the runs that requests ask for, within their limits. */
 export interface RunStarts {
   /** Starts a manual run at most once per act. `message` is the text that the owner signed. Only `created` consumes the act’s nonce. */
   pressRun(run: NewRun & { act: SignedAct }, message: string, limits?: StartLimits): Promise<ManualRunOutcome | LimitReached>
   /**
-   * Starts a run if the deployment is still running the run’s version. If the run is exclusive and another has not ended, the `skipped` run
-   * is stored instead. With `limits`, a stored run is counted against them; a duplicate is neither counted nor refused.
+   * Starts a run if the deployment is still running the run’s version. With `limits`, a stored run is counted against them; a duplicate is
+   * neither counted nor refused.
    */
-  startRun(run: NewRun, skipped: NewRun, limits?: StartLimits): Promise<StartOutcome | LimitReached>
+  startRun(run: NewRun, limits?: StartLimits): Promise<StartOutcome | LimitReached>
 }
 
 /** A request to start a run. */
@@ -54,13 +57,11 @@ interface Start {
   limits: StartLimits | undefined
   /** For a manual run, the text that its owner signed. */
   message?: string
-  /** For an incoming message, the skipped run to store if the deployment is busy. */
-  otherwise?: NewRun
 }
 
-const LIMITS = ['trigger_limit', 'deployment_limit', 'owner_limit', 'backlog_limit'] as const
-const startedSchema = z.enum(['created', 'exists', 'skipped', 'stale', ...LIMITS])
-const manualOutcomeSchema = z.enum(['created', 'replayed', 'busy', 'stale', ...LIMITS])
+const LIMITS = ['trigger_limit', 'deployment_limit', 'owner_limit', 'backlog_limit', 'queue_limit'] as const
+const startedSchema = z.enum(['created', 'exists', 'busy', 'stale', ...LIMITS])
+const manualOutcomeSchema = z.enum(['created', 'replayed', 'busy', 'exists', 'stale', ...LIMITS])
 
 /** How long a count of the backlog is reused. The limit can be exceeded by the runs that other processes store in this time. */
 const BACKLOG_TTL_MS = 1_000
@@ -97,9 +98,7 @@ export function createRunStarts(sql: Sql): RunStarts {
     orderOf: ({ run }) => run.deployment,
   })
   return {
-    // Only an exclusive run can find its deployment busy, so the others do not send their input a second time.
-    startRun: async (run, skipped, limits) =>
-      startedSchema.parse(await start({ run, limits, ...(run.exclusive && { otherwise: skipped }) })),
+    startRun: async (run, limits) => startedSchema.parse(await start({ run, limits })),
     pressRun: async (run, message, limits) => manualOutcomeSchema.parse(await start({ run, limits, message })),
   }
 }

@@ -22,6 +22,7 @@ const isDeletable = (beforeMs: number, nowMs: number) => Prisma.sql`
   and (r.status in ('settled', 'skipped', 'refused') or r.number < ${LAST_SETTLED} and r.number < coalesce(${LAST_STATE_MAKER}, r.number + 1)
     or r.cleared_ms is not null and r.status <> 'partly_settled' or not exists (select from agreement where run_id = r.id))
   and ${isCounted} and not ${isNeeded(nowMs)}
+  and (d.status = 'closed' or not exists (select from open_item where run_id = r.id and closed_ms is null))
   and not exists (select from settlement s join nonce n on (n.chain, n.address, n.nonce) = (s.chain, s.account, s.nonce)
     where s.run_id = r.id and n.status = 'open')`
 

@@ -4,8 +4,10 @@ import { type Sighting, sightingSchema } from '../../../../bricks/kit'
 import type { ActChange, ChainId, NewRun } from '../../../interfaces'
 import { type WatchCursor, watchCursorSchema } from '../../../protocol/chain-watch/watch-cursor'
 import { toStorableJson } from '../../../protocol/observe/storable'
+import { MAX_QUEUE_LENGTH } from '../../../protocol/schedule/queue'
 import type { Database, Transaction } from '../client'
 import { hex } from '../column-schemas'
+import { dropSightings } from '../queries/drop-sightings'
 
 /**
  * Identifies one uninterrupted period in which a deployment version watches a chain. It serves as a fencing token: the store discards scan
@@ -60,9 +62,7 @@ export interface CursorChange extends WatchSession {
 
 /** The sighting at the front of a deployment’s queue. */
 export interface NextSighting extends WatchSession, Omit<QueuedSighting, 'position' | 'readyAtMs'> {
-  /** An engine still has work to do on an earlier run of the deployment: that run has a wake time, and is not waiting for a retry. */
-  isDriven: boolean
-  /** An earlier run of the deployment has not ended. */
+  /** An earlier run of the deployment has not passed its turn on. */
   isBusy: boolean
   /** The same occurrence already had a run that was agreed or cancelled, for example in another block before a reorg. */
   isRepeat: boolean
@@ -79,7 +79,7 @@ export interface ChainTriggerStore {
   nextSightings(chain: ChainId): Promise<NextSighting[]>
   /**
    * Dequeues a sighting and starts its `run`, if given, in one transaction. Returns false, and leaves the sighting queued, if the
-   * deployment is busy or has changed.
+   * deployment has changed.
    */
   dequeueSighting(next: NextSighting, run: NewRun | null): Promise<boolean>
   /** Deletes a queued sighting, so that a later scan can find it again. */
@@ -87,9 +87,6 @@ export interface ChainTriggerStore {
   /** Prunes dequeued sightings whose `untilMs` is before `atMs`. Until then they are kept to detect duplicates. */
   pruneSightings(atMs: number): Promise<void>
 }
-
-/** The maximum length of a deployment’s queue of sightings. Beyond it, scanning pauses and the backlog stays on the chain. */
-const MAX_QUEUE_LENGTH = 1_000
 
 const ms = z.bigint().transform(Number)
 const watchSessionFields = { deployment: hex, version: z.int(), sinceMs: ms }
@@ -104,7 +101,6 @@ const nextSchema = z.array(
     name: z.string(),
     sighting: sightingSchema,
     untilMs: ms,
-    isDriven: z.boolean(),
     isBusy: z.boolean(),
     isRepeat: z.boolean(),
     isFull: z.boolean(),
@@ -133,8 +129,7 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
   nextSightings: async (chain) =>
     nextSchema.parse(
       await db.$queryRaw`select d.id as deployment, d.version, c.since_ms as "sinceMs", s.key, s.name, s.input as sighting, s.until_ms as "untilMs",
-          exists (select 1 from run where deployment_id = d.id and ended_ms is null and retrying_since_ms is null and wake_ms is not null) as "isDriven",
-          exists (select 1 from run where deployment_id = d.id and ended_ms is null and retrying_since_ms is null) as "isBusy",
+          first_turn(d.id) is not null as "isBusy",
           exists (select 1 from sighting o join run r on r.deployment_id = o.deployment_id and r.trigger_key = o.key
             where o.deployment_id = d.id and o.name = s.name
               and (r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id))) as "isRepeat",
@@ -157,8 +152,8 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
 
 /** Resets a deployment’s chain cursor to `atMs` and empties its queue, so that nothing that happened during a pause starts a run. */
 export async function resetChainCursor(tx: Transaction, id: string, atMs: number): Promise<void> {
-  await tx.$executeRaw`with dropped as (delete from sighting where deployment_id = ${id} and input is not null)
-    update chain_cursor set since_ms = ${atMs}, place = null, problem = null where deployment_id = ${id}`
+  await dropSightings(tx, id, 'the deployment was paused or closed', atMs)
+  await tx.$executeRaw`update chain_cursor set since_ms = ${atMs}, place = null, problem = null where deployment_id = ${id}`
 }
 
 /** Updates the chain cursor for a new version. The cursor is kept if the chain and the trigger brick are the same, and reset otherwise. */
@@ -179,6 +174,7 @@ export async function updateChainCursorForVersion(
       where r.deployment_id = ${id} and r.status in ('due', 'observing') on conflict do nothing`
     return
   }
+  await dropSightings(tx, id, 'a new version changed the trigger', atMs)
   await tx.sighting.deleteMany({ where })
   await tx.chainCursor.deleteMany({ where })
   if (wokenBy) await tx.chainCursor.create({ data: { ...where, chain: wokenBy.chain, brick: wokenBy.brick, sinceMs: atMs } })

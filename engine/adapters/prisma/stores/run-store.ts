@@ -232,7 +232,7 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         'last_undelivered_run',
         `select id from (
            select id, number, status from run where deployment_id = $1 and number >= coalesce((select number from run where id = $2), 0)
-           and prepared is not null order by number desc limit 1000
+           and prepared is not null and not starts_with(trigger_key, 'retry/') order by number desc limit 1000
          ) r where status in ('failed', 'cancelled', 'settling', 'partly_settled') and exists (select from agreement a where a.run_id = r.id)
            and (exists (select from attestation a where a.run_id = r.id and a.slot >= 0) or not exists (select from attestation a where a.run_id = r.id))
          order by number desc limit 1`,

@@ -54,6 +54,8 @@ export interface Replay {
   /** Step → its warning in the replay. */
   warnings: Map<string, string>
   bundle: Bundle
+  /** Whether the run may have waited in a queue. The check of its trigger sets it. */
+  isQueued: boolean
   agreement: Agreement | null
   /** Member → the values recomputed from its recorded exchanges. */
   again: Map<string, ObservationBody['values']>

@@ -125,6 +125,7 @@ export async function checkReports(replay: Replay): Promise<string> {
   }
   const { act } = evidence.deployment.signedAct
   if (!('terms' in act)) return throwDifference('The deployment’s signed action sets no terms.')
+  const [first] = evidence.reports
   const input = {
     bundle,
     catalogue,
@@ -136,6 +137,8 @@ export async function checkReports(replay: Replay): Promise<string> {
     trigger: evidence.run.input,
     state: { version: evidence.state.version, values: evidence.state.values },
     termsNonce: termsNonceOf(act),
+    // A queued run’s reports may be dated earlier than its agreement, which its signatures cover.
+    notAfterMs: replay.isQueued && first ? Number(first.report.observedAt) : undefined,
   }
   const tail = await evaluateSigned(input, () => evidence.attestations, quorumOf(evidence.committee.members.length).q)
   replay.tail = tail

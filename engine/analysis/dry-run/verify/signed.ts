@@ -1,14 +1,18 @@
 import { readSighting } from '../../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../../bricks/kit/chains/chain-id'
 import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
+import { explainInvalidRetry, signersOfRetried } from '../../../protocol/attest/check-retry'
+import { bundleOfRun, isRetry, retryInputSchema } from '../../../protocol/attest/retry'
 import { quorumOf } from '../../../protocol/committee/committee'
+import type { RetryAct, SignedAct } from '../../../protocol/deploy/act'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
-import { generationOf } from '../../../protocol/deploy/terms'
+import { generationOf, operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS, verifyAct } from '../../../protocol/deploy/verify-act'
 import { exchangesHash, runIdOf, verifyObservation } from '../../../protocol/observe/witness'
 import { isSecondGeneration } from '../../../protocol/record/evidence'
 import { labelIn } from '../../../protocol/record/evidence-members'
 import { explainInvalidTrigger, scheduledKey, triggerOf } from '../../../protocol/schedule/due'
+import { isQueuedTrigger } from '../../../protocol/schedule/queue'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference, tryRecoverSigner } from './replay'
 import { checkRequestContract } from './request-contract'
 
@@ -45,20 +49,16 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   assertEqual('run.id', run.id, runIdOf(deployment.id, run.triggerKey))
   const trigger = triggerOf(bundle.content, catalogue, deployment.id, await checkRequestContract(replay))
   if (!trigger) return throwDifference('The bundle has no trigger.')
-  const isTimed = !trigger.delivery && !trigger.watch
+  const isTimed = !isQueuedTrigger(trigger)
+  replay.isQueued = !isTimed || isRetry(run)
+  if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
   if (isTimed) assertEqual('run.input', run.input, trigger.input(run.dueMs))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)
   if (run.act) {
     if (trigger.scheduledOnly)
       return throwDifference('run.act is present, but this workflow draws random numbers, so only its schedule starts runs.')
-    await verifyAct(run.act)
-    if (run.act.act.action !== 'run') return throwDifference(`run.act is “${run.act.act.action}”, which starts no run.`)
-    const remainingLifeMs = run.act.act.expiryMs - run.dueMs
-    if (remainingLifeMs < 0 || remainingLifeMs > MAX_ACT_LIFE_MS)
-      throwDifference(`run.dueMs ${run.dueMs} is outside the validity period of run.act.`)
-    assertEqual('run.act.act.owner', run.act.act.owner, deployment.owner)
+    await checkRunAct(replay, run.act)
     assertEqual('run.triggerKey', run.triggerKey, `act:${run.act.act.nonce}`)
-    assertEqual('run.act.act.deployment', run.act.act.deployment, deployment.id)
     return `run manually by the owner, nonce ${run.act.act.nonce}`
   }
   if (isTimed) assertEqual('run.triggerKey', run.triggerKey, scheduledKey(trigger.brick, run.dueMs))
@@ -69,6 +69,38 @@ export async function checkTrigger(replay: Replay): Promise<string> {
     return `block ${number} of ${trigger.watch.chain}, ${hash}, as attested by the members`
   }
   return new Date(run.dueMs).toISOString()
+}
+
+async function checkRunAct({ evidence: { run, deployment } }: Replay, signed: SignedAct): Promise<void> {
+  const { act } = signed
+  await verifyAct(signed)
+  if (act.action !== 'run' && act.action !== 'retry') return throwDifference(`run.act is “${act.action}”, which starts no run.`)
+  const remainingLifeMs = act.expiryMs - run.dueMs
+  if (remainingLifeMs < 0 || remainingLifeMs > MAX_ACT_LIFE_MS)
+    throwDifference(`run.dueMs ${run.dueMs} is outside the validity period of run.act.`)
+  assertEqual('run.act.act.owner', act.owner, deployment.owner)
+  assertEqual('run.act.act.deployment', act.deployment, deployment.id)
+}
+
+/** Checks a run that signs a call again. From here on, its replay has no steps. */
+async function checkRetry(replay: Replay, signed: SignedAct, act: RetryAct): Promise<string> {
+  const { run, deployment } = replay.evidence
+  await checkRunAct(replay, signed)
+  const { data: input } = retryInputSchema.safeParse(run.input)
+  if (!input) return throwDifference('run.input does not hold the report that is signed again.')
+  const reason = explainInvalidRetry(act, run.triggerKey, input)
+  if (reason) throwDifference(reason)
+  const { signedAct } = input.committee
+  await verifyAct(signedAct)
+  assertEqual('run.input.committee.signedAct.act.owner', signedAct.act.owner, deployment.owner)
+  if (!('terms' in signedAct.act)) return throwDifference('The old report’s signed action sets no terms.')
+  const { terms } = signedAct.act
+  const isMember = (signer: string) => operatorsOf(terms)?.some(({ address }) => address === signer) ?? true
+  const signers = signersOfRetried(input, tryRecoverSigner).filter(isMember)
+  const { q } = quorumOfTerms(terms)
+  if (signers.length < q) throwDifference(`The old report has ${signers.length} signatures; ${q} are needed.`)
+  replay.bundle = bundleOfRun(replay.bundle, run)
+  return `the call in slot ${act.slot} of run ${act.run}, signed again at the owner’s request, nonce ${act.nonce}`
 }
 
 /** Checks that every observation is signed by its member, and that the signature covers the recorded exchanges. */

@@ -81,6 +81,7 @@ export async function keepProposal(task: MemberTask, evaluated: VerifiedTask & {
   if (!isStateful(evaluated.catalogue, evaluated.bundle)) return
   const { run, signedAct, prepared } = task
   const { termsNonce, version } = positionOf(task, evaluated)
-  const content = { run, signedAct, targets: prepared.targets, state: withoutDraw(evaluated.state), agreement: evaluated.agreement }
+  const { targets, queue } = prepared
+  const content = { run, signedAct, targets, ...(queue && { queue }), state: withoutDraw(evaluated.state), agreement: evaluated.agreement }
   await keep(task, 'proposal', { rank: [termsNonce, version], name: run.id, content }, deps)
 }

@@ -1,11 +1,12 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { LimitReached, ManualRunOutcome, StartLimits, StartOutcome } from '../../../adapters/prisma/store'
+import { MAX_QUEUE_LENGTH } from '../../../protocol/schedule/queue'
 import { createLruCache } from '../../async/lru-cache'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
 
 /** The installation’s limits on the runs that webhooks and owners’ acts start. Schedules and chain triggers are not subject to them. */
-export type RunLimits = Omit<StartLimits, 'perTrigger'>
+export type RunLimits = Omit<StartLimits, 'perTrigger' | 'maxQueue'>
 
 /** The deployment and the owner against whose limits a run is counted. */
 export interface RunRequester {
@@ -38,7 +39,7 @@ interface RateLimit {
   refuse(max: number, retryAfterMs: number): Fault
 }
 
-/** How long a deployment’s requests are refused without a query after the store found the backlog full. */
+/** How long a deployment’s requests are refused without a query after the store found the backlog or its queue full. */
 const BACKLOG_PAUSE_MS = 1_000
 const BACKLOG_RETRY_AFTER_MS = 10_000
 
@@ -46,7 +47,7 @@ const BACKLOG_RETRY_AFTER_MS = 10_000
 export function createRunRateLimiter(limits: RunLimits = { perDeployment: Infinity, perOwner: Infinity }): RunRateLimiter {
   const counts = createMinuteCounts()
   const reached = createMinuteCounts()
-  const backlogFullMs = createLruCache<number>(10_000)
+  const full = createLruCache<{ atMs: number; fault(): Fault }>(10_000)
   const rateLimitsOf = ({ deployment, owner, messagesPerMinute = Infinity }: RunRequester): RateLimit[] => [
     { name: 'trigger_limit', key: `message/${deployment}`, max: messagesPerMinute, refuse: tooManyMessages },
     { name: 'deployment_limit', key: `deployment/${deployment}`, max: limits.perDeployment, refuse: deploymentLimitFault },
@@ -58,8 +59,9 @@ export function createRunRateLimiter(limits: RunLimits = { perDeployment: Infini
   function rememberRefusal(name: LimitReached, requester: RunRequester, atMs: number): Fault {
     const limit = rateLimitsOf(requester).find((one) => one.name === name)
     if (!limit) {
-      backlogFullMs.set(requester.deployment, atMs)
-      return backlogFullFault()
+      const fault = name === 'queue_limit' ? queueFullFault : backlogFullFault
+      full.set(requester.deployment, { atMs, fault })
+      return fault()
     }
     reached.add(reachedKey(limit), atMs)
     return limit.refuse(limit.max, restOfMinuteMs(atMs))
@@ -70,14 +72,14 @@ export function createRunRateLimiter(limits: RunLimits = { perDeployment: Infini
     refusal(requester, atMs) {
       const limit = rateLimitsOf(requester).find((one) => counts.of(one.key, atMs) >= one.max || reached.of(reachedKey(one), atMs) > 0)
       if (limit) return limit.refuse(limit.max, restOfMinuteMs(atMs))
-      const fullMs = backlogFullMs.get(requester.deployment)
-      return fullMs !== undefined && Math.abs(atMs - fullMs) < BACKLOG_PAUSE_MS ? backlogFullFault() : undefined
+      const refused = full.get(requester.deployment)
+      return refused && Math.abs(atMs - refused.atMs) < BACKLOG_PAUSE_MS ? refused.fault() : undefined
     },
     async count(requester, atMs, start) {
-      const outcome = await start({ ...limits, perTrigger: requester.messagesPerMinute ?? Infinity })
+      const outcome = await start({ ...limits, perTrigger: requester.messagesPerMinute ?? Infinity, maxQueue: MAX_QUEUE_LENGTH })
       if (isLimit(outcome)) throw rememberRefusal(outcome, requester, atMs)
       // A run is counted only after it is stored. A request in flight may be a duplicate, or the next request may be a duplicate of it.
-      if (outcome === 'created' || outcome === 'skipped') for (const { key } of rateLimitsOf(requester)) counts.add(key, atMs)
+      if (outcome === 'created') for (const { key } of rateLimitsOf(requester)) counts.add(key, atMs)
       return outcome
     },
   }
@@ -112,3 +114,14 @@ const backlogFullFault = (): Fault =>
     retry: true,
     retryAfterMs: BACKLOG_RETRY_AFTER_MS,
   })
+
+const queueFullFault = (): Fault =>
+  new Fault(
+    'queue_full',
+    `The deployment’s queue holds ${MAX_QUEUE_LENGTH.toLocaleString('en-US')} messages, so this one was not stored.`,
+    {
+      remedy: 'Send it again later. The deployment’s page shows its owner what the queue is waiting for.',
+      retry: true,
+      retryAfterMs: BACKLOG_RETRY_AFTER_MS,
+    },
+  )

@@ -1,0 +1,88 @@
+import type { Hex } from 'viem'
+import type { NewRun, RunRecord } from '../../../interfaces'
+import type { NeighbourTimes } from '../../../protocol/attest/report-time'
+import type { Database } from '../client'
+import { toHex } from '../rows'
+import type { Sql } from '../sql'
+import { createRunIn } from './run-store'
+
+type RunPlace = Pick<RunRecord, 'deploymentId' | 'number'>
+
+/** Answers what a queued run must know about the runs before it. */
+export interface QueueStore {
+  /** Gives the turn to the first waiting run of each deployment that has no active one. Claiming runs does this by itself. */
+  advanceQueues(nowMs: number): Promise<void>
+  /** Whether an earlier scheduled or manual run has not ended, and may still store its state. */
+  hasUnqueuedRunBefore(run: RunPlace): Promise<boolean>
+  /** Counts a deployment’s transactions on these chains that are not mined, and returns when the first was signed. */
+  unminedSettlements(deployment: Hex, chains: readonly string[]): Promise<{ count: number; sinceMs: number | null }>
+  /** Returns the report times around a message that was sent at `sentMs`, and when the newest signed message was sent. */
+  neighbourTimes(deployment: Hex, sentMs: number): Promise<NeighbourTimes & { newestSentMs: number | null }>
+  /** Returns the newest queued run that has signed a report for a workflow with a feed and is not final, with its `sentMs`. */
+  lastPendingWrite(deployment: Hex): Promise<{ run: Hex; sentMs: number } | null>
+  /** Returns the runs of versions before `version` that have not ended, still follow a report, or have ended since `sinceMs`. */
+  unconcludedRuns(deployment: Hex, version: number, sinceMs: number): Promise<Hex[]>
+  /** Returns whether an item may be signed again and how it was closed, or null if the run has no item for that slot. */
+  itemState(run: Hex, slot: number): Promise<{ canRetry: boolean; closedAs: string | null; remedy: string } | null>
+  /** Stores a run that has already ended, whatever the deployment’s status. */
+  recordRun(run: NewRun): Promise<void>
+}
+
+const orNull = (value: bigint | number | null | undefined): number | null => (value === null || value === undefined ? null : Number(value))
+
+/** Implements `QueueStore` in Postgres. */
+export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
+  async advanceQueues(nowMs) {
+    await sql.ask('advance_queues', 'select advance_queues($1)::text', [nowMs])
+  },
+  async hasUnqueuedRunBefore({ deploymentId, number }) {
+    const text = `select 1 from run where deployment_id = $1 and ended_ms is null and retrying_since_ms is null and turn is null
+      and number + 0 < $2 limit 1`
+    return (await sql.ask('unqueued_run', text, [deploymentId, number])).length > 0
+  },
+  async unminedSettlements(deployment, chains) {
+    const [row] = await sql.ask<{ count: number; sinceMs: bigint | null }>(
+      'unmined_settlements',
+      `select count(*)::int as count, min(s.updated_ms) as "sinceMs" from settlement s
+       where s.status in ('signed', 'broadcast') and s.chain = any($2) and (select deployment_id from run where id = s.run_id) = $1`,
+      [deployment, chains],
+    )
+    return { count: row?.count ?? 0, sinceMs: orNull(row?.sinceMs) }
+  },
+  async neighbourTimes(deployment, sentMs) {
+    const [row] = await sql.ask<Record<'before' | 'after' | 'newest', bigint | null>>(
+      'neighbour_times',
+      `select (select report_ms from run where deployment_id = $1 and sent_ms <= $2 order by sent_ms desc, report_ms desc limit 1) as before,
+         (select report_ms from run where deployment_id = $1 and sent_ms > $2 order by sent_ms, report_ms limit 1) as after,
+         (select sent_ms from run where deployment_id = $1 and sent_ms is not null order by sent_ms desc limit 1) as newest`,
+      [deployment, sentMs],
+    )
+    return { beforeMs: orNull(row?.before), afterMs: orNull(row?.after), newestSentMs: orNull(row?.newest) }
+  },
+  async lastPendingWrite(deployment) {
+    const [row] = await sql.ask<{ id: string; sentMs: bigint }>(
+      'last_pending_write',
+      `select id, sent_ms as "sentMs" from run where deployment_id = $1 and status = 'settling' and sent_ms is not null
+         and retrying_since_ms is null order by created_ms desc, number desc limit 1`,
+      [deployment],
+    )
+    return row ? { run: toHex(row.id), sentMs: Number(row.sentMs) } : null
+  },
+  async unconcludedRuns(deployment, version, sinceMs) {
+    const rows = await sql.ask<{ id: string }>(
+      'unconcluded_runs',
+      `select id from (
+         select id, version from run where deployment_id = $1 and ended_ms is null
+         union select id, version from run where deployment_id = $1 and wake_ms is not null
+         union select id, version from run where deployment_id = $1 and ended_ms >= $3 and cleared_ms is null and not pinned
+       ) r where version < $2 and exists (select from agreement where run_id = r.id)`,
+      [deployment, version, sinceMs],
+    )
+    return rows.map(({ id }) => toHex(id))
+  },
+  itemState: (runId, slot) =>
+    db.openItem.findUnique({ where: { runId_slot: { runId, slot } }, select: { canRetry: true, closedAs: true, remedy: true } }),
+  async recordRun(run) {
+    await db.$transaction((tx) => createRunIn(tx, run))
+  },
+})

@@ -1,0 +1,19 @@
+import { keccak256 } from 'viem'
+import type { RetryAct } from '../deploy/act'
+import type { Hex } from '../observe/witness'
+import { digestOfReport, withBigints } from './families'
+import { type RetryInput, retryKey } from './retry'
+
+/** Explains why a retry’s key and input are not those of the call that the owner named. Returns undefined if they are. */
+export function explainInvalidRetry(act: RetryAct, triggerKey: string, { report, payload }: RetryInput): string | undefined {
+  if (triggerKey !== retryKey(act)) return 'The run is not named after the call that it signs again.'
+  if (report.deployment !== act.deployment || report.run !== act.run || report.slot !== act.slot)
+    return 'The old report is not the one that the owner named.'
+  return keccak256(payload) === report.payloadHash ? undefined : 'The payload is not that of the old report.'
+}
+
+/** Returns the distinct addresses that signed a retry’s old report. */
+export function signersOfRetried(input: RetryInput, recover: (digest: Hex, signature: Hex) => string | null | undefined): string[] {
+  const digest = digestOfReport(withBigints(input.report), input)
+  return [...new Set(input.signatures.flatMap((signature) => recover(digest, signature) ?? []))]
+}

@@ -1,0 +1,60 @@
+// A retry is a run that signs one expired call again. It needs an id of its own, because an anchor never settles a slot twice, even if its
+// receiver reverted. It passes through the usual stages with an empty plan, and its input holds the old report.
+
+import * as z from 'zod'
+import { hexSchema } from '../../../bricks/kit/chains/hex'
+import type { Bundle } from '../../workflow/bundle/bundle'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import { sealedDrawSchema } from '../committee/epoch-seal'
+import { type RetryAct, signedActSchema } from '../deploy/act'
+import type { Hex } from '../observe/witness'
+import type { ResolvedTarget } from './attestation'
+import { fitsFamily, OTHER_FAMILY, placedReportShape } from './report-schema'
+
+/** A retry’s input: the old report with its payload and signatures, and what shows which committee signed it. */
+export const retryInputSchema = z
+  .strictObject({
+    ...placedReportShape,
+    payload: hexSchema(),
+    signatures: z.array(hexSchema(65)).max(31),
+    committee: z.strictObject({
+      signedAct: signedActSchema,
+      epoch: z.int(),
+      randomness: hexSchema(),
+      epochBlock: z.string(),
+      draw: sealedDrawSchema.nullable(),
+    }),
+  })
+  .refine(fitsFamily, OTHER_FAMILY)
+export type RetryInput = z.output<typeof retryInputSchema>
+
+/** Returns the trigger key of a call’s retry. Each call has only one, so its chain accepts it only once. */
+export const retryKey = ({ run, slot }: Pick<RetryAct, 'run' | 'slot'>): string => `retry/${run}/${slot}`
+
+/** Whether a run signs an expired call again. */
+export const isRetry = ({ triggerKey }: { triggerKey: string }): boolean => triggerKey.startsWith('retry/')
+
+const emptyPlans = new WeakMap<Bundle, Bundle>()
+
+/** Returns the bundle that a run executes: its version’s, or for a retry the same one without steps. */
+export function bundleOfRun(bundle: Bundle, run: { triggerKey: string }): Bundle {
+  if (!isRetry(run)) return bundle
+  const { content } = bundle
+  const empty = emptyPlans.get(bundle) ?? { ...bundle, content: { ...content, plan: { ...content.plan, steps: [] } } }
+  emptyPlans.set(bundle, empty)
+  return empty
+}
+
+/** Finds the target of a version that an old call goes to, with its slot. Returns undefined if the version no longer calls that receiver. */
+export function findRetryTarget(
+  { content }: Bundle,
+  targets: Readonly<Record<string, readonly ResolvedTarget[]>>,
+  { chain, anchor, report }: { chain: string; anchor: Hex; report: { receiver: Hex; slot: number } },
+): { node: string; slot: number; targetIndex: number; target: ResolvedTarget } | undefined {
+  const matches = content.settlements
+    .flatMap(({ node, slot }) =>
+      (ownEntryOf(targets, node) ?? []).map((target, targetIndex) => ({ node, slot: slot * 256 + targetIndex, targetIndex, target })),
+    )
+    .filter(({ target }) => !target.feed && target.chain === chain && target.anchor === anchor && target.receiver === report.receiver)
+  return matches.find(({ slot }) => slot === report.slot) ?? matches[0]
+}

@@ -1,0 +1,37 @@
+import type { RunChange } from '../../interfaces'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import type { RuntimeDeps } from '../deps'
+import { endRun } from '../runs/finish'
+import type { PreparedRun } from '../runs/load'
+import { targetReaderOf } from '../runs/target-reader'
+
+/**
+ * Skips a queued run that its members observed at `observedMs`, before a restore or a recovery lost the record of it. They may never have
+ * signed it, so it is an open item unless the chain shows all of its writes.
+ */
+export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
+  const isWritten = await isWrittenSince(deps, loaded, observedMs).catch(() => false)
+  const handled = 'The nodes have already handled this message, before a restore or a recovery.'
+  const why = isWritten
+    ? { reason: handled, remedy: 'No action is needed: nothing is written or sent twice.' }
+    : {
+        reason: `${handled} The chain does not show that it was carried out.`,
+        remedy: 'Check its receivers. If it is missing, send it as a new message.',
+      }
+  await endRun(deps, loaded.run, 'skipped', { ...why, code: 'already_handled' }, { ...change, ...(isWritten && { openItems: [] }) })
+}
+
+async function isWrittenSince(deps: RuntimeDeps, { run, bundle }: PreparedRun, observedMs: number): Promise<boolean> {
+  const runRef = { deployment: run.deploymentId, run: run.id }
+  const checks = bundle.content.settlements.flatMap(({ node, slot, feed }) =>
+    (ownEntryOf(run.prepared.targets, node) ?? []).map(async (target, index) => {
+      const reader = targetReaderOf(deps, target.chain)
+      const times = { observedAtMs: observedMs, validUntilMs: observedMs }
+      if (!target.feed) return reader?.isDelivered(runRef, { ...target, ...times, slot: slot * 256 + index, isFeed: false })
+      const held = await reader?.readFeed(target, feed?.decimals ?? 0, deps.clock.nowMs())
+      // A feed keeps its time in seconds.
+      return held && held.updatedAtMs >= observedMs - (observedMs % 1_000)
+    }),
+  )
+  return checks.length > 0 && (await Promise.all(checks)).every(Boolean)
+}

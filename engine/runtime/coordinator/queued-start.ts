@@ -1,0 +1,62 @@
+import type { RunChange } from '../../interfaces'
+import type { Outcome } from '../../protocol/attest/attestation'
+import { feedOrderOf, latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
+import { isRetry } from '../../protocol/attest/retry'
+import { triggerOf } from '../../protocol/schedule/due'
+import type { QueuedStart } from '../../protocol/schedule/queue'
+import type { RuntimeDeps } from '../deps'
+import { type LoadedRun, loadVersion, type PreparedRun } from '../runs/load'
+import { supportsQueues } from '../runs/node-presence'
+
+/** A message’s timestamp may be rounded down to a second, and a run needs a moment to start. */
+const MESSAGE_SLACK_MS = 3_000
+/** Stands for the time that a block takes to become final, on a chain whose settings do not give it. */
+const DEFAULT_FINALITY_MS = 1_800_000
+
+/** Fixes the times of a queued run as it starts. Returns undefined for any other run, and if its nodes are too old to use them. */
+export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun): Promise<QueuedStart | undefined> {
+  const { run, terms, bundle } = loaded
+  if (run.turn === null || !(await supportsQueues(deps, terms))) return undefined
+  const startedMs = Math.max(deps.clock.nowMs(), run.dueMs)
+  const place = await placeInTime(deps, loaded)
+  if (!place) return { startedMs }
+  const hasGate = bundle.content.plan.steps.some(({ guards }) => guards?.length)
+  const pendingWrite = hasGate ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
+  return { startedMs, ...(place.notAfterMs !== undefined && { notAfterMs: place.notAfterMs }), ...(pendingWrite && { pendingWrite }) }
+}
+
+/** Returns the change that records the times of a run’s reports, by which later messages are dated. */
+export async function reportTimesOf(
+  deps: RuntimeDeps,
+  loaded: PreparedRun,
+  { reports: [first] }: Outcome,
+): Promise<Pick<RunChange, 'times'>> {
+  const place = first && loaded.run.turn !== null ? await placeInTime(deps, loaded) : undefined
+  return first && place ? { times: { sentMs: place.sentMs, reportMs: Number(first.report.observedAt) } } : {}
+}
+
+/** Places a run among the messages that have been signed. Returns undefined if its workflow writes no feed. */
+async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
+  const { store, catalogue } = deps
+  // A retry has no steps of its own. It is dated too, because a Substrate chain takes reports only in the order of their times.
+  const { content } = (await loadVersion(deps, run.deploymentId, run.version)).bundle
+  const trigger = content.settlements.some(({ feed }) => feed) ? triggerOf(content, catalogue) : null
+  if (!trigger) return undefined
+  const order = feedOrderOf(content, catalogue)
+  const ownMs = isRetry(run) ? run.dueMs : sentMsOf(trigger, run)
+  const { newestSentMs, ...neighbours } = await store.neighbourTimes(run.deploymentId, order === 'sent' ? ownMs : Number.MAX_SAFE_INTEGER)
+  const sentMs = order === 'sent' ? ownMs : Math.max(ownMs, newestSentMs ?? 0)
+  if (order === null || (!trigger.delivery && !trigger.watch)) return { sentMs, newestSentMs }
+  const watched = isRetry(run) ? null : trigger.watch
+  const slackMs = watched ? (deps.chains.get(watched.chain)?.settings.finality.timeoutMs ?? DEFAULT_FINALITY_MS) : MESSAGE_SLACK_MS
+  return { sentMs, newestSentMs, notAfterMs: Math.min(latestReportMs(ownMs, slackMs, neighbours), run.dueMs + trigger.freshMs) }
+}
+
+async function findPendingWrite(deps: RuntimeDeps, { run }: LoadedRun, newestSentMs: number | null): Promise<QueuedStart['pendingWrite']> {
+  const pending = await deps.store.lastPendingWrite(run.deploymentId)
+  const writer = pending && (await deps.store.run(pending.run))
+  if (!pending || !writer) return undefined
+  // The feed ignores a message that came after a newer one, and another version may write other feeds. A later write may also have failed.
+  const isLastPass = pending.sentMs === newestSentMs && writer.version === run.version
+  return isLastPass ? 'last_pass' : 'unknown'
+}

@@ -1,0 +1,39 @@
+import type { MemberTask } from '../../interfaces'
+import { settledKeys } from '../../protocol/attest/settled-feeds'
+import type { SettledRead } from '../../protocol/observe/observation'
+import { findBrick } from '../../workflow/compile/resolve'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import { targetReaderOf } from '../runs/target-reader'
+import type { MemberDeps } from './deps'
+import { refuse } from './refuse'
+import type { VerifiedTask } from './verify-task'
+
+/**
+ * Reads the latest settled value of each feed for the bricks that compare against it (`reads: 'settled'`). All members get the same value,
+ * because they read at the newest final block at or before the run’s start. While a queued write is not final, they take the value from the
+ * signed state instead.
+ */
+export async function readSettled(
+  { run, prepared, state }: MemberTask,
+  { bundle, catalogue }: VerifiedTask,
+  deps: MemberDeps,
+): Promise<Record<string, SettledRead>> {
+  const { startedMs = run.dueMs, pendingWrite } = prepared.queue ?? {}
+  const lastPasses = new Map<string, SettledRead>()
+  for (const { id, brick, version, guards } of bundle.content.plan.steps)
+    for (const key of guards ? settledKeys(guards, prepared.targets) : []) {
+      const passed = findBrick(catalogue, brick, version)?.gate?.lastPass(ownEntryOf(state.values, id))
+      // With several gates before a feed, the state does not say which of them wrote last.
+      lastPasses.set(key, lastPasses.has(key) ? null : (passed ?? null))
+    }
+  const entries = [...lastPasses].map(async ([key, passed]) => {
+    if (pendingWrite) return [key, pendingWrite === 'last_pass' ? passed : null] as const
+    const [node = '', index = ''] = key.split('/')
+    const target = prepared.targets[node]?.[Number(index)]
+    const feed = bundle.content.settlements.find((point) => point.node === node)?.feed
+    const reader = target && targetReaderOf(deps, target.chain)
+    if (!target || !feed || !reader) throw refuse(`There is no feed at ${key}.`)
+    return [key, await reader.readFeed(target, feed.decimals, startedMs)] as const
+  })
+  return Object.fromEntries(await Promise.all(entries))
+}

@@ -1,0 +1,108 @@
+// Decides what stays open when a run ends, and which earlier items its work supersedes. `advance_run` stores both with the end.
+
+import type { NewOpenItem, RunChange, RunRecord } from '../../interfaces'
+import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
+import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { hashOf } from '../../protocol/observe/witness'
+import { triggerItem } from '../../protocol/record/lost-work'
+import type { RunEnd } from '../../protocol/record/statuses'
+import { triggerOf } from '../../protocol/schedule/due'
+import type { RuntimeDeps } from '../deps'
+import { deliveryOf } from './delivered'
+import { loadVersion, type PreparedRun } from './load'
+import { usesOutbox } from './outbox'
+import { failureOf, type SlotResult } from './slot-results'
+import { isStateful, preventsRepeats, reservesState, tracksWritesOnly } from './state'
+
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
+type Items = Pick<RunChange, 'openItems' | 'supersedes'>
+interface Why {
+  reason: string
+  code?: string
+  remedy?: string
+}
+
+/** The failures after which a call may have been made, or must not be made without its upload. */
+const NOT_RETRYABLE = new Set(['call_not_repeated', 'proxy_call_failed', 'upload_failed'])
+const RETRY_REMEDY = 'Once the report has expired, you can have the call signed again.'
+const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'
+
+const feedKey = (node: string): string => `feed/${node}`
+/** An upgrade queues the event of a run in progress again, under the same key with the new version’s suffix. */
+const eventKey = ({ triggerKey }: RunRecord): string => `event/${triggerKey.replace(/:v\d+$/, '')}`
+
+/** Returns the items of a run that ends without an undelivered report. A scheduled or manual run has none, because the next one replaces it. */
+export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: Why): Promise<Items> {
+  if (run.turn === null) return { openItems: [] }
+  const requeued = /:v\d+$/.test(run.triggerKey) ? { supersedes: [eventKey(run)] } : {}
+  const isFiltered = end === 'skipped' && run.status !== 'due' && run.status !== 'observing'
+  if (end === 'settled' || end === 'cancelled' || isFiltered || why.code === 'block_replaced') return { openItems: [], ...requeued }
+  const { bundle } = await loadVersion(deps, run.deploymentId, run.version)
+  const { settlements, plan } = bundle.content
+  const watch = triggerOf(bundle.content, deps.catalogue)?.watch
+  // A block says no more than a due time does.
+  if (watch?.kind === 'block' && run.act === null) return { openItems: [] }
+  const [write, ...others] = settlements
+  const onlyWritesFeed =
+    write?.feed && others.length === 0 && tracksWritesOnly(deps.catalogue, bundle) && !plan.steps.some(({ kind }) => kind === 'effect')
+  const key = run.act ? undefined : onlyWritesFeed ? feedKey(write.node) : watch ? eventKey(run) : undefined
+  return { openItems: [{ ...triggerItem(why), ...(key && { key }) }], ...requeued }
+}
+
+/**
+ * Returns the items of a run with reports: one for each undelivered report, and one for outputs that a failed brick has blocked. `slots`
+ * are all of its reports.
+ */
+export async function itemsOfReports(
+  deps: Deps,
+  loaded: PreparedRun,
+  outcome: Omit<TailResult, 'traces'>,
+  slots: readonly SlotResult[],
+  why: Why = outcome,
+): Promise<Items> {
+  const { run, bundle } = loaded
+  const isQueued = run.turn !== null
+  const isFeed = (report: SlotReport) => deliveryOf(report, run.prepared).isFeed
+  const relevant = slots.filter(({ report }) => isQueued || !isFeed(report))
+  const undelivered = relevant.filter(({ state }) => state !== 'delivered')
+  const isAnyDelivered = slots.some(({ state }) => state === 'delivered')
+  const callKey = relevant.some(({ report }) => !isFeed(report)) ? callKeyOf(deps, loaded, outcome) : undefined
+  // Without the stored state, the workflow does not know of the call, and makes it again while it is due.
+  const isRepeated =
+    undelivered.length > 0 && !usesOutbox(deps.catalogue, loaded) && !isAnyDelivered && (await reservesState(deps, loaded, outcome))
+  const isGuarded = preventsRepeats(deps.catalogue, bundle)
+  const keyOf = (report: SlotReport) => (isFeed(report) ? feedKey(report.node) : callKey?.(report))
+
+  const items = undelivered.flatMap((slot): NewOpenItem[] => {
+    const { report } = slot
+    if (isGuarded && isRepeated && !isQueued && !isFeed(report)) return []
+    const failure = failureOf(slot)
+    const { code = '', remedy = '' } = failure ?? why
+    const isWorkflows = !isFeed(report) && (isRepeated || isGuarded)
+    const canRetry = !isFeed(report) && !isWorkflows && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
+    const key = isFeed(report) || isRepeated || tracksWritesOnly(deps.catalogue, bundle) ? keyOf(report) : undefined
+    const advice = [canRetry && !failure ? '' : remedy, isWorkflows ? REPEATED_REMEDY : canRetry ? RETRY_REMEDY : '']
+    const target = { slot: report.slot, chain: report.chain, receiver: report.receiver, validUntilMs: Number(report.report.validUntil) }
+    const texts = { reason: failure?.message ?? why.reason, remedy: advice.filter(Boolean).join(' ') }
+    return [{ kind: isFeed(report) ? 'feed' : 'call', ...target, ...texts, canRetry, ...(key && { key }) }]
+  })
+  const blocked = isQueued && outcome.code !== undefined && !outcome.reportsFailure ? [triggerItem(outcome)] : []
+  // A feed that ignored the value may hold one that is older than an open item’s.
+  const keys = relevant.flatMap(({ report, settlement }) => (settlement?.superseded ? [] : (keyOf(report) ?? [])))
+  const openKeys = new Set(items.map(({ key }) => key))
+  const supersedes = keys.filter((key) => openKeys.has(key) || !undelivered.some(({ report }) => keyOf(report) === key))
+  const isRequeued = isQueued && /:v\d+$/.test(run.triggerKey)
+  if (isRequeued) supersedes.push(eventKey(run))
+  return { openItems: [...blocked, ...items], ...(supersedes.length > 0 && { supersedes }) }
+}
+
+/**
+ * Returns how to name the work of a run’s calls, if a later run can do the same work. Behind Deviation, any later call carries a newer value.
+ * With other state, a later run does the same work if it leaves the same state. A call without state is never superseded.
+ */
+function callKeyOf({ catalogue }: Deps, loaded: PreparedRun, { state }: Outcome) {
+  const { bundle } = loaded
+  if (usesOutbox(catalogue, loaded) || !isStateful(catalogue, bundle)) return undefined
+  const work = tracksWritesOnly(catalogue, bundle) ? '' : hashOf('phat.work/1', state)
+  return ({ node, chain, receiver }: SlotReport) => `call/${node}/${chain}/${receiver}/${work}`
+}

@@ -1,0 +1,91 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import { withDecimalStrings } from '../../protocol/attest/families'
+import { findRetryTarget, type RetryInput, retryKey } from '../../protocol/attest/retry'
+import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
+import { actMessage } from '../../protocol/deploy/message'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import { anyJson } from '../../protocol/observe/storable'
+import { stoppedByAdmin } from '../runs/admin-stop'
+import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
+import { isLost } from '../runs/lost-call'
+import { newRun } from '../runs/new-run'
+import { supportsQueues } from '../runs/node-presence'
+import { outcomeOf } from '../runs/outcome'
+import { preventsRepeats } from '../runs/state'
+import { targetReaderOf } from '../runs/target-reader'
+import { resolveTargets, unknownChainFault } from '../runs/targets'
+import { drawOf } from '../signer-sets/state-proof'
+import { type ActDeps, actReplayedFault, checkName, loadOwnedDeployment, notRunning } from './admit-act'
+
+/**
+ * Starts the run that signs an expired call again, for its target alone. The act, the run and the closing of the open item are stored together.
+ * @throws {Fault} `retry_refused`, `retry_too_early`, `not_running`, `operator_stopped`, `act_replayed`, `too_many_runs`, `backlog_full`,
+ * `queue_full`, `chain_unknown`, `chain_unreachable`.
+ */
+export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct): Promise<{ deployment: Hex; run: Hex }> {
+  const { store, clock } = deps
+  const { id, name, status, operatorStop, version } = await loadOwnedDeployment(deps, act)
+  checkName(act, name)
+  if (operatorStop) throw stoppedByAdmin(operatorStop)
+  if (status !== 'running') throw notRunning('The deployment is paused.')
+  const old = await loadOpenCall(deps, act)
+  const input = await retryInputOf(deps, old, act.slot)
+  await checkVersion(deps, await loadVersion(deps, id, version), old, input)
+  const reader = targetReaderOf(deps, input.chain)
+  if (!reader) throw unknownChainFault(input.chain)
+  if (!(await isLost(reader, input))) throw refused('The call has been delivered.', 'Check its receiver, and dismiss the item.')
+
+  const atMs = clock.nowMs()
+  const start = { deployment: id, version, triggerKey: retryKey(act), input: anyJson.parse(input), dueMs: atMs, atMs }
+  const run = { ...newRun({ ...start, queue: 'ordered' }), act: signed, retries: { run: act.run, slot: act.slot } }
+  const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
+  if (outcome === 'created') return { deployment: id, run: run.run }
+  if (outcome === 'replayed') throw actReplayedFault(act)
+  if (outcome === 'stale') return retryCall(deps, signed, act)
+  throw notOpen()
+}
+
+async function loadOpenCall(deps: ActDeps, { deployment, run, slot }: RetryAct): Promise<PreparedRun> {
+  const [item, loaded] = await Promise.all([deps.store.itemState(run, slot), loadRun(deps, run, ['failed', 'partly_settled'])])
+  if (!item || item.closedAs !== null || loaded?.run.deploymentId !== deployment) throw notOpen()
+  if (!item.canRetry) throw refused('This item cannot be signed again.', item.remedy)
+  if (isPrepared(loaded)) return loaded
+  throw refused('The run’s signatures have been pruned.', BY_HAND)
+}
+
+async function retryInputOf(deps: ActDeps, old: PreparedRun, slot: number): Promise<RetryInput> {
+  const { id, epoch, prepared } = old.run
+  const { rosterSeed: seed, rosterSize: size } = await deps.instance()
+  const [{ reports }, attestations, draw] = await Promise.all([
+    outcomeOf(deps, old),
+    deps.store.attestations(id),
+    drawOf({ store: deps.store, roster: { seed, size }, registrars: [] }, old, epoch, prepared),
+  ])
+  const found = reports.find((report) => report.slot === slot)
+  if (!found) throw notOpen()
+  const { chain, anchor, payload, report, digest } = found
+  const signatures = attestations.flatMap((one) => (one.digest === digest ? one.signature : []))
+  const committee = { signedAct: old.version.signedAct, epoch, randomness: prepared.randomness, epochBlock: prepared.epochBlock, draw }
+  return { chain, anchor, payload, report: withDecimalStrings(report), signatures, committee }
+}
+
+/** Checks that the deployment’s newest version, whose committee signs, can make the call. */
+async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: LoadedVersion, old: PreparedRun, input: RetryInput) {
+  const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, {}, old.run.prepared.accounts)
+  if (!findRetryTarget(bundle, targets, input))
+    throw refused(
+      'The deployment’s newest version no longer calls this receiver.',
+      'Add the target again in a new version, or dismiss the item.',
+    )
+  if (preventsRepeats(deps.catalogue, bundle))
+    throw refused('The newest version has Perform once, which makes the call itself if it is due.', 'Dismiss the item.')
+  if (operatorsOf(terms) && !operatorsOf(old.terms))
+    throw refused('Simulated workers signed the call, and operators cannot verify their signatures.', BY_HAND)
+  if (!(await supportsQueues(deps, terms)))
+    throw refused('Too few of the operators’ nodes can sign a call again.', 'Ask the operators to upgrade Phat Bricks.')
+}
+
+const BY_HAND = 'Have the work done another way, such as with a new message, and dismiss the item.'
+const refused = (message: string, remedy: string): Fault => new Fault('retry_refused', message, { remedy })
+const notOpen = (): Fault => refused('The run has no open call in that slot.', 'Reload the deployment’s open items.')
