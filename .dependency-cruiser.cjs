@@ -2,7 +2,7 @@
 const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/'
 // The pure stages, in pipeline order. Every folder of engine/ is listed here or in OTHER_FOLDERS.
 const STAGES = [
-  ...['workflow/graph', 'workflow/compile', 'importers', 'workflow/bundle'],
+  ...['workflow/graph', 'workflow/compile', 'importers', 'workflow/bundle', 'workflow/upgrade'],
   ...['protocol/deploy', 'protocol/chain-watch', 'protocol/schedule', 'protocol/committee', 'protocol/evaluate', 'protocol/observe'],
   ...['protocol/agree', 'protocol/attest', 'protocol/settle', 'protocol/record', 'protocol/health'],
   ...['analysis/dry-run', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],

@@ -35,8 +35,9 @@ const titleOf = ({ brick, version }: DiscardedState['step']): string => findBric
 function warningOf(discarded: DiscardedState): DeploymentWarning {
   const { step, calls } = discarded
   const [change, remedy] = explain(discarded)
+  const isTrigger = step.kind === 'trigger'
   return {
-    code: discarded.cause === 'deduplication' ? 'deduplication_changed' : 'state_discarded',
+    code: isTrigger ? 'deduplication_changed' : 'state_discarded',
     message: `The ${titleOf(step)} brick “${step.id}” ${change}. Earlier calls of ${calls.map((id) => `“${id}”`).join(', ')} may be repeated.`,
     remedy,
     needsConfirmation: true,
