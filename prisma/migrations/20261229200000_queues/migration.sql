@@ -65,20 +65,20 @@ END $$;
 -- run that passes its turn both notify the engines after they commit, so neither has to lock the other out.
 CREATE FUNCTION advance_queues(now_ms BIGINT) RETURNS void LANGUAGE plpgsql SET enable_seqscan = off SET enable_bitmapscan = off AS $$
 DECLARE
-  deployment TEXT := '';
+  queue_id TEXT := '';
   first TEXT;
 BEGIN
   LOOP
-    SELECT "deployment_id", "turn" INTO deployment, first FROM "run" WHERE "deployment_id" > deployment AND "turn" IN ('active', 'waiting')
+    SELECT "deployment_id", "turn" INTO queue_id, first FROM "run" WHERE "deployment_id" > queue_id AND "turn" IN ('active', 'waiting')
       ORDER BY "deployment_id", "turn", "number" LIMIT 1;
     EXIT WHEN NOT FOUND;
     CONTINUE WHEN first = 'active';
     -- The lock keeps out other engines, and `dequeue_deployment`.
-    PERFORM FROM "deployment" WHERE "id" = deployment FOR NO KEY UPDATE SKIP LOCKED;
+    PERFORM FROM "deployment" WHERE "id" = queue_id FOR NO KEY UPDATE SKIP LOCKED;
     CONTINUE WHEN NOT FOUND;
     UPDATE "run" SET "turn" = 'active', "wake_ms" = now_ms WHERE "id" = (
       SELECT "id" FROM "run" WHERE "turn" = 'waiting' AND "id" = (
-        SELECT "id" FROM "run" WHERE "deployment_id" = deployment AND "turn" IN ('active', 'waiting') ORDER BY "turn", "number" LIMIT 1)
+        SELECT "id" FROM "run" WHERE "deployment_id" = queue_id AND "turn" IN ('active', 'waiting') ORDER BY "turn", "number" LIMIT 1)
       FOR NO KEY UPDATE SKIP LOCKED);
   END LOOP;
 END $$;
