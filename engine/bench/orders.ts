@@ -1,0 +1,100 @@
+// Sends 100 signed orders within a minute through Webhook → Dedupe → Contract write, on a chain with 2 s blocks that are final after 64
+// blocks. One more order always reverts. Payments are counted on chain, once with simulated workers and once with four node processes.
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Hex, publicActions, zeroAddress } from 'viem'
+import { privateKeyToAddress } from 'viem/accounts'
+import { providePrograms } from '../../scripts/build/programs.mjs'
+import { deployContracts, deployProxied, fundLocal, secondAnchor, startAnvil } from '../adapters/evm'
+import { connect } from '../adapters/prisma/connect'
+import { openNodeHub, runBy } from '../host/node/installation.fixture'
+import { firstChain } from '../host/start/settings'
+import { startEngine } from '../host/start/start-engine'
+import type { ChainSettings } from '../interfaces'
+import type { DeploymentTerms } from '../protocol/deploy/act'
+import { compilePayroll, REVERTING_ORDER, readPayments } from '../runtime/chaos/payroll.fixture'
+import { webhookGraph } from '../runtime/chaos/webhook-graphs.fixture'
+import { deployGraph, FULL_SIZE, openInstallation } from '../runtime/testing/installation.fixture'
+import { placeReceiver } from '../runtime/testing/receivers.fixture'
+import { chainKeys, minerOf } from '../runtime/testing/saved-chain.fixture'
+import { openTestEngine } from '../runtime/testing/test-engine.fixture'
+import { signedMessage, started } from '../runtime/testing/webhook.fixture'
+import { print } from './print'
+
+const ORDERS = Array.from({ length: 100 }, (_, at) => at + 1)
+/** The reverting order comes early, so that it could hold up most of the others. */
+const BURST = [...ORDERS.slice(0, 10), REVERTING_ORDER, ...ORDERS.slice(10)]
+const BURST_MS = 59_000
+const BLOCK_S = 2
+/** Anvil reports a block as `finalized` after this many more. */
+const FINALITY_BLOCKS = 64
+const MAX_WAIT_MS = 600_000
+/** Nodes take the blocks of an installation’s own chain as final at once, so the orders go to a second anvil with another id. */
+const CHAIN_ID = 777_001
+
+async function setUpChain(rpcUrl: string): Promise<ChainSettings> {
+  for (const key of [chainKeys.deployer, chainKeys.relayer]) await fundLocal(rpcUrl, privateKeyToAddress(key))
+  const deployer = { rpcUrl, deployerKey: chainKeys.deployer }
+  const registrars = chainKeys.registrars.map((key) => privateKeyToAddress(key))
+  const contracts = await deployContracts({ ...deployer, registrars, pauser: privateKeyToAddress(chainKeys.pauser), recoveryDelayS: 3_600 })
+  const obstacle = await deployProxied(deployer, secondAnchor())
+  if (obstacle) throw new Error(obstacle.problem)
+  await minerOf(rpcUrl).mine({ blocks: FINALITY_BLOCKS + 1, interval: 0 })
+  await minerOf(rpcUrl).setIntervalMining({ interval: BLOCK_S })
+  const finality = { tag: 'finalized', confirmations: 0, timeoutMs: 1_200_000 } as const
+  return { ...firstChain(rpcUrl, { chainId: CHAIN_ID, ...contracts, local: false }), blockTimeMs: BLOCK_S * 1_000, finality }
+}
+
+await providePrograms(path.resolve(import.meta.dirname, '../..'))
+const [base, anvil] = await Promise.all([openInstallation({}, FULL_SIZE), startAnvil({ accounts: 0, chainId: CHAIN_ID })])
+const chain = await setUpChain(anvil.url)
+const engine = openTestEngine({ ...base.settings, chains: [...base.settings.chains, chain] }, { run: startEngine })
+const installation = { ...base, engine, anvil }
+const [hub, database] = await Promise.all([openNodeHub(installation), connect(base.settings.databaseUrl)])
+const reader = minerOf(anvil.url).extend(publicActions)
+
+/** Sends the burst to a new deployment, whose first run must also register its committee on chain. */
+async function measure(name: string, committee: Partial<DeploymentTerms>) {
+  const { address: contract } = await placeReceiver(installation, compilePayroll())
+  const terms = { ...committee, targets: { pay: [{ chain: chain.id, contract }] }, chains: { [chain.id]: { controller: zeroAddress } } }
+  const deployment = await deployGraph(installation, webhookGraph({ webhook: 'order', dedupe: 'dedupe', write: 'pay' }), 4, terms)
+  const orderOfRun = new Map<Hex, number>()
+  const firstMs = Date.now()
+  for (const [at, id] of BURST.entries()) {
+    await sleep(Math.max(0, firstMs + (at * BURST_MS) / ORDERS.length - Date.now()))
+    orderOfRun.set((await started(engine.deliver(deployment, signedMessage(`{"id":"${id}"}`)))).run, id)
+  }
+  const lastMs = Date.now()
+  // A repeated payment could still come while a run is waiting for finality.
+  const isActive = async () => (await engine.listRuns({ deployment, limit: BURST.length })).some(({ endedMs }) => endedMs === null)
+  while (Date.now() < lastMs + MAX_WAIT_MS && (await isActive())) await sleep(5_000)
+
+  const payments = await readPayments(reader, contract)
+  const counts = ORDERS.map((order) => payments.filter(({ id }) => id === order).length)
+  const [once, never] = [1, 0].map((times) => counts.filter((count) => count === times).length)
+  const isInOrder = payments.every(({ id }, at) => id > (payments[at - 1]?.id ?? 0))
+  const { rows } = await database.query<{ run: Hex }>(
+    'select run_id as run from open_item where deployment_id = $1 and closed_ms is null',
+    [deployment],
+  )
+  const open = rows.map(({ run }) => orderOfRun.get(run)).map((id) => (id === REVERTING_ORDER ? 'the reverting order' : `order ${id}`))
+  print(`${name}: orders paid once`, `${once}`, `of ${ORDERS.length}, which arrived in ${((lastMs - firstMs) / 1_000).toFixed(0)} s`)
+  print(`${name}: never paid`, `${never}`)
+  print(`${name}: paid more than once`, `${counts.filter((count) => count > 1).length}`)
+  print(`${name}: paid in order`, isInOrder ? 'yes' : 'no')
+  print(`${name}: last arrival → last payment`, `${(((payments.at(-1)?.atMs ?? Number.NaN) - lastMs) / 1_000).toFixed(0)} s`, 'at most 180')
+  print(`${name}: open items`, `${open.length}`, open.join(', '))
+  await engine.act(base.owner.act('close', deployment))
+}
+
+try {
+  await engine.start()
+  await measure('simulated', {})
+  const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { rpc: { [chain.id]: anvil.url } })))
+  await Promise.all(nodes.map((node) => node.start()))
+  await measure('four nodes', runBy(nodes))
+} finally {
+  await hub.close()
+  await Promise.all([database.end(), engine.close()])
+  await Promise.all([anvil.stop(), base.close()])
+}
