@@ -115,8 +115,7 @@ export const runStreams = {
   }),
   runEvidence: defineStream('GET', 'runs/{id}/evidence', {
     tag: 'Runs',
-    summary:
-      'Downloads a run’s evidence, phat.evidence/4 if it writes to a Substrate chain, /3 on the second generation of contracts, else /2, or /1 for runs of older epochs: replay needs nothing else.',
+    summary: 'Downloads a run’s evidence, which is all that a replay needs. Its format is one of phat.evidence/1 to phat.evidence/5.',
     type: 'application/json',
     access: { ...allow.run.guests, hasReplies: true },
     handler: 'downloadEvidence',

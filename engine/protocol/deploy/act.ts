@@ -131,14 +131,16 @@ export const retryActSchema = z.strictObject({
   slot: z.int().min(0).max(1_000_000),
 })
 
-/** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
-export const ownerActSchema = z.discriminatedUnion('action', [
+/** Every act except `retry`. Evidence before format 5 holds only these. */
+export const deploymentActSchema = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('deploy'), ...common, founders: foundersSchema.exactOptional(), terms: deploymentTermsSchema }),
   z.strictObject({ action: z.literal('upgrade'), ...common, deployment: deploymentIdSchema, terms: deploymentTermsSchema }),
   z.strictObject({ action: z.enum(['pause', 'resume', 'close', 'run']), ...common, deployment: deploymentIdSchema }),
   transferActSchema,
-  retryActSchema,
 ])
+
+/** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
+export const ownerActSchema = z.discriminatedUnion('action', [...deploymentActSchema.options, retryActSchema])
 
 export type OwnerAct = z.output<typeof ownerActSchema>
 export type DeploymentTerms = z.output<typeof deploymentTermsSchema>

@@ -11,7 +11,15 @@ import {
   placedReportShape,
 } from '../attest/report-schema'
 import { sealedDrawSchema } from '../committee/epoch-seal'
-import { committeePolicySchema, deploymentIdSchema, foundersSchema, operatorSchema, ownerKeySchema, signedActSchema } from '../deploy/act'
+import {
+  committeePolicySchema,
+  deploymentActSchema,
+  deploymentIdSchema,
+  foundersSchema,
+  operatorSchema,
+  ownerKeySchema,
+  signedActSchema,
+} from '../deploy/act'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
 import { deploymentAccountSchema } from '../polkadot/request'
@@ -42,6 +50,8 @@ export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: R
   validUntil: String(validUntil),
 })
 
+const signedDeploymentActSchema = signedActSchema.extend({ act: deploymentActSchema })
+
 const deploymentSchema = z.strictObject({
   id: deploymentIdSchema,
   name: z.string(),
@@ -50,7 +60,7 @@ const deploymentSchema = z.strictObject({
   nonce: z.int().min(0),
   version: z.int().min(1),
   /** The act that made this version. */
-  signedAct: signedActSchema,
+  signedAct: signedDeploymentActSchema,
 })
 
 const drawnCommitteeSchema = z.strictObject({
@@ -88,7 +98,7 @@ const firstGenerationSchema = z.strictObject({
     dueMs: z.int(),
     input: z.json(),
     /** For a manual run: the owner’s signed act. */
-    act: signedActSchema.nullable(),
+    act: signedDeploymentActSchema.nullable(),
     end: runEndSchema.nullable(),
     reason: z.string(),
   }),
@@ -161,18 +171,37 @@ export const substrateEvidenceSchema = secondGenerationSchema.extend({
   reports: z.array(firstGenerationSchema.shape.reports.element.extend(placedReportShape).refine(fitsFamily, OTHER_FAMILY)),
 })
 
+const queuedShape = {
+  format: z.literal('phat.evidence/5'),
+  run: firstGenerationSchema.shape.run.extend({ act: signedActSchema.nullable() }),
+}
+
+/**
+ * Format 5 is for a run that signs a call again, or that has waited in a queue and so has an earlier report time or a later day’s committee.
+ * A verifier of the other formats would take such a run for a forgery. The file has the fields of the format that `base` names.
+ */
+const queuedSchema = z.discriminatedUnion('base', [
+  firstGenerationSchema.extend({ ...queuedShape, base: firstGenerationSchema.shape.format }),
+  secondGenerationSchema.extend({ ...queuedShape, base: secondGenerationSchema.shape.format }),
+  substrateEvidenceSchema.extend({ ...queuedShape, base: substrateEvidenceSchema.shape.format }),
+])
+
 /** Everything about one run that a replay needs; secrets are masked by name. Times are Unix ms, wei and PHA decimal or whole. */
-export const evidenceSchema = z.discriminatedUnion('format', [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema], {
-  error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/4.' : undefined),
-})
+export const evidenceSchema = z.discriminatedUnion(
+  'format',
+  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema],
+  {
+    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/5.' : undefined),
+  },
+)
 
 export type Evidence = z.output<typeof evidenceSchema>
 /** A committee of simulated workers, with the inputs of its draw. */
 export type DrawnCommittee = z.output<typeof drawnCommitteeSchema>
 
 /** Whether a run is of a second-generation deployment. */
-export const isSecondGeneration = (evidence: Evidence): evidence is Extract<Evidence, { format: 'phat.evidence/3' | 'phat.evidence/4' }> =>
-  evidence.format === 'phat.evidence/3' || evidence.format === 'phat.evidence/4'
+export const isSecondGeneration = (evidence: Evidence): evidence is Extract<Evidence, { deployment: { founders: unknown } }> =>
+  'founders' in evidence.deployment
 
 type WithoutHash<T> = T extends unknown ? Omit<T, 'contentHash'> & { contentHash?: string } : never
 

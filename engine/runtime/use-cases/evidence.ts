@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, RunRecord } from '../../interfaces'
 import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
-import { bundleOfRun } from '../../protocol/attest/retry'
+import { bundleOfRun, isRetry } from '../../protocol/attest/retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
@@ -19,6 +19,7 @@ import {
 import { foldSkippedReports } from '../../protocol/record/fold-settlements'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { runEndSchema } from '../../protocol/record/statuses'
+import { epochOf } from '../../protocol/schedule/due'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { loadState } from '../runs/state'
 import { drawForEpoch } from '../signer-sets/draw'
@@ -141,7 +142,10 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       }),
     ),
   }
-  return evidenceSchema.parse({ ...parts, contentHash: `0x${'00'.repeat(32)}` })
+  const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
+  const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
+  const format = isFormat5 ? { format: 'phat.evidence/5', base: parts.format } : {}
+  return evidenceSchema.parse({ ...parts, ...format, contentHash: `0x${'00'.repeat(32)}` })
 }
 
 /** @throws {Fault} `run_unknown`, `details_cleared`. */

@@ -28,7 +28,7 @@ export async function checkOwner({ evidence, bundle }: Replay): Promise<string> 
       `The signed terms are for the ${generationOf(act.terms) === 2 ? 'second' : 'first'} generation of contracts, but ${format} is not.`,
     )
   const isSubstrate = hasSubstrateTarget(act.terms.targets)
-  if (isSubstrate !== (format === 'phat.evidence/4'))
+  if (isSubstrate !== 'accounts' in evidence)
     throwDifference(`The signed terms have ${isSubstrate ? 'a' : 'no'} target on a Substrate chain, so the format cannot be ${format}.`)
   if (isSecondGeneration(evidence) && act.action === 'deploy')
     assertEqual('deployment.founders', evidence.deployment.founders, act.founders)
@@ -50,7 +50,7 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   const trigger = triggerOf(bundle.content, catalogue, deployment.id, await checkRequestContract(replay))
   if (!trigger) return throwDifference('The bundle has no trigger.')
   const isTimed = !isQueuedTrigger(trigger)
-  replay.isQueued = !isTimed || isRetry(run)
+  replay.isQueued = replay.evidence.format === 'phat.evidence/5' && (!isTimed || isRetry(run))
   if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
   if (isTimed) assertEqual('run.input', run.input, trigger.input(run.dueMs))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)

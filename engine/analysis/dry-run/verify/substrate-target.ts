@@ -29,7 +29,7 @@ export const checkSubstrateTarget: TargetCheck = ({ at, target, signed: { chain,
 
 /** Returns the deployment’s account on a chain, or undefined if the run was prepared without one. */
 function checkAccount(evidence: Evidence, chain: string): DeploymentAccount | undefined {
-  if (evidence.format !== 'phat.evidence/4') return throwDifference(`${evidence.format} has no accounts.`)
+  if (!('accounts' in evidence)) return throwDifference(`${evidence.format} has no accounts.`)
   const { accounts, deployment, settlements } = evidence
   const account = accounts[chain]
   if (!account) {
