@@ -129,6 +129,7 @@ test('messages are refused, also by a process that remembers the deployment, and
   await send('1')
   await order(pause, id)
   await expect(send('2')).rejects.toMatchObject({ code: 'not_running', message: 'The deployment is paused.' })
+  expect((await shown(id)).health.openItems, 'the accepted message').toMatchObject({ count: 1 })
 })
 
 test('a stake comes back once, whoever closes or changes it at the same moment', async () => {

@@ -14,6 +14,7 @@ test('a node that cannot recover gets no recall, and gets it once it polls as a 
   // These polls do not wait, so none of the older version is still open when the second recall is stored.
   const received: { id: string; method: string }[] = []
   const poll = async (change?: object) => received.push(...(await transport.poll(signer, change)).tasks)
+  await poll()
   const refused = vi.fn()
   nodes.recall(task).catch(refused)
   await expect.poll(() => poll().then(() => refused.mock.calls), { interval: 200 }).toHaveLength(1)

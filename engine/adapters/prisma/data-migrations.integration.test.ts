@@ -9,26 +9,48 @@ import { testDatabaseServer } from './test-database'
 
 const migrationsDir = path.resolve(import.meta.dirname, '../../../prisma/migrations')
 
-test('an installation that was there before runs could be cleared keeps everything', async () => {
+/** Runs `setup` on the schema from before the migration `first`, applies the other migrations, and returns the rows of `query`. */
+async function migrateFrom(first, setup, query) {
   const before = await mkdtemp(path.join(os.tmpdir(), 'phat-migrations-'))
   for (const name of await readdir(migrationsDir))
-    if (name < '20261220182000') await cp(path.join(migrationsDir, name), path.join(before, name), { recursive: true })
+    if (name < first) await cp(path.join(migrationsDir, name), path.join(before, name), { recursive: true })
   const server = new URL(testDatabaseServer())
-  const name = `retention_${randomUUID().replaceAll('-', '')}`
+  const name = `migrated_${randomUUID().replaceAll('-', '')}`
   server.pathname = `/${name}`
   const url = server.toString()
   try {
     await applyMigrations(url, { migrationsDir: before })
     const client = await connect(url)
-    await client.query(`insert into instance values ('phat-old', '0x', 1, 0)`)
+    await client.query(setup)
     await applyMigrations(url, { migrationsDir })
-    const { rows } = await client.query('select keep_days, keep_runs from instance')
+    const { rows } = await client.query(query)
     await client.end()
-    expect(rows).toEqual([{ keep_days: null, keep_runs: null }])
+    return rows
   } finally {
     await rm(before, { recursive: true })
     const client = await connect(testDatabaseServer())
     await client.query(`drop database if exists ${name} with (force)`)
     await client.end()
   }
+}
+
+test('an installation that was there before runs could be cleared keeps everything', async () => {
+  const setup = `insert into instance values ('phat-old', '0x', 1, 0)`
+  const rows = await migrateFrom('20261220182000', setup, 'select keep_days, keep_runs from instance')
+  expect(rows).toEqual([{ keep_days: null, keep_runs: null }])
+})
+
+test('the messages that are in progress during an upgrade form a queue, and scheduled runs stay out of it', async () => {
+  // The role `replica` skips the foreign key to the deployment.
+  const setup = `set session_replication_role = replica;
+    insert into run (id, number, deployment_id, version, trigger_key, input, due_ms, epoch, status, created_ms, wake_ms, ended_ms)
+    select n, n, 'd', 1, key, '{}', 5, 0, status, 5, wake, ended from (values
+      (1, 'webhook:a', 'settled', null, 6), (2, 'webhook:b', 'observing', 5, null), (3, 'webhook:c', 'due', 5, null),
+      (4, 'interval:5', 'due', 5, null)) as given (n, key, status, wake, ended)`
+  expect(await migrateFrom('20261229200000', setup, 'select turn, wake_ms::int as wake from run order by number')).toEqual([
+    { turn: null, wake: null },
+    { turn: 'active', wake: 5 },
+    { turn: 'waiting', wake: null },
+    { turn: null, wake: 5 },
+  ])
 })

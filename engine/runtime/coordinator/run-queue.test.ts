@@ -7,7 +7,15 @@ import { startRunQueue } from './run-queue'
 
 /** Drives one run whose first look at the database fails so; gives how the run was ended, if it was. */
 async function endAfter(fault: Fault): Promise<unknown> {
-  const run = { id: '0x01', deploymentId: '0x02', version: 1, status: 'due', reason: '', prepared: null } as unknown as RunRecord
+  const run = {
+    id: '0x01',
+    deploymentId: '0x02',
+    version: 1,
+    status: 'due',
+    reason: '',
+    prepared: null,
+    turn: null,
+  } as unknown as RunRecord
   const refuse = vi.fn(async () => Promise.reject(fault))
   const advance = vi.fn(async () => true)
   const store = new Proxy({}, { get: (_, name) => ({ advance, run: async () => null })[String(name)] ?? refuse })

@@ -13,7 +13,7 @@ test('simulated workers accept a state that ignores a delivered report only if a
   const observeAfter = (...gaps: { fromMs: number; toMs: number }[]) =>
     advanceStateLog(
       task,
-      { bundle, catalogue: catalogueOf([counter]), terms: {} },
+      { bundle, catalogue: catalogueOf([counter]), terms: {}, trigger: { delivery: null, watch: null } },
       {
         vault: { gaps },
         clock: { nowMs: () => 10_000 },

@@ -16,7 +16,7 @@ test.for([
     events: async () => (given.wasEnded ? [{ type: 'run.ended' }] : []),
     hasNewerAttestation: async () => given.hasNewer,
   }
-  const run = { prepared: { stateVersion: 1, targets: { write: [{ feed: given.report === 'feed' }] } } }
+  const run = { turn: null, prepared: { stateVersion: 1, targets: { write: [{ feed: given.report === 'feed' }] } } }
   const bundle = { content: { plan: { steps: [{ brick: counter.id, version: counter.version }] } } }
   const outcome = { state: { count: given.changes ? 2 : 1 }, reports: [{ node: 'write', targetIndex: 0, report: {} }] }
   const { state } = await withoutLateState({ store, catalogue: catalogueOf([counter]) }, { run, bundle }, outcome)
