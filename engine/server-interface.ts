@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import type { CallerAnswer, HandshakeResponse } from '../bricks/kit'
 import type { HttpOptions } from './adapters/http'
 import type { NodeEndpoint } from './adapters/nodes/endpoint'
-import type { MetricsSnapshot, OwnerAccount, WorkRecord } from './adapters/prisma/store'
+import type { MetricsSnapshot, OpenItemSelection, OwnerAccount, WorkRecord } from './adapters/prisma/store'
 import type { LoadedRecording } from './analysis/rehearse/rehearse'
 import type { ChainUseCases } from './host/start/chains/chain-use-cases'
 import type { NodeStats } from './host/start/chains/node-fetch'
@@ -101,6 +101,8 @@ export interface Engine
   cancelRun(owner: Hex, id: Hex): Promise<void>
   /** Resends the reports of one of the owner’s runs that did not reach their chain. */
   resendReports(owner: Hex, id: Hex): Promise<void>
+  /** Closes open items of one of the owner’s deployments without carrying them out, and returns their number. */
+  dismissOpenItems(owner: Hex, id: Hex, selection: OpenItemSelection): Promise<number>
   /** Resends a run’s message whose retries had ended, and returns the run’s new status. */
   resendEffect(owner: Hex, id: Hex, step: string): ReturnType<typeof resendEffect>
   /**

@@ -44,6 +44,7 @@ import { deliverWebhook } from './runtime/use-cases/deliver-webhook'
 import { deploy } from './runtime/use-cases/deploy'
 import { createDeploymentCache } from './runtime/use-cases/deployment-cache'
 import type { CaseDeps } from './runtime/use-cases/deps'
+import { dismissOpenItems } from './runtime/use-cases/dismiss-open-items'
 import { buildEvidence } from './runtime/use-cases/evidence'
 import { createRunRateLimiter } from './runtime/use-cases/limits/run-rate-limit'
 import { createWebhookRateLimiter } from './runtime/use-cases/limits/webhook-rate-limit'
@@ -168,6 +169,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     cancelRun: (owner, id) => cancelRun(cases, owner, id),
     resendEffect: (owner, id, step) => resendEffect(cases, owner, id, step),
     resendReports: (owner, id) => resendReports(cases, owner, id),
+    dismissOpenItems: (owner, id, selection) => dismissOpenItems(cases, owner, id, selection),
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),
     streamEvents: (options) => streamEvents(store, runEventListener, options),

@@ -2,6 +2,8 @@
 export interface AuditDetails {
   /** The workflow, deployment or run, if the request’s path does not name it. */
   subject?: string | null
+  /** Replaces the operation’s title. Such an entry is never merged with others. */
+  title?: string
   name?: string
   detail?: string
 }

@@ -1,6 +1,9 @@
 import * as z from 'zod'
+import { MAX_COUNTED } from '@/engine/core'
 import { healthStateSchema, lastOutcomeSchema } from '@/engine/protocol/record/statuses'
 import { chainId, hex32, timeMs, weiText } from './ids'
+
+const outstandingSchema = z.object({ count: z.int().meta({ description: `Counting stops at ${MAX_COUNTED}.` }), oldestMs: timeMs })
 
 /** Whether a deployment does its job. `status` only tells whether it is allowed to run. */
 export const deploymentHealthSchema = z.object({
@@ -25,6 +28,10 @@ export const deploymentHealthSchema = z.object({
   writeDueMs: timeMs.nullable().optional(),
   /** Since when the next write is overdue; null while it is not. */
   staleSinceMs: timeMs.nullable(),
+  queue: outstandingSchema
+    .nullish()
+    .meta({ description: 'The messages and chain events whose runs have not started. Null if there are none.' }),
+  openItems: outstandingSchema.nullish().meta({ description: 'Accepted work that was not carried out. Null if there is none.' }),
 })
 export type DeploymentHealth = z.output<typeof deploymentHealthSchema>
 

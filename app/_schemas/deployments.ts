@@ -247,6 +247,10 @@ export const deploymentSchema = deploymentSummarySchema.extend({
     .nullable(),
   watch: watchSchema.optional(),
   lastFailure: failingSchema.optional().meta({ description: 'Like `failing`, but present from the first failed run until one succeeds.' }),
+  firstQueuedRun: runSummarySchema
+    .pick({ id: true, number: true, reason: true })
+    .optional()
+    .meta({ description: 'The next run of `health.queue`. `reason` says what it waits for, and is empty while that is an earlier run.' }),
   /** The alerts for the owner, oldest first. */
   notices: z.array(noticeSchema),
   /** Whether the owner has an alert channel for this deployment, or a default channel. */

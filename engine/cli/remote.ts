@@ -19,13 +19,17 @@ export interface Remote {
  * A client for the installation that the options or the environment name, which may manage the secrets of `owner`. Sends no request.
  * @throws {UsageError} without a valid URL.
  */
-export function connect(values: { url?: string | undefined; 'token-file'?: string | undefined }, owner?: ClientOptions['owner']): Remote {
+export function connect(
+  values: { url?: string | undefined; 'token-file'?: string | undefined },
+  owner?: ClientOptions['owner'],
+  ownerScope: ClientOptions['ownerScope'] = 'secrets',
+): Remote {
   const given = (values.url ?? process.env.PHAT_URL)?.trim()
   if (!given) throw new UsageError('Specify the installation with --url or PHAT_URL, such as http://127.0.0.1:3000.')
   const token = readToken(values['token-file'])
   let client: Client
   try {
-    client = createClient({ url: given, token, owner, ownerScope: 'secrets' })
+    client = createClient({ url: given, token, owner, ownerScope })
   } catch (error) {
     throw error instanceof TypeError ? new UsageError(error.message) : error
   }

@@ -24,6 +24,8 @@ function describe(run: ReplyOf<'getRun'>): string[] {
   const { settlements, failedDeliveries, effects, missing } = run
   return [
     `Run ${run.number} of “${run.deploymentName}”, version ${run.version}: ${run.status}`,
+    ...(run.retryOf ? [`Signs the call of run ${run.retryOf.number ?? run.retryOf.id} again.`] : []),
+    ...(run.queued ? ['It waits in the queue for the deployment’s earlier runs.'] : []),
     ...(run.reason ? [run.reason] : []),
     ...(run.amount === undefined ? [] : [`Agreed value: ${run.amount}`]),
     ...settlements.map(({ chain, receiver, status, txHash, delivered, superseded }) => {

@@ -21,6 +21,7 @@ import { DeploymentTabs } from './tabs/deployment-tabs'
 import { deploymentTexts as texts } from './texts'
 
 const WatchSummary = lazyComponent(() => import('./watch-card').then(({ WatchSummary }) => WatchSummary), { rare: true })
+const OpenItemsCard = lazyComponent(() => import('./open-items/open-items-card').then(({ OpenItemsCard }) => OpenItemsCard), { rare: true })
 
 const REFRESH_MS = 4000
 const CHAIN_MS = 15_000
@@ -72,6 +73,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       {banner}
       <Notices deployment={deployment} chains={evmChains} substrateChains={substrateChains} sources={sources} />
       {!isGuest && <PublishingNotice deployment={deployment} />}
+      {deployment.health.openItems && <OpenItemsCard deployment={deployment} chains={[...evmChains, ...substrateChains]} />}
       <Lead deployment={deployment} chains={evmChains} />
       {deployment.status === 'running' && !deployment.hasAlertChannel && <NoAlertChannel owner={deployment.owner} />}
       <DeploymentTabs deployment={deployment} chains={evmChains} substrateChains={substrateChains} statistics={statistics} />

@@ -11,6 +11,7 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   feed_not_moved: 'Only the feed’s controller can move it to this deployment. See the Integration tab.',
   runs_failing: 'Open a failed run to see the error.',
   backlog_full: 'Senders must send them again. An admin can add engines, or raise PHAT_MAX_BACKLOG.',
+  queue_full: 'Senders must send them again when the queue has room.',
   messages_throttled: 'Senders must send them again. The list of messages shows which limit to raise.',
   run_stuck: 'Open the oldest unfinished run to see what it is waiting for.',
   run_overdue: 'The engine is overloaded or hangs. An admin should check its log.',

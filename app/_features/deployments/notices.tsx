@@ -19,6 +19,7 @@ const AccountNotices = lazyComponent(() => import('./substrate/account-notices')
 const ThrottledNotice = lazyComponent(() => import('./messages/throttled-notice').then(({ ThrottledNotice }) => ThrottledNotice), {
   rare: true,
 })
+const QueueNotice = lazyComponent(() => import('./notices/queue-notice').then(({ QueueNotice }) => QueueNotice), { rare: true })
 
 const texts = deploymentTexts.notices
 const HEADLINES: Readonly<Record<string, string>> = {
@@ -33,7 +34,14 @@ const TRIGGER_HEADLINES: Readonly<Record<string, string>> = {
   request_contract_missing: texts.contractLead,
 }
 /** The codes of alerts whose problem the page already shows in another place. */
-const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set(['operator_stopped', 'chain_not_followed', 'budget_spent', 'trigger_behind'])
+const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set([
+  'operator_stopped',
+  'chain_not_followed',
+  'budget_spent',
+  'trigger_behind',
+  'queue_delayed',
+  'open_items',
+])
 
 interface Props {
   deployment: Deployment
@@ -47,13 +55,14 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
   const { status, workflow, versions, lastFailure, notices, handovers, substrateAccounts } = deployment
   const problem = deployment.watch?.problem
   const cause = deployment.health.problem?.cause
-  const isThrottlingShown = cause === 'messages_throttled' || cause === 'backlog_full'
+  const isThrottlingShown = cause === 'messages_throttled' || cause === 'backlog_full' || cause === 'queue_full'
   const revision = versions.find(({ n }) => n === deployment.version)?.revision ?? null
   const editableWorkflowId = workflow && !workflow.deleted && deployment.role !== 'viewer' ? workflow.id : undefined
   const deploymentChains = chains.filter(({ id }) => deployment.chains.includes(id))
   return (
     <>
       <HealthNotice deployment={deployment} />
+      {deployment.health.queue && <QueueNotice deployment={deployment} />}
       {deployment.hook && status === 'running' && !isThrottlingShown && <ThrottledNotice id={deployment.id} />}
       {lastFailure && status !== 'closed' && (
         <FailureNotice
@@ -122,6 +131,8 @@ function HealthNotice({ deployment: { health, lastFailure, watch, notices } }: {
   if (!health.problem) return null
   const { cause, message, sinceMs } = health.problem
   const isExplained =
+    cause === 'open_items' ||
+    cause === 'queue_delayed' ||
     (cause === 'runs_failing' && (lastFailure !== undefined || notices.some(({ subject }) => subject === ''))) ||
     (cause === 'write_overdue' && notices.some(({ code }) => code === 'feed_stopped')) ||
     (cause === 'run_stuck' && notices.some(({ code }) => code === 'effect_retrying')) ||

@@ -35,6 +35,12 @@ export const deploymentTexts = {
     upgraded: (version: number) => `Version ${version} was deployed since. Its first run will show whether the problem is solved.`,
     run: 'View the failed run',
   },
+  queue: {
+    lead: (length: string, isDelayed: boolean) => `${length} in the queue${isDelayed ? ', delayed' : ''}.`,
+    oldest: 'The oldest arrived',
+    inOrder: 'Each starts when the earlier ones have had their turn.',
+    next: (number: string) => `Next: run ${number}`,
+  },
   notices: {
     ahead: (edited: number, deployed: number | null) =>
       deployed === null

@@ -8,6 +8,7 @@ import { installationCodes } from './codes/installation'
 import { libraryCodes } from './codes/library'
 import { ownerCodes } from './codes/owner'
 import { publishingCodes } from './codes/publishing'
+import { queueCodes } from './codes/queue'
 import { remoteCodes } from './codes/remote'
 import { requestCodes } from './codes/requests'
 import { runCodes } from './codes/run'
@@ -38,6 +39,7 @@ export const codeGroups: readonly CodeGroup[] = [
   brickCodes,
   scriptCodes,
   runCodes,
+  queueCodes,
   workerCodes,
   chainTriggerCodes,
   chainCodes,

@@ -56,7 +56,7 @@ export function labelOfStage(stage: StageView, view: RunView, confirmations?: { 
   if (stage.state === 'waiting' || stage.state === 'spared') return runTexts.stageState[stage.state]
   switch (stage.id) {
     case 'trigger':
-      return view.due?.triggerKey.split(':')[0]?.replace(/^act$/, runTexts.manualTrigger) ?? runTexts.stageState[stage.state]
+      return view.due?.triggerKey.split(/[:/]/)[0]?.replace(/^act$/, runTexts.manualTrigger) ?? runTexts.stageState[stage.state]
     case 'observe': {
       const heard = view.members.filter(hasObservation).length
       return view.committee ? `${heard} of ${view.committee.n} responded` : runTexts.stageState[stage.state]

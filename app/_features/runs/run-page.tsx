@@ -189,7 +189,10 @@ export function RunBody({
 }
 
 function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; chains: NamedChains; verified: Verified }) {
-  const { text, tone } = run.withheld ? labelOfSummary(run) : labelOfRun(view, run.messageOnly)
+  const { text, tone } =
+    run.withheld || (run.queued && !view.committee && view.status.kind !== 'ended')
+      ? labelOfSummary(run)
+      : labelOfRun(view, run.messageOnly)
   const chainNames = [...new Set(view.settlements.flatMap(({ chain }) => chains.find(({ id }) => id === chain)?.name ?? []))]
   const mayEdit = run.role !== 'viewer'
   const isGuest = useSession()?.kind === 'guest'
@@ -206,6 +209,7 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
       ]}
       title={runTexts.run(formatCount(run.number))}
       badge={<Badge tone={tone}>{text}</Badge>}
+      text={run.retryOf && <TextLink href={`/runs/${run.retryOf.id}`}>{runTexts.retryOf(run.retryOf.number)}</TextLink>}
       actions={
         <>
           {mayEdit && <CancelButton run={run} status={view.status} />}

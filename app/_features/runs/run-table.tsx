@@ -95,10 +95,11 @@ const DeploymentLink = ({ run }: Row) => (
 
 const State = ({ run }: Row) => <Badge tone={labelOfSummary(run).tone}>{labelOfSummary(run).text}</Badge>
 
-const Reason = ({ run: { reason, sighting } }: Row) => (
+const Reason = ({ run: { reason, sighting, retryOf, queued } }: Row) => (
   <div className="wrap-anywhere">
     {sighting && <span className="block">{sighting.words}</span>}
-    <span className="block text-ink-2">{capitaliseReason(reason)}</span>
+    {retryOf && <span className="block">{runTexts.retryOf(retryOf.number)}</span>}
+    <span className="block text-ink-2">{queued && reason === '' ? runTexts.queued : capitaliseReason(reason)}</span>
   </div>
 )
 

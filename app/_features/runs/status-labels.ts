@@ -4,6 +4,7 @@ import type { Tone } from '@/app/_ui/display/badge'
 /** The label and tone of each run status. */
 export const statusLabels = {
   due: { text: 'Due', tone: 'run' },
+  queued: { text: 'Queued', tone: 'idle' },
   observing: { text: 'Observing', tone: 'run' },
   attesting: { text: 'Attesting', tone: 'run' },
   settling: { text: 'Settling', tone: 'run' },
@@ -31,8 +32,11 @@ export const labelOfStatus = (status: RunSummary['status'], messageOnly = false)
 /** The state of a listed run. A run that only sent messages is “Sent”, and one that waits for a failing message is not merely settling. */
 export const labelOfSummary = ({
   status,
+  queued,
   retryingSinceMs,
   offChain,
   messageOnly,
-}: Pick<RunSummary, 'status' | 'retryingSinceMs' | 'offChain' | 'messageOnly'>) =>
-  retryingSinceMs !== undefined ? statusLabels.retrying : offChain ? statusLabels.sent : labelOfStatus(status, messageOnly)
+}: Pick<RunSummary, 'status' | 'queued' | 'retryingSinceMs' | 'offChain' | 'messageOnly'>) => {
+  if (queued) return statusLabels.queued
+  return retryingSinceMs !== undefined ? statusLabels.retrying : offChain ? statusLabels.sent : labelOfStatus(status, messageOnly)
+}

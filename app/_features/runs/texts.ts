@@ -47,7 +47,8 @@ export const runTexts = {
         ? `The report of slot ${slots[0]} was not delivered.`
         : `The reports of slots ${slots.join(', ')} were not delivered.`,
     good: (until: string) => `Until ${until}, undelivered reports can still be delivered, with this run’s values.`,
-    expired: (since: string) => `Expired since ${since}. Only a new run can deliver now.`,
+    expired: (since: string) =>
+      `Expired since ${since}. Only a new run can deliver now. The deployment’s open items show whether a call can be signed again.`,
     answerExpired: (since: string) => `Expired since ${since}. The deployment can no longer answer this request.`,
     newRun: 'Start a new run',
     onItsWay: 'The committee has already signed, so this run can no longer be cancelled.',
@@ -248,6 +249,9 @@ export const runTexts = {
   },
   simulated: 'Enclave quotes and providers are simulated. Keys, signatures, agreement and the transaction are real.',
   notStarted: 'Not started yet.',
+  queued: 'It waits in the queue for the deployment’s earlier runs.',
+  retryOf: (number: number | null) =>
+    `Signs the call of ${number === null ? 'an earlier run' : `run ${number.toLocaleString('en-US')}`} again`,
   noCommittee: 'The run ended before it had a committee.',
   noEvidence: 'The run ended before it had a committee, so it has no evidence.',
   whatThatMeans: 'What that means',

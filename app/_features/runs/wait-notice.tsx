@@ -3,9 +3,10 @@ import type { Run } from '@/app/_schemas'
 import { awaitsUpload } from './cards/held-reports'
 import { runTexts } from './texts'
 
-/** What a run waits for: before it starts, such as its operators’ registration, or while it settles, such as funds, an RPC node or an upload. */
-export function WaitNotice({ run }: { run: Pick<Run, 'status' | 'reason' | 'bundle' | 'effects' | 'retryingSinceMs'> }) {
-  const { status, reason } = run
+/** What a run waits for: before it starts, such as its turn or its operators’ registration, or while it settles, such as funds, an RPC node or an upload. */
+export function WaitNotice({ run }: { run: Pick<Run, 'status' | 'reason' | 'queued' | 'bundle' | 'effects' | 'retryingSinceMs'> }) {
+  const { status } = run
+  const reason = run.reason || (run.queued ? runTexts.queued : '')
   if ((status !== 'settling' && status !== 'due') || reason === '') return null
   const { waits, waitsForUpload } = runTexts.settlement
   const title = status === 'due' ? runTexts.notStarted : awaitsUpload(run) ? waitsForUpload : waits

@@ -15,6 +15,12 @@ import { defineRoute } from '../route'
 const signatureProblems = ['act_altered', 'act_expired', 'act_foreign', 'act_replayed', 'bad_signature', 'act_unfit'] as const
 const describeSigner = ({ body }: { body: { signed: { act: OwnerAct } } }) => ({ detail: `signed by ${body.signed.act.owner}` })
 
+function describeRunAct(call: Parameters<typeof describeSigner>[0]) {
+  const { act } = call.body.signed
+  const { detail } = describeSigner(call)
+  return act.action === 'retry' ? { title: 'Sign a call again', detail: `slot ${act.slot} of run ${act.run}, ${detail}` } : { detail }
+}
+
 /** Deployments and what their owner signs. */
 export const deploymentRoutes = {
   quote: defineRoute('POST', 'quotes', {
@@ -168,7 +174,7 @@ export const deploymentRoutes = {
   }),
   runDeployment: defineRoute('POST', 'deployments/{id}/runs', {
     tag: 'Deployments',
-    summary: 'Starts one run now. Signed by the owner.',
+    summary: 'Starts one run now or, with the action `retry`, one that signs an open item’s call again. Signed by the owner.',
     params: deployments.deploymentParams,
     body: acts.actRequestSchema,
     reply: acts.ranSchema,
@@ -181,12 +187,17 @@ export const deploymentRoutes = {
       'run_under_way',
       'too_many_runs',
       'backlog_full',
+      'queue_full',
+      'retry_too_early',
+      'retry_refused',
+      'chain_unknown',
+      'chain_unreachable',
       'run_needs_message',
       'run_needs_chain',
       'run_needs_schedule',
     ],
     access: allow.deployment.editors,
-    audit: { title: 'Run now', isFrequent: true, describe: describeSigner },
+    audit: { title: 'Run now', isFrequent: true, describe: describeRunAct },
   }),
   sendMessage: defineRoute('POST', 'deployments/{id}/hook', {
     tag: 'Deployments',
@@ -199,7 +210,7 @@ export const deploymentRoutes = {
     problems: [
       ...['deployment_unknown', 'no_hook', 'not_running', 'not_json', 'message_type', 'message_too_large', 'too_many_messages'],
       ...['webhook_unsigned', 'webhook_signature', 'webhook_expired', 'webhook_time', 'webhook_payload', 'webhook_secret'],
-      ...['secret_missing', 'too_many_runs', 'backlog_full'],
+      ...['secret_missing', 'too_many_runs', 'backlog_full', 'queue_full'],
     ],
     access: allow.anybody,
     audit: null,

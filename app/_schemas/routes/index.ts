@@ -10,6 +10,7 @@ import { historyRoutes } from './history-routes'
 import { modelRoutes } from './model-routes'
 import { nodeRoutes } from './node-routes'
 import { noticeRoutes } from './notice-routes'
+import { openItemRoutes } from './open-item-routes'
 import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
 import { publishingRoutes } from './publishing-routes'
@@ -29,6 +30,7 @@ export const routes = {
   ...customBrickRoutes,
   ...compileRoutes,
   ...deploymentRoutes,
+  ...openItemRoutes,
   ...rehearsalRoutes,
   ...runRoutes,
   ...drawingRoutes,

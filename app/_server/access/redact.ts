@@ -62,7 +62,13 @@ const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof r
     const visible = { ...(isGuest ? withoutNodeMessages(reply) : reply), ...(await callerRoleField(request, `deployment:${reply.id}`)) }
     if ((await findWithheldDeployments(request, [reply.id])).size === 0) return visible
     const lastFailure = visible.lastFailure && { ...visible.lastFailure, reason: WITHHELD, remedy: '' }
-    return { ...withholdDeployment(visible), lastFailure, notices: [] }
+    const first = visible.firstQueuedRun
+    const firstQueuedRun = first && { ...first, reason: first.reason && WITHHELD }
+    return { ...withholdDeployment(visible), lastFailure, firstQueuedRun, notices: [] }
+  },
+  async listOpenItems(reply, request, subject) {
+    if (!(await isWithheld(request, subject))) return reply
+    return { ...reply, items: reply.items.map((item) => ({ ...item, reason: WITHHELD, remedy: '' })) }
   },
   getFeedValues: async (reply, request, subject) => ((await isWithheld(request, subject)) ? { ...reply, skipped: [] } : reply),
   async getDeploymentStatistics(reply, request, subject) {

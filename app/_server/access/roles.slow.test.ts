@@ -281,6 +281,12 @@ describe('replies behind a secret', () => {
     await db.failing.create({
       data: { deploymentId: keyed.deployment, runs: 9, code: 'x', reason: quoted, remedy: quoted, sinceMs: 1, lastRunId: keyed.run },
     })
+    const item = { runId: keyed.run, slot: -1, deploymentId: keyed.deployment, runNumber: 1, kind: 'trigger', openedMs: 1 }
+    await db.openItem.create({ data: { ...item, reason: quoted, remedy: quoted } })
+    const queued = { id: `0x${'9e'.repeat(32)}`, number: 0, deploymentId: keyed.deployment, version: 1, triggerKey: 'queued', input: {} }
+    await db.run.create({ data: { ...queued, dueMs: 1, createdMs: 1, epoch: 0, status: 'due', turn: 'active', reason: quoted } })
+    expect(await ada.does('getDeployment', about('getDeployment', keyed))).toMatchObject({ firstQueuedRun: { reason: quoted } })
+    expect(await ada.does('listOpenItems', about('listOpenItems', keyed))).toMatchObject({ items: [{ reason: quoted }] })
     const revert = { kind: 'error', reason: quoted, data: '0x' }
     const failure = { slot: 1, chain: 'eip155:31337', receiver: '0x01', sent: false, code: 'delivery_reverted' }
     const { lastSeq: seq } = await db.run.update({ where: { id: keyed.run }, data: { lastSeq: { increment: 1 } } })
@@ -297,6 +303,7 @@ describe('replies behind a secret', () => {
       settlements: [{ slot: 0 }],
       failedDeliveries: [failure],
     })
+    await db.run.delete({ where: { id: queued.id } })
   })
 
   test('are rehearsed for the owner, but not for another editor', async () => {
@@ -377,6 +384,7 @@ describe('a read-only link', () => {
         'getDeploymentStatistics',
         'listAgreedValues',
         'listMessages',
+        'listOpenItems',
         'listRequests',
         ...ofRun,
       ],

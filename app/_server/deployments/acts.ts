@@ -37,12 +37,12 @@ export const resumeDeployment = (call: ActCall): Promise<ActReply> => perform(ca
 /** Ends a deployment and returns its stake. */
 export const closeDeployment = (call: ActCall): Promise<ActReply> => perform(call, 'close', 'closed')
 
-/** Starts one run now. */
+/** Starts one run now, or one that signs an undelivered call again. */
 export async function runDeployment({
   params: { id },
   body,
 }: RouteCall<typeof routes.runDeployment>): Promise<RouteReply<typeof routes.runDeployment>> {
-  const { run } = await send(body.signed, 'run', id)
+  const { run } = await send(body.signed, body.signed.act.action === 'retry' ? 'retry' : 'run', id)
   if (!run) throw new Error(`The signed action to run ${id} did not start a run.`)
   addRequestFacts({ run })
   return { id, runId: run }

@@ -9,6 +9,7 @@ import { installation } from '../installation'
 import { presentAlerts } from '../owners/alerts'
 import { deploymentUnknown, type VersionTerms, withTerms } from '../queries/deployment-rows'
 import { findFailing } from '../queries/failing'
+import { findFirstQueuedRun } from '../queries/run-rows'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
 import { viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
@@ -77,6 +78,7 @@ export async function getDeployment({
     hook: hookOf(content, id),
     watch: await viewWatch(db, summary),
     lastFailure: (await findFailing(db, [id], 1)).get(id),
+    firstQueuedRun: summary.health.queue ? await findFirstQueuedRun(db, id) : undefined,
     notices: presentAlerts(await installation().listAlerts(id)).filter(({ code, sinceMs }) =>
       code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
     ),

@@ -74,7 +74,7 @@ function componentMetrics({ health, relayers = [], diskSpace }: MetricsData): Me
 }
 
 function runMetrics(
-  { ends, underWay, oldestWaitMs, overdue, deployments, failing, throttled }: EngineResult<'tallies'>,
+  { ends, underWay, oldestWaitMs, overdue, deployments, failing, openItems, throttled }: EngineResult<'tallies'>,
   nowMs: number,
 ): Metric[] {
   const phases = runStatusSchema.exclude(runEndSchema.options).options
@@ -88,6 +88,7 @@ function runMetrics(
     ['phat_schedule_late_seconds', 'How long the oldest overdue schedule has waited.', secondsSince(overdue.oldestMs, nowMs)],
     ['phat_deployments', 'Deployments.', byStatus('status', deploymentStatusSchema.options, deployments)],
     ['phat_deployments_failing', 'Running deployments whose last five runs failed.', failing],
+    ['phat_open_items', 'Accepted work that was not carried out, in deployments that are not closed.', openItems],
     [
       'phat_deployments_throttled',
       'Deployments that rejected a webhook message with 429 in the last two minutes.',

@@ -3,6 +3,7 @@ import { type RunStatus, runStatusSchema } from '@/app/_schemas'
 import { Prisma } from '@/prisma/client/client'
 import type { Database } from '../database'
 import { findMessageOnly } from './message-only'
+import { findRetriedCalls } from './retried-calls'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
 import { withSightings } from './run-sightings'
 
@@ -18,6 +19,8 @@ export const summaryColumns = {
   createdMs: true,
   endedMs: true,
   retryingSinceMs: true,
+  turn: true,
+  triggerKey: true,
   lastSeq: true,
   deployment: { select: { name: true } },
   settlements: { select: { slot: true, chain: true } },
@@ -40,6 +43,7 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
     endedMs: row.endedMs === null ? null : Number(row.endedMs),
     // A waiting run has no reason until an attempt has failed.
     ...(row.retryingSinceMs === null || row.reason === '' ? {} : { retryingSinceMs: Number(row.retryingSinceMs) }),
+    ...(row.turn === 'waiting' && row.status === 'due' ? { queued: true } : {}),
     ...(row.status === 'settled' && row.settlements.length === 0 ? { offChain: true } : {}),
     lastSeq: row.lastSeq,
   }
@@ -47,8 +51,10 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
 
 /** Builds the summaries of several runs, with each one’s agreed number and the chain activity that triggered it. */
 export async function toRunSummaries(db: Database, rows: readonly RunRow[]): Promise<RunSummaryRow[]> {
-  const messageOnly = await findMessageOnly(db, rows)
-  const summaries = rows.map((row): RunSummaryRow => ({ ...toRunSummary(row), ...(messageOnly.has(row.id) && { messageOnly: true }) }))
+  const [messageOnly, retried] = await Promise.all([findMessageOnly(db, rows), findRetriedCalls(db, rows)])
+  const summaries = rows.map(
+    (row): RunSummaryRow => ({ ...toRunSummary(row), retryOf: retried.get(row.id), ...(messageOnly.has(row.id) && { messageOnly: true }) }),
+  )
   return withSightings(db, await withAmounts(db, summaries))
 }
 
@@ -95,6 +101,16 @@ interface RunSearch {
 }
 
 const idsSchema = z.array(z.object({ id: z.string() }))
+
+/** Returns the run of a deployment’s queue that starts next. */
+export async function findFirstQueuedRun(db: Database, deploymentId: string) {
+  const first = await db.run.findFirst({
+    where: { deploymentId, status: 'due', turn: { not: null } },
+    select: { id: true, number: true, reason: true },
+    orderBy: [{ createdMs: 'asc' }, { number: 'asc' }],
+  })
+  return first ?? undefined
+}
 
 /** Returns the newest run of each deployment that has one, with one index lookup each. Prisma would load every run to keep one. */
 export async function newestRuns(db: Database, deployments: readonly string[]): Promise<Map<string, RunSummaryRow>> {

@@ -23,6 +23,7 @@ import { pageOf, readCursor } from '../http/pagination'
 import { withTerms } from '../queries/deployment-rows'
 import { SLOTS_PER_STEP } from '../queries/feed-write'
 import { areAllMessages } from '../queries/message-only'
+import { findRetriedCalls } from '../queries/retried-calls'
 import { findRuns, summaryColumns, toRunSummaries, toRunSummary } from '../queries/run-rows'
 import { viewSighting } from '../queries/run-sightings'
 import { findChainTrigger } from '../queries/version-trigger'
@@ -116,6 +117,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     ...(sighting?.protocol && { offChain: undefined }),
     ...(areAllMessages(run.settlements) && { messageOnly: true }),
     sighting,
+    retryOf: (await findRetriedCalls(db, [run])).get(id),
     owner: run.deployment.ownerKey,
     missing: await withoutOvertaken(db, missingReports(events, withTerms(act, run.deploymentId).terms.validityMs), run.settlements),
     failedDeliveries: foldFailedDeliveries(events),

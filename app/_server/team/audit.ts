@@ -77,12 +77,15 @@ async function writeEntry(attempt: AuditedRequest, { title, isFrequent }: AuditR
     who: caller.kind === 'member' ? (caller.member?.name ?? '') : RESERVED_CALLER_NAMES[caller.kind],
     via: describeCredential(caller),
     action: attempt.action,
-    title,
+    title: details.title ?? title,
     subject: name === undefined ? null : subject,
     refusal,
   }
   const newest = { atMs: Date.now(), name: name ?? '', detail: details.detail ?? '' }
-  const id = isFrequent || refusal ? hashSecret(JSON.stringify([entry, Math.floor(newest.atMs / MERGE_WINDOW_MS)])).slice(0, 32) : newId()
+  const id =
+    (isFrequent && !details.title) || refusal
+      ? hashSecret(JSON.stringify([entry, Math.floor(newest.atMs / MERGE_WINDOW_MS)])).slice(0, 32)
+      : newId()
   await database().auditEntry.upsert({
     where: { id },
     create: { id, ...entry, ...newest },

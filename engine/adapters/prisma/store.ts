@@ -20,6 +20,7 @@ import { createHealthStore, type HealthStore } from './stores/health-store'
 import { createHostLimitStore, type HostLimitStore } from './stores/host-limit-store'
 import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createNetworkStore, type NetworkStore } from './stores/network-store'
+import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
@@ -50,6 +51,7 @@ export type * from './stores/monitor-store'
 export type * from './stores/network-store'
 export type * from './stores/node-copy-store'
 export type * from './stores/node-task-store'
+export type * from './stores/open-item-store'
 export type * from './stores/operator-store'
 export type * from './stores/publication-store'
 export type * from './stores/relay-store'
@@ -72,6 +74,7 @@ export interface Store
     SecretStore,
     RetentionStore,
     AlertStore,
+    OpenItemStore,
     PublicationStore,
     MonitorStore,
     HealthStore,
@@ -144,6 +147,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createSecretStore(db, sql),
     ...createRetentionStore(db),
     ...createAlertStore(db),
+    ...createOpenItemStore(db),
     ...createPublicationStore(db),
     ...createUsageStore(db),
     ...createHealthStore(db),

@@ -1,9 +1,11 @@
 import { parseArgs } from 'node:util'
+import { Fault } from '../../../bricks/kit'
 import { shownHealthOf } from '../../protocol/health/shown-health'
 import { deploymentStatusSchema } from '../../protocol/record/statuses'
 import type { Client, InputOf } from '../../sdk/client'
 import { type Command, EXIT, UsageError } from '../command'
 import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
+import { findOpenItem, manageOpenItems, readItemChoice } from '../deploying/open-items'
 import { readOwner } from '../deploying/options'
 import { printRecoverability } from '../deploying/print-recoverability'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
@@ -18,20 +20,28 @@ const OPTIONS = {
   owner: { type: 'string' },
   status: { type: 'string' },
   name: { type: 'string' },
+  item: { type: 'string' },
+  until: { type: 'string' },
   follow: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
 } as const
 
-/** `phat deployments`: lists, runs, pauses, resumes and closes deployments through the API. */
+const ACTIONS = ['run', 'pause', 'resume', 'close', 'items', 'dismiss', 'retry'] as const
+
+/** `phat deployments`: lists and controls deployments, and their open items, through the API. */
 export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
 phat deployments run ID|FILE --key-file KEY [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
+phat deployments items ID|FILE [--key-file KEY]
+phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
+phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
 
 Lists an installation’s deployments, or acts on one. A workflow FILE stands for this key’s deployment of the same name.
 Nothing is signed if the deployment is in that state already. Closing is permanent: its feeds stop, and its stake is returned.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 If the reply to run is lost, the command fails instead of starting a second run.
+items prints the queue and the open items: work that was accepted but not carried out. retry has an expired call signed again. dismiss closes items permanently without carrying them out, and does not revoke a report that is still valid.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
@@ -39,12 +49,15 @@ If the reply to run is lost, the command fails instead of starting a second run.
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --name NAME           select the deployment of this name instead of the workflow’s
+  --item ITEM           an open item as items prints it, such as 12 or 12/0
+  --until TIME          dismiss all items that opened until this time, which items prints
   --follow              wait for the run’s end, and print it and exit as phat runs show does
-  --json                print {ok, deployments} for list, {ok, id, runId} for run, and otherwise {ok, id, status, changed}`,
+  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, and otherwise {ok, id, status, changed}`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
-    const [action = 'list', ...rest] = positionals
-    if (action === 'list' && rest.length === 0) {
+    const [verb = 'list', ...rest] = positionals
+    const choice = readItemChoice(verb, values)
+    if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
       const { success, data: status } = deploymentStatusSchema.optional().safeParse(values.status)
       if (!success) throw new UsageError('--status takes running, paused or closed.')
@@ -53,15 +66,22 @@ If the reply to run is lost, the command fails instead of starting a second run.
       await list(client, { ...(status && { status }), ...(address !== undefined && { owner: readOwner(address) }) }, values.json)
       return EXIT.ok
     }
-    if ((action !== 'run' && action !== 'pause' && action !== 'resume' && action !== 'close') || rest.length > 1)
-      throw new UsageError('Specify list, or else run, pause, resume or close with one id or workflow file.')
-    if (values.follow && action !== 'run') throw new UsageError('--follow applies only to run.')
+    const action = ACTIONS.find((one) => one === verb)
+    if (!action || rest.length > 1)
+      throw new UsageError('Specify list, or else run, pause, resume, close, items, retry or dismiss with one id or workflow file.')
+    if (values.follow && action !== 'run' && action !== 'retry') throw new UsageError('--follow applies only to run and retry.')
+    if (action === 'items' || action === 'dismiss') {
+      await manageOpenItems(rest[0], choice, values)
+      return EXIT.ok
+    }
     const remote = connect(values)
     const signer = await readKey(values)
     const selected = await selectDeployment(remote.client, signer.owner, rest[0], values.name)
     const { id } = selected
-    if (action === 'run') {
-      const runId = await startRun(remote.client, signer, selected)
+    if (action === 'run' || action === 'retry') {
+      const item = choice && 'item' in choice ? await findOpenItem(remote.client, id, choice.item) : undefined
+      if (item && !item.canRetry) throw new Fault('retry_refused', 'This item cannot be signed again.', { remedy: item.remedy })
+      const runId = await startRun(remote.client, signer, selected, item && { run: item.runId, slot: item.slot })
       if (values.json && !values.follow) console.log(JSON.stringify({ ok: true, id, runId }))
       else console[values.follow ? 'error' : 'log'](oneLine(`Started the run ${runId}.`))
       return values.follow ? showRun(runId, remote, values) : EXIT.ok

@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { ownerActSchema } from '../../protocol/deploy/act'
+import { ownerActSchema, type RetryAct } from '../../protocol/deploy/act'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import type { Client } from '../../sdk/client'
@@ -50,12 +50,21 @@ async function readName(file: string | undefined): Promise<string> {
   throw new UsageError(`${file} is not a valid workflow. Check it with “phat compile”, or specify the deployment’s id.`)
 }
 
-async function prepare(client: Client, signer: Signer, action: 'run' | keyof typeof STATUSES, { id, name }: Selected) {
+/** The undelivered call that the act `retry` names. */
+type Call = Pick<RetryAct, 'run' | 'slot'>
+
+async function prepare(
+  client: Client,
+  signer: Signer,
+  action: 'run' | 'retry' | keyof typeof STATUSES,
+  { id, name }: Selected,
+  call?: Call,
+) {
   const { owner, address } = signer
   const next = await nextAction(client, owner)
   const deployment = await getOwnDeployment(client, id, owner, { name, mayBeClosed: action === 'close' })
   const text = { version: 2, name: deployment.name, address }
-  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id })
+  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...call })
   return { deployment, sign: () => ({ params: { id }, body: { signed: signer.sign(act) } }) }
 }
 
@@ -74,15 +83,21 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
   })
 }
 
-/** Starts one run and returns its id. A request whose outcome is unknown is not repeated, because that could start a second run. */
-export function startRun(client: Client, signer: Signer, selected: Selected): Promise<string> {
+/**
+ * Starts one run and returns its id. With `call`, that run signs the call again. A request whose outcome is unknown is not repeated, because
+ * that could start a second run.
+ */
+export function startRun(client: Client, signer: Signer, selected: Selected, call?: Call): Promise<string> {
   return withRetries(async () => {
-    const { deployment, sign } = await prepare(client, signer, 'run', selected)
+    const { deployment, sign } = await prepare(client, signer, call ? 'retry' : 'run', selected, call)
     if (deployment.status === 'paused' && !deployment.operatorStop)
       throw new Fault('not_running', 'The deployment is paused.', { remedy: `Resume it with: phat deployments resume ${selected.id}` })
     try {
       return (await client.runDeployment(sign())).runId
     } catch (cause) {
+      // Finality can take a quarter of an hour, so the owner is told instead of being kept waiting.
+      if (isTransient(cause) && cause.code === 'retry_too_early')
+        throw new Fault(cause.code, cause.message, { remedy: cause.remedy, cause })
       if (!isTransient(cause) || (cause.status !== undefined && cause.status < 500)) throw cause
       throw new Fault(cause.code, cause.message, {
         remedy: `${cause.remedy} Before you try again, check whether the run has started: phat runs --deployment ${selected.id}`,

@@ -21,8 +21,16 @@ export interface OpenRun {
    * message or an upload is left, which has failed and waits for a retry.
    */
   phase: 'agreeing' | 'settling' | 'finality' | 'retrying'
-  /** When the run was created or, from `settling` on, when it reached agreement. */
+  /** When the run was created or left the queue, or, from `settling` on, when it reached agreement. */
   sinceMs: number
+}
+
+/** A deployment’s queued triggers, or its open items. */
+export interface Outstanding {
+  /** At least 1, and at most `MAX_COUNTED`. */
+  count: number
+  /** When the oldest one was queued or opened. */
+  oldestMs: number
 }
 
 /** The recorded activity of a deployment. Times are Unix ms. */
@@ -38,7 +46,9 @@ export interface ActivityFacts {
   isUpgradeUntested?: boolean
   /** The current streak of failed runs, of any length. */
   failures: { runs: number; sinceMs: number } | null
+  /** The active runs, except those that are still in the queue. */
   openRuns: readonly OpenRun[]
+  openItems?: Outstanding | null
   /** The earliest due time for which the scheduler has not started a run yet. */
   nextDueMs: number | null
   /** When a polling trigger or a chain trigger last completed a check. */
@@ -47,13 +57,15 @@ export interface ActivityFacts {
   triggerErrorSinceMs: number | null
   /** The code of that failure. */
   triggerErrorCode?: string | null
-  /** The newest valid webhook message that was rejected for a rate limit or a full backlog. */
+  /** The newest valid webhook message that was rejected for a rate limit, a full backlog or a full queue. */
   lastThrottled?: { code: string; atMs: number } | null
 }
 
 /** Everything that decides a deployment’s health. */
 export interface HealthFacts extends ActivityFacts {
   isEngineUp: boolean
+  /** The messages and chain events whose runs have not started. */
+  queue?: Outstanding | null
   chains: readonly ChainFacts[]
   /**
    * `poll`: a check on a schedule decides whether a run starts. `chain`: events, thresholds or blocks start runs. `missing`: this

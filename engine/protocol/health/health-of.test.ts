@@ -19,6 +19,7 @@ const feed: HealthFacts = {
 }
 const webhook: Partial<HealthFacts> = { trigger: 'on_demand', nextDue: () => null, nextDueMs: null, lastWrite: null }
 const watcher: Partial<HealthFacts> = { ...webhook, trigger: 'chain', checkedMs: NOW - 10_000 }
+const openItems = { count: 1, oldestMs: NOW - 9 * DAY }
 const health = (change: Partial<HealthFacts>) => healthOf({ ...feed, ...change }, NOW)
 
 it.each<[string, Partial<HealthFacts>]>([
@@ -31,6 +32,7 @@ it.each<[string, Partial<HealthFacts>]>([
   ['a webhook that last wrote long ago', { ...webhook, ...written(90 * DAY) }],
   ['a keeper whose condition has not held for months', { maxSkipMs: null, ...written(90 * DAY) }],
   ['a trigger on a quiet chain', watcher],
+  ['a long queue that is being worked off', { ...webhook, queue: { count: 900, oldestMs: NOW - 4 * MINUTE } }],
   ['a chain trigger that lost one request', { ...watcher, triggerErrorSinceMs: NOW - 5000 }],
   ['a polling trigger that missed one check', { ...webhook, trigger: 'poll', nextDue: every(HOUR), checkedMs: NOW - 2 * HOUR }],
   ['one failed run that is retried within a minute', { failures: { runs: 1, sinceMs: NOW - 1000 } }],
@@ -70,6 +72,10 @@ it.each<[string, string, Partial<HealthFacts>]>([
   ['failing', 'backlog_full', { ...webhook, lastThrottled: { code: 'backlog_full', atMs: NOW - MINUTE } }],
   ['failing', 'messages_throttled', { ...webhook, lastThrottled: { code: 'too_many_runs', atMs: NOW - MINUTE } }],
   ['late', 'trigger_behind', { ...webhook, trigger: 'poll', nextDue: every(MINUTE), checkedMs: NOW - 5 * MINUTE }],
+  ['failing', 'queue_full', { ...webhook, openItems, lastThrottled: { code: 'queue_full', atMs: NOW - MINUTE } }],
+  ['failing', 'open_items', { openItems }],
+  ['failing', 'open_items', { openItems, failures: { runs: 1, sinceMs: NOW - 1000 } }],
+  ['late', 'queue_delayed', { ...webhook, queue: { count: 1, oldestMs: NOW - 6 * MINUTE } }],
   ['late', 'write_overdue', written(64 * MINUTE)],
   ['late', 'write_overdue', { maxSkipMs: 0, ...written(4 * MINUTE) }],
   ['late', 'write_overdue', { lastWrite: null }],

@@ -1,6 +1,7 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { HealthState, LastOutcome } from '../record/statuses'
-import type { ChainFacts, HealthFacts } from './facts'
+import type { ChainFacts, HealthFacts, Outstanding } from './facts'
+import { describeOpenItems } from './open-items'
 import { THROTTLED_FOR_MS } from './throttling'
 import { describeTriggerProblem } from './trigger-problem'
 
@@ -15,8 +16,11 @@ export type HealthCause =
   | 'trigger_failing'
   | 'runs_failing'
   | 'backlog_full'
+  | 'queue_full'
   | 'messages_throttled'
+  | 'open_items'
   | 'run_stuck'
+  | 'queue_delayed'
   | 'run_overdue'
   | 'trigger_behind'
   | 'write_overdue'
@@ -43,12 +47,15 @@ export interface DeploymentHealth {
   writeDueMs: number | null
   /** Since when a write is overdue, whichever problem is reported. Null while the last write is recent enough. */
   staleSinceMs: number | null
+  /** The queued triggers and the open items, whichever problem is reported, and also while the deployment is not running. */
+  queue: Outstanding | null
+  openItems: Outstanding | null
 }
 
 /** The time that a run may need from its due time to its block, apart from the chain’s own block time. */
 const GRACE_MS = 120_000
 const GRACE_BLOCKS = 10
-/** A run may wait this long for workers, and a chain trigger may lag this long. */
+/** A run may wait this long for workers or in the queue, and a chain trigger may lag this long. */
 const MAX_WAIT_MS = 300_000
 /** How long a trigger’s error is tolerated. RPC nodes occasionally drop a request, and the next poll retries it. */
 const TRIGGER_RETRY_MS = 30_000
@@ -62,10 +69,19 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   const graceMs = GRACE_MS + Math.max(0, ...facts.chains.map(({ blockTimeMs, writeMs = 0 }) => GRACE_BLOCKS * blockTimeMs + writeMs))
   const { heartbeatMs, writeDueMs } = expectedWrite(facts, nowMs)
   const lastOutcome: LastOutcome = facts.failures ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
-  const base = { lastOutcome, isUpgradeUntested: facts.isUpgradeUntested ?? false, lastWriteMs: facts.lastWrite?.atMs ?? null, heartbeatMs }
+  const { queue = null, openItems = null } = facts
+  const base = {
+    queue,
+    openItems,
+    lastOutcome,
+    isUpgradeUntested: facts.isUpgradeUntested ?? false,
+    lastWriteMs: facts.lastWrite?.atMs ?? null,
+    heartbeatMs,
+  }
   if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null }
   const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
-  const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs)
+  // Open items come last, because they can stay for days and would hide a problem that is happening now.
+  const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs) ?? findOpenItems(facts)
   const problem = failure ?? findDelay(facts, staleSinceMs, graceMs, nowMs)
   return { ...base, state: failure ? 'failing' : problem ? 'late' : 'healthy', problem, writeDueMs, staleSinceMs }
 }
@@ -119,10 +135,15 @@ function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
 
 function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding | null {
   if (!lastThrottled || Math.abs(nowMs - lastThrottled.atMs) > THROTTLED_FOR_MS) return null
+  if (lastThrottled.code === 'queue_full')
+    return { cause: 'queue_full', message: 'Webhook messages are being rejected, because the deployment’s queue is full.', sinceMs: null }
   return lastThrottled.code === 'backlog_full'
     ? { cause: 'backlog_full', message: 'Webhook messages are being rejected, because too many runs are waiting.', sinceMs: null }
     : { cause: 'messages_throttled', message: 'Webhook messages are being rejected, because they exceed a rate limit.', sinceMs: null }
 }
+
+const findOpenItems = ({ openItems }: HealthFacts): Finding | null =>
+  openItems ? { cause: 'open_items', message: describeOpenItems(openItems.count), sinceMs: openItems.oldestMs } : null
 
 const STUCK_MESSAGES = {
   agreeing: 'A run is still waiting for its workers.',
@@ -132,11 +153,13 @@ const STUCK_MESSAGES = {
 }
 
 function findDelay(facts: HealthFacts, staleSinceMs: number | null, graceMs: number, nowMs: number): Finding | null {
-  const { openRuns, nextDueMs, chains } = facts
+  const { openRuns, queue, nextDueMs, chains } = facts
   const finalityMs = Math.max(0, ...chains.map(({ finalityTimeoutMs }) => finalityTimeoutMs))
   const limitsMs = { agreeing: MAX_WAIT_MS, settling: graceMs, finality: graceMs + finalityMs, retrying: graceMs }
   const stuck = openRuns.find(({ phase, sinceMs }) => nowMs - sinceMs > limitsMs[phase])
   if (stuck) return { cause: 'run_stuck', message: STUCK_MESSAGES[stuck.phase], sinceMs: stuck.sinceMs }
+  if (queue && nowMs - queue.oldestMs > MAX_WAIT_MS)
+    return { cause: 'queue_delayed', message: 'A message or event has been queued for more than five minutes.', sinceMs: queue.oldestMs }
   if (nextDueMs !== null && nowMs - nextDueMs > GRACE_MS)
     return { cause: 'run_overdue', message: 'A scheduled run has not started.', sinceMs: nextDueMs }
   const checkedMs = Math.max(facts.checkedMs ?? 0, facts.changedMs)

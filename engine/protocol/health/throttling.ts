@@ -1,5 +1,5 @@
 /** The codes of webhook messages that were rejected for lack of capacity, whether or not they were valid. */
-export const THROTTLING_CODES = ['backlog_full', 'too_many_messages', 'too_many_runs']
+export const THROTTLING_CODES = ['backlog_full', 'queue_full', 'too_many_messages', 'too_many_runs']
 
 /** How long a deployment counts as throttled after such a rejection. A sender may be told to wait for up to a minute before it retries. */
 export const THROTTLED_FOR_MS = 120_000

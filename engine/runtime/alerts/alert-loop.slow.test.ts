@@ -21,6 +21,8 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { graphSchema } from '../../workflow/graph/graph'
+import { toQueuedSighting } from '../chain-triggers/deps'
+import { assessDeployments } from '../health/assess-deployments'
 import { createHeartbeat } from '../health/sample-uptime'
 import { skippedRun } from '../runs/new-run'
 import { bundleOf, feedGraph } from '../testing/installation.fixture'
@@ -379,6 +381,71 @@ async function followChain() {
   return { keep, skip }
 }
 const messages = () => told.map(({ message }) => message)
+const health = async () => (await assessDeployments(deps, { ids: [id], isEngineUp: true })).get(id)
+
+test('open items raise an alert of their own at once, which lasts through later successes until none is left', async () => {
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await client.query('delete from notice')
+  const scanner = createAlertScanner(deps)
+  const poll = async () => (await scanner.isQuickScanDue()) && scanner.quickScan().then(() => true)
+  for (let runs = 0; runs < 5; runs++) await end('refused', '2 of 7 agree')
+  expect([await poll(), await poll()]).toEqual([true, false])
+
+  const runId = await end('failed')
+  await client.query(
+    `insert into open_item (run_id, slot, deployment_id, run_number, kind, reason, remedy, opened_ms)
+      select $1, slot, $2, 6, 'call', 'the call reverted', '', $3 from generate_series(0, 1200) slot`,
+    [runId, id, nowMs],
+  )
+  expect([await poll(), await poll()]).toEqual([true, false])
+  await end('settled')
+  await look()
+  expect(await health()).toMatchObject({ state: 'failing', problem: { cause: 'open_items' }, openItems: { count: 1000 } })
+  expect(await store.tallies(nowMs, 5)).toMatchObject({ openItems: 1201 })
+  await store.dismissOpenItems(id, { runId, slot: 0 }, nowMs)
+  expect(await poll()).toBe(false)
+  await store.dismissOpenItems(id, { openedUntilMs: nowMs, total: 1200 }, nowMs)
+  expect([await poll(), await poll()]).toEqual([true, false])
+  expect(messages().map((message) => message.split('\n')[1])).toEqual([
+    expect.stringContaining('5 runs in a row failed.'),
+    expect.stringContaining('1,000 or more items are open. Run 6: The call reverted.'),
+    'Runs succeed again.',
+    'No item is open any more.',
+  ])
+})
+
+test('a queued run is late after five minutes and alerts with its reason after ten, and its wait does not make it stuck', async () => {
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await client.query('delete from notice')
+  const run = numberToHex(++endedRuns, { size: 32 })
+  await client.query(
+    `insert into run (id, number, deployment_id, version, trigger_key, input, due_ms, epoch, status, turn, reason, created_ms)
+      values ($1, 1, $2, 1, $1, '{}', 0, 0, 'due', 'active', 'Waiting until Base responds.', $3)`,
+    [run, id, nowMs],
+  )
+  await look(6)
+  expect([(await health())?.problem?.cause, messages()]).toEqual(['queue_delayed', []])
+  await look(5)
+  expect(messages()).toEqual([expect.stringMatching(/length is 1, .* 11\smin\. Waiting until Base responds\./)])
+  await client.query(`update run set status = 'observing'`)
+  await client.query(`insert into event (run_id, seq, type, data, at_ms) values ($1, 1, 'committee.ready', '{}', $2)`, [run, nowMs])
+  await look()
+  expect([(await health())?.state, messages()[1]]).toEqual(['healthy', expect.stringContaining('The queue has caught up.')])
+})
+
+test('a chain event waits in the queue from when its block became final', async () => {
+  nowMs += 60 * MINUTE
+  const sightedMs = nowMs
+  const block = { number: 1, hash: id, timeMs: sightedMs - 15 * MINUTE }
+  const step = { watch: { kind: 'block', brick: 'new-block', backfillMs: 0 }, final: block }
+  const { untilMs } = toQueuedSighting(step, { kind: 'block', block }, sightedMs)
+  await client.query(`insert into sighting (deployment_id, key, name, position, input, until_ms) values ($1, '', '', '{1}', '{}', $2)`, [
+    id,
+    untilMs,
+  ])
+  nowMs += MINUTE
+  expect((await health())?.queue).toEqual({ count: 1, oldestMs: sightedMs })
+})
 
 test('a stalled chain is reported to the deployments that it triggers, that write to it or that read it', async () => {
   await followChain()

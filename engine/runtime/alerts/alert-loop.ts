@@ -1,6 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { AlertRecord, StoppedDeployment, Store, WatchedDeployment } from '../../adapters/prisma/store'
 import type { Clock, Incident, OpenIncident } from '../../interfaces'
+import { OPEN_ITEMS_SUBJECT } from '../../protocol/health/open-items'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { assessDeployments, type HealthDeps } from '../health/assess-deployments'
@@ -10,7 +11,7 @@ import { isDue, keyOf, markAlertSent, nextAlertState } from './alert-state'
 import { chainIncidents } from './chain-incidents'
 import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
-import { incidentOf, MIN_FAILING } from './find-incidents'
+import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
 import { watchCommittees } from './watch-committees'
 import { watchSources } from './watch-sources'
@@ -79,10 +80,14 @@ export function createAlertScanner(deps: AlertDeps) {
   const scanSubstrate = watchSubstrate(deps)
   const scanCommittees = watchCommittees(deps)
 
-  /** Returns the incidents that concern a whole deployment. */
+  /** Returns the incidents that concern a whole deployment, or its open items. */
   async function findOwnIncidents(watched: readonly WatchedDeployment[]): Promise<OpenIncident[]> {
     const health = await assessDeployments(deps, { ids: watched.map(({ id }) => id), isEngineUp: true })
-    return watched.flatMap((one) => incidentOf(one, health.get(one.id), clock.nowMs()) ?? [])
+    return watched.flatMap((one) =>
+      [incidentOf(one, health.get(one.id), clock.nowMs()), openItemsIncidentOf(one, health.get(one.id))].filter(
+        (found) => found !== undefined,
+      ),
+    )
   }
 
   /** Returns the incidents of data sources. Stored ones stay open until their sources have been checked again, also after a restart. */
@@ -159,20 +164,23 @@ export function createAlertScanner(deps: AlertDeps) {
   }
 
   const isTestMessageDue = async () => (await store.alerts()).some((alert) => isTestAlert(alert) && isDue(alert, clock.nowMs()))
+  const findChanged = async () => [...new Set([...(await store.changedStreaks(MIN_FAILING)), ...(await store.changedOpenItems())])]
 
   return {
     /** Whether a quick scan has anything to do. */
-    isQuickScanDue: async () => (await isTestMessageDue()) || (await store.changedStreaks(MIN_FAILING)).length > 0,
-    /** Sends test messages to new alert channels, and reports the failure streaks that have just reached their threshold or ended. */
+    isQuickScanDue: async () => (await isTestMessageDue()) || (await findChanged()).length > 0,
+    /** Sends test messages to new alert channels, and reports the failure streaks and the open items that have just begun or ended. */
     async quickScan() {
       const all = await store.alerts()
       await sendTestMessages(all)
-      const ids = await store.changedStreaks(MIN_FAILING)
+      const ids = await findChanged()
       if (ids.length === 0) return
       const watched = await store.watched(ids)
       const open = await findOwnIncidents(watched)
       await store.recordIncidents(open, clock.nowMs(), ids)
-      const alerts = all.filter(({ deploymentId, subject }) => subject === '' && ids.includes(deploymentId))
+      const alerts = all.filter(
+        ({ deploymentId, subject }) => (subject === '' || subject === OPEN_ITEMS_SUBJECT) && ids.includes(deploymentId),
+      )
       await updateAlerts(watched, alerts, open.map(withoutStreak))
     },
     /** Checks every deployment for every kind of incident. */

@@ -2,10 +2,11 @@ import { formatDuration } from '../../../bricks/kit'
 import type { WatchedDeployment } from '../../adapters/prisma/store'
 import type { OpenIncident } from '../../interfaces'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
+import { describeOpenItems, formatCapped, OPEN_ITEMS_SUBJECT } from '../../protocol/health/open-items'
 
 /** The number of consecutive runs that must fail before the owner is alerted, unless the owner chooses another number. */
 export const MIN_FAILING = 5
-/** How long a write or a trigger’s check must be overdue to raise an alert. The deployment’s page shows it as late much sooner. */
+/** How long a write, a trigger’s check or a queued run must be overdue to raise an alert. The deployment’s page shows it as late much sooner. */
 const OVERDUE_MS = 600_000
 /** How long a message must have been retried to raise an alert. Its run only fails hours later, when it is given up. */
 const RETRYING_MS = 300_000
@@ -18,11 +19,31 @@ export function incidentOf(deployment: WatchedDeployment, health: DeploymentHeal
   const streak = failing && failingRuns(failing)
   const problem =
     (failing && failing.runs >= (alertAfter ?? MIN_FAILING) ? streak : undefined) ??
-    (health && (blockedRuns(deployment, health, nowMs) ?? staleFeed(deployment, health, nowMs))) ??
+    (health &&
+      (blockedRuns(deployment, health, nowMs) ?? staleFeed(deployment, health, nowMs) ?? delayedQueue(deployment, health, nowMs))) ??
     retriedMessage(deployment, nowMs) ??
     // A deployment has not recovered while its last run has failed, for example because the retried message was given up.
     (hasOpenIncident ? streak : undefined)
   return problem ? { deploymentId: id, subject: '', mend: null, ...problem } : undefined
+}
+
+/** Returns the incident of a deployment’s open items. It has a subject of its own, so that no other problem hides it or ends it. */
+export function openItemsIncidentOf(
+  { id, firstOpenItem: first }: WatchedDeployment,
+  health: DeploymentHealth | undefined,
+): OpenIncident | undefined {
+  if (!health?.openItems) return undefined
+  const { count, oldestMs } = health.openItems
+  return {
+    deploymentId: id,
+    subject: OPEN_ITEMS_SUBJECT,
+    code: 'open_items',
+    text: `${describeOpenItems(count)}${first ? ` Run ${first.runNumber}: ${asSentence(first.reason)}` : ''}`,
+    remedy: 'The deployment’s page lists each item with its remedy. Dismiss those that need nothing more.',
+    overText: 'No item is open any more.',
+    mend: null,
+    sinceMs: oldestMs,
+  }
 }
 
 function failingRuns(failing: NonNullable<WatchedDeployment['failing']>): Problem {
@@ -64,6 +85,18 @@ function staleFeed({ lastRun }: WatchedDeployment, health: DeploymentHealth, now
     remedy: 'Check its runs, the chain’s node and the relayer’s balance.',
     overText: 'The feed is being written again.',
     sinceMs: staleSinceMs,
+  }
+}
+
+function delayedQueue({ queueReason }: WatchedDeployment, { queue }: DeploymentHealth, nowMs: number): Problem | undefined {
+  if (!queue || nowMs - queue.oldestMs <= OVERDUE_MS) return undefined
+  const wait = `The queue’s length is ${formatCapped(queue.count)}, and its oldest item has waited for ${formatMinutes(nowMs - queue.oldestMs)}.`
+  return {
+    code: 'queue_delayed',
+    text: `${wait} ${asSentence(queueReason)}`.trim(),
+    remedy: 'Open the oldest unfinished run to see what it is waiting for.',
+    overText: 'The queue has caught up.',
+    sinceMs: queue.oldestMs,
   }
 }
 

@@ -1,6 +1,8 @@
 import type { DeploymentActivity } from '../../adapters/prisma/store'
+import { SLACK_MS } from '../../protocol/chain-watch/sighting'
 import type { HealthFacts } from '../../protocol/health/facts'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
+import { MAX_COUNTED } from '../../protocol/health/open-items'
 import { maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -24,7 +26,10 @@ interface AssessOptions {
   isEngineUp?: true
 }
 
-type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & { watchedChain: string | undefined }
+type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & { watchedChain: string | undefined; backfillMs: number }
+
+/** How long a sighting stays queued beyond its trigger’s backfill window, as `toQueuedSighting` sets it. */
+const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
 
 const plans = createLruCachePerDeps<Promise<PlanFacts>>(20_000)
 
@@ -52,9 +57,20 @@ export async function assessDeployments(
   return new Map(
     deployments.map(({ activity, plan, chainIds }) => {
       const chains = chainIds.map((chain) => chainFactsOf(chain, activity))
-      return [activity.id, healthOf({ ...activity, ...plan, chains, isEngineUp: engines > 0 }, nowMs)]
+      const queue = queueOf(activity, plan, nowMs)
+      return [activity.id, healthOf({ ...activity, ...plan, chains, queue, isEngineUp: engines > 0 }, nowMs)]
     }),
   )
+}
+
+/**
+ * Adds up the runs and the sightings that wait. A sighting’s wait is derived from its expiry, because its block’s time would include the
+ * wait for finality. An earlier version’s backfill window may have set that expiry, so the wait starts at the last change at the earliest.
+ */
+function queueOf({ queuedRuns: runs, queuedSightings: sightings, changedMs }: DeploymentActivity, plan: PlanFacts, nowMs: number) {
+  if (!sightings) return runs
+  const sightedMs = Math.max(sightings.untilMs - plan.backfillMs - MAX_QUEUE_WAIT_MS, changedMs)
+  return { count: Math.min(sightings.count + (runs?.count ?? 0), MAX_COUNTED), oldestMs: Math.min(sightedMs, runs?.oldestMs ?? nowMs) }
 }
 
 /** Loads the facts that depend only on a deployment’s bundle. `texts` lets deployments of the same bundle share one query. */
@@ -70,6 +86,7 @@ async function loadPlan({ store, catalogue }: HealthDeps, { id, bundleId }: Depl
     nextDue: (afterMs: number) => dueTimes.once(String(afterMs), () => trigger?.next(afterMs) ?? null),
     maxSkipMs: maxSkipMsOf(content, catalogue),
     watchedChain: trigger?.watch?.chain,
+    backfillMs: trigger?.watch?.backfillMs ?? 0,
   }
 }
 

@@ -11,7 +11,7 @@ import { messageTexts } from './message-texts'
 const texts = messageTexts.throttled
 const REFRESH_MS = 4000
 
-/** Whether a request was recently rejected for a rate limit or a full backlog. */
+/** Whether a request was recently rejected for a rate limit, a full backlog or a full queue. */
 export const isThrottled = (messages: readonly Pick<ReceivedMessage, 'code' | 'atMs'>[], nowMs: number): boolean =>
   messages.some(({ code, atMs }) => THROTTLING_CODES.includes(code) && nowMs - atMs < THROTTLED_FOR_MS)
 

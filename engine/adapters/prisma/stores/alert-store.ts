@@ -53,6 +53,10 @@ export interface WatchedDeployment {
   hasChainTrigger: boolean
   /** The message or upload that has been retried for the longest time, with its last error. */
   retrying: { sinceMs: number; detail: string; remedy: string } | null
+  /** What the first run in the queue waits for. Empty if it only waits for an earlier run, or if nothing is queued. */
+  queueReason: string
+  /** The open item of the earliest run. */
+  firstOpenItem: { runNumber: number; reason: string } | null
   /** The newest run that has ended. */
   lastRun: { id: Hex; reason: string } | null
   failing: { runs: number; code: string; reason: string; remedy: string; sinceMs: number; lastRunId: Hex } | null
@@ -81,7 +85,7 @@ export interface AlertStore {
   watched(ids?: readonly Hex[]): Promise<WatchedDeployment[]>
   /** Returns the running deployments whose failure streak has reached its alert threshold, or has ended, since their incident was recorded. */
   changedStreaks(defaultThreshold: number): Promise<Hex[]>
-  /** Adds `open` to the history of incidents, and ends all others. With `ids`, it only ends incidents that concern one of these deployments as a whole. */
+  /** Adds `open` to the history of incidents, and ends all others. With `ids`, it only ends those that concern one of these deployments as a whole, or its open items. */
   recordIncidents(open: readonly OpenIncident[], nowMs: number, ids?: readonly Hex[]): Promise<void>
   /** Returns the operators of every running deployment, with how many of its newest `runs` runs each has missed. */
   committeeMembers(runs: number): Promise<CommitteeMember[]>
@@ -120,6 +124,8 @@ const watchedSchema = z.array(
     hasOpenIncident: z.boolean(),
     hasChainTrigger: z.boolean(),
     retrying: z.object({ sinceMs: z.int(), detail: z.string(), remedy: z.string() }).nullable(),
+    queueReason: z.string(),
+    firstOpenItem: z.object({ runNumber: z.int(), reason: z.string() }).nullable(),
     lastRun: z.object({ id: hex, reason: z.string() }).nullable(),
     failing: z
       .object({ runs: z.int(), code: z.string(), reason: z.string(), remedy: z.string(), sinceMs: z.int(), lastRunId: hex })
@@ -159,6 +165,10 @@ export function createAlertStore(db: Database): AlertStore {
             exists (select 1 from chain_cursor where deployment_id = d.id) as "hasChainTrigger",
             (select to_jsonb(f) from (select runs, code, reason, remedy, since_ms as "sinceMs", last_run_id as "lastRunId"
               from failing where deployment_id = d.id) f) as failing,
+            coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
+              order by created_ms, number limit 1), '') as "queueReason",
+            (select jsonb_build_object('runNumber', run_number, 'reason', reason) from open_item
+              where deployment_id = d.id and closed_ms is null order by run_number, slot limit 1) as "firstOpenItem",
             (select jsonb_build_object('id', id, 'reason', reason) from run where deployment_id = d.id and ended_ms is not null
               order by created_ms desc limit 1) as "lastRun"
           from deployment d

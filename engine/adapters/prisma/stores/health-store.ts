@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import type { ActivityFacts } from '../../../protocol/health/facts'
+import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
+import { MAX_COUNTED } from '../../../protocol/health/open-items'
 import { THROTTLING_CODES, UNREAD_KEY_SUFFIX } from '../../../protocol/health/throttling'
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
@@ -16,6 +17,10 @@ export interface DeploymentActivity extends ActivityFacts {
   targetChains: string[]
   /** The gas that its last delivered write used on each chain, if known. */
   lastGas: Record<string, number>
+  /** The runs of messages and chain events that have not started. */
+  queuedRuns: Outstanding | null
+  /** The chain events that have no run yet, and the earliest time at which one of them becomes too old. */
+  queuedSightings: { count: number; untilMs: number } | null
 }
 
 /** What a deployment has spent on a chain on one day. */
@@ -46,6 +51,8 @@ export interface HealthStore {
 
 const time = z.coerce.number()
 
+const outstandingSchema = z.object({ count: z.int(), oldestMs: time }).nullable()
+
 const activitySchema = z.array(
   z.object({
     id: hex,
@@ -60,6 +67,9 @@ const activitySchema = z.array(
     isUpgradeUntested: z.boolean(),
     failures: z.object({ runs: z.int(), sinceMs: time }).nullable(),
     openRuns: z.array(z.object({ phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time })),
+    openItems: outstandingSchema,
+    queuedRuns: outstandingSchema,
+    queuedSightings: z.object({ count: z.int(), untilMs: time }).nullable(),
     nextDueMs: time.nullable(),
     checkedMs: time.nullable(),
     triggerErrorSinceMs: time.nullable(),
@@ -90,13 +100,25 @@ const hasSucceededSince = (version: Prisma.Sql) => Prisma.sql`(coalesce(w.versio
     select from (select id, version from run where deployment_id = d.id and status = 'skipped' order by created_ms desc limit 100) skipped
     cross join lateral (select from agreement where run_id = skipped.id limit 1) agreed where skipped.version >= ${version}))`
 
-/** The oldest active run of deployment `d` in each phase. */
+/** The oldest active run of deployment `d` in each phase. A queued run’s time in the queue does not count. */
 const OPEN_RUNS = Prisma.sql`select phase, min("sinceMs") as "sinceMs" from (
-    select coalesce((select created_ms from agreement where run_id = r.id and r.status = 'settling'), r.created_ms) as "sinceMs",
+    select coalesce((select created_ms from agreement where run_id = r.id and r.status = 'settling'),
+        (select max(at_ms) from event where run_id = r.id and type = 'committee.ready' and r.turn is not null), r.created_ms) as "sinceMs",
       case when r.status <> 'settling' then 'agreeing' when r.retrying_since_ms is not null then 'retrying'
         when (select bool_or(status = 'included') and bool_and(status in ('included', 'final')) from settlement where run_id = r.id)
         then 'finality' else 'settling' end as phase
-    from run r where r.deployment_id = d.id and r.ended_ms is null) active group by phase`
+    from run r where r.deployment_id = d.id and r.ended_ms is null and (r.turn is null or r.status <> 'due')) active group by phase`
+
+/** The first entries of deployment `d`’s queue, and its first open items. Each follows an index, and stops at `MAX_COUNTED` rows. */
+const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'oldestMs', min(created_ms)) from (
+    select created_ms from run where deployment_id = d.id and status = 'due' and turn is not null
+    order by created_ms limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedRuns",
+  (select jsonb_build_object('count', count(*), 'untilMs', min(until_ms)) from (
+    select until_ms from sighting where deployment_id = d.id and input is not null
+    order by position, key limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedSightings",
+  (select jsonb_build_object('count', count(*), 'oldestMs', min(opened_ms)) from (
+    select opened_ms from open_item where deployment_id = d.id and closed_ms is null
+    order by run_number, slot limit ${MAX_COUNTED}) counted having count(*) > 0) as "openItems"`
 
 /** Implements `HealthStore` in Postgres. */
 export function createHealthStore(db: Database): HealthStore {
@@ -113,6 +135,7 @@ export function createHealthStore(db: Database): HealthStore {
             d.version > 1 and not ${hasSucceededSince(Prisma.sql`d.version`)} as "isUpgradeUntested",
             (select jsonb_build_object('runs', runs, 'sinceMs', since_ms) from failing where deployment_id = d.id) as failures,
             (select coalesce(jsonb_agg(oldest), '[]') from (${OPEN_RUNS}) oldest) as "openRuns",
+            ${OUTSTANDING},
             (select jsonb_build_object('code', code, 'atMs', at_ms) from received_message
               where deployment_id = d.id and code = any(${THROTTLING_CODES}) and key not like ${`%${UNREAD_KEY_SUFFIX}`}
               order by at_ms desc limit 1) as "lastThrottled",

@@ -16,11 +16,13 @@ export interface MetricsSnapshot {
   deployments: { status: string; count: number }[]
   /** The number of running deployments whose latest runs all failed. */
   failing: number
+  /** The number of open items of deployments that are not closed. */
+  openItems: number
   /** The number of running deployments whose committee of operators has no member to spare. */
   degraded: number
   /** The operators that an admin added or that a running deployment names, with the counts of the last alert scan. */
   operators: { address: Hex; name: string; seenMs: number | null; deployments: number; missedDeployments: number }[]
-  /** The number of deployments that recently rejected a webhook message for a rate limit or a full backlog, by error code. */
+  /** The number of deployments that recently rejected a webhook message for a rate limit, a full backlog or a full queue, by error code. */
   throttled: { code: string; count: number }[]
   /** Cumulative spending by chain. These counters never decrease. */
   spent: { chain: string; settlements: number; gas: number; wei: number }[]
@@ -63,6 +65,8 @@ const METRICS_SQL = `select
     from trigger_cursor c join deployment d on d.id = c.deployment_id where d.status = 'running' and c.next_ms <= $1) as overdue,
   ${jsonArray('select status, count(*) from deployment group by 1')} as deployments,
   (select count(*)::int from failing f join deployment d on d.id = f.deployment_id where d.status = 'running' and f.runs >= $2) as failing,
+  (select count(*)::int from open_item i join deployment d on d.id = i.deployment_id
+    where i.closed_ms is null and d.status <> 'closed') as "openItems",
   (select count(*)::int from incident i join deployment d on d.id = i.deployment_id
     where i.ended_ms is null and i.kind = 'committee_degraded' and d.status = 'running') as degraded,
   ${jsonArray(`select address, name, seen_ms as "seenMs", deployments, missed_deployments as "missedDeployments" from operator

@@ -19,6 +19,7 @@ import * as readGraph from '@/engine/cli/read-graph'
 import * as startSettings from '@/engine/host/start/settings'
 import * as verifyAct from '@/engine/protocol/deploy/verify-act'
 import * as verifySignIn from '@/engine/protocol/deploy/verify-sign-in'
+import * as queue from '@/engine/protocol/schedule/queue'
 import * as turn from '@/engine/protocol/schedule/turn'
 import { bytes, constantIn, count, duration, type LimitTables, maxOf, range } from '../values'
 
@@ -82,6 +83,7 @@ export const requestLimits: LimitTables = {
       `\`PHAT_MAX_BACKLOG\`, ${count(startSettings.ENGINE_DEFAULTS.maxBacklog)} by default`,
       '429 `backlog_full`',
     ],
+    ['messages in a deployment’s [queue](deployment-health.md#queue)', count(queue.MAX_QUEUE_LENGTH), '429 `queue_full`'],
     [
       'concurrent scheduled runs',
       `\`PHAT_RUNS_AT_ONCE\`, ${count(startSettings.ENGINE_DEFAULTS.runsAtOnce)} by default`,

@@ -1,0 +1,54 @@
+'use client'
+import { RotateCcw } from 'lucide-react'
+import { useState } from 'react'
+import { callApi, routes } from '@/app/_client/api'
+import { toastProblem, useMutation } from '@/app/_client/use-mutation'
+import { refreshQueries } from '@/app/_client/use-query'
+import { signAct, THROWAWAY, useWallet, useWalletRequest, WalletWait } from '@/app/_features/wallet'
+import { expiryFrom } from '@/app/_features/wallet/act-time'
+import { notOwnerReason } from '@/app/_features/wallet/owner-reason'
+import type { Deployment, OpenItem } from '@/app/_schemas'
+import { withBasePath } from '@/app/_ui/base-path'
+import { Button } from '@/app/_ui/controls/button'
+import { formatUtc } from '@/app/_ui/format'
+import { toast } from '@/app/_ui/overlays/toast'
+import { useNow } from '@/app/_ui/use-now'
+import { openItemTexts } from './texts'
+
+const texts = openItemTexts.retry
+
+/** Asks the owner’s wallet to sign the act `retry`, which starts a run that signs an expired call again. */
+export function SignAgainButton({ deployment, item: { runId: run, slot, validUntilMs } }: { deployment: Deployment; item: OpenItem }) {
+  const { id, name, owner, instance, status } = deployment
+  const { account, isGone } = useWallet()
+  const walletRequest = useWalletRequest()
+  const [isSigning, setSigning] = useState(false)
+  const isValid = (useNow() ?? 0) <= (validUntilMs ?? 0)
+  const mutation = useMutation(
+    async (address: string) => {
+      const signal = walletRequest.start()
+      const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
+      const envelope = { text: { version: 2 as const, name, address }, instance, owner, nonce: nextNonce, expiryMs: expiryFrom(nowMs) }
+      setSigning(true)
+      const signed = await signAct({ action: 'retry', ...envelope, deployment: id, run, slot }, signal).finally(() => setSigning(false))
+      const { runId } = await callApi(routes.runDeployment, { params: { id }, body: { signed } })
+      toast.ok(texts.done, { action: { label: texts.open, onClick: () => window.location.assign(withBasePath(`/runs/${runId}`)) } })
+    },
+    { onError: toastProblem(texts.failed), onSettled: () => Promise.all([refreshQueries('deployments'), refreshQueries('runs')]) },
+  )
+  const reason = status !== 'running' ? texts.notRunning : isValid ? texts.tooEarly(formatUtc(validUntilMs ?? 0)) : undefined
+  return (
+    <div className="flex flex-col items-start gap-2 sm:items-end">
+      <Button
+        size="sm"
+        icon={<RotateCcw size={14} aria-hidden="true" />}
+        busy={mutation.busy}
+        disabledReason={notOwnerReason(account, isGone, owner) ?? reason}
+        onClick={() => account && mutation.run(account.address)}
+      >
+        {texts.label}
+      </Button>
+      {isSigning && account?.source !== THROWAWAY && <WalletWait onCancel={walletRequest.cancel} />}
+    </div>
+  )
+}

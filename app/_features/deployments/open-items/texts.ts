@@ -1,0 +1,34 @@
+import { formatCount } from '@/app/_ui/format'
+
+const NOT_REVOKED = 'The engine does not send a dismissed write again, but its report is not revoked'
+
+/** The texts of a deployment’s open items. */
+export const openItemTexts = {
+  title: 'Open items',
+  hint: (total: number) => `${formatCount(total)} accepted, but not carried out`,
+  failed: 'The open items could not be loaded',
+  kinds: { trigger: 'Not handled', call: 'Call not delivered', feed: 'Feed not written' },
+  run: (number: number) => `Run ${formatCount(number)}`,
+  target: (chain: string) => `on ${chain}`,
+  newer: 'Newer',
+  older: 'Older',
+  dismiss: {
+    one: 'Dismiss',
+    all: 'Dismiss all',
+    oneTitle: (runNumber: number) => `Dismiss the item of run ${formatCount(runNumber)}?`,
+    allTitle: (total: number) => `Dismiss ${formatCount(total)} open items?`,
+    oneText: 'The work is not carried out, and the item cannot be reopened.',
+    stillValid: (until: string) => `${NOT_REVOKED}: anyone can deliver it until ${until}.`,
+    allText: `The work is not carried out, and the items cannot be reopened. ${NOT_REVOKED}: anyone can deliver it until it expires. Items that open from now on are kept.`,
+    done: 'Dismissed',
+    failed: 'Nothing was dismissed',
+  },
+  retry: {
+    label: 'Sign again',
+    tooEarly: (until: string) => `The signed report can still be delivered until ${until}.`,
+    notRunning: 'Only a running deployment can sign a call again.',
+    done: 'A new run signs the call again',
+    open: 'Open the run',
+    failed: 'The call is not signed again',
+  },
+} as const

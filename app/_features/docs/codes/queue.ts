@@ -1,0 +1,62 @@
+import type { CodeGroup } from './entry'
+
+/** Errors of a deployment’s queue and its open items. */
+export const queueCodes: CodeGroup = {
+  id: 'queue',
+  title: 'Queue and open items',
+  text: 'Messages and chain events wait in their deployment’s queue. Accepted work that is not carried out becomes an open item.',
+  codes: {
+    queue_full: {
+      title: 'The deployment’s queue is full',
+      cause: 'Messages arrive faster than the deployment runs them, or its first run cannot start. The message or action was not stored.',
+      remedy: 'Send it again after the time in Retry-After. The deployment’s page shows what the queue is waiting for.',
+    },
+    queue_delayed: {
+      title: 'The queue is delayed',
+      cause: 'A message or a chain event has waited for its run for more than ten minutes. It is still queued.',
+      remedy: 'Open the oldest unfinished run to see what it is waiting for, such as a chain, funds or operators.',
+    },
+    open_items: {
+      title: 'Accepted work was not carried out',
+      cause: 'The run of a message or an event did not succeed, or a signed write was not delivered. Later runs do not make up for it.',
+      remedy: 'Follow each item’s remedy on the deployment’s page, then choose Sign again or Dismiss.',
+    },
+    open_items_changed: {
+      title: 'The open items have changed',
+      cause: 'The request to dismiss all items covers more of them than its list counted, so none was dismissed.',
+      remedy: 'Read the list again, and then dismiss them.',
+    },
+    open_item_unknown: {
+      title: 'The item is not open',
+      cause: 'The deployment has no open item of that name. It may have been superseded, dismissed or signed again.',
+      remedy: 'List the open items with “phat deployments items”.',
+    },
+    retry_too_early: {
+      title: 'The old report can still be delivered',
+      cause: 'A call is signed again only when a final block shows that its report has expired. Otherwise it could be made twice.',
+      remedy: 'Try again when a block from after the report’s expiry is final. On Ethereum that takes about 15 minutes.',
+    },
+    retry_refused: {
+      title: 'The call cannot be signed again',
+      cause: 'The item is not an open call, or signing it again could repeat the call. The message gives the reason.',
+      remedy: 'Follow the error’s remedy. If the call is no longer needed, or you have made it in another way, dismiss the item.',
+    },
+    already_handled: {
+      title: 'The trigger was already handled',
+      cause:
+        'The operators’ nodes have already run this message or event, for example before a restore or a recovery. It is not run twice.',
+      remedy: 'If the run has an open item, check on the chain whether the earlier run’s writes arrived, then dismiss the item.',
+    },
+    events_dropped: {
+      title: 'Queued chain events were dropped',
+      cause: 'The deployment was paused, or its trigger was changed, while events were waiting for their runs. They are not run.',
+      remedy: 'Look up the events on the chain, handle them in another way if they matter, then dismiss the open item.',
+    },
+    state_recovered: {
+      title: 'The state was taken from the nodes',
+      cause:
+        'After a restore or a recovery, the nodes had a newer state. This installation lacks the runs in between, and their open items.',
+      remedy: 'Compare your senders’ records with the chain for that time, then dismiss the open item.',
+    },
+  },
+}

@@ -1,0 +1,37 @@
+import * as z from 'zod'
+import { chainId, hex32, timeMs } from './ids'
+import { nextPage, pageQuery } from './pages'
+
+const slot = z.int().min(-1).max(1_000_000).meta({ description: 'The slot of the undelivered report, or -1 for the run’s trigger.' })
+const total = z.int32().min(0)
+
+/** Accepted work that was not carried out. */
+const openItemSchema = z.object({
+  runId: hex32,
+  runNumber: z.int(),
+  slot,
+  kind: z
+    .enum(['trigger', 'call', 'feed'])
+    .meta({ description: 'A message or event that was not handled, or an undelivered call or feed write.' }),
+  target: z.object({ chain: chainId, receiver: z.string() }).nullable(),
+  validUntilMs: timeMs.nullable().meta({ description: 'Until this time, anyone can still deliver the signed report.' }),
+  canRetry: z.boolean().meta({ description: 'Whether the owner may have the call signed again, once its report has expired.' }),
+  reason: z.string(),
+  remedy: z.string(),
+  openedMs: timeMs,
+})
+export type OpenItem = z.output<typeof openItemSchema>
+
+/** `GET deployments/{id}/open-items`. */
+export const openItemListQuery = z.object({ limit: z.coerce.number().int().min(1).max(200).default(50), before: pageQuery.before })
+export const openItemListSchema = z.object({
+  items: z.array(openItemSchema),
+  cursor: nextPage,
+  total: total.meta({ description: 'The number of open items on all pages.' }),
+  openedUntilMs: timeMs.meta({ description: 'When the newest of them opened; 0 if there is none.' }),
+})
+export type OpenItemList = z.output<typeof openItemListSchema>
+
+/** `POST deployments/{id}/open-items/dismiss`: one item, or all that a list has counted. */
+export const dismissRequestSchema = z.union([z.strictObject({ runId: hex32, slot }), z.strictObject({ openedUntilMs: timeMs, total })])
+export const dismissedSchema = z.object({ dismissed: z.int().meta({ description: 'How many of the items were still open.' }) })

@@ -1,0 +1,34 @@
+import * as allow from '../access'
+import { deploymentParams } from '../deployments'
+import { dismissedSchema, dismissRequestSchema, openItemListQuery, openItemListSchema } from '../open-items'
+import { defineRoute } from '../route'
+
+/** Accepted work that a deployment did not carry out. */
+export const openItemRoutes = {
+  listOpenItems: defineRoute('GET', 'deployments/{id}/open-items', {
+    tag: 'Deployments',
+    summary: 'Lists the messages, events and writes that a deployment accepted but did not carry out, newest run first.',
+    params: deploymentParams,
+    query: openItemListQuery,
+    reply: openItemListSchema,
+    problems: ['deployment_unknown'],
+    access: allow.deployment.guests,
+  }),
+  dismissOpenItems: defineRoute('POST', 'deployments/{id}/open-items/dismiss', {
+    tag: 'Deployments',
+    summary: 'Closes one open item, or all that a list has counted, without carrying them out. Needs the session of the owner.',
+    description:
+      'Send an item’s `runId` and `slot`, or the list’s `openedUntilMs` and `total`. Items that opened later stay open. A signed report is not revoked: anyone can deliver it until it expires.',
+    params: deploymentParams,
+    body: dismissRequestSchema,
+    reply: dismissedSchema,
+    problems: ['owner_session_missing', 'act_foreign', 'deployment_unknown', 'open_items_changed'],
+    access: allow.deployment.editors,
+    audit: {
+      title: 'Dismiss open items',
+      describe: ({ body }, { dismissed }) => ({
+        detail: 'runId' in body ? `slot ${body.slot} of run ${body.runId}` : `${dismissed} in total`,
+      }),
+    },
+  }),
+} as const

@@ -1,0 +1,54 @@
+import type { Hex } from 'viem'
+import * as z from 'zod'
+import { OPEN_ITEMS_SUBJECT } from '../../../protocol/health/open-items'
+import { type Database, Prisma } from '../client'
+import { hex } from '../column-schemas'
+
+/** One open item, or all that a list has shown: the `total` items that opened until `openedUntilMs`. */
+export type OpenItemSelection = { runId: string; slot: number } | { openedUntilMs: number; total: number }
+
+/** Closes open items for their owner, and finds those that need an alert. The run store opens and supersedes them. */
+export interface OpenItemStore {
+  /** Returns how many items it dismissed, or null, and dismisses none, if the selection covers more than its `total`. */
+  dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
+  /** Returns the running deployments that have got their first open item, or lost their last, since their incidents were recorded. */
+  changedOpenItems(): Promise<Hex[]>
+}
+
+const idsSchema = z.array(z.object({ id: hex }))
+const selectedSchema = z.tuple([z.object({ selected: z.int() })])
+
+/** Implements `OpenItemStore` in Postgres. */
+export const createOpenItemStore = (db: Database): OpenItemStore => ({
+  async dismissOpenItems(deployment, selection, atMs) {
+    // Items do not open in the order of their runs, so they are selected by time. An engine takes that time before it commits, so an unseen
+    // item can still have an earlier one. Comparing the total detects that.
+    const [filter, total] =
+      'runId' in selection
+        ? [Prisma.sql`run_id = ${selection.runId} and slot = ${selection.slot}`, 1]
+        : [Prisma.sql`opened_ms <= ${selection.openedUntilMs}`, selection.total]
+    const [{ selected }] = selectedSchema.parse(
+      await db.$queryRaw`with selected as (
+          select run_id, slot from open_item where deployment_id = ${deployment} and closed_ms is null and ${filter}
+          order by run_number, slot for no key update),
+        dismissed as (
+          update open_item set closed_ms = ${atMs}, closed_as = 'dismissed'
+          where (run_id, slot) in (select * from selected) and (select count(*) from selected) <= ${total})
+        select count(*)::int as selected from selected`,
+    )
+    return selected > total ? null : selected
+  },
+  async changedOpenItems() {
+    // The recursion is a loose index scan: it reads one entry for each deployment, however many items that has.
+    const rows = await db.$queryRaw`with recursive affected(deployment_id) as (
+          select min(deployment_id) from open_item where closed_ms is null
+          union all
+          select (select min(deployment_id) from open_item where closed_ms is null and deployment_id > affected.deployment_id)
+          from affected where deployment_id is not null)
+        select d.id from affected full join (
+          select deployment_id from incident where ended_ms is null and subject = ${OPEN_ITEMS_SUBJECT}) recorded using (deployment_id)
+        join deployment d on d.id = deployment_id and d.status = 'running'
+        where affected.deployment_id is null or recorded.deployment_id is null`
+    return idsSchema.parse(rows).map(({ id }) => id)
+  },
+})
