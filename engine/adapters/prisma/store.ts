@@ -23,6 +23,7 @@ import { createNetworkStore, type NetworkStore } from './stores/network-store'
 import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
+import { createQueueStore, type QueueStore } from './stores/queue-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
@@ -65,6 +66,7 @@ export type * from './stores/worker-record-store'
 /** All of the engine’s persistent state. Each method is one transaction. Each part is declared beside its implementation, in `stores/`. */
 export interface Store
   extends RunStore,
+    QueueStore,
     DeploymentStore,
     DispatchStore,
     ScheduleStore,
@@ -138,6 +140,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
   return {
     ...monitor,
     ...createRunStore(db, sql),
+    ...createQueueStore(db, sql),
     ...createDeploymentStore(db, sql),
     ...createDispatchStore(databaseUrl, sql),
     ...createScheduleStore(db),
