@@ -1,23 +1,29 @@
 import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { createWalletClient, getContract, type Hex, http, parseAbiItem, publicActions } from 'viem'
+import { createTestClient, getContract, type Hex, http, parseAbiItem, parseEther, publicActions, walletActions } from 'viem'
+import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
 import { vaultAbi, vaultBytecode } from '../../engine/contracts/test/receivers.gen'
+import { senderKey, signedMessage } from '../../engine/runtime/testing/webhook.fixture'
 import { callApi } from '../api.fixture'
 import { messagesAt } from '../receiver'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { test } from './test.fixture'
 
-/** The last of anvil's unlocked accounts. No other test uses it. */
-const VAULT_ADMIN = '0xa0Ee7A142d267C1f36714E4a8F75612F20a79720'
+/** An account without code. */
+const NO_CONTRACT = '0xa0Ee7A142d267C1f36714E4a8F75612F20a79720'
 const SETTLED = parseAbiItem(
   'event Settled(bytes32 indexed deployment, bytes32 indexed run, uint32 slot, address receiver, bool delivered)',
 )
 
 async function deployVault() {
   const transport = http(process.env.PHAT_E2E_CHAIN)
-  const client = createWalletClient({ account: VAULT_ADMIN, chain: foundry, transport, pollingInterval: 200 }).extend(publicActions)
+  const account = privateKeyToAccount(generatePrivateKey())
+  const client = createTestClient({ mode: 'anvil', account, chain: foundry, transport, pollingInterval: 200 })
+    .extend(publicActions)
+    .extend(walletActions)
+  await client.setBalance({ address: account.address, value: parseEther('1') })
   const mined = async (sent: Promise<Hex>) => client.waitForTransactionReceipt({ hash: await sent })
   const { contractAddress, blockNumber } = await mined(client.deployContract({ abi: vaultAbi, bytecode: vaultBytecode }))
   const vault = getContract({ address: contractAddress as Hex, abi: vaultAbi, client })
@@ -25,12 +31,13 @@ async function deployVault() {
     address: vault.address,
     setLocked: (isLocked: boolean) => mined(vault.write.setLocked([isLocked])),
     calls: () => vault.read.count(),
+    price: () => vault.read.price(),
     /** The number of settlements that were paid for, delivered or not. */
     settlements: async (deployment: Hex) => (await client.getLogs({ event: SETTLED, args: { deployment }, fromBlock: blockNumber })).length,
   }
 }
 
-test('a keeper whose call starts to revert turns red, alerts its owner once, spends no gas, and recovers', async ({ page, context }) => {
+test('a keeper whose call starts to revert turns red, alerts its owner, spends no gas, and recovers', async ({ page, context }) => {
   const vault = await deployVault()
   const hook = `http://${process.env.PHAT_E2E_RECEIVER}/keeper-${vault.address}`
   const alerts = async () =>
@@ -47,7 +54,7 @@ test('a keeper whose call starts to revert turns red, alerts its owner once, spe
     await page.getByRole('button', { name: 'Deploy', exact: true }).click()
     const sheet = page.getByRole('dialog')
     const contract = sheet.getByPlaceholder('0x…')
-    await contract.fill(VAULT_ADMIN)
+    await contract.fill(NO_CONTRACT)
     await expect(sheet.getByText(/There is no contract at 0xa0ee/)).toBeVisible()
     await contract.fill(vault.address)
     await expect(sheet.getByText(/A simulated call of rebalance\(uint256\).* succeeds/)).toBeVisible()
@@ -82,7 +89,12 @@ test('a keeper whose call starts to revert turns red, alerts its owner once, spe
     await runNow(1, 'settled')
     await vault.setLocked(true)
     for (const number of [2, 3, 4]) await runNow(number, 'failed')
-    await expect.poll(alerts).toEqual([expect.stringMatching(/^Alert: Vault keeper\n.*reverted: “vault is locked”/)])
+    await expect
+      .poll(async () => (await alerts()).map((text) => text.split('\n').slice(0, 2).join(' ')).sort())
+      .toEqual([
+        expect.stringMatching(/^Alert: Vault keeper \d runs in a row failed.*reverted: “vault is locked”/),
+        expect.stringMatching(/^Alert: Vault keeper Accepted work was not carried out.*reverted: “vault is locked”/),
+      ])
     expect((await alerts())[0].split('\n').at(-1)).toBe(url)
     expect(await vault.settlements(id)).toBe(1)
   })
@@ -94,7 +106,56 @@ test('a keeper whose call starts to revert turns red, alerts its owner once, spe
     await vault.setLocked(false)
     await main.getByRole('button', { name: /Send again/ }).click()
     await expect(main.getByText('Settled', { exact: true }).first()).toBeVisible()
-    await expect.poll(alerts).toEqual([expect.stringMatching(/^Alert: /), expect.stringMatching(/^Recovered: Vault keeper\n/)])
+    await expect
+      .poll(async () => (await alerts()).slice(2))
+      .toEqual([expect.stringMatching(/^Recovered: Vault keeper\nRuns succeed again/)])
     expect([await vault.calls(), await vault.settlements(id)]).toEqual([2n, 2])
   })
+})
+
+test('orders whose calls expire stay open, until their owner has one signed again and dismisses the other', async ({ page, context }) => {
+  const vault = await deployVault()
+  await vault.setLocked(true)
+  await installTestWallet(context, { uris: [`//Orders${vault.address.slice(2, 8)}`] })
+  const main = await signIn(page)
+  const hook = { auth: 'ed25519', publicKey: senderKey, payload: 'fields', fields: { id: 'decimal' }, sample: '{"id":"1"}' }
+  const nodes = [
+    { id: 'hook', brick: 'webhook', version: 2, config: hook },
+    { id: 'dedupe', brick: 'dedupe', version: 2, config: {} },
+    { id: 'pay', brick: 'contract-write', version: 4, config: { mode: 'function', signature: 'rebalance(uint256 id)' } },
+  ].map((node, index) => ({ ...node, position: { x: 300 * index, y: 0 } }))
+  const wires = [
+    { from: { node: 'hook', port: 'id' }, to: { node: 'dedupe', port: 'value' } },
+    { from: { node: 'dedupe', port: 'value' }, to: { node: 'pay', port: 'id' } },
+  ]
+  const workflow = await callApi(page.request, 'workflows', { graph: { format: 'phat.graph/1', name: 'Orders', nodes, wires, meta: {} } })
+  await page.goto(`/w/${workflow.id}`)
+  await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+  const sheet = page.getByRole('dialog')
+  await sheet.getByPlaceholder('0x…').first().fill(vault.address)
+  await sheet.getByRole('heading', { name: 'Advanced' }).click()
+  await sheet.getByRole('combobox', { name: 'Report valid for' }).click()
+  await page.getByRole('option', { name: /^1\smin/ }).click()
+  await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
+  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
+  await page.waitForURL(/\/deployments\/0x/)
+
+  for (const id of ['11', '12']) {
+    const { headers, body } = signedMessage(JSON.stringify({ id }))
+    await expect(await page.request.post(`/api/v1${new URL(page.url()).pathname}/hook`, { headers: { ...headers }, data: body })).toBeOK()
+  }
+  const items = main.getByRole('list', { name: 'Open items' }).getByRole('listitem')
+  // The engine tries each call until its report expires.
+  await expect(items).toHaveText([/Run 2.*vault is locked/, /Run 1.*vault is locked/], { timeout: 240_000 })
+
+  await vault.setLocked(false)
+  await items.last().getByRole('button', { name: 'Sign again' }).click()
+  await expect(main.getByRole('row', { name: /Settled.*Signs the call of run 1 again/ })).toBeVisible()
+  await expect(main.getByText('Failing', { exact: true })).toBeVisible()
+  await expect(items).toHaveCount(1)
+
+  await items.getByRole('button', { name: 'Dismiss' }).click()
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Dismiss' }).click()
+  await expect(main.getByText('Healthy', { exact: true })).toBeVisible()
+  expect([await vault.calls(), await vault.price()]).toEqual([1n, 11n])
 })
