@@ -237,7 +237,7 @@ AS $function$
   FROM "deployment_version" WHERE "deployment_id" = deployment ORDER BY "n" DESC LIMIT 1
 $function$;
 
--- Defined in 20261227020000_admission
+-- Defined in 20261227020000_admission, 20261229200000_queues
 CREATE OR REPLACE FUNCTION public.count_backlog(up_to bigint, deployment text DEFAULT NULL::text)
  RETURNS integer
  LANGUAGE plpgsql
@@ -247,7 +247,9 @@ CREATE OR REPLACE FUNCTION public.count_backlog(up_to bigint, deployment text DE
 AS $function$
 BEGIN
   IF deployment IS NULL THEN
-    RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "status" = 'due' ORDER BY "created_ms" LIMIT up_to) AS waiting);
+    RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "status" = 'due' AND ("turn" IS DISTINCT FROM 'waiting' OR "deployment_id" NOT IN (
+        SELECT "deployment_id" FROM "run" WHERE "turn" = 'active' AND ("wake_ms" IS NULL OR "reason" <> '')))
+      ORDER BY "created_ms" LIMIT up_to) AS waiting);
   END IF;
   RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "deployment_id" = deployment AND "status" = 'due' LIMIT up_to) AS waiting);
 END $function$;
@@ -1086,7 +1088,7 @@ BEGIN
     ELSIF owner_runs >= (limits->>'perOwner')::bigint THEN
       RETURN 'owner_limit';
     END IF;
-    IF new_run->>'queue' = 'ordered' AND is_queue_full(target, (limits->>'maxQueue')::int) THEN
+    IF new_run ? 'queue' AND is_queue_full(target, (limits->>'maxQueue')::int) THEN
       RETURN 'queue_limit';
     END IF;
     -- While the backlog is full, each deployment may still have 1% of the limit waiting, so that a flood does not lock out the others.

@@ -1,7 +1,7 @@
 import { defineBrick } from '../kit'
 import { amountScales } from '../kit/abi/amount-fields'
 import { decodeReturn } from '../kit/abi/decode-return'
-import { pinTriggerBlock } from '../kit/chains/trigger-block'
+import { pinTriggerBlock, readsAtTrigger } from '../kit/chains/trigger-block'
 import { amountsOf } from './amounts'
 import { checkArgumentScale } from './check-arguments'
 import { evmReadAt } from './definition'
@@ -15,6 +15,7 @@ export default defineBrick({
   ...shared,
   earlier: [v1, v2],
   check: (context) => [...(shared.check?.(context) ?? []), ...checkArgumentScale(context.config, context.inputs)],
+  readsAtTrigger,
   tokenAmounts: amountsOf,
   codes: {
     ...shared.codes,

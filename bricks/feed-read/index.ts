@@ -1,5 +1,5 @@
 import { chainLimits, defineBrick, type Limits, requireExamples } from '../kit'
-import { pinTriggerBlock } from '../kit/chains/trigger-block'
+import { pinTriggerBlock, readsAtTrigger } from '../kit/chains/trigger-block'
 import { MAX_LIMIT_CALLS, MAX_PROXY_DEPTH } from './answer-limits'
 import { type LimitCheckingConfig, limitCheckingConfig } from './config'
 import { feedReadDefinition, readFeed } from './definition'
@@ -14,6 +14,7 @@ const v2 = defineBrick({
   config: limitCheckingConfig,
   only: { ...feedReadDefinition.only, checkLimits: { kind: ['aggregator'] }, limitMargin: { kind: ['aggregator'], checkLimits: ['true'] } },
   limits: limitsOf,
+  readsAtTrigger,
   codes: {
     ...feedReadDefinition.codes,
     feed_at_limit: {

@@ -141,6 +141,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   storedKeys?(config: z.output<Schema>): { input: string; format: string; capacity: number }
   /** Set if a stateful brick passes its input on unchanged or not at all. The outputs of any other may depend on all earlier runs. */
   onlyFilters?: true
+  /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited. */
+  readsAtTrigger?(config: z.output<Schema>): boolean
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
   preventsRepeats?: true
   loop?: LoopEnd<z.output<Schema>>

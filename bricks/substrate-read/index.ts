@@ -1,5 +1,6 @@
 import { type ConfigIssue, chainLimits, DEFAULT_GRID_MS, defineBrick, Fault } from '../kit'
 import { substrateChainName } from '../kit/chains/substrate-chains'
+import { readsAtTrigger } from '../kit/chains/trigger-block'
 import { entryName } from '../kit/substrate/excerpt-schema'
 import { argumentPorts, checkEntrySettings } from '../kit/substrate/settings'
 import { type SubstrateReadConfig, substrateReadConfig } from './config'
@@ -30,6 +31,7 @@ export default defineBrick({
     const used = resultPorts(config).map(({ field }) => field.name)
     return [...checkEntrySettings(config, used), ...checkResults(config, used), ...checkBlockNumber(config)]
   },
+  readsAtTrigger,
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits({ ...config, finality: 'finalized', behindMs: 0, gridMs: DEFAULT_GRID_MS }, REQUESTS),
   words: (config) => `read ${nameOf(config)} on ${substrateChainName(config.chain)}`,

@@ -225,6 +225,8 @@ export interface Journal {
     signed: readonly Pick<Attestation, 'slot' | 'digest' | 'signature'>[],
     atMs: number,
   ): Promise<{ bound: Hex; standing: Attestation[] }>
+  /** Whether a worker outside `members` is bound to a set for this run. */
+  isSignedByOthers(run: Hex, members: readonly Hex[]): Promise<boolean>
   /** Records that a worker has seen acts on a deployment, and returns the highest nonces that it has ever seen. */
   see(deployment: Hex, worker: Hex, shown: SeenActs, atMs: number): Promise<SeenActs>
   /** Records the signer set whose handover a worker signs for a version. The first record wins, and its hash is returned. */

@@ -13,6 +13,9 @@ export type PinContext = Pick<
 export const pinClockBlock = ({ config, inputs, host, nowMs }: PinContext): Promise<PinnedBlock> =>
   pinBlock(host.chain, config, config, { atMs: typeof inputs.at === 'number' ? inputs.at : undefined, nowMs })
 
+/** Whether these settings choose the block by the trigger’s time, in a brick that uses `pinTriggerBlock` or follows its rule. */
+export const readsAtTrigger = ({ block }: { block: string }): boolean => block === 'final-at-time'
+
 /** The made-up block of a dry run’s sample has this hash, and exists on no chain. */
 const SAMPLE_HASH = /^0x0+$/
 

@@ -70,6 +70,10 @@ export function createJournal(workersUrl: string, connections = 2): Journal & Re
       return { said, seen }
     },
     sign: (run, worker, setHash, signed, atMs) => sign({ run, worker, setHash, signed, atMs }),
+    async isSignedByOthers(run, members) {
+      const text = 'select 1 from workers.worker_bind where run = $1 and worker <> all($2) limit 1'
+      return (await sql.ask('signed_by_others', text, [run, members])).length > 0
+    },
     async see(deployment, worker, { act, terms }, atMs) {
       const place = [deployment, worker]
       await sql.ask(

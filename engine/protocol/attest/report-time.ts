@@ -8,20 +8,23 @@ import type { Trigger } from '../schedule/due'
 
 /**
  * Returns the order in which a workflow’s triggers count for its feeds, or null if no feed’s value comes from the trigger. It is `arrival`
- * if a value passes through a brick such as Counter, whose newest result includes all earlier runs.
+ * if a value passes through a brick such as Counter, whose newest result includes all earlier runs, and `mixed` if there are
+ * feeds of both kinds.
  */
-export function feedOrderOf({ plan, settlements }: BundleContent, catalogue: Catalogue): 'sent' | 'arrival' | null {
+export function feedOrderOf({ plan, settlements }: BundleContent, catalogue: Catalogue): 'sent' | 'arrival' | 'mixed' | null {
   const fromTrigger = new Set<string>()
   const accumulated = new Set<string>()
   for (const step of plan.steps) {
     const brick = findBrick(catalogue, step.brick, step.version)
     const sources = Object.entries(step.inputs).flatMap(([port, { node }]) => (port === 'run' ? [] : node))
-    if (step.part === 'trigger' || sources.some((node) => fromTrigger.has(node))) fromTrigger.add(step.id)
+    const isOfItsTime = step.part === 'trigger' || brick?.readsAtTrigger?.(step.config)
+    if (isOfItsTime || sources.some((node) => fromTrigger.has(node))) fromTrigger.add(step.id)
     if ((brick?.stateful && !brick.onlyFilters) || sources.some((node) => accumulated.has(node))) accumulated.add(step.id)
   }
   const feeds = settlements.flatMap(({ node, feed }) => (feed ? node : []))
   if (!feeds.some((node) => fromTrigger.has(node))) return null
-  return feeds.some((node) => accumulated.has(node)) ? 'arrival' : 'sent'
+  if (!feeds.some((node) => accumulated.has(node))) return 'sent'
+  return feeds.some((node) => fromTrigger.has(node) && !accumulated.has(node)) ? 'mixed' : 'arrival'
 }
 
 /** Returns when a run’s message was sent or its block was made, in Unix ms. A clock that is ahead cannot put that after its arrival. */

@@ -13,7 +13,7 @@ export const isQueuedTrigger = ({ delivery, watch }: Pick<Trigger, 'delivery' | 
 export const takesTurns = (content: Pick<BundleContent, 'plan' | 'settlements'>, catalogue: Catalogue): boolean =>
   content.settlements.length > 0 || runsSequentially(content, catalogue)
 
-/** What the coordinator fixes when a queued run starts. Members check it in `checkQueuedStart`. Times are Unix ms. */
+/** What the coordinator fixes when a queued run starts. Members check its times, which are Unix ms, in `checkQueuedStart`. */
 export const queuedStartSchema = z.object({
   /** When the run left the queue. It takes the place of the due time for the epoch and for reading feeds. */
   startedMs: z.int(),
@@ -21,7 +21,8 @@ export const queuedStartSchema = z.object({
   notAfterMs: z.int().exactOptional(),
   /**
    * Set while an earlier write to the run’s feeds is not final, so that a final block does not show what they will hold. With `last_pass`
-   * they will hold the value that passed their gate last, and with `unknown` the run must write.
+   * they will hold the value that passed their gate last, and with `unknown` the run must write. Members cannot verify it: a false claim
+   * adds or drops a write of an agreed value, and a coordinator can drop a run anyway.
    */
   pendingWrite: z.enum(['last_pass', 'unknown']).exactOptional(),
 })

@@ -1,5 +1,6 @@
 import type { ChainWatch, SightedBlock } from '../../../bricks/kit'
 import type { NewRun } from '../../interfaces'
+import { triggerItem } from '../../protocol/record/lost-work'
 import { skippedRun } from '../runs/new-run'
 import type { GapCause, Step } from './deps'
 
@@ -26,9 +27,11 @@ export function gapRun({ cursor: { deployment, version }, watch, place, gap }: S
   const last = place.block.number
   if (!gap || Math.floor(last / every) <= Math.floor((gap.first - 1) / every)) return undefined
   const start = { deployment, version, triggerKey: `${watch.brick}:gap:${gap.first}`, input: null, dueMs: nowMs, atMs: nowMs }
-  return skippedRun(start, {
+  const why = {
     code: 'blocks_left_out',
     reason: `Nothing in blocks ${gap.first} to ${last} of ${watch.chain} started a run: ${gap.causes.map(({ why }) => why).join(', or ')}.`,
     remedy: gap.causes.at(-1)?.remedy ?? '',
-  })
+  }
+  // The next block replaces a missed one, but nothing replaces a missed event.
+  return { ...skippedRun(start, why), ...(watch.kind !== 'block' && { openItems: [triggerItem(why)] }) }
 }

@@ -6,12 +6,12 @@ import type { PreparedRun } from '../runs/load'
 import { targetReaderOf } from '../runs/target-reader'
 
 /**
- * Skips a queued run that its members observed at `observedMs`, before a restore or a recovery lost the record of it. They may never have
+ * Skips a queued run that its members observed at `observedMs`, before a restore, a recovery or a crash lost the record of it. They may never have
  * signed it, so it is an open item unless the chain shows all of its writes.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
-  const isWritten = await isWrittenSince(deps, loaded, observedMs).catch(() => false)
-  const handled = 'The nodes have already handled this message, before a restore or a recovery.'
+  const isWritten = await isWrittenSince(deps, loaded, observedMs)
+  const handled = 'The nodes have already handled this message, before a restore, a recovery or an outage.'
   const why = isWritten
     ? { reason: handled, remedy: 'No action is needed: nothing is written or sent twice.' }
     : {
@@ -21,7 +21,8 @@ export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, obs
   await endRun(deps, loaded.run, 'skipped', { ...why, code: 'already_handled' }, { ...change, ...(isWritten && { openItems: [] }) })
 }
 
-async function isWrittenSince(deps: RuntimeDeps, { run, bundle }: PreparedRun, observedMs: number): Promise<boolean> {
+/** Whether the chain shows all writes of a run that was observed at `observedMs`. Returns false if it cannot be read. */
+export async function isWrittenSince(deps: RuntimeDeps, { run, bundle }: PreparedRun, observedMs: number): Promise<boolean> {
   const runRef = { deployment: run.deploymentId, run: run.id }
   const checks = bundle.content.settlements.flatMap(({ node, slot, feed }) =>
     (ownEntryOf(run.prepared.targets, node) ?? []).map(async (target, index) => {
@@ -33,5 +34,5 @@ async function isWrittenSince(deps: RuntimeDeps, { run, bundle }: PreparedRun, o
       return held && held.updatedAtMs >= observedMs - (observedMs % 1_000)
     }),
   )
-  return checks.length > 0 && (await Promise.all(checks)).every(Boolean)
+  return checks.length > 0 && (await Promise.all(checks).catch(() => [false])).every(Boolean)
 }

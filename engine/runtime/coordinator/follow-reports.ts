@@ -13,7 +13,7 @@ import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
-import { isNextStateUndecided, reservesState } from '../runs/state'
+import { carriesLatestValue, isNextStateUndecided, reservesState } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { MAX_SLEEP_MS } from './effect'
 
@@ -126,12 +126,12 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
 }
 
 /**
- * Whether a later run has signed the same call. A run for a webhook message or a chain event is never superseded, because no other run
- * handles that input.
+ * Whether a later run has signed the same call. No other run handles a webhook message or a chain event, so such a call is only superseded
+ * if it carries the latest value.
  */
 async function isSuperseded({ store, catalogue }: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
   const trigger = triggerOf(bundle.content, catalogue, run.deploymentId)
-  const hasOwnWork = !trigger || isQueuedTrigger(trigger)
+  const hasOwnWork = !trigger || (isQueuedTrigger(trigger) && !carriesLatestValue(catalogue, bundle, slot))
   return !hasOwnWork && store.hasNewerAttestation(run, slot)
 }
 

@@ -13,7 +13,7 @@ import { basisOf } from '../runs/basis'
 import { endRun, joinSentences } from '../runs/finish'
 import type { PreparedRun, SharedTask } from '../runs/load'
 import { agreementRefusedEvent, whyRefused } from './agreement-events'
-import { skipHandledRun } from './already-handled'
+import { isWrittenSince, skipHandledRun } from './already-handled'
 import { askMembers, countPendingMembers, type MemberRefusal, type MemberResponse } from './ask-members'
 import { observationDeadlineOf } from './deadline'
 import { addressTask } from './member-task'
@@ -88,7 +88,11 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
 
   async function endWithoutAgreement(shortfall: Shortfall, { expired, gapMs }: Choice, atMs: number): Promise<null> {
     if (expired.length > 0) {
-      await endRun(deps, run, 'failed', whyExpiredInOutage(atMs - Math.min(...timesOf(expired)), terms.validityMs), progress.takeUnsaved())
+      const observedMs = Math.min(...timesOf(expired))
+      // After a restore, the original installation may have completed the run with these observations.
+      if (isQueued && (stored.length === 0 || (await isWrittenSince(deps, loaded, observedMs))))
+        await skipHandledRun(deps, loaded, observedMs, progress.takeUnsaved())
+      else await endRun(deps, run, 'failed', whyExpiredInOutage(atMs - observedMs, terms.validityMs), progress.takeUnsaved())
       return null
     }
     // `isHostOverloaded` means that this machine is overloaded. Members abort the workflow’s head at its time limit, so a slow data source cannot

@@ -15,20 +15,19 @@ import { startingState } from './starting-state'
 
 /** Step 1 of a run: determines the committee, and opens each target chain for it. Returns null if the run was ended or postponed instead. */
 export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<PreparedRun | null> {
-  const queue = await planQueuedStart(deps, due)
-  const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
-  const { run, terms } = loaded
-  const note = noteOf(loaded)
+  const note = noteOf(due)
   try {
+    const queue = await planQueuedStart(deps, due)
+    const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
     const targets = await openTargets(deps, loaded, chosen.committee)
     const prepared = { ...chosen, ...targets, ...(await startingState(deps, loaded, queue !== undefined)), ...(queue && { queue }), note }
-    return { ...loaded, run: { ...run, prepared } }
+    return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     // The run queue retries a drawn committee’s run after other transient faults.
-    if (error.retry && !operatorsOf(terms) && error.code !== 'account_opening' && error.code !== 'state_reserved') throw error
-    await endOrPostpone(deps, { ...loaded, run: { ...run, reason: note } }, error)
+    if (error.retry && !operatorsOf(due.terms) && error.code !== 'account_opening' && error.code !== 'state_reserved') throw error
+    await endOrPostpone(deps, { ...due, run: { ...due.run, reason: note } }, error)
     return null
   }
 }

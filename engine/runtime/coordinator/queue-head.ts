@@ -17,7 +17,8 @@ import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { endRun } from '../runs/finish'
 import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
-import { countNodes } from '../runs/node-presence'
+import { checkNodes } from '../runs/node-presence'
+import { findRetryConflict } from '../runs/retry-conflict'
 import { isStateful, preventsRepeats } from '../runs/state'
 import { resolveTargets } from '../runs/targets'
 import { collectAcceptances } from '../signer-sets/operator-sets'
@@ -39,12 +40,19 @@ export async function admitQueuedRun(deps: RuntimeDeps, stored: LoadedRun): Prom
   if (run.status !== 'due') return true
   if (deployment && deployment.version !== run.version) return upgrade(deps, loaded, deployment.version)
   const wait = await findWait(deps, loaded)
-  return wait ? waitOrExpire(deps, loaded, wait) : true
+  if (wait) return waitOrExpire(deps, loaded, wait)
+  const conflict = isRetry(run) && (await findRetryConflict(deps, run.version, retryInputSchema.parse(run.input)))
+  if (!conflict) return true
+  const why = { reason: conflict.reason, code: 'retry_refused', remedy: 'Look at the deployment’s later runs.' }
+  await endRun(deps, run, 'skipped', why, conflict.isSuperseded ? { openItems: [] } : {})
+  return false
 }
 
 async function waitOrExpire(deps: RuntimeDeps, loaded: LoadedRun, wait: Wait): Promise<false> {
   const { run } = loaded
-  if (deps.clock.nowMs() - run.dueMs <= OLDEST_DUE_MS) await postpone(deps, loaded, wait)
+  // A run that takes no turn joins the queue, so that only one run of the deployment polls, and the queue’s limit applies.
+  if (run.turn === 'passed' && run.status === 'due') await advanceRun(deps, { run: run.id, from: ['due'], turn: 'waiting', wakeMs: null })
+  else if (deps.clock.nowMs() - run.dueMs <= OLDEST_DUE_MS) await postpone(deps, loaded, wait)
   else
     await endRun(deps, run, 'failed', {
       reason: `The run has waited for 7 days until ${wait.awaited}, and its workers no longer accept it.`,
@@ -54,11 +62,11 @@ async function waitOrExpire(deps: RuntimeDeps, loaded: LoadedRun, wait: Wait): P
   return false
 }
 
-async function stop(deps: RuntimeDeps, loaded: LoadedRun, { status, operatorStop }: DeploymentRecord): Promise<false> {
+async function stop(deps: RuntimeDeps, loaded: LoadedRun, { status }: DeploymentRecord): Promise<false> {
   const { run, bundle } = loaded
   if (status === 'closed') {
     const reason = 'The deployment was closed before this run was carried out.'
-    await endRun(deps, run, operatorStop ? 'skipped' : 'cancelled', { reason, code: 'run_overtaken' })
+    await endRun(deps, run, 'skipped', { reason, code: 'run_overtaken' })
   } else if (triggerOf(bundle.content, deps.catalogue)?.watch)
     await endRun(deps, run, 'skipped', {
       reason: 'A pause dropped this event.',
@@ -110,16 +118,21 @@ async function findWait(deps: RuntimeDeps, loaded: LoadedRun): Promise<Wait | un
   const { run, bundle, terms } = loaded
   const budget = await findBudgetSkipReason(deps, loaded)
   if (budget) return { awaited: 'the gas budget allows it', details: [budget.reason, budget.remedy] }
-  if (run.version > 1 && isStateful(deps.catalogue, bundle) && (await deps.store.hasUnqueuedRunBefore(run)))
-    return { awaited: 'the previous version’s run has ended' }
+  const mayFollowUnqueued = isRetry(run) || (run.version > 1 && isStateful(deps.catalogue, bundle))
+  if (mayFollowUnqueued && (await deps.store.hasUnqueuedRunBefore(run))) return { awaited: 'an earlier scheduled or manual run has ended' }
   const chains = [...new Set(Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain)))]
   return (await findAbsentNodes(deps, loaded)) ?? (chains.length > 0 ? findChainOutage(deps, loaded, chains) : undefined)
 }
 
 /** Nodes that have not polled lately are asked, because they may be reconnecting after an outage of the installation. */
 async function findAbsentNodes(deps: RuntimeDeps, loaded: LoadedRun): Promise<Wait | undefined> {
-  const { terms } = loaded
-  if (!operatorsOf(terms) || (await countNodes(deps, terms)).online >= quorumOfTerms(terms).q) return undefined
+  const { run, terms, bundle } = loaded
+  if (!operatorsOf(terms)) return undefined
+  const { hasQuorum, queues } = await checkNodes(deps, terms)
+  const freshMs = triggerOf(bundle.content, deps.catalogue)?.freshMs ?? 0
+  if (queues === 'offline' && deps.clock.nowMs() - run.dueMs > freshMs / 2)
+    return { awaited: 'a quorum of upgraded nodes is connected', details: ['Nodes of earlier releases refuse a run that has waited.'] }
+  if (hasQuorum) return undefined
   return collectAcceptances(deps, loaded).then(
     () => undefined,
     (error: unknown) => ({ awaited: 'a quorum of its operators’ nodes responds', details: [Fault.from(error).message] }),

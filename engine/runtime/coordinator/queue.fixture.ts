@@ -17,6 +17,8 @@ export const LOGGING = '0x365f5f37365fa000'
 
 type Node = Omit<Graph['nodes'][number], 'position'>
 export const dedupe: Node = { id: 'dedupe', brick: 'dedupe', version: 2, config: {} }
+export const deviation: Node = { id: 'gate', brick: 'deviation', version: 2, config: { percent: '5' } }
+export const sum: Node = { id: 'sum', brick: 'counter', version: 1, config: { count: 'sum' } }
 export const pay: Node = { id: 'out', brick: 'contract-write', version: 4, config: { mode: 'function', signature: 'pay(uint256 value)' } }
 export const feedWrite: Node = { id: 'out', brick: 'feed-write', version: 1, config: { decimals: 0, description: 'Pushed' } }
 
@@ -34,7 +36,7 @@ export function rowGraph(...bricks: Node[]): Graph {
   return { format: 'phat.graph/1', name: 'A feed', nodes: placed, wires, meta: { summary: '', tags: [], targets: {} } }
 }
 
-/** Deploys a workflow of messages, and returns the moves of its sender, its owner and the engine. */
+/** Deploys a workflow of messages, and returns functions that act as its sender, its owner and the engine. */
 export async function openQueue(coordinator: TestCoordinator, graph: Graph, terms: Partial<DeploymentTerms>, existing?: Hex) {
   const { installation, deps, clock } = coordinator
   const { engine, owner } = installation

@@ -1,54 +1,22 @@
-import pg from 'pg'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { agreeOn } from '../../protocol/agree/agree-on'
 import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { MAX_QUEUE_LENGTH } from '../../protocol/schedule/queue'
-import { chainOf } from '../deps'
-import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { tasksOf } from '../member/drive.fixture'
-import { openAccount } from '../relayer/open-account'
+import { basisOf } from '../runs/basis'
+import { withVersion } from '../runs/load'
 import { newRun } from '../runs/new-run'
-import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
-import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
+import { revertingWith } from '../testing/receivers.fixture'
+import { secondGeneration } from '../testing/second-generation.fixture'
 import { buildEvidence } from '../use-cases/evidence'
-import { openHome } from '../use-cases/recovery/installations.fixture'
-import { CHAIN, dedupe, feedWrite, LOGGING, openQueue, pay, rowGraph } from './queue.fixture'
+import { memberTask } from './member-task'
+import { prepare } from './prepare'
+import { dedupe, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
+import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
 
-const OPERATORS = testOperators('North', 'East', 'South', 'West')
-const MINUTE_MS = 60_000
-
-let coordinator: TestCoordinator
-beforeAll(async () => {
-  coordinator = await openCoordinator()
-  await openAccount(coordinator.deps, chainOf(coordinator.deps, CHAIN))
-  for (const operator of OPERATORS) coordinator.startNode(operator)
-})
+const { coordinator, query, pass, openItems, openOrders } = await openQueueSuite()
 afterAll(() => coordinator.close())
-
-async function pass(ms) {
-  await coordinator.pass(ms)
-  coordinator.installation.clock.shiftWallClock(ms)
-}
-
-async function query(text, values, { installation } = coordinator) {
-  const client = new pg.Client(installation.engine.settings.databaseUrl)
-  await client.connect()
-  return (await client.query(text, values).finally(() => client.end())).rows
-}
-
-const openItems = ({ id }, home = coordinator) =>
-  query(
-    'select run_number as run, kind, slot, can_retry from open_item where deployment_id = $1 and closed_ms is null order by 1, 3',
-    [id],
-    home,
-  )
-
-async function openOrders(operators, codes = [LOGGING], home = coordinator) {
-  const receivers = await Promise.all(codes.map((code) => placeReceiver(coordinator.installation, code)))
-  const targets = { out: receivers.map(({ address }) => ({ chain: CHAIN, contract: address })) }
-  const queue = await openQueue(home, rowGraph(dedupe, pay), { ...secondGeneration(operators), targets })
-  return { ...queue, receivers, paid: () => Promise.all(receivers.map(({ address }) => queue.paid(address))) }
-}
 
 /** Verifies a run’s evidence, and returns its format. */
 async function verifiedFormat(run) {
@@ -81,7 +49,7 @@ describe.for([
   })
 
   test('a call that expires stays open, holds up no other, and is signed again for its target alone', async () => {
-    const queue = await openOrders(operators, [LOGGING, revertingWith('paused')])
+    const queue = await openOrders(operators, { codes: [LOGGING, revertingWith('paused')] })
     const { run } = await queue.send(7)
     await queue.finish()
     await expect(queue.retry(run, 1)).rejects.toMatchObject({ code: 'retry_too_early' })
@@ -129,14 +97,14 @@ describe.for([
   })
 
   test('a total includes every message, in whichever order they were signed', async () => {
-    const queue = await openFeed({ id: 'sum', brick: 'counter', version: 1, config: { count: 'sum' } })
+    const queue = await openFeed(sum)
     for (const age of [3, 1, 4, 2, 5]) await queue.send(10, { key: `m${age}`, signedMs: coordinator.clock.nowMs() - age * 10_000 })
     await queue.finish()
     expect((await queue.rounds()).map(({ value }) => value)).toEqual([10, 20, 30, 40, 50])
   })
 
   test('Deviation compares a message with the write before it, which is not final yet', async () => {
-    const queue = await openFeed({ id: 'gate', brick: 'deviation', version: 2, config: { percent: '5' } })
+    const queue = await openFeed(deviation)
     await queue.send(100)
     await queue.finish()
     for (const [at, value] of [110, 111, 100].entries()) await queue.send(value, { key: `later ${at}` })
@@ -185,33 +153,6 @@ test('nodes of an earlier release get none of the new fields, and still pay ever
   expect(await queue.paid()).toEqual([[1, 2]])
 })
 
-test('events that a pause drops are an open item', async () => {
-  const queue = await openOrders([])
-  const input = { kind: 'event', block: { number: 12 } }
-  await query(`insert into sighting values ($1, 'event:a', 'a', '{12,0}', $2, 0)`, [queue.id, input])
-  await queue.act('pause')
-  await queue.act('resume')
-  expect(await queue.runs()).toMatchObject([{ reason: expect.stringContaining('A queued event of blocks 12 to 12') }])
-  expect(await openItems(queue)).toEqual([{ run: 1, kind: 'trigger', slot: -1, can_retry: false }])
-})
-
-test('a message that fails is an open item, which a later write supersedes only if the workflow writes nothing but one feed', async () => {
-  const bound = { id: 'bound', brick: 'bound', version: 1, config: { min: '0', max: '10' } }
-  const { address } = await placeReceiver(coordinator.installation, LOGGING)
-  const feed = await openQueue(coordinator, rowGraph(bound, feedWrite), secondGeneration())
-  const calls = await openQueue(coordinator, rowGraph(bound, pay), { targets: { out: [{ chain: CHAIN, contract: address }] } })
-  const item = { run: 1, kind: 'trigger', slot: -1, can_retry: false }
-  for (const [queue, left] of [
-    [feed, []],
-    [calls, [item]],
-  ]) {
-    await queue.send(11).then(queue.finish)
-    expect(await openItems(queue)).toEqual([item])
-    await queue.send(5).then(queue.finish)
-    expect(await openItems(queue)).toEqual(left)
-  }
-})
-
 test('a full queue refuses a new message and stores nothing, but still answers a duplicate', async () => {
   const queue = await openOrders([])
   const { run } = await queue.send(1)
@@ -236,23 +177,42 @@ test('a member refuses an old message whose feed would show it as new', async ()
   await expect(coordinator.members.observe(task)).resolves.toHaveProperty('signature')
 })
 
-test('after a restore, a repeated order is skipped as handled, and the state that came from the nodes is an open item', async () => {
-  const { owner } = coordinator.installation
-  const first = await openHome(coordinator, OPERATORS, owner)
-  const queue = await openOrders(OPERATORS, [LOGGING], first)
-  await queue.send(1).then(queue.finish)
-  const backup = await first.backUp()
-  await queue.send(2).then(queue.finish)
-  await first.close()
+test('an old message waits while the connected nodes form a quorum only with one of an earlier release', async () => {
+  const queue = await openOrders(OPERATORS)
+  await queue.send(1)
+  await pass(20 * MINUTE_MS)
+  const [old, offline] = OPERATORS.map(({ address }) => address)
+  await query('update operator set seen_ms = $1 where address <> $2', [coordinator.clock.nowMs(), offline])
+  await query('update operator set about = about || $1 where address = $2', [{ features: [] }, old])
+  await queue.step()
+  expect((await queue.runs())[0].reason).toContain('a quorum of upgraded nodes is connected')
+  await query('update operator set seen_ms = $1', [coordinator.clock.nowMs()])
+  await queue.finish()
+  expect(await queue.paid()).toEqual([[1]])
+})
 
-  const restored = await openHome(coordinator, OPERATORS, owner, backup)
-  const again = await openQueue(restored, rowGraph(dedupe, pay), {}, queue.id)
-  const { run } = await again.send(2)
-  await again.send(3)
-  const runs = await again.finish()
-  expect(runs.find(({ id }) => id === run)).toMatchObject({ status: 'skipped', reason: expect.stringContaining('have already handled') })
-  expect(await queue.paid()).toEqual([[1, 2, 3]])
-  const items = await openItems(again, restored)
-  expect(items.map((item) => runs[item.run - 1].reason)).toEqual([expect.stringContaining('state came from its nodes')])
-  await restored.close()
+test('a queue that cannot move does not count in the installation’s backlog', async () => {
+  const backlog = async () => (await query('select count_backlog(5000) as runs', []))[0].runs
+  const before = await backlog()
+  const queue = await openOrders([])
+  for (const value of [1, 2, 3]) await queue.send(value)
+  expect(await backlog()).toBe(before + 3)
+  await queue.act('pause').then(queue.step)
+  expect(await backlog()).toBe(before + 1)
+})
+
+test('the next day’s simulated workers do not sign a message again', async () => {
+  const { deps, members } = coordinator
+  const queue = await openQueue(coordinator, rowGraph(sum, feedWrite), secondGeneration())
+  const [run] = await queue.send(10).then(queue.finish)
+  await pass(25 * 60 * MINUTE_MS)
+  const loaded = await withVersion(deps, { ...run, status: 'due', prepared: null })
+  const again = await vi.waitUntil(() => pass(3_000).then(() => prepare(deps, loaded)), { timeout: 30_000, interval: 200 })
+  const task = await memberTask(deps, again)
+  const { members: workers, ...policy } = task.prepared.committee
+  const observed = await Promise.all(workers.map((worker) => members.observe({ ...task, worker })))
+  const observations = observed.map(({ body, signature }) => ({ body, signature }))
+  const window = { dueMs: run.dueMs, validityMs: loaded.terms.validityMs }
+  const { agreement } = agreeOn({ ...loaded, catalogue: deps.catalogue, run: run.id, observations, policy, basis: basisOf(task), window })
+  await expect(members.attest({ ...task, worker: workers[0] }, agreement)).rejects.toThrow('Another committee')
 })

@@ -1,3 +1,4 @@
+import { Fault } from '../../../bricks/kit'
 import type { RunChange } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
 import { feedOrderOf, latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
@@ -13,13 +14,22 @@ const MESSAGE_SLACK_MS = 3_000
 /** Stands for the time that a block takes to become final, on a chain whose settings do not give it. */
 const DEFAULT_FINALITY_MS = 1_800_000
 
-/** Fixes the times of a queued run as it starts. Returns undefined for any other run, and if its nodes are too old to use them. */
+/**
+ * Fixes the times of a queued run as it starts. Returns undefined for any other run, and if its nodes are too old to use them.
+ * @throws {Fault} `message_late`.
+ */
 export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun): Promise<QueuedStart | undefined> {
   const { run, terms, bundle } = loaded
   if (run.turn === null || !(await supportsQueues(deps, terms))) return undefined
   const startedMs = Math.max(deps.clock.nowMs(), run.dueMs)
   const place = await placeInTime(deps, loaded)
   if (!place) return { startedMs }
+  // The reports of a run have one time, so either all of its feeds ignore it or none does.
+  if (place.isLateForSome)
+    throw new Fault('message_late', 'A newer message has been written, so this one would set one feed back or be missing from another.', {
+      remedy:
+        'Have it sent as a new message if it is still needed. To accept late messages, write totals and averages in a workflow of their own.',
+    })
   const hasGate = bundle.content.plan.steps.some(({ guards }) => guards?.length)
   const pendingWrite = hasGate ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
   return { startedMs, ...(place.notAfterMs !== undefined && { notAfterMs: place.notAfterMs }), ...(pendingWrite && { pendingWrite }) }
@@ -49,7 +59,8 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   if (order === null || (!trigger.delivery && !trigger.watch)) return { sentMs, newestSentMs }
   const watched = isRetry(run) ? null : trigger.watch
   const slackMs = watched ? (deps.chains.get(watched.chain)?.settings.finality.timeoutMs ?? DEFAULT_FINALITY_MS) : MESSAGE_SLACK_MS
-  return { sentMs, newestSentMs, notAfterMs: Math.min(latestReportMs(ownMs, slackMs, neighbours), run.dueMs + trigger.freshMs) }
+  const notAfterMs = Math.min(latestReportMs(ownMs, slackMs, neighbours), run.dueMs + trigger.freshMs)
+  return { sentMs, newestSentMs, notAfterMs, isLateForSome: order === 'mixed' && ownMs < sentMs }
 }
 
 async function findPendingWrite(deps: RuntimeDeps, { run }: LoadedRun, newestSentMs: number | null): Promise<QueuedStart['pendingWrite']> {

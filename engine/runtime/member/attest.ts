@@ -8,6 +8,7 @@ import { epochMs } from '../../protocol/schedule/due'
 import { contradict, type OutcomeContext, outcomeStatement } from '../../simulator/offences/outcome-statement'
 import { crashAfter } from '../runs/crash-point'
 import { checkNewestTerms } from './check-acts'
+import { checkOneCommittee } from './check-queued-start'
 import { bindSighting } from './check-sighting'
 import type { MemberDeps } from './deps'
 import { evaluateProposal } from './evaluate-proposal'
@@ -49,6 +50,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
     return [...signed, equivocate(outcome, runContext, sign)].map((one) => ({ ...one, run: run.id, worker: worker.address }))
   }
   const standing = await signOnce(task, agreement, signed, deps)
+  if (!('node' in deps)) await checkOneCommittee(task, deps)
   if ('node' in deps) await keepRun(task, evaluated, deps).then(() => keepProposal(task, evaluated, deps))
   return standing
 }

@@ -5,10 +5,11 @@ import { isRetry } from '../../protocol/attest/retry'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
-import { OLDEST_DUE_MS, type Trigger } from '../../protocol/schedule/due'
+import { epochOf, OLDEST_DUE_MS, type Trigger } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
+import type { MemberDeps } from './deps'
 import { CHECK_CLOCKS, refuse } from './refuse'
 
 interface Workflow {
@@ -38,4 +39,14 @@ export function checkQueuedStart(task: MemberTask, { bundle, catalogue, terms, t
   const isForeign = act.action === 'deploy' && run.dueMs < act.expiryMs - MAX_ACT_LIFE_MS - MAX_SKEW_MS
   const isDated = generationOf(terms) === 2 && notAfterMs !== undefined && notAfterMs <= run.dueMs + trigger.freshMs
   return !isForeign && (isDated || feedOrderOf(bundle.content, catalogue) === null) ? OLDEST_DUE_MS : trigger.freshMs
+}
+
+/**
+ * Refuses a run that another day’s simulated workers have signed, because a queued run may start on any of seven days. Call it after the
+ * worker is bound to the run, so that of two committees that sign at once, at least one sees the other. @throws {Fault} `task_refused`.
+ */
+export async function checkOneCommittee({ run, prepared }: MemberTask, { journal, clock }: MemberDeps): Promise<void> {
+  if (epochOf(clock.nowMs() + MAX_SKEW_MS) === epochOf(run.dueMs)) return
+  const members = prepared.committee.members.map(({ address }) => address)
+  if (await journal.isSignedByOthers(run.id, members)) throw refuse('Another committee has already signed this run.')
 }

@@ -97,7 +97,10 @@ export async function endUndelivered(
   const isReserved = nowMs < untilMs && !usesOutbox(deps.catalogue, loaded) && (await reservesState(deps, loaded, outcome))
   const waiting = isReserved ? `Later runs wait until the call is delivered, or expires at ${new Date(untilMs).toISOString()}.` : ''
   const items = await itemsOfReports(deps, loaded, outcome, await loadSlotResults(deps, loaded.run.id, outcome.reports), why)
-  await endRun(deps, loaded.run, end, { ...why, reason: joinSentences([why.reason, waiting]) }, { ...items, ...change, wakeMs: nowMs })
+  // The outbox has stored the state already, unless an earlier release attested the run.
+  const states = usesOutbox(deps.catalogue, loaded) ? statesOf(outcome, loaded.run.prepared) : {}
+  const reason = joinSentences([why.reason, waiting])
+  await endRun(deps, loaded.run, end, { ...why, reason }, { ...items, ...states, ...change, wakeMs: nowMs })
 }
 
 const sentRuns = createLruCachePerDeps<PreparedRun>(1_000)

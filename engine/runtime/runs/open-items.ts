@@ -3,6 +3,7 @@
 import type { NewOpenItem, RunChange, RunRecord } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
 import type { RunEnd } from '../../protocol/record/statuses'
@@ -12,7 +13,7 @@ import { deliveryOf } from './delivered'
 import { loadVersion, type PreparedRun } from './load'
 import { usesOutbox } from './outbox'
 import { failureOf, type SlotResult } from './slot-results'
-import { isStateful, preventsRepeats, reservesState, tracksWritesOnly } from './state'
+import { carriesLatestValue, preventsRepeats, reservesState, tracksWritesOnly } from './state'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
 type Items = Pick<RunChange, 'openItems' | 'supersedes'>
@@ -26,10 +27,16 @@ interface Why {
 const NOT_RETRYABLE = new Set(['call_not_repeated', 'proxy_call_failed', 'upload_failed'])
 const RETRY_REMEDY = 'Once the report has expired, you can have the call signed again.'
 const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'
+const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
 
 const feedKey = (node: string): string => `feed/${node}`
 /** An upgrade queues the event of a run in progress again, under the same key with the new version’s suffix. */
 const eventKey = ({ triggerKey }: RunRecord): string => `event/${triggerKey.replace(/:v\d+$/, '')}`
+
+function describeRetried({ input }: RunRecord): string {
+  const { receiver, run } = retryInputSchema.parse(input).report
+  return `The call to ${receiver} of run ${run} was not signed again, and must be made another way.`
+}
 
 /** Returns the items of a run that ends without an undelivered report. A scheduled or manual run has none, because the next one replaces it. */
 export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: Why): Promise<Items> {
@@ -40,13 +47,14 @@ export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: W
   const { bundle } = await loadVersion(deps, run.deploymentId, run.version)
   const { settlements, plan } = bundle.content
   const watch = triggerOf(bundle.content, deps.catalogue)?.watch
-  // A block says no more than a due time does.
+  // The next block replaces this one, as the next scheduled run does.
   if (watch?.kind === 'block' && run.act === null) return { openItems: [] }
   const [write, ...others] = settlements
   const onlyWritesFeed =
     write?.feed && others.length === 0 && tracksWritesOnly(deps.catalogue, bundle) && !plan.steps.some(({ kind }) => kind === 'effect')
   const key = run.act ? undefined : onlyWritesFeed ? feedKey(write.node) : watch ? eventKey(run) : undefined
-  return { openItems: [{ ...triggerItem(why), ...(key && { key }) }], ...requeued }
+  const reason = isRetry(run) ? `${describeRetried(run)} ${why.reason}` : why.reason
+  return { openItems: [{ ...triggerItem({ ...why, reason }), ...(key && { key }) }], ...requeued }
 }
 
 /**
@@ -66,22 +74,22 @@ export async function itemsOfReports(
   const relevant = slots.filter(({ report }) => isQueued || !isFeed(report))
   const undelivered = relevant.filter(({ state }) => state !== 'delivered')
   const isAnyDelivered = slots.some(({ state }) => state === 'delivered')
-  const callKey = relevant.some(({ report }) => !isFeed(report)) ? callKeyOf(deps, loaded, outcome) : undefined
   // Without the stored state, the workflow does not know of the call, and makes it again while it is due.
   const isRepeated =
     undelivered.length > 0 && !usesOutbox(deps.catalogue, loaded) && !isAnyDelivered && (await reservesState(deps, loaded, outcome))
   const isGuarded = preventsRepeats(deps.catalogue, bundle)
-  const keyOf = (report: SlotReport) => (isFeed(report) ? feedKey(report.node) : callKey?.(report))
+  const keyOf = (report: SlotReport) => (isFeed(report) ? feedKey(report.node) : callKeyOf(deps, loaded, outcome, report))
 
   const items = undelivered.flatMap((slot): NewOpenItem[] => {
     const { report } = slot
     if (isGuarded && isRepeated && !isQueued && !isFeed(report)) return []
     const failure = failureOf(slot)
     const { code = '', remedy = '' } = failure ?? why
-    const isWorkflows = !isFeed(report) && (isRepeated || isGuarded)
-    const canRetry = !isFeed(report) && !isWorkflows && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
-    const key = isFeed(report) || isRepeated || tracksWritesOnly(deps.catalogue, bundle) ? keyOf(report) : undefined
-    const advice = [canRetry && !failure ? '' : remedy, isWorkflows ? REPEATED_REMEDY : canRetry ? RETRY_REMEDY : '']
+    const isLeftToLaterRuns = !isFeed(report) && (isRepeated || isGuarded)
+    const canRetry = !isFeed(report) && !isLeftToLaterRuns && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
+    const key = isFeed(report) || isRepeated || carriesLatestValue(deps.catalogue, bundle, report.slot) ? keyOf(report) : undefined
+    const laterRemedy = isQueued && !isGuarded ? UNRECORDED_REMEDY : REPEATED_REMEDY
+    const advice = [canRetry && !failure ? '' : remedy, isLeftToLaterRuns ? laterRemedy : canRetry ? RETRY_REMEDY : '']
     const target = { slot: report.slot, chain: report.chain, receiver: report.receiver, validUntilMs: Number(report.report.validUntil) }
     const texts = { reason: failure?.message ?? why.reason, remedy: advice.filter(Boolean).join(' ') }
     return [{ kind: isFeed(report) ? 'feed' : 'call', ...target, ...texts, canRetry, ...(key && { key }) }]
@@ -97,12 +105,13 @@ export async function itemsOfReports(
 }
 
 /**
- * Returns how to name the work of a run’s calls, if a later run can do the same work. Behind Deviation, any later call carries a newer value.
- * With other state, a later run does the same work if it leaves the same state. A call without state is never superseded.
+ * Names the work of a call, if a later run can do the same work. Behind Deviation, any later call carries a newer value. With other state, a
+ * later run does the same work if it leaves the same state and, for a message or event, makes the same call. No other call is superseded.
  */
-function callKeyOf({ catalogue }: Deps, loaded: PreparedRun, { state }: Outcome) {
-  const { bundle } = loaded
-  if (usesOutbox(catalogue, loaded) || !isStateful(catalogue, bundle)) return undefined
-  const work = tracksWritesOnly(catalogue, bundle) ? '' : hashOf('phat.work/1', state)
-  return ({ node, chain, receiver }: SlotReport) => `call/${node}/${chain}/${receiver}/${work}`
+function callKeyOf({ catalogue }: Deps, loaded: PreparedRun, { state }: Outcome, { node, slot, chain, receiver, payload }: SlotReport) {
+  const { run, bundle } = loaded
+  const target = `call/${node}/${chain}/${receiver}`
+  if (carriesLatestValue(catalogue, bundle, slot)) return target
+  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, bundle)) return undefined
+  return `${target}/${hashOf('phat.work/1', [state, run.turn === null ? null : payload])}`
 }

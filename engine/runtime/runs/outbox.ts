@@ -16,16 +16,16 @@ interface Workflow {
 
 /**
  * Whether a workflow’s runs must see the result of the previous call. That is so for Perform once, and for any workflow with state that
- * reads a chain which it calls: it could otherwise top up a balance twice.
+ * reads the newest state of a chain which it calls: it could otherwise top up a balance twice. Waiting would not change a read at the
+ * trigger’s time.
  */
 export function waitsForCalls(catalogue: Catalogue, { bundle: { content }, terms }: Workflow): boolean {
   const steps = content.plan.steps.map((step) => ({ ...step, definition: findBrick(catalogue, step.brick, step.version) }))
   if (steps.some(({ definition }) => definition?.preventsRepeats)) return true
   if (!steps.some(({ definition }) => definition?.stateful)) return false
   const called = content.settlements.flatMap(({ node, feed }) => (feed ? [] : (terms.targets[node] ?? []).map(({ chain }) => chain)))
-  return steps.some(
-    ({ part, config, definition }) => part === 'head' && definition?.permissions?.(config).chainsRead?.some((id) => called.includes(id)),
-  )
+  const reads = steps.filter(({ part, config, definition }) => part === 'head' && !definition?.readsAtTrigger?.(config))
+  return reads.some(({ config, definition }) => definition?.permissions?.(config).chainsRead?.some((id) => called.includes(id)))
 }
 
 /** Whether a run stores its state as soon as its reports are signed. */

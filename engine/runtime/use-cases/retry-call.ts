@@ -12,6 +12,7 @@ import { isLost } from '../runs/lost-call'
 import { newRun } from '../runs/new-run'
 import { supportsQueues } from '../runs/node-presence'
 import { outcomeOf } from '../runs/outcome'
+import { findRetryConflict } from '../runs/retry-conflict'
 import { preventsRepeats } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
@@ -32,6 +33,8 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   const old = await loadOpenCall(deps, act)
   const input = await retryInputOf(deps, old, act.slot)
   await checkVersion(deps, await loadVersion(deps, id, version), old, input)
+  const conflict = await findRetryConflict(deps, version, input)
+  if (conflict) throw refused(conflict.reason, 'Look at the deployment’s later runs, and try again if the item stays open.')
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw unknownChainFault(input.chain)
   if (!(await isLost(reader, input))) throw refused('The call has been delivered.', 'Check its receiver, and dismiss the item.')

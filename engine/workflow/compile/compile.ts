@@ -14,6 +14,7 @@ import { checkHeartbeats } from './checks/check-heartbeats'
 import { checkHosts } from './checks/check-hosts'
 import { checkLooksBack } from './checks/check-looks-back'
 import { checkPartialTotals } from './checks/check-partial-totals'
+import { checkReadBeforeCall } from './checks/check-read-before-call'
 import { checkRowTimes } from './checks/check-row-times'
 import { checkScale } from './checks/check-scale'
 import { checkTargets } from './checks/check-targets'
@@ -143,6 +144,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     ...checkWakesItself(validNodes, original.meta.targets),
     ...checkTargets(validNodes, original.meta.targets),
     ...checkUpkeepTarget(resolved, original.meta.targets),
+    ...checkReadBeforeCall(validNodes, original.meta.targets),
     ...checkUnused(resolved),
   )
 

@@ -96,6 +96,18 @@ BEGIN
   RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "turn" = 'waiting' OFFSET max_length - 1);
 END $$;
 
+-- A queue whose first run is postponed or waits for a chain is no work for the engines, so it does not count against other deployments.
+CREATE OR REPLACE FUNCTION count_backlog(up_to BIGINT, deployment TEXT DEFAULT NULL) RETURNS INT LANGUAGE plpgsql
+  SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+BEGIN
+  IF deployment IS NULL THEN
+    RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "status" = 'due' AND ("turn" IS DISTINCT FROM 'waiting' OR "deployment_id" NOT IN (
+        SELECT "deployment_id" FROM "run" WHERE "turn" = 'active' AND ("wake_ms" IS NULL OR "reason" <> '')))
+      ORDER BY "created_ms" LIMIT up_to) AS waiting);
+  END IF;
+  RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "deployment_id" = deployment AND "status" = 'due' LIMIT up_to) AS waiting);
+END $$;
+
 CREATE OR REPLACE FUNCTION advance_run(change jsonb)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -336,7 +348,7 @@ BEGIN
     ELSIF owner_runs >= (limits->>'perOwner')::bigint THEN
       RETURN 'owner_limit';
     END IF;
-    IF new_run->>'queue' = 'ordered' AND is_queue_full(target, (limits->>'maxQueue')::int) THEN
+    IF new_run ? 'queue' AND is_queue_full(target, (limits->>'maxQueue')::int) THEN
       RETURN 'queue_limit';
     END IF;
     -- While the backlog is full, each deployment may still have 1% of the limit waiting, so that a flood does not lock out the others.

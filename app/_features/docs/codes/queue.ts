@@ -21,6 +21,13 @@ export const queueCodes: CodeGroup = {
       cause: 'A message or a chain event could not start for 7 days, after which workers no longer accept it. It is an open item.',
       remedy: 'Fix what the run was waiting for, and have the sender send it as a new message.',
     },
+    message_late: {
+      title: 'The message arrived after a newer one',
+      cause:
+        'One feed shows the newest message, and another accumulates all of them. A late message cannot be written to only one of the two.',
+      remedy:
+        'Have it sent as a new message, or dismiss its open item. To accept late messages, write the two feeds in separate workflows.',
+    },
     open_items: {
       title: 'Accepted work was not carried out',
       cause: 'The run of a message or an event did not succeed, or a signed write was not delivered. Later runs do not make up for it.',

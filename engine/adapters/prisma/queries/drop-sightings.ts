@@ -6,7 +6,7 @@ import { createRunIn } from '../stores/run-store'
 
 const droppedSchema = z.array(z.object({ count: z.int(), first: z.string(), last: z.string(), version: z.int() }))
 
-/** Empties a deployment’s queue of sightings, and leaves an open item that names their blocks. A dropped new block is no lost work. */
+/** Empties a deployment’s queue of sightings, and leaves an open item that names their blocks. New blocks open none, because the next one replaces them. */
 export async function dropSightings(tx: Transaction, id: string, cause: string, atMs: number): Promise<void> {
   const [dropped] = droppedSchema.parse(
     await tx.$queryRaw`with gone as (delete from sighting where deployment_id = ${id} and input is not null

@@ -3,6 +3,7 @@ import type { Diagnostic } from '../../graph/diagnostic'
 import type { Graph } from '../../graph/graph'
 import { ownEntryOf } from '../../graph/of-node'
 import type { ResolvedNode } from '../resolve'
+import { nodesBefore } from './nodes-before'
 
 const CHECK_UPKEEP = /\bcheckUpkeep\s*\(/
 const PERFORM_UPKEEP = /\bperformUpkeep\s*\(/
@@ -13,22 +14,12 @@ const isCheck = ({ brick, config }: ResolvedNode): boolean =>
 const isPerform = ({ brick, config }: ResolvedNode): boolean =>
   brick.id === 'contract-write' && config?.mode === 'function' && PERFORM_UPKEEP.test(String(config.signature))
 
-/** Returns the `checkUpkeep` reads that a brick’s inputs depend on. */
-function checksBefore(write: ResolvedNode, nodes: readonly ResolvedNode[]): ResolvedNode[] {
-  const before = new Set([write])
-  for (const { from } of before) {
-    const ids = Object.values(from).map(({ node }) => node)
-    for (const one of nodes) if (ids.includes(one.node.id)) before.add(one)
-  }
-  return [...before].filter(isCheck)
-}
-
 const formatContract = (chain: unknown, contract: unknown): string => `${String(contract).toLowerCase()} on ${chainName(String(chain))}`
 
 /** Warns if `performUpkeep` goes to a contract whose `checkUpkeep` does not decide it. Code: `upkeep_target_differs`. */
 export function checkUpkeepTarget(nodes: readonly ResolvedNode[], targets: Graph['meta']['targets']): Diagnostic[] {
   return nodes.filter(isPerform).flatMap((write) => {
-    const checks = checksBefore(write, nodes)
+    const checks = nodesBefore(write, nodes).filter(isCheck)
     if (checks.length === 0) return []
     const checked = checks.map(({ config }) => formatContract(config?.chain, config?.contract))
     return (ownEntryOf(targets, write.node.id) ?? [])

@@ -1,0 +1,131 @@
+import { afterAll, expect, test } from 'vitest'
+import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
+import { secondGeneration } from '../testing/second-generation.fixture'
+import { openHome } from '../use-cases/recovery/installations.fixture'
+import { CHAIN, dedupe, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
+import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
+
+const { coordinator, query, pass, openItems, openOrders } = await openQueueSuite()
+afterAll(() => coordinator.close())
+
+const triggerItem = (run) => ({ run, kind: 'trigger', slot: -1, can_retry: false })
+
+/** Adds bricks to a graph, and wires that are written as `node.port > node.port`. */
+function extend(graph, nodes, wires) {
+  const end = (text) => ({ node: text.split('.')[0], port: text.split('.')[1] })
+  const added = wires.map((wire) => wire.split(' > ').map(end)).map(([from, to]) => ({ from, to }))
+  return {
+    ...graph,
+    nodes: [...graph.nodes, ...nodes.map((node) => ({ ...node, position: { x: 0, y: 0 } }))],
+    wires: [...graph.wires, ...added],
+  }
+}
+
+/** Sends 7, whose call reverts until it has expired, and lets the receiver accept later calls. */
+async function afterExpiredCall(graph) {
+  const queue = await openOrders([], { codes: [revertingWith('paused')], graph })
+  const [{ id: run }] = await queue.send(7).then(queue.finish)
+  for (const _ of ['expired', 'safe', 'final']) await pass(5 * MINUTE_MS)
+  await queue.receivers[0].setCode(LOGGING)
+  return { ...queue, run }
+}
+
+test('behind Deviation, a later call supersedes an undelivered one, which can then no longer be signed again', async () => {
+  const queue = await afterExpiredCall(rowGraph(deviation, pay))
+  await queue.send(20)
+  await queue.retry(queue.run, 0)
+  expect((await queue.finish()).at(-1).reason).toContain('A later run has signed this call')
+  expect(await queue.paid()).toEqual([[20]])
+  expect(await openItems(queue)).toEqual([])
+})
+
+test('another order supersedes no unpaid one, even if it leaves the same state', async () => {
+  // A read of the newest block makes the workflow store its state only after a delivery.
+  const read = { id: 'read', brick: 'evm-read', version: 3, config: { chain: CHAIN, mode: 'block', block: 'latest' } }
+  const others = [read, { id: 'agree', brick: 'identical', version: 1, config: {} }, { ...sum, config: {} }]
+  const queue = await afterExpiredCall(extend(rowGraph(pay), others, ['in.run > read.run', 'read.block > agree.value', 'in.run > sum.run']))
+  await queue.send(8).then(queue.finish)
+  expect(await queue.paid()).toEqual([[8]])
+  expect(await openItems(queue)).toEqual([{ run: 1, kind: 'call', slot: 0, can_retry: false }])
+})
+
+test('a late message is an open item if one feed must ignore it and another must count it', async () => {
+  const graph = extend(rowGraph(feedWrite), [sum, { ...feedWrite, id: 'total' }], ['in.value > sum.value', 'sum.value > total.value'])
+  const queue = await openQueue(coordinator, graph, secondGeneration())
+  await queue.send(110)
+  await queue.send(101, { signedMs: coordinator.clock.nowMs() - MINUTE_MS })
+  await queue.finish()
+  expect(await queue.rounds()).toMatchObject([{ value: 110 }])
+  expect(await openItems(queue)).toEqual([triggerItem(2)])
+})
+
+test('messages that wait when their deployment is closed are open items', async () => {
+  const queue = await openOrders([])
+  for (const value of [1, 2]) await queue.send(value)
+  await queue.act('close').then(queue.drain)
+  expect(await openItems(queue)).toEqual([1, 2].map(triggerItem))
+})
+
+test('events that a pause drops are an open item', async () => {
+  const queue = await openOrders([])
+  const input = { kind: 'event', block: { number: 12 } }
+  await query(`insert into sighting values ($1, 'event:a', 'a', '{12,0}', $2, 0)`, [queue.id, input])
+  await queue.act('pause')
+  await queue.act('resume')
+  expect(await queue.runs()).toMatchObject([{ reason: expect.stringContaining('A queued event of blocks 12 to 12') }])
+  expect(await openItems(queue)).toEqual([triggerItem(1)])
+})
+
+test('a message that fails is an open item, which a later write supersedes only if the workflow writes nothing but one feed', async () => {
+  const bound = { id: 'bound', brick: 'bound', version: 1, config: { min: '0', max: '10' } }
+  const { address } = await placeReceiver(coordinator.installation, LOGGING)
+  const feed = await openQueue(coordinator, rowGraph(bound, feedWrite), secondGeneration())
+  const calls = await openQueue(coordinator, rowGraph(bound, pay), { targets: { out: [{ chain: CHAIN, contract: address }] } })
+  const item = triggerItem(1)
+  for (const [queue, left] of [
+    [feed, []],
+    [calls, [item]],
+  ]) {
+    await queue.send(11).then(queue.finish)
+    expect(await openItems(queue)).toEqual([item])
+    await queue.send(5).then(queue.finish)
+    expect(await openItems(queue)).toEqual(left)
+  }
+})
+
+test('after a restore, a repeated order is skipped as handled, and the state that came from the nodes is an open item', async () => {
+  const { owner } = coordinator.installation
+  const first = await openHome(coordinator, OPERATORS, owner)
+  const queue = await openOrders(OPERATORS, { home: first })
+  await queue.send(1).then(queue.finish)
+  const backup = await first.backUp()
+  await queue.send(2).then(queue.finish)
+  await first.close()
+
+  const restored = await openHome(coordinator, OPERATORS, owner, backup)
+  const again = await openQueue(restored, rowGraph(dedupe, pay), {}, queue.id)
+  const { run } = await again.send(2)
+  await again.send(3)
+  const runs = await again.finish()
+  expect(runs.find(({ id }) => id === run)).toMatchObject({ status: 'skipped', reason: expect.stringContaining('have already handled') })
+  expect(await queue.paid()).toEqual([[1, 2, 3]])
+  const items = await openItems(again, restored)
+  expect(items.map((item) => runs[item.run - 1].reason)).toEqual([expect.stringContaining('state came from its nodes')])
+  await restored.close()
+})
+
+test('an order that was queued in a backup and paid since is skipped as handled, also if its observations have expired', async () => {
+  const { owner } = coordinator.installation
+  const first = await openHome(coordinator, OPERATORS, owner)
+  const queue = await openOrders(OPERATORS, { home: first, graph: rowGraph(pay) })
+  await queue.send(1)
+  const backup = await first.backUp()
+  await queue.finish().then(first.close)
+  await pass(30 * MINUTE_MS)
+
+  const restored = await openHome(coordinator, OPERATORS, owner, backup)
+  const again = await openQueue(restored, rowGraph(pay), {}, queue.id)
+  expect(await again.finish()).toMatchObject([{ status: 'skipped', reason: expect.stringContaining('have already handled') }])
+  expect([await queue.paid(), await openItems(again, restored)]).toEqual([[[1]], []])
+  await restored.close()
+})

@@ -1,0 +1,35 @@
+import { familyOf } from '../../../bricks/kit/chains/chain-id'
+import type { RetryInput } from '../../protocol/attest/retry'
+import type { RuntimeDeps } from '../deps'
+import { loadVersion } from './load'
+import { carriesLatestValue, isStateful, tracksWritesOnly } from './state'
+
+/** Why a call must not be signed again. A superseded call leaves no open item. */
+interface RetryConflict {
+  reason: string
+  isSuperseded: boolean
+}
+
+/** Returns why the runs since an expired call forbid signing it again, or undefined if they do not. `version` is the newest version. */
+export async function findRetryConflict(
+  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
+  version: number,
+  { chain, report }: Pick<RetryInput, 'chain' | 'report'>,
+): Promise<RetryConflict | undefined> {
+  const { store, catalogue } = deps
+  const old = await store.run(report.run)
+  if (!old) return undefined
+  const versionOf = (n: number) => loadVersion(deps, old.deploymentId, n)
+  if (
+    carriesLatestValue(catalogue, (await versionOf(old.version)).bundle, report.slot) &&
+    (await store.hasNewerAttestation(old, report.slot))
+  )
+    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: true }
+  const { bundle } = await versionOf(version)
+  if (familyOf(chain) !== 'substrate' || !isStateful(catalogue, bundle) || tracksWritesOnly(catalogue, bundle)) return undefined
+  // A Substrate chain records only its last run. After a retry, members would take the undelivered run for delivered, and refuse every run.
+  const { run: writer } = await store.state(old.deploymentId)
+  const undelivered = await store.lastUndeliveredRun(old.deploymentId, writer)
+  if (!undelivered || undelivered === writer) return undefined
+  return { reason: 'The workflow must first complete a run, because its last call was not delivered.', isSuperseded: false }
+}
