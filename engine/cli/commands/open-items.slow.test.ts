@@ -43,7 +43,7 @@ beforeEach(async () => {
   writeFileSync(file, JSON.stringify({ ...feed, nodes, meta: { ...feed.meta, targets } }))
   const deployed = await phat('deploy', file, '--committee', '4', '--confidence', '5', '--json')
   expect(deployed).toMatchObject({ code: 0 })
-  id = deployed.id
+  id = deployed.deployment.id
 })
 
 async function phat(...args: string[]) {
@@ -63,7 +63,7 @@ test('the command line lists open items, cannot sign a valid report again, and d
   await failRun()
   const { text } = await phat('deployments', 'items', id)
   expect(text).toMatch(/^The queue is empty\.\n\n1\/1: call to 0x.*\n.*“paused”.*\n\n1\/0: call to 0x.*“locked”/s)
-  expect(await phat('deployments', 'retry', id, '--item', '1/0')).toMatchObject({ code: 1, text: expect.stringContaining('still deliver') })
+  expect(await phat('deployments', 'retry', id, '--item', '1/0')).toMatchObject({ code: 3, text: expect.stringContaining('still deliver') })
   expect((await phat('deployments', 'dismiss', id, '--item', '1/1')).text).toMatch(/does not revoke.*\nDismissed 1 open item\./)
   expect((await phat('deployments', 'dismiss', id, '--item', '1/1')).text).toContain('no open item 1/1')
 

@@ -16,6 +16,11 @@ export const queueCodes: CodeGroup = {
       cause: 'A message or a chain event has waited for its run for more than ten minutes. It is still queued.',
       remedy: 'Open the oldest unfinished run to see what it is waiting for, such as a chain, funds or operators.',
     },
+    queue_timeout: {
+      title: 'The run waited too long in the queue',
+      cause: 'A message or an event could not start for 7 days, and workers no longer accept it. It is now an open item.',
+      remedy: 'Fix the cause that the run names, and have it sent again as a new message.',
+    },
     open_items: {
       title: 'Accepted work was not carried out',
       cause: 'The run of a message or an event did not succeed, or a signed write was not delivered. Later runs do not make up for it.',
