@@ -17,9 +17,9 @@ export const queueCodes: CodeGroup = {
       remedy: 'Open the oldest unfinished run to see what it is waiting for, such as a chain, funds or operators.',
     },
     queue_timeout: {
-      title: 'The run waited too long in the queue',
-      cause: 'A message or an event could not start for 7 days, and workers no longer accept it. It is now an open item.',
-      remedy: 'Fix the cause that the run names, and have it sent again as a new message.',
+      title: 'The run has waited too long',
+      cause: 'A message or a chain event could not start for 7 days, after which workers no longer accept it. It is an open item.',
+      remedy: 'Fix what the run was waiting for, and have the sender send it as a new message.',
     },
     open_items: {
       title: 'Accepted work was not carried out',
