@@ -145,11 +145,17 @@ test('orders whose calls expire stay open, until their owner has one signed agai
     await expect(await page.request.post(`/api/v1${new URL(page.url()).pathname}/hook`, { headers: { ...headers }, data: body })).toBeOK()
   }
   const items = main.getByRole('list', { name: 'Open items' }).getByRole('listitem')
-  // The engine tries each call until its report expires.
-  await expect(items).toHaveText([/Run 2.*vault is locked/, /Run 1.*vault is locked/], { timeout: 240_000 })
+  await expect(items).toHaveText([/Run 2.*vault is locked/, /Run 1.*vault is locked/])
+  // The engine retries each call until its report expires, so the vault stays locked until then.
+  await expect(items.first().getByRole('button', { name: 'Sign again' })).toBeEnabled({ timeout: 240_000 })
 
   await vault.setLocked(false)
-  await items.last().getByRole('button', { name: 'Sign again' }).click()
+  // The action is refused until a block after the expiry is final.
+  await expect(async () => {
+    const replied = page.waitForResponse((response) => response.url().endsWith('/runs') && response.request().method() === 'POST')
+    await items.filter({ hasText: 'Run 1' }).getByRole('button', { name: 'Sign again' }).click()
+    expect((await replied).status()).toBe(202)
+  }).toPass()
   await expect(main.getByRole('row', { name: /Settled.*Signs the call of run 1 again/ })).toBeVisible()
   await expect(main.getByText('Failing', { exact: true })).toBeVisible()
   await expect(items).toHaveCount(1)

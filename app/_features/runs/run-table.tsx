@@ -95,11 +95,14 @@ const DeploymentLink = ({ run }: Row) => (
 
 const State = ({ run }: Row) => <Badge tone={labelOfSummary(run).tone}>{labelOfSummary(run).text}</Badge>
 
-const Reason = ({ run: { reason, sighting, retryOf, queued } }: Row) => (
+const Reason = ({ run: { status, reason, sighting, retryOf, queued } }: Row) => (
   <div className="wrap-anywhere">
     {sighting && <span className="block">{sighting.words}</span>}
     {retryOf && <span className="block">{runTexts.retryOf(retryOf.number)}</span>}
-    <span className="block text-ink-2">{queued && reason === '' ? runTexts.queued : capitaliseReason(reason)}</span>
+    {/* The reason of a settled retry only repeats the line above. */}
+    {!(retryOf && status === 'settled') && (
+      <span className="block text-ink-2">{queued && reason === '' ? runTexts.queued : capitaliseReason(reason)}</span>
+    )}
   </div>
 )
 

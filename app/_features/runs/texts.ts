@@ -103,7 +103,7 @@ export const runTexts = {
     noValue: 'No value',
     unasked: 'No worker ran',
     heard: (heard: number, n: number) => `${heard} of ${n} workers responded.`,
-    drawing: 'The committee is being drawn.',
+    drawing: 'The committee is drawn when the run starts.',
     squares: (agree: number, q: number) => `${agree} agree, ${q} needed`,
     open: (heard: number, q: number) => `${heard} responded, ${q} must agree`,
     spare: (f: number) => `${f} may fail`,

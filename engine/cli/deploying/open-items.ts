@@ -96,7 +96,7 @@ async function dismissOpenItems(client: Client, id: string, choice: ItemChoice, 
   const validUntilMs = items.reduce((max, item) => Math.max(max, item.validUntilMs ?? 0), 0)
   if (validUntilMs > Date.now())
     console.error(
-      `Warning: dismissing does not revoke a signed report. The engine no longer sends it, but anyone can until ${formatTime(validUntilMs)}.`,
+      `Warning: dismissing does not revoke a signed report. The engine stops retrying it, but anyone can deliver it until ${formatTime(validUntilMs)}.`,
     )
   console.log(json ? JSON.stringify({ ok: true, id, dismissed }) : `Dismissed ${dismissed} open ${dismissed === 1 ? 'item' : 'items'}.`)
 }

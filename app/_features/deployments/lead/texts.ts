@@ -16,6 +16,7 @@ export const leadTexts = {
   next: {
     opening: 'Nothing is written until the deployment’s account is open.',
     active: (number: string) => `Run ${number} is in progress.`,
+    queued: (number: string) => `Run ${number} is in the queue.`,
     skipped: (number: string, reason: string) => `Run ${number} was skipped. ${reason}`,
     webhook: 'A run starts when a message arrives at the webhook.',
     setUp: 'Set up the webhook',

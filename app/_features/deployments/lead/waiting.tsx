@@ -28,7 +28,7 @@ export function Waiting({ deployment, kind }: { deployment: Deployment; kind: Re
 function NextStep({ deployment }: { deployment: Deployment }) {
   const { lastRun, hook, wokenBy, nextDueMs, substrateAccounts } = deployment
   if (substrateAccounts.some(({ status }) => status === 'opening')) return texts.next.opening
-  if (lastRun?.endedMs === null) return texts.next.active(formatCount(lastRun.number))
+  if (lastRun?.endedMs === null) return texts.next[lastRun.queued ? 'queued' : 'active'](formatCount(lastRun.number))
   if (hook)
     return (
       <>

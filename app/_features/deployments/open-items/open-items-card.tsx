@@ -46,8 +46,14 @@ export function OpenItemsCard({ deployment, chains }: Props) {
       <QueryView query={query} className="m-4" failed={texts.failed} loading={<SkeletonRows rows={2} />}>
         {({ items }) => (
           <ul aria-label={texts.title}>
-            {items.map((item) => (
-              <Item key={`${item.runId}/${item.slot}`} item={item} deployment={deployment} chains={chains} />
+            {items.map((item, index) => (
+              <Item
+                key={`${item.runId}/${item.slot}`}
+                item={item}
+                isRemedyShown={item.remedy !== items[index - 1]?.remedy}
+                deployment={deployment}
+                chains={chains}
+              />
             ))}
           </ul>
         )}
@@ -66,7 +72,8 @@ export function OpenItemsCard({ deployment, chains }: Props) {
   )
 }
 
-function Item({ item, deployment, chains }: Props & { item: OpenItem }) {
+/** Items often have one cause, so a remedy is not repeated below the same one. */
+function Item({ item, isRemedyShown, deployment, chains }: Props & { item: OpenItem; isRemedyShown: boolean }) {
   const { runId, runNumber, kind, target, reason, remedy, openedMs, canRetry } = item
   return (
     <li className="flex gap-x-6 gap-y-2 border-line border-t px-4 py-3 text-xs max-sm:flex-col">
@@ -82,7 +89,7 @@ function Item({ item, deployment, chains }: Props & { item: OpenItem }) {
           )}
         </div>
         <p className="wrap-anywhere">{capitaliseReason(reason)}</p>
-        {remedy !== '' && <p className="wrap-anywhere text-ink-2">{remedy}</p>}
+        {isRemedyShown && remedy !== '' && <p className="wrap-anywhere text-ink-2">{remedy}</p>}
       </div>
       {deployment.role !== 'viewer' && (
         <div className="flex shrink-0 flex-wrap items-start gap-2">

@@ -1,6 +1,6 @@
 import { formatCount } from '@/app/_ui/format'
 
-const NOT_REVOKED = 'The engine does not send a dismissed write again, but its report is not revoked'
+const NOT_REVOKED = 'The engine stops retrying a dismissed write, but does not revoke its report'
 
 /** The texts of a deployment’s open items. */
 export const openItemTexts = {

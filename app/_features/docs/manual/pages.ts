@@ -36,7 +36,7 @@ export const manualPages = [
     group: 'guides',
     title: 'Deployment health',
     icon: 'activity',
-    text: 'Pause workflows; uptime, alerts and status pages.',
+    text: 'Open items, alerts, pausing and status pages.',
   },
 
   { id: 'chains', group: 'operate', title: 'Chains', icon: 'link', text: 'Supported chains, RPC nodes, fees and the relayer.' },
