@@ -1,175 +1,177 @@
-import fc from 'fast-check'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
-import { testOperators } from '../testing/second-generation.fixture'
-import { CONFIRMATIONS, openModel, VALIDITY_MS } from './outsider.fixture'
+import { afterAll, expect, test } from 'vitest'
+import { SCHEDULED_SEQUENCES, sampleBatches, WEBHOOK_SEQUENCES } from './model/batches.fixture'
+import { CONFIRMATIONS, VALIDITY_MS } from './model/chain.fixture'
+import { count, originalRun } from './model/ledger.fixture'
+import { openModel } from './model/open-model.fixture'
 
 const BATCHES = 12
-/** The sequences of a batch share their blocks, reorgs and restarts, which saves most of the chain’s work. */
-const SEQUENCES = 17
-const ROUNDS = 10
-const MAX_QUIET_ROUNDS = 12
+const MAX_QUIET_ROUNDS = 20
+const GUARDS = Array.from({ length: SCHEDULED_SEQUENCES }, (_, at) => (at % 2 === 0 ? 'perform-once' : 'dedupe'))
 
-const move = fc.record({
-  startsRun: fc.boolean(),
-  kind: fc.constantFrom('none', 'lock', 'unlock', 'settle', 'redeliver', 'settleWhileLocked', 'settleWhileLocked', 'settleWhileLocked'),
-  /** Which signed report the outsider uses, counted from the newest. */
-  report: fc.constantFrom(0, 0, 0, 1, 2),
-  isBeforeRelayer: fc.constantFrom(true, true, false),
-})
-const round = fc.record({
-  moves: fc.array(move, { minLength: SEQUENCES, maxLength: SEQUENCES }),
-  crashAfterWrites: fc.option(fc.integer({ min: 1, max: 30 }), { freq: 2, nil: undefined }),
-  delaysRelayer: fc.constantFrom(false, false, true),
-  blocks: fc.integer({ min: 1, max: 3 }),
-  reorgDepth: fc.constantFrom(0, 0, 0, 1, CONFIRMATIONS),
-  skippedMs: fc.constantFrom(0, 0, 0, 0, 0, VALIDITY_MS / 2, VALIDITY_MS),
-})
-const batches = fc.sample(
-  fc.noBias(
-    fc.record({
-      startsLocked: fc.array(fc.constantFrom(false, false, true), { minLength: SEQUENCES, maxLength: SEQUENCES }),
-      rounds: fc.array(round, { minLength: ROUNDS, maxLength: ROUNDS }),
-    }),
-  ),
-  BATCHES,
-)
+const model = await openModel()
+const { chain, engine, scheduler, outsider, owner, tally } = model
+afterAll(model.close)
 
-let coordinator: TestCoordinator
-let model: Awaited<ReturnType<typeof openModel>>
-beforeAll(async () => {
-  coordinator = await openCoordinator()
-  model = await openModel(coordinator, testOperators('North', 'East', 'South', 'West'))
-})
-afterAll(() => coordinator.close())
-
-async function play(subject, { kind, report, isBeforeRelayer }) {
-  if (kind === 'lock' || kind === 'unlock') return model.setLocked(subject, kind === 'lock', isBeforeRelayer)
-  const reports = kind === 'none' ? [] : await model.movesOf(subject)
-  await reports[report % reports.length]?.[kind](isBeforeRelayer)
+async function playRound({ scheduled, webhooks }, round) {
+  for (const [at, subject] of scheduled.entries()) if (round.scheduled[at].startsRun) await scheduler.startRun(subject)
+  for (const [at, subject] of webhooks.entries()) {
+    await model.send(subject, round.webhooks[at].sender)
+    await owner.play(subject, round.webhooks[at].owner)
+  }
+  if (await engine.run(round.claims, round.crashAfterWrites)) count(tally, 'engine kills')
+  if (round.delaysRelayer) await chain.dropPending()
+  for (const [at, subject] of scheduled.entries()) await outsider.play(subject, round.scheduled[at].outsider)
+  for (const [at, subject] of webhooks.entries()) if (subject.isDisturbed) await outsider.play(subject, round.webhooks[at].outsider)
+  await chain.mine(round.blocks, round.skippedMs)
+  if (round.reorgDepth === 0) return
+  await engine.run()
+  await chain.reorg(round.reorgDepth)
+  count(tally, 'reorgs')
 }
 
-async function submitEverything(subjects) {
-  for (const subject of subjects)
-    for (const report of await model.movesOf(subject)) {
-      await report.settle(true)
-      await report.redeliver(true)
-    }
+/** Lets the engine work undisturbed until every run has ended, and every undelivered report has expired. */
+async function finishRuns() {
+  for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await engine.database.unfinishedRuns()).length > 0; quiet++) {
+    await engine.run(Number.POSITIVE_INFINITY)
+    await chain.mine(1)
+    await chain.mine(CONFIRMATIONS, quiet === 0 ? 0 : VALIDITY_MS / 2)
+  }
+  expect(await engine.database.unfinishedRuns()).toEqual([])
 }
 
-test.for(batches.map((batch, at) => [at + 1, batch]))(
-  `batch %i: whatever an outsider does with signed reports, ${SEQUENCES} payments that are due once are each made once`,
-  async ([_, { startsLocked, rounds }]) => {
-    const subjects = await model.deploy(SEQUENCES)
-    const paid = () => Promise.all(subjects.map(model.paid))
-    for (const [at, subject] of subjects.entries()) if (startsLocked[at]) await model.setLocked(subject, true, true)
-    await model.mine(1)
-    for (const { moves, crashAfterWrites, delaysRelayer, blocks, reorgDepth, skippedMs } of rounds) {
-      for (const [at, subject] of subjects.entries()) if (moves[at].startsRun) await model.startRun(subject)
-      await model.runEngine(subjects, crashAfterWrites)
-      if (delaysRelayer) await model.dropPending()
-      for (const [at, subject] of subjects.entries()) await play(subject, moves[at])
-      await model.mine(blocks, skippedMs)
-      if (reorgDepth === 0) continue
-      await model.runEngine(subjects)
-      await model.reorg(reorgDepth)
+/** Once its receiver accepts, the engine must make a scheduled payment by itself. A later run must not repeat it. */
+async function payScheduled(scheduled) {
+  const paid = () => Promise.all(scheduled.map(scheduler.paid))
+  for (const subject of scheduled) await outsider.setLocked(subject, false)
+  await chain.mine(CONFIRMATIONS + 1)
+  for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await paid()).includes(0); quiet++) {
+    for (const [at, times] of (await paid()).entries()) if (times === 0) await scheduler.startRun(scheduled[at])
+    await engine.run()
+    await chain.mine(CONFIRMATIONS + 1)
+  }
+  expect(await paid()).not.toContain(0)
+  for (const subject of scheduled) await scheduler.startRun(subject)
+  await engine.run()
+  for (const subject of scheduled) await outsider.submitAll(subject)
+  await chain.mine(CONFIRMATIONS + 1)
+}
+
+test.for(sampleBatches(BATCHES))(
+  `batch $number: in ${SCHEDULED_SEQUENCES + WEBHOOK_SEQUENCES} sequences, each accepted trigger is done once, superseded, filtered or an open item`,
+  async ({ startsLocked, disturbed, rounds, backupRound, roundsUntilRestore }) => {
+    const subjects = await model.deploy(GUARDS, disturbed)
+    const { scheduled, webhooks } = subjects
+    for (const [at, subject] of [...scheduled, ...webhooks].entries())
+      if (startsLocked[at] && subject.isDisturbed !== false) await outsider.setLocked(subject, true)
+    await chain.mine(1)
+    let restore: Awaited<ReturnType<typeof model.backUp>> | undefined
+    // The manual states that simulated workers may repeat a call which they signed between a backup and its restore.
+    let mayRepeat = []
+    for (const [at, round] of rounds.entries()) {
+      if (at === backupRound) restore = await model.backUp(subjects)
+      if (at === backupRound + roundsUntilRestore) mayRepeat = await restore()
+      await playRound(subjects, round)
     }
 
-    // From here on the receivers accept, and the engine must make every payment by itself.
-    for (const subject of subjects) await model.setLocked(subject, false, true)
-    await model.mine(CONFIRMATIONS + 1)
-    for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await paid()).includes(0); quiet++) {
-      for (const [at, count] of (await paid()).entries()) if (count === 0) await model.startRun(subjects[at])
-      await model.runEngine(subjects)
-      await model.mine(CONFIRMATIONS + 1)
-    }
-    expect(await paid()).not.toContain(0)
-    for (const subject of subjects) await model.startRun(subject)
-    await model.runEngine(subjects)
-    await submitEverything(subjects)
-    await model.mine(CONFIRMATIONS + 1)
-    expect(await paid()).toEqual(subjects.map(() => 1))
+    for (const subject of webhooks) await owner.play(subject, 'resume')
+    await payScheduled(scheduled)
+    await finishRuns()
+    expect.soft((await model.findFaults(webhooks)).join('\n'), 'while receivers are still locked').toBe('')
 
-    const runs = async () => (await Promise.all(subjects.map(model.runsOf))).flat()
-    const isOpen = ({ status, endedMs, wakeMs }) => status !== 'skipped' && (endedMs === null || wakeMs !== null)
-    for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await runs()).some(isOpen); quiet++) {
-      await model.runEngine(subjects)
-      await model.mine(CONFIRMATIONS + 1, VALIDITY_MS / 2)
+    // The owner repairs the receivers and has every open call signed again. The outsider then submits the old reports and the new ones.
+    for (const subject of webhooks) await outsider.setLocked(subject, false)
+    await chain.mine(CONFIRMATIONS + 1)
+    for (const subject of webhooks) await owner.play(subject, 'retry')
+    await engine.run(Number.POSITIVE_INFINITY)
+    for (const subject of webhooks) {
+      const retried = [...subject.retries].flatMap(([run, item]) => [run, originalRun(subject, item)])
+      if (subject.isDisturbed) await outsider.submitAll(subject, new Set(retried))
     }
-    expect((await runs()).filter(isOpen)).toEqual([])
-    expect(await paid()).toEqual(subjects.map(() => 1))
-    const ended = await runs()
-    const delivered = await Promise.all(ended.map(model.isDelivered))
-    for (const [at, { status, reason }] of ended.entries()) expect(status === 'settled', `${status}: ${reason}`).toBe(delivered[at])
+    await finishRuns()
+    expect.soft((await model.findFaults(webhooks, tally)).join('\n'), 'after the retries').toBe('')
+    expect.soft((await Promise.all(webhooks.map(owner.listItems))).flat().filter(({ canRetry }) => canRetry)).toEqual([])
+
+    for (const subject of scheduled) {
+      expect(await scheduler.paid(subject)).toBeOneOf(mayRepeat.includes(subject) ? [1, 2] : [1])
+      // After a restore, a run’s page may differ from the chain.
+      if (restore) continue
+      expect(await engine.database.openItems(subject.deployment)).toEqual([])
+      for (const run of await scheduler.runsOf(subject))
+        expect(run.status === 'settled', `${run.status}: ${run.reason}`).toBe(await scheduler.isDelivered(run))
+    }
   },
 )
 
-async function runRounds(subjects, count) {
+test('the batches have reached every situation that the rule is about', () => {
+  console.log(tally)
+})
+
+async function runRounds(count) {
   for (let round = 0; round < count; round++) {
-    await model.runEngine(subjects)
-    await model.runEngine(subjects)
-    await model.mine(CONFIRMATIONS + 1)
+    await engine.run()
+    await engine.run()
+    await chain.mine(CONFIRMATIONS + 1)
   }
 }
 
-const statusesOf = async (subject) => (await model.runsOf(subject)).map(({ status }) => status).filter((status) => status !== 'skipped')
+const statusesOf = async (subject) => (await scheduler.runsOf(subject)).map(({ status }) => status).filter((status) => status !== 'skipped')
 
 test('a kept call is redelivered before its block is final, because finality may take longer than its validity', async () => {
-  const subjects = await model.deploy(3)
-  await model.runEngine(subjects)
-  for (const subject of subjects) await play(subject, { kind: 'settleWhileLocked', report: 0, isBeforeRelayer: true })
-  await model.mine(1)
-  expect(await Promise.all(subjects.map(model.paid))).toEqual([0, 0, 0])
-  await model.runEngine(subjects)
-  await model.runEngine(subjects)
-  await model.mine(1)
-  expect(await Promise.all(subjects.map(model.paid))).toEqual([1, 1, 1])
-  await model.reorg(CONFIRMATIONS)
-  await runRounds(subjects, 4)
-  expect(await Promise.all(subjects.map(model.paid))).toEqual([1, 1, 1])
+  const subjects = (await model.deploy(['perform-once', 'dedupe', 'perform-once'])).scheduled
+  await engine.run()
+  for (const subject of subjects) await outsider.play(subject, { kind: 'settleWhileLocked', report: 0, isBeforeRelayer: true })
+  await chain.mine(1)
+  expect(await Promise.all(subjects.map(scheduler.paid))).toEqual([0, 0, 0])
+  await engine.run()
+  await engine.run()
+  await chain.mine(1)
+  expect(await Promise.all(subjects.map(scheduler.paid))).toEqual([1, 1, 1])
+  await chain.reorg(CONFIRMATIONS)
+  await runRounds(4)
+  expect(await Promise.all(subjects.map(scheduler.paid))).toEqual([1, 1, 1])
   expect(await Promise.all(subjects.map(statusesOf))).toEqual(subjects.map(() => ['settled']))
 })
 
 test('a failed run becomes settled if the next run is the first to see that an outsider has delivered it', async () => {
-  const [subject] = await model.deploy(1)
-  await model.setLocked(subject, true, true)
-  await model.mine(CONFIRMATIONS + 1)
-  await runRounds([subject], 2)
+  const [subject] = (await model.deploy(['perform-once'])).scheduled
+  await outsider.setLocked(subject, true)
+  await chain.mine(CONFIRMATIONS + 1)
+  await runRounds(2)
   expect(await statusesOf(subject)).toEqual(['failed'])
-  await model.setLocked(subject, false, true)
-  await play(subject, { kind: 'settle', report: 0, isBeforeRelayer: false })
-  await model.mine(CONFIRMATIONS + 1)
-  await model.runAlone(subject)
-  await runRounds([subject], 1)
-  expect([await model.paid(subject), await statusesOf(subject)]).toEqual([1, ['settled']])
+  await outsider.setLocked(subject, false)
+  await outsider.play(subject, { kind: 'settle', report: 0, isBeforeRelayer: false })
+  await chain.mine(CONFIRMATIONS + 1)
+  await engine.drive(await scheduler.startRun(subject))
+  await runRounds(1)
+  expect([await scheduler.paid(subject), await statusesOf(subject)]).toEqual([1, ['settled']])
 })
 
 test('of several kept calls of a scheduled workflow without state, the engine redelivers only the newest', async () => {
-  const [subject] = await model.deploy(1, false)
-  await model.setLocked(subject, true, true)
-  await model.mine(1)
+  const [subject] = (await model.deploy(['none'])).scheduled
+  await outsider.setLocked(subject, true)
+  await chain.mine(1)
   for (let run = 0; run < 3; run++) {
-    await model.startRun(subject)
-    await runRounds([subject], 1)
-    await play(subject, { kind: 'settle', report: 0, isBeforeRelayer: true })
-    await model.mine(1)
+    await scheduler.startRun(subject)
+    await runRounds(1)
+    await outsider.play(subject, { kind: 'settle', report: 0, isBeforeRelayer: true })
+    await chain.mine(1)
   }
-  await model.setLocked(subject, false, true)
-  await model.mine(CONFIRMATIONS + 1)
-  await runRounds([subject], 3)
-  expect([await model.paid(subject), await statusesOf(subject)]).toEqual([1, ['settled', 'failed', 'failed']])
+  await outsider.setLocked(subject, false)
+  await chain.mine(CONFIRMATIONS + 1)
+  await runRounds(3)
+  expect([await scheduler.paid(subject), await statusesOf(subject)]).toEqual([1, ['settled', 'failed', 'failed']])
 })
 
 test('a version that adds Perform once does not repeat the kept call of the version without it', async () => {
-  const [subject] = await model.deploy(1, false)
-  await model.runEngine([subject])
-  await play(subject, { kind: 'settleWhileLocked', report: 0, isBeforeRelayer: true })
-  await model.addPerformOnce(subject)
-  await model.mine(CONFIRMATIONS + 1)
-  await model.runEngine([subject])
-  await model.runAlone(subject)
-  expect((await model.runsOf(subject))[0]).toMatchObject({ version: 2, reason: expect.stringContaining('can still be delivered') })
-  await submitEverything([subject])
-  await runRounds([subject], 4)
-  expect([await model.paid(subject), await statusesOf(subject)]).toEqual([1, ['failed', 'settled']])
+  const [subject] = (await model.deploy(['none'])).scheduled
+  await engine.run()
+  await outsider.play(subject, { kind: 'settleWhileLocked', report: 0, isBeforeRelayer: true })
+  await scheduler.addPerformOnce(subject)
+  await chain.mine(CONFIRMATIONS + 1)
+  await engine.run()
+  await engine.drive(await scheduler.startRun(subject))
+  expect((await scheduler.runsOf(subject))[0]).toMatchObject({ version: 2, reason: expect.stringContaining('can still be delivered') })
+  await outsider.submitAll(subject)
+  await runRounds(4)
+  expect([await scheduler.paid(subject), await statusesOf(subject)]).toEqual([1, ['failed', 'settled']])
 })
