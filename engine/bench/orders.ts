@@ -26,7 +26,6 @@ const ORDERS = Array.from({ length: 100 }, (_, at) => at + 1)
 const BURST = [...ORDERS.slice(0, 10), REVERTING_ORDER, ...ORDERS.slice(10)]
 const BURST_MS = 59_000
 const BLOCK_S = 2
-/** Anvil reports a block as `finalized` after this many more. */
 const FINALITY_BLOCKS = 64
 const MAX_WAIT_MS = 600_000
 /** Nodes take the blocks of an installation’s own chain as final at once, so the orders go to a second anvil with another id. */
@@ -46,7 +45,10 @@ async function setUpChain(rpcUrl: string): Promise<ChainSettings> {
 }
 
 await providePrograms(path.resolve(import.meta.dirname, '../..'))
-const [base, anvil] = await Promise.all([openInstallation({}, FULL_SIZE), startAnvil({ accounts: 0, chainId: CHAIN_ID })])
+const [base, anvil] = await Promise.all([
+  openInstallation({}, FULL_SIZE),
+  startAnvil({ accounts: 0, chainId: CHAIN_ID, blocksPerEpoch: FINALITY_BLOCKS / 2 }),
+])
 const chain = await setUpChain(anvil.url)
 const engine = openTestEngine({ ...base.settings, chains: [...base.settings.chains, chain] }, { run: startEngine })
 const installation = { ...base, engine, anvil }
@@ -89,6 +91,8 @@ async function measure(name: string, committee: Partial<DeploymentTerms>) {
 
 try {
   await engine.start()
+  const [head, final] = await Promise.all([reader.getBlock(), reader.getBlock({ blockTag: 'finalized' })])
+  print('blocks until finality', `${head.number - final.number}`, `of ${BLOCK_S} s`)
   await measure('simulated', {})
   const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { rpc: { [chain.id]: anvil.url } })))
   await Promise.all(nodes.map((node) => node.start()))

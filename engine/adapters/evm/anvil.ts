@@ -20,6 +20,8 @@ export interface AnvilOptions {
   blockTimeSeconds?: number
   /** With `blockTimeSeconds`, also mines a block immediately for each transaction. */
   mixedMining?: boolean
+  /** A block is `finalized` after two epochs. The default is 1, and Ethereum has 32. */
+  blocksPerEpoch?: number
   /** The base fee per gas of the first block. */
   baseFeeWei?: bigint
   /** How many unlocked, funded accounts to start with. */
@@ -72,7 +74,7 @@ function toArguments(options: AnvilOptions): string[] {
   return [
     ...['--host', '127.0.0.1', '--port', `${port}`, '--chain-id', `${chainId}`, '--accounts', `${accounts}`],
     // Without --no-cors, any web page in the user’s browser could send requests to the chain.
-    ...['--hardfork', options.hardfork ?? 'prague', '--slots-in-an-epoch', '1', '--no-cors'],
+    ...['--hardfork', options.hardfork ?? 'prague', '--slots-in-an-epoch', `${options.blocksPerEpoch ?? 1}`, '--no-cors'],
     ...(stateFile ? ['--state', stateFile, '--state-interval', `${options.saveEveryS ?? 1}`] : []),
     ...(blockTimeSeconds ? ['--block-time', `${blockTimeSeconds}`] : []),
     ...(blockTimeSeconds && mixedMining ? ['--mixed-mining'] : []),
