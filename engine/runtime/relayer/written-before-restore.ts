@@ -6,9 +6,11 @@ import type { Hex } from 'viem'
 import { Fault, sightingSchema } from '../../../bricks/kit'
 import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
+import { sentMsOf } from '../../protocol/attest/report-time'
 import { retryKey } from '../../protocol/attest/retry'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { runIdOf } from '../../protocol/observe/witness'
+import { triggerOf } from '../../protocol/schedule/due'
 import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
@@ -66,8 +68,10 @@ export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: Prepared
  * @throws {DeliveryReverts} with the code `feed_history_missing` if no node can search that far.
  * @throws {Fault} `chain_unreachable` or `chain_refused` if a later attempt may succeed.
  */
-async function findFeedWrite(deps: RuntimeDeps, { run }: PreparedRun, report: SlotReport): Promise<Hex | null> {
-  const sinceMs = unrecordedSinceMs(run, deps.gaps)
+async function findFeedWrite(deps: RuntimeDeps, { run, bundle }: PreparedRun, report: SlotReport): Promise<Hex | null> {
+  // A message that its sender repeats is due when it arrives again, which is after its first run.
+  const trigger = deps.gaps?.length && run.turn !== null ? triggerOf(bundle.content, deps.catalogue) : null
+  const sinceMs = unrecordedSinceMs(trigger?.delivery ? { input: run.input, dueMs: sentMsOf(trigger, run) } : run, deps.gaps)
   if (sinceMs === null) return null
   const chain = chainOf(deps, report.chain)
   if (!(await writesMovableFeed(chain, run.prepared, report))) return null
