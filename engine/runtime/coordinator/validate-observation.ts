@@ -36,11 +36,11 @@ export function validateObservation(
   const worker = member.address
   if (body.worker !== worker) throw invalidObservation(`names another worker, ${body.worker}.`)
   if (body.run !== run.id) throw invalidObservation('belongs to another run.')
-  if (body.bundle !== undefined && body.bundle !== bundle.digest) throw invalidObservation('was made with another bundle.')
   if (isOperator(member)) checkLimits(body, bundle)
   const hash = observationHash(body)
   if (deps.recover(hash, signature) !== worker) throw invalidObservation('has an invalid signature.')
   if (body.exchangesHash !== exchangesHash(exchanges)) throw invalidObservation('does not commit to the exchanges that came with it.')
+  if (body.bundle !== undefined && body.bundle !== bundle.digest) throw new EarlierObservation('bundle', body.observedAtMs)
   if (body.inputHash !== basis.inputHash) throw new EarlierObservation('input', body.observedAtMs)
   if (body.stateHash !== basis.stateHash) throw new EarlierObservation('state', body.observedAtMs)
   if (!isStorable([body, exchanges, trace])) throw invalidObservation('contains invalid Unicode.')
@@ -76,11 +76,11 @@ const responseSchema = z.object({
 const IGNORED = { remedy: 'No action is needed: the observation is ignored.' }
 const invalidObservation = (why: string): Fault => new Fault('observation_unfit', `Its observation ${why}`, IGNORED)
 
-/** A valid observation of this run from another input or state. An honest member made it before the installation lost the run. */
+/** A valid observation of this run from another bundle, input or state. An honest member made it before the installation lost the run. */
 export class EarlierObservation extends Fault {
   readonly observedAtMs: number
 
-  constructor(basis: 'input' | 'state', observedAtMs: number) {
+  constructor(basis: 'bundle' | 'input' | 'state', observedAtMs: number) {
     super('observation_unfit', `Its observation started from another ${basis}.`, IGNORED)
     this.observedAtMs = observedAtMs
   }
