@@ -94,7 +94,7 @@ function evaluateRetry(input: TailInput): TailResult {
   const found = findRetryTarget(input.bundle, input.targets, old)
   if (!found) throw new Fault('retry_refused', 'This version does not call the receiver.', { remedy: 'Have the work done another way.' })
   const report = reportOf(input, found, old.payload, old.report.deliveryGas)
-  return { ...buildOutcome(input, {}, {}, [report]), reason: `The call of run ${old.report.run} was signed again.`, traces: {} }
+  return { ...buildOutcome(input, {}, {}, [report]), reason: 'The call was signed again.', traces: {} }
 }
 
 /** Marks the writes and effects of a stopped run as skipped, both for display and for the member that performs effects. */

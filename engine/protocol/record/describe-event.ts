@@ -93,7 +93,7 @@ const END_TONES = {
 } as const
 
 /** The kind of trigger, which its key begins with. */
-const triggerName = (key: string): string => key.split(':')[0] ?? key
+const triggerName = (key: string): string => key.split(/[:/]/)[0] ?? key
 
 function inliersOf({ members, judgements }: Extract<RunEvent, { type: 'agreement.reached' }>['data']): number {
   const outliers = new Set(Object.values(judgements).flatMap((list) => list.filter(({ inlier }) => !inlier).map(({ worker }) => worker)))

@@ -52,7 +52,7 @@ export async function watchOf(deps: ChainTriggerDeps, { deployment, version }: W
  * How long a sighting may stay queued beyond the trigger’s backfill window. Members accept a delay of up to `SLACK_MS`, and a quarter of
  * that is reserved for executing the run.
  */
-const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
+export const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
 
 /** Builds the queue entry for a sighting, with its idempotency key and expiry time. */
 export const toQueuedSighting = (

@@ -1,5 +1,4 @@
 import type { DeploymentActivity } from '../../adapters/prisma/store'
-import { SLACK_MS } from '../../protocol/chain-watch/sighting'
 import type { HealthFacts } from '../../protocol/health/facts'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
@@ -7,6 +6,7 @@ import { maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
+import { MAX_QUEUE_WAIT_MS } from '../chain-triggers/deps'
 import type { RuntimeDeps } from '../deps'
 import { loadChainFacts } from './chain-facts'
 import type { ProbeChain } from './chain-probes'
@@ -27,9 +27,6 @@ interface AssessOptions {
 }
 
 type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & { watchedChain: string | undefined; backfillMs: number }
-
-/** How long a sighting stays queued beyond its trigger’s backfill window, as `toQueuedSighting` sets it. */
-const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
 
 const plans = createLruCachePerDeps<Promise<PlanFacts>>(20_000)
 
