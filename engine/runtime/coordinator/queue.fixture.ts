@@ -13,7 +13,7 @@ import { driveRun } from './drive'
 
 export const CHAIN = 'eip155:31337'
 /** Runtime code that logs its calldata. */
-export const LOGGING = '0x365f5f37365fa000'
+export const LOGGING: Hex = '0x365f5f37365fa000'
 
 type Node = Omit<Graph['nodes'][number], 'position'>
 export const dedupe: Node = { id: 'dedupe', brick: 'dedupe', version: 2, config: {} }
