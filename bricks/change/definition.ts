@@ -64,6 +64,7 @@ export const changeAt = (version: number, rules: Rules) =>
     outputs: ({ inputs }) => ({ moved: 'signal', value: inputs.value ? formatType(inputs.value) : 'decimal', percent: 'decimal' }),
     onward: { aside: ['percent'] },
     stateful: true,
+    accumulatingPorts: ['percent'],
     withholds: ['value', 'percent'],
     compares: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
     words: ({ percent, windowMs, direction, strict }) =>

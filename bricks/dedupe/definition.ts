@@ -55,7 +55,7 @@ export const dedupeAt = (version: 1 | 2) =>
     stateful: true,
     withholds: ['value'],
     storedKeys: ({ path, keep }) => ({ input: 'value', format: path, capacity: keep }),
-    onlyFilters: true,
+    accumulatingPorts: [],
     check: ({ config }) => checkPath(config.path),
     words: ({ path }) => `continue if ${path === '' ? 'it' : path} is new`,
     subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),

@@ -57,7 +57,7 @@ export const deviationAt = (version: number, rules: Rules) =>
     onward: { aside: ['due'], always: true },
     reads: 'settled',
     stateful: true,
-    onlyFilters: true,
+    accumulatingPorts: [],
     heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
     band: ({ percent }) => percent,
     gate: {

@@ -139,9 +139,9 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.
    */
   storedKeys?(config: z.output<Schema>): { input: string; format: string; capacity: number }
-  /** Set if a stateful brick passes its input on unchanged or not at all. The outputs of any other may depend on all earlier runs. */
-  onlyFilters?: true
-  /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited. */
+  /** The outputs of a stateful brick whose values depend on earlier runs, if its others only pass an input on or filter it. The default is all. */
+  accumulatingPorts?: readonly string[]
+  /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited, unless its input `at` gives another. */
   readsAtTrigger?(config: z.output<Schema>): boolean
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
   preventsRepeats?: true

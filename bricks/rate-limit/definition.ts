@@ -31,7 +31,7 @@ export const defineRateLimit = (version: number, clock: RunClock) =>
     onward: { aside: ['left'] },
     stateful: true,
     withholds: ['value'],
-    onlyFilters: true,
+    accumulatingPorts: [],
     words: ({ most, windowMs }) => `continue at most ${formatTimes(most)} in any ${formatDuration(windowMs)}`,
     subtitle: ({ most, windowMs }) => `${most} in ${formatDuration(windowMs)}`,
     rows: ({ most, windowMs }) => [

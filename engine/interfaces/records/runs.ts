@@ -188,6 +188,8 @@ export interface RunChange {
   openItems?: NewOpenItem[]
   /** Closes the open items of earlier runs that have one of these keys. */
   supersedes?: string[]
+  /** When the run’s message was sent. It is stored with `openItems`, and `supersedes` closes no item that was sent later. */
+  itemsSentMs?: number
   deadlineMs?: number
   endedMs?: number | null
   /** If absent, it is reset to null by a change that has `endedMs`. */

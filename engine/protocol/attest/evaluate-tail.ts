@@ -12,7 +12,7 @@ import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
 import type { ReportBody } from './report-digest'
-import { findRetryTarget, retryInputSchema } from './retry'
+import { requireRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
 import { whyFailed, whyReported, withBlockedOutputs } from './tail-failures'
 import { callOf, dueEffects, kindOf, stopReasonOf } from './tail-result'
@@ -91,8 +91,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
 /** Makes the one report of a run that signs an expired call again. */
 function evaluateRetry(input: TailInput): TailResult {
   const old = retryInputSchema.parse(input.trigger)
-  const found = findRetryTarget(input.bundle, input.targets, old)
-  if (!found) throw new Fault('retry_refused', 'This version does not call the receiver.', { remedy: 'Have the work done another way.' })
+  const found = requireRetryTarget(input.bundle, input.targets, old)
   const report = reportOf(input, found, old.payload, old.report.deliveryGas)
   return { ...buildOutcome(input, {}, {}, [report]), reason: 'The call was signed again.', traces: {} }
 }

@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { latestReportMs } from './report-time'
+import { bricks } from '../../../bricks'
+import { catalogueOf } from '../../workflow/compile/resolve'
+import { feedOrderOf, latestReportMs } from './report-time'
 
 const SLACK_MS = 3_000
 
@@ -23,4 +25,20 @@ test('whenever messages arrive and run, a feed ends on the one that was sent las
       for (const { sentMs, reportMs } of signed) expect(reportMs).toBeLessThanOrEqual(sentMs + SLACK_MS + messages.length)
     }),
   )
+})
+
+test.for([
+  ['change', 'value', {}, 'sent'],
+  ['change', 'percent', {}, 'arrival'],
+  ['counter', 'value', {}, 'arrival'],
+  ['evm-read', 'value', { block: 'final-at-time' }, 'sent'],
+  ['evm-read', 'value', { block: 'latest' }, null],
+])('a feed behind %s.%s with %j follows the order %s', ([id, port, config, order]) => {
+  const { version } = bricks.find((brick) => brick.id === id)
+  const steps = [
+    { id: 'in', brick: 'webhook', version: 2, part: 'trigger', inputs: {} },
+    { id, brick: id, version, config, inputs: { [id === 'evm-read' ? 'run' : 'value']: { node: 'in', port: 'value' } } },
+    { id: 'out', brick: 'feed-write', version: 1, inputs: { value: { node: id, port } } },
+  ]
+  expect(feedOrderOf({ plan: { steps }, settlements: [{ node: 'out', feed: {} }] }, catalogueOf(bricks))).toBe(order)
 })

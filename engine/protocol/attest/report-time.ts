@@ -2,9 +2,19 @@
 // carries about the time at which the message was sent, and reports are in the order of their messages.
 
 import { readSighting, type Value } from '../../../bricks/kit'
-import type { BundleContent } from '../../workflow/bundle/bundle'
+import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { Trigger } from '../schedule/due'
+
+/** Whether a step reads a chain as of the trigger’s time, so that its result does not depend on when the run starts. */
+export function isReadAtTrigger(
+  { brick, version, config, inputs }: BundleStep,
+  steps: readonly BundleStep[],
+  catalogue: Catalogue,
+): boolean {
+  const hasOtherTime = steps.some(({ id, part }) => id === inputs.at?.node && part !== 'trigger')
+  return !hasOtherTime && (findBrick(catalogue, brick, version)?.readsAtTrigger?.(config) ?? false)
+}
 
 /**
  * Returns the order in which a workflow’s triggers count for its feeds, or null if no feed’s value comes from the trigger. It is `arrival`
@@ -14,12 +24,14 @@ import type { Trigger } from '../schedule/due'
 export function feedOrderOf({ plan, settlements }: BundleContent, catalogue: Catalogue): 'sent' | 'arrival' | 'mixed' | null {
   const fromTrigger = new Set<string>()
   const accumulated = new Set<string>()
+  const bricks = new Map(plan.steps.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)]))
+  const isAccumulating = ({ node, port }: { node: string; port: string }) =>
+    accumulated.has(node) || (bricks.get(node)?.stateful && (bricks.get(node)?.accumulatingPorts?.includes(port) ?? true))
   for (const step of plan.steps) {
-    const brick = findBrick(catalogue, step.brick, step.version)
-    const sources = Object.entries(step.inputs).flatMap(([port, { node }]) => (port === 'run' ? [] : node))
-    const isOfItsTime = step.part === 'trigger' || brick?.readsAtTrigger?.(step.config)
-    if (isOfItsTime || sources.some((node) => fromTrigger.has(node))) fromTrigger.add(step.id)
-    if ((brick?.stateful && !brick.onlyFilters) || sources.some((node) => accumulated.has(node))) accumulated.add(step.id)
+    const sources = Object.entries(step.inputs).flatMap(([port, source]) => (port === 'run' ? [] : source))
+    const isOfTrigger = step.part === 'trigger' || isReadAtTrigger(step, plan.steps, catalogue)
+    if (isOfTrigger || sources.some(({ node }) => fromTrigger.has(node))) fromTrigger.add(step.id)
+    if (sources.some(isAccumulating)) accumulated.add(step.id)
   }
   const feeds = settlements.flatMap(({ node, feed }) => (feed ? node : []))
   if (!feeds.some((node) => fromTrigger.has(node))) return null

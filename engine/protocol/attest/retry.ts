@@ -2,6 +2,7 @@
 // receiver reverted. It passes through the usual stages with an empty plan, and its input holds the old report.
 
 import * as z from 'zod'
+import { Fault } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../workflow/graph/of-node'
@@ -46,15 +47,19 @@ export function bundleOfRun(bundle: Bundle, run: { triggerKey: string }): Bundle
 }
 
 /** Finds the target of a version that an old call goes to, with its slot. Returns undefined if the version no longer calls that receiver. */
-export function findRetryTarget(
+export function requireRetryTarget(
   { content }: Bundle,
   targets: Readonly<Record<string, readonly ResolvedTarget[]>>,
   { chain, anchor, report }: { chain: string; anchor: Hex; report: { receiver: Hex; slot: number } },
-): { node: string; slot: number; targetIndex: number; target: ResolvedTarget } | undefined {
+): { node: string; slot: number; targetIndex: number; target: ResolvedTarget } {
   const matches = content.settlements
     .flatMap(({ node, slot }) =>
       (ownEntryOf(targets, node) ?? []).map((target, targetIndex) => ({ node, slot: slot * 256 + targetIndex, targetIndex, target })),
     )
     .filter(({ target }) => !target.feed && target.chain === chain && target.anchor === anchor && target.receiver === report.receiver)
-  return matches.find(({ slot }) => slot === report.slot) ?? matches[0]
+  const found = matches.find(({ slot }) => slot === report.slot) ?? matches[0]
+  if (found) return found
+  throw new Fault('retry_refused', 'The deployment’s newest version no longer calls this receiver.', {
+    remedy: 'Make the call another way, and dismiss the item.',
+  })
 }

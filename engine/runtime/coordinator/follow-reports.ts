@@ -2,6 +2,7 @@
 // until the chain shows that it was delivered or can no longer be.
 
 import { backoffDelayMs, Fault } from '../../../bricks/kit'
+import { isRetry } from '../../protocol/attest/retry'
 import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
 import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
@@ -10,7 +11,7 @@ import { destinationOf } from '../destinations'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { deliveryOf } from '../runs/delivered'
-import type { PreparedRun } from '../runs/load'
+import { loadVersion, type PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
 import { carriesLatestValue, isNextStateUndecided, reservesState } from '../runs/state'
@@ -129,9 +130,11 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
  * Whether a later run has signed the same call. No other run handles a webhook message or a chain event, so such a call is only superseded
  * if it carries the latest value.
  */
-async function isSuperseded({ store, catalogue }: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
+async function isSuperseded({ store, catalogue }: RuntimeDeps, { run }: PreparedRun, slot: number): Promise<boolean> {
+  // A retry’s own bundle has no steps.
+  const { bundle } = await loadVersion({ store }, run.deploymentId, run.version)
   const trigger = triggerOf(bundle.content, catalogue, run.deploymentId)
-  const hasOwnWork = !trigger || (isQueuedTrigger(trigger) && !carriesLatestValue(catalogue, bundle, slot))
+  const hasOwnWork = !trigger || ((isQueuedTrigger(trigger) || isRetry(run)) && !carriesLatestValue(catalogue, bundle, slot))
   return !hasOwnWork && store.hasNewerAttestation(run, slot)
 }
 

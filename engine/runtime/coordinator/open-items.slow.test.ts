@@ -8,6 +8,7 @@ import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
 const { coordinator, query, pass, openItems, openOrders } = await openQueueSuite()
 afterAll(() => coordinator.close())
 
+const bound = { id: 'bound', brick: 'bound', version: 1, config: { min: '0', max: '10' } }
 const triggerItem = (run) => ({ run, kind: 'trigger', slot: -1, can_retry: false })
 
 /** Adds bricks to a graph, and wires that are written as `node.port > node.port`. */
@@ -39,6 +40,16 @@ test('behind Deviation, a later call supersedes an undelivered one, which can th
   expect(await openItems(queue)).toEqual([])
 })
 
+test('behind Deviation, a later call also supersedes a call that was signed again', async () => {
+  const queue = await afterExpiredCall(rowGraph(deviation, pay))
+  await queue.receivers[0].setCode(revertingWith('paused'))
+  await queue.retry(queue.run, 0).then(queue.finish)
+  expect(await openItems(queue)).toMatchObject([{ run: 2, kind: 'call' }])
+  await queue.receivers[0].setCode(LOGGING)
+  await queue.send(20).then(queue.finish)
+  expect([await queue.paid(), await openItems(queue)]).toEqual([[[20]], []])
+})
+
 test('another order supersedes no unpaid one, even if it leaves the same state', async () => {
   // A read of the newest block makes the workflow store its state only after a delivery.
   const read = { id: 'read', brick: 'evm-read', version: 3, config: { chain: CHAIN, mode: 'block', block: 'latest' } }
@@ -59,6 +70,23 @@ test('a late message is an open item if one feed must ignore it and another must
   expect(await openItems(queue)).toEqual([triggerItem(2)])
 })
 
+test('a late message does not supersede the open item of a newer one', async () => {
+  const queue = await openQueue(coordinator, rowGraph(bound, feedWrite), secondGeneration())
+  await queue.send(11)
+  await queue.send(5, { signedMs: coordinator.clock.nowMs() - MINUTE_MS })
+  await queue.finish()
+  expect(await openItems(queue)).toEqual([triggerItem(1)])
+})
+
+test('nodes of an earlier release do not get a message that would set a feed back', async () => {
+  const queue = await openQueue(coordinator, rowGraph(feedWrite), secondGeneration(OPERATORS))
+  await query('update operator set about = about || $1', [{ features: [] }])
+  await queue.send(110)
+  await queue.send(101, { signedMs: coordinator.clock.nowMs() - MINUTE_MS })
+  await queue.finish()
+  expect([await queue.rounds(), await openItems(queue)]).toMatchObject([[{ value: 110 }], [triggerItem(2)]])
+})
+
 test('messages that wait when their deployment is closed are open items', async () => {
   const queue = await openOrders([])
   for (const value of [1, 2]) await queue.send(value)
@@ -77,7 +105,6 @@ test('events that a pause drops are an open item', async () => {
 })
 
 test('a message that fails is an open item, which a later write supersedes only if the workflow writes nothing but one feed', async () => {
-  const bound = { id: 'bound', brick: 'bound', version: 1, config: { min: '0', max: '10' } }
   const { address } = await placeReceiver(coordinator.installation, LOGGING)
   const feed = await openQueue(coordinator, rowGraph(bound, feedWrite), secondGeneration())
   const calls = await openQueue(coordinator, rowGraph(bound, pay), { targets: { out: [{ chain: CHAIN, contract: address }] } })

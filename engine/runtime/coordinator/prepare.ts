@@ -1,5 +1,6 @@
 import { Fault } from '../../../bricks/kit'
 import type { EpochSeal, Prepared } from '../../interfaces'
+import { isRetry, requireRetryTarget, retryInputSchema } from '../../protocol/attest/retry'
 import { type Committee, operatorCards, quorumOf, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { epochOf } from '../../protocol/schedule/due'
@@ -21,6 +22,7 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
     const targets = await openTargets(deps, loaded, chosen.committee)
+    if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
     const prepared = { ...chosen, ...targets, ...(await startingState(deps, loaded, queue !== undefined)), ...(queue && { queue }), note }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {

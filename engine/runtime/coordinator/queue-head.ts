@@ -2,9 +2,7 @@
 // until it can succeed. An outage then costs the runs that were in progress, and not the whole queue.
 
 import { Fault } from '../../../bricks/kit'
-import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentRecord } from '../../interfaces'
-import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { explainInvalidTrigger, OLDEST_DUE_MS, triggerOf } from '../../protocol/schedule/due'
@@ -20,7 +18,6 @@ import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
 import { checkNodes } from '../runs/node-presence'
 import { findRetryConflict } from '../runs/retry-conflict'
 import { isStateful, preventsRepeats } from '../runs/state'
-import { resolveTargets } from '../runs/targets'
 import { collectAcceptances } from '../signer-sets/operator-sets'
 import { noteOf, postpone, type Wait } from './postpone'
 
@@ -80,7 +77,7 @@ async function stop(deps: RuntimeDeps, loaded: LoadedRun, { status }: Deployment
 /** Moves a run to a newer version. The run is claimed again at once, or waits for its turn if that version’s runs take turns. */
 async function upgrade(deps: RuntimeDeps, { run }: LoadedRun, version: number): Promise<false> {
   const newest = await loadVersion(deps, run.deploymentId, version)
-  const mismatch = isRetry(run) ? explainLostTarget(deps, newest, run) : explainMismatch(deps, newest, run)
+  const mismatch = explainMismatch(deps, newest, run)
   if (mismatch)
     await endRun(deps, run, 'skipped', {
       reason: `The deployment was upgraded before this run started, and the new version does not accept it. ${mismatch}`,
@@ -95,17 +92,9 @@ async function upgrade(deps: RuntimeDeps, { run }: LoadedRun, version: number): 
   return false
 }
 
-function explainLostTarget({ chains, catalogue }: RuntimeDeps, { bundle, terms, deployment }: LoadedVersion, run: LoadedRun['run']) {
-  const old = retryInputSchema.parse(run.input)
-  const targets = Object.values(resolveTargets(bundle.content, terms, deployment.id, chains)).flat()
-  // A Substrate chain has one receiver for all calls, which is not known without the deployment’s account.
-  const isCalled = ({ chain, receiver, feed }: ResolvedTarget) =>
-    chain === old.chain && !feed && (familyOf(chain) === 'substrate' || receiver === old.report.receiver)
-  if (preventsRepeats(catalogue, bundle)) return 'Its Perform once makes the call if it is due.'
-  return targets.some(isCalled) ? undefined : 'It no longer calls the receiver.'
-}
-
-function explainMismatch({ catalogue }: RuntimeDeps, { bundle: { content }, terms, deployment }: LoadedVersion, run: LoadedRun['run']) {
+function explainMismatch({ catalogue }: RuntimeDeps, { bundle, terms, deployment }: LoadedVersion, run: LoadedRun['run']) {
+  if (isRetry(run)) return preventsRepeats(catalogue, bundle) ? 'Its Perform once makes the call if it is due.' : undefined
+  const { content } = bundle
   const trigger = triggerOf(content, catalogue, deployment.id, requestContractOf(content, terms, deployment.id))
   try {
     return trigger ? explainInvalidTrigger(trigger, run) : 'This installation lacks its brick.'

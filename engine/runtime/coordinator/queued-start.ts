@@ -20,20 +20,28 @@ const DEFAULT_FINALITY_MS = 1_800_000
  */
 export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun): Promise<QueuedStart | undefined> {
   const { run, terms, bundle } = loaded
-  if (run.turn === null || !(await supportsQueues(deps, terms))) return undefined
-  const startedMs = Math.max(deps.clock.nowMs(), run.dueMs)
-  const place = await placeInTime(deps, loaded)
-  if (!place) return { startedMs }
+  if (run.turn === null) return undefined
+  const [hasQueues, place] = await Promise.all([supportsQueues(deps, terms), placeInTime(deps, loaded)])
   // The reports of a run have one time, so either all of its feeds ignore it or none does.
-  if (place.isLateForSome)
-    throw new Fault('message_late', 'A newer message has been written, so this one would set one feed back or be missing from another.', {
-      remedy:
-        'Have it sent as a new message if it is still needed. To accept late messages, write totals and averages in a workflow of their own.',
-    })
+  if (place?.lateIn === 'mixed')
+    throw lateFault(
+      'It would set one feed back, or be missing from another.',
+      'To accept late messages, write totals and averages in a workflow of their own.',
+    )
+  if (place?.lateIn === 'sent' && !hasQueues)
+    throw lateFault('Nodes of earlier releases would set the feed back.', 'Ask the operators to upgrade Phat Bricks.')
+  if (!hasQueues) return undefined
+  const startedMs = Math.max(deps.clock.nowMs(), run.dueMs)
+  if (!place) return { startedMs }
   const hasGate = bundle.content.plan.steps.some(({ guards }) => guards?.length)
   const pendingWrite = hasGate ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
   return { startedMs, ...(place.notAfterMs !== undefined && { notAfterMs: place.notAfterMs }), ...(pendingWrite && { pendingWrite }) }
 }
+
+const lateFault = (effect: string, remedy: string): Fault =>
+  new Fault('message_late', `This message arrived after a newer one was written. ${effect}`, {
+    remedy: `Have it sent as a new message if it is still needed. ${remedy}`,
+  })
 
 /** Returns the change that records the times of a run’s reports, by which later messages are dated. */
 export async function reportTimesOf(
@@ -60,7 +68,7 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   const watched = isRetry(run) ? null : trigger.watch
   const slackMs = watched ? (deps.chains.get(watched.chain)?.settings.finality.timeoutMs ?? DEFAULT_FINALITY_MS) : MESSAGE_SLACK_MS
   const notAfterMs = Math.min(latestReportMs(ownMs, slackMs, neighbours), run.dueMs + trigger.freshMs)
-  return { sentMs, newestSentMs, notAfterMs, isLateForSome: order === 'mixed' && ownMs < sentMs }
+  return { sentMs, newestSentMs, notAfterMs, lateIn: ownMs < (newestSentMs ?? 0) ? order : null }
 }
 
 async function findPendingWrite(deps: RuntimeDeps, { run }: LoadedRun, newestSentMs: number | null): Promise<QueuedStart['pendingWrite']> {

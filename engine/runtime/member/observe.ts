@@ -19,12 +19,12 @@ import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { createIdentityMemo } from './identity-memo'
 import { openSecrets } from './open-secrets'
+import { checkRetriedCall } from './queue/verify-retry'
 import { readSettled } from './read-settled'
 import { keepRun } from './recovery/keep'
 import { refuse } from './refuse'
 import { advanceStateLog } from './state-log'
 import { withTimeLimit } from './time-limit'
-import { checkRetriedCall } from './verify-retry'
 import { verifyTask } from './verify-task'
 
 /**

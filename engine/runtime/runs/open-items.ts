@@ -3,11 +3,13 @@
 import type { NewOpenItem, RunChange, RunRecord } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
 import type { RunEnd } from '../../protocol/record/statuses'
 import { triggerOf } from '../../protocol/schedule/due'
+import type { Bundle } from '../../workflow/bundle/bundle'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
 import { loadVersion, type PreparedRun } from './load'
@@ -15,8 +17,8 @@ import { usesOutbox } from './outbox'
 import { failureOf, type SlotResult } from './slot-results'
 import { carriesLatestValue, preventsRepeats, reservesState, tracksWritesOnly } from './state'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
-type Items = Pick<RunChange, 'openItems' | 'supersedes'>
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
+type Items = Pick<RunChange, 'openItems' | 'supersedes' | 'itemsSentMs'>
 interface Why {
   reason: string
   code?: string
@@ -25,13 +27,21 @@ interface Why {
 
 /** The failures after which a call may have been made, or must not be made without its upload. */
 const NOT_RETRYABLE = new Set(['call_not_repeated', 'proxy_call_failed', 'upload_failed'])
+const RESTORED_REMEDY = 'The original installation may have carried this out after the backup, so check its receivers before you repeat it.'
 const RETRY_REMEDY = 'Once the report has expired, you can have the call signed again.'
 const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'
 const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
 
 const feedKey = (node: string): string => `feed/${node}`
+const callKey = ({ node, chain, receiver }: SlotReport): string => `call/${node}/${chain}/${receiver}`
 /** An upgrade queues the event of a run in progress again, under the same key with the new version’s suffix. */
 const eventKey = ({ triggerKey }: RunRecord): string => `event/${triggerKey.replace(/:v\d+$/, '')}`
+
+/** Dates the items of a message, so that one that was sent earlier and arrives later does not supersede them. */
+function sentTimeOf({ catalogue }: Deps, run: RunRecord, { content }: Bundle): Items {
+  const delivery = run.turn !== null && !run.act ? triggerOf(content, catalogue)?.delivery : null
+  return delivery ? { itemsSentMs: sentMsOf({ delivery, watch: null }, run) } : {}
+}
 
 function describeRetried({ input }: RunRecord): string {
   const { receiver, run } = retryInputSchema.parse(input).report
@@ -53,8 +63,10 @@ export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: W
   const onlyWritesFeed =
     write?.feed && others.length === 0 && tracksWritesOnly(deps.catalogue, bundle) && !plan.steps.some(({ kind }) => kind === 'effect')
   const key = run.act ? undefined : onlyWritesFeed ? feedKey(write.node) : watch ? eventKey(run) : undefined
+  const isFromBackup = deps.gaps?.some(({ toMs }) => run.createdMs <= toMs)
+  const remedy = isFromBackup ? RESTORED_REMEDY : (why.remedy ?? '')
   const reason = isRetry(run) ? `${describeRetried(run)} ${why.reason}` : why.reason
-  return { openItems: [{ ...triggerItem({ ...why, reason }), ...(key && { key }) }], ...requeued }
+  return { openItems: [{ ...triggerItem({ reason, remedy }), ...(key && { key }) }], ...requeued, ...sentTimeOf(deps, run, bundle) }
 }
 
 /**
@@ -68,7 +80,9 @@ export async function itemsOfReports(
   slots: readonly SlotResult[],
   why: Why = outcome,
 ): Promise<Items> {
-  const { run, bundle } = loaded
+  const { run } = loaded
+  // A retry’s own bundle has no steps.
+  const { bundle } = isRetry(run) ? await loadVersion(deps, run.deploymentId, run.version) : loaded
   const isQueued = run.turn !== null
   const isFeed = (report: SlotReport) => deliveryOf(report, run.prepared).isFeed
   const relevant = slots.filter(({ report }) => isQueued || !isFeed(report))
@@ -78,7 +92,9 @@ export async function itemsOfReports(
   const isRepeated =
     undelivered.length > 0 && !usesOutbox(deps.catalogue, loaded) && !isAnyDelivered && (await reservesState(deps, loaded, outcome))
   const isGuarded = preventsRepeats(deps.catalogue, bundle)
-  const keyOf = (report: SlotReport) => (isFeed(report) ? feedKey(report.node) : callKeyOf(deps, loaded, outcome, report))
+  const isLatestValue = (report: SlotReport) => carriesLatestValue(deps.catalogue, bundle, report.slot)
+  const keyOf = (report: SlotReport) =>
+    isFeed(report) ? feedKey(report.node) : isLatestValue(report) ? callKey(report) : workKeyOf(deps, loaded, outcome, report)
 
   const items = undelivered.flatMap((slot): NewOpenItem[] => {
     const { report } = slot
@@ -87,7 +103,7 @@ export async function itemsOfReports(
     const { code = '', remedy = '' } = failure ?? why
     const isLeftToLaterRuns = !isFeed(report) && (isRepeated || isGuarded)
     const canRetry = !isFeed(report) && !isLeftToLaterRuns && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
-    const key = isFeed(report) || isRepeated || carriesLatestValue(deps.catalogue, bundle, report.slot) ? keyOf(report) : undefined
+    const key = isFeed(report) || isRepeated || isLatestValue(report) ? keyOf(report) : undefined
     const laterRemedy = isQueued && !isGuarded ? UNRECORDED_REMEDY : REPEATED_REMEDY
     const advice = [canRetry && !failure ? '' : remedy, isLeftToLaterRuns ? laterRemedy : canRetry ? RETRY_REMEDY : '']
     const target = { slot: report.slot, chain: report.chain, receiver: report.receiver, validUntilMs: Number(report.report.validUntil) }
@@ -101,17 +117,14 @@ export async function itemsOfReports(
   const supersedes = keys.filter((key) => openKeys.has(key) || !undelivered.some(({ report }) => keyOf(report) === key))
   const isRequeued = isQueued && /:v\d+$/.test(run.triggerKey)
   if (isRequeued) supersedes.push(eventKey(run))
-  return { openItems: [...blocked, ...items], ...(supersedes.length > 0 && { supersedes }) }
+  return { openItems: [...blocked, ...items], ...(supersedes.length > 0 && { supersedes }), ...sentTimeOf(deps, run, bundle) }
 }
 
 /**
- * Names the work of a call, if a later run can do the same work. Behind Deviation, any later call carries a newer value. With other state, a
- * later run does the same work if it leaves the same state and, for a message or event, makes the same call. No other call is superseded.
+ * Names the work of a call whose state is stored only after its delivery. A later run does the same work if it leaves the same state and, for
+ * a message or event, makes the same call.
  */
-function callKeyOf({ catalogue }: Deps, loaded: PreparedRun, { state }: Outcome, { node, slot, chain, receiver, payload }: SlotReport) {
-  const { run, bundle } = loaded
-  const target = `call/${node}/${chain}/${receiver}`
-  if (carriesLatestValue(catalogue, bundle, slot)) return target
-  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, bundle)) return undefined
-  return `${target}/${hashOf('phat.work/1', [state, run.turn === null ? null : payload])}`
+function workKeyOf({ catalogue }: Deps, loaded: PreparedRun, { state }: Outcome, report: SlotReport): string | undefined {
+  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, loaded.bundle)) return undefined
+  return `${callKey(report)}/${hashOf('phat.work/1', [state, loaded.run.turn === null ? null : report.payload])}`
 }

@@ -3,6 +3,7 @@
 
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { Outcome } from '../../protocol/attest/attestation'
+import { isReadAtTrigger } from '../../protocol/attest/report-time'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -24,7 +25,7 @@ export function waitsForCalls(catalogue: Catalogue, { bundle: { content }, terms
   if (steps.some(({ definition }) => definition?.preventsRepeats)) return true
   if (!steps.some(({ definition }) => definition?.stateful)) return false
   const called = content.settlements.flatMap(({ node, feed }) => (feed ? [] : (terms.targets[node] ?? []).map(({ chain }) => chain)))
-  const reads = steps.filter(({ part, config, definition }) => part === 'head' && !definition?.readsAtTrigger?.(config))
+  const reads = steps.filter((step) => step.part === 'head' && !isReadAtTrigger(step, steps, catalogue))
   return reads.some(({ config, definition }) => definition?.permissions?.(config).chainsRead?.some((id) => called.includes(id)))
 }
 

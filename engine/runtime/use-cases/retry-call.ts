@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { withDecimalStrings } from '../../protocol/attest/families'
-import { findRetryTarget, type RetryInput, retryKey } from '../../protocol/attest/retry'
+import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
@@ -76,11 +76,7 @@ async function retryInputOf(deps: ActDeps, old: PreparedRun, slot: number): Prom
 /** Checks that the deployment’s newest version, whose committee signs, can make the call. */
 async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: LoadedVersion, old: PreparedRun, input: RetryInput) {
   const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, {}, old.run.prepared.accounts)
-  if (!findRetryTarget(bundle, targets, input))
-    throw refused(
-      'The deployment’s newest version no longer calls this receiver.',
-      'Add the target again in a new version, or dismiss the item.',
-    )
+  requireRetryTarget(bundle, targets, input)
   if (preventsRepeats(deps.catalogue, bundle))
     throw refused('The newest version has Perform once, which makes the call itself if it is due.', 'Dismiss the item.')
   if (operatorsOf(terms) && !operatorsOf(old.terms))

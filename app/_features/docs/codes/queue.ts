@@ -24,7 +24,7 @@ export const queueCodes: CodeGroup = {
     message_late: {
       title: 'The message arrived after a newer one',
       cause:
-        'One feed shows the newest message, and another accumulates all of them. A late message cannot be written to only one of the two.',
+        'One feed shows the newest message, and another accumulates all of them. A late message cannot be written to only one of the two. Nodes of earlier releases cannot have any feed ignore it.',
       remedy:
         'Have it sent as a new message, or dismiss its open item. To accept late messages, write the two feeds in separate workflows.',
     },
