@@ -29,6 +29,11 @@ async function playRound({ scheduled, webhooks }, round) {
   count(tally, 'reorgs')
 }
 
+async function resendLost(subject, kinds) {
+  const lost = subject.accepted.filter(({ isLost, repeated }) => isLost && !repeated).slice(-kinds.length)
+  for (const [at, message] of lost.entries()) await model.send(subject, { kind: kinds[at], message: 0 }, message)
+}
+
 /** Lets the engine work undisturbed until every run has ended, and every undelivered report has expired. */
 async function finishRuns() {
   for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await engine.database.unfinishedRuns()).length > 0; quiet++) {
@@ -58,8 +63,8 @@ async function payScheduled(scheduled) {
 
 test.for(sampleBatches(BATCHES))(
   `batch $number: in ${SCHEDULED_SEQUENCES + WEBHOOK_SEQUENCES} sequences, each accepted trigger is done once, superseded, filtered or an open item`,
-  async ({ startsLocked, disturbed, rounds, backupRound, roundsUntilRestore }) => {
-    const subjects = await model.deploy(GUARDS, disturbed)
+  async ({ startsLocked, kinds, rounds, backupRound, roundsUntilRestore, resends }) => {
+    const subjects = await model.deploy(GUARDS, kinds)
     const { scheduled, webhooks } = subjects
     for (const [at, subject] of [...scheduled, ...webhooks].entries())
       if (startsLocked[at] && subject.isDisturbed !== false) await outsider.setLocked(subject, true)
@@ -69,7 +74,10 @@ test.for(sampleBatches(BATCHES))(
     let mayRepeat = []
     for (const [at, round] of rounds.entries()) {
       if (at === backupRound) restore = await model.backUp(subjects)
-      if (at === backupRound + roundsUntilRestore) mayRepeat = await restore()
+      if (at === backupRound + roundsUntilRestore) {
+        mayRepeat = await restore()
+        for (const [place, subject] of webhooks.entries()) await resendLost(subject, resends[place])
+      }
       await playRound(subjects, round)
     }
 
@@ -102,8 +110,49 @@ test.for(sampleBatches(BATCHES))(
   },
 )
 
-test('the batches have reached every situation that the rule is about', () => {
-  console.log(tally)
+/** The counts vary a little with the machine’s speed and the seed, so each minimum is about a third of the usual count. */
+const MIN_COUNTS = {
+  'accepted messages': 400,
+  'duplicates at the gateway': 100,
+  'refused messages': 30,
+  'pauses with a queue': 10,
+  'upgrades with a queue': 40,
+  'upgrades that carry state over': 20,
+  'upgrades that discard state': 10,
+  'restores that lose messages of simulated workers': 15,
+  'restores that lose messages of nodes': 6,
+  'engine kills': 15,
+  reorgs: 15,
+  dismissals: 4,
+  'retries refused before the expiry': 10,
+  'orders paid after a retry': 50,
+  'orders whose copy Dedupe filtered': 35,
+  'orders checked for their place': 70,
+  'orders paid again after a loss of state': 4,
+  'orders dismissed': 2,
+  'orders open': 2,
+  'feed messages written': 40,
+  'feed messages superseded': 15,
+  'feed messages that came after a newer one': 5,
+}
+
+test('the batches have reached every situation, and have paid most orders', () => {
+  for (const [situation, min] of Object.entries(MIN_COUNTS)) expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(min)
+  // An engine that only opened items would keep the rule too.
+  expect(tally['orders open']).toBeLessThan(tally['orders paid once'] / 10)
+})
+
+test('a feed does not step back when an older message comes again, minutes after a restore has lost its run', async () => {
+  const subjects = await model.deploy([], Array(3).fill({ payrolls: 0, hasDedupe: false, isDisturbed: false }))
+  await finishRuns()
+  const restore = await model.backUp(subjects)
+  for (const subject of subjects.webhooks) await model.send(subject, { kind: 'burst', message: 0 })
+  await finishRuns()
+  await chain.mine(1, 2 * VALIDITY_MS)
+  await restore()
+  for (const subject of subjects.webhooks) await model.send(subject, { kind: 'repeat', message: 2 })
+  await finishRuns()
+  expect((await model.findFaults(subjects.webhooks)).join('\n')).toBe('')
 })
 
 async function runRounds(count) {

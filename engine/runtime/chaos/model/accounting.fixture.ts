@@ -1,10 +1,11 @@
 // The rule: each accepted message ends as done once, as superseded by a newer one, as a duplicate of one that is accounted for, or as an
 // open item that its owner sees. These checks use the chain, the gateway’s replies and the owner’s list, and never the table of runs.
 //
-// There are three limits, all of which the manual states:
+// These are the only limits:
 // 1. Dedupe passes an order again after it has lost its state, but only a copy that was signed again and started after the loss. The state is
 //    lost in an upgrade that the owner confirms. Simulated workers also lose, in a restore, the orders that were first accepted after the backup.
-// 2. A message that was accepted after a backup is lost by its restore, unless the sender sends it again.
+// 2. A message that was accepted after a backup is lost by its restore, unless the sender sends it again. The gateway has then
+//    forgotten its id, so a feed takes a copy that was signed again as a new message, with the time of that signature.
 // 3. A first-generation feed stamps `updatedAt` with the time of its block, so only `startedAt` shows the age of a message.
 
 import type { Hex } from 'viem'
@@ -96,13 +97,9 @@ function checkFeed(subject: WebhookSubject, open: readonly ListedItem[], feed: H
   for (const message of messages) {
     const notOlder = messages.filter((one) => one.signedMs >= message.signedMs)
     const isListed = itemsAbout(subject, [...open, ...subject.dismissed], notOlder, feed).length > 0
-    const fate = written.includes(message)
-      ? 'written'
-      : message.signedMs <= heldMs
-        ? 'superseded'
-        : isListed
-          ? 'open'
-          : message.isLost && 'lost'
+    // A copy with the same id has the same run, and is a duplicate if the feed has taken or passed the first.
+    const isPassed = messages.some(({ run, signedMs }) => run === message.run && signedMs <= heldMs)
+    const fate = written.includes(message) ? 'written' : isPassed ? 'superseded' : isListed ? 'open' : message.isLost && 'lost'
     if (fate) count(tally, `feed messages ${fate}`)
     else faults.push(`Message ${message.id} was accepted, and is neither in the feed, superseded nor an open item.`)
     if (notOlder.some(({ acceptedMs }) => acceptedMs < message.acceptedMs)) count(tally, 'feed messages that came after a newer one')

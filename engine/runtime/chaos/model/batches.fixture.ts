@@ -5,6 +5,12 @@ import { CONFIRMATIONS, VALIDITY_MS } from './chain.fixture'
 export const SCHEDULED_SEQUENCES = 6
 export const WEBHOOK_SEQUENCES = 12
 const ROUNDS = 10
+const WEBHOOK_WORKFLOWS = [
+  { payrolls: 1, hasDedupe: true },
+  { payrolls: 2, hasDedupe: true },
+  { payrolls: 2, hasDedupe: false },
+  { payrolls: 0, hasDedupe: false },
+]
 
 const exactly = <Item>(length: number, item: fc.Arbitrary<Item>) => fc.array(item, { minLength: length, maxLength: length })
 const weighted = <Kind extends string>(weights: Record<Kind, number>) =>
@@ -37,9 +43,13 @@ const round = fc.record({
 
 const batch = fc.record({
   startsLocked: exactly(SCHEDULED_SEQUENCES + WEBHOOK_SEQUENCES, fc.constantFrom(false, false, true)),
-  disturbed: exactly(WEBHOOK_SEQUENCES, fc.constantFrom(true, true, false)),
+  kinds: exactly(WEBHOOK_SEQUENCES, fc.constantFrom(true, true, false)).map((disturbed) =>
+    disturbed.map((isDisturbed, at) => ({ ...WEBHOOK_WORKFLOWS[at % WEBHOOK_WORKFLOWS.length], isDisturbed })),
+  ),
   rounds: exactly(ROUNDS, round),
   backupRound: fc.integer({ min: 0, max: 4 }),
+  /** How each sender repeats the messages that the restore has lost. */
+  resends: exactly(WEBHOOK_SEQUENCES, exactly(4, weighted({ none: 1, repeat: 1, signAgain: 1 }))),
   roundsUntilRestore: fc.integer({ min: 1, max: 4 }),
 })
 

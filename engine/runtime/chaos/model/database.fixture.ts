@@ -53,8 +53,6 @@ export async function openModelDatabase(url: string, nodes: readonly Hex[]) {
         where deployment_id = $1 and closed_ms is null order by run_number, slot`
       return (await client.query<ListedItem>(text, [deployment])).rows
     },
-    dismiss: ({ run, slot }: ListedItem, atMs: number) =>
-      client.query(`update open_item set closed_ms = $3, closed_as = 'dismissed' where run_id = $1 and slot = $2`, [run, slot, atMs]),
     close: () => client.end(),
   }
 }

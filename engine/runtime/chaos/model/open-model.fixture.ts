@@ -6,19 +6,13 @@ import { CONFIRMATIONS, openModelChain } from './chain.fixture'
 import { openModelEngine } from './engine.fixture'
 import { count, type Tally, type WebhookSubject } from './ledger.fixture'
 import { createOutsider } from './outsider.fixture'
-import { createWebhookOwner } from './owner.fixture'
+import { createWebhookOwner, type WebhookKind } from './owner.fixture'
 import { createScheduler, type ScheduledSubject } from './scheduled.fixture'
 import { createSender } from './sender.fixture'
 
 const OPERATORS = testOperators('North', 'East', 'South', 'West')
 /** Simulated workers with each generation of contracts, and four nodes. */
 const COMMITTEES = [{}, secondGeneration([], { keepsAll: true }), secondGeneration(OPERATORS, { keepsAll: true })]
-const WEBHOOK_WORKFLOWS = [
-  { payrolls: 1, hasDedupe: true },
-  { payrolls: 2, hasDedupe: true },
-  { payrolls: 2, hasDedupe: false },
-  { payrolls: 0, hasDedupe: false },
-]
 
 /** The subjects of a batch, which share their blocks, reorgs, restarts and restores. That saves most of the chain’s work. */
 export interface Subjects {
@@ -39,19 +33,13 @@ export async function openModel() {
 
   return {
     ...{ chain, engine, scheduler, outsider, send, owner, tally },
-    /**
-     * Deploys a scheduled subject for each guard, and with `disturbed` each webhook workflow on each committee. Every subject starts its first
-     * run, which registers its signers.
-     */
-    async deploy(guards: readonly Parameters<typeof scheduler.deploy>[0][], disturbed: readonly boolean[] = []): Promise<Subjects> {
+    /** Deploys subjects that take turns in their kind of committee. Each starts its first run, which registers its signers. */
+    async deploy(guards: readonly Parameters<typeof scheduler.deploy>[0][], webhooks: readonly WebhookKind[] = []): Promise<Subjects> {
       await engine.forgetRestores()
       await chain.setAutomine(true)
       const subjects: Subjects = { scheduled: [], webhooks: [] }
       for (const [at, guard] of guards.entries()) subjects.scheduled.push(await scheduler.deploy(guard, COMMITTEES[at % 3] ?? {}))
-      for (const [at, isDisturbed] of disturbed.entries()) {
-        const { payrolls = 1, hasDedupe = true } = WEBHOOK_WORKFLOWS[at % 4] ?? {}
-        subjects.webhooks.push(await owner.create(payrolls, hasDedupe, COMMITTEES[at % 3] ?? {}, isDisturbed))
-      }
+      for (const [at, kind] of webhooks.entries()) subjects.webhooks.push(await owner.create(kind, COMMITTEES[at % 3] ?? {}))
       await chain.mine(CONFIRMATIONS + 4)
       for (const subject of subjects.scheduled) await engine.register(await scheduler.startRun(subject))
       for (const subject of subjects.webhooks) {

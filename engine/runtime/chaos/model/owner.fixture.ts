@@ -10,6 +10,13 @@ import { count, type Tally, type WebhookSubject } from './ledger.fixture'
 /** `rename` renames every brick but keeps Dedupe’s id, and with it the state. `discardState` changes that id too, which the owner confirms. */
 export type OwnerMove = 'none' | 'pause' | 'resume' | 'rename' | 'discardState' | 'retry' | 'dismiss'
 
+/** A workflow that pays `payrolls` contracts, or writes a feed if there are none. */
+export interface WebhookKind {
+  payrolls: number
+  hasDedupe: boolean
+  isDisturbed: boolean
+}
+
 /** Creates the owner of the webhook subjects. */
 export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally: Tally) {
   const { clock, database } = engine
@@ -77,7 +84,7 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
         const { code, message } = Fault.from(error)
         if (code !== 'retry_too_early' && code !== 'retry_refused' && !(subject.isPaused && code === 'not_running')) throw error
         subject.log.push(`could not retry ${item.run.slice(0, 8)}/${item.slot}: ${message}`)
-        count(tally, code)
+        if (code === 'retry_too_early') count(tally, 'retries refused before the expiry')
       }
     }
   }
@@ -85,7 +92,7 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
   async function dismissOldest(subject: WebhookSubject) {
     const [item] = await listItems(subject)
     if (!item) return
-    await database.dismiss(item, clock.nowMs())
+    await engine.api().dismissOpenItems(subject.owner.key, subject.deployment, { runId: item.run, slot: item.slot })
     subject.dismissed.push(item)
     subject.log.push(`dismissed ${item.run.slice(0, 8)}/${item.slot}`)
     count(tally, 'dismissals')
@@ -93,8 +100,7 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
 
   return {
     listItems,
-    /** Deploys a workflow that pays `payrolls` contracts, or writes a feed if there are none. */
-    async create(payrolls: number, hasDedupe: boolean, committee: Partial<DeploymentTerms>, isDisturbed: boolean): Promise<WebhookSubject> {
+    async create({ payrolls, hasDedupe, isDisturbed }: WebhookKind, committee: Partial<DeploymentTerms>): Promise<WebhookSubject> {
       const receivers = await Promise.all(Array.from({ length: payrolls }, chain.placePayroll))
       const workflow: WebhookWorkflow = { webhook: 'order', write: 'pay', isFeed: payrolls === 0, ...(hasDedupe && { dedupe: 'dedupe' }) }
       const parts = { owner: engine.createOwner(`webhook ${++renames}`), workflow, committee, receivers }

@@ -3,7 +3,7 @@ import { signedMessage, started } from '../../testing/webhook.fixture'
 import type { ModelEngine } from './engine.fixture'
 import { count, type Message, type Tally, type WebhookSubject } from './ledger.fixture'
 
-/** What a sender does next. `hold` signs a message that the network delays, until a `repeat` or the next burst delivers it. */
+/** What a sender does next. `hold` signs a message that the network delays, until a `repeat` or the next new message delivers it. */
 export interface SenderMove {
   kind: 'none' | 'send' | 'burst' | 'hold' | 'repeat' | 'signAgain'
   /** Which earlier message it sends again, counted from the newest. */
@@ -43,15 +43,18 @@ export function createSender(engine: ModelEngine, tally: Tally) {
     }
   }
 
-  return async function play(subject: WebhookSubject, { kind, message }: SenderMove) {
-    const earlier = subject.signed.at(-1 - (message % subject.signed.length))
-    if (kind === 'send') await post(subject, sign(subject))
+  /** Makes a move. `earlier` overrides the message that it names. */
+  return async function play(
+    subject: WebhookSubject,
+    { kind, message }: SenderMove,
+    earlier = subject.signed.at(-1 - (message % subject.signed.length)),
+  ) {
     if (kind === 'hold') sign(subject)
     if (kind === 'repeat' && earlier) await post(subject, earlier)
     if (kind === 'signAgain' && earlier) await post(subject, sign(subject, earlier.id))
-    if (kind !== 'burst') return
+    if (kind !== 'send' && kind !== 'burst') return
     const delayed = subject.signed.filter(({ id }) => !subject.accepted.some((one) => one.id === id)).slice(-1)
-    for (let sent = 0; sent < BURST_SIZE; sent++) await post(subject, sign(subject))
+    for (let sent = 0; sent < (kind === 'burst' ? BURST_SIZE : 1); sent++) await post(subject, sign(subject))
     for (const one of delayed) await post(subject, one)
   }
 }
