@@ -150,12 +150,14 @@ BEGIN
   next_turn := CASE WHEN current."turn" IS NULL THEN NULL WHEN ended IS NOT NULL OR change ? 'retryingSinceMs' THEN 'passed'
     ELSE COALESCE(change->>'turn', current."turn") END;
   IF change ? 'openItems' AND (change->'openItems' <> '[]' OR EXISTS (SELECT FROM "open_item" WHERE "run_id" = current."id")) THEN
-    PERFORM set_open_items(current."id", current."deployment_id", current."number", change->'openItems', at_ms);
+    PERFORM set_open_items(current."id", current."deployment_id", current."number", change->'openItems', at_ms,
+      (change->>'itemsSentMs')::bigint);
   END IF;
   IF change ? 'supersedes' THEN
     UPDATE "open_item" SET "closed_ms" = at_ms, "closed_as" = 'superseded' WHERE ("run_id", "slot") IN (
       SELECT "run_id", "slot" FROM "open_item" WHERE "deployment_id" = current."deployment_id" AND "closed_ms" IS NULL AND "key" IS NOT NULL
         AND "key" = ANY(ARRAY(SELECT jsonb_array_elements_text(change->'supersedes'))) AND "run_number" < current."number"
+        AND ("sent_ms" > (change->>'itemsSentMs')::bigint) IS NOT TRUE
       FOR NO KEY UPDATE SKIP LOCKED);
   END IF;
   -- An effect can be given up after its run has ended for another reason.
@@ -1013,16 +1015,16 @@ BEGIN
 END $function$;
 
 -- Defined in 20261229200000_queues
-CREATE OR REPLACE FUNCTION public.set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint)
+CREATE OR REPLACE FUNCTION public.set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint, sent bigint DEFAULT NULL::bigint)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
 BEGIN
   DELETE FROM "open_item" WHERE "run_id" = target AND "closed_ms" IS NULL AND NOT items @> jsonb_build_array(jsonb_build_object('slot', "slot"));
   INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
-      "reason", "remedy", "opened_ms")
+      "reason", "remedy", "opened_ms", "sent_ms")
     SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",
-      i."reason", i."remedy", at_ms
+      i."reason", i."remedy", at_ms, sent
     FROM jsonb_to_recordset(items) AS i("slot" INT, "kind" TEXT, "chain" TEXT, "receiver" TEXT, "validUntilMs" BIGINT, "canRetry" BOOLEAN,
       "key" TEXT, "reason" TEXT, "remedy" TEXT)
     ON CONFLICT ("run_id", "slot") DO UPDATE SET "can_retry" = EXCLUDED."can_retry", "key" = EXCLUDED."key", "reason" = EXCLUDED."reason",

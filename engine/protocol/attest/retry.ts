@@ -46,7 +46,7 @@ export function bundleOfRun(bundle: Bundle, run: { triggerKey: string }): Bundle
   return empty
 }
 
-/** Finds the target of a version that an old call goes to, with its slot. Returns undefined if the version no longer calls that receiver. */
+/** Finds the target of a version that an old call goes to, with its slot. @throws {Fault} `retry_refused` if it has none. */
 export function requireRetryTarget(
   { content }: Bundle,
   targets: Readonly<Record<string, readonly ResolvedTarget[]>>,
