@@ -157,7 +157,7 @@ BEGIN
     UPDATE "open_item" SET "closed_ms" = at_ms, "closed_as" = 'superseded' WHERE ("run_id", "slot") IN (
       SELECT "run_id", "slot" FROM "open_item" WHERE "deployment_id" = current."deployment_id" AND "closed_ms" IS NULL AND "key" IS NOT NULL
         AND "key" = ANY(ARRAY(SELECT jsonb_array_elements_text(change->'supersedes'))) AND "run_number" < current."number"
-        AND ("sent_ms" > (change->>'itemsSentMs')::bigint) IS NOT TRUE
+        AND (starts_with("key", 'feed/') AND "sent_ms" > (change->>'itemsSentMs')::bigint) IS NOT TRUE
       FOR NO KEY UPDATE SKIP LOCKED);
   END IF;
   -- An effect can be given up after its run has ended for another reason.

@@ -188,7 +188,7 @@ export interface RunChange {
   openItems?: NewOpenItem[]
   /** Closes the open items of earlier runs that have one of these keys. */
   supersedes?: string[]
-  /** When the run’s message was sent. It is stored with `openItems`, and `supersedes` closes no item that was sent later. */
+  /** When the run’s message was sent. It is stored with `openItems`, and `supersedes` closes no feed’s item that was sent later. */
   itemsSentMs?: number
   deadlineMs?: number
   endedMs?: number | null

@@ -2,7 +2,6 @@
 // until the chain shows that it was delivered or can no longer be.
 
 import { backoffDelayMs, Fault } from '../../../bricks/kit'
-import { isRetry } from '../../protocol/attest/retry'
 import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
 import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
@@ -11,10 +10,11 @@ import { destinationOf } from '../destinations'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { deliveryOf } from '../runs/delivered'
-import { loadVersion, type PreparedRun } from '../runs/load'
+import { carriesLatestValue } from '../runs/latest-value'
+import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
-import { carriesLatestValue, isNextStateUndecided, reservesState } from '../runs/state'
+import { isNextStateUndecided, reservesState } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { MAX_SLEEP_MS } from './effect'
 
@@ -130,12 +130,10 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
  * Whether a later run has signed the same call. No other run handles a webhook message or a chain event, so such a call is only superseded
  * if it carries the latest value.
  */
-async function isSuperseded({ store, catalogue }: RuntimeDeps, { run }: PreparedRun, slot: number): Promise<boolean> {
-  // A retry’s own bundle has no steps.
-  const { bundle } = await loadVersion({ store }, run.deploymentId, run.version)
-  const trigger = triggerOf(bundle.content, catalogue, run.deploymentId)
-  const hasOwnWork = !trigger || ((isQueuedTrigger(trigger) || isRetry(run)) && !carriesLatestValue(catalogue, bundle, slot))
-  return !hasOwnWork && store.hasNewerAttestation(run, slot)
+async function isSuperseded(deps: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
+  const trigger = triggerOf(bundle.content, deps.catalogue, run.deploymentId)
+  const hasOwnWork = (!trigger || isQueuedTrigger(trigger)) && !(await carriesLatestValue(deps, run, slot))
+  return !hasOwnWork && deps.store.hasNewerAttestation(run, slot)
 }
 
 /** A call can pass every simulation and revert in every block, and each attempt costs gas. So the wait doubles from the second failure on. */

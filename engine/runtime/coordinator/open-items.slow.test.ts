@@ -50,6 +50,16 @@ test('behind Deviation, a later call also supersedes a call that was signed agai
   expect([await queue.paid(), await openItems(queue)]).toEqual([[[20]], []])
 })
 
+test('an order that is signed again under a version with Deviation is not superseded by its calls', async () => {
+  const queue = await afterExpiredCall(rowGraph(pay))
+  await queue.receivers[0].setCode(revertingWith('paused'))
+  await queue.upgrade(rowGraph(deviation, pay))
+  await queue.retry(queue.run, 0).then(queue.finish)
+  await queue.receivers[0].setCode(LOGGING)
+  await queue.send(20).then(queue.finish)
+  expect(await openItems(queue)).toMatchObject([{ run: 2, kind: 'call' }])
+})
+
 test('another order supersedes no unpaid one, even if it leaves the same state', async () => {
   // A read of the newest block makes the workflow store its state only after a delivery.
   const read = { id: 'read', brick: 'evm-read', version: 3, config: { chain: CHAIN, mode: 'block', block: 'latest' } }

@@ -28,6 +28,8 @@ beforeAll(async () => {
 })
 afterAll(() => coordinator.close())
 
+const nextRunOf = async (id, version) => ({ ...(await loadVersion(coordinator.deps, id, version)), run: { version, turn: null } })
+
 test.each([
   ['simulated workers of the first generation', {}],
   ['simulated workers of the second generation', secondGeneration()],
@@ -84,7 +86,7 @@ test.each([
   const targets = { write: receivers.map(({ address }) => ({ chain: 'eip155:31337', contract: address })) }
   const id = await deployGraph(installation, counterGraph(coordinator, true), 4, { ...terms, targets })
   expect(await runOnce(coordinator, id)).toMatchObject({ status: 'partly_settled' })
-  await expect(startingState(deps, await loadVersion(deps, id, 1))).rejects.toMatchObject({ code: 'state_reserved' })
+  await expect(startingState(deps, await nextRunOf(id, 1))).rejects.toMatchObject({ code: 'state_reserved' })
   const impatient = { ...deps, store: { ...deps.store, lastUndeliveredRun: async () => null } }
   const [task] = await tasksOf(impatient, await pressRun(installation, id))
   await expect((terms.committee ? deps.nodes : deps.workers).observe(task)).rejects.toMatchObject({ code: 'state_reserved' })
@@ -97,7 +99,7 @@ test('a failed run whose brick has been removed does not block the version that 
   await runOnce(coordinator, id)
   await upgradeTo(coordinator, id, counterGraph(coordinator))
   const catalogue = catalogueOf(bricks.filter((brick) => brick.id !== 'median'))
-  expect(await startingState({ ...deps, catalogue }, await loadVersion(deps, id, 2))).toEqual({ stateVersion: 0 })
+  expect(await startingState({ ...deps, catalogue }, await nextRunOf(id, 2))).toEqual({ stateVersion: 0 })
 })
 
 test('the owner’s stateFrom lets the state of operators go back once', async () => {

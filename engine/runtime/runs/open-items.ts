@@ -3,7 +3,7 @@
 import type { NewOpenItem, RunChange, RunRecord } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
-import { sentMsOf } from '../../protocol/attest/report-time'
+import { feedOrderOf, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
@@ -12,10 +12,11 @@ import { triggerOf } from '../../protocol/schedule/due'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
+import { carriesLatestValue } from './latest-value'
 import { loadVersion, type PreparedRun } from './load'
 import { usesOutbox } from './outbox'
 import { failureOf, type SlotResult } from './slot-results'
-import { carriesLatestValue, preventsRepeats, reservesState, tracksWritesOnly } from './state'
+import { preventsRepeats, reservesState, tracksWritesOnly } from './state'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
 type Items = Pick<RunChange, 'openItems' | 'supersedes' | 'itemsSentMs'>
@@ -37,9 +38,9 @@ const callKey = ({ node, chain, receiver }: SlotReport): string => `call/${node}
 /** An upgrade queues the event of a run in progress again, under the same key with the new version’s suffix. */
 const eventKey = ({ triggerKey }: RunRecord): string => `event/${triggerKey.replace(/:v\d+$/, '')}`
 
-/** Dates the items of a message, so that one that was sent earlier and arrives later does not supersede them. */
+/** Dates the items of a message whose feed shows the newest one, so that a late message does not supersede them. */
 function sentTimeOf({ catalogue }: Deps, run: RunRecord, { content }: Bundle): Items {
-  const delivery = run.turn !== null && !run.act ? triggerOf(content, catalogue)?.delivery : null
+  const delivery = run.turn !== null && feedOrderOf(content, catalogue) === 'sent' ? triggerOf(content, catalogue)?.delivery : null
   return delivery ? { itemsSentMs: sentMsOf({ delivery, watch: null }, run) } : {}
 }
 
@@ -80,9 +81,7 @@ export async function itemsOfReports(
   slots: readonly SlotResult[],
   why: Why = outcome,
 ): Promise<Items> {
-  const { run } = loaded
-  // A retry’s own bundle has no steps.
-  const { bundle } = isRetry(run) ? await loadVersion(deps, run.deploymentId, run.version) : loaded
+  const { run, bundle } = loaded
   const isQueued = run.turn !== null
   const isFeed = (report: SlotReport) => deliveryOf(report, run.prepared).isFeed
   const relevant = slots.filter(({ report }) => isQueued || !isFeed(report))
@@ -92,7 +91,10 @@ export async function itemsOfReports(
   const isRepeated =
     undelivered.length > 0 && !usesOutbox(deps.catalogue, loaded) && !isAnyDelivered && (await reservesState(deps, loaded, outcome))
   const isGuarded = preventsRepeats(deps.catalogue, bundle)
-  const isLatestValue = (report: SlotReport) => carriesLatestValue(deps.catalogue, bundle, report.slot)
+  const latestValues = new Set<number>()
+  for (const { report } of relevant)
+    if (!isFeed(report) && (await carriesLatestValue(deps, run, report.slot))) latestValues.add(report.slot)
+  const isLatestValue = ({ slot }: SlotReport) => latestValues.has(slot)
   const keyOf = (report: SlotReport) =>
     isFeed(report) ? feedKey(report.node) : isLatestValue(report) ? callKey(report) : workKeyOf(deps, loaded, outcome, report)
 

@@ -1,8 +1,9 @@
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { RetryInput } from '../../protocol/attest/retry'
 import type { RuntimeDeps } from '../deps'
+import { carriesLatestValue } from './latest-value'
 import { loadVersion } from './load'
-import { carriesLatestValue, isStateful, tracksWritesOnly } from './state'
+import { isStateful, tracksWritesOnly } from './state'
 
 /** Why a call must not be signed again. A superseded call leaves no open item. */
 interface RetryConflict {
@@ -19,13 +20,10 @@ export async function findRetryConflict(
   const { store, catalogue } = deps
   const old = await store.run(report.run)
   if (!old) return undefined
-  const versionOf = (n: number) => loadVersion(deps, old.deploymentId, n)
-  if (
-    carriesLatestValue(catalogue, (await versionOf(old.version)).bundle, report.slot) &&
-    (await store.hasNewerAttestation(old, report.slot))
-  )
-    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: true }
-  const { bundle } = await versionOf(version)
+  // Another version may use the slot for another target, so the owner decides then whether the call is still needed.
+  if ((await carriesLatestValue(deps, old, report.slot)) && (await store.hasNewerAttestation(old, report.slot)))
+    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: old.version === version }
+  const { bundle } = await loadVersion(deps, old.deploymentId, version)
   if (familyOf(chain) !== 'substrate' || !isStateful(catalogue, bundle) || tracksWritesOnly(catalogue, bundle)) return undefined
   // A Substrate chain records only its last run. After a retry, members would take the undelivered run for delivered, and refuse every run.
   const { run: writer } = await store.state(old.deploymentId)

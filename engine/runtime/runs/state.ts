@@ -31,15 +31,6 @@ export const isStateful = (catalogue: Catalogue, bundle: Bundle): boolean => sta
 export const tracksWritesOnly = (catalogue: Catalogue, bundle: Bundle): boolean =>
   statefulBricks(catalogue, bundle).every(({ reads }) => reads === 'settled')
 
-/** Whether the call in a slot is behind a brick such as Deviation, which is the workflow’s only state. A later call then replaces it. */
-export function carriesLatestValue(catalogue: Catalogue, bundle: Bundle, slot: number): boolean {
-  const gated = new Set<string>()
-  for (const { id, brick, version, inputs } of bundle.content.plan.steps)
-    if (findBrick(catalogue, brick, version)?.stateful || Object.values(inputs).some(({ node }) => gated.has(node))) gated.add(id)
-  const isGated = bundle.content.settlements.some((point) => point.slot === Math.floor(slot / 256) && gated.has(point.node))
-  return isGated && tracksWritesOnly(catalogue, bundle)
-}
-
 /** Whether a workflow has a brick such as Perform once. */
 export const preventsRepeats = (catalogue: Catalogue, bundle: Bundle): boolean =>
   statefulBricks(catalogue, bundle).some((brick) => brick.preventsRepeats)

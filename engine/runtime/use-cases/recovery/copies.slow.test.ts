@@ -68,6 +68,7 @@ async function recoverAndRun(id: Hex): Promise<number> {
 
 test('the loop sends deployments that have never run, also to a node that connects later, and they are then recovered', async () => {
   const ids = [await deploy(), await deploy(), await deploy(), await deploy(), await deploy()]
+  await connectAll([])
   for (const operator of operators.slice(2)) await home.reconnect(operator)
   const loop = startCopyLoop(home.deps)
   onTestFinished(loop.stop)
