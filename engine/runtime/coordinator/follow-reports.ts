@@ -10,7 +10,7 @@ import { destinationOf } from '../destinations'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { deliveryOf } from '../runs/delivered'
-import { carriesLatestValue } from '../runs/latest-value'
+import { latestValueVersion } from '../runs/latest-value'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
@@ -132,7 +132,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
  */
 async function isSuperseded(deps: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
   const trigger = triggerOf(bundle.content, deps.catalogue, run.deploymentId)
-  const hasOwnWork = (!trigger || isQueuedTrigger(trigger)) && !(await carriesLatestValue(deps, run, slot))
+  const hasOwnWork = (!trigger || isQueuedTrigger(trigger)) && (await latestValueVersion(deps, run, slot)) === null
   return !hasOwnWork && deps.store.hasNewerAttestation(run, slot)
 }
 

@@ -22,11 +22,16 @@ function extend(graph, nodes, wires) {
   }
 }
 
+/** Lets all reports expire, and makes a later block final. */
+async function expire() {
+  for (const _ of ['expired', 'safe', 'final']) await pass(5 * MINUTE_MS)
+}
+
 /** Sends 7, whose call reverts until it has expired, and lets the receiver accept later calls. */
 async function afterExpiredCall(graph) {
   const queue = await openOrders([], { codes: [revertingWith('paused')], graph })
   const [{ id: run }] = await queue.send(7).then(queue.finish)
-  for (const _ of ['expired', 'safe', 'final']) await pass(5 * MINUTE_MS)
+  await expire()
   await queue.receivers[0].setCode(LOGGING)
   return { ...queue, run }
 }
@@ -58,6 +63,30 @@ test('an order that is signed again under a version with Deviation is not supers
   await queue.receivers[0].setCode(LOGGING)
   await queue.send(20).then(queue.finish)
   expect(await openItems(queue)).toMatchObject([{ run: 2, kind: 'call' }])
+})
+
+test('a retry that reverts is a new item, also in a workflow whose feed is dated by its messages', async () => {
+  const graph = extend(rowGraph(pay), [{ ...feedWrite, id: 'feed' }], ['in.value > feed.value'])
+  const { address } = await placeReceiver(coordinator.installation, revertingWith('paused'))
+  const targets = { out: [{ chain: CHAIN, contract: address }], feed: [{ chain: CHAIN, contract: 'feed' }] }
+  const queue = await openQueue(coordinator, graph, { ...secondGeneration(), targets })
+  const [{ id }] = await queue.send(7).then(queue.finish)
+  const [{ slot }] = await openItems(queue)
+  await expire()
+  await queue.retry(id, slot).then(queue.finish)
+  expect(await openItems(queue)).toEqual([{ run: 2, kind: 'call', slot, can_retry: true }])
+})
+
+test('the retry of an older call does not supersede a newer call', async () => {
+  const queue = await afterExpiredCall(rowGraph(pay))
+  await queue.receivers[0].setCode(revertingWith('paused'))
+  await queue.upgrade(rowGraph(deviation, pay))
+  const runs = await queue.send(20).then(queue.finish)
+  await expire()
+  await queue.receivers[0].setCode(LOGGING)
+  for (const { id } of runs) await queue.retry(id, 0)
+  await queue.finish()
+  expect(await queue.paid()).toEqual([[7, 20]])
 })
 
 test('another order supersedes no unpaid one, even if it leaves the same state', async () => {

@@ -12,7 +12,7 @@ import { triggerOf } from '../../protocol/schedule/due'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
-import { carriesLatestValue } from './latest-value'
+import { latestValueVersion } from './latest-value'
 import { loadVersion, type PreparedRun } from './load'
 import { usesOutbox } from './outbox'
 import { failureOf, type SlotResult } from './slot-results'
@@ -40,7 +40,8 @@ const eventKey = ({ triggerKey }: RunRecord): string => `event/${triggerKey.repl
 
 /** Dates the items of a message whose feed shows the newest one, so that a late message does not supersede them. */
 function sentTimeOf({ catalogue }: Deps, run: RunRecord, { content }: Bundle): Items {
-  const delivery = run.turn !== null && feedOrderOf(content, catalogue) === 'sent' ? triggerOf(content, catalogue)?.delivery : null
+  const delivery =
+    run.turn !== null && !run.act && feedOrderOf(content, catalogue) === 'sent' ? triggerOf(content, catalogue)?.delivery : null
   return delivery ? { itemsSentMs: sentMsOf({ delivery, watch: null }, run) } : {}
 }
 
@@ -91,12 +92,13 @@ export async function itemsOfReports(
   const isRepeated =
     undelivered.length > 0 && !usesOutbox(deps.catalogue, loaded) && !isAnyDelivered && (await reservesState(deps, loaded, outcome))
   const isGuarded = preventsRepeats(deps.catalogue, bundle)
-  const latestValues = new Set<number>()
-  for (const { report } of relevant)
-    if (!isFeed(report) && (await carriesLatestValue(deps, run, report.slot))) latestValues.add(report.slot)
-  const isLatestValue = ({ slot }: SlotReport) => latestValues.has(slot)
-  const keyOf = (report: SlotReport) =>
-    isFeed(report) ? feedKey(report.node) : isLatestValue(report) ? callKey(report) : workKeyOf(deps, loaded, outcome, report)
+  const latestKeys = new Map<number, string>()
+  for (const { report } of relevant) {
+    const madeBy = isFeed(report) ? null : await latestValueVersion(deps, run, report.slot)
+    if (isFeed(report)) latestKeys.set(report.slot, feedKey(report.node))
+    else if (madeBy !== null) latestKeys.set(report.slot, `${callKey(report)}/v${madeBy}`)
+  }
+  const keyOf = (report: SlotReport) => latestKeys.get(report.slot) ?? workKeyOf(deps, loaded, outcome, report)
 
   const items = undelivered.flatMap((slot): NewOpenItem[] => {
     const { report } = slot
@@ -105,7 +107,7 @@ export async function itemsOfReports(
     const { code = '', remedy = '' } = failure ?? why
     const isLeftToLaterRuns = !isFeed(report) && (isRepeated || isGuarded)
     const canRetry = !isFeed(report) && !isLeftToLaterRuns && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
-    const key = isFeed(report) || isRepeated || isLatestValue(report) ? keyOf(report) : undefined
+    const key = isRepeated ? keyOf(report) : latestKeys.get(report.slot)
     const laterRemedy = isQueued && !isGuarded ? UNRECORDED_REMEDY : REPEATED_REMEDY
     const advice = [canRetry && !failure ? '' : remedy, isLeftToLaterRuns ? laterRemedy : canRetry ? RETRY_REMEDY : '']
     const target = { slot: report.slot, chain: report.chain, receiver: report.receiver, validUntilMs: Number(report.report.validUntil) }

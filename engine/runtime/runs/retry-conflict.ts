@@ -1,7 +1,7 @@
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { RetryInput } from '../../protocol/attest/retry'
 import type { RuntimeDeps } from '../deps'
-import { carriesLatestValue } from './latest-value'
+import { latestValueVersion } from './latest-value'
 import { loadVersion } from './load'
 import { isStateful, tracksWritesOnly } from './state'
 
@@ -20,9 +20,9 @@ export async function findRetryConflict(
   const { store, catalogue } = deps
   const old = await store.run(report.run)
   if (!old) return undefined
-  // Another version may use the slot for another target, so the owner decides then whether the call is still needed.
-  if ((await carriesLatestValue(deps, old, report.slot)) && (await store.hasNewerAttestation(old, report.slot)))
-    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: old.version === version }
+  const madeBy = await latestValueVersion(deps, old, report.slot)
+  if (madeBy !== null && (await store.hasNewerAttestation(old, report.slot)))
+    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: madeBy === version }
   const { bundle } = await loadVersion(deps, old.deploymentId, version)
   if (familyOf(chain) !== 'substrate' || !isStateful(catalogue, bundle) || tracksWritesOnly(catalogue, bundle)) return undefined
   // A Substrate chain records only its last run. After a retry, members would take the undelivered run for delivered, and refuse every run.

@@ -62,7 +62,7 @@ export interface RunStore {
    * settling. Only a deployment’s last 1,000 prepared runs from run `sinceRun` on are searched. Null if there is none.
    */
   lastUndeliveredRun(deployment: Hex, sinceRun: Hex | null): Promise<Hex | null>
-  /** Whether a newer run of the same deployment has a signature for this slot. */
+  /** Whether a newer run of the same deployment has a signature for this slot. A retry does not count, because it repeats an older call. */
   hasNewerAttestation(run: Pick<RunRecord, 'deploymentId' | 'number'>, slot: number): Promise<boolean>
   /** Whether a newer run of the same deployment has neither been attested nor ended yet. */
   hasNewerRunInProgress(run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<boolean>
@@ -244,6 +244,7 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       const where = {
         deploymentId,
         number: { gt: number },
+        NOT: { triggerKey: { startsWith: 'retry/' } },
         OR: [{ attestations: { some: { slot } } }, { packed: { slots: { has: slot } } }],
       }
       return (await db.run.findFirst({ where, select: { number: true } })) !== null
