@@ -96,7 +96,7 @@ export async function itemsOfReports(
   for (const { report } of relevant) {
     const madeBy = isFeed(report) ? null : await latestValueVersion(deps, run, report.slot)
     if (isFeed(report)) latestKeys.set(report.slot, feedKey(report.node))
-    else if (madeBy !== null) latestKeys.set(report.slot, `${callKey(report)}/v${madeBy}`)
+    else if (madeBy === run.version) latestKeys.set(report.slot, `${callKey(report)}/v${madeBy}`)
   }
   const keyOf = (report: SlotReport) => latestKeys.get(report.slot) ?? workKeyOf(deps, loaded, outcome, report)
 
