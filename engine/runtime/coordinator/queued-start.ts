@@ -60,7 +60,9 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   const { content } = (await loadVersion(deps, run.deploymentId, run.version)).bundle
   const trigger = content.settlements.some(({ feed }) => feed) ? triggerOf(content, catalogue) : null
   if (!trigger) return undefined
-  const order = feedOrderOf(content, catalogue)
+  // Events arrive in their chain’s order, although the block that follows a reorg may be older than one that it has replaced.
+  const feedOrder = feedOrderOf(content, catalogue)
+  const order = feedOrder && trigger.watch ? 'arrival' : feedOrder
   const ownMs = isRetry(run) ? run.dueMs : sentMsOf(trigger, run)
   const { newestSentMs, ...neighbours } = await store.neighbourTimes(run.deploymentId, order === 'sent' ? ownMs : Number.MAX_SAFE_INTEGER)
   const sentMs = order === 'sent' ? ownMs : Math.max(ownMs, newestSentMs ?? 0)

@@ -137,7 +137,9 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       return rows.map(toRun)
     },
     async wakeSettling(atMs) {
-      await db.run.updateMany({ where: { status: 'settling', wakeMs: null }, data: { wakeMs: atMs } })
+      // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
+      await db.$executeRaw`update run set wake_ms = ${atMs} where id = any(array(
+        select id from run where status = 'settling' and wake_ms is null order by id collate "C" for update))`
       await db.$queryRaw`select pg_notify('phat_runs', '')::text`
     },
     async events(run, afterSeq, limit) {
