@@ -1,4 +1,4 @@
-import { Fault } from '../../../bricks/kit'
+import { Fault, readSighting } from '../../../bricks/kit'
 import type { RunChange } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
 import { feedOrderOf, latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
@@ -60,9 +60,11 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   const { content } = (await loadVersion(deps, run.deploymentId, run.version)).bundle
   const trigger = content.settlements.some(({ feed }) => feed) ? triggerOf(content, catalogue) : null
   if (!trigger) return undefined
-  // Events arrive in their chain’s order, although the block that follows a reorg may be older than one that it has replaced.
   const feedOrder = feedOrderOf(content, catalogue)
-  const order = feedOrder && trigger.watch ? 'arrival' : feedOrder
+  // After a reorg, a higher block may be older than the one that it follows in the queue. It is not late for that.
+  const block = feedOrder && trigger.watch && !isRetry(run) ? readSighting(trigger.watch.kind, run.input).block : null
+  const isNextBlock = block && block.number >= ((await store.newestSentBlock(run.deploymentId)) ?? Number.POSITIVE_INFINITY)
+  const order = isNextBlock ? 'arrival' : feedOrder
   const ownMs = isRetry(run) ? run.dueMs : sentMsOf(trigger, run)
   const { newestSentMs, ...neighbours } = await store.neighbourTimes(run.deploymentId, order === 'sent' ? ownMs : Number.MAX_SAFE_INTEGER)
   const sentMs = order === 'sent' ? ownMs : Math.max(ownMs, newestSentMs ?? 0)

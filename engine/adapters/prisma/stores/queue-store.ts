@@ -18,6 +18,8 @@ export interface QueueStore {
   unminedSettlements(deployment: Hex, chains: readonly string[]): Promise<{ count: number; sinceMs: number | null }>
   /** Returns the report times around a message that was sent at `sentMs`, and when the newest signed message was sent. */
   neighbourTimes(deployment: Hex, sentMs: number): Promise<NeighbourTimes & { newestSentMs: number | null }>
+  /** Returns the block number of the newest signed event, or null if there is none or its run has been pruned. */
+  newestSentBlock(deployment: Hex): Promise<number | null>
   /** Returns the newest queued run that has signed a report for a workflow with a feed and is not final, with its `sentMs`. */
   lastPendingWrite(deployment: Hex): Promise<{ run: Hex; sentMs: number } | null>
   /** Returns the runs of versions before `version` that have not ended, still follow a report, or have ended since `sinceMs`. */
@@ -58,6 +60,15 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
       [deployment, sentMs],
     )
     return { beforeMs: orNull(row?.before), afterMs: orNull(row?.after), newestSentMs: orNull(row?.newest) }
+  },
+  async newestSentBlock(deployment) {
+    const [row] = await sql.ask<{ block: bigint | null }>(
+      'newest_sent_block',
+      `select (input #>> '{block,number}')::bigint as block from run where deployment_id = $1 and sent_ms is not null
+       order by sent_ms desc, report_ms desc limit 1`,
+      [deployment],
+    )
+    return orNull(row?.block)
   },
   async lastPendingWrite(deployment) {
     const [row] = await sql.ask<{ id: string; sentMs: bigint }>(
