@@ -63,9 +63,12 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   const feedOrder = feedOrderOf(content, catalogue)
   // After a reorg, a higher block may be older than the one that it follows in the queue. It is not late for that.
   const block = feedOrder && trigger.watch && !isRetry(run) ? readSighting(trigger.watch.kind, run.input).block : null
-  const isNextBlock = block && block.number >= ((await store.newestSentBlock(run.deploymentId)) ?? Number.POSITIVE_INFINITY)
-  const order = isNextBlock ? 'arrival' : feedOrder
-  const ownMs = isRetry(run) ? run.dueMs : sentMsOf(trigger, run)
+  const newestBlock = block && (await store.newestSentBlock(run.deploymentId))
+  const blocksAhead = block && newestBlock !== null ? block.number - newestBlock : null
+  const order = blocksAhead !== null && blocksAhead >= 0 ? 'arrival' : feedOrder
+  // On a fast chain, an earlier block may have the same timestamp.
+  const tieBreakMs = blocksAhead !== null && blocksAhead < 0 ? 1 : 0
+  const ownMs = isRetry(run) ? run.dueMs : sentMsOf(trigger, run) - tieBreakMs
   const { newestSentMs, ...neighbours } = await store.neighbourTimes(run.deploymentId, order === 'sent' ? ownMs : Number.MAX_SAFE_INTEGER)
   const sentMs = order === 'sent' ? ownMs : Math.max(ownMs, newestSentMs ?? 0)
   if (order === null || (!trigger.delivery && !trigger.watch)) return { sentMs, newestSentMs }

@@ -38,11 +38,10 @@ const callKey = ({ node, chain, receiver }: SlotReport): string => `call/${node}
 /** An upgrade queues the event of a run in progress again, under the same key with the new version’s suffix. */
 const eventKey = ({ triggerKey }: RunRecord): string => `event/${triggerKey.replace(/:v\d+$/, '')}`
 
-/** Dates the items of a message whose feed shows the newest one, so that a late message does not supersede them. */
+/** Dates the items of a message or event whose feed shows the newest one, so that a late one does not supersede them. */
 function sentTimeOf({ catalogue }: Deps, run: RunRecord, { content }: Bundle): Items {
-  const delivery =
-    run.turn !== null && !run.act && feedOrderOf(content, catalogue) === 'sent' ? triggerOf(content, catalogue)?.delivery : null
-  return delivery ? { itemsSentMs: sentMsOf({ delivery, watch: null }, run) } : {}
+  const trigger = run.turn !== null && !run.act && feedOrderOf(content, catalogue) === 'sent' ? triggerOf(content, catalogue) : null
+  return trigger ? { itemsSentMs: sentMsOf(trigger, run) } : {}
 }
 
 function describeRetried({ input }: RunRecord): string {

@@ -65,7 +65,7 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
     const [row] = await sql.ask<{ block: bigint | null }>(
       'newest_sent_block',
       `select (input #>> '{block,number}')::bigint as block from run where deployment_id = $1 and sent_ms is not null
-       order by sent_ms desc, report_ms desc limit 1`,
+         and not starts_with(trigger_key, 'retry/') order by sent_ms desc, report_ms desc limit 1`,
       [deployment],
     )
     return orNull(row?.block)
