@@ -41,11 +41,13 @@ const messagesOf = async (id: string) => (await ask<{ messages: ReceivedMessage[
 
 test.each(KNOWN_SENDERS)('a message of %s starts a run that settles, and one with another byte does not', async (sender) => {
   const id = await deployFor(sender)
+  // TradingView’s duplicates are detected within a calendar minute.
+  if (sender === 'tradingview') await expect.poll(() => new Date().getSeconds(), { timeout: 15_000 }).toBeLessThan(50)
   const message = messageOf(sender, '{"id":"evt_1","price":"31.5"}')
   const first = await post(id, message)
   expect(first).toMatchObject({ status: 200, body: { repeated: false } })
-  expect((await untilEnded(installation.engine, first.body.runId)).run).toMatchObject({ status: 'settled' })
   expect(await post(id, message)).toMatchObject({ status: 200, body: { repeated: true, runId: first.body.runId } })
+  expect((await untilEnded(installation.engine, first.body.runId)).run).toMatchObject({ status: 'settled' })
   const refused =
     sender === 'tradingview' ? { ...message, query: { secret: 'guess' } } : { ...message, body: message.body.replace('31.5', '31.6') }
   expect(await post(id, refused)).toMatchObject({ status: 401, body: { code: 'webhook_signature' } })

@@ -16,6 +16,12 @@ export type PlannedWatch = ChainWatch & {
 export const SLACK_MS = 3_600_000
 
 /**
+ * How long a sighting may stay queued beyond the trigger’s backfill window. Members accept a delay of up to `SLACK_MS`, and a quarter of
+ * that is reserved for executing the run.
+ */
+export const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
+
+/**
  * If the block of a crossing is unknown, members cannot verify when it happened, so at most one run starts in each period of this length,
  * ms.
  */

@@ -1,6 +1,6 @@
 import type { ChainWatch, SightedBlock, Sighting } from '../../../bricks/kit'
 import type { ChainCursor, QueuedSighting, WatchSession } from '../../adapters/prisma/store'
-import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../protocol/chain-watch/sighting'
+import { MAX_QUEUE_WAIT_MS, nameOf, type PlannedWatch, sightingKey } from '../../protocol/chain-watch/sighting'
 import type { WatchCursor } from '../../protocol/chain-watch/watch-cursor'
 import type { RuntimeDeps } from '../deps'
 import { requireTrigger } from '../runs/bundle-start'
@@ -47,12 +47,6 @@ export async function watchOf(deps: ChainTriggerDeps, { deployment, version }: W
   if (!watch) throw new Error(`No chain triggers version ${version} of ${deployment}.`)
   return watch
 }
-
-/**
- * How long a sighting may stay queued beyond the trigger’s backfill window. Members accept a delay of up to `SLACK_MS`, and a quarter of
- * that is reserved for executing the run.
- */
-export const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
 
 /** Builds the queue entry for a sighting, with its idempotency key and expiry time. */
 export const toQueuedSighting = (
