@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Address, type Hex, hexToBigInt, hexToNumber, type PublicClient, parseTransaction, type RpcTransactionReceipt } from 'viem'
+import { type Address, type Hex, hexToBigInt, hexToNumber, type PublicClient, parseTransaction } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { Chain, ChainCall, ChainSettings, GasOffer, Receipt, SignedTransaction } from '../../interfaces/chain'
 import { gasLimitFor } from '../../protocol/settle/gas'
@@ -8,6 +8,7 @@ import { chainNumber } from './chain-number'
 import { type FeeMarketAtHead, readMarket } from './fee-market'
 import { offerFees } from './fees'
 import { hashTransaction, type Payer } from './payer'
+import { toReceipt } from './receipts'
 import { isRevert, revertFault } from './reverts'
 import { readRpcError, toChainFault } from './rpc/rpc'
 
@@ -139,21 +140,6 @@ export function createSender(
     transaction,
     offer,
     gasPriceWei,
-  }
-}
-
-function toReceipt(receipt: RpcTransactionReceipt & { l1Fee?: Hex | null }): Receipt {
-  const gasUsed = hexToBigInt(receipt.gasUsed)
-  // OP Stack chains charge an L1 data fee on top of gas. It is folded into the gas price, so that gas used times price is the total paid.
-  const dataWei = receipt.l1Fee ? hexToBigInt(receipt.l1Fee) : 0n
-  return {
-    hash: receipt.transactionHash,
-    blockNumber: hexToBigInt(receipt.blockNumber),
-    blockHash: receipt.blockHash,
-    status: receipt.status === '0x1' ? 'success' : 'reverted',
-    gasUsed,
-    effectiveGasPriceWei: hexToBigInt(receipt.effectiveGasPrice) + (gasUsed > 0n ? dataWei / gasUsed : 0n),
-    logs: receipt.logs.map(({ address, topics, data }) => ({ address, topics: [...topics], data })),
   }
 }
 
