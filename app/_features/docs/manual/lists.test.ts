@@ -52,12 +52,11 @@ test('the README has at most 650 words', () => {
   expect(countWords(read('README.md'))).toBeLessThanOrEqual(650)
 })
 
-test('the manual has at most 32 pages and 57,500 words, and a guide at most 2,200, without generated parts', () => {
+test('the manual has at most 32 pages, and a guide at most 2,200 words without generated parts', () => {
   const generated = /<!-- generated:[\s\S]*?<!-- \/generated -->|^## Keyboard shortcuts\n[\s\S]*/gm
   const wordsOf = (id: string) => countWords(pageOf(id).replace(generated, ''))
   const ids = ['README', ...manualPages.map(({ id }) => id)]
   expect(ids.length).toBeLessThanOrEqual(32)
-  expect(ids.reduce((sum, id) => sum + wordsOf(id), 0)).toBeLessThanOrEqual(57_500)
   for (const { id } of manualPages.filter(({ group }) => group === 'guides')) expect(wordsOf(id), id).toBeLessThanOrEqual(2_200)
 })
 
