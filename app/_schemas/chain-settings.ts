@@ -16,7 +16,14 @@ const finality = z.object({
   confirmations: z.int().min(0).max(10_000),
   timeoutMs: z.int().min(1),
 })
-const fees = z.object({ kind: z.enum(['eip1559', 'legacy']), multiplier: z.number().min(1).max(10), capWei: weiText })
+const fees = z.object({
+  kind: z.enum(['eip1559', 'legacy']),
+  multiplier: z.number().min(1).max(10),
+  capWei: weiText,
+  minTipWei: weiText.exactOptional().meta({
+    description: 'The least tip that a transaction offers, whatever the node suggests. The default is that of the chain’s profile, or 0.',
+  }),
+})
 const gas = z.object({
   estimateMultiplier: z.number().min(1).max(10),
   deliveryMultiplier: z.int().min(1).max(30_000).exactOptional().meta({
@@ -49,6 +56,18 @@ const probed = {
   warnings: z.array(z.string()).meta({ description: 'Why a feature is unsupported or unknown, and what to do.' }),
 }
 
+const profile = z
+  .object({
+    usualBaseFeeWei: weiText,
+    peakBaseFeeWei: weiText,
+    minTipWei: weiText,
+    feeCapWei: weiText
+      .nullable()
+      .meta({ description: 'The most that nodes accept by default as gas limit times max fee. Null if there is no cap.' }),
+    minChargedShare: z.number().meta({ description: 'The share of a gas limit that is charged even if it is not used.' }),
+  })
+  .meta({ description: 'The fees in a preset’s profile. They were read or assumed, and not measured on the public chain.' })
+
 /** `POST chain-surveys`: what a node says about its chain. */
 export const surveyRequestSchema = z.object({ rpcUrl })
 export const chainSurveySchema = z.object({
@@ -63,6 +82,7 @@ export const chainSurveySchema = z.object({
   tags: z.object({ safe: z.boolean(), finalized: z.boolean() }),
   /** The most blocks that one log query may span; 0 if the node serves no logs. */
   logRange: z.int(),
+  profile: profile.exactOptional(),
   ...probed,
   isAdded: z.boolean(),
 })
@@ -109,7 +129,11 @@ export const probedChainSchema = addedChainSchema.extend(probed)
 export const changeChainSchema = z.object({
   name: chainName.exactOptional(),
   finality: finality.exactOptional(),
-  fees: fees.exactOptional(),
+  fees: fees
+    .extend({
+      minTipWei: weiText.nullable().exactOptional().meta({ description: 'The minimum tip. It is kept if omitted, and removed by null.' }),
+    })
+    .exactOptional(),
   gas: gas.exactOptional(),
   keepNodes: z
     .array(z.int().min(0))

@@ -1,6 +1,6 @@
 import { zeroHash } from 'viem'
 import { type ChainPrice, gasOnlyPrices, quotedPrices } from '../analysis/backtest/cost'
-import type { Bundle } from '../workflow/bundle/bundle'
+import type { Subject } from '../analysis/backtest/subject'
 import type { Graph } from '../workflow/graph/graph'
 import { UsageError } from './command'
 import { buildTerms } from './deploying/build-terms'
@@ -42,14 +42,25 @@ export function readPriceOptions(values: Values): PriceOptions {
 }
 
 /** Returns the prices of a workflow’s target chains. Without an installation’s quote, only gas and the assumed prices are known. */
-export async function readPrices(graph: Graph, bundle: Bundle, options: PriceOptions): Promise<{ prices: ChainPrice[]; warning?: string }> {
+export async function readPrices(
+  graph: Graph,
+  subject: Subject,
+  options: PriceOptions,
+): Promise<{ prices: ChainPrice[]; warning?: string }> {
   const { choices, remote, assumed } = options
   const withAssumed = (prices: ChainPrice[]) => prices.map((price) => ({ ...price, ...assumed }))
-  const gasOnly = withAssumed(gasOnlyPrices(graph, bundle, choices.n ?? DEFAULT_COMMITTEE))
+  const gasOnly = withAssumed(gasOnlyPrices(graph, subject, choices.n ?? DEFAULT_COMMITTEE))
   if (!remote || gasOnly.length === 0) return { prices: gasOnly }
   try {
     const { chains } = await remote.client.listChains()
-    const { bundleId, stakePha, ...terms } = buildTerms({ graph, bundle, owner: zeroHash, choices, running: undefined, chains })
+    const { bundleId, stakePha, ...terms } = buildTerms({
+      graph,
+      bundle: subject.bundle,
+      owner: zeroHash,
+      choices,
+      running: undefined,
+      chains,
+    })
     return { prices: withAssumed(quotedPrices(await remote.client.quote({ body: { graph, ...terms } }))) }
   } catch (error) {
     if (!(error instanceof Error)) throw error

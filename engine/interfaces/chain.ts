@@ -61,7 +61,7 @@ export interface Receipt {
   blockHash: Hex
   status: 'success' | 'reverted'
   gasUsed: bigint
-  /** The total cost divided by the gas used. It includes the L1 data fee on chains that charge one. */
+  /** The total cost divided by the gas used. It includes the L1 data fee and the operator fee on chains that charge them. */
   effectiveGasPriceWei: bigint
   logs: { address: Address; topics: Hex[]; data: Hex }[]
 }
@@ -83,7 +83,8 @@ export interface ChainSettings {
   typedUrls?: string[]
   blockTimeMs: number
   finality: FinalityPolicy
-  fees: { kind: 'eip1559' | 'legacy'; multiplier: number; capWei: bigint }
+  /** `minTipWei` is the least tip that a transaction offers. It defaults to the one in the chain’s profile, if it has a profile. */
+  fees: { kind: 'eip1559' | 'legacy'; multiplier: number; capWei: bigint; minTipWei?: bigint }
   /** `deliveryMultiplier` scales the gas for delivering a report, on chains whose gas unit differs from Ethereum’s. It defaults to 1. */
   gas: { estimateMultiplier: number; deliveryMultiplier?: number }
   anchor: Address

@@ -65,7 +65,7 @@ export function BacktestSheet(props: BacktestSheetProps) {
   const test = useBacktest(request)
   const result = test.state === 'done' ? test.result : undefined
   const { quote, isQuoting } = useBacktestQuote(quoteRequest, tested.key)
-  const defaultPrices: ChainPrice[] = quote ? quotedPrices(quote) : subject ? gasOnlyPrices(graph, subject.bundle, DEFAULT_COMMITTEE) : []
+  const defaultPrices: ChainPrice[] = quote ? quotedPrices(quote) : subject ? gasOnlyPrices(graph, subject, DEFAULT_COMMITTEE) : []
   const prices = withTypedPrices(defaultPrices, typed)
   const priced = result && pricePoints(result, prices)
   const original = priced?.points.find(({ isCurrent }) => isCurrent)

@@ -8,9 +8,10 @@ import type { ChainSurvey } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Field } from '@/app/_ui/controls/field'
 import { TextArea, TextInput } from '@/app/_ui/controls/text-input'
+import { TextLink } from '@/app/_ui/controls/text-link'
 import { KeyValue } from '@/app/_ui/display/key-value'
 import { formatCount, formatSpan } from '@/app/_ui/format'
-import { formatGwei } from '@/app/_ui/wei'
+import { formatGwei, weiToDecimal } from '@/app/_ui/wei'
 import { PresetPicker } from './preset-picker'
 import { readRpcUrls } from './read-settings'
 import { settingTexts } from './setting-texts'
@@ -80,6 +81,7 @@ export function AddEvmForm({ onClose }: { onClose: () => void }) {
       {found ? (
         <>
           <Facts survey={found.survey} />
+          <Profile survey={found.survey} />
           {found.survey.warnings.map((warning) => (
             <p key={warning} className={`wrap-anywhere text-xs ${isUnsupported ? 'text-bad' : 'text-warn'}`}>
               {warning}
@@ -105,6 +107,7 @@ export function AddEvmForm({ onClose }: { onClose: () => void }) {
               look(preset.rpcUrls, preset.name)
             }}
           />
+          <p className="text-ink-2 text-xs">{texts.untested}</p>
           <Field label={texts.urls} hint={texts.urlsHint} help={texts.urlsHelp} error={urlError}>
             <TextArea mono rows={2} placeholder="https://…" value={urls} onChange={(event) => changeUrls(event.target.value)} />
           </Field>
@@ -131,6 +134,33 @@ function Facts({ survey }: { survey: ChainSurvey }) {
           },
           { id: 'logs', name: facts.logs, value: survey.logRange === 0 ? facts.noLogs : facts.logsOf(formatCount(survey.logRange)) },
           ...FEATURES.map((id) => ({ id, name: texts.features[id], value: texts.support[survey.features[id]] })),
+        ]}
+      />
+    </section>
+  )
+}
+
+/** The fees in a preset’s profile, which a node cannot be asked for. */
+function Profile({ survey: { profile, symbol } }: { survey: ChainSurvey }) {
+  if (!profile) return null
+  const { usualBaseFeeWei, peakBaseFeeWei, minTipWei, feeCapWei, minChargedShare } = profile
+  const labels = texts.profile
+  return (
+    <section aria-label={labels.title} className="flex flex-col gap-1">
+      <p className="text-warn text-xs">
+        {labels.untested} <TextLink href="/docs/chains#preset-profiles">{labels.sources}</TextLink>
+      </p>
+      <KeyValue
+        dense
+        facts={[
+          { id: 'base', name: labels.baseFee, value: labels.baseFeeOf(formatGwei(usualBaseFeeWei), formatGwei(peakBaseFeeWei)) },
+          { id: 'tip', name: labels.minTip, value: chainTexts.one.gwei(formatGwei(minTipWei)) },
+          {
+            id: 'cap',
+            name: labels.feeCap,
+            value: feeCapWei === null ? labels.none : labels.feeCapOf(`${weiToDecimal(BigInt(feeCapWei))} ${symbol}`),
+          },
+          { id: 'unused', name: labels.unusedGas, value: minChargedShare === 0 ? labels.free : labels.charged(100 * minChargedShare) },
         ]}
       />
     </section>

@@ -20,6 +20,12 @@ export function readGwei(text: string): string | undefined {
   return whole === '' || wei === '' ? undefined : wei
 }
 
+/** Converts an optional amount of gwei, which may be zero, to wei. Returns null if it is empty, and undefined if it is invalid. */
+export function readOptionalGwei(text: string): string | null | undefined {
+  if (text.trim() === '') return null
+  return /^0+(\.0+)?$/.test(text.trim()) ? '0' : readGwei(text)
+}
+
 /** The API’s limits on the RPC URLs of one request. */
 const MAX_RPC_URLS = 8
 const MAX_RPC_URL_LENGTH = 2_000

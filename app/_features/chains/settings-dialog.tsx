@@ -18,7 +18,7 @@ import { toast } from '@/app/_ui/overlays/toast'
 import { Window } from '@/app/_ui/overlays/window'
 import { formatGwei } from '@/app/_ui/wei'
 import { DeploySecondGenerationButton } from './deploy-second-generation-button'
-import { readGwei, readNumber, readRpcUrls } from './read-settings'
+import { readGwei, readNumber, readOptionalGwei, readRpcUrls } from './read-settings'
 import { secondGenerationTexts } from './second-generation-texts'
 import { settingTexts } from './setting-texts'
 import { chainTexts } from './texts'
@@ -58,6 +58,7 @@ function Form({
   const [confirmations, setConfirmations] = useState(String(finality.confirmations))
   const [multiplier, setMultiplier] = useState(String(fees.multiplier))
   const [cap, setCap] = useState(formatGwei(fees.capWei).replaceAll(',', ''))
+  const [minTip, setMinTip] = useState(fees.minTipWei === undefined ? '' : formatGwei(fees.minTipWei).replaceAll(',', ''))
   const [delivery, setDelivery] = useState(String(gas.deliveryMultiplier ?? 1))
   const [dropped, setDropped] = useState<readonly number[]>([])
   const [newUrlsText, setNewUrlsText] = useState('')
@@ -67,6 +68,7 @@ function Form({
     multiplier: readNumber(multiplier, { least: 1, most: 10 }),
     delivery: readNumber(delivery, { least: 1, most: 30_000, whole: true }),
     capWei: readGwei(cap),
+    minTipWei: readOptionalGwei(minTip),
   }
   const changeable = nodes.filter(({ isFixed }) => !isFixed)
   // Fixed nodes, which cannot be removed here, come first. `index` numbers the remaining nodes from 0, as `keepNodes` expects.
@@ -87,13 +89,14 @@ function Form({
     const { urls: addRpcUrls, error } = readRpcUrls(newUrlsText)
     setUrlError(error)
     if (error !== undefined) return
-    const { confirmations: blocks, multiplier: feeMultiplier, delivery: times, capWei } = parsed
-    if (blocks === undefined || feeMultiplier === undefined || times === undefined || capWei === undefined) return
+    const { confirmations: blocks, multiplier: feeMultiplier, delivery: times, capWei, minTipWei } = parsed
+    if (blocks === undefined || feeMultiplier === undefined || times === undefined || capWei === undefined || minTipWei === undefined)
+      return
     const { deliveryMultiplier: _, ...plainGas } = gas
     const body = {
       name: name.trim() || savedName,
       finality: { ...finality, tag, confirmations: blocks },
-      fees: { ...fees, multiplier: feeMultiplier, capWei },
+      fees: { ...fees, multiplier: feeMultiplier, capWei, minTipWei },
       gas: times === 1 ? plainGas : { ...plainGas, deliveryMultiplier: times },
       keepNodes: changeable.flatMap((_node, index) => (dropped.includes(index) ? [] : [index])),
       ...(addRpcUrls.length === 0 ? {} : { addRpcUrls }),
@@ -152,7 +155,10 @@ function Form({
         <Field label={texts.cap} error={wrong(parsed.capWei)} reserveError={false}>
           <NumberInput value={cap} unit={chainTexts.one.gwei('').trim()} onValueChange={setCap} />
         </Field>
-        <Field label={texts.delivery} help={texts.deliveryHelp} error={wrong(parsed.delivery)} className="sm:col-span-2">
+        <Field label={texts.minTip} help={texts.minTipHelp} error={wrong(parsed.minTipWei)}>
+          <NumberInput value={minTip} placeholder={texts.minTipDefault} unit={chainTexts.one.gwei('').trim()} onValueChange={setMinTip} />
+        </Field>
+        <Field label={texts.delivery} help={texts.deliveryHelp} error={wrong(parsed.delivery)}>
           <NumberInput integer value={delivery} unit={texts.times} onValueChange={setDelivery} />
         </Field>
       </div>

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { RouteCall, RouteResult, routes, SubstratePreset } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { type KnownSubstrateChain, SUBSTRATE_CHAINS } from '@/bricks/kit/chains/substrate-chains'
-import type { ChainSettingsView } from '@/engine/server'
+import { type ChainProfile, type ChainSettingsView, profileOf } from '@/engine/server'
 import { installation } from '../installation'
 import { presets } from './chain-presets'
 import { findChain } from './chain-reads'
@@ -45,14 +45,37 @@ export async function surveyChain({
 }: RouteCall<typeof routes.surveyChain>): Promise<RouteResult<typeof routes.surveyChain>> {
   const { chainId, gasPriceWei, isOnDemand: _, ...found } = await installation().surveyNode(rpcUrl)
   const id = `eip155:${chainId}`
-  const name = presets.find((preset) => preset.id === id)?.name ?? `Chain ${chainId}`
-  return { id, name, symbol: symbolOf(id, false), gasPriceWei: String(gasPriceWei), isAdded: addedChains().has(id), ...found }
+  const profile = profileOf(id)
+  const name = profile?.name ?? `Chain ${chainId}`
+  return {
+    id,
+    name,
+    symbol: symbolOf(id, false),
+    gasPriceWei: String(gasPriceWei),
+    isAdded: addedChains().has(id),
+    ...found,
+    ...(profile && { profile: toProfileReply(profile) }),
+  }
 }
+
+const toProfileReply = ({ usualBaseFeeWei, peakBaseFeeWei, minTipWei, feeCapWei, minChargedShare }: ChainProfile) => ({
+  usualBaseFeeWei: String(usualBaseFeeWei.value),
+  peakBaseFeeWei: String(peakBaseFeeWei.value),
+  minTipWei: String(minTipWei.value),
+  feeCapWei: feeCapWei.value?.toString() ?? null,
+  minChargedShare: minChargedShare.value,
+})
 
 /** Lists the chains’ settings, without their RPC addresses. */
 export async function listChainSettings(): Promise<RouteResult<typeof routes.listChainSettings>> {
   return { chains: installation().listChainSettings().flatMap(toChainSettingsReply) }
 }
+
+const toFeesReply = ({ capWei, minTipWei, ...fees }: NonNullable<ChainSettingsView['settings']>['fees']) => ({
+  ...fees,
+  capWei: String(capWei),
+  ...(minTipWei !== undefined && { minTipWei: String(minTipWei) }),
+})
 
 function toChainSettingsReply({
   id,
@@ -61,8 +84,8 @@ function toChainSettingsReply({
   ...chain
 }: ChainSettingsView): RouteResult<typeof routes.listChainSettings>['chains'] {
   if (state === 'removed') return []
-  const name = settings?.name ?? presets.find((preset) => preset.id === id)?.name ?? id
-  const fees = settings && { ...settings.fees, capWei: String(settings.fees.capWei) }
+  const name = settings?.name ?? profileOf(id)?.name ?? id
+  const fees = settings && toFeesReply(settings.fees)
   return [
     { ...chain, id, state, name, symbol: symbolOf(id, settings?.local ?? false), settings: settings && fees && { ...settings, fees } },
   ]
@@ -73,12 +96,13 @@ export async function addChain({ body }: RouteCall<typeof routes.addChain>): Pro
   return installation().addChain(body)
 }
 
-/** Changes a chain’s settings. @throws {Fault} `chain_unknown`, `chain_without_node`, and the faults of its RPC nodes. */
+/** Changes a chain’s settings. @throws {Fault} `chain_unknown`, `chain_without_node`, `min_tip_above_cap`, and the faults of its RPC nodes. */
 export async function changeChain({
   params: { chain },
   body: { fees, ...change },
 }: RouteCall<typeof routes.changeChain>): Promise<RouteResult<typeof routes.changeChain>> {
-  await installation().changeChain(chain, { ...change, ...(fees ? { fees: { ...fees, capWei: BigInt(fees.capWei) } } : {}) })
+  const minTipWei = typeof fees?.minTipWei === 'string' ? BigInt(fees.minTipWei) : fees?.minTipWei
+  await installation().changeChain(chain, { ...change, ...(fees ? { fees: { ...fees, capWei: BigInt(fees.capWei), minTipWei } } : {}) })
   return { id: chain }
 }
 

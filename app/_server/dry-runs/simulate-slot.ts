@@ -6,17 +6,18 @@ import type { BundleContent, DeploymentTerms, Graph } from '@/engine/core'
 import {
   anchorOf,
   type Chain,
-  dataPriceOf,
-  dataWei,
+  costWei,
   feedDeployed,
-  firstBytes,
   forwarderAddress,
   hasAnchorV2,
   intrinsicGas,
+  NO_SURCHARGES,
   phatFeedDeployed,
   requestContractOf,
   resolveTargets,
-  settleGas,
+  surchargesOf,
+  type Write,
+  worksOf,
 } from '@/engine/server'
 import { symbolOf } from '../chains/chains'
 import { ANSWER_WORK } from '../estimates/answer-work'
@@ -36,6 +37,8 @@ export interface SimulationContext {
   /** The deployment’s newest terms. Without them a write is judged as a new deployment’s, in the newest generation that its chain has. */
   terms?: Pick<DeploymentTerms, 'chains' | 'targets'> | undefined
   committee: number
+  /** Each chain’s gas units per unit of Ethereum gas. The default is 1. */
+  gasRatios?: ReadonlyMap<string, number>
 }
 
 type ChainTerms = NonNullable<DeploymentTerms['chains']>[string]
@@ -43,11 +46,6 @@ type ChainTerms = NonNullable<DeploymentTerms['chains']>[string]
 /** The zero address. A feed whose code is injected by a state override has run no constructor, so this is its forwarder. */
 const ZERO_ADDRESS: Hex = `0x${'00'.repeat(20)}`
 const NO_DEPLOYMENT: Hex = `0x${'00'.repeat(32)}`
-/**
- * The gas of a settlement with an empty call minus that of a feed update, by generation. In the second generation only a call needs a
- * storage write for replay protection.
- */
-const CALL_OVERHEAD_GAS = { 1: -31_000, 2: 11_600 }
 
 /** Predicts the outcome of one write, by simulating it from the account that would send it. Never throws. */
 export async function simulateSlot(slot: Slot, context: SimulationContext): Promise<SimulatedSlot> {
@@ -63,7 +61,7 @@ export async function simulateSlot(slot: Slot, context: SimulationContext): Prom
     }
   try {
     const answer = context.content.settlements.find(({ node }) => node === slot.node)?.answer
-    if (answer) return { ...emptyResult, ...(await estimateAnswer(chain, answer.protocol, context)), ...UNSIMULATED_ANSWER }
+    if (answer) return { ...emptyResult, ...(await estimateAnswer(slot, chain, answer.protocol, context)), ...UNSIMULATED_ANSWER }
     return await simulateOnChain(slot, chain, nativeSymbol, context)
   } catch (error) {
     const { message, remedy } = Fault.from(error)
@@ -77,30 +75,32 @@ const UNSIMULATED_ANSWER = {
   remedy: 'Check the arguments, then deploy the workflow and send a request from a consumer.',
 } as const
 
+/** Reads a chain’s prices, and returns a function that prices a write as a quote does. */
+async function readWritePricer(chain: Chain, { committee: n, gasRatios }: SimulationContext) {
+  const { id } = chain.settings
+  const [gasPriceWei, surcharges] = await Promise.all([chain.gasPriceWei(), surchargesOf(chain)])
+  return (write: Omit<Write, 'n'>) => {
+    const { value } = worksOf({ id, gasRatio: gasRatios?.get(id) }, { ...write, n })
+    return { gas: value.gas, feeWei: String(costWei(value, gasPriceWei, surcharges ?? NO_SURCHARGES)) }
+  }
+}
+
 /** Estimates an answer’s cost. Simulating it would revert, because a dry run’s request is a sample or has usually been answered. */
-async function estimateAnswer(chain: Chain, protocol: RequestProtocol, { content, terms, deployment, committee }: SimulationContext) {
-  const kind = { generation: 2, keepsAll: true } as const
-  const gas = settleGas(committee, kind) + ANSWER_WORK[protocol].gas
-  const bytes = firstBytes(committee, kind).settlement + ANSWER_WORK[protocol].bytes
-  const [priceWei, dataPriceWei] = await Promise.all([chain.gasPriceWei(), dataPriceOf(chain)])
+async function estimateAnswer(slot: Slot, chain: Chain, protocol: RequestProtocol, context: SimulationContext) {
+  const { content, terms, deployment } = context
+  const priceOf = await readWritePricer(chain, context)
+  const deliveryGas = slot.deliveryGas * ((terms?.chains?.[slot.chain] ?? chain.settings.gas).deliveryMultiplier ?? 1)
   const to = requestContractOf(content, terms ?? {}, deployment ?? NO_DEPLOYMENT)
-  return { gas, feeWei: (priceWei * BigInt(gas) + dataWei(dataPriceWei ?? 0n, bytes)).toString(), ...(to && { to }) }
+  return { ...priceOf({ generation: 2, isFeed: false, deliveryGas, answer: ANSWER_WORK[protocol] }), ...(to && { to }) }
 }
 
 async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, context: SimulationContext): Promise<SimulatedSlot> {
-  const { deployment, committee } = context
+  const { deployment } = context
   const signed = await chainTermsOf(chain, context)
   const terms = signed ? { chains: { [slot.chain]: signed } } : {}
   const { to, isFeed } = receiverOf(slot, terms, context)
   const from = forwarderAddress({ anchor: anchorOf(terms, chain.settings), deployment: deployment ?? NO_DEPLOYMENT })
-  const kind = signed ? ({ generation: 2, keepsAll: isFeed && signed.keepsAll } as const) : ({ generation: 1 } as const)
-  const [priceWei, dataPriceWei] = await Promise.all([chain.gasPriceWei(), dataPriceOf(chain)])
-  const bytesWei = dataWei(dataPriceWei ?? 0n, firstBytes(committee, kind).settlement)
-  const costFields = (callGas: number | null) => {
-    const feedGas = settleGas(committee, kind)
-    const gas = isFeed || callGas === null ? feedGas : feedGas + CALL_OVERHEAD_GAS[kind.generation] + callGas
-    return { gas, callGas, feeWei: (priceWei * BigInt(gas) + bytesWei).toString() }
-  }
+  const priceOf = await readWritePricer(chain, context)
   const baseFields = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to) }
   const data = slot.payload
   const baseGas = intrinsicGas(data)
@@ -108,6 +108,8 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   const isDeployed = await hasCode(chain, to)
   // The second-generation anchor does not limit the gas of a write to a feed, whether the target is `feed` or the feed’s address.
   const isSecondGenerationFeed = signed !== undefined && (isFeed || (isDeployed && (await chain.code(to)) === feedDeployed.code))
+  const write = { generation: signed ? 2 : 1, keepsAll: signed?.keepsAll, isFeed: isFeed || isSecondGenerationFeed, deliveryGas } as const
+  const costFields = (callGas: number | null) => ({ ...priceOf({ ...write, callGas }), callGas })
   const call = isSecondGenerationFeed ? { to, data } : { to, data, gas: BigInt(deliveryGas + baseGas) }
   if (!isDeployed && !isFeed && !Object.hasOwn(context.graph.meta.targets, slot.node))
     return {

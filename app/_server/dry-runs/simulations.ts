@@ -3,6 +3,7 @@ import { type Hex, hexSchema } from '@/bricks/kit'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { compile, expandGraph, fittingTargets, makeBundle } from '@/engine/core'
 import { catalogue } from '../catalogue'
+import { gasRatios } from '../chains/chains'
 import { database } from '../database'
 import { Refusal } from '../http/problem'
 import { installation } from '../installation'
@@ -27,7 +28,17 @@ export async function simulate({
   const accounts = await accountsOf(deployment)
   const expanded = expandGraph(graph).graph
   const fitted = { ...expanded, meta: { ...expanded.meta, targets: fittingTargets(expanded.meta.targets, content.settlements) } }
-  const context = { graph: fitted, content, chains, substrateChains, accounts, deployment: deployment ?? null, terms, committee }
+  const context = {
+    graph: fitted,
+    content,
+    chains,
+    substrateChains,
+    accounts,
+    deployment: deployment ?? null,
+    terms,
+    committee,
+    gasRatios: gasRatios(),
+  }
   return { slots: await Promise.all(slots.map((slot) => SIMULATORS[familyOf(slot.chain)](slot, context))) }
 }
 

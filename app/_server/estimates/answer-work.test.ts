@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { firstGas, settleGas } from '@/engine/server'
+import { firstGas, settleGas } from '@/engine/protocol/settle/gas'
 import { ANSWER_WORK } from './answer-work'
 
 const kind = { generation: 2, keepsAll: true } as const

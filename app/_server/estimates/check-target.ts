@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { DeploymentTarget, TargetCheck } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { type Chain, explainRevert, isContractSenderError, OTHER_SENDER, simulateDelivery } from '@/engine/server'
+import { type Chain, explainRevert, intrinsicGas, isContractSenderError, OTHER_SENDER, simulateDelivery } from '@/engine/server'
 import { placeholderCall } from './placeholder-call'
 
 /** A selector that no real contract has. A call with it shows how a contract treats unknown functions. */
@@ -33,6 +33,19 @@ export async function checkTarget(chain: Chain, call: TargetCall): Promise<Targe
   }
 }
 
+/** Returns the gas that the target contract uses for the call, or null if the node cannot measure it. */
+export async function measureCallGas(chain: Chain, call: TargetCall): Promise<number | null> {
+  const { payload } = payloadOf(call)
+  const result = await chain.simulate({ to: call.address, data: payload }, call.forwarder).catch(() => null)
+  return result?.ok ? Math.max(0, Number(result.gas) - intrinsicGas(payload)) : null
+}
+
+/** Returns the dry run’s calldata if it calls the target’s function, and otherwise calldata with placeholder arguments. */
+function payloadOf({ interface: signature, forwarder, payload }: TargetCall): { payload: Hex; hasPlaceholders: boolean } {
+  const placeholder = placeholderCall(signature, forwarder)
+  return payload?.toLowerCase().startsWith(placeholder.payload.slice(0, 10)) ? { payload, hasPlaceholders: false } : placeholder
+}
+
 /** Checks what does not depend on the sender, for a node that rejects an existing forwarder as the sender of a simulation. */
 async function checkFromOtherSender(chain: Chain, call: TargetCall): Promise<TargetCheck> {
   const check = await runChecks(chain, call, OTHER_SENDER)
@@ -47,10 +60,8 @@ async function runChecks(chain: Chain, call: TargetCall, from: Hex): Promise<Tar
   const { address: receiver, forwarder, interface: signature } = call
   const { name: chainName, gas } = chain.settings
   const deliveryMultiplier = call.deliveryMultiplier ?? gas.deliveryMultiplier ?? 1
-  const placeholder = placeholderCall(signature, forwarder)
-  const selector = placeholder.payload.slice(2, 10)
-  const dryRunPayload = call.payload?.toLowerCase().startsWith(`0x${selector}`) ? call.payload : undefined
-  const { payload, hasPlaceholders } = dryRunPayload ? { payload: dryRunPayload, hasPlaceholders: false } : placeholder
+  const { payload, hasPlaceholders } = payloadOf(call)
+  const selector = payload.slice(2, 10).toLowerCase()
   const delivery = { forwarder: from, receiver, payload, deliveryGas: call.gas * deliveryMultiplier }
   const [code, result] = await Promise.all([chain.code(receiver), simulateDelivery(chain, delivery)])
 

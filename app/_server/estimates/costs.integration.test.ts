@@ -4,7 +4,7 @@ import { Fault } from '@/bricks/kit'
 import type { Graph } from '@/engine/core'
 import { bundleOf, feedGraph } from '@/engine/runtime/testing/installation.fixture'
 import type { Chain } from '@/engine/server'
-import { dataPriceOf } from '@/engine/server'
+import { NO_SURCHARGES, surchargesOf } from '@/engine/server'
 import { costsOf } from './costs'
 
 const chain = (id: string, gasPriceWei: string | null, coinUsd: string | null = null): ChainInfo => ({
@@ -31,9 +31,9 @@ const writing = {
   n: 7,
   runsPerDay: 48,
   isUpgrade: false,
-  dataPrices: new Map([
-    ['eip155:1', 0n],
-    ['eip155:2', 0n],
+  surcharges: new Map([
+    ['eip155:1', NO_SURCHARGES],
+    ['eip155:2', NO_SURCHARGES],
   ]),
 }
 
@@ -64,17 +64,18 @@ test('without a schedule there is no month, and without a price of gas no amount
   ])
 })
 
-test('where a chain takes a fee for bytes too, each amount has it', async () => {
-  const answer = (call: () => Promise<`0x${string}` | null>, local = false) =>
-    dataPriceOf({ call, settings: { local } as Chain['settings'] })
-  expect(await answer(async () => `0x${1_000_000_000_000n.toString(16).padStart(64, '0')}`)).toBe(1_000_000_000_000n)
-  expect(await answer(async () => null)).toBe(0n)
-  expect(await answer(() => Promise.reject(new Fault('call_reverted', 'It has none.', { remedy: '' })))).toBe(0n)
+test('a chain has no surcharges without an oracle, and unknown ones if it does not respond', async () => {
+  const answer = (call: () => Promise<`0x${string}` | null>) => surchargesOf({ call, settings: { local: false } as Chain['settings'] })
+  expect(await answer(async () => null)).toEqual(NO_SURCHARGES)
+  expect(await answer(() => Promise.reject(new Fault('call_reverted', 'It has none.', { remedy: '' })))).toEqual(NO_SURCHARGES)
   expect(await answer(() => Promise.reject(new Fault('chain_unreachable', 'Away.', { remedy: '' })))).toBeNull()
+})
 
-  const dataPrices = new Map([['eip155:1', 1_000_000n]])
-  const [cost] = costsOf({ ...writing, dataPrices, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '1')])
-  expect(cost).toMatchObject({ gasPerWrite: 125_000, weiPerWrite: String(125_000 + 1_235_000) })
+test('an amount has the data fee of its bytes, and the operator fee of its gas and of each transaction', () => {
+  const surcharges = new Map([['eip155:1', { perKilobyteWei: 1_000_000n, perMegagasWei: 2_000_000n, perTransactionWei: 7n }]])
+  const [cost] = costsOf({ ...writing, surcharges, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '1')])
+  const weiPerWrite = 125_000 + 1_235_000 + 250_000 + 7
+  expect(cost).toMatchObject({ gasPerWrite: 125_000, weiPerWrite: String(weiPerWrite), weiPerDayAtMost: String(48 * weiPerWrite) })
 })
 
 test('a chain with a unit of gas of its own is priced in that unit', () => {

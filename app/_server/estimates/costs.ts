@@ -1,6 +1,18 @@
 import type { ChainCost, ChainInfo, DeploymentTarget } from '@/app/_schemas'
 import type { BundleContent, DeploymentTerms } from '@/engine/core'
-import { dataWei, firstBytes, firstGas, settleGas, writeGapOf } from '@/engine/server'
+import {
+  costWei,
+  deliveryGasOf,
+  type Metering,
+  repeatWork,
+  type Surcharges,
+  sumWork,
+  type Work,
+  type Write,
+  workOf,
+  worksOf,
+  writeGapOf,
+} from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { ANSWER_WORK, CREATION_WORK } from './answer-work'
 
@@ -10,7 +22,8 @@ const MONTH_DAYS = 30
 /** The facts about a deployment that its costs depend on. */
 interface CostInputs {
   content: BundleContent
-  targets: readonly Pick<DeploymentTarget, 'node' | 'chain' | 'feed'>[]
+  /** `callGas` is the gas that a target contract used in a simulated call. */
+  targets: readonly (Pick<DeploymentTarget, 'node' | 'chain' | 'feed'> & Pick<Write, 'callGas'>)[]
   /** The committee’s size. */
   n: number
   /** The terms of each chain. Present in the second generation. */
@@ -25,8 +38,8 @@ interface CostInputs {
   isUpgrade: boolean
   /** Whether the contract that receives its answers exists. Undefined if it has no answer, or if the chain did not respond. */
   hasRequestContract?: boolean | undefined
-  /** Each chain’s data fee per kilobyte in wei, charged in addition to gas. Null if the chain did not respond. */
-  dataPrices: ReadonlyMap<string, bigint | null>
+  /** What each chain charges besides gas. Null if the chain did not respond. */
+  surcharges: ReadonlyMap<string, Surcharges | null>
   /** Each chain’s gas units per unit of Ethereum gas. The default is 1. */
   gasRatios?: ReadonlyMap<string, number>
 }
@@ -39,48 +52,40 @@ export function costsOf(inputs: CostInputs, chains: readonly ChainInfo[]): Chain
   })
 }
 
-/** The gas and calldata bytes of transactions. Only some chains charge for the bytes. */
-interface Work {
-  gas: number
-  bytes: number
-}
-
-const add = (works: readonly Work[]): Work =>
-  works.reduce((a, b) => ({ gas: a.gas + b.gas, bytes: a.bytes + b.bytes }), { gas: 0, bytes: 0 })
-const times = (factor: number, { gas, bytes }: Work): Work => ({ gas: factor * gas, bytes: factor * bytes })
-
-type PricedChain = Pick<ChainInfo, 'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer'>
+type PricedChain = Pick<ChainInfo, 'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer' | 'deliveryMultiplier'>
 
 /** Estimates the costs on one chain. All the given targets must be on that chain. */
-export function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: PricedChain, inputs: CostInputs): ChainCost {
-  const { targets, n, runsPerDay, mostRunsPerDay = runsPerDay, dataPrices, gasRatios } = inputs
-  const gasOf = ({ gas }: Work) => Math.ceil(gas * (gasRatios?.get(id) ?? 1))
-  const dataPriceWei = dataPrices.get(id) ?? null
-  const weiOf = (work: Work | null) =>
-    work === null || gasPriceWei === null || dataPriceWei === null
-      ? null
-      : (BigInt(gasPriceWei) * BigInt(gasOf(work)) + dataWei(dataPriceWei, work.bytes)).toString()
-  const works = targets.map((target) => worksFor(target, inputs))
-  const { value, signerSet } = works.toSorted((a, b) => b.value.gas - a.value.gas)[0] ?? worksOf(n, { generation: 1 })
+export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
+  const { id, name, symbol, local, gasPriceWei, coinUsd, relayer } = chain
+  const { targets, n, runsPerDay, mostRunsPerDay = runsPerDay } = inputs
+  const metering = { id, gasRatio: inputs.gasRatios?.get(id) }
+  const surcharges = inputs.surcharges.get(id)
+  const weiOf = (work: Work) => (gasPriceWei === null || !surcharges ? null : String(costWei(work, BigInt(gasPriceWei), surcharges)))
+  const works = targets.map((target) => ({ target, ...worksOf(metering, writeOf(target, chain, inputs)) }))
+  const feedWorks = (keepsAll: boolean) => worksOf(metering, { n, generation: 2, keepsAll, isFeed: true, deliveryGas: 0 })
+  const { value, signerSet } = works.toSorted((a, b) => b.value.gas - a.value.gas)[0] ?? feedWorks(false)
   const month = (writesPerDay: number) =>
-    times(MONTH_DAYS, add([times(writesPerDay, value), times(inputs.hasOperators ? 0 : Math.min(writesPerDay, 1), signerSet)]))
+    repeatWork(
+      MONTH_DAYS,
+      sumWork([repeatWork(writesPerDay, value), repeatWork(inputs.hasOperators ? 0 : Math.min(writesPerDay, 1), signerSet)]),
+    )
   const priceOf = (keepsAll: boolean) => {
-    const write = worksOf(n, { generation: 2, keepsAll }).value
-    return { gasPerWrite: gasOf(write), weiPerWrite: weiOf(write) }
+    const write = feedWorks(keepsAll).value
+    return { gasPerWrite: write.gas, weiPerWrite: weiOf(write) }
   }
-  const first = add([signerSet, ...targets.flatMap((target) => firstWrite(target, inputs))])
+  const first = sumWork([signerSet, ...works.flatMap(({ target, ...ofTarget }) => firstWrite(target, ofTarget, metering, inputs))])
   const maxWritesPerDay = runsPerDay === null ? null : runsPerDay * targets.length
   const minWritesPerDay = minWritesPerDayOf(inputs)
   return {
     chain: id,
     ...{ name, symbol, local, gasPriceWei, coinUsd, relayer },
     writesPerRun: targets.length,
-    gasPerWrite: gasOf(value),
+    gasPerWrite: value.gas,
     weiPerWrite: weiOf(value),
-    gasPerFirstWrite: gasOf(first),
+    gasPerFirstWrite: first.gas,
     weiPerFirstWrite: weiOf(first),
-    ...(!inputs.hasOperators && { rotation: { gas: gasOf(signerSet), wei: weiOf(signerSet) } }),
-    weiPerDayAtMost: mostRunsPerDay === null ? null : weiOf(times(Math.ceil(mostRunsPerDay * targets.length), value)),
+    ...(!inputs.hasOperators && { rotation: { gas: signerSet.gas, wei: weiOf(signerSet) } }),
+    weiPerDayAtMost: mostRunsPerDay === null ? null : weiOf(repeatWork(Math.ceil(mostRunsPerDay * targets.length), value)),
     weiPerMonthAtLeast: minWritesPerDay === null ? null : weiOf(month(minWritesPerDay)),
     weiPerMonthAtMost: maxWritesPerDay === null ? null : weiOf(month(maxWritesPerDay)),
     ...(inputs.chains && { history: { last16: priceOf(false), full: priceOf(true) } }),
@@ -88,44 +93,30 @@ export function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer 
 }
 
 type Target = CostInputs['targets'][number]
-type FeedKind = NonNullable<Parameters<typeof settleGas>[1]>
-
-function kindOf({ chain, feed }: Target, { chains }: CostInputs): FeedKind {
-  if (!chains) return { generation: 1 }
-  // A call to a contract fills a new storage slot for replay protection, which costs as much as a round of a feed with full history.
-  if (!feed) return { generation: 2, keepsAll: true }
-  return { generation: 2, keepsAll: feed.isInherited ? feed.control?.keepsAll : chains[chain]?.keepsAll }
-}
-
-function worksOf(n: number, kind: FeedKind): Record<'feed' | 'signerSet' | 'firstValue' | 'value', Work> {
-  const gas = firstGas(n, kind)
-  const bytes = firstBytes(n, kind)
-  return {
-    feed: { gas: gas.feed, bytes: bytes.feed },
-    signerSet: { gas: gas.signerSet, bytes: bytes.signerSet },
-    firstValue: { gas: gas.settlement, bytes: bytes.settlement },
-    value: { gas: settleGas(n, kind), bytes: bytes.settlement },
-  }
-}
 
 const answerAt = ({ node }: Target, { content }: CostInputs) => content.settlements.find((point) => point.node === node)?.answer
 
-/** An answer adds the work of its protocol to that of any write. */
-function worksFor(target: Target, inputs: CostInputs): ReturnType<typeof worksOf> {
-  const works = worksOf(inputs.n, kindOf(target, inputs))
+function writeOf(target: Target, chain: PricedChain, inputs: CostInputs): Write {
+  const { node, feed, callGas } = target
+  const { n, chains, content } = inputs
+  const terms = chains?.[chain.id]
   const answer = answerAt(target, inputs)
-  if (!answer) return works
-  const { gas, firstGas: gasOfFirst, bytes } = ANSWER_WORK[answer.protocol]
-  return { ...works, firstValue: add([works.firstValue, { gas: gasOfFirst, bytes }]), value: add([works.value, { gas, bytes }]) }
+  return {
+    ...{ n, callGas, isFeed: Boolean(feed), generation: chains ? 2 : 1 },
+    keepsAll: feed?.isInherited ? feed.control?.keepsAll : terms?.keepsAll,
+    deliveryGas: (deliveryGasOf(content, catalogue, node) ?? 0) * (chains ? (terms?.deliveryMultiplier ?? 1) : chain.deliveryMultiplier),
+    answer: answer && ANSWER_WORK[answer.protocol],
+  }
 }
 
 /** A target’s first value also creates the deployment’s forwarder, and the feed, router or randomness contract if that is missing. */
-function firstWrite(target: Target, inputs: CostInputs): Work[] {
-  const { feed: newFeed, firstValue, value } = worksFor(target, inputs)
+function firstWrite(target: Target, works: ReturnType<typeof worksOf>, metering: Metering, inputs: CostInputs): Work[] {
+  const { feed: newFeed, firstValue, value } = works
   const { feed } = target
   const { isUpgrade, hasRequestContract = isUpgrade } = inputs
   const contract = answerAt(target, inputs)?.contract
-  const created = !hasRequestContract && (contract === 'requests' || contract === 'randomness') ? [CREATION_WORK[contract]] : []
+  const created =
+    !hasRequestContract && (contract === 'requests' || contract === 'randomness') ? [workOf(metering, CREATION_WORK[contract])] : []
   if (!feed || feed.isInherited) return [...created, isUpgrade ? value : firstValue]
   const isNew = feed.now.state === 'absent' || (feed.now.state === 'unknown' && !inputs.isUpgrade)
   return isNew ? [newFeed, firstValue] : [value]

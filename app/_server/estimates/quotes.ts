@@ -5,7 +5,6 @@ import {
   type BundleContent,
   type DeploymentTerms,
   deploymentIdOf,
-  findBrick,
   generationOf,
   type OwnerKey,
   operatorsOf,
@@ -13,7 +12,7 @@ import {
   readBundle,
   secretNeeds,
 } from '@/engine/core'
-import { dataPriceOf } from '@/engine/server'
+import { deliveryGasOf, type Surcharges, surchargesOf } from '@/engine/server'
 import { findSignedInOwner } from '../access/owner-session'
 import { compareBundles } from '../bundles/compare-bundles'
 import { compareFeeds } from '../bundles/compare-feeds'
@@ -35,7 +34,7 @@ import { readOwner } from '../owners/owners'
 import { countEligible } from '../simulator/network'
 import { checkAnswerTarget } from './check-answer-target'
 import { checkQuotedAnswer, checkQuotedTerms } from './check-quoted-terms'
-import { checkTarget } from './check-target'
+import { checkTarget, measureCallGas } from './check-target'
 import { costsOf } from './costs'
 import { loadOf, scheduleOf } from './estimate'
 import { quoteOperators } from './quote-operators'
@@ -103,16 +102,22 @@ export async function quote(
   const mostRunsPerDay = watchQuote?.watch.mostRunsPerDay
   const answered = content.settlements.find(({ answer }) => answer)
   const answerTarget = views.find(({ node }) => node === answered?.node)
-  const [substrate, dataPrices, checks, hasRequestContract] = await Promise.all([
+  const [substrate, surcharges, checked, hasRequestContract] = await Promise.all([
     quoteSubstrate({ content, terms, deployment, calls, runsPerDay, mostRunsPerDay, validityMs }, substrateChains),
-    readDataPrices(views.map(({ chain }) => chain)),
-    Promise.all(views.map((view) => (view === answerTarget && unsupported) || checkContract(view, content, terms, calls, known !== null))),
+    readSurcharges(views.map(({ chain }) => chain)),
+    Promise.all(
+      views.map(
+        async (view): Promise<CheckedTarget> =>
+          view === answerTarget && unsupported ? { check: unsupported } : checkContract(view, content, terms, calls, known !== null),
+      ),
+    ),
     answerTarget && hasCode(answerTarget),
   ])
+  const checks = checked.map(({ check }) => check)
   const costs = costsOf(
     {
       content,
-      targets: views,
+      targets: views.map((view, index) => ({ ...view, callGas: checked[index]?.callGas })),
       n: policy.n,
       chains: terms.chains,
       hasOperators: named !== undefined,
@@ -120,7 +125,7 @@ export async function quote(
       mostRunsPerDay,
       isUpgrade: before !== null,
       hasRequestContract,
-      dataPrices,
+      surcharges,
       gasRatios: gasRatios(),
     },
     chains,
@@ -194,24 +199,32 @@ export async function quote(
   }
 }
 
-/** Checks a target that is a contract. A feed needs no check, because the engine creates it. */
+interface CheckedTarget {
+  check?: TargetCheck | undefined
+  callGas?: number | null
+}
+
+/** Checks a target that is a contract, and measures the gas of its call. A feed needs no check, because the engine creates it. */
 async function checkContract(
   target: DeploymentTarget,
-  { plan, settlements }: BundleContent,
+  content: BundleContent,
   { chains }: Pick<DeploymentTerms, 'chains'>,
   calls: Readonly<Record<string, `0x${string}`>>,
   isForwarderKnown: boolean,
-): Promise<TargetCheck | undefined> {
+): Promise<CheckedTarget> {
   const chain = installation().chains.get(target.chain)
-  const answer = settlements.find(({ node }) => node === target.node)?.answer
+  const answer = content.settlements.find(({ node }) => node === target.node)?.answer
   if (answer && chain)
-    return checkAnswerTarget(chain, { ...answer, address: target.address, forwarder: isForwarderKnown ? target.forwarder : null })
-  const step = plan.steps.find(({ id }) => id === target.node)
-  const gas = step && findBrick(catalogue, step.brick, step.version)?.settle?.deliveryGas(step.config)
-  if (target.feed || !chain || gas === undefined) return undefined
+    return {
+      check: await checkAnswerTarget(chain, { ...answer, address: target.address, forwarder: isForwarderKnown ? target.forwarder : null }),
+    }
+  const gas = deliveryGasOf(content, catalogue, target.node)
+  if (target.feed || !chain || gas === undefined) return {}
   const payload = Object.hasOwn(calls, target.node) ? calls[target.node] : undefined
   const deliveryMultiplier = chains && (chains[target.chain]?.deliveryMultiplier ?? 1)
-  return checkTarget(chain, { ...target, gas, deliveryMultiplier, payload, isForwarderKnown })
+  const call = { ...target, gas, deliveryMultiplier, payload, isForwarderKnown }
+  const check = await checkTarget(chain, call)
+  return { check, callGas: check.state === 'ok' ? await measureCallGas(chain, call) : null }
 }
 
 /** Returns whether a target has code, or undefined if its chain does not respond. */
@@ -220,12 +233,12 @@ async function hasCode({ chain, address }: DeploymentTarget): Promise<boolean | 
   return typeof code === 'string' ? code !== '0x' : undefined
 }
 
-/** Reads each chain’s data fee, which is charged in addition to gas. */
-async function readDataPrices(ids: readonly string[]): Promise<Map<string, bigint | null>> {
+/** Reads what each chain charges besides gas. */
+async function readSurcharges(ids: readonly string[]): Promise<Map<string, Surcharges | null>> {
   const { chains } = installation()
   const read = async (id: string) => {
     const chain = chains.get(id)
-    return [id, chain ? await dataPriceOf(chain) : null] as const
+    return [id, chain ? await surchargesOf(chain) : null] as const
   }
   return new Map(await Promise.all([...new Set(ids)].map(read)))
 }

@@ -150,6 +150,7 @@ export const statuses: Readonly<Record<string, number>> = {
   chain_refused: 503,
   chain_id_mismatch: 422,
   finality_tag_unsupported: 422,
+  min_tip_above_cap: 422,
   http_refused_address: 422,
   chain_known: 409,
   chain_in_use: 409,

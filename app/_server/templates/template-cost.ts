@@ -1,6 +1,7 @@
 import { zeroAddress } from 'viem'
 import type { TemplateSummary } from '@/app/_schemas'
 import type { BundleContent } from '@/engine/core'
+import { NO_SURCHARGES } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { costOn } from '../estimates/costs'
 import { scheduleOf } from '../estimates/estimate'
@@ -9,7 +10,7 @@ import { scheduleOf } from '../estimates/estimate'
 const COST_BASIS = { workers: 7, gasPriceWei: '10000000', coinUsd: '3000' } as const
 
 const { workers, ...prices } = COST_BASIS
-const chain = { id: 'assumed', name: 'A rollup', symbol: 'ETH', local: false, relayer: null, ...prices }
+const chain = { id: 'assumed', name: 'A rollup', symbol: 'ETH', local: false, relayer: null, deliveryMultiplier: 1, ...prices }
 
 /**
  * Estimates a bundle’s cost as the deploy sheet would: on one chain at the prices of `COST_BASIS`, in the second generation with full
@@ -27,7 +28,7 @@ export function templateCost(content: BundleContent): NonNullable<TemplateSummar
     n: workers,
     runsPerDay: scheduleOf(content, catalogue, Date.now()).runsPerDay,
     isUpgrade: false,
-    dataPrices: new Map([[chain.id, 0n]]),
+    surcharges: new Map([[chain.id, NO_SURCHARGES]]),
   })
   const month = writesPerRun === 0 ? { weiPerMonthAtLeast: '0', weiPerMonthAtMost: '0' } : { weiPerMonthAtLeast, weiPerMonthAtMost }
   return { basis: COST_BASIS, writesPerRun, weiPerWrite, ...month }

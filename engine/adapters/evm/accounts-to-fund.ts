@@ -1,8 +1,9 @@
 import { type Address, type Hex, hexToBigInt, type PublicClient, size } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { Fault } from '../../../bricks/kit/fault'
-import { dataPriceCall, dataWei } from '../../protocol/settle/data-fee'
-import { firstBytes, firstGas, settleGas } from '../../protocol/settle/gas'
+import { FEED_DELIVERY_GAS } from '../../protocol/settle/gas'
+import { readSurcharges, type Work } from '../../protocol/settle/surcharges'
+import { costWei, repeatWork, sumWork, worksOf } from '../../protocol/settle/write-cost'
 import { isRateLimitError } from '../json-rpc/node-limits'
 import { redactApiKeys } from '../json-rpc/node-urls'
 import {
@@ -43,7 +44,7 @@ const SAFETY_MARGIN = 1.25
 /** How nodes report an opcode that the chain lacks: Geth and Besu, revm, Nethermind, and Frontier. */
 const INVALID_OPCODE = /invalid ?opcode|NotActivated|OpcodeNotFound|bad ?instruction|InvalidCode/i
 
-type WithChain = { chain: NonNullable<DeployConnection['chain']> }
+type WithChain = { chain: NonNullable<DeployConnection['chain']> & { id?: string } }
 
 /**
  * Estimates the balances that the deployer and the relayer need on a chain, for both generations of contracts. It sends no transaction.
@@ -65,16 +66,16 @@ export async function accountsToFund(options: DeployOptions & WithChain & { rela
       estimate(factoryData(relayer)),
     ])
     const anchorV2Wei = await anchorV2Cost(options, costOf)
-    const anchorWei = found.anchor ? 0n : costOf(anchorGas, size(anchorData(options)))
-    const factoryWei = found.feedFactory ? 0n : costOf(factoryGas, size(factoryData(relayer)))
-    const bytes = firstBytes(ASSUMED_COMMITTEE_SIZE)
-    const writeBytes = bytes.feed + bytes.signerSet + (1 + fundedUpdates) * bytes.settlement
-    const { feed, signerSet, settlement } = firstGas(ASSUMED_COMMITTEE_SIZE)
-    const writeGas = BigInt(feed + signerSet + settlement + fundedUpdates * settleGas(ASSUMED_COMMITTEE_SIZE))
-    const writesInChainGas = (writeGas * anchorGas) / BigInt(ANCHOR_DEPLOY_GAS)
+    const anchorWei = found.anchor ? 0n : costOf(creationWork(anchorGas, anchorData(options)))
+    const factoryWei = found.feedFactory ? 0n : costOf(creationWork(factoryGas, factoryData(relayer)))
+    const { feed, signerSet, firstValue, value } = worksOf(
+      { id: options.chain.id, gasRatio: Number(anchorGas) / ANCHOR_DEPLOY_GAS },
+      { n: ASSUMED_COMMITTEE_SIZE, generation: 1, isFeed: true, deliveryGas: FEED_DELIVERY_GAS },
+    )
+    const writes = sumWork([feed, signerSet, firstValue, repeatWork(fundedUpdates, value)])
     return [
       { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei + anchorV2Wei },
-      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(writesInChainGas, writeBytes) },
+      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(writes) },
     ]
   })
 }
@@ -112,28 +113,30 @@ export function secondAnchorFunding(options: DeployerOptions & WithChain): Promi
   })
 }
 
-/** Returns the fee of a transaction at the current prices, with the safety margin. */
-type CostOf = (gas: bigint, bytes: number) => bigint
+/** Returns the fee of transactions at the current prices, with the safety margin. */
+type CostOf = (work: Work) => bigint
+
+const creationWork = (gas: bigint, data: Hex): Work => ({ gas: Number(gas), bytes: size(data), transactions: 1 })
 
 async function readPrices({ chain }: WithChain, client: PublicClient): Promise<CostOf> {
-  const [market, priceWei] = await Promise.all([readMarket(chain, client), readDataPrice(client)])
+  const [market, surcharges] = await Promise.all([readMarket(chain, client), readSurcharges((call) => callOrNull(client, call))])
   const { maxFeePerGasWei } = offerFees(chain, market)
-  return (gas, bytes) => scale(gas * maxFeePerGasWei + dataWei(priceWei, bytes), SAFETY_MARGIN)
+  return (work) => scale(costWei(work, maxFeePerGasWei, surcharges), SAFETY_MARGIN)
 }
 
 async function anchorV2Cost(options: DeployerOptions, costOf: CostOf): Promise<bigint> {
   const contract = secondAnchor()
   const gas = await estimateProxied(options, contract)
-  return typeof gas === 'bigint' && gas > 0n ? costOf(gas, size(contract.call.data)) : 0n
+  return typeof gas === 'bigint' && gas > 0n ? costOf(creationWork(gas, contract.call.data)) : 0n
 }
 
-async function readDataPrice(client: PublicClient): Promise<bigint> {
+/** Runs `eth_call`, and returns null if it reverts. */
+async function callOrNull(client: PublicClient, call: { to: Address; data: Hex }): Promise<Hex | null> {
   try {
-    const result = await client.request({ method: 'eth_call', params: [dataPriceCall, 'latest'] })
-    return result === '0x' ? 0n : hexToBigInt(result)
+    return await client.request({ method: 'eth_call', params: [call, 'latest'] })
   } catch (error) {
     const refusal = readRpcError(error)
-    if (refusal && isRevert(refusal)) return 0n
+    if (refusal && isRevert(refusal)) return null
     throw error
   }
 }

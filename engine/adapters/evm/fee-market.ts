@@ -1,6 +1,7 @@
 import { hexToBigInt, type PublicClient, parseGwei } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { BlockRef, ChainSettings } from '../../interfaces/chain'
+import { profileOf } from '../../protocol/settle/profiles/table'
 import { type RpcBlock, toRef } from './block-ref'
 import type { FeeMarket } from './fees'
 import { readRpcError } from './rpc/rpc'
@@ -15,14 +16,20 @@ export interface FeeMarketAtHead extends FeeMarket {
  */
 const MAX_LOCAL_TIP_WEI = parseGwei('1')
 
+type MarketSettings = Pick<ChainSettings, 'name' | 'fees' | 'local'> & Partial<Pick<ChainSettings, 'id'>>
+
 /**
- * Reads the head block’s base fee and the node’s suggested tip.
+ * Reads the head block’s base fee and the node’s suggested tip. The tip is raised to the chain’s minimum, because a node may suggest less
+ * than it, or the sequencer behind it, accepts.
  * @throws {Fault} `fee_kind_unsupported`, `block_missing`. RPC errors are passed on unchanged.
  */
-export async function readMarket(
-  { name, fees, local }: Pick<ChainSettings, 'name' | 'fees' | 'local'>,
-  rpc: PublicClient,
-): Promise<FeeMarketAtHead> {
+export async function readMarket(settings: MarketSettings, rpc: PublicClient): Promise<FeeMarketAtHead> {
+  const market = await readSuggestedMarket(settings, rpc)
+  const minTipWei = settings.fees.minTipWei ?? profileOf(settings.id)?.minTipWei.value ?? 0n
+  return market.tipWei < minTipWei ? { ...market, tipWei: minTipWei } : market
+}
+
+async function readSuggestedMarket({ name, fees, local }: MarketSettings, rpc: PublicClient): Promise<FeeMarketAtHead> {
   const isLegacy = fees.kind === 'legacy'
   const [block, suggested] = await Promise.all([
     rpc.request({ method: 'eth_getBlockByNumber', params: ['latest', false] }),

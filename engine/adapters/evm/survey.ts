@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Hex, HttpRequestError, hexToBigInt, hexToNumber, numberToHex, type PublicClient } from 'viem'
 import type { ChainSettings } from '../../interfaces/chain'
+import { estimateMultiplierOn } from '../../protocol/settle/gas'
+import { profileOf } from '../../protocol/settle/profiles/table'
 import { isRateLimitError } from '../json-rpc/node-limits'
 import { createRpc, readRpcError, toChainFault } from './rpc/rpc'
 import { chainIdAt } from './rpc/verify-chain-id'
@@ -30,10 +32,11 @@ const MAX_DEV_CHAIN_BLOCKS = 1_000
 const ON_DEMAND_SAMPLES = 6
 
 /**
- * Chain ids of rollups. Their blocks are `finalized` only once the parent chain has finalized them, about 15 minutes later, but `safe` as
- * soon as their data is posted there.
+ * Chain ids of rollups that have no profile. Their blocks are `finalized` only once the parent chain has finalized them, about 15 minutes
+ * later, but `safe` as soon as their data is posted there.
  */
-const ROLLUPS: ReadonlySet<number> = new Set([10, 130, 8453, 42_161, 42_170, 59_144, 84_532, 421_614, 534_352, 11_155_420])
+const OTHER_ROLLUPS: ReadonlySet<number> = new Set([130, 42_170, 59_144, 534_352])
+const BASE_FEE_HEADROOM = 2
 
 /** Detects a chain’s properties with read-only requests to one node. @throws {Fault} `chain_unreachable`, `chain_refused`. */
 export async function surveyChain(url: string, { fetch, timeoutMs = 8_000, isPatient = false }: SurveyOptions = {}): Promise<ChainSurvey> {
@@ -72,22 +75,26 @@ export interface SurveyOptions {
 /** The chain settings that can be derived from a survey. */
 export type SurveyedSettings = Pick<ChainSettings, 'blockTimeMs' | 'finality' | 'fees' | 'gas'>
 
-/** Derives default settings from a survey, for a chain that has no configured settings. */
+/** Derives default settings from a survey and the chain’s profile, for a chain that has no configured settings. */
 export function settingsFor(survey: ChainSurvey): SurveyedSettings {
-  const { blockTimeMs, feeKind, gasPriceWei } = survey
+  const { chainId, blockTimeMs, feeKind, gasPriceWei } = survey
+  const id = `eip155:${chainId}`
+  const profile = profileOf(id)
+  const peakOfferWei = profile ? BigInt(BASE_FEE_HEADROOM) * profile.peakBaseFeeWei.value + profile.minTipWei.value : 0n
   return {
     blockTimeMs,
     finality: finalityFor(survey),
     // The cap is at least 500 gwei and grows with the price: a chain priced far above Ethereum measures gas in a different unit.
-    fees: { kind: feeKind, multiplier: 2, capWei: atLeast(500_000_000_000n, 20n * gasPriceWei) },
-    gas: { estimateMultiplier: 1.25 },
+    fees: { kind: feeKind, multiplier: BASE_FEE_HEADROOM, capWei: atLeast(peakOfferWei, atLeast(500_000_000_000n, 20n * gasPriceWei)) },
+    gas: { estimateMultiplier: estimateMultiplierOn(id, 1.25) },
   }
 }
 
 function finalityFor({ chainId, blockTimeMs, tags, isOnDemand }: ChainSurvey): ChainSettings['finality'] {
   if (isOnDemand) return { tag: 'latest', confirmations: 0, timeoutMs: 3_000 }
   const timeoutMs = 20 * MINUTE_MS
-  if (tags.safe && (ROLLUPS.has(chainId) || !tags.finalized)) return { tag: 'safe', confirmations: 0, timeoutMs }
+  const isRollup = profileOf(`eip155:${chainId}`)?.finality.value.tag === 'safe' || OTHER_ROLLUPS.has(chainId)
+  if (tags.safe && (isRollup || !tags.finalized)) return { tag: 'safe', confirmations: 0, timeoutMs }
   if (tags.finalized) return { tag: 'finalized', confirmations: 0, timeoutMs }
   const confirmations = Math.min(Math.max(Math.ceil((3 * MINUTE_MS) / blockTimeMs), 12), 200)
   return { tag: 'latest', confirmations, timeoutMs }

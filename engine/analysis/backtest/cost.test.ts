@@ -50,6 +50,6 @@ test('there is no total unless every chain has a price', () => {
 test('without a quote, the workflow’s own targets have gas and no price', () => {
   const targets = { feed: ['eip155:1', 'eip155:8453'].map((chain) => ({ chain, contract: 'feed' })) }
   const graph = { ...feedWorkflow(), meta: { summary: '', tags: [], targets } }
-  const costs = monthlyCosts({ perMonth: { feed: 1 } }, gasOnlyPrices(graph, backtestSubjectOf(graph, catalogue).bundle, 7))
+  const costs = monthlyCosts({ perMonth: { feed: 1 } }, gasOnlyPrices(graph, backtestSubjectOf(graph, catalogue), 7))
   expect(costs).toMatchObject(['Ethereum', 'Base'].map((name) => ({ name, writes: 1, gas: 84_050 + 126_750, coins: null, usd: null })))
 })

@@ -1,12 +1,13 @@
 import { LOCAL_CHAIN, traitsOf } from '../../../bricks/kit/chains/chain-id'
 import { chainName } from '../../../bricks/kit/chains/chain-names'
-import { firstGas, settleGas } from '../../protocol/settle/gas'
-import type { Bundle } from '../../workflow/bundle/bundle'
+import { deliveryGasOf } from '../../protocol/settle/delivery-gas'
+import { worksOf } from '../../protocol/settle/write-cost'
 import { fittingTargets } from '../../workflow/compile/checks/check-targets'
 import { expandGraph } from '../../workflow/graph/custom/expand'
 import type { Graph } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { BacktestPoint } from './result'
+import type { Subject } from './subject'
 
 /** What one transaction costs: gas, and coins that the chain charges beside it, such as a rollup’s data fee. Null if unknown. */
 interface Fee {
@@ -59,7 +60,8 @@ export const totalUsd = (costs: readonly MonthlyCost[]): number | null =>
   costs.length > 0 && costs.every(({ usd }) => usd !== null) ? costs.reduce((sum, { usd }) => sum + (usd ?? 0), 0) : null
 
 /** Returns the gas of a workflow’s own targets, or of the local chain, with a committee of `n`. It needs no installation, and has no prices. */
-export function gasOnlyPrices(graph: Graph, { content: { settlements } }: Bundle, n: number): ChainPrice[] {
+export function gasOnlyPrices(graph: Graph, { bundle, catalogue }: Subject, n: number): ChainPrice[] {
+  const { settlements } = bundle.content
   const configuredTargets = fittingTargets(expandGraph(graph).graph.meta.targets, settlements)
   const targets = settlements.flatMap(({ node, call, feed }) =>
     (call ? [call] : (ownEntryOf(configuredTargets, node) ?? [{ chain: LOCAL_CHAIN }])).map(({ chain }) => ({
@@ -71,11 +73,14 @@ export function gasOnlyPrices(graph: Graph, { content: { settlements } }: Bundle
   return [...new Set(targets.map(({ chain }) => chain))].map((chain) => {
     const chainTargets = targets.filter((target) => target.chain === chain)
     const { hasGas } = traitsOf(chain)
-    const kind = { generation: 2, keepsAll: chainTargets.some(({ isFeed }) => !isFeed) } as const
+    const works = chainTargets.map(({ node, isFeed }) =>
+      worksOf({ id: chain }, { n, generation: 2, isFeed, deliveryGas: deliveryGasOf(bundle.content, catalogue, node) ?? 0 }),
+    )
+    const maxGas = (part: 'value' | 'signerSet') => Math.max(...works.map((work) => work[part].gas))
     const feeOf = (gas: number): Fee => (hasGas ? { gas, coins: 0 } : { gas: 0, coins: null })
     return {
       ...{ chain, name: chainName(chain), symbol: '', nodes: chainTargets.map(({ node }) => node), isBatched: !hasGas },
-      ...{ write: feeOf(settleGas(n, kind)), rotation: feeOf(firstGas(n, kind).signerSet), gasPriceGwei: null, coinUsd: null },
+      ...{ write: feeOf(maxGas('value')), rotation: feeOf(maxGas('signerSet')), gasPriceGwei: null, coinUsd: null },
     }
   })
 }

@@ -49,7 +49,7 @@ Exit 0: done. 1: the workflow does not compile. 3: the workflow or the history c
       throw new UsageError('--deviation and --heartbeat need a workflow that writes behind a Deviation brick.')
     const { pair, step } = historyNeedOf(subject)
     const history = await readHistory(values, { pair, ...step })
-    const { prices, warning } = await readPrices(graph, subject.bundle, priceOptions)
+    const { prices, warning } = await readPrices(graph, subject, priceOptions)
     const { market, points, notes, ...tested } = await backtest({ graph, catalogue, history, grid })
     const priced = points.map(({ chart, ...point }) => {
       const costs = monthlyCosts(point, prices)

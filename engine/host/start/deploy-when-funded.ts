@@ -58,7 +58,8 @@ export async function deployWhenFunded(
   settings?: SurveyedSettings,
 ): Promise<DeployedContracts & { settings: SurveyedSettings }> {
   const found = settings ?? (await measureSettings(options, false))
-  const deployOptions = { ...options, chain: { ...found, name: 'The chain', local: false } }
+  const id = `eip155:${await fetchChainId(options.rpcUrl, false)}`
+  const deployOptions = { ...options, chain: { ...found, id, name: 'The chain', local: false } }
   const { anchor, feedFactory } = await findContracts(deployOptions)
   // Return before the funding check: a start that sends no transaction must not depend on the current gas price.
   if (anchor && feedFactory) return { anchor, feedFactory, settings: found }

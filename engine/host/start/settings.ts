@@ -69,6 +69,7 @@ export interface EngineSettings {
 }
 
 const address = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]{40}$/)])
+const wei = z.string().regex(/^\d+$/).transform(BigInt)
 
 /** A chain as written in settings files, with wei amounts as decimal strings. */
 export const chainSettingsSchema = z.object({
@@ -80,7 +81,8 @@ export const chainSettingsSchema = z.object({
   fees: z.object({
     kind: z.enum(['eip1559', 'legacy']),
     multiplier: z.number().min(1),
-    capWei: z.string().regex(/^\d+$/).transform(BigInt),
+    capWei: wei,
+    minTipWei: wei.exactOptional(),
   }),
   gas: z.object({ estimateMultiplier: z.number().min(1), deliveryMultiplier: z.int().min(1).max(30_000).exactOptional() }),
   anchor: address,

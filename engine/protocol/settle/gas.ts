@@ -1,5 +1,6 @@
 import { quorumOf } from '../committee/committee'
 import type { Generation } from '../deploy/terms'
+import { profileOf } from './profiles/table'
 
 /** The kind of feed that an estimate is for. The default is the first generation. */
 export interface FeedKind {
@@ -49,8 +50,8 @@ export const FEED_DELIVERY_GAS = 120_000
 /** A delivery’s gas limit leaves this much headroom above a measurement, because a call’s cost varies with the contract’s state. */
 export const GAS_HEADROOM = 1.2
 /**
- * The multipliers to choose from. The steps are coarse because unused gas is not paid for, and because a feed’s first write fills two
- * storage slots instead of one.
+ * The multipliers to choose from. The steps are coarse because most chains do not charge for unused gas, and because a feed’s first write
+ * fills two storage slots instead of one.
  */
 export const DELIVERY_MULTIPLIERS: readonly number[] = [1, 4, 16, 64, 256, 1_024, 4_096, 16_384]
 
@@ -60,6 +61,19 @@ export const DELIVERY_MULTIPLIERS: readonly number[] = [1, 4, 16, 64, 256, 1_024
  */
 export const feedMultiplierFor = (gasNeeded: number): number | undefined =>
   DELIVERY_MULTIPLIERS.find((multiplier) => multiplier * FEED_DELIVERY_GAS >= gasNeeded * GAS_HEADROOM)
+
+/** Returns the share of a gas limit that a chain charges even if it is not used. It is 0 on most chains. */
+export const minChargedShareOf = (id: string | undefined): number => profileOf(id)?.minChargedShare.value ?? 0
+
+/**
+ * The highest `estimateMultiplier` on a chain that charges for unused gas. A small margin suffices, because a call’s estimate already has
+ * all the gas that its receiver may use, and a feed’s write never costs more after an earlier write than before it.
+ */
+export const CHARGED_GAS_MULTIPLIER = 1.05
+
+/** Returns the `estimateMultiplier` in effect on a chain, given the one in its settings. */
+export const estimateMultiplierOn = (id: string, configured: number): number =>
+  minChargedShareOf(id) > 0 ? Math.min(configured, CHARGED_GAS_MULTIPLIER) : configured
 
 /** A transaction’s gas cap (EIP-7825). Where a higher limit is accepted, the excess pays for storage only (EIP-8037). */
 export const MAX_TRANSACTION_GAS = 2 ** 24

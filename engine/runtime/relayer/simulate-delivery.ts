@@ -45,7 +45,7 @@ export async function simulateDelivery(
 }
 
 /** Finds the least gas that suffices. `eth_estimateGas` is no substitute: on rollups it includes the L1 data cost. */
-async function bisectGas(tooLittle: number, enough: number, suffices: (gas: number) => Promise<boolean>): Promise<number> {
+export async function bisectGas(tooLittle: number, enough: number, suffices: (gas: number) => Promise<boolean>): Promise<number> {
   if (enough <= Math.max(tooLittle * GAS_PRECISION, tooLittle + 1_000)) return enough
   const middle = Math.ceil(Math.sqrt(Math.max(tooLittle, 1) * enough))
   return (await suffices(middle)) ? bisectGas(tooLittle, middle, suffices) : bisectGas(middle, enough, suffices)

@@ -3,9 +3,9 @@ import { type Address, formatEther, parseTransaction } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { Store } from '../../adapters/prisma/store'
 import type { Chain, ChainCall, Receipt, SignedTransaction, WallClock } from '../../interfaces'
-import { dataWei } from '../../protocol/settle/data-fee'
-import { dataPriceOf } from './data-price'
+import { type Surcharges, surchargeWei } from '../../protocol/settle/surcharges'
 import { lowerAddress } from './relay'
+import { surchargesOf } from './surcharges-of'
 
 /** A request to transfer native coin out of the account `chain.relayer`. */
 export interface Withdrawal {
@@ -33,6 +33,10 @@ const TRANSFER_BYTES = 256
 const PLAIN_TRANSFER_GAS = 21_000n
 const MAX_TRIES = 30
 
+/** Returns what a transaction may cost besides gas. A node requires the operator fee of the whole gas limit in advance. */
+const reservedWei = (surcharges: Surcharges, gas: bigint, bytes = TRANSFER_BYTES): bigint =>
+  surchargeWei(surcharges, { gas: Number(gas), bytes, transactions: 1 })
+
 /**
  * Computes a withdrawal’s transaction, the amount that would arrive and the maximum fee, from the current balance and gas price.
  * @throws {Fault} `withdrawal_short`, `withdrawal_refused`.
@@ -43,14 +47,14 @@ export async function planWithdrawal(
   { to, wei }: Withdrawal,
 ): Promise<{ call: ChainCall; wei: bigint; feeWei: bigint }> {
   const { settings, relayer } = chain
-  const priceWei = await requireDataPrice(chain)
+  const surcharges = await requireSurcharges(chain)
   // Read pending costs before the balance. A transaction mined between the two reads is then counted twice instead of being missed.
-  const pendingWei = await pendingCostWei(store, chain, priceWei)
+  const pendingWei = await pendingCostWei(store, chain, surcharges)
   const [balanceWei, { maxFeePerGasWei }] = await Promise.all([chain.balanceWei(relayer), chain.offer()])
-  const freeWei = balanceWei - pendingWei - dataWei(priceWei, TRANSFER_BYTES)
+  const freeWei = (gas: bigint) => balanceWei - pendingWei - reservedWei(surcharges, gas)
 
   const affordableWei = (gas: bigint, requestedWei: Withdrawal['wei']): bigint => {
-    const maxWei = freeWei - gas * maxFeePerGasWei
+    const maxWei = freeWei(gas) - gas * maxFeePerGasWei
     if (maxWei > 0n && (requestedWei === 'all' || requestedWei <= maxWei)) return requestedWei === 'all' ? maxWei : requestedWei
     const pendingNote = pendingWei > 0n ? ` Pending transactions may need ${formatEther(pendingWei)}.` : ''
     throw new Fault('withdrawal_short', `${relayer} has ${formatEther(balanceWei)} on ${settings.name}.${pendingNote}`, {
@@ -66,17 +70,21 @@ export async function planWithdrawal(
     })
   const margin = simulated.gas === PLAIN_TRANSFER_GAS ? 100n : BigInt(Math.ceil(settings.gas.estimateMultiplier * 100))
   const gas = (simulated.gas * margin) / 100n
-  const value = wei === 'all' ? { valueWei: freeWei, withinWei: freeWei } : { valueWei: wei }
-  return { call: { to, data: '0x', gas, ...value }, wei: affordableWei(gas, wei), feeWei: gas * maxFeePerGasWei }
+  const value = wei === 'all' ? { valueWei: freeWei(gas), withinWei: freeWei(gas) } : { valueWei: wei }
+  return {
+    call: { to, data: '0x', gas, ...value },
+    wei: affordableWei(gas, wei),
+    feeWei: gas * maxFeePerGasWei + reservedWei(surcharges, gas),
+  }
 }
 
 /** Returns the maximum that the account’s pending transactions can still cost, in wei. */
-async function pendingCostWei(store: WithdrawDeps['store'], chain: Chain, priceWei: bigint): Promise<bigint> {
+async function pendingCostWei(store: WithdrawDeps['store'], chain: Chain, surcharges: Surcharges): Promise<bigint> {
   const at = [chain.settings.id, lowerAddress(chain.relayer)] as const
   const [open, mined] = await Promise.all([store.openNonces(...at), chain.nonce(chain.relayer, 'latest')])
   const waiting = open.map(({ nonce }) => nonce).filter((nonce) => nonce >= mined)
   const newest = new Map((await store.transactions(...at, waiting)).map((tx) => [tx.nonce, tx]))
-  return [...newest.values()].reduce((sum, tx) => sum + maxCostWei(tx) + dataWei(priceWei, tx.raw.length / 2), 0n)
+  return [...newest.values()].reduce((sum, tx) => sum + maxCostWei(tx) + reservedWei(surcharges, tx.gas, tx.raw.length / 2), 0n)
 }
 
 /**
@@ -148,12 +156,12 @@ export async function signWithdrawal(deps: WithdrawDeps, chain: Chain, withdrawa
 export async function replacementValue(chain: Chain, before: SignedTransaction): Promise<Pick<ChainCall, 'valueWei' | 'withinWei'>> {
   const valueWei = valueWeiOf(before)
   if (valueWei === 0n) return {}
-  return { valueWei, withinWei: (await chain.balanceWei(chain.relayer)) - dataWei(await requireDataPrice(chain), TRANSFER_BYTES) }
+  return { valueWei, withinWei: (await chain.balanceWei(chain.relayer)) - reservedWei(await requireSurcharges(chain), before.gas) }
 }
 
-async function requireDataPrice(chain: Chain): Promise<bigint> {
-  const priceWei = await dataPriceOf(chain)
-  if (priceWei !== null) return priceWei
+async function requireSurcharges(chain: Chain): Promise<Surcharges> {
+  const surcharges = await surchargesOf(chain)
+  if (surcharges) return surcharges
   throw new Fault('chain_unreachable', `${chain.settings.name} does not say what a transaction costs.`, {
     remedy: 'Try again.',
     retry: true,

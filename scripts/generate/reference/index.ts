@@ -6,6 +6,7 @@ import { deploymentLimits } from './limits/deployments'
 import { requestLimits } from './limits/requests'
 import { runLimits } from './limits/runs'
 import { workflowLimits } from './limits/workflows'
+import { renderProfiles } from './profiles'
 import { variableTables } from './variables'
 
 /** What a code block of the app’s docs shows without scrolling. */
@@ -53,6 +54,7 @@ function renderRoutes(): string {
 /** Renders the generated parts of the reference pages: for each page’s id, the Markdown of each part by the name in its marker. */
 export const renderReference = async (): Promise<Record<string, Record<string, string>>> => ({
   'command-line': { commands: await renderCommands(), 'project-steps': codeBlock('sh', NEXT_STEPS) },
+  chains: { profiles: renderProfiles() },
   configuration: { variables: renderVariables() },
   limits: { limits: renderLimits() },
   api: { routes: renderRoutes() },

@@ -144,6 +144,11 @@ export const chainCodes: CodeGroup = {
       cause: 'Phat Bricks has no adapter for this kind of chain.',
       remedy: 'Choose a target from the list.',
     },
+    min_tip_above_cap: {
+      title: 'The minimum tip is too high',
+      cause: 'The chain’s minimum tip would be above its max gas price, so no transaction could offer it.',
+      remedy: 'Lower the minimum tip, or raise the max gas price.',
+    },
     finality_tag_unsupported: {
       title: 'Unsupported finality tag',
       cause: 'The RPC node does not support the block tag that the chain’s settings use for finality.',

@@ -5,6 +5,7 @@ import type { ChainSettings, SecretVault, WallClock } from '../../../interfaces'
 import { warn } from '../../telemetry/log'
 import { withEnteredUrls } from './chain-rows'
 import { type ChainSetup, chainSetupSchema, initialChainSetup, secondGenerationSetupOf, withSecondGenerationSetup } from './chain-setup'
+import { changeFees, type FeesChange } from './change-fees'
 import { type ComparedNode, compareNodes } from './compare-nodes'
 import type { ChainAccess } from './follow-chains'
 import { spentWei } from './setup-budget'
@@ -28,7 +29,11 @@ export interface ChainSettingsView {
 type SetupView = Omit<ChainSetup, 'budget' | 'isStopped'> & { isStopped: boolean; spentWei: string; limitWei: string | null }
 
 /** The editable settings of a chain. `keepNodes` lists the RPC nodes to keep, as indexes among the nodes that are not fixed. */
-export type ChainChange = Pick<StoredSettings, 'name' | 'finality' | 'fees' | 'gas'> & { keepNodes?: number[]; addRpcUrls?: string[] }
+export type ChainChange = Pick<StoredSettings, 'name' | 'finality' | 'gas'> & {
+  fees?: FeesChange
+  keepNodes?: number[]
+  addRpcUrls?: string[]
+}
 
 /** Use cases that add, change and remove chains while the installation is running. */
 export interface ChainUseCases {
@@ -40,7 +45,7 @@ export interface ChainUseCases {
    * @throws {Fault} `chain_known`, `chain_id_mismatch`, and the faults of `surveyNode`.
    */
   addChain(chain: { name: string; rpcUrls: string[] }): Promise<{ id: string } & ChainFeatures>
-  /** @throws {Fault} `chain_unknown`, `chain_id_mismatch`, `finality_tag_unsupported`, and the faults of `surveyNode`. */
+  /** @throws {Fault} `chain_unknown`, `chain_id_mismatch`, `finality_tag_unsupported`, `min_tip_above_cap`, and the faults of `surveyNode`. */
   changeChain(id: string, change: ChainChange): Promise<void>
   /** Restarts a setup that has stopped, with a new budget. @throws {Fault} `chain_unknown`, `setup_not_stopped`. */
   retryChainSetup(id: string): Promise<void>
@@ -146,7 +151,7 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
       })
       return { id, ...(await probe(rpcUrl, found)) }
     },
-    async changeChain(id, { keepNodes, addRpcUrls = [], ...settings }) {
+    async changeChain(id, { keepNodes, addRpcUrls = [], fees, ...settings }) {
       await surveyAll(addRpcUrls, Number(id.replace('eip155:', '')))
       await checkTag(id, settings.finality?.tag)
       const existing = (await find(id)) ?? (id === first?.id ? { ...emptyStoredChain, id } : undefined)
@@ -156,7 +161,9 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
         throw new Fault('chain_without_node', `${existing.settings.name ?? id} would have no RPC URL left.`, {
           remedy: 'Add another one first, or remove the chain.',
         })
-      await save({ ...existing, settings: { ...existing.settings, ...settings }, nodes: withEnteredUrls(kept, addRpcUrls) })
+      const previousFees = existing.settings.fees ?? (id === first?.id ? first.fees : undefined)
+      const changed = { ...existing.settings, ...settings, ...(fees && { fees: changeFees(previousFees, fees) }) }
+      await save({ ...existing, settings: changed, nodes: withEnteredUrls(kept, addRpcUrls) })
     },
     async retryChainSetup(id) {
       const existing = await find(id)

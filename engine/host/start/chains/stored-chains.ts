@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { canonicalJson, type Json } from '../../../../bricks/kit'
 import { splitByFamily } from '../../../../bricks/kit/chains/chain-id'
 import type { ChainSettings, SecretVault, SubstrateSettings } from '../../../interfaces'
+import { estimateMultiplierOn } from '../../../protocol/settle/gas'
 import { chainSettingsSchema, type EngineSettings, type ReadableChain } from '../settings'
 import { type ChainRow, type ChainRowStore, readChainRows, saveChainRow, urlsOf, withEnteredUrls } from './chain-rows'
 import { mergeSubstrateChains, type StoredSubstrateChain } from './stored-substrate-chains'
@@ -26,10 +27,10 @@ export const storeChain = (store: ChainRowStore, vault: SecretVault, chain: Stor
   saveChainRow(store, vault, { ...chain, settings: settingsToJson(chain.settings) }, atMs)
 
 /** Converts settings to JSON, with wei amounts as decimal strings. */
-export const settingsToJson = ({ fees, ...settings }: StoredSettings): Record<string, Json> =>
+export const settingsToJson = (settings: StoredSettings): Record<string, Json> =>
   z
     .record(z.string(), z.json())
-    .parse(JSON.parse(JSON.stringify({ ...settings, ...(fees ? { fees: { ...fees, capWei: String(fees.capWei) } } : {}) })))
+    .parse(JSON.parse(JSON.stringify(settings, (_, value) => (typeof value === 'bigint' ? String(value) : value))))
 
 /** Converts the EVM chains from the settings files, except the first chain, to their stored form. */
 function storedChainsFromFiles({ chains, readOnlyChains = [] }: Pick<EngineSettings, 'chains' | 'readOnlyChains'>): StoredChain[] {
@@ -107,7 +108,7 @@ export function mergeChains(
     ...(firstChain ? [withChanges(firstChain, stored)] : []),
     ...given.chains.slice(1).filter((chain) => !isStored(chain)),
     ...stored.filter(({ id, state }) => id !== firstChain?.id && state === 'ready').flatMap((chain) => settingsOf(chain) ?? []),
-  ]
+  ].map(withGasMargin)
   const readOnly = [
     ...(given.readOnlyChains ?? []).filter((chain) => !isStored(chain)),
     ...stored.filter(({ state }) => state === 'reading' || state === 'adding').map(({ id, nodes }) => ({ id, ...urlsOf(nodes) })),
@@ -117,6 +118,12 @@ export function mergeChains(
   const readable = [...complete, ...readOnly.filter(({ id }) => !complete.some((chain) => chain.id === id))]
   return { chains, substrateChains, readable, stored }
 }
+
+/** Limits the margin of gas limits on a chain that charges for unused gas, whenever the chain was added. */
+const withGasMargin = (chain: ChainSettings): ChainSettings => ({
+  ...chain,
+  gas: { ...chain.gas, estimateMultiplier: estimateMultiplierOn(chain.id, chain.gas.estimateMultiplier) },
+})
 
 /** Returns the first chain from the startup settings, with the edits made in the app applied on top. */
 function withChanges(firstChain: ChainSettings, stored: readonly StoredChain[]): ChainSettings {

@@ -1,0 +1,86 @@
+// The cost model behind every estimate that a user sees: a setup’s funding, a quote, a dry run and a backtest.
+
+import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, minChargedShareOf, settleGas } from './gas'
+import { type Surcharges, surchargeWei, type Work } from './surcharges'
+
+/**
+ * The gas of a settlement with an empty call minus that of a feed update, by generation. In the second generation only a call needs a
+ * storage write for replay protection.
+ */
+const CALL_OVERHEAD_GAS = { 1: -31_000, 2: 11_600 }
+/** The anchor and the forwarder each keep back 1/64 of the gas that is left when they make a call (EIP-150). */
+const RESERVE_FACTOR = (64 / 63) ** 2
+
+/** How a chain counts gas. */
+export interface Metering {
+  /** The chain’s id, which selects its profile. */
+  id: string | undefined
+  /** The chain’s gas units per unit of Ethereum gas. The default is 1. */
+  gasRatio?: number | undefined
+}
+
+/** A write to a feed, or a call to a contract. */
+export interface Write extends FeedKind {
+  /** The committee’s size. */
+  n: number
+  isFeed: boolean
+  /** The gas that the report gives its receiver, including the `deliveryMultiplier`. A second-generation feed ignores it. */
+  deliveryGas: number
+  /** The gas that the contract used in a simulation on this chain. Without it, the contract is assumed to store one value. */
+  callGas?: number | null | undefined
+  /** The gas and calldata that an answer to a request needs beyond those of a call. */
+  answer?: { gas: number; firstGas: number; bytes: number } | undefined
+}
+
+/** Returns the work of one transaction that uses `gas` on Ethereum, and needs no more as its limit. */
+export const workOf = ({ gasRatio = 1 }: Metering, { gas, bytes }: Omit<Work, 'transactions'>): Work => ({
+  ...{ gas: Math.ceil(gas * gasRatio), bytes },
+  transactions: 1,
+})
+
+/**
+ * Returns what a chain charges for each transaction of a write: creating its feed, registering a committee, its first value and each later
+ * one. The anchor requires that all of `deliveryGas` is left, so a chain that charges for unused gas can charge more than a write uses.
+ */
+export function worksOf(metering: Metering, write: Write): Record<'feed' | 'signerSet' | 'firstValue' | 'value', Work> {
+  const { n, generation, isFeed, deliveryGas, callGas, answer } = write
+  const { id, gasRatio = 1 } = metering
+  // A call fills a new storage slot for replay protection, which costs as much as a round of a feed with full history.
+  const kind = { generation, keepsAll: generation === 2 && (!isFeed || write.keepsAll) }
+  const [gas, bytes] = [firstGas(n, kind), firstBytes(n, kind)]
+  const anchorGas = (settleGas(n, { generation }) + CALL_OVERHEAD_GAS[generation]) * gasRatio
+  const assumedGas = (settleGas(n, kind) + (answer?.gas ?? 0)) * gasRatio
+  const usedGas = !isFeed && typeof callGas === 'number' ? anchorGas + callGas : assumedGas
+  // A second-generation feed needs less than twice the gas that it uses, so its unused gas is free.
+  const leastLimit = isFeed && generation === 2 ? usedGas : anchorGas + deliveryGas * RESERVE_FACTOR
+  const settlement = (extraGas: number): Work => ({
+    gas: Math.ceil(Math.max(usedGas + extraGas, (leastLimit + extraGas) * CHARGED_GAS_MULTIPLIER * minChargedShareOf(id))),
+    bytes: bytes.settlement + (answer?.bytes ?? 0),
+    transactions: 1,
+  })
+  return {
+    feed: workOf(metering, { gas: gas.feed, bytes: bytes.feed }),
+    signerSet: workOf(metering, { gas: gas.signerSet, bytes: bytes.signerSet }),
+    firstValue: settlement((gas.settlement + (answer?.firstGas ?? 0)) * gasRatio - assumedGas),
+    value: settlement(0),
+  }
+}
+
+/** Adds up the work of several transactions. */
+export const sumWork = (works: readonly Work[]): Work =>
+  works.reduce((a, b) => ({ gas: a.gas + b.gas, bytes: a.bytes + b.bytes, transactions: a.transactions + b.transactions }), {
+    gas: 0,
+    bytes: 0,
+    transactions: 0,
+  })
+
+/** Repeats work. `count` may be an average, such as 1.5 writes a day. */
+export const repeatWork = (count: number, { gas, bytes, transactions }: Work): Work => ({
+  gas: count * gas,
+  bytes: count * bytes,
+  transactions: count * transactions,
+})
+
+/** Returns the total cost of `work`: its gas at `gasPriceWei`, and the chain’s surcharges. */
+export const costWei = (work: Work, gasPriceWei: bigint, surcharges: Surcharges): bigint =>
+  gasPriceWei * BigInt(Math.ceil(work.gas)) + surchargeWei(surcharges, work)
