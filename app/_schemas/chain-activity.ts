@@ -58,7 +58,7 @@ export const relayedSchema = z.object({
   createdMs: timeMs,
   /** For a pending transaction: the hash of the newest one that was signed for it. */
   newest: hex32.nullable(),
-  /** For a reverted transaction: the contract’s revert reason. */
+  /** The contract’s revert reason, the node’s error for a rejected transaction, or why a transaction was cancelled. */
   reason: z.string().nullable(),
   for: transactionPurposeSchema,
 })

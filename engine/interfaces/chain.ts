@@ -1,4 +1,5 @@
 import type { Address, Hex } from 'viem'
+import type { Rejection } from '../protocol/settle/rejections/classes'
 import type { Revert } from '../protocol/settle/revert'
 
 /** A chain’s id in CAIP-2 form, such as `eip155:31337`. */
@@ -128,8 +129,14 @@ export interface Chain {
    * by at least 12.5 %.
    */
   sign(call: ChainCall, nonce: number, bumpOf?: SignedTransaction): Promise<SignedTransaction>
-  /** Broadcasts a signed transaction. It is idempotent: sending the same bytes again is not an error. */
-  broadcast(raw: Hex): Promise<void>
+  /** Signs a rejected transaction again, with fees or a gas limit that fit the node’s limit. Returns null if there are none. */
+  signToFit(tx: SignedTransaction, rejection: Rejection): Promise<SignedTransaction | null>
+  /**
+   * Broadcasts a signed transaction. It is idempotent: sending the same bytes again is not an error. The result is `unconfirmed`
+   * if a node says that it knows the transaction but does not show it. Some nodes say so of one that they have rejected before.
+   * @throws {TransactionRejected} if no node accepts it.
+   */
+  broadcast(raw: Hex): Promise<'accepted' | 'unconfirmed'>
   receipt(hash: Hex): Promise<Receipt | null>
   /** Returns the recipient and calldata of a transaction, or null if the node does not have it. A contract creation has no recipient. */
   transaction(hash: Hex): Promise<{ to: Address | null; data: Hex } | null>

@@ -87,7 +87,8 @@ export function ChainPage() {
   )
 }
 
-const problemLabel = ({ state, stall }: ChainInfo): string | undefined => (state === 'down' ? texts.down : stall && texts.stalled)
+const problemLabel = ({ state, stall, rejection }: ChainInfo): string | undefined =>
+  state === 'down' ? texts.down : stall ? texts.stalled : rejection && texts.rejecting
 
 /** The page of an EVM chain. `children` is the header that the pages of all chains share. */
 function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children: ReactNode; localCard: ReactNode }) {
@@ -121,6 +122,13 @@ function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children:
           what={texts.stalledText(formatCount(chain.stall.block))}
           remedy={texts.stalledRemedy}
           code="chain_stalled"
+        />
+      )}
+      {chain.rejection && (
+        <ErrorState
+          title={texts.rejectingTitle(formatCount(chain.rejection.nonce))}
+          what={chain.rejection.problem}
+          remedy={chain.rejection.remedy}
         />
       )}
       <BlocksCard chain={chain} onTransaction={setHash} />

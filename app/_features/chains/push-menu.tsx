@@ -33,9 +33,7 @@ export function PushMenu({ chain, row: { nonce, status, newest, for: purpose } }
       entries={[
         { id: 'send', label: texts.send, onSelect: () => void push('send') },
         { id: 'raise', label: texts.raise, onSelect: () => void push('raise') },
-        ...(purpose.purpose === 'settlement'
-          ? [{ id: 'cancel', label: texts.cancel, note: texts.cancelNote, danger: true, onSelect: () => void push('cancel') }]
-          : []),
+        { id: 'cancel', label: texts.cancel, note: texts.cancelNotes[purpose.purpose], danger: true, onSelect: () => void push('cancel') },
       ]}
     />
   )

@@ -1,3 +1,5 @@
+const SENT_AGAIN = 'sent again when needed'
+
 /** The texts for adding chains and editing their settings. */
 export const settingTexts = {
   add: {
@@ -128,7 +130,13 @@ export const settingTexts = {
     send: 'Resend',
     raise: 'Speed up',
     cancel: 'Cancel transaction',
-    cancelNote: 'discards the report',
+    cancelNotes: {
+      settlement: 'discards the report',
+      withdrawal: 'keeps the funds',
+      feed: SENT_AGAIN,
+      signer_set: SENT_AGAIN,
+      request_contract: SENT_AGAIN,
+    },
     asked: 'The request was sent to the engine',
     failed: 'The request failed',
   },

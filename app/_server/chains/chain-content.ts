@@ -135,7 +135,7 @@ export async function listTransactions({
           to: row.to,
           createdMs: Number(row.createdMs),
           newest: newest.get(row.nonce) ?? null,
-          reason: reasons.get(row.nonce) ?? null,
+          reason: reasons.get(row.nonce) ?? describeProblem(row),
           for: purpose,
         },
       ]
@@ -159,6 +159,15 @@ async function newestTransactionsByNonce(db: Database, rows: readonly Nonce[]): 
   return new Map(signed.map(({ nonce, hash }) => [nonce, hash]))
 }
 
+const rejectionSchema = z.object({ message: z.string() })
+
+/** Says why a pending transaction is rejected, or why one was cancelled. A call that was mined all the same has no problem. */
+function describeProblem({ status, rejection, cancelledMs, cancelReason }: Nonce): string | null {
+  const rejected = status === 'open' ? rejectionSchema.safeParse(rejection).data?.message : undefined
+  if (cancelledMs === null || (status !== 'open' && status !== 'abandoned')) return rejected ?? null
+  return `${status === 'open' ? 'It is being cancelled.' : 'It was cancelled.'} ${rejected ?? cancelReason ?? ''}`.trim()
+}
+
 const statusSchema = z.enum(['open', 'mined', 'reverted', 'abandoned'])
 
 interface SettlementRow {
@@ -175,10 +184,10 @@ function purposeOf(
   settlements: readonly SettlementRow[],
   names: ReadonlyMap<string, string>,
 ): z.input<typeof transactionPurposeSchema> | undefined {
-  if (purpose === 'feed') return { purpose, feed: ref }
+  if (purpose === 'feed') return { purpose, feed: ref.split('#')[0] ?? ref }
   if (purpose === 'withdrawal') return { purpose, to }
   if (purpose === 'signer_set') {
-    const [id = '', version] = ref.split('/')
+    const [id = '', version] = ref.split(/[/#]/)
     const name = names.get(id)
     return { purpose, deployment: name === undefined ? null : { id, name }, version: version === undefined ? null : Number(version) }
   }

@@ -41,8 +41,8 @@ export const gasRatios = (): Map<string, number> =>
 
 /** Lists the target chains with their relayers. It waits up to `priceMs` for a coin price that is not cached yet. */
 export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> {
-  const { chains, relayers } = installation()
-  const [accounts, stalls] = await Promise.all([relayers(), database().chainStall.findMany()])
+  const { chains, relayers, rejections } = installation()
+  const [accounts, stalls, rejected] = await Promise.all([relayers(), database().chainStall.findMany(), rejections()])
   const views = [...chains.values()].map((chain) =>
     viewChain(
       chain,
@@ -56,7 +56,13 @@ export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> 
     if (!stall || !view.head || view.head.number > stall.block) return view
     return { ...view, stall: { block: Number(stall.block), sinceMs: Number(stall.sinceMs) } }
   }
-  return { chains: (await Promise.all(views)).map(withStall) }
+  const withRejection = (view: ChainInfo): ChainInfo => {
+    const found = rejected.find(({ chain }) => chain === view.id)
+    return found
+      ? { ...view, rejection: { nonce: found.nonce, problem: found.message, remedy: found.remedy, sinceMs: found.sinceMs } }
+      : view
+  }
+  return { chains: (await Promise.all(views)).map(withStall).map(withRejection) }
 }
 
 async function viewChain(

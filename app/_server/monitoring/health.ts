@@ -50,9 +50,13 @@ export async function getHealth(): Promise<Health> {
   }
 }
 
-/** A stalled chain is down. A read-only chain is listed only while it is stalled. */
-function chainsOf({ chains, stalls }: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
+/** A chain is down while it is stalled or rejects a transaction. A read-only chain is listed only while it is stalled. */
+function chainsOf({ chains, stalls, rejections }: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
   const parts = new Map(chains.map(({ id, name }) => [id, { id, name, ...UP }]))
+  for (const { id, name } of chains) {
+    const rejection = rejections.find((one) => one.id === id)
+    if (rejection) parts.set(id, { id, name, ...down(rejection.problem, rejection.remedy) })
+  }
   for (const { id, name, problem, remedy } of stalls) parts.set(id, { id, name, ...down(problem, remedy) })
   for (const { id, name, problem } of chains)
     if (problem !== undefined) parts.set(id, { id, name, ...down(problem, 'Check the log of phat start, or the chain’s RPC URL.') })

@@ -7,6 +7,7 @@ export const MAX_PUBLIC_INCIDENTS = 20
 const KINDS = new Map<string, PublicIncident['kind']>([
   ['feed_stopped', 'feed_stale'],
   ['chain_stalled', 'chain'],
+  ['transaction_refused', 'chain'],
   ['budget_spent', 'gas_budget'],
   ['trigger_behind', 'trigger'],
   ['chain_not_followed', 'trigger'],

@@ -35,6 +35,7 @@ export type EvmChainOptions = RpcOptions & { settings: ChainSettings } & ({ rela
 /** Implements `Chain` for one EVM chain over JSON-RPC. Nothing is cached except the gas price, for at most three seconds. */
 export function createEvmChain({ settings, ...options }: EvmChainOptions): Chain {
   const rpc = createRpc(settings, options)
+  const nodes = settings.rpcUrls.length === 1 ? [rpc] : settings.rpcUrls.map((url) => createRpc({ ...settings, rpcUrls: [url] }, options))
   const account = 'payer' in options ? options.payer : payerOf(options.relayerKey)
   return {
     settings,
@@ -42,6 +43,6 @@ export function createEvmChain({ settings, ...options }: EvmChainOptions): Chain
     ...createBlockReader(settings, rpc),
     ...createLogReader(settings, rpc),
     ...createCaller(settings, rpc, account.address),
-    ...createSender(settings, rpc, account),
+    ...createSender(settings, rpc, account, nodes),
   }
 }

@@ -1,9 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type Address,
-  BaseError,
   createPublicClient,
-  createWalletClient,
   encodeDeployData,
   getAddress,
   getContractAddress,
@@ -19,12 +17,15 @@ import { Fault } from '../../../bricks/kit/fault'
 import { feedFactoryAbi, oracleAnchorAbi } from '../../contracts/abi.gen'
 import { feedFactoryBytecode, oracleAnchorBytecode } from '../../contracts/bytecode.gen'
 import { feedFactoryDeployed, oracleAnchorDeployed } from '../../contracts/deployed.gen'
-import type { ChainSettings } from '../../interfaces/chain'
+import type { ChainSettings, SignedTransaction } from '../../interfaces/chain'
+import { broadcastToFit } from '../../protocol/settle/rejections/broadcast-to-fit'
+import { TransactionRejected } from '../../protocol/settle/rejections/rejected'
+import { classifyRejection } from '../../protocol/settle/rejections/table'
 import { packSigners } from '../../protocol/settle/signers'
 import { redactApiKeys } from '../json-rpc/node-urls'
-import { readMarket } from './fee-market'
-import { offerFees } from './fees'
+import { payerOf } from './payer'
 import { readRpcError, toChainFault } from './rpc/rpc'
+import { createSender } from './transactions'
 
 /** The addresses of the anchor and the feed factory on one chain. */
 export interface DeployedContracts {
@@ -203,29 +204,32 @@ export async function createContract(
 /** Sends a transaction that creates a contract, directly or through a factory at `to`, and returns its receipt. @throws {Fault} `deploy_failed`. */
 export async function sendCreation(
   client: PublicClient,
-  { deployerKey, rpcUrl, fetch, chain = localChain }: DeployerOptions,
+  { deployerKey, rpcUrl, chain = localChain }: DeployerOptions,
   name: string,
   call: { to?: Address; data: Hex },
   meter?: FeeMeter,
 ): Promise<RpcTransactionReceipt> {
-  const account = privateKeyToAccount(deployerKey)
-  const wallet = createWalletClient({ account, transport: http(rpcUrl, fetch ? { fetchFn: fetch } : {}) })
-  const { maxFeePerGasWei: maxFeePerGas, maxPriorityFeePerGasWei: maxPriorityFeePerGas } = offerFees(chain, await readMarket(chain, client))
-  const fees = chain.fees.kind === 'legacy' ? { gasPrice: maxFeePerGas } : { maxFeePerGas, maxPriorityFeePerGas }
+  const payer = payerOf(deployerKey)
+  const settings = { ...chain, id: `eip155:${await client.getChainId()}`, rpcUrls: [rpcUrl], gas: { estimateMultiplier: 1 } }
+  const sender = createSender(settings, client, payer)
   // Use the mined nonce, not the pending one. Queueing behind an earlier attempt that is still pending would pay for both.
-  const nonce = await client.getTransactionCount({ address: account.address, blockTag: 'latest' })
-  const refuse = async (cause: unknown): Promise<never> => {
-    const balanceWei = await client.getBalance({ address: account.address })
-    const why = redactApiKeys(String(cause instanceof BaseError ? cause.details : cause), [rpcUrl])
-    throw new Fault('deploy_failed', `The deployer ${account.address}, who has ${balanceWei} wei, could not create ${name}: ${why}`, {
-      remedy: /already|underpriced|nonce/i.test(why) ? RETRY_LATER_REMEDY : 'Send it funds on this chain, and start again.',
-      cause,
-    })
+  const nonce = await sender.nonce(payer.address, 'latest')
+  const refuse = (error: unknown): never => {
+    const said = readRpcError(error)?.message
+    const rejection = said === undefined ? undefined : { ...classifyRejection(said), said: redactApiKeys(said, [rpcUrl]) }
+    const fault = rejection ? new TransactionRejected({ chain: chain.name, account: payer.address }, [rejection], error) : error
+    throw fault instanceof TransactionRejected ? creationRejected(name, fault) : fault
   }
-  const gas = await client.estimateGas({ account: account.address, ...call, nonce, ...fees }).catch(refuse)
-  await meter?.reserve(nonce, gas * maxFeePerGas)
-  const hash = await wallet.sendTransaction({ ...call, nonce, gas, chain: null, ...fees }).catch(refuse)
-  const receipt = await awaitReceipt(client, hash)
+  const gas = await client.estimateGas({ account: payer.address, ...call }).catch(refuse)
+  const hashes: Hex[] = []
+  async function record(tx: SignedTransaction) {
+    await meter?.reserve(nonce, tx.gas * tx.maxFeePerGasWei)
+    hashes.push(tx.hash)
+  }
+  const signed = await sender.sign({ ...call, gas }, nonce)
+  await record(signed)
+  const { hash } = await broadcastToFit(sender, signed, record).catch(refuse)
+  const receipt = await awaitReceipt(client, hashes)
   if (!receipt)
     throw new Fault('deploy_failed', `Creating ${name} was sent as ${hash}, and ${chain.name} has not mined it yet.`, {
       remedy: RETRY_LATER_REMEDY,
@@ -234,16 +238,26 @@ export async function sendCreation(
   return receipt
 }
 
-/** Polls for a transaction’s receipt. Returns null if there is none after `RECEIPT_TIMEOUT_MS`. */
-async function awaitReceipt(client: PublicClient, hash: Hex) {
-  for (const fromMs = performance.now(); performance.now() - fromMs < RECEIPT_TIMEOUT_MS; await sleep(client.pollingInterval)) {
-    const receipt = await client.request({ method: 'eth_getTransactionReceipt', params: [hash] }).catch((error: unknown) => {
-      // Geth responds with an error while it is still indexing transactions.
-      if (readRpcError(error)) return null
-      throw error
-    })
-    if (receipt) return receipt
-  }
+function creationRejected(name: string, { rejection, message, remedy, cause }: TransactionRejected): Fault {
+  const isPending = rejection.class === 'nonce_used' || rejection.class === 'replacement_underpriced'
+  const why = rejection.class === 'unfunded' ? 'has insufficient funds to' : 'could not'
+  return new Fault('deploy_failed', `The deployer ${why} create ${name}. ${message}`, {
+    remedy: isPending ? RETRY_LATER_REMEDY : remedy,
+    cause,
+  })
+}
+
+/** Polls for the receipt of one of a nonce’s transactions. Returns null if there is none after `RECEIPT_TIMEOUT_MS`. */
+async function awaitReceipt(client: PublicClient, hashes: readonly Hex[]) {
+  for (const fromMs = performance.now(); performance.now() - fromMs < RECEIPT_TIMEOUT_MS; await sleep(client.pollingInterval))
+    for (const hash of hashes) {
+      const receipt = await client.request({ method: 'eth_getTransactionReceipt', params: [hash] }).catch((error: unknown) => {
+        // Geth responds with an error while it is still indexing transactions.
+        if (readRpcError(error)) return null
+        throw error
+      })
+      if (receipt) return receipt
+    }
   return null
 }
 

@@ -1,5 +1,8 @@
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainSettings, SignedTransaction } from '../../interfaces/chain'
+import type { NamedLimits } from '../../protocol/settle/rejections/classes'
+
+type FeeSettings = Pick<ChainSettings, 'name' | 'fees'>
 
 /** The fees that a transaction offers per unit of gas. On a legacy chain both fields hold the gas price. */
 export type FeeOffer = Pick<SignedTransaction, 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei'>
@@ -20,7 +23,7 @@ export interface FeeMarket {
  * @throws {Fault} `fee_above_cap` when the cap is too low for a transaction that could be mined.
  */
 export function offerFees(
-  { name, fees: { kind, multiplier, capWei } }: Pick<ChainSettings, 'name' | 'fees'>,
+  { name, fees: { kind, multiplier, capWei } }: FeeSettings,
   { baseFeeWei, tipWei }: FeeMarket,
   bumpOf?: FeeOffer,
 ): FeeOffer {
@@ -41,6 +44,35 @@ export function offerFees(
   const tip = bumpOf ? atLeast(raise(bumpOf.maxPriorityFeePerGasWei), scale(tipWei, multiplier)) : tipWei
   const maxFeePerGasWei = atMost(capWei, atLeast(min, baseFeeWithHeadroom + tip))
   return { maxFeePerGasWei, maxPriorityFeePerGasWei: atMost(maxFeePerGasWei, tip) }
+}
+
+/**
+ * Returns the fees for a transaction that a node rejected as underpriced: enough for the market and for the minimums that the node named.
+ * Null if those ask for no more than it offers, or for more than the chain’s cap. Raising fees on a guess is left to the fee bump.
+ */
+export function feesAbove(settings: FeeSettings, market: FeeMarket, rejected: FeeOffer, named: NamedLimits): FeeOffer | null {
+  const { minTipWei = 0n, minFeeWei = 0n } = named
+  const isLegacy = settings.fees.kind === 'legacy'
+  const baseFeeWei = atLeast(minFeeWei, market.baseFeeWei)
+  const tipWei = atLeast(minTipWei, market.tipWei)
+  const isEnough = rejected.maxFeePerGasWei >= baseFeeWei + (isLegacy ? tipWei : 0n) && rejected.maxPriorityFeePerGasWei >= tipWei
+  if (isEnough || baseFeeWei + minTipWei > settings.fees.capWei) return null
+  const offer = offerFees(settings, { baseFeeWei, tipWei: isLegacy ? tipWei : atLeast(rejected.maxPriorityFeePerGasWei, tipWei) })
+  return offer.maxFeePerGasWei > rejected.maxFeePerGasWei || offer.maxPriorityFeePerGasWei > rejected.maxPriorityFeePerGasWei ? offer : null
+}
+
+/**
+ * Returns the fees for a transaction that may offer at most `limitWei` per unit of gas, by giving up headroom. A limit that does not explain
+ * the rejection is rounded or unknown, and then only the headroom for one block is kept. Null if no lower offer could be mined now.
+ */
+export function feesBelow(settings: FeeSettings, market: FeeMarket, rejected: FeeOffer, limitWei: bigint): FeeOffer | null {
+  const isLegacy = settings.fees.kind === 'legacy'
+  const maxWei = limitWei < rejected.maxFeePerGasWei ? limitWei : raise(market.baseFeeWei) + market.tipWei
+  // The tip is kept if it fits, because it may be a minimum that a node has named.
+  const tipWei = !isLegacy && rejected.maxPriorityFeePerGasWei <= maxWei ? rejected.maxPriorityFeePerGasWei : market.tipWei
+  const maxFeePerGasWei = atMost(maxWei, offerFees(settings, { ...market, tipWei }).maxFeePerGasWei)
+  if (maxFeePerGasWei >= rejected.maxFeePerGasWei || maxFeePerGasWei < market.baseFeeWei + atMost(tipWei, market.tipWei)) return null
+  return { maxFeePerGasWei, maxPriorityFeePerGasWei: isLegacy ? maxFeePerGasWei : atMost(maxFeePerGasWei, tipWei) }
 }
 
 /** Multiplies an integer by a factor of up to three decimals, rounding up. */

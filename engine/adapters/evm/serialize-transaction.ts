@@ -1,7 +1,7 @@
 import type { Address, Hex } from 'viem'
 
-/** A transaction that is complete except for its signature. */
-export type UnsignedTransaction = { chainId: number; nonce: number; gas: bigint; to: Address; value: bigint; data: Hex } & (
+/** A transaction that is complete except for its signature. Without `to`, it creates a contract. */
+export type UnsignedTransaction = { chainId: number; nonce: number; gas: bigint; to?: Address | undefined; value: bigint; data: Hex } & (
   | { type: 'legacy'; gasPrice: bigint }
   | { type: 'eip1559'; maxFeePerGas: bigint; maxPriorityFeePerGas: bigint }
 )
@@ -15,9 +15,9 @@ const EMPTY_LIST = 'c0'
  */
 export function serializeTransaction(transaction: UnsignedTransaction, signature?: Hex): Hex {
   const { chainId, nonce, gas, to, value, data } = transaction
-  if (!/^0x[0-9a-f]{40}$/i.test(to) || !/^0x[0-9a-f]*$/i.test(data) || data.length % 2 !== 0)
+  if ((to !== undefined && !/^0x[0-9a-f]{40}$/i.test(to)) || !/^0x[0-9a-f]*$/i.test(data) || data.length % 2 !== 0)
     throw new RangeError(`The transaction to ${to} has a malformed address or malformed calldata.`)
-  const call = integer(gas) + bytes(to.slice(2).toLowerCase()) + integer(value) + bytes(data.slice(2).toLowerCase())
+  const call = integer(gas) + bytes(to?.slice(2).toLowerCase() ?? '') + integer(value) + bytes(data.slice(2).toLowerCase())
   const yParity = signature?.endsWith('1b') ? 0n : 1n
   const rs = signature && integer(BigInt(signature.slice(0, 66))) + integer(BigInt(`0x${signature.slice(66, 130)}`))
   if (transaction.type === 'legacy') {

@@ -25,6 +25,7 @@ import { createOperatorStore, type OperatorStore } from './stores/operator-store
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
 import { createQueueStore, type QueueStore } from './stores/queue-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
+import { createRejectionStore, type RejectionStore } from './stores/rejection-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
 import { createRunStore, type RunStore } from './stores/run-store'
@@ -55,6 +56,7 @@ export type * from './stores/node-task-store'
 export type * from './stores/open-item-store'
 export type * from './stores/operator-store'
 export type * from './stores/publication-store'
+export type * from './stores/rejection-store'
 export type * from './stores/relay-store'
 export type * from './stores/retention-store'
 export type * from './stores/run-store'
@@ -87,6 +89,7 @@ export interface Store
     WorkerRecordStore,
     WorkerFaultsStore,
     ChainStore,
+    RejectionStore,
     StallStore,
     SubstrateStore,
     OperatorStore,
@@ -159,6 +162,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createCensusStore(db),
     ...createWorkerRecordStore(db),
     ...createChainStore(db),
+    ...createRejectionStore(db),
     ...createStallStore(db),
     ...createSubstrateStore(db),
     ...createOperatorStore(db, sql),

@@ -150,6 +150,10 @@ async function withdraw(store: Store, chain: Chain, withdrawal: Withdrawal, isCo
     throw new Fault('withdrawal_refused', `${transfer.to} rejected the transfer: ${receipt.hash} reverted.`, {
       remedy: 'Only gas was paid. Use another address.',
     })
+  if (wei === 0n)
+    throw new Fault('withdrawal_cancelled', `The withdrawal was replaced by ${receipt.hash}, which transfers nothing.`, {
+      remedy: 'Only gas was paid. The Chains page shows why it was cancelled.',
+    })
   const outputText = `Sent ${describeTransfer(wei)}: ${receipt.hash} in block ${receipt.blockNumber}.`
   return { outputText, outputJson: { ...transfer, wei: String(wei), hash: receipt.hash } }
 }

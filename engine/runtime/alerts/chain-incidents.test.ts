@@ -18,6 +18,8 @@ test.each<[string, ChainStall[], string[]]>([
       followedChains: async () => [CHAIN],
       chainCursors: async () => [{ deployment: zeroHash, version: 1, sinceMs: 0, changedMs: 0, place: null, problem }],
       chainStalls: async () => stalls,
+      rejectedNonces: async () => [],
+      cancelledNonces: async () => [],
       deploymentsUsing: async () => [zeroHash],
     },
     MIN_OUTAGE_MS,

@@ -8,8 +8,13 @@ import { describeStall, describeStallEnd } from './describe-stall'
 export const MIN_OUTAGE_MS = 300_000
 /** How long an incident about omitted blocks or expired sightings stays open. */
 const MISSED_INCIDENT_MS = 3_600_000
+/** A transaction that is rejected for a shorter time raises no alert. */
+const REJECTED_ALERT_MS = 30_000
+const CANCELLED_INCIDENT_MS = 600_000
 /** The prefix of these incidents’ subjects. It cannot collide with the subject of a data source, which starts with a brick’s id. */
 export const SUBJECT_PREFIX = '(chain) '
+
+type RejectionReader = Pick<Store, 'rejectedNonces' | 'cancelledNonces' | 'deploymentsUsing'>
 
 const RESOLVED_TEXTS: Readonly<Record<string, string>> = {
   blocks_left_out: 'Blocks are no longer being skipped. The skipped blocks are not scanned again.',
@@ -17,11 +22,11 @@ const RESOLVED_TEXTS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Finds incidents of chains: a chain that is stalled or cannot be polled, and blocks or events that a trigger skipped. A chain without
+ * Finds incidents of chains: a chain that is stalled, cannot be polled or does not take the relayer’s transactions, and blocks or events that a trigger skipped. A chain without
  * matching events is no incident.
  */
 export async function chainIncidents(
-  store: Pick<Store, 'followedChains' | 'chainCursors' | 'passedOver' | 'chainStalls' | 'deploymentsUsing'>,
+  store: Pick<Store, 'followedChains' | 'chainCursors' | 'passedOver' | 'chainStalls' | 'deploymentsUsing'> & RejectionReader,
   nowMs: number,
 ): Promise<Incident[]> {
   const incidents = (await store.passedOver(nowMs - MISSED_INCIDENT_MS)).flatMap((passed) => skipIncidents(passed, nowMs))
@@ -34,6 +39,27 @@ export async function chainIncidents(
   }
   for (const stall of stalls)
     incidents.push(...(await store.deploymentsUsing(stall.chain)).map((deployment) => stallIncident(deployment, stall)))
+  return [...incidents, ...(await rejectionIncidents(store, nowMs))]
+}
+
+/** The incident lasts beyond a cancellation, because the cancelled call is signed again, and may well be rejected again. */
+async function rejectionIncidents(store: RejectionReader, nowMs: number): Promise<Incident[]> {
+  const cancelled = (await store.cancelledNonces(nowMs - CANCELLED_INCIDENT_MS)).map(({ chain, reason, atMs }) => ({
+    ...{ chain, sinceMs: atMs, text: `${reason} The transaction was cancelled.` },
+    remedy: 'The chain’s page shows whose transaction it was. Its call is sent again while its report is valid.',
+  }))
+  const rejected = (await store.rejectedNonces(nowMs - REJECTED_ALERT_MS)).map(({ chain, message, remedy, sinceMs }) => ({
+    ...{ chain, sinceMs, remedy },
+    text: `${message} Later writes to this chain wait behind it.`,
+  }))
+  const byChain = new Map([...cancelled, ...rejected].map((one) => [one.chain, one]))
+  const incidents: Incident[] = []
+  for (const { chain, ...problem } of byChain.values())
+    for (const deploymentId of await store.deploymentsUsing(chain, { isWritten: true }))
+      incidents.push({
+        ...{ deploymentId, subject: `${SUBJECT_PREFIX}rejected ${chain}`, code: 'transaction_refused', ...problem, mend: null },
+        overText: 'No transaction of the relayer is being rejected or cancelled any more.',
+      })
   return incidents
 }
 

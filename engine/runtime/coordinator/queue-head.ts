@@ -10,6 +10,7 @@ import { takesTurns } from '../../protocol/schedule/queue'
 import { settleGas } from '../../protocol/settle/gas'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { RuntimeDeps } from '../deps'
+import { findRejected } from '../relayer/describe-rejection'
 import { getGasPrice } from '../relayer/gas-price'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
@@ -136,8 +137,10 @@ async function findChainOutage(deps: RuntimeDeps, { deployment, terms }: LoadedR
   const stall = stalls.find(({ chain }) => ids.includes(chain))
   if (stall) return { awaited: `${stall.name} makes blocks again` }
   const maxUnminedMs = Math.max(MIN_UNMINED_MS, ...evm.map(({ settings }) => UNMINED_BLOCKS * settings.blockTimeMs))
-  if (unmined.count >= MAX_UNMINED || (unmined.sinceMs !== null && clock.nowMs() - unmined.sinceMs > maxUnminedMs))
-    return { awaited: 'earlier transactions are mined', retryMs: UNMINED_RETRY_MS }
+  if (unmined.count >= MAX_UNMINED || (unmined.sinceMs !== null && clock.nowMs() - unmined.sinceMs > maxUnminedMs)) {
+    const details = (await findRejected(deps)).filter(({ chain }) => evmIds.includes(chain)).map(({ message }) => message)
+    return { awaited: 'earlier transactions are mined', details, retryMs: UNMINED_RETRY_MS }
+  }
   for (const chain of evm) {
     const price = await getGasPrice(chain, clock).catch(() => null)
     const { name } = chain.settings

@@ -12,7 +12,8 @@ import { checkFeedWrite } from '../relayer/check-feed-write'
 import { describeExpiredSet, describeGasAboveCap } from '../relayer/delivery-failure'
 import { findDelivery } from '../relayer/find-delivery'
 import { writesMovableFeed } from '../relayer/movable-feed'
-import { relay, send } from '../relayer/relay'
+import { relay } from '../relayer/relay'
+import { send } from '../relayer/send'
 import { findWriteBeforeRestore } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { endUndelivered, joinSentences, rememberSentRun, revertedReason } from '../runs/finish'
@@ -243,7 +244,7 @@ async function relayReport(
   })
   if (tx === null) return false
   if (change) rememberSentRun(deps, loaded)
-  // A failed broadcast is only logged, because the transaction monitor rebroadcasts every stored transaction.
+  // An error is only logged, because the transaction monitor rebroadcasts every stored transaction.
   await send(deps, chain, tx).catch((error: unknown) =>
     deps.log(`Sending ${tx.hash}: ${Fault.from(error).message}`, { run: run.id, deployment: run.deploymentId, chain: chainId }),
   )

@@ -17,6 +17,7 @@ export async function registerRelayer({ store }: Pick<RuntimeDeps, 'store'>, cha
   return former.map(({ address }) => ({
     ...chain,
     relayer: address,
+    signToFit: async () => null,
     async sign() {
       throw new Fault('relayer_former', `${name} has not mined a transaction of ${address}, which is no longer the relayer.`, {
         remedy: 'Wait until gas is cheaper, or start the engine with that account once more: only it can raise the fee.',

@@ -1,71 +1,84 @@
-// `raiseFee` replaces a stuck transaction with one that has the same nonce and higher fees. adapters/evm/fees.ts computes the fees.
+// A pending transaction is replaced by one with the same nonce and higher fees: the same call, or an empty transfer that cancels it.
+// adapters/evm/fees.ts computes the fees, and tx-monitor/retry-pending.ts decides when.
 
-import { type Hex, parseTransaction } from 'viem'
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
 import type { NonceRecord } from '../../adapters/prisma/store'
-import type { BlockRef, Chain, ChainCall, SettlementRecord, TxRecord } from '../../interfaces'
+import type { BlockRef, Chain, ChainCall, SettlementRecord, SignedTransaction, TxRecord } from '../../interfaces'
 import { gasLimitFor } from '../../protocol/settle/gas'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { getGasPrice } from './gas-price'
-import { relayerEmpty, send } from './relay'
+import { relayerEmpty } from './relay'
+import { isEmptyTransfer } from './send'
 import { maxCostWei, replacementValue } from './withdraw'
-
-/** A nonce that has not been mined, with the newest transaction signed for it. */
-export interface StuckTransaction {
-  record: NonceRecord
-  newest: TxRecord
-  settlement: SettlementRecord | null
-}
 
 /** If a transaction already offers this multiple of the current gas price, its fee is not why it is stuck, and the fee is not raised. */
 const AMPLE_FEE_FACTOR = 3n
 
-const isExpired = ({ clock }: RuntimeDeps, { settlement }: StuckTransaction): boolean =>
-  settlement !== null && clock.nowMs() >= settlement.validUntilMs
-
 /**
- * Whether replacing a stuck transaction may get it mined. A signed offer cannot be withdrawn. Without this check, fees would keep rising
+ * Whether a higher fee may get a stuck transaction mined. A signed offer cannot be withdrawn. Without this check, fees would keep rising
  * while the relayer has no funds or a node fails to propagate, and the highest would be paid afterwards.
  * @throws {Fault} `fee_above_cap`, or the fault of a failed RPC request.
  */
-export async function isWorthRaising(deps: RuntimeDeps, chain: Chain, stuck: StuckTransaction): Promise<boolean> {
-  const { newest } = stuck
-  if (isExpired(deps, stuck) && parseTransaction(newest.raw).data !== undefined) return true
+export async function isWorthRaising(deps: RuntimeDeps, chain: Chain, stuck: TxRecord): Promise<boolean> {
   const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain, deps.clock)
-  if (newest.gas * newest.maxFeePerGasWei >= balanceWei) return false
+  if (stuck.gas * stuck.maxFeePerGasWei >= balanceWei) return false
   // A withdrawal that exceeds the remaining balance is also replaced, by a smaller one.
-  return newest.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || maxCostWei(newest) > balanceWei
+  return stuck.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || maxCostWei(stuck) > balanceWei
+}
+
+/** Signs and stores a transaction that repeats `stuck` with higher fees (replace-by-fee). */
+export async function signWithHigherFee(deps: RuntimeDeps, chain: Chain, record: NonceRecord, stuck: TxRecord, head: BlockRef) {
+  const call = isEmptyTransfer(stuck) ? emptyTransfer(record) : { to: record.to, data: record.data }
+  const needed = await estimateGasLimit(chain, call, stuck)
+  const gas = needed > stuck.gas ? needed : stuck.gas
+  return store(
+    deps,
+    chain,
+    record,
+    await chain.sign({ ...call, gas, ...(await replacementValue(chain, stuck)) }, record.nonce, stuck),
+    head,
+  )
 }
 
 /**
- * Raises the fee of a stuck transaction (replace-by-fee): signs a replacement with the same nonce and higher fees, stores it and broadcasts
- * it. If the settlement’s report has expired, the replacement is an empty self-transfer that only uses up the nonce. The transaction
- * monitor decides when to call this, in `tx-monitor/pending-transactions.ts`.
+ * Returns a stored empty transfer that can cancel a nonce. It outbids every transaction that was signed for the nonce, because any of them
+ * may be in a pool, even one that was rejected.
  */
-export async function raiseFee(deps: RuntimeDeps, chain: Chain, stuck: StuckTransaction, head: BlockRef): Promise<void> {
-  const { record, newest, settlement } = stuck
-  const isCancelled = isExpired(deps, stuck)
-  const call: ChainCall = isCancelled ? { to: record.address, data: '0x' } : { to: record.to, data: record.data }
-  // Estimate gas again. On rollups such as Arbitrum, gas includes the L1 data cost, so even a transfer’s gas changes by the minute.
+export async function signCancellation(deps: RuntimeDeps, chain: Chain, record: NonceRecord, signed: readonly TxRecord[], head: BlockRef) {
+  const newest = signed.at(-1)
+  if (!newest) throw new Error(`Nonce ${record.nonce} has no transaction to cancel.`)
+  if (isEmptyTransfer(newest)) return newest
+  const highest = (fee: 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei') => signed.reduce((max, tx) => (tx[fee] > max ? tx[fee] : max), 0n)
+  const toOutbid = { ...newest, maxFeePerGasWei: highest('maxFeePerGasWei'), maxPriorityFeePerGasWei: highest('maxPriorityFeePerGasWei') }
+  const call = { ...emptyTransfer(record), gas: await estimateGasLimit(chain, emptyTransfer(record), newest) }
+  const transfer = await chain.sign(call, record.nonce, toOutbid).catch((error: unknown) => {
+    // The max gas price forbids outbidding, but a node that does not hold the call takes the transfer at the market price.
+    if (Fault.from(error).code === 'fee_above_cap') return chain.sign(call, record.nonce)
+    throw error
+  })
+  return store(deps, chain, record, transfer, head)
+}
+
+const emptyTransfer = ({ address }: NonceRecord): ChainCall => ({ to: address, data: '0x' })
+
+/** Estimates gas again. On rollups such as Arbitrum, gas includes the L1 data cost, so even a transfer’s gas changes by the minute. */
+async function estimateGasLimit(chain: Chain, call: ChainCall, before: TxRecord): Promise<bigint> {
   const simulated = await chain.simulate(call)
-  const needed = simulated.ok ? gasLimitFor(simulated.gas, chain.settings.gas.estimateMultiplier) : newest.gas
-  const signed = await chain.sign(
-    { ...call, gas: isCancelled || needed > newest.gas ? needed : newest.gas, ...(await replacementValue(chain, newest)) },
-    record.nonce,
-    newest,
-  )
+  return simulated.ok ? gasLimitFor(simulated.gas, chain.settings.gas.estimateMultiplier) : before.gas
+}
+
+async function store(deps: RuntimeDeps, chain: Chain, record: NonceRecord, signed: SignedTransaction, head: BlockRef): Promise<TxRecord> {
   // Only the newest transaction of a nonce is rebroadcast, so never store one that a node would reject as unaffordable.
   const balanceWei = await chain.balanceWei(chain.relayer)
   if (maxCostWei(signed) > balanceWei) throw relayerEmpty(chain, balanceWei, maxCostWei(signed))
-  await deps.store.addTransaction(
-    { ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number },
-    deps.clock.nowMs(),
-  )
-  await send(deps, chain, signed)
-  if (settlement && !isCancelled) await markBroadcast(deps, settlement, signed.hash)
+  const tx = { ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number }
+  await deps.store.addTransaction(tx, deps.clock.nowMs())
+  return tx
 }
 
-/** Records that a settlement’s transaction, or its replacement with a higher fee, was broadcast. */
+/** Records that a node accepted a settlement’s transaction, or its replacement. */
 export async function markBroadcast(deps: RuntimeDeps, { run, slot }: SettlementRecord, hash: Hex) {
   await advanceRun(deps, {
     run,

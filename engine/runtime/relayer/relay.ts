@@ -1,4 +1,4 @@
-import { formatEther, type Hex } from 'viem'
+import { formatEther } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall, NoncePurpose, Reservation, TxRecord } from '../../interfaces'
 import { gasLimitFor } from '../../protocol/settle/gas'
@@ -67,29 +67,6 @@ export async function relay(
   for (const { type } of rest.change?.events ?? []) crashAfter(type)
   crashAfter(`${purpose}.signed`)
   return tx
-}
-
-/** Broadcasts a stored transaction and records the time, from which the transaction monitor schedules a rebroadcast. */
-export async function send(deps: RuntimeDeps, chain: Chain, { hash, raw }: Pick<TxRecord, 'hash' | 'raw'>): Promise<void> {
-  recordBroadcast(deps, hash)
-  try {
-    await chain.broadcast(raw)
-  } catch (error) {
-    // `nonce_taken` means that this transaction or a replacement was mined. The transaction monitor’s next poll finds out which.
-    if (Fault.from(error).code !== 'nonce_taken') throw error
-  }
-}
-
-const SENT_TTL_MS = 600_000
-
-/** Records when this process broadcast a transaction, and evicts entries older than `SENT_TTL_MS`. */
-export function recordBroadcast({ sent, clock }: RuntimeDeps, hash: Hex, atMs = clock.monotonicMs()): void {
-  sent.delete(hash)
-  sent.set(hash, atMs)
-  for (const [old, sentMs] of sent) {
-    if (atMs - sentMs < SENT_TTL_MS) break
-    sent.delete(old)
-  }
 }
 
 /** Lowercases an address, which is how the database stores addresses. */

@@ -73,7 +73,7 @@ async function register(deps: RuntimeDeps, chain: Chain, loaded: LoadedVersion):
     const current = version === 0 ? null : await requireRegisteredSet(chain, { ...setKey, version })
     const ref = `${id}/${version + 1}`
     // The owner may have returned to the current list while a handover to another is being mined.
-    const isBeingReplaced = (await store.nonceFor(setKey.chain, 'signer_set', ref))?.status === 'open'
+    const isBeingReplaced = (await store.attemptsAt(setKey.chain, 'signer_set', ref)).at(-1)?.status === 'open'
     if (current?.signersHash === signerSetHash({ members }) && !isBeingReplaced) {
       const set = { ...setKey, version, epoch: epochOf(current.atMs), members: members.map(({ index, address }) => ({ index, address })) }
       await store.saveRegisteredSet(set, current.atMs)

@@ -1,12 +1,14 @@
 import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
-import { type RelayRequest, relay, send } from '../relayer/relay'
+import { describeWaitBehind, findRejected } from '../relayer/describe-rejection'
+import { type RelayRequest, relay } from '../relayer/relay'
+import { send } from '../relayer/send'
 
 const MINING_TIMEOUT_MS = 8_000
 const LOCAL_POLL_MS = 30
 const REMOTE_POLL_MS = 500
-const MAX_ATTEMPTS = 5
+const MAX_REVERTS = 5
 
 /** A one-time setup transaction. Its `call` is lazy, so that it is only built if it has to be sent. */
 type SetupTransaction = Omit<RelayRequest, 'call'> & { call(): Promise<ChainCall> }
@@ -17,25 +19,32 @@ type SetupTransaction = Omit<RelayRequest, 'call'> & { call(): Promise<ChainCall
  */
 export async function sendOnce(deps: RuntimeDeps, chain: Chain, { ref, call, ...relayed }: SetupTransaction, done: () => Promise<boolean>) {
   const { id, name, local } = chain.settings
-  const nonceOfAttempt = (attempt: number) => deps.store.nonceFor(id, relayed.purpose, attempt === 1 ? ref : `${ref}#${attempt}`)
-  let attempt = 1
-  let sent = await nonceOfAttempt(attempt)
-  while (sent && sent.status !== 'open' && sent.status !== 'mined' && attempt < MAX_ATTEMPTS) sent = await nonceOfAttempt(++attempt)
-  if (sent?.status !== 'open' && (await done())) return
-  if (sent === null) {
-    const tx = await relay(deps, chain, { ...relayed, call: await call(), ref: attempt === 1 ? ref : `${ref}#${attempt}` })
+  const readAttempts = () => deps.store.attemptsAt(id, relayed.purpose, ref)
+  const attempts = await readAttempts()
+  const last = attempts.at(-1)?.status
+  if (last !== 'open' && (await done())) return
+  // A cancelled attempt never ran, so it does not count.
+  if (last !== 'open' && last !== 'mined' && attempts.filter(({ status }) => status === 'reverted').length < MAX_REVERTS) {
+    const tx = await relay(deps, chain, { ...relayed, call: await call(), ref: last ? `${ref}#${attempts.length + 1}` : ref })
     if (tx) await send(deps, chain, tx)
   }
   await deps.store.notify('phat_chains', id)
-  const isMined = async () => local || (await nonceOfAttempt(attempt))?.status === 'mined'
+  const isMined = async () => local || (await readAttempts()).at(-1)?.status === 'mined'
   for (
     const start = deps.clock.nowMs();
     deps.clock.nowMs() - start < MINING_TIMEOUT_MS;
     await deps.clock.sleep(local ? LOCAL_POLL_MS : REMOTE_POLL_MS)
   )
     if ((await isMined()) && (await done())) return
-  throw new Fault('not_mined_yet', `${name} has not mined the ${relayed.purpose.replace('_', ' ')} yet.`, {
-    remedy: 'The report follows once it has.',
-    retry: true,
-  })
+  const own = (await readAttempts()).at(-1)
+  const first = (await findRejected(deps)).find((one) => one.chain === id && own?.status === 'open' && one.nonce <= own.nonce)
+  const cause = first && first.nonce !== own?.nonce ? describeWaitBehind(first) : first
+  throw new Fault(
+    'not_mined_yet',
+    `${name} has not mined the ${relayed.purpose.replace('_', ' ')} yet.${cause ? ` ${cause.message}` : ''}`,
+    {
+      remedy: cause?.remedy ?? 'The report follows once it has.',
+      retry: true,
+    },
+  )
 }

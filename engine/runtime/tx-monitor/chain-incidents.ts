@@ -10,7 +10,7 @@ import { joinSentences } from '../runs/finish'
 const storedReasons = createLruCachePerDeps<string>(10_000)
 
 /** Stores a fault as the `reason` of a settling run, so that the run’s page shows why the settlement is delayed. Repeats are skipped. */
-export async function setDelayReason(deps: RuntimeDeps, run: Hex, { message, remedy }: Fault): Promise<void> {
+export async function setDelayReason(deps: RuntimeDeps, run: Hex, { message, remedy }: Pick<Fault, 'message' | 'remedy'>): Promise<void> {
   const reasons = storedReasons(deps)
   const reason = joinSentences([message, remedy])
   if (reasons.get(run) === reason) return

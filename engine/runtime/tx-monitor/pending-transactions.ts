@@ -1,28 +1,22 @@
-// This file tracks the relayer’s pending transactions until they are mined, and decides when to rebroadcast one or to call `raiseFee`.
+// This file tracks the relayer’s pending transactions until they are mined.
 
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { NonceRecord } from '../../adapters/prisma/store'
 import type { BlockRef, Chain, Receipt, SettlementRecord, TxRecord } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
-import { isWorthRaising, markBroadcast, raiseFee, type StuckTransaction } from '../relayer/raise-fee'
-import { lowerAddress, recordBroadcast, send } from '../relayer/relay'
+import { lowerAddress } from '../relayer/relay'
 import { advanceRun } from '../runs/advance'
-import { setDelayReason } from './chain-incidents'
 import { recordReceipt } from './record-receipt'
+import { type QueuePosition, rebroadcastIntervalMs, retryPending } from './retry-pending'
+import { type CheckedNonce, showDelays } from './show-delays'
 import { findFinalBlocks } from './watch-finality'
 
-/** The interval at which a pending transaction is rebroadcast, in ms. A node may have dropped it from its mempool. */
-export const rebroadcastIntervalMs = ({ settings: { local, blockTimeMs } }: Chain): number =>
-  local ? 3_000 : Math.max(3 * blockTimeMs, 15_000)
 /**
  * A node can count a nonce as used before it serves the receipt. Only after this many ms without a receipt is the nonce considered spent by
  * a transaction that this installation did not send.
  */
 const missingReceiptTimeoutMs = ({ settings: { local } }: Chain): number => (local ? 15_000 : 120_000)
-
-/** A settlement that is still pending after this long is marked `broadcast`. Most are mined sooner, which saves that write. */
-const MARK_BROADCAST_AFTER_MS = 500
 
 const missingSince = new Map<string, number>()
 
@@ -40,10 +34,7 @@ interface NonceCheck {
   hasGap: boolean
 }
 
-/**
- * Checks each pending nonce of the relayer: records the receipt if it was mined, and otherwise rebroadcasts the transaction or raises its
- * fee (see `sendOrRaise`).
- */
+/** Checks each pending nonce of the relayer: records the receipt if it was mined, and otherwise retries it (see `retryPending`). */
 export async function watchNonces(
   deps: RuntimeDeps,
   chain: Chain,
@@ -61,7 +52,7 @@ export async function watchNonces(
       open.map(({ nonce }) => nonce),
     ),
   ])
-  const awaitedBlocks = countBlocksNextInLine(chain, mined, head)
+  const awaited = measureNextInLine(chain, mined, head, deps.clock.monotonicMs())
   const settlementByNonce = new Map(settlements.filter(({ account }) => account === address).map((one) => [one.nonce, one]))
   const transactionsByNonce = new Map(open.map(({ nonce }): [number, TxRecord[]] => [nonce, []]))
   for (const tx of transactions) transactionsByNonce.get(tx.nonce)?.push(tx)
@@ -70,34 +61,40 @@ export async function watchNonces(
     const receipts = results.flatMap((result) => (result.status === 'fulfilled' && result.value ? [result.value] : []))
     return findFinalBlocks(chain, head, settlementByNonce.size > 0 ? receipts : [])
   })
-  const checkNonce = async (record: NonceRecord, receipt: Receipt | null | undefined): Promise<boolean> => {
-    const settlement = settlementByNonce.get(record.nonce) ?? null
-    if (receipt) {
-      missingSince.delete(keyOf(record))
-      await recordReceipt(deps, chain, record, settlement, { ...receipt, isFinal: (await finalBlocks).has(receipt.blockHash) })
-    } else if (record.nonce < mined) await handleMissingReceipt(deps, chain, record, settlement)
-    else {
-      const position = { head, awaitedBlocks: record.nonce === mined ? awaitedBlocks : 0n }
-      await retryPending(deps, chain, record, settlement, transactionsByNonce.get(record.nonce) ?? [], position)
-    }
-    return !receipt
-  }
-  const stillPending = await Promise.all(
-    open.map(async (record, index) => {
-      try {
-        return await checkNonce(record, await lookups[index])
-      } catch (error) {
-        // An error with one nonce must not block the others.
-        const fault = Fault.from(error)
-        deps.log(`Nonce ${record.nonce} on ${id}: ${fault.message}`, { chain: id })
-        const settlement = settlementByNonce.get(record.nonce)
-        if (settlement) await setDelayReason(deps, settlement.run, fault)
-        return true
+  async function checkNonce(record: NonceRecord, index: number, isBehindRejected: boolean): Promise<CheckedNonce | null> {
+    const { nonce } = record
+    const pending = { record, signed: transactionsByNonce.get(nonce) ?? [], settlement: settlementByNonce.get(nonce) ?? null }
+    const checked = { nonce, settlement: pending.settlement, rejection: nonce < mined ? null : record.rejection }
+    try {
+      const receipt = await lookups[index]
+      if (receipt) {
+        missingSince.delete(keyOf(record))
+        await recordReceipt(deps, chain, pending, { ...receipt, isFinal: (await finalBlocks).has(receipt.blockHash) })
+        return null
       }
-    }),
-  )
-  return { pendingCount: stillPending.filter(Boolean).length, hasGap: open.every(({ nonce }) => nonce > mined) }
+      if (nonce < mined) return await handleMissingReceipt(deps, chain, record, pending.settlement).then(() => checked)
+      const position = { head, awaited: nonce === mined ? awaited : NOT_AWAITED, isBehindRejected, later: () => open.slice(index + 1) }
+      return { ...checked, rejection: await retryPending(deps, chain, pending, position) }
+    } catch (error) {
+      // An error with one nonce must not block the others.
+      const fault = Fault.from(error)
+      deps.log(`Nonce ${nonce} on ${id}: ${fault.message}`, { chain: id })
+      return { ...checked, fault }
+    }
+  }
+  // Rejected nonces are retried one after another until one is rejected again, because some sequencers only accept them in order.
+  let isBlocked = Promise.resolve(false)
+  const checks = open.map((record, index) => {
+    const check = isBlocked.then((isBehindRejected) => checkNonce(record, index, isBehindRejected))
+    if (record.rejection && record.nonce >= mined) isBlocked = isBlocked.then(async (was) => was || Boolean((await check)?.rejection))
+    return check
+  })
+  const stillPending = (await Promise.all(checks)).filter((one) => one !== null)
+  await showDelays(deps, chain, stillPending)
+  return { pendingCount: stillPending.length, hasGap: open.every(({ nonce }) => nonce > mined) }
 }
+
+const NOT_AWAITED = { blocks: 0n, ms: 0 }
 
 const lastChecks = new WeakMap<Chain, { hash: Hex; atMs: number }>()
 
@@ -139,61 +136,17 @@ async function handleMissingReceipt(deps: RuntimeDeps, chain: Chain, record: Non
   await deps.store.markNonce({ ...record, status: 'abandoned' })
 }
 
-interface QueuePosition {
-  head: BlockRef
-  /** For how many blocks this nonce has been the account’s next one to be mined; 0 while an earlier nonce is pending. */
-  awaitedBlocks: bigint
-}
+const nextInLine = new WeakMap<Chain, { nonce: number; sinceBlock: bigint; sinceMs: number; seenMs: number }>()
 
-const nextInLine = new WeakMap<Chain, { nonce: number; since: bigint }>()
+/** A longer pause between two checks means that the nodes or the database were down, which is not the transaction’s fault. */
+const MAX_CHECK_GAP_MS = 60_000
 
-/** Counts the blocks since nonce `next` was first seen to be next in line. Blocks spent waiting for earlier nonces do not count. */
-function countBlocksNextInLine(chain: Chain, next: number, head: BlockRef): bigint {
+/** Measures for how long nonce `next` has been next in line. Time spent waiting for earlier nonces does not count. */
+function measureNextInLine(chain: Chain, next: number, head: BlockRef, nowMs: number): QueuePosition['awaited'] {
   const known = nextInLine.get(chain)
-  if (known?.nonce === next && known.since <= head.number) return head.number - known.since
-  nextInLine.set(chain, { nonce: next, since: head.number })
-  return 0n
-}
-
-async function retryPending(
-  deps: RuntimeDeps,
-  chain: Chain,
-  record: NonceRecord,
-  settlement: SettlementRecord | null,
-  sent: readonly TxRecord[],
-  position: QueuePosition,
-) {
-  const newest = sent.at(-1)
-  if (!newest) return
-  const nowMs = deps.clock.monotonicMs()
-  const sentMs = deps.sent.get(newest.hash)
-  const isOnlySigned = settlement?.status === 'signed'
-  const intervalMs = rebroadcastIntervalMs(chain)
-  // Another process may be about to broadcast a transaction that is signed but not yet sent. Wait one second before broadcasting it here.
-  if (sentMs === undefined) return recordBroadcast(deps, newest.hash, isOnlySigned ? nowMs - intervalMs + 1_000 : nowMs)
-  if (nowMs - sentMs > intervalMs && (await sendOrRaise(deps, chain, { record, newest, settlement }, position)) === 'raised') return
-  if (isOnlySigned && nowMs - sentMs > MARK_BROADCAST_AFTER_MS) await markBroadcast(deps, settlement, newest.hash)
-}
-
-/**
- * Decides when fees are raised: calls `raiseFee` if the transaction has been next in line, and has not been replaced, for more than
- * `bumpAfterBlocks` blocks and a higher fee can help. Otherwise rebroadcasts it unchanged.
- */
-async function sendOrRaise(
-  deps: RuntimeDeps,
-  chain: Chain,
-  stuck: StuckTransaction,
-  { head, awaitedBlocks }: QueuePosition,
-): Promise<'sent' | 'raised'> {
-  const bumpAfter = BigInt(deps.timeouts.bumpAfterBlocks)
-  const isLate = awaitedBlocks > bumpAfter && head.number - stuck.newest.signedAtBlock > bumpAfter
-  try {
-    if (isLate && (await isWorthRaising(deps, chain, stuck))) return await raiseFee(deps, chain, stuck, head).then(() => 'raised')
-  } catch (error) {
-    // If the fee cannot be raised, for example at the fee cap, rebroadcast anyway: a dropped transaction blocks every later nonce.
-    await send(deps, chain, stuck.newest)
-    throw error
-  }
-  await send(deps, chain, stuck.newest)
-  return 'sent'
+  const isSame = known?.nonce === next && known.sinceBlock <= head.number
+  const sinceBlock = isSame ? known.sinceBlock : head.number
+  const sinceMs = isSame && nowMs - known.seenMs <= MAX_CHECK_GAP_MS + chain.settings.blockTimeMs ? known.sinceMs : nowMs
+  nextInLine.set(chain, { nonce: next, sinceBlock, sinceMs, seenMs: nowMs })
+  return { blocks: head.number - sinceBlock, ms: nowMs - sinceMs }
 }

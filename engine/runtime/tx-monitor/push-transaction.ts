@@ -3,9 +3,11 @@ import { Fault } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { Store } from '../../adapters/prisma/store'
 import type { RuntimeDeps } from '../deps'
-import { raiseFee } from '../relayer/raise-fee'
-import { lowerAddress, send } from '../relayer/relay'
+import { signWithHigherFee } from '../relayer/raise-fee'
+import { lowerAddress } from '../relayer/relay'
+import { currentTransaction, isEmptyTransfer } from '../relayer/send'
 import { setDelayReason } from './chain-incidents'
+import { cancel, resend } from './retry-pending'
 
 /** An admin’s request to resend a pending transaction, raise its fee or cancel it. */
 export const pushSchema = z.object({
@@ -15,7 +17,7 @@ export const pushSchema = z.object({
    * Hash of the newest transaction for the nonce when the admin loaded the list. The request is refused if it has been replaced since.
    */
   hash: hexSchema(32),
-  /** `cancel` abandons the report and replaces the transaction with an empty transfer that uses the same nonce. */
+  /** `cancel` replaces the transaction with an empty transfer that uses the same nonce, and abandons a settlement’s report. */
   act: z.enum(['send', 'raise', 'cancel']),
 })
 export type Push = z.output<typeof pushSchema>
@@ -25,7 +27,7 @@ export type Push = z.output<typeof pushSchema>
  * @throws {Fault} `transaction_over`, `engine_down`.
  */
 export async function requestPush(store: Store, push: Push): Promise<void> {
-  const { chain, nonce, hash, act } = push
+  const { chain, nonce, hash } = push
   const accounts = (await store.accounts()).filter((account) => account.chain === chain && !account.isFormer)
   const found = await Promise.all(
     accounts.map(async ({ address }) => {
@@ -35,8 +37,8 @@ export async function requestPush(store: Store, push: Push): Promise<void> {
     }),
   )
   const record = found.find((one) => one !== undefined)
-  if (!record || (act === 'cancel' && record.purpose !== 'settlement'))
-    throw new Fault('transaction_over', record ? 'Only a settlement can be cancelled.' : 'This transaction is no longer pending.', {
+  if (!record)
+    throw new Fault('transaction_over', 'This transaction is no longer pending.', {
       remedy: 'Reload the list to see its state.',
     })
   if ((await store.engines()) === 0)
@@ -56,15 +58,26 @@ export async function pushTransaction(deps: RuntimeDeps, text: string): Promise<
   try {
     const address = lowerAddress(chain.relayer)
     const record = (await deps.store.openNonces(id, address)).find((open) => open.nonce === nonce)
-    const newest = (await deps.store.transactions(id, address, [nonce])).at(-1)
-    if (!record || newest?.hash !== hash) return
-    if (act === 'send') return await send(deps, chain, newest)
+    const signed = await deps.store.transactions(id, address, [nonce])
+    const current = record && currentTransaction(record, signed)
+    if (!record || !current || signed.at(-1)?.hash !== hash) return
     if (act === 'cancel') await deps.store.expireSettlement(id, address, nonce, deps.clock.nowMs())
     const settlement = record.purpose === 'settlement' ? await deps.store.settlementByNonce(id, address, nonce) : null
-    await raiseFee(deps, chain, { record, newest, settlement }, await chain.head()).catch(async (error: unknown) => {
+    const pending = { record, signed, settlement }
+    try {
+      if (act === 'cancel' && !(record.isCancelled && isEmptyTransfer(current)))
+        await cancel(deps, chain, pending, await chain.head(), null)
+      else
+        await resend(
+          deps,
+          chain,
+          pending,
+          act === 'send' ? current : await signWithHigherFee(deps, chain, record, current, await chain.head()),
+        )
+    } catch (error) {
       if (settlement) await setDelayReason(deps, settlement.run, Fault.from(error))
       throw error
-    })
+    }
   } finally {
     await lease.release()
     deps.kick(id)

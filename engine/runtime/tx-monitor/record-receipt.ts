@@ -1,11 +1,12 @@
-import type { NonceRecord } from '../../adapters/prisma/store'
 import type { Chain, Receipt, SettlementRecord } from '../../interfaces'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { RuntimeDeps } from '../deps'
+import { isEmptyTransfer } from '../relayer/send'
 import { advanceRun } from '../runs/advance'
 import { finishSingleReport } from '../runs/finish'
 import { clearDelayReason } from './chain-incidents'
 import { type MinedDelivery, readDelivery, readFailedRedelivery } from './read-delivery'
+import type { PendingNonce } from './retry-pending'
 
 /** A receipt, and whether its block is known to be final. */
 type CheckedReceipt = Receipt & { isFinal: boolean }
@@ -14,18 +15,20 @@ type CheckedReceipt = Receipt & { isFinal: boolean }
 export async function recordReceipt(
   deps: RuntimeDeps,
   chain: Chain,
-  record: NonceRecord,
-  settlement: SettlementRecord | null,
+  { record, signed, settlement }: PendingNonce,
   receipt: CheckedReceipt,
 ) {
   const delivery = settlement && (await readDelivery(deps, chain, settlement, receipt))
   if (settlement && (await recordSettlementReceipt(deps, chain, settlement, receipt, delivery))) return
   const { hash: txHash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
+  // The receipt shows what became of the call, because either it or the transfer that was to cancel it may have been mined.
+  const wasCancelled = signed.some((tx) => tx.hash === txHash && isEmptyTransfer(tx)) && !signed.every(isEmptyTransfer)
   // The fee of a successful settlement is stored with the settlement. All other fees, including that of a transfer that replaced a
   // settlement, are stored with the nonce.
-  const isFeeOnSettlement = record.purpose === 'settlement' && (settlement ? delivery !== null : receipt.status === 'success')
+  const isFeeOnSettlement =
+    record.purpose === 'settlement' && (settlement ? delivery !== null : receipt.status === 'success' && !wasCancelled)
   const feeWei = isFeeOnSettlement ? null : gasUsed * effectiveGasPriceWei
-  await deps.store.markNonce({ ...record, status: statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
+  await deps.store.markNonce({ ...record, status: wasCancelled ? 'abandoned' : statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
 }
 
 const statusOf = ({ status }: Receipt) => (status === 'success' ? 'mined' : 'reverted')
@@ -40,7 +43,7 @@ async function recordSettlementReceipt(
 ): Promise<boolean> {
   const { run, slot, status } = settlement
   if (delivery === null) {
-    // The transaction did not settle the report: it reverted, or it is the self-transfer that replaced an expired report.
+    // The transaction did not settle the report: it reverted, or it is the empty transfer that cancelled it.
     const expired = deps.clock.nowMs() > settlement.validUntilMs
     const failure = await readFailedRedelivery(deps, chain, settlement, receipt)
     await advanceRun(deps, {

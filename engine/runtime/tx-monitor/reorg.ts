@@ -3,11 +3,12 @@ import type { NonceRecord } from '../../adapters/prisma/store'
 import type { BlockRef, Chain, SettlementRecord, TxRecord } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
 import { openAccount } from '../relayer/open-account'
-import { markBroadcast } from '../relayer/raise-fee'
-import { lowerAddress, send } from '../relayer/relay'
+import { lowerAddress } from '../relayer/relay'
+import { currentTransaction } from '../relayer/send'
 import { advanceRun } from '../runs/advance'
 import { invalidateReadyTargets } from '../signer-sets/ensure-target'
 import { invalidateSeals } from '../signer-sets/epoch'
+import { resend } from './retry-pending'
 import { hasInstantFinality } from './watch-pace'
 
 const PAGE_SIZE = 20
@@ -41,22 +42,21 @@ export async function checkChainForReorg(deps: RuntimeDeps, chain: Chain): Promi
     open.map(({ nonce }) => nonce),
   )
   for (const record of open) {
-    const newest = sent.filter((tx) => tx.nonce === record.nonce).at(-1)
-    if (newest)
-      await rebroadcast(deps, chain, record, newest).catch((error: unknown) =>
-        deps.log(`Nonce ${record.nonce}: ${Fault.from(error).message}`),
-      )
+    const signed = sent.filter(({ nonce }) => nonce === record.nonce)
+    await rebroadcast(deps, chain, record, signed).catch((error: unknown) =>
+      deps.log(`Nonce ${record.nonce}: ${Fault.from(error).message}`),
+    )
   }
   const [last] = await deps.store.minedNonces(chain.settings.id, address, 1)
   const { blockNumber: number, blockHash: hash } = last ?? {}
   return number && hash && number > head.number ? { ...head, number, hash } : head
 }
 
-async function rebroadcast(deps: RuntimeDeps, chain: Chain, { purpose, address, nonce }: NonceRecord, tx: TxRecord) {
-  await send(deps, chain, tx)
+async function rebroadcast(deps: RuntimeDeps, chain: Chain, record: NonceRecord, signed: readonly TxRecord[]) {
+  const { purpose, address, nonce } = record
+  const current = currentTransaction(record, signed)
   const settlement = purpose === 'settlement' ? await deps.store.settlementByNonce(chain.settings.id, address, nonce) : null
-  // A settlement that is still `signed` was stored by a process that crashed before broadcasting it.
-  if (settlement?.status === 'signed') await markBroadcast(deps, settlement, tx.hash)
+  if (current) await resend(deps, chain, { record, settlement }, current)
 }
 
 async function findDroppedNonces(deps: RuntimeDeps, chain: Chain, head: BlockRef): Promise<NonceRecord[]> {
@@ -89,6 +89,7 @@ async function reopen(deps: RuntimeDeps, record: NonceRecord) {
     // The run is active again by now, so it cannot be packed after this.
     await deps.store.restoreTransactions(record.ref.split('/')[0] ?? '')
   }
+  if (record.rejection) await deps.store.setRejection(record, null)
   await deps.store.markNonce({ ...record, status: 'open', txHash: null, blockNumber: null, blockHash: null })
 }
 

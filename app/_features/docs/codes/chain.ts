@@ -114,7 +114,7 @@ export const chainCodes: CodeGroup = {
     },
     transaction_over: {
       title: 'The transaction is no longer pending',
-      cause: 'The transaction was mined or replaced after the list was loaded. Only settlements can be cancelled.',
+      cause: 'The transaction was mined or replaced after the list was loaded.',
       remedy: 'Reload the list to see the transaction’s current status.',
     },
     chain_refused: {
@@ -174,7 +174,7 @@ export const chainCodes: CodeGroup = {
       title: 'Contract deployment failed',
       cause: 'The transaction that creates a contract reverted, or could not be sent, for example because of insufficient funds.',
       remedy:
-        'Send funds to the deployer that the message names, and check that the chain has the Cancun upgrade. Contracts that were mined are found at the next start.',
+        'Follow the remedy in the message. After a revert, check that the chain has the Cancun upgrade. Contracts that were mined are found at the next start.',
     },
     call_reverted: {
       title: 'Contract call reverted',

@@ -110,6 +110,11 @@ export const settlementCodes: CodeGroup = {
       cause: 'The withdrawal was signed, but the database did not confirm that it was stored. It may still be sent.',
       remedy: 'Check the chain’s page, and withdraw again only if the transaction is not listed there.',
     },
+    withdrawal_cancelled: {
+      title: 'The withdrawal was cancelled',
+      cause: 'An admin cancelled the transaction, or the engine did because it blocked later ones. Only gas was paid.',
+      remedy: 'The chain’s page shows the reason. Withdraw again once it no longer applies.',
+    },
     withdrawal_refused: {
       title: 'The recipient rejects the transfer',
       cause: 'The address is a contract that reverts when it receives the chain’s native currency.',
@@ -129,7 +134,13 @@ export const settlementCodes: CodeGroup = {
       title: 'Transaction underpriced',
       cause: 'The RPC node does not accept the transaction at the offered fee.',
       remedy:
-        'A stuck transaction is resent with a higher fee automatically. If the error continues, raise “Base fee headroom” or “Max gas price” in the chain’s settings.',
+        'The transaction is signed again with the minimum that the node names. If the error continues, raise “Minimum tip” or “Max gas price” in the chain’s settings.',
+    },
+    fee_above_node_cap: {
+      title: 'The fee is above the RPC node’s cap',
+      cause:
+        'The node limits a transaction’s gas limit times its max fee, by default to one coin. This one does not fit even without headroom.',
+      remedy: 'Wait until gas is cheaper, or add an RPC node with a higher cap. Geth and its forks set it with --rpc.txfeecap.',
     },
     fee_kind_unsupported: {
       title: 'The chain has no base fee (EIP-1559)',
@@ -143,8 +154,9 @@ export const settlementCodes: CodeGroup = {
     },
     transaction_refused: {
       title: 'The RPC node rejected the transaction',
-      cause: 'The node returned an error that Phat Bricks does not recognise. The message includes it.',
-      remedy: 'Check the chain’s settings and the relayer’s balance.',
+      cause: 'No node accepted the transaction, and it could not be changed to fit. The message quotes a node’s error.',
+      remedy:
+        'The transaction is retried automatically, and cancelled if it blocks others. The message has a remedy if the error is a known one.',
     },
     not_mined_yet: {
       title: 'Transaction pending',

@@ -10,6 +10,7 @@ import { createReserve } from '../queries/reserve-nonces'
 import { restoreTransactions } from '../retention/read-packed'
 import { fromTx, toHex, toHexOrNull, toSettlement } from '../rows'
 import type { Sql } from '../sql'
+import { type StoredRejection, storedRejectionSchema } from './rejection-store'
 
 /** A reserved nonce and the call that it is used for. `purpose` and `ref` together are its idempotency key on a chain. */
 export interface NonceRecord {
@@ -25,6 +26,11 @@ export interface NonceRecord {
   txHash: Hex | null
   blockNumber: bigint | null
   blockHash: Hex | null
+  createdMs: number
+  /** Why no node accepted its transaction at the last attempt. */
+  rejection: StoredRejection | null
+  /** Whether an empty transfer is sent instead of the call. The call may still be mined, if it has reached a pool. */
+  isCancelled: boolean
 }
 
 /** An update to a nonce’s status. `feeWei` is the transaction’s cost, for nonces that have no settlement to record it. */
@@ -55,13 +61,15 @@ export interface RelayStore {
    * nonce, or if the slot already has a settlement that is pending or was delivered.
    */
   reserve(reservation: Reservation): Promise<TxRecord | null>
-  nonceFor(chain: string, purpose: NoncePurpose, ref: string): Promise<NonceRecord | null>
+  /** Returns the nonces of all attempts at a call, oldest first. The `ref` of the second attempt ends with `#2`, and so on. */
+  attemptsAt(chain: string, purpose: NoncePurpose, ref: string): Promise<NonceRecord[]>
   /** Returns the nonces that are not known to be mined, in ascending order. */
   openNonces(chain: string, address: Hex): Promise<NonceRecord[]>
   /** Returns mined nonces, newest first. */
   minedNonces(chain: string, address: Hex, limit: number, belowNonce?: number): Promise<NonceRecord[]>
   markNonce(at: NonceUpdate): Promise<void>
   transactions(chain: string, address: Hex, nonces: readonly number[]): Promise<TxRecord[]>
+  /** Stores a transaction as the newest of its nonce, also if the same one was signed before. */
   addTransaction(tx: TxRecord, atMs: number): Promise<void>
   /** Copies the transactions and calldata of a packed run back to their tables, so that they can be sent again. */
   restoreTransactions(run: string): Promise<void>
@@ -92,6 +100,9 @@ const toNonce = (row: Nonce): NonceRecord => ({
   txHash: toHexOrNull(row.txHash),
   blockNumber: row.blockNumber,
   blockHash: toHexOrNull(row.blockHash),
+  createdMs: Number(row.createdMs),
+  rejection: storedRejectionSchema.nullable().parse(row.rejection),
+  isCancelled: row.cancelledMs !== null,
 })
 
 const toTx = (row: Tx): TxRecord => ({
@@ -150,14 +161,19 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
     },
     closeGap: (at, mined) => closeNonceGap(db, at, mined),
     reserve: createReserve(sql),
-    async nonceFor(chain, noncePurpose, ref) {
-      const row = await db.nonce.findUnique({ where: { chain_purpose_ref: { chain, purpose: noncePurpose, ref } } })
-      return row && toNonce(row)
+    async attemptsAt(chain, noncePurpose, ref) {
+      const where = { chain, purpose: noncePurpose }
+      const first = await db.nonce.findUnique({ where: { chain_purpose_ref: { ...where, ref } } })
+      if (!first) return []
+      const later = first.status === 'mined' ? [] : await db.nonce.findMany({ where: { ...where, ref: { startsWith: `${ref}#` } } })
+      const attemptOf = (row: Nonce) => Number(row.ref.slice(ref.length + 1))
+      return [first, ...later.sort((a, b) => attemptOf(a) - attemptOf(b))].map(toNonce)
     },
     async openNonces(chain, address) {
       const rows = await sql.ask<Nonce>(
         'open_nonces',
-        `select chain, address, nonce, purpose, ref, status, "to", data, tx_hash as "txHash", block_number as "blockNumber", block_hash as "blockHash"
+        `select chain, address, nonce, purpose, ref, status, "to", data, tx_hash as "txHash", block_number as "blockNumber", block_hash as "blockHash",
+           created_ms as "createdMs", rejection, cancelled_ms as "cancelledMs"
          from nonce where chain = $1 and address = $2 and status = 'open' order by nonce`,
         [chain, address],
       )
@@ -183,7 +199,11 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
       return rows.map(toTx)
     },
     async addTransaction(tx, atMs) {
-      await db.tx.createMany({ data: [fromTx(tx, atMs)], skipDuplicates: true })
+      const { chain, address, nonce, hash, signedAtBlock } = tx
+      // The order of a nonce’s transactions must not depend on the clock, which may stand still or differ between engines.
+      const { _max } = await db.tx.aggregate({ where: { chain, address, nonce }, _max: { createdMs: true } })
+      const row = fromTx(tx, Math.max(atMs, Number(_max.createdMs ?? 0) + 1))
+      await db.tx.upsert({ where: { hash }, create: row, update: { signedAtBlock, createdMs: row.createdMs } })
     },
     restoreTransactions: (run) => restoreTransactions(db, run),
     async settlements(run) {

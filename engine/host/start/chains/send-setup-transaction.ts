@@ -3,6 +3,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { FeeMeter } from '../../../adapters/evm'
 import type { Chain, ChainCall, Receipt, SignedTransaction } from '../../../interfaces'
+import { broadcastToFit } from '../../../protocol/settle/rejections/broadcast-to-fit'
 
 const RAISE_FEE_EVERY_POLLS = 10
 const MAX_SEND_ATTEMPTS = 6
@@ -29,12 +30,14 @@ export async function sendSetupTransaction(chain: Chain, call: ChainCall, meter:
   const { name } = chain.settings
   const nonce = await chain.nonce(chain.relayer, 'latest')
   const hashes: Hex[] = []
+  async function record(tx: SignedTransaction) {
+    await meter.reserve(nonce, tx.gas * tx.maxFeePerGasWei)
+    hashes.push(tx.hash)
+  }
   async function send(bumpOf?: SignedTransaction) {
     const signed = await chain.sign(call, nonce, bumpOf)
-    await meter.reserve(nonce, signed.gas * signed.maxFeePerGasWei)
-    hashes.push(signed.hash)
-    await chain.broadcast(signed.raw)
-    return signed
+    await record(signed)
+    return broadcastToFit(chain, signed, record)
   }
   let sent = await send()
   for (let polls = 1; ; polls++) {
@@ -47,7 +50,7 @@ export async function sendSetupTransaction(chain: Chain, call: ChainCall, meter:
       throw smokeTestFault(`Transaction ${hash} reverted on ${name}.`)
     }
     if (polls % RAISE_FEE_EVERY_POLLS !== 0) continue
-    if (hashes.length === MAX_SEND_ATTEMPTS) throw smokeTestFault(`${name} has not mined transaction ${sent.hash}.`)
+    if (polls === MAX_SEND_ATTEMPTS * RAISE_FEE_EVERY_POLLS) throw smokeTestFault(`${name} has not mined transaction ${sent.hash}.`)
     sent = await send(sent)
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Why a node rejects a transaction, and how the relayer reacts. Whatever the class, a transaction that keeps blocking later ones is
- * cancelled after a timeout (`runtime/relayer/push-nonce.ts`).
+ * cancelled after a timeout (`runtime/tx-monitor/retry-pending.ts`).
  */
 export const REACTIONS = {
   /** The node already has this very transaction. */
@@ -8,19 +8,19 @@ export const REACTIONS = {
   /** A transaction with this nonce has been mined. The receipts show which one. */
   nonce_used: 'wait',
   /** The node holds another transaction with this nonce, which this one does not outbid by enough. */
-  replacement_underpriced: 'wait',
+  replacement_underpriced: 'resend',
   /** The max fee or the tip is below the base fee, the node’s minimum, or the cheapest transaction of a full pool. */
   fee_too_low: 'raise_fee',
   /** The gas limit times the max fee, or the max fee itself, is above the node’s cap. */
   fee_too_high: 'lower_fee',
   /** The balance does not cover the gas limit times the max fee, possibly together with the account’s other pending transactions. */
-  unfunded: 'resend',
+  unfunded: 'fit_balance',
   /** The gas limit does not cover the intrinsic gas, which on some rollups includes the price of L1 data. */
   gas_too_low: 'estimate_gas',
   /** The gas limit is above that of a block, or the cap for a transaction. */
   gas_too_high: 'lower_gas',
   /** The chain or the node does not accept EIP-1559 transactions. */
-  type_unsupported: 'resend',
+  type_unsupported: 'use_fee_kind',
   /** An earlier nonce is missing, and the node does not queue transactions behind a gap. */
   nonce_gap: 'resend',
   /** The node or its sequencer cannot take the transaction now: a full pool, too many from this account, a sync, a timeout or a rate limit. */
@@ -32,6 +32,9 @@ export const REACTIONS = {
 } as const
 
 export type RejectionClass = keyof typeof REACTIONS
+
+/** Whether a stored text names a class. A later release may have stored one that this release does not know. */
+export const isRejectionClass = (name: unknown): name is RejectionClass => typeof name === 'string' && Object.hasOwn(REACTIONS, name)
 
 /** The limits that an error’s text can name. */
 export interface NamedLimits {

@@ -2,6 +2,7 @@ import { Fault } from '../../../../bricks/kit'
 import type { DatabaseProblem } from '../../../adapters/prisma/store'
 import { describeStall } from '../../alerts/describe-stall'
 import { type DispatcherProblem, findDispatcherProblem } from '../../dispatch/problems'
+import { findRejected } from '../../relayer/describe-rejection'
 import type { CaseDeps } from '../deps'
 
 /** The health of the database, the engines and the chains. */
@@ -19,6 +20,8 @@ export interface HealthView {
   chains: { id: string; name: string; local: boolean; head: number | null; problem?: string }[]
   /** The chains whose nodes answer but show no new block, including read-only chains. */
   stalls: { id: string; name: string; problem: string; remedy: string }[]
+  /** The chains whose nodes reject a pending transaction of the relayer. */
+  rejections: { id: string; problem: string; remedy: string }[]
 }
 
 const TIMEOUT_MS = 3_000
@@ -26,16 +29,18 @@ const TIMEOUT_MS = 3_000
 /** Probes the database and every chain once, concurrently and with a timeout. */
 export async function viewHealth({
   store,
+  clock,
   chains,
   substrateChains,
-}: Pick<CaseDeps, 'store' | 'chains' | 'substrateChains'>): Promise<HealthView> {
+}: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 'substrateChains'>): Promise<HealthView> {
   const writable = [...chains.values(), ...[...substrateChains.values()].filter(({ settings }) => settings.isWritable)]
-  const [databaseProblem, engines, dispatchers, instance, stalls, heads] = await Promise.all([
+  const [databaseProblem, engines, dispatchers, instance, stalls, rejected, heads] = await Promise.all([
     store.checkHealth(),
     withTimeout('The database', store.engines()).catch(() => null),
     withTimeout('The database', store.dispatchers()).catch(() => null),
     withTimeout('The database', store.instance()).catch(() => null),
     withTimeout('The database', store.chainStalls()).catch(() => []),
+    withTimeout('The database', findRejected({ store, clock })).catch(() => []),
     Promise.all(
       writable.map(async (chain) => {
         const { id, name, local } = chain.settings
@@ -55,6 +60,7 @@ export async function viewHealth({
     instance: instance?.id ?? null,
     chains: heads,
     stalls: stalls.map((stall) => ({ id: stall.chain, name: stall.name, ...describeStall(stall) })),
+    rejections: rejected.map(({ chain, message, remedy }) => ({ id: chain, problem: message, remedy })),
   }
 }
 

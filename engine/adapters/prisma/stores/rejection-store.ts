@@ -1,0 +1,59 @@
+import type { Hex } from 'viem'
+import * as z from 'zod'
+import type { ChainId } from '../../../interfaces'
+import { isRejectionClass, type RejectionClass } from '../../../protocol/settle/rejections/classes'
+import type { Database } from '../client'
+
+/** Why no node accepts a transaction, and since when none has. */
+export const storedRejectionSchema = z.object({
+  class: z.custom<RejectionClass>(isRejectionClass).catch('unknown'),
+  message: z.string(),
+  remedy: z.string(),
+  sinceMs: z.number(),
+})
+export type StoredRejection = z.output<typeof storedRejectionSchema>
+
+interface NonceKey {
+  chain: ChainId
+  address: Hex
+  nonce: number
+}
+
+/** Stores which of the relayer’s nonces are rejected or cancelled, so that the monitor, pages, health checks and alerts agree. */
+export interface RejectionStore {
+  /** Stores a rejection, or clears it. The `sinceMs` of an earlier rejection is kept. */
+  setRejection(at: NonceKey, rejection: StoredRejection | null): Promise<void>
+  /** Marks a nonce as cancelled, unless it is already. `reason` is null if nothing was wrong with its transaction. */
+  cancelNonce(at: NonceKey, atMs: number, reason: string | null): Promise<void>
+  /** Returns, for each chain, the first pending nonce of its relayer that has been rejected since `sinceMs` or earlier. */
+  rejectedNonces(sinceMs: number): Promise<(StoredRejection & { chain: ChainId; nonce: number })[]>
+  /** Returns, for each chain, the newest nonce that was cancelled with a reason after `afterMs`. */
+  cancelledNonces(afterMs: number): Promise<{ chain: ChainId; reason: string; atMs: number }[]>
+}
+
+const rejectedSchema = z.array(z.object({ chain: z.string(), nonce: z.int(), rejection: storedRejectionSchema }))
+const cancelledSchema = z.array(z.object({ chain: z.string(), reason: z.string(), atMs: z.coerce.number() }))
+
+/** Implements `RejectionStore` in Postgres. */
+export const createRejectionStore = (db: Database): RejectionStore => ({
+  async setRejection({ chain, address, nonce }, rejection) {
+    // The result of `||` is null if its left side is.
+    await db.$executeRaw`update nonce set rejection = ${rejection && JSON.stringify(rejection)}::jsonb
+        || jsonb_strip_nulls(jsonb_build_object('sinceMs', rejection->'sinceMs'))
+      where (chain, address, nonce) = (${chain}, ${address}, ${nonce}::int)`
+  },
+  async cancelNonce({ chain, address, nonce }, cancelledMs, cancelReason) {
+    await db.nonce.updateMany({ where: { chain, address, nonce, cancelledMs: null }, data: { cancelledMs, cancelReason } })
+  },
+  async rejectedNonces(sinceMs) {
+    const rows = await db.$queryRaw`select distinct on (n.chain) n.chain, n.nonce, n.rejection
+      from account a join nonce n on (n.chain, n.address, n.status) = (a.chain, a.address, 'open')
+      where not a.is_former and (n.rejection->>'sinceMs')::numeric <= ${sinceMs} order by n.chain, n.nonce`
+    return rejectedSchema.parse(rows).map(({ rejection, ...at }) => ({ ...rejection, ...at }))
+  },
+  async cancelledNonces(afterMs) {
+    const rows = await db.$queryRaw`select distinct on (chain) chain, cancel_reason as reason, cancelled_ms as "atMs"
+      from nonce where cancelled_ms > ${afterMs} and cancel_reason is not null order by chain, cancelled_ms desc`
+    return cancelledSchema.parse(rows)
+  },
+})
