@@ -1,4 +1,8 @@
 import type { Rejection } from './classes'
+import { BUG_REPORTS } from './samples/bug-reports.fixture'
+import { DEVELOPMENT_NODES } from './samples/development-nodes.fixture'
+import { ETHEREUM_CLIENTS } from './samples/ethereum-clients.fixture'
+import { PRESET_CHAINS } from './samples/preset-chains.fixture'
 
 /** An error as a client words it, and how the table must read it. */
 export interface RejectionSample extends Rejection {
@@ -7,7 +11,6 @@ export interface RejectionSample extends Rejection {
   message: string
 }
 
-export const REJECTION_SAMPLES: readonly RejectionSample[] = [
-  { client: 'geth', code: -32_000, message: 'already known', class: 'known' },
-  { client: 'geth', code: -32_000, message: 'txpool is full', class: 'busy' },
-]
+export const REJECTION_SAMPLES: readonly RejectionSample[] = [ETHEREUM_CLIENTS, PRESET_CHAINS, DEVELOPMENT_NODES, BUG_REPORTS]
+  .flat()
+  .flatMap(({ client, errors }) => errors.map(([found, code, message, limits]) => ({ client, code, message, class: found, ...limits })))
