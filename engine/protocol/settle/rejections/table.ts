@@ -19,12 +19,14 @@ export const REJECTION_TABLE: readonly (readonly [RejectionClass, RegExp])[] = [
   ['replacement_underpriced', /could not replace existing tx|replaced by transaction with higher tip/i], // Erigon
   ['replacement_underpriced', /priority is too low/i], // Substrate
 
+  // Nethermind also answers “already known” for a transaction that it has rejected since the last block, and Erigon may for one that it
+  // has discarded. So this class does not prove that the node holds the transaction.
   ['known', /\balready ?known\b/i], // Geth, reth, Nethermind, Erigon
-  ['known', /\bknown transaction\b/i], // Besu, Hardhat
+  ['known', /\bknown transaction\b(?! type)/i], // Besu, Hardhat
   ['known', /existing txn? with same hash/i], // Erigon
   ['known', /transaction already imported/i], // anvil, Substrate
 
-  ['nonce_used', /\bnonce too low|\bOldNonce\b/i], // Geth, reth, Nethermind, Besu, Erigon, anvil, Hardhat
+  ['nonce_used', /\bnonce (?:is )?too low|\bOldNonce\b/i], // Geth, reth, Nethermind, Besu, Erigon, anvil, Hardhat
 
   ['nonce_gap', /nonce too high|gapped-nonce tx/i], // Geth, reth, Nethermind, Besu, Hardhat
   ['nonce_gap', /nonce ?gap|nonce ?too ?far ?in ?future/i], // Nethermind
@@ -36,7 +38,8 @@ export const REJECTION_TABLE: readonly (readonly [RejectionClass, RegExp])[] = [
   ['fee_too_low', /below minimum required priority fee (?<minTipWei>\d+)/i], // reth
   ['fee_too_low', /EffectivePriorityFeePerGas too low \d+ < (?<minTipWei>\d+)/i], // Nethermind
   ['fee_too_low', /gas price is \d+, which is below the minimum of (?<minTipWei>\d+)/i], // Hardhat
-  ['fee_too_low', /maxFeePerGas: \d+,? baseFee: (?<minFeeWei>\d+)/i], // Nitro, Nethermind
+  ['fee_too_low', /less than block base fee: (?:address \w+, )?maxFeePerGas: \d+,? baseFee: (?<minFeeWei>\d+)/i], // Nitro
+  ['fee_too_low', /MaxFeePerGas too low\. MaxFeePerGas: \d+, BaseFee: (?<minFeeWei>\d+)/i], // Nethermind
   ['fee_too_low', /< pool minimum fee cap \((?<minFeeWei>\d+)/i], // coreth
   ['fee_too_low', /too low for the next block, which has a baseFeePerGas of (?<minFeeWei>\d+)/i], // Hardhat
   ['fee_too_low', /underpriced|fee ?too ?low/i], // Geth, reth, Nethermind, Erigon
@@ -54,8 +57,6 @@ export const REJECTION_TABLE: readonly (readonly [RejectionClass, RegExp])[] = [
   ['gas_too_low', /intrinsic gas exceeds gas limit/i], // Besu
   ['gas_too_low', /\bIntrinsicGas\b/], // Erigon
   ['gas_too_low', /insufficient gas limit for tx size/i], // avalanchego
-  // anvil words these two as “intrinsic gas too high”, although the gas limit is too low.
-  ['gas_too_low', /(?:CallGasCost|GasFloor)MoreThanGasLimit/],
   ['gas_too_low', /transaction requires (?:at least|gas floor of) \d+/i], // Hardhat
 
   ['gas_too_high', /gas limit too high \(cap: (?<maxGas>\d+)/i], // Geth
@@ -69,7 +70,7 @@ export const REJECTION_TABLE: readonly (readonly [RejectionClass, RegExp])[] = [
 
   ['type_unsupported', /transaction type (?:not supported|is not activated)/i], // Geth, reth, Erigon
   ['type_unsupported', /\bInvalidTxType\b|(?:unsupported|invalid) transaction type/i], // Nethermind, Besu
-  ['type_unsupported', /not supported by the current hardfork/i], // anvil, Hardhat
+  ['type_unsupported', /not supported by the current hard ?fork/i], // anvil, Hardhat
 
   ['refused', /oversized data|transaction too large|\b(?:RLPTooLong|MaxTxSizeExceeded)\b/i], // Geth, reth, Nethermind, Erigon
   ['refused', /initcode (?:size exceeded|too large)|max length allowed by EIP-3860/i], // Geth, reth, Nethermind, Erigon, anvil, Hardhat
@@ -90,7 +91,8 @@ export const REJECTION_TABLE: readonly (readonly [RejectionClass, RegExp])[] = [
   ['busy', /backend (?:offline|is over capacity)|healthy to serve traffic/i], // proxyd
   // After a timeout, the transaction may still have been accepted.
   ['busy', /request timed out|context deadline exceeded|timeout expired|gateway timeout/i], // Geth, Nitro, Besu, proxyd
-  ['busy', /rate.?limit|too many requests|compute units per second|capacity limit exceeded/i], // proxyd, Infura, Alchemy
+  ['busy', /\brate.?limit|too many requests/i], // proxyd, Infura
+  ['busy', /compute units per second|capacity limit exceeded|request limit reached/i], // Alchemy, QuickNode
 ]
 
 /** Only the start of a longer text is read, which bounds the time that the patterns take. No client’s error comes near this length. */
@@ -102,7 +104,7 @@ const COINS = /^\d{1,12}(?:\.\d{1,18})?$/
 
 /**
  * Classifies the text of an error that a node returned for `eth_sendRawTransaction`, and reads the limit that it names.
- * @example classifyRejection('transaction gas limit too high (cap: 16777216, tx: 20000000)') // { class: 'gas_too_high', maxGas: 16777216n }
+ * @example classifyRejection('gas tip cap 1, minimum needed 25') // { class: 'fee_too_low', minTipWei: 25n }
  */
 export function classifyRejection(message: string): Rejection {
   const text = message.slice(0, MAX_TEXT_LENGTH)

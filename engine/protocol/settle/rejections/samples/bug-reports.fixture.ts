@@ -50,6 +50,11 @@ export const BUG_REPORTS: readonly ClientErrors[] = [
     errors: [['busy', -32_005, 'daily request count exceeded, request rate limited']],
   },
   {
+    client: 'QuickNode',
+    source: 'https://github.com/foundry-rs/foundry/issues/4894, as quoted in public source code',
+    errors: [['busy', -32_007, '100/second request limit reached - reduce calls per second or upgrade your account at quicknode.com']],
+  },
+  {
     client: 'Alchemy',
     source: 'https://github.com/conduitxyz/node/issues/36',
     errors: [

@@ -66,7 +66,8 @@ export const ETHEREUM_CLIENTS: readonly ClientErrors[] = [
   {
     client: 'Nethermind',
     source: `NethermindEth/nethermind 030cbd1b: Nethermind.TxPool/{AcceptTxResult,TxPoolErrorMessages}.cs;
-      06341f2a: Nethermind.TxPool/Filters/GasLimitTxFilter.cs; 02b42db4: Nethermind.Core/Messages/TxErrorMessages.cs`,
+      06341f2a: Nethermind.TxPool/Filters/GasLimitTxFilter.cs; 02b42db4: Nethermind.Core/Messages/TxErrorMessages.cs;
+      06275437: Nethermind.TxPool/Filters/MalformedTxFilter.cs; 03629fa1: Nethermind.JsonRpc/ErrorCodes.cs`,
     errors: [
       ['known', -32_000, 'already known'],
       ['nonce_used', -32_000, 'nonce too low'],
