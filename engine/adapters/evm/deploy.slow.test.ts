@@ -40,7 +40,7 @@ describe('deploying', () => {
     await expect(deployContracts({ ...options, deployerKey: idOf('key of pauper') })).rejects.toMatchObject({
       code: 'deploy_failed',
       message: expect.stringContaining(`The deployer ${address}, who has 0 wei`),
-      remedy: expect.stringContaining('Send it funds'),
+      remedy: expect.stringContaining(`Send funds to ${address}`),
     })
   })
 

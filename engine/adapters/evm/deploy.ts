@@ -214,11 +214,12 @@ export async function sendCreation(
   const sender = createSender(settings, client, payer)
   // Use the mined nonce, not the pending one. Queueing behind an earlier attempt that is still pending would pay for both.
   const nonce = await sender.nonce(payer.address, 'latest')
-  const refuse = (error: unknown): never => {
+  const refuse = async (error: unknown): Promise<never> => {
     const said = readRpcError(error)?.message
     const rejection = said === undefined ? undefined : { ...classifyRejection(said), said: redactApiKeys(said, [rpcUrl]) }
     const fault = rejection ? new TransactionRejected({ chain: chain.name, account: payer.address }, [rejection], error) : error
-    throw fault instanceof TransactionRejected ? creationRejected(name, fault) : fault
+    if (!(fault instanceof TransactionRejected)) throw fault
+    throw creationRejected(`${payer.address}, who has ${await client.getBalance({ address: payer.address })} wei,`, name, fault)
   }
   const gas = await client.estimateGas({ account: payer.address, ...call }).catch(refuse)
   const hashes: Hex[] = []
@@ -238,10 +239,10 @@ export async function sendCreation(
   return receipt
 }
 
-function creationRejected(name: string, { rejection, message, remedy, cause }: TransactionRejected): Fault {
+function creationRejected(deployer: string, name: string, { rejection, message, remedy, cause }: TransactionRejected): Fault {
   const isPending = rejection.class === 'nonce_used' || rejection.class === 'replacement_underpriced'
   const why = rejection.class === 'unfunded' ? 'has insufficient funds to' : 'could not'
-  return new Fault('deploy_failed', `The deployer ${why} create ${name}. ${message}`, {
+  return new Fault('deploy_failed', `The deployer ${deployer} ${why} create ${name}. ${message}`, {
     remedy: isPending ? RETRY_LATER_REMEDY : remedy,
     cause,
   })
