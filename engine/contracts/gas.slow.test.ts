@@ -1,7 +1,5 @@
-import { size, zeroAddress, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
-import { firstBytes, firstGas, settleGas } from '../protocol/settle/gas'
-import { createMovableFeedCall } from '../protocol/settle/second-generation'
+import { firstGas, settleGas } from '../protocol/settle/gas'
 import { measureSecondGeneration, measureSettleGas } from './gas.fixture'
 
 /** Asserts that an estimate is within half a percent of a measurement. */
@@ -33,11 +31,4 @@ test('a second-generation update costs at most 78,000 gas with four members, and
     expectClose(first.signerSet, open)
     expectClose(first.feed, createFeed)
   }
-})
-
-test('the estimated size of a feed’s creation covers its calldata and the transaction’s envelope', () => {
-  const key = { deployment: zeroHash, nodeKey: zeroHash, decimals: 8, description: 'ETH / USD', controller: zeroAddress }
-  const envelopeBytes = firstBytes(4, { generation: 2 }).feed - size(createMovableFeedCall(key).data)
-  expect(envelopeBytes).toBeGreaterThan(100)
-  expect(envelopeBytes).toBeLessThan(200)
 })

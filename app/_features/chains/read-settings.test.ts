@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readGwei, readNumber, readRpcUrls } from './read-settings'
+import { readGwei, readNumber, readOptionalGwei, readRpcUrls } from './read-settings'
 
 test.each([
   ['500', '500000000000'],
@@ -10,6 +10,13 @@ test.each([
   ['1,5', undefined],
   ['0.0000000001', undefined],
 ])('%s gwei is %s wei', (text, wei) => expect(readGwei(text)).toBe(wei))
+
+test.each([
+  ['25', '25000000000'],
+  ['0', '0'],
+  [' ', null],
+  ['-1', undefined],
+])('the optional amount “%s” is %s', (text, wei) => expect(readOptionalGwei(text)).toBe(wei))
 
 test.each([
   ['12', 12],

@@ -1,3 +1,4 @@
+import { zeroAddress } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { ChainNodes, ChainPreset, ChainSettings, ChainSurvey, Problem } from '@/app/_schemas'
@@ -144,6 +145,22 @@ test('settings that are changed count at once; the first chain stays', async () 
   await vi.waitFor(async () => expect(await find()).toMatchObject({ name: 'Renamed', settings: { finality } }), 20_000)
   const first = await ask<Problem>(remove, { method: 'DELETE', params: { chain: 'eip155:31337' } })
   expect(first).toMatchObject({ status: 409, body: { code: 'chain_first' } })
+})
+
+test('a minimum tip is offered, kept by a client that omits it, and removed by null', async () => {
+  const fees = { kind: 'eip1559', multiplier: 2, capWei: '500000000000' }
+  const save = (more: object) => ask<Problem>(change, { method: 'PUT', params: { chain }, body: { fees: { ...fees, ...more } } })
+  const expectSaved = (more: object) =>
+    expect.poll(async () => (await find())?.settings?.fees, { timeout: 20_000 }).toEqual({ ...fees, ...more })
+  await save({ minTipWei: '25000000000' })
+  await save({ multiplier: 3 })
+  await expectSaved({ multiplier: 3, minTipWei: '25000000000' })
+  const offeredTip = async () =>
+    (await installation.engine.chains.get(chain)?.sign({ to: zeroAddress, data: '0x' }, 0))?.maxPriorityFeePerGasWei
+  await expect.poll(offeredTip, { timeout: 20_000 }).toBe(25_000_000_000n)
+  expect(await save({ capWei: '1' })).toMatchObject({ status: 422, body: { code: 'min_tip_above_cap' } })
+  await save({ minTipWei: null })
+  await expectSaved({})
 })
 
 test('a finality tag that the chain does not know is not saved', async () => {

@@ -74,7 +74,7 @@ test('a chain has no surcharges without an oracle, and unknown ones if it does n
 test('an amount has the data fee of its bytes, and the operator fee of its gas and of each transaction', () => {
   const surcharges = new Map([['eip155:1', { perKilobyteWei: 1_000_000n, perMegagasWei: 2_000_000n, perTransactionWei: 7n }]])
   const [cost] = costsOf({ ...writing, surcharges, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '1')])
-  const weiPerWrite = 125_000 + 1_235_000 + 250_000 + 7
+  const weiPerWrite = 125_000 + 825_000 + 250_000 + 7
   expect(cost).toMatchObject({ gasPerWrite: 125_000, weiPerWrite: String(weiPerWrite), weiPerDayAtMost: String(48 * weiPerWrite) })
 })
 

@@ -20,6 +20,7 @@ async function openAddDialog(page: Page): Promise<void> {
     tags: { safe: true, finalized: true },
     logRange: 10_000,
     isAdded: false,
+    profile: { usualBaseFeeWei: '2000000', peakBaseFeeWei: '5000000000', minTipWei: '1', feeCapWei: `${10n ** 18n}`, minChargedShare: 0 },
     features,
     warnings: [],
   }

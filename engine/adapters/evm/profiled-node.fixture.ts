@@ -96,14 +96,6 @@ export async function startProfiledNode(profile: ChainProfile, opStack?: OpStack
     if (extraWei > 0n) await anvil.setBalance({ address: from, value: (await anvil.getBalance({ address: from })) - extraWei })
     extraFields.set(hash, { gasUsed: numberToHex(gas), ...(opStack && receiptFields(opStack, raw)) })
     charges.push({ hash, from, gasLimit, gasUsed, wei, isSuccess: status === '0x1' })
-    if (process.env.SIZES && opStack)
-      console.log(
-        'SIZE',
-        raw.length / 2,
-        gasUsed,
-        (Number(l1FeeWei(opStack, raw)) / Number(BigInt(callOracle(opStack, `0xf1c7a58b${numberToHex(1000, { size: 32 }).slice(2)}`)))) *
-          1000,
-      )
   }
 
   async function mine() {

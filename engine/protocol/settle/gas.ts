@@ -13,8 +13,8 @@ const FIRST_GENERATION: FeedKind = { generation: 1 }
 // Gas and sizes measured on the contracts for a feed, by generation. `firstUpdate` also creates the deployment’s forwarder, and fills slots
 // that were empty.
 const MEASURED = {
-  1: { update: 98_650, firstUpdate: 180_000, newFeed: 463_000, newSet: 115_000, perSetSignature: 3_000, feedBytes: 250 },
-  2: { update: 57_700, firstUpdate: 177_000, newFeed: 860_000, newSet: 96_300, perSetSignature: 6_090, feedBytes: 4_500 },
+  1: { update: 98_650, firstUpdate: 180_000, newFeed: 463_000, newSet: 115_000, perSetSignature: 3_000, feedBytes: 150 },
+  2: { update: 57_700, firstUpdate: 177_000, newFeed: 860_000, newSet: 96_300, perSetSignature: 6_090, feedBytes: 2_630 },
 }
 const ONE_SIGNATURE = 5_270
 /** A round in a storage slot that was empty costs this much more than one that overwrites an older round. */
@@ -39,10 +39,10 @@ export function firstGasToCover(n: number, kind: FeedKind): ReturnType<typeof fi
   return kind.generation === 2 ? { ...gas, settlement: 2 * gas.settlement } : gas
 }
 
-/** The approximate sizes of the same transactions, in bytes. Some chains charge a data fee besides gas. */
+/** The approximate sizes of the same transactions after compression, in bytes. An OP Stack chain charges its data fee for these. */
 export function firstBytes(n: number, { generation }: FeedKind = FIRST_GENERATION): ReturnType<typeof firstGas> {
   const signatures = 65 * quorumOf(n).q
-  return { feed: MEASURED[generation].feedBytes, signerSet: 430 + 40 * n + signatures, settlement: 770 + 20 * n + signatures }
+  return { feed: MEASURED[generation].feedBytes, signerSet: 90 + 40 * n + signatures, settlement: 360 + 20 * n + signatures }
 }
 
 /** The gas that Feed write gives its delivery, before the chain’s `deliveryMultiplier`. */

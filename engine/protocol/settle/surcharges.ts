@@ -11,7 +11,7 @@ const oracleAbi = parseAbi([
 
 /** What an OP Stack chain charges besides gas: the L1 data fee, and the operator fee. */
 export interface Surcharges {
-  /** An upper bound on the data fee of 1,000 bytes. */
+  /** The data fee of 1,000 bytes that cannot be compressed. */
   perKilobyteWei: bigint
   /** The operator fee of a million gas. */
   perMegagasWei: bigint
