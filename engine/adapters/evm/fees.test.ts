@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { offerFees, scale } from './fees'
+import { feesAbove, feesBelow, offerFees, scale } from './fees'
 
 const settings = { name: 'Chain', fees: { kind: 'eip1559' as const, multiplier: 1.5, capWei: 1_000n } }
 
@@ -48,4 +48,37 @@ test('a replacement raises both fees by an eighth or more, or says that the cap 
 
 test('a product is rounded up, never down', () => {
   expect([scale(1n, 1.25), scale(4n, 1.25), scale(0n, 3)]).toEqual([2n, 5n, 0n])
+})
+
+const market = { baseFeeWei: 100n, tipWei: 10n }
+const offered = offerFees(settings, market)
+
+test('an underpriced offer follows the minimum that the node names, and is not raised on a guess or beyond the cap', () => {
+  expect(feesAbove(settings, market, offered, { minTipWei: 25n })).toEqual({ maxFeePerGasWei: 175n, maxPriorityFeePerGasWei: 25n })
+  expect(feesAbove(settings, market, offered, { minFeeWei: 200n })).toEqual({ maxFeePerGasWei: 310n, maxPriorityFeePerGasWei: 10n })
+  expect(feesAbove(settings, market, offered, {})).toBeNull()
+  expect(feesAbove(settings, market, offered, { minTipWei: 901n })).toBeNull()
+})
+
+test('an offer above a node’s cap gives up headroom, and most of it if the cap is unknown or rounded', () => {
+  expect(feesBelow(settings, market, offered, 150n)).toEqual({ maxFeePerGasWei: 150n, maxPriorityFeePerGasWei: 10n })
+  expect(feesBelow(settings, market, offered, 160n)).toEqual({ maxFeePerGasWei: 123n, maxPriorityFeePerGasWei: 10n })
+  expect(feesBelow(settings, market, offered, 109n)).toBeNull()
+})
+
+test.each(['eip1559', 'legacy'] as const)('a lowered %s offer fits the limit and can be mined, and exists if any does', (kind) => {
+  const chain = { ...settings, fees: { ...settings.fees, kind } }
+  const prices = fc.record({ baseFeeWei: fc.bigInt({ min: 0n, max: 500n }), tipWei: fc.bigInt({ min: 1n, max: 200n }) })
+  fc.assert(
+    fc.property(prices, prices, fc.bigInt({ min: -5n, max: 1_000n }), (then, now, limitWei) => {
+      const rejected = offerFees(chain, then)
+      fc.pre(limitWei < rejected.maxFeePerGasWei)
+      const lowered = feesBelow(chain, now, rejected, limitWei)
+      if (!lowered) return void expect(limitWei).toBeLessThan(now.baseFeeWei + now.tipWei)
+      expect(lowered.maxFeePerGasWei).toBeLessThanOrEqual(limitWei)
+      expect(lowered.maxFeePerGasWei).toBeGreaterThan(now.baseFeeWei)
+      expect(lowered.maxPriorityFeePerGasWei).toBeLessThanOrEqual(lowered.maxFeePerGasWei)
+    }),
+    { seed: 60, numRuns: 1_000 },
+  )
 })

@@ -14,7 +14,7 @@ const transactions = fc
     chainId: uint(50).map((id) => Number(id) + 1),
     nonce: uint(32).map(Number),
     gas: uint(64),
-    to: hex(20, 20),
+    to: fc.option(hex(20, 20), { nil: undefined }),
     value: uint(256),
     data: fc.oneof(hex(0, 1), hex(0, 60), hex(200, 1_200)),
     fees: fc.tuple(uint(128), uint(128)),

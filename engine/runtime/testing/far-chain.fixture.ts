@@ -71,8 +71,12 @@ export async function openFarChain({ blockTimeSeconds }: { blockTimeSeconds?: nu
   await engine.start()
   const acting = { ...installation, engine }
   const targets = { write: [{ chain: FAR, contract: 'feed' as const }] }
-  const deployment = await deployGraph(acting, feedGraph(installation.source.origin), 4, { targets, validityMs: 600_000 })
-  const press = () => pressRun(acting, deployment)
+  /** Deploys a feed, and returns the function that starts a run of it. */
+  async function deployFeed(name: string) {
+    const deployment = await deployGraph(acting, { ...feedGraph(installation.source.origin), name }, 4, { targets, validityMs: 600_000 })
+    return () => pressRun(acting, deployment)
+  }
+  const press = await deployFeed('Feed')
   /** Waits until a run has ended. Only the wait for the chain is fast-forwarded, so members keep their full time to respond. */
   async function ended(run: Hex) {
     const hasEnded = async () => {
@@ -84,7 +88,7 @@ export async function openFarChain({ blockTimeSeconds }: { blockTimeSeconds?: nu
     return engine.getRun(run)
   }
   return {
-    ...{ engine, store, node, answers, relayer, press, ended, clock, miner },
+    ...{ engine, store, node, answers, relayer, press, deployFeed, ended, clock, miner },
     /** Waits until `run`, or else a new run, has ended. @throws when it has not settled. */
     async settle(run?: Hex) {
       const detail = await ended(run ?? (await press()))
