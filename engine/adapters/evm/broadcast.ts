@@ -16,6 +16,14 @@ export type SenderSettings = Pick<ChainSettings, 'id' | 'name' | 'rpcUrls' | 'lo
 const NO_REASON = /^(invalid transaction|transaction is temporarily banned)$/i
 /** A node’s words are stored and sent in alerts, so they are cut off here. */
 const MAX_SAID_LENGTH = 300
+/** A proxy or a forwarding node may name the node behind it, with its API key. */
+const URL_OR_IP = /\b(?:https?|wss?):\/\/[^\s"']+|\b\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?/gi
+
+/** Classifies a node’s error, and makes its words safe to show to any viewer. */
+export function toNodeRejection(message: string, rpcUrls: readonly string[]): NodeRejection {
+  const redacted = hideNodeHosts(redactApiKeys(message, rpcUrls).replace(URL_OR_IP, '[hidden]'), rpcUrls)
+  return { ...classifyRejection(message), said: redacted.slice(0, MAX_SAID_LENGTH) }
+}
 
 /**
  * Creates `Chain.broadcast`. It offers a transaction to each of `nodes` in turn until one accepts it, and keeps every node’s answer, because
@@ -33,12 +41,10 @@ export function createBroadcast(settings: SenderSettings, nodes: readonly Public
 
   /** Reads a node’s error. Returns null if the node has the transaction after all. */
   async function readRejection(node: PublicClient, raw: Hex, message: string): Promise<NodeRejection | null> {
-    const rejection = classifyRejection(message)
+    const rejection = toNodeRejection(message, settings.rpcUrls)
     // A node that is still indexing rejects this lookup. That error is ignored, so that it cannot hide why the transaction was rejected.
     if (await node.request({ method: 'eth_getTransactionByHash', params: [hashTransaction(raw)] }).catch(() => null)) return null
-    const found = NO_REASON.test(message) ? await findReason(node, raw).catch(() => rejection.class) : rejection.class
-    const redacted = hideNodeHosts(redactApiKeys(message, settings.rpcUrls), settings.rpcUrls)
-    return { ...rejection, class: found, said: redacted.slice(0, MAX_SAID_LENGTH) }
+    return NO_REASON.test(message) ? { ...rejection, class: await findReason(node, raw).catch(() => rejection.class) } : rejection
   }
 
   return async (raw) => {

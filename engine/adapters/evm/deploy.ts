@@ -20,9 +20,8 @@ import { feedFactoryDeployed, oracleAnchorDeployed } from '../../contracts/deplo
 import type { ChainSettings, SignedTransaction } from '../../interfaces/chain'
 import { broadcastToFit } from '../../protocol/settle/rejections/broadcast-to-fit'
 import { TransactionRejected } from '../../protocol/settle/rejections/rejected'
-import { classifyRejection } from '../../protocol/settle/rejections/table'
 import { packSigners } from '../../protocol/settle/signers'
-import { redactApiKeys } from '../json-rpc/node-urls'
+import { toNodeRejection } from './broadcast'
 import { payerOf } from './payer'
 import { readRpcError, toChainFault } from './rpc/rpc'
 import { createSender } from './transactions'
@@ -216,7 +215,7 @@ export async function sendCreation(
   const nonce = await sender.nonce(payer.address, 'latest')
   const refuse = async (error: unknown): Promise<never> => {
     const said = readRpcError(error)?.message
-    const rejection = said === undefined ? undefined : { ...classifyRejection(said), said: redactApiKeys(said, [rpcUrl]) }
+    const rejection = said === undefined ? undefined : toNodeRejection(said, [rpcUrl])
     const fault = rejection ? new TransactionRejected({ chain: chain.name, account: payer.address }, [rejection], error) : error
     if (!(fault instanceof TransactionRejected)) throw fault
     throw creationRejected(`${payer.address}, who has ${await client.getBalance({ address: payer.address })} wei,`, name, fault)

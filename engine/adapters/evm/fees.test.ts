@@ -66,6 +66,13 @@ test('an offer above a node’s cap gives up headroom, and most of it if the cap
   expect(feesBelow(settings, market, offered, 109n)).toBeNull()
 })
 
+test('a lowered offer keeps a named minimum tip, but not a tip that fee bumps have inflated', () => {
+  const bumped = { maxFeePerGasWei: 400n, maxPriorityFeePerGasWei: 90n }
+  expect(feesBelow(settings, market, bumped, 170n)).toEqual({ maxFeePerGasWei: 170n, maxPriorityFeePerGasWei: 30n })
+  expect(feesBelow(settings, market, bumped, 170n, { minTipWei: 60n })).toEqual({ maxFeePerGasWei: 170n, maxPriorityFeePerGasWei: 60n })
+  expect(feesBelow(settings, market, bumped, 170n, { minTipWei: 71n })).toBeNull()
+})
+
 test.each(['eip1559', 'legacy'] as const)('a lowered %s offer fits the limit and can be mined, and exists if any does', (kind) => {
   const chain = { ...settings, fees: { ...settings.fees, kind } }
   const prices = fc.record({ baseFeeWei: fc.bigInt({ min: 0n, max: 500n }), tipWei: fc.bigInt({ min: 1n, max: 200n }) })

@@ -4,6 +4,9 @@ import type { NamedLimits } from '../../protocol/settle/rejections/classes'
 
 type FeeSettings = Pick<ChainSettings, 'name' | 'fees'>
 
+/** A lowered offer keeps at most this multiple of the market’s tip. */
+const MAX_TIP_FACTOR = 3n
+
 /** The fees that a transaction offers per unit of gas. On a legacy chain both fields hold the gas price. */
 export type FeeOffer = Pick<SignedTransaction, 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei'>
 
@@ -65,13 +68,21 @@ export function feesAbove(settings: FeeSettings, market: FeeMarket, rejected: Fe
  * Returns the fees for a transaction that may offer at most `limitWei` per unit of gas, by giving up headroom. A limit that does not explain
  * the rejection is rounded or unknown, and then only the headroom for one block is kept. Null if no lower offer could be mined now.
  */
-export function feesBelow(settings: FeeSettings, market: FeeMarket, rejected: FeeOffer, limitWei: bigint): FeeOffer | null {
+export function feesBelow(
+  settings: FeeSettings,
+  market: FeeMarket,
+  rejected: FeeOffer,
+  limitWei: bigint,
+  named: NamedLimits = {},
+): FeeOffer | null {
   const isLegacy = settings.fees.kind === 'legacy'
-  const maxWei = limitWei < rejected.maxFeePerGasWei ? limitWei : raise(market.baseFeeWei) + market.tipWei
-  // The tip is kept if it fits, because it may be a minimum that a node has named.
-  const tipWei = !isLegacy && rejected.maxPriorityFeePerGasWei <= maxWei ? rejected.maxPriorityFeePerGasWei : market.tipWei
-  const maxFeePerGasWei = atMost(maxWei, offerFees(settings, { ...market, tipWei }).maxFeePerGasWei)
-  if (maxFeePerGasWei >= rejected.maxFeePerGasWei || maxFeePerGasWei < market.baseFeeWei + atMost(tipWei, market.tipWei)) return null
+  const baseFeeWei = atLeast(named.minFeeWei ?? 0n, market.baseFeeWei)
+  const minTipWei = atLeast(named.minTipWei ?? 0n, isLegacy ? market.tipWei : atMost(rejected.maxPriorityFeePerGasWei, market.tipWei))
+  const maxWei = limitWei < rejected.maxFeePerGasWei ? limitWei : raise(baseFeeWei) + minTipWei
+  // A raised tip is kept only up to a limit. Under a cap the max fee cannot grow, so nothing else would stop repeated fee bumps.
+  const tipWei = isLegacy ? minTipWei : atLeast(minTipWei, atMost(MAX_TIP_FACTOR * market.tipWei, rejected.maxPriorityFeePerGasWei))
+  const maxFeePerGasWei = atMost(maxWei, offerFees(settings, { baseFeeWei, tipWei }).maxFeePerGasWei)
+  if (maxFeePerGasWei >= rejected.maxFeePerGasWei || maxFeePerGasWei < baseFeeWei + minTipWei) return null
   return { maxFeePerGasWei, maxPriorityFeePerGasWei: isLegacy ? maxFeePerGasWei : atMost(maxFeePerGasWei, tipWei) }
 }
 

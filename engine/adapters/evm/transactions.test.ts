@@ -1,6 +1,7 @@
 import { createPublicClient, custom, numberToHex, RpcRequestError, zeroAddress, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
 import type { ChainSettings } from '../../interfaces/chain'
+import { toNodeRejection } from './broadcast'
 import { payerOf } from './payer'
 import { createSender } from './transactions'
 
@@ -38,4 +39,11 @@ test.each([
   const fees = { type: 'eip1559', maxFeePerGas: 100n, maxPriorityFeePerGas: 0n } as const
   const raw = await payer.sign({ ...fees, chainId: 420_420_419, to: zeroAddress, data: '0x', value: 0n, nonce: 5, gas: 30_000n })
   await expect(sender.broadcast(raw)).rejects.toMatchObject({ code })
+})
+
+test('a node’s words name no key and no host, not even of a node behind it', () => {
+  const message = 'Post "https://seq.internal/upstream-key": dial tcp 10.0.0.5:8547: rpc.example.com rejects our-long-api-key'
+  expect(toNodeRejection(message, ['https://rpc.example.com/our-long-api-key']).said).toBe(
+    'Post "[hidden]": dial tcp [hidden]: [hidden] rejects …',
+  )
 })

@@ -115,15 +115,17 @@ export function createSender(settings: SenderSettings, rpc: PublicClient, accoun
     const withFees = (fees: FeeOffer | null) => fees && signWith(call, tx.gas, fees)
     // The cached prices may be the very ones that the node has just rejected.
     const market = () => orChainFault(readMarket(settings, rpc))
-    switch (REACTIONS[rejection.class]) {
+    switch (REACTIONS[rejection.class].refit) {
       case 'raise_fee':
         return withFees(feesAbove(settings, await market(), tx, rejection))
       case 'lower_fee':
-        return withFees(feesBelow(settings, await market(), tx, (rejection.maxTotalFeeWei ?? tx.gas * tx.maxFeePerGasWei) / tx.gas))
+        return withFees(
+          feesBelow(settings, await market(), tx, (rejection.maxTotalFeeWei ?? tx.gas * tx.maxFeePerGasWei) / tx.gas, rejection),
+        )
       case 'fit_balance': {
         const balance = await orChainFault(rpc.request({ method: 'eth_getBalance', params: [account.address, 'latest'] }))
         const affordableWei = (hexToBigInt(balance) - value) / tx.gas
-        return affordableWei < tx.maxFeePerGasWei ? withFees(feesBelow(settings, await market(), tx, affordableWei)) : null
+        return affordableWei < tx.maxFeePerGasWei ? withFees(feesBelow(settings, await market(), tx, affordableWei, rejection)) : null
       }
       case 'estimate_gas': {
         const gas = gasLimitFor(await estimateGas(call), settings.gas.estimateMultiplier)

@@ -6,6 +6,7 @@ import { Fault } from '../../../bricks/kit'
 import type { NonceRecord } from '../../adapters/prisma/store'
 import type { BlockRef, Chain, ChainCall, SettlementRecord, SignedTransaction, TxRecord } from '../../interfaces'
 import { gasLimitFor } from '../../protocol/settle/gas'
+import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { getGasPrice } from './gas-price'
@@ -17,15 +18,17 @@ import { maxCostWei, replacementValue } from './withdraw'
 const AMPLE_FEE_FACTOR = 3n
 
 /**
- * Whether a higher fee may get a stuck transaction mined. A signed offer cannot be withdrawn. Without this check, fees would keep rising
+ * Whether replacing a stuck transaction may get it mined. A signed offer cannot be withdrawn. Without this check, fees would keep rising
  * while the relayer has no funds or a node fails to propagate, and the highest would be paid afterwards.
  * @throws {Fault} `fee_above_cap`, or the fault of a failed RPC request.
  */
-export async function isWorthRaising(deps: RuntimeDeps, chain: Chain, stuck: TxRecord): Promise<boolean> {
+export async function isWorthRaising(deps: RuntimeDeps, chain: Chain, { rejection }: NonceRecord, stuck: TxRecord): Promise<boolean> {
   const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain, deps.clock)
   if (stuck.gas * stuck.maxFeePerGasWei >= balanceWei) return false
-  // A withdrawal that exceeds the remaining balance is also replaced, by a smaller one.
-  return stuck.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || maxCostWei(stuck) > balanceWei
+  // A withdrawal that exceeds the remaining balance is replaced by a smaller one.
+  if (maxCostWei(stuck) > balanceWei) return true
+  if (rejection && !REACTIONS[rejection.class].bumpsFee) return false
+  return stuck.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei
 }
 
 /** Signs and stores a transaction that repeats `stuck` with higher fees (replace-by-fee). */
@@ -33,7 +36,7 @@ export async function signWithHigherFee(deps: RuntimeDeps, chain: Chain, record:
   const call = isEmptyTransfer(stuck) ? emptyTransfer(record) : { to: record.to, data: record.data }
   const needed = await estimateGasLimit(chain, call, stuck)
   const gas = needed > stuck.gas ? needed : stuck.gas
-  return store(
+  return storeReplacement(
     deps,
     chain,
     record,
@@ -49,16 +52,18 @@ export async function signWithHigherFee(deps: RuntimeDeps, chain: Chain, record:
 export async function signCancellation(deps: RuntimeDeps, chain: Chain, record: NonceRecord, signed: readonly TxRecord[], head: BlockRef) {
   const newest = signed.at(-1)
   if (!newest) throw new Error(`Nonce ${record.nonce} has no transaction to cancel.`)
-  if (isEmptyTransfer(newest)) return newest
-  const highest = (fee: 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei') => signed.reduce((max, tx) => (tx[fee] > max ? tx[fee] : max), 0n)
+  const calls = signed.filter((tx) => !isEmptyTransfer(tx))
+  const highest = (fee: 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei') => calls.reduce((max, tx) => (tx[fee] > max ? tx[fee] : max), 0n)
   const toOutbid = { ...newest, maxFeePerGasWei: highest('maxFeePerGasWei'), maxPriorityFeePerGasWei: highest('maxPriorityFeePerGasWei') }
+  const earlier = isEmptyTransfer(newest) ? newest : null
+  if (earlier && earlier.maxFeePerGasWei > toOutbid.maxFeePerGasWei) return earlier
   const call = { ...emptyTransfer(record), gas: await estimateGasLimit(chain, emptyTransfer(record), newest) }
   const transfer = await chain.sign(call, record.nonce, toOutbid).catch((error: unknown) => {
     // The max gas price forbids outbidding, but a node that does not hold the call takes the transfer at the market price.
-    if (Fault.from(error).code === 'fee_above_cap') return chain.sign(call, record.nonce)
+    if (Fault.from(error).code === 'fee_above_cap') return earlier ?? chain.sign(call, record.nonce)
     throw error
   })
-  return store(deps, chain, record, transfer, head)
+  return storeReplacement(deps, chain, record, transfer, head)
 }
 
 const emptyTransfer = ({ address }: NonceRecord): ChainCall => ({ to: address, data: '0x' })
@@ -69,8 +74,14 @@ async function estimateGasLimit(chain: Chain, call: ChainCall, before: TxRecord)
   return simulated.ok ? gasLimitFor(simulated.gas, chain.settings.gas.estimateMultiplier) : before.gas
 }
 
-async function store(deps: RuntimeDeps, chain: Chain, record: NonceRecord, signed: SignedTransaction, head: BlockRef): Promise<TxRecord> {
-  // Only the newest transaction of a nonce is rebroadcast, so never store one that a node would reject as unaffordable.
+async function storeReplacement(
+  deps: RuntimeDeps,
+  chain: Chain,
+  record: NonceRecord,
+  signed: SignedTransaction,
+  head: BlockRef,
+): Promise<TxRecord> {
+  // A replacement is rebroadcast instead of the transaction before it, which may be affordable although this one is not.
   const balanceWei = await chain.balanceWei(chain.relayer)
   if (maxCostWei(signed) > balanceWei) throw relayerEmpty(chain, balanceWei, maxCostWei(signed))
   const tx = { ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number }

@@ -4,34 +4,41 @@ import type { NonceRecord, StoredRejection } from '../../adapters/prisma/store'
 import type { Chain, TxRecord } from '../../interfaces'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { broadcastToFit } from '../../protocol/settle/rejections/broadcast-to-fit'
+import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import { TransactionRejected } from '../../protocol/settle/rejections/rejected'
 import type { RuntimeDeps } from '../deps'
 
-/** The result of `send`: the version of the transaction that a node accepted, or why none did. */
-export type SendResult = { accepted: TxRecord; rejection: null } | { accepted: null; rejection: StoredRejection }
+/** The version of a transaction that a node accepted, or why none did. `isSilent` is set if no node responded. */
+type SendResult = { accepted: TxRecord; rejection: null } | { accepted: null; rejection: StoredRejection; isSilent?: boolean }
 
 /**
- * Broadcasts a stored transaction, and stores on its nonce whether a node accepted it. A failure is a result and not an error, because the
- * transaction monitor retries every stored transaction. `before` is the nonce’s stored rejection.
+ * Broadcasts a stored transaction for the first time, and stores a rejection on its nonce. A failure is not an error, because the
+ * transaction monitor retries every stored transaction.
  */
-export async function send(deps: RuntimeDeps, chain: Chain, tx: TxRecord, before: StoredRejection | null = null): Promise<SendResult> {
+export async function send(deps: RuntimeDeps, chain: Chain, tx: TxRecord): Promise<void> {
+  const result = await offerToNodes(deps, chain, tx, null)
+  if (!result.rejection) return
+  // Outages are reported elsewhere. If only broadcasts get no response, the monitor’s retry stores that.
+  if (result.isSilent) deps.log(`Sending ${tx.hash}: ${result.rejection.message}`, { chain: tx.chain })
+  else await saveRejection(deps, tx, result.rejection)
+}
+
+/** Broadcasts a stored transaction again, and stores on its nonce whether a node accepted it. `before` is the nonce’s stored rejection. */
+export async function sendAgain(deps: RuntimeDeps, chain: Chain, tx: TxRecord, before: StoredRejection | null): Promise<SendResult> {
   const result = await offerToNodes(deps, chain, tx, before)
   const { rejection } = result
-  if (rejection?.message !== before?.message) {
-    await deps.store.setRejection(tx, rejection)
-    // The nonce of a transaction that has just been mined is used too, which is no problem.
-    if (rejection && rejection.class !== 'nonce_used') deps.log(`Nonce ${tx.nonce}: ${rejection.message}`, { chain: tx.chain })
-  }
+  if (rejection?.message !== before?.message) await saveRejection(deps, tx, rejection)
   return rejection && before ? { accepted: null, rejection: { ...rejection, sinceMs: before.sinceMs } } : result
 }
 
+async function saveRejection({ store, log }: RuntimeDeps, tx: TxRecord, rejection: StoredRejection | null) {
+  await store.setRejection(tx, rejection)
+  // The nonce of a transaction that has just been mined is used too, which is no problem.
+  if (rejection && rejection.class !== 'nonce_used') log(`Nonce ${tx.nonce}: ${rejection.message}`, { chain: tx.chain })
+}
+
 /** Broadcasts a stored transaction. If the nodes reject it for a limit that it can meet, a version that fits is stored and broadcast. */
-export async function offerToNodes(
-  deps: RuntimeDeps,
-  chain: Chain,
-  tx: TxRecord,
-  before: StoredRejection | null = null,
-): Promise<SendResult> {
+export async function offerToNodes(deps: RuntimeDeps, chain: Chain, tx: TxRecord, before: StoredRejection | null): Promise<SendResult> {
   recordBroadcast(deps, tx.hash)
   let isConfirmed = true
   const sender: Parameters<typeof broadcastToFit<TxRecord>>[0] = {
@@ -46,12 +53,15 @@ export async function offerToNodes(
       recordBroadcast(deps, fitted.hash)
     })
     // A node may only remember having rejected the transaction. One that was busy may have taken it after all.
-    return !isConfirmed && before && before.class !== 'busy' ? { accepted: null, rejection: before } : { accepted, rejection: null }
+    return !isConfirmed && before && REACTIONS[before.class].about !== 'node'
+      ? { accepted: null, rejection: before }
+      : { accepted, rejection: null }
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     const message = hideNodeHosts(error.message, chain.settings.rpcUrls)
-    const found = error instanceof TransactionRejected ? error.rejection.class : 'busy'
-    return { accepted: null, rejection: { class: found, message, remedy: error.remedy, sinceMs: deps.clock.nowMs() } }
+    const isSilent = !(error instanceof TransactionRejected)
+    const found = isSilent ? 'busy' : error.rejection.class
+    return { accepted: null, isSilent, rejection: { class: found, message, remedy: error.remedy, sinceMs: deps.clock.nowMs() } }
   }
 }
 

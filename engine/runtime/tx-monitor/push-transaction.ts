@@ -61,7 +61,11 @@ export async function pushTransaction(deps: RuntimeDeps, text: string): Promise<
     const signed = await deps.store.transactions(id, address, [nonce])
     const current = record && currentTransaction(record, signed)
     if (!record || !current || signed.at(-1)?.hash !== hash) return
-    if (act === 'cancel') await deps.store.expireSettlement(id, address, nonce, deps.clock.nowMs())
+    if (act === 'cancel') {
+      // Both are stored first, so that the monitor carries the cancellation out if the transfer cannot be signed now.
+      await deps.store.expireSettlement(id, address, nonce, deps.clock.nowMs())
+      await deps.store.cancelNonce(record, deps.clock.nowMs(), null)
+    }
     const settlement = record.purpose === 'settlement' ? await deps.store.settlementByNonce(id, address, nonce) : null
     const pending = { record, signed, settlement }
     try {

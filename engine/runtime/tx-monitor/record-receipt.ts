@@ -18,11 +18,13 @@ export async function recordReceipt(
   { record, signed, settlement }: PendingNonce,
   receipt: CheckedReceipt,
 ) {
-  const delivery = settlement && (await readDelivery(deps, chain, settlement, receipt))
-  if (settlement && (await recordSettlementReceipt(deps, chain, settlement, receipt, delivery))) return
   const { hash: txHash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
   // The receipt shows what became of the call, because either it or the transfer that was to cancel it may have been mined.
   const wasCancelled = signed.some((tx) => tx.hash === txHash && isEmptyTransfer(tx)) && !signed.every(isEmptyTransfer)
+  const found = settlement && (await readDelivery(deps, chain, settlement, receipt))
+  // After a cancellation, a failure that the anchor stores is that of an earlier attempt.
+  const delivery = wasCancelled && !found?.delivered ? null : found
+  if (settlement && (await recordSettlementReceipt(deps, chain, settlement, receipt, delivery))) return
   // The fee of a successful settlement is stored with the settlement. All other fees, including that of a transfer that replaced a
   // settlement, are stored with the nonce.
   const isFeeOnSettlement =

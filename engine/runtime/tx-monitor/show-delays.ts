@@ -2,9 +2,9 @@ import type { Hex } from 'viem'
 import type { Fault } from '../../../bricks/kit'
 import type { StoredRejection } from '../../adapters/prisma/store'
 import type { Chain, SettlementRecord } from '../../interfaces'
-import { mayFollowFromGap } from '../../protocol/settle/rejections/rejected'
+import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import type { RuntimeDeps } from '../deps'
-import { describeWaitBehind, MIN_REJECTED_MS } from '../relayer/describe-rejection'
+import { describeWaitBehind, SHOW_REJECTION_AFTER_MS } from '../relayer/describe-rejection'
 import { advanceRun } from '../runs/advance'
 import { clearDelayReason, setDelayReason } from './chain-incidents'
 
@@ -27,8 +27,8 @@ export async function showDelays(deps: RuntimeDeps, chain: Chain, pending: reado
   const blocked = new Set<Hex>()
   let first: (StoredRejection & { nonce: number }) | undefined
   for (const { nonce, settlement, rejection, fault } of pending) {
-    const own = rejection && deps.clock.nowMs() - rejection.sinceMs >= MIN_REJECTED_MS ? rejection : null
-    const reason = first && (!own || mayFollowFromGap(own.class)) ? describeWaitBehind(first) : own
+    const own = rejection && deps.clock.nowMs() - rejection.sinceMs >= SHOW_REJECTION_AFTER_MS ? rejection : null
+    const reason = first && (!own || REACTIONS[own.class].mayFollowFromGap) ? describeWaitBehind(first) : own
     if (own) first ??= { ...own, nonce }
     if (!settlement || blocked.has(settlement.run)) continue
     if (reason) blocked.add(settlement.run)

@@ -57,7 +57,8 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
       const found = await poll(deps, chain, formerRelayers, previous, mode)
       previous = found
       isBusy = found.open + found.settling > 0
-      const stallFault = detectStall(found.head, isBusy) ?? found.overdue
+      // A chain that mines on demand makes no block while it rejects the next transaction.
+      const stallFault = detectStall(found.head, isBusy && !found.isRejected) ?? found.overdue
       await (stallFault ? incidents.reportOutage(stallFault) : incidents.end())
       await pause.take(pollSchedule.pauseMs(found, polls++))
       const remainingMs = pollSchedule.leastMs(found) - (deps.clock.monotonicMs() - fromMs)
@@ -137,10 +138,10 @@ async function poll(
   formerRelayers: readonly Chain[],
   previous: PollState,
   { isQuiet, isKicked }: { isQuiet: boolean; isKicked: boolean },
-): Promise<ChainPoll & PollState & FinalityStatus> {
+): Promise<ChainPoll & PollState & FinalityStatus & { isRejected: boolean }> {
   const { id, local, finality } = chain.settings
   let open = isQuiet ? null : await readOpen(deps, chain, formerRelayers)
-  const idleResult = { ...previous, open: 0, settling: 0, finalInMs: null, overdue: null, isFollowed: false }
+  const idleResult = { ...previous, open: 0, settling: 0, finalInMs: null, overdue: null, isFollowed: false, isRejected: false }
   const nowMs = deps.clock.monotonicMs()
   const mayRecheck = nowMs >= previous.recheckAtMs
   const isBlocked = previous.hasGap || (isKicked && open?.nonces.length === 0)
@@ -169,6 +170,7 @@ async function poll(
     found.hasGap ||= hasGap
   }
   if (waiting < open.nonces.length) found.recheckAtMs = nextRecheckMs
+  found.isRejected = open.nonces.some(({ rejection }) => rejection)
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
   const followTo =
     isWaiting && finality.tag === 'latest' && !hasInstantFinality(chain.settings) ? head.number + REORG_WINDOW_BLOCKS : previous.followTo

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { Rejection } from './classes'
+import type { NamedLimits, Rejection } from './classes'
 import { TransactionRejected } from './rejected'
 
 /** A node names one limit at a time, and a transaction can miss several: a minimum tip, a gas cap and a fee cap. */
@@ -20,12 +20,13 @@ export async function broadcastToFit<Tx extends { raw: Hex }>(
   first: Tx,
   beforeBroadcast: (tx: Tx) => Promise<void>,
 ): Promise<Tx> {
+  const named: NamedLimits = {}
   for (let tx = first, refits = 0; ; refits++) {
     try {
       await sender.broadcast(tx.raw)
       return tx
     } catch (error) {
-      const fitted = error instanceof TransactionRejected && refits < MAX_REFITS ? await fitAnyNode(sender, tx, error) : null
+      const fitted = error instanceof TransactionRejected && refits < MAX_REFITS ? await fitAnyNode(sender, tx, error, named) : null
       if (!fitted) throw error
       await beforeBroadcast(fitted)
       tx = fitted
@@ -33,11 +34,14 @@ export async function broadcastToFit<Tx extends { raw: Hex }>(
   }
 }
 
-async function fitAnyNode<Tx>(sender: Sender<Tx>, tx: Tx, { rejections }: TransactionRejected): Promise<Tx | null> {
+/** `named` collects the limits that have been met so far, so that meeting the next one does not undo that. */
+async function fitAnyNode<Tx>(sender: Sender<Tx>, tx: Tx, { rejections }: TransactionRejected, named: NamedLimits): Promise<Tx | null> {
   for (const rejection of rejections) {
     // If the fees cannot be read or the signer is unavailable, the rejection is still the cause to report, and the next attempt fits it.
-    const fitted = await sender.signToFit(tx, rejection).catch(() => null)
-    if (fitted) return fitted
+    const fitted = await sender.signToFit(tx, { ...named, ...rejection }).catch(() => null)
+    if (!fitted) continue
+    Object.assign(named, rejection)
+    return fitted
   }
   return null
 }

@@ -1,5 +1,5 @@
 import { Fault } from '../../../../bricks/kit/fault'
-import type { Rejection, RejectionClass } from './classes'
+import { REACTIONS, type Rejection, type RejectionClass } from './classes'
 
 /** One node’s rejection, with its words. They hold neither an API key nor a node’s host. */
 export interface NodeRejection extends Rejection {
@@ -35,13 +35,10 @@ export class TransactionRejected extends Fault {
     cause?: unknown,
   ) {
     // A node that is busy or behind says nothing about the transaction itself.
-    const rejection = rejections.find((one) => !mayFollowFromGap(one.class)) ?? rejections[0]
+    const rejection = rejections.find((one) => !REACTIONS[one.class].mayFollowFromGap) ?? rejections[0]
     const [code, remedy] = FAULTS[rejection.class === 'known' ? 'unknown' : rejection.class]
     const message = `${chain} rejected a transaction of ${account}: “${rejection.said}”.`
     super(code, message, { remedy: remedy(account), retry: rejection.class !== 'nonce_used', cause })
     this.rejection = rejection
   }
 }
-
-/** Whether a node may reject a transaction in this way only because an earlier nonce is missing. */
-export const mayFollowFromGap = (found: RejectionClass): boolean => found === 'nonce_gap' || found === 'busy'
