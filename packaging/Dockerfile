@@ -14,7 +14,8 @@ FROM node:24-slim
 # Temporal’s SDK verifies TLS against the system’s certificates, which the slim image lacks.
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*
 COPY --from=build /phat-bricks-*.tgz /tmp/
-RUN npm install --global /tmp/phat-bricks-*.tgz && rm /tmp/phat-bricks-*.tgz \
+# npm’s caches are deleted in the step that writes them, because a later step cannot shrink this layer.
+RUN npm install --global /tmp/phat-bricks-*.tgz && rm -rf /root/.npm /tmp/* \
  && install -d -o node -g node /data
 # An engine with TEMPORAL_ADDRESS looks for the SDK here.
 COPY --from=temporal /temporal /usr/local/lib/node_modules/phat-bricks/packaging/temporal
