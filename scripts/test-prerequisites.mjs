@@ -28,7 +28,7 @@ await Promise.all([
   ),
   // Tests would otherwise install Chainlink's consumers on first use, within a timeout.
   run(process.execPath, ['e2e/consumers/build.mjs']),
-  run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server']),
+  run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server', 'docker-compose', 'promtool']),
 ])
 
 // The upgrade tests would otherwise build the previous release on first use, within a timeout.

@@ -2,21 +2,27 @@
 //
 //   node scripts/test-tools.mjs temporalio-cli kubernetes-helm
 //
-// installs the named conda-forge packages into .cache/tools, except those whose programs are already there or on PATH.
+// installs the named packages into .cache/tools, except those whose programs are already there or on PATH.
 import { spawnSync } from 'node:child_process'
-import { accessSync, constants, existsSync } from 'node:fs'
+import { accessSync, constants, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
 
 const PREFIX = path.resolve(import.meta.dirname, '../.cache/tools')
 
 /**
- * The conda-forge packages that tests use: the oldest version that works, and the programs in each.
- * @type {Record<string, { minVersion: string, programs: string[] }>}
+ * The packages that tests use: the oldest version that works, and the programs in each. A package comes from conda-forge, in exactly that
+ * version if it is pinned. One with an `apt` pattern comes from Debian or Ubuntu instead, whose release fixes its version.
+ * @typedef {{ minVersion: string, programs: string[], isPinned?: boolean, apt?: string }} Package
+ * @type {Record<string, Package>}
  */
 const PACKAGES = {
   'temporalio-cli': { minVersion: '1.7', programs: ['temporal'] },
   kubo: { minVersion: '0.38', programs: ['ipfs'] },
   'minio-server': { minVersion: '2024', programs: ['minio'] },
+  'docker-compose': { minVersion: '5.5.1', isPinned: true, programs: ['docker-compose'] },
+  // conda-forge's Prometheus lacks promtool. Debian 12 has it in `prometheus`, and the pattern also matches a package of its own.
+  promtool: { minVersion: '2.42', apt: '^(prometheus|promtool)$', programs: ['promtool'] },
   'kubernetes-helm': { minVersion: '4', programs: ['helm'] },
   'kubernetes-client': { minVersion: '1.34', programs: ['kubectl'] },
   'kubernetes-server': { minVersion: '1.34', programs: ['kube-apiserver', 'kube-controller-manager'] },
@@ -53,6 +59,42 @@ export function findTool(program) {
   throw new Error(`This test needs the program “${program}”, which is not installed. ${remedy}`)
 }
 
+/** @param {[string, Package][]} packages */
+function installFromConda(packages) {
+  const micromamba = locate('micromamba')
+  if (packages.length === 0 || !micromamba) return
+  const command = existsSync(path.join(PREFIX, 'conda-meta')) ? 'install' : 'create'
+  const specs = packages.map(([name, { minVersion, isPinned }]) => `${name}${isPinned ? '==' : '>='}${minVersion}`)
+  const args = [command, '--yes', '--quiet', '--prefix', PREFIX, '--override-channels', '--channel', 'conda-forge', ...specs]
+  spawnSync(micromamba, args, { stdio: 'inherit' })
+}
+
+/**
+ * Copies programs out of Debian packages without installing these, so that no service starts. apt gets package lists of its own, so this
+ * needs no root.
+ * @param {string} pattern @param {string[]} programs
+ */
+function unpackFromApt(pattern, programs) {
+  if (!locate('apt-get')) return
+  const cwd = mkdtempSync(path.join(os.tmpdir(), 'phat-apt-'))
+  const run = (/** @type {string} */ file, /** @type {string[]} */ ...args) => spawnSync(file, args, { cwd, stdio: 'inherit' })
+  const options = ['-qq', '-o', `Dir::State::Lists=${cwd}/lists`, '-o', `Dir::Cache=${cwd}`]
+  try {
+    mkdirSync(path.join(cwd, 'lists/partial'), { recursive: true })
+    run('apt-get', ...options, 'update')
+    run('apt-get', ...options, 'download', pattern)
+    for (const file of readdirSync(cwd).filter((name) => name.endsWith('.deb'))) run('dpkg-deb', '--extract', file, 'files')
+    // micromamba refuses to create its prefix in a folder that exists without `conda-meta`.
+    for (const folder of ['bin', 'conda-meta']) mkdirSync(path.join(PREFIX, folder), { recursive: true })
+    for (const program of programs) {
+      const file = path.join(cwd, 'files/usr/bin', program)
+      if (existsSync(file)) copyFileSync(file, path.join(PREFIX, 'bin', program))
+    }
+  } finally {
+    rmSync(cwd, { recursive: true, force: true })
+  }
+}
+
 /** Installs the packages that are missing, and returns the exit code. @param {string[]} names */
 function install(names) {
   const wanted = Object.entries(PACKAGES).filter(([name]) => names.includes(name))
@@ -60,19 +102,18 @@ function install(names) {
     console.error(`Usage: node scripts/test-tools.mjs PACKAGE…\nThe packages are ${Object.keys(PACKAGES).join(', ')}.`)
     return 2
   }
-  const missing = wanted.filter(([, { programs }]) => !programs.every(locate))
-  if (missing.length === 0) return 0
-  const micromamba = locate('micromamba')
-  if (!micromamba) {
-    const programs = missing.flatMap(([, { minVersion, programs }]) => programs.map((program) => `${program} ${minVersion} or later`))
-    console.error(`Some tests need ${programs.join(', ')}.`)
-    console.error('Put these programs on PATH, or install micromamba (https://mamba.readthedocs.io) and run this command again.')
-    return 1
+  const findMissing = () => wanted.filter(([, { programs }]) => !programs.every(locate))
+  installFromConda(findMissing().filter(([, { apt }]) => !apt))
+  for (const [, { apt, programs }] of findMissing()) if (apt) unpackFromApt(apt, programs)
+
+  const missing = findMissing()
+  for (const [, { minVersion, programs, apt }] of missing) {
+    const installer = apt ? 'apt-get, on Debian or Ubuntu' : 'micromamba (https://mamba.readthedocs.io)'
+    console.error(
+      `Some tests need ${programs.join(' and ')} ${minVersion} or later. Put it on PATH, or let this command install it with ${installer}.`,
+    )
   }
-  const command = existsSync(path.join(PREFIX, 'conda-meta')) ? 'install' : 'create'
-  const specs = missing.map(([name, { minVersion }]) => `${name}>=${minVersion}`)
-  const args = [command, '--yes', '--quiet', '--prefix', PREFIX, '--override-channels', '--channel', 'conda-forge', ...specs]
-  return spawnSync(micromamba, args, { stdio: 'inherit' }).status ?? 1
+  return missing.length === 0 ? 0 : 1
 }
 
 if (process.argv[1] === import.meta.filename) process.exitCode = install(process.argv.slice(2))

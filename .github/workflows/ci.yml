@@ -61,7 +61,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # scripts/test-tools.mjs installs Temporal's server, an IPFS node and an S3 server with micromamba.
+      # scripts/test-tools.mjs installs Temporal's server, an IPFS node, an S3 server and Docker Compose with micromamba.
       - if: matrix.suites != 'checks slow'
         uses: mamba-org/setup-micromamba@v2
         with:

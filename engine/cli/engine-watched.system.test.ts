@@ -5,6 +5,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, onTestFinished, test } from 'vitest'
 import { startCollector } from '../host/telemetry/collector.fixture'
+import { lintMetrics } from '../host/telemetry/promtool.fixture'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../runtime/testing/installation.fixture'
 
 const patient = { timeout: 60_000 }
@@ -47,6 +48,7 @@ test('the built engine tells log, metrics and collector of a run, and goes on wi
   const metrics = await (await fetch(`${origin}/metrics`)).text()
   for (const line of ['run_seconds_count{end="settled"} 1', 'phase_seconds_count{phase="observe"} 1', 'process_resident_memory_bytes'])
     expect(metrics).toContain(line)
+  expect(lintMetrics(metrics)).toEqual({ status: 0, output: '' })
 
   collector.mood.status = 401
   expect((await untilEnded(engine, await pressRun(installation, deployment))).run.status).toBe('settled')

@@ -17,6 +17,7 @@ const READ_FILES = [
 ]
 const READ_BY_SDK_TESTS = /^(docs\/typescript\.md|package\.json)$|^public\/(templates|template-parameters|custom-bricks)\//
 const READ_BY_SOLIDITY_TESTS = /^(docs\/contracts\.md$|(packaging\/contracts|e2e\/solidity|engine\/contracts\/interfaces)\/)/
+const READ_BY_OPERATIONS_TESTS = /^(docs\/(configuration|monitoring)\.md|packaging\/compose\.yaml)$/
 const PRODUCT =
   /^(app|bricks|docs|engine|prisma|public|scripts\/(build|generate))\/|^(scripts\/load-env-files\.mjs|next\.config\.ts|proxy\.ts|package(-lock)?\.json|phat\.mjs|postcss\.config\.mjs)$/
 const ONLY_TESTED = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/bench\//
@@ -46,6 +47,7 @@ export function touchedBy(changed) {
       ...(sources.some((file) => PROGRAMS.test(file)) ? STARTS_PROGRAMS : []),
       ...(sources.some((file) => READ_BY_SDK_TESTS.test(file)) ? ['engine/sdk'] : []),
       ...(sources.some((file) => READ_BY_SOLIDITY_TESTS.test(file)) ? ['e2e/solidity', 'e2e/released/packages'] : []),
+      ...(sources.some((file) => READ_BY_OPERATIONS_TESTS.test(file)) ? ['e2e/operations'] : []),
       ...(sources.some((file) => file.startsWith('prisma/')) ? USES_DATABASE : []),
     ],
     journeys: sources.some((file) => PRODUCT.test(file)) ? 'all' : 'changed',

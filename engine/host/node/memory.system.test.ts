@@ -15,6 +15,7 @@ import {
   termsOf,
   untilEnded,
 } from '../../runtime/testing/installation.fixture'
+import { lintMetrics } from '../telemetry/promtool.fixture'
 import { LOCAL_CHAIN } from './chains'
 import { initFolder, openFolder } from './folder'
 import { openNodeHub, runBy } from './installation.fixture'
@@ -64,7 +65,9 @@ test('a node serves although one of its RPC URLs is down, and shows that URL now
 test('a node serves its probes, and reports its limit and its hosts', async () => {
   const url = /metrics at (\S+)\./.exec(node.log())?.[1]
   await expect.poll(() => fetch(`${url}/readyz`).then((response) => response.text()), PATIENT).toBe('not ready: cannot read eip155:1\n')
-  expect(await (await fetch(`${url}/metrics`)).text()).toContain('phat_node_chain_up{chain="eip155:31337"} 1')
+  const metrics = await (await fetch(`${url}/metrics`)).text()
+  expect(metrics).toContain('phat_node_chain_up{chain="eip155:31337"} 1')
+  expect(lintMetrics(metrics)).toEqual({ status: 0, output: '' })
   const [operator] = await installation.engine.listOperators()
   expect(operator?.about).toMatchObject({ requestsPerDay: 100_000, allowedHosts: [installation.source.host], refusedHosts: [] })
 })

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { GET as metrics } from '@/app/(probes)/metrics/route'
 import { GET as readyz } from '@/app/(probes)/readyz/route'
 import { createEngineMetrics } from '@/engine/host/telemetry/engine-metrics'
+import { lintMetrics } from '@/engine/host/telemetry/promtool.fixture'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
 import { serveInstallation } from '../testing/installed.fixture'
@@ -54,6 +55,7 @@ test('metrics follow runs from the queue to their ends, name none, and are those
     ['phat_operator_up{operator="a",address="0xa"}', 1],
     ['phat_operator_up{operator="b",address="0xb"}', 0],
   ])
+  expect(lintMetrics(await (await metrics()).text())).toEqual({ status: 0, output: '' })
   const all = Object.keys(await scrape()).join('\n')
   const namesIn = (text: string) => new Set(text.match(/\bphat_\w+/g)?.map((name) => name.replace(/_(bucket|sum|count)$/, '')))
   const manual = readFileSync(new URL('../../../docs/monitoring.md', import.meta.url), 'utf8')
