@@ -86,17 +86,18 @@ function driveChain(installation: Installation, runner: ReturnType<typeof create
   const id = `eip155:${profile.chainId}`
   const settings = async () => (await ask<{ chains: ChainSettings[] }>(handlers.listChainSettings)).body.chains.find((one) => one.id === id)
 
-  /** Adds the chain as an admin does, and sends exactly the funds that its setup asks for. The relayer gets more once the chain is ready. */
+  /** Adds the chain as an admin does, and sends exactly the funds that its setup asks for. The accounts get more once the chain is ready. */
   async function setUp() {
     const added = await ask(handlers.addChain, { method: 'POST', body: { name: profile.name, rpcUrls: [node.url] } })
     expect(added).toMatchObject({ status: 202 })
     const accountsOf = async () => (await settings())?.setup?.accounts ?? []
     await vi.waitUntil(async () => (await accountsOf()).length === 2, longPoll)
-    for (const { address, neededWei } of await accountsOf()) await fundLocal(node.anvil.url, address, BigInt(neededWei))
+    const accounts = await accountsOf()
+    for (const { address, neededWei } of accounts) await fundLocal(node.anvil.url, address, BigInt(neededWei))
     await createTestClient({ mode: 'anvil', transport: http(node.anvil.url) }).setCode({ address: RECEIVER, bytecode: RECEIVER_CODE })
     await vi.waitFor(async () => expect(await settings()).toMatchObject({ state: 'ready', secondGenerationSetup: null }), longPoll)
-    const { relayer } = await vi.waitUntil(() => engine.chains.get(id), longPoll)
-    await fundLocal(node.anvil.url, relayer, parseEther('1000'))
+    await vi.waitUntil(() => engine.chains.has(id), longPoll)
+    for (const { address } of accounts) await fundLocal(node.anvil.url, address, parseEther('1000'))
   }
 
   function workflow(kind: 'feed' | 'call', generation: 1 | 2, { keepsAll = true } = {}) {
