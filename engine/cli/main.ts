@@ -29,6 +29,10 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   eval: { summary: 'Evaluate a path or a formula over a file', load: () => import('./commands/eval') },
   network: { summary: 'Simulate the worker network, or compute a scenario', load: () => import('./commands/network') },
   setup: { summary: 'Create keys and deploy the contracts on a chain', load: () => import('./commands/setup') },
+  'check-chain': {
+    summary: 'Test a chain with real transactions, and print a report',
+    load: () => import('./commands/check-chain'),
+  },
   admin: { summary: 'Print a one-time admin sign-in link', load: () => import('./commands/admin') },
   funds: { summary: 'List the balances of the gas accounts, or withdraw from them', load: () => import('./commands/funds') },
   secrets: { summary: 'Set, list or remove your API keys, or rotate the key that encrypts them', load: () => import('./commands/secrets') },
@@ -52,11 +56,35 @@ export const GROUPS: Record<string, string[]> = {
   'For deployment owners': ['deploy', 'deployments', 'runs', 'secrets', 'recover'],
   'For auditors and researchers': ['verify', 'offences', 'network'],
   'For node operators': ['node'],
-  'For admins of an installation': ['admin', 'backup', 'restore', 'funds', 'operators', 'setup', 'migrate', 'engine', 'web', 'pack-engine'],
+  'For admins of an installation': [
+    'admin',
+    'backup',
+    'restore',
+    'funds',
+    'operators',
+    'setup',
+    'check-chain',
+    'migrate',
+    'engine',
+    'web',
+    'pack-engine',
+  ],
 }
 
 /** The commands that work on an installation, and load the variables saved in its data folder. */
-const INSTALLATION_COMMANDS = ['start', 'setup', 'admin', 'funds', 'operators', 'engine', 'web', 'migrate', 'pack-engine', 'backup']
+const INSTALLATION_COMMANDS = [
+  'start',
+  'setup',
+  'check-chain',
+  'admin',
+  'funds',
+  'operators',
+  'engine',
+  'web',
+  'migrate',
+  'pack-engine',
+  'backup',
+]
 
 function usage(): string {
   const width = Math.max(...Object.keys(COMMANDS).map((name) => name.length))

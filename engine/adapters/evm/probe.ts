@@ -20,6 +20,19 @@ export async function probeChain(settings: ChainSettings, options: RpcOptions = 
   }
 }
 
+/** Asks each of a chain’s nodes for its client version. The result is null for a node that does not give one. */
+export const readClientVersions = (settings: ChainSettings, options: RpcOptions = {}): Promise<(string | null)[]> =>
+  Promise.all(
+    settings.rpcUrls.map((url) =>
+      createRpc({ ...settings, rpcUrls: [url] }, options)
+        .request({ method: 'web3_clientVersion' })
+        .then(
+          (version) => (typeof version === 'string' ? version : null),
+          () => null,
+        ),
+    ),
+  )
+
 /** Checks the chain id of every reachable node. Otherwise a misconfigured fallback node would only be noticed during a failover. */
 async function checkNodes(settings: ChainSettings, options: RpcOptions): Promise<void> {
   const checks = settings.rpcUrls.map(async (url) => {

@@ -3,16 +3,14 @@ import { parseArgs } from 'node:util'
 import { formatEther, getAddress, type Hex, isAddress, parseEther, zeroAddress } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { decodeSs58 } from '../../../bricks/kit/chains/ss58'
-import { checkDatabaseHealth } from '../../adapters/prisma/health-check'
-import { createStore, type Store } from '../../adapters/prisma/store'
+import type { Store } from '../../adapters/prisma/store'
 import { type GasAccount, openGasAccounts } from '../../host/start/gas-accounts'
-import { settingsFromEnv } from '../../host/start/settings'
 import { openSubstrateAccounts } from '../../host/start/substrate-accounts'
 import type { Chain } from '../../interfaces'
 import { planWithdrawal, type SignedWithdrawal, signWithdrawal, type Withdrawal } from '../../runtime/relayer/withdraw'
 import { type Command, EXIT, UsageError } from '../command'
 import { listSubstrateFunds, withdrawOnSubstrate } from '../funds-substrate'
-import { withLocalServiceUrls } from '../local-parts'
+import { matchesName, selectChainAccounts, withRunningInstallation } from '../running-installation'
 
 const help = `Usage: phat funds [--json]
        phat funds withdraw AMOUNT --chain CHAIN --to ADDRESS [--from ACCOUNT] [--yes] [--json]
@@ -46,14 +44,7 @@ export const command: Command = {
     const { chain, to, from, yes, json } = values
     const isList = positionals.length === 0 && (chain ?? to ?? from) === undefined
     const withdrawal = isList ? undefined : readWithdrawal(positionals, to)
-    const settings = settingsFromEnv(withLocalServiceUrls(process.env))
-    const outage = await checkDatabaseHealth(settings.databaseUrl)
-    if (outage?.answers === false)
-      throw new Fault('settings_invalid', outage.problem, {
-        remedy: 'Start the installation first. This command needs its chains and nonces.',
-      })
-    const store = createStore(settings.databaseUrl, { connections: 2 })
-    try {
+    return withRunningInstallation(async (settings, store) => {
       const gasAccounts = await openGasAccounts(settings, store)
       const substrate = await openSubstrateAccounts(settings, store)
       const { outputText, outputJson } = !withdrawal
@@ -63,9 +54,7 @@ export const command: Command = {
           : await withdraw(store, selectAccount(gasAccounts, chain, from), withdrawal, yes)
       console.log(json ? JSON.stringify({ ok: true, ...outputJson }) : outputText)
       return EXIT.ok
-    } finally {
-      await store.close()
-    }
+    })
   },
 }
 
@@ -85,12 +74,7 @@ function readWithdrawal([act, amount, ...more]: readonly string[], to: string | 
 }
 
 function selectAccount(gasAccounts: readonly GasAccount[], chain = '', from = 'relayer'): Chain {
-  const matchesName = (input: string, ...names: string[]) => names.some((name) => name.toLowerCase() === input.toLowerCase())
-  const chainsOf = (some: readonly GasAccount[]) => [...new Set(some.map(({ chain: { settings } }) => `${settings.id} (${settings.name})`))]
-  const accountsOnChain = gasAccounts.filter(({ chain: { settings } }) =>
-    matchesName(chain, settings.id, settings.id.replace('eip155:', ''), settings.name),
-  )
-  if (chainsOf(accountsOnChain).length !== 1) throw new UsageError(`--chain takes one of: ${chainsOf(gasAccounts).join(', ')}.`)
+  const accountsOnChain = selectChainAccounts(gasAccounts, chain, '--chain')
   const gasAccount = accountsOnChain.find((one) => matchesName(from, one.chain.relayer, ...(one.role === 'spare' ? [] : [one.role])))
   if (!gasAccount)
     throw new UsageError(`--from takes relayer, deployer, or one of: ${accountsOnChain.map((one) => one.chain.relayer).join(', ')}.`)

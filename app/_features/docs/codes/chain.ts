@@ -94,6 +94,37 @@ export const chainCodes: CodeGroup = {
       remedy:
         'The setup retries until it has paid for three attempts. If it fails again, use another RPC URL, because this node may be lagging.',
     },
+    chain_check_failed: {
+      title: 'A step of the chain check failed',
+      cause:
+        'The chain or its RPC node did not do something that the engine relies on. The report names the step, and quotes the node’s error.',
+      remedy: 'If the cause is not clear from the report, paste the report into a bug report. It has no API key and no private key.',
+    },
+    chain_check_incomplete: {
+      title: 'The chain check did not run to its end',
+      cause: 'It was interrupted, lost its connection to the database, or had to wait for another transaction of the deployer.',
+      remedy: 'Run the check again.',
+    },
+    chain_check_declined: {
+      title: 'The chain check was not confirmed',
+      cause: 'The check costs gas, so it needs your consent. It can ask only in a terminal. Nothing was sent.',
+      remedy: 'Add --yes to run the check.',
+    },
+    chain_check_unfunded: {
+      title: 'The deployer cannot pay for the chain check',
+      cause: 'The deployer’s balance is below the most that the check may cost. Nothing was sent.',
+      remedy: 'Send funds to the address in the message, and run the check again.',
+    },
+    chain_check_too_expensive: {
+      title: 'The chain check would exceed its cost limit',
+      cause: 'The next transaction could cost more than is left of the stated limit, so it was not sent.',
+      remedy: 'Run the check again with a higher --max-cost, or when gas is cheaper.',
+    },
+    chain_check_blocked: {
+      title: 'The chain cannot be checked now',
+      cause: 'The chain’s setup is not complete, or another check of the chain is running. Both send from the deployer. Nothing was sent.',
+      remedy: 'Try again once that has ended. The Chains page shows a setup’s progress.',
+    },
     chain_unsupported: {
       title: 'The contracts cannot be deployed on this chain',
       cause: 'The chain lacks the opcodes of the Cancun upgrade, or a simulation of the contracts’ creation failed. Funds would not help.',

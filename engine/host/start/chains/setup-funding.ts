@@ -43,7 +43,7 @@ function withEstimates(estimates: readonly AccountToFund[], previous: Accounts):
 }
 
 /** Rounds up to the next number with two significant digits, so that the amount is easy to read and type. */
-function roundUp(wei: bigint): bigint {
+export function roundUp(wei: bigint): bigint {
   const step = 10n ** BigInt(Math.max(String(wei).length - 2, 0))
   return (wei / step + 1n) * step
 }

@@ -2,24 +2,12 @@ import { decodeFunctionResult, encodeFunctionData, type Hex, keccak256, stringTo
 import { Fault } from '../../../../bricks/kit'
 import { oracleAnchorAbi, phatFeedAbi } from '../../../contracts/abi.gen'
 import type { Chain, ChainCall, Receipt, Signer } from '../../../interfaces'
-import { chainNumber } from '../../../protocol/attest/families'
-import { type ReportBody, reportDigest, signerSetDigest } from '../../../protocol/attest/report-digest'
-import {
-  encodeCreateFeed,
-  encodeFeedWrite,
-  encodeRegisterSet,
-  encodeSettle,
-  type FeedKey,
-  feedAddress,
-  signersHash,
-} from '../../../protocol/settle/encode'
+import { encodeFeedWrite } from '../../../protocol/settle/encode'
 import { DELIVERY_MULTIPLIERS, FEED_DELIVERY_GAS, firstGas, gasLimitFor, settleGas } from '../../../protocol/settle/gas'
 import { measureDeliveryMultiplier } from '../../../runtime/relayer/measure-feed-write'
-import { nullFor, sendSetupTransaction, smokeTestFault, waitForNextPoll } from './send-setup-transaction'
+import { sendSetupTransaction, smokeTestFault } from './send-setup-transaction'
 import type { SetupProgress } from './setup-progress'
-
-const VALIDITY_MS = 3_600_000
-const TEST_VALUE = 42n
+import { awaitTrialValue, readFeed, TRIAL_VALUE, trialDeployment } from './trial-deployment'
 
 /** The result of the test settlement on a new chain. */
 export interface SmokeTestResult {
@@ -40,44 +28,32 @@ export async function smokeTestChain(
   registrars: readonly Signer[],
   { meterFor, noteError }: SetupProgress,
 ): Promise<SmokeTestResult> {
-  const { id, anchor, feedFactory: factory, name } = chain.settings
-  const deployment = keccak256(stringToHex(`phat.trial/1 ${anchor.toLowerCase()}`))
-  const key: FeedKey = { deployment, nodeKey: keccak256(stringToHex('trial')), decimals: 0, description: 'Trial' }
-  const receiver = feedAddress({ factory, anchor, ...key })
-  const signers = registrars.map(({ address }) => address)
-  const signAll = (digest: Hex) => registrars.map((registrar) => ({ signer: registrar.address, signature: registrar.sign(digest) }))
-  const domain = { chainId: chainNumber(id), anchor }
+  const { anchor, name } = chain.settings
+  const trial = trialDeployment(chain.settings, registrars, { generation: 1, name: `phat.trial/1 ${anchor.toLowerCase()}` })
+  const receiver = trial.feed
 
   const hasFeed = async () =>
     (await chain.call({ to: receiver, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'decimals' }) })) !== null
-  if (!(await hasFeed())) await sendSetupTransaction(chain, { to: factory, data: encodeCreateFeed(key) }, meterFor('feed'))
+  if (!(await hasFeed())) await sendSetupTransaction(chain, trial.createFeed, meterFor('feed'))
 
   const version = await chain.call({
     to: anchor,
-    data: encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'currentVersion', args: [deployment] }),
+    data: encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'currentVersion', args: [trial.id] }),
   })
-  if (version === null || BigInt(version) === 0n) {
-    const set = { deployment, version: 1n, signersHash: signersHash(signers), validityMs: BigInt(VALIDITY_MS) }
-    const authority = { addresses: signers, signatures: signAll(signerSetDigest(set, domain)) }
-    const data = encodeRegisterSet({ deployment, version: 1n, signers, validityMs: BigInt(VALIDITY_MS), authority })
-    await sendSetupTransaction(chain, { to: anchor, data }, meterFor('signer_set'))
-  }
+  if (version === null || BigInt(version) === 0n)
+    await sendSetupTransaction(chain, trial.registerSet((await chain.head()).timeMs), meterFor('signer_set'))
 
   const { timeMs, hash: block } = await chain.head()
-  const payload = encodeFeedWrite(TEST_VALUE, BigInt(timeMs))
-  const settleCall = (multiplier: number): ChainCall => {
-    const report: ReportBody = {
-      ...{ deployment, receiver, slot: 0, setVersion: 1n, bundle: deployment, setHash: deployment },
+  const settleCall = (multiplier: number): ChainCall =>
+    trial.settle({
       // The anchor settles a run only once, so each multiplier needs a run of its own.
       run: keccak256(stringToHex(`${block} ${multiplier}`)),
-      payloadHash: keccak256(payload),
+      receiver,
+      payload: encodeFeedWrite(TRIAL_VALUE, BigInt(timeMs)),
       deliveryGas: FEED_DELIVERY_GAS * multiplier,
-      observedAt: BigInt(timeMs),
-      validUntil: BigInt(timeMs + VALIDITY_MS),
-    }
-    return { to: anchor, data: encodeSettle({ report, payload, signers, signatures: signAll(reportDigest(report, domain)) }) }
-  }
-  const usualGas = (await readFeed(chain, receiver)) === null ? firstGas(signers.length).settlement : settleGas(signers.length)
+      observedAtMs: timeMs,
+    })
+  const usualGas = (await readFeed(chain, receiver)) === null ? firstGas(trial.committeeSize).settlement : settleGas(trial.committeeSize)
   const measured = await measureDeliveryMultiplier(chain)
   // The measurement gives the first multiplier to try. Higher ones are for chains where it fails, or where the node’s simulation is wrong.
   for (const deliveryMultiplier of DELIVERY_MULTIPLIERS.filter((multiplier) => multiplier >= measured)) {
@@ -85,7 +61,7 @@ export async function smokeTestChain(
     if (!call) continue
     const receipt = await sendSetupTransaction(chain, call, meterFor('report'))
     if (isDelivered(receipt, receiver)) {
-      await awaitTestValue(chain, receiver)
+      await awaitTrialValue(chain, receiver)
       return { hash: receipt.hash, deliveryMultiplier, gasRatio: ratioOf(receipt.gasUsed, usualGas) }
     }
     const gas = (FEED_DELIVERY_GAS * deliveryMultiplier).toLocaleString('en-US')
@@ -119,16 +95,3 @@ async function simulateSettlement(chain: Chain, call: ChainCall): Promise<ChainC
 
 /** Whether a settlement’s receipt has the feed’s event, which only a successful write emits. */
 const isDelivered = ({ logs }: Receipt, feed: Hex): boolean => logs.some(({ address }) => address.toLowerCase() === feed.toLowerCase())
-
-/** Reads the test value back. The read is retried, because the node that serves it may be behind the node that returned the receipt. */
-async function awaitTestValue(chain: Chain, feed: Hex): Promise<void> {
-  for (let left = 3; left > 0; left--, await waitForNextPoll(chain)) if ((await readFeed(chain, feed)) === TEST_VALUE) return
-  throw smokeTestFault(`${chain.settings.name} mined the test report, but its node does not return the feed’s new value.`)
-}
-
-async function readFeed(chain: Chain, feed: Hex): Promise<bigint | null> {
-  const data = await chain
-    .call({ to: feed, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' }) })
-    .catch(nullFor('call_reverted'))
-  return data === null ? null : decodeFunctionResult({ abi: phatFeedAbi, functionName: 'latestRoundData', data })[1]
-}
