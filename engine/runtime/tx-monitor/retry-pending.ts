@@ -78,7 +78,6 @@ async function replaceOrResend(deps: RuntimeDeps, chain: Chain, pending: Pending
   const { head, awaited } = position
   const bumpAfter = BigInt(deps.timeouts.bumpAfterBlocks)
   const isOld = head.number - current.signedAtBlock > bumpAfter
-  const isLate = isOld && awaited.blocks > bumpAfter
   const isCall = !isEmptyTransfer(current)
   const isExpired = settlement !== null && deps.clock.nowMs() >= settlement.validUntilMs
   let rejection: StoredRejection | null
@@ -86,6 +85,8 @@ async function replaceOrResend(deps: RuntimeDeps, chain: Chain, pending: Pending
   try {
     if (isCall && (record.isCancelled || (isExpired && (isOld || record.rejection))))
       return await cancel(deps, chain, pending, head, record.rejection?.message ?? null)
+    // A transaction that is behind others may only be waiting for them, unless it offers less than the market price.
+    const isLate = isOld && (awaited.blocks > bumpAfter || current.maxFeePerGasWei < (await chain.gasPriceWei()))
     const isRaised = isLate && (await isWorthRaising(deps, chain, record, current))
     rejection = await resend(deps, chain, pending, isRaised ? await signWithHigherFee(deps, chain, record, current, head) : current)
   } catch (error) {
