@@ -1,8 +1,8 @@
 import { Fault } from '../../../../../bricks/kit'
 import type { Chain } from '../../../../interfaces'
-import { dataWei } from '../../../../protocol/settle/data-fee'
 import { firstBytes, firstGas, settleGas } from '../../../../protocol/settle/gas'
-import { dataPriceOf } from '../../../../runtime/relayer/data-price'
+import { type Surcharges, surchargeWei } from '../../../../protocol/settle/surcharges'
+import { surchargesOf } from '../../../../runtime/relayer/surcharges-of'
 import { FEE_LIMIT_FACTOR } from '../setup-budget'
 import { roundUp } from '../setup-funding'
 import type { TrialDeployment } from '../trial-deployment'
@@ -22,8 +22,8 @@ export interface CheckCost {
   expectedWei: bigint
   /** The most that the check may spend. */
   limitWei: bigint
-  /** The L1 data fee per kilobyte that counts against the limit. No transaction can cap that fee, so this includes a margin. */
-  dataPriceWei: bigint
+  /** The L1 data fee and the operator fee, which count against the limit too. */
+  surcharges: Surcharges
 }
 
 /** Estimates the fees of a check’s transactions: a feed, a signer set, three reports and two empty transfers. It sends nothing. */
@@ -31,8 +31,8 @@ export async function estimateCheckCost(chain: Chain, { createFeed, committeeSiz
   const { name } = chain.settings
   const creation = await chain.simulate(createFeed)
   if (!creation.ok) throw checkFault(`Creating a feed would revert on ${name}: ${creation.reason}.`)
-  const priceWei = await dataPriceOf(chain)
-  if (priceWei === null)
+  const surcharges = await surchargesOf(chain)
+  if (!surcharges)
     throw new Fault('chain_unreachable', `${name} did not answer the request for its L1 data fee.`, { remedy: 'Try again.', retry: true })
 
   const first = firstGas(committeeSize, { generation })
@@ -41,12 +41,13 @@ export async function estimateCheckCost(chain: Chain, { createFeed, committeeSiz
   const usualGas = first.feed + first.signerSet + first.settlement + 2 * (settleGas(committeeSize) + TRANSFER.gas)
   // Only the feed’s creation can be simulated in advance. Its estimate converts the other amounts to this chain’s unit of gas.
   const gas = (BigInt(usualGas) * creation.gas) / BigInt(first.feed)
-  const dataFeeWei = dataWei(priceWei, sizes.feed + sizes.signerSet + 3 * sizes.settlement + 2 * TRANSFER.bytes)
+  const bytes = sizes.feed + sizes.signerSet + 3 * sizes.settlement + 2 * TRANSFER.bytes
+  const otherFeesWei = surchargeWei(surcharges, { gas: Number(gas), bytes, transactions: 7 })
   // A report’s gas limit also covers the gas that its receiver is given and does not use.
   const gasWithUnused = gas + BigInt(scaleDeliveryGas(chain, CALL_DELIVERY_GAS))
   return {
-    expectedWei: roundUp(gas * (await chain.gasPriceWei()) + dataFeeWei),
-    limitWei: roundUp(FEE_LIMIT_FACTOR * (gasWithUnused * (await chain.offer()).maxFeePerGasWei + dataFeeWei)),
-    dataPriceWei: FEE_LIMIT_FACTOR * priceWei,
+    expectedWei: roundUp(gas * (await chain.gasPriceWei()) + otherFeesWei),
+    limitWei: roundUp(FEE_LIMIT_FACTOR * (gasWithUnused * (await chain.offer()).maxFeePerGasWei + otherFeesWei)),
+    surcharges,
   }
 }

@@ -1,7 +1,7 @@
 import { formatEther, size } from 'viem'
 import { Fault } from '../../../../../bricks/kit'
 import type { Receipt, SignedTransaction } from '../../../../interfaces'
-import { dataWei } from '../../../../protocol/settle/data-fee'
+import { surchargeWei } from '../../../../protocol/settle/surcharges'
 import type { CheckCost } from './check-cost'
 
 interface Spending {
@@ -17,10 +17,12 @@ export const feeWeiOf = ({ gasUsed, effectiveGasPriceWei }: Receipt): bigint => 
  * of its transactions, because even a rejected one may be mined.
  * @throws {Fault} `chain_check_too_expensive`.
  */
-export function assertWithinLimit({ limitWei, dataPriceWei }: CheckCost, transactions: readonly Spending[]): void {
+export function assertWithinLimit({ limitWei, surcharges }: CheckCost, transactions: readonly Spending[]): void {
   const byNonce = new Map<number, bigint>()
   for (const { signed } of transactions) {
-    const maxWei = signed.gas * signed.maxFeePerGasWei + dataWei(dataPriceWei, size(signed.raw))
+    // No transaction can cap its L1 data fee. Its uncompressed size leaves a margin for a rising price.
+    const work = { gas: Number(signed.gas), bytes: size(signed.raw), transactions: 1 }
+    const maxWei = signed.gas * signed.maxFeePerGasWei + surchargeWei(surcharges, work)
     if (maxWei > (byNonce.get(signed.nonce) ?? 0n)) byNonce.set(signed.nonce, maxWei)
   }
   for (const { signed, receipt } of transactions) if (receipt) byNonce.set(signed.nonce, feeWeiOf(receipt))
