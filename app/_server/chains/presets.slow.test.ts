@@ -59,6 +59,23 @@ function expectQuoted({ name }: ChainProfile, comparisons: readonly Comparison[]
   expect(comparisons.filter(({ ratio }) => !(Math.abs(ratio - 1) <= 0.1))).toEqual([])
 }
 
+test.each(specs)('$profile.name is set up, and settles a feed and a call at its usual and peak fee as quoted', async ({ profile }) => {
+  const { chain, comparisons } = await journeyOf(profile)
+  expectQuoted(profile, comparisons)
+  expect(chain.node.charges.filter(({ isSuccess }) => !isSuccess)).toEqual([])
+  // Providers choose their own fee cap, so only a rejection reveals it. The first attempt must meet every other rule.
+  expect(chain.node.rejections.filter((message) => !message.includes('exceeds the configured cap'))).toEqual([])
+  if (profile !== OPERATOR_CHAIN) expect((await chain.settings())?.settings?.finality.tag).toBe(profile.finality.value.tag)
+})
+
+test('a budget counts the operator fee', async () => {
+  const { chain } = await journeyOf(OPERATOR_CHAIN)
+  // The first six transactions belong to the setup, which has a limit of its own.
+  const chargedWei = totalWei(chain.node.charges.slice(6))
+  const { spentWei } = await opened.engine.viewBudgets(chain.id)
+  expect(Number(spentWei) / Number(chargedWei)).toBeCloseTo(1, 5)
+})
+
 describe('where unused gas is charged', () => {
   test('a feed pays only for the gas that it uses, also behind pending writes and from its 17th round on', async () => {
     const { chain } = await journeyOf(PROFILES.avalanche)
@@ -66,9 +83,10 @@ describe('where unused gas is charged', () => {
     const feed = chain.workflow('feed', 2, { keepsAll: false })
     const first = await feed.runFirst()
     const before = node.charges.length
-    // Rounds 2 to 18 are all simulated as round 2, so the last two get the gas for a new storage slot, which they do not use.
-    await node.hold(true)
     const runs: Hex[] = []
+    while (runs.length < 13) runs.push(await feed.broadcast())
+    // Rounds 15 to 18 are all simulated as round 15, so the last two get the gas for a new storage slot, which they do not use.
+    await node.hold(true)
     while (runs.length < 17) runs.push(await feed.broadcast())
     await node.hold(false)
     await Promise.all(runs.map(opened.untilSettled))
@@ -85,21 +103,4 @@ describe('where unused gas is charged', () => {
     const workflow = chain.workflow(kind, 1)
     expectQuoted(chain.profile, [await workflow.runFirst(), await workflow.run('first generation')])
   })
-})
-
-test.each(specs)('$profile.name is set up, and settles a feed and a call at its usual and peak fee as quoted', async ({ profile }) => {
-  const { chain, comparisons } = await journeyOf(profile)
-  expectQuoted(profile, comparisons)
-  expect(chain.node.charges.filter(({ isSuccess }) => !isSuccess)).toEqual([])
-  // Providers choose their own fee cap, so only a rejection reveals it. The first attempt must meet every other rule.
-  expect(chain.node.rejections.filter((message) => !message.includes('exceeds the configured cap'))).toEqual([])
-  if (profile !== OPERATOR_CHAIN) expect((await chain.settings())?.settings?.finality.tag).toBe(profile.finality.value.tag)
-})
-
-test('a budget counts the operator fee', async () => {
-  const { chain } = await journeyOf(OPERATOR_CHAIN)
-  // The first six transactions belong to the setup, which has a limit of its own.
-  const chargedWei = totalWei(chain.node.charges.slice(6))
-  const { spentWei } = await opened.engine.viewBudgets(chain.id)
-  expect(Number(spentWei) / Number(chargedWei)).toBeCloseTo(1, 5)
 })

@@ -5,6 +5,7 @@ import { handlers } from '@/app/_server/api/handlers'
 import { fundLocal } from '@/engine/adapters/evm'
 import type { OpStackFees } from '@/engine/adapters/evm/op-stack-fees.fixture'
 import { type Charge, type ProfiledNode, startProfiledNode } from '@/engine/adapters/evm/profiled-node.fixture'
+import { startPollLoop } from '@/engine/runtime/async/poll-loop'
 import { deployGraph, feedGraph, type Installation, pressRun } from '@/engine/runtime/testing/installation.fixture'
 import type { ChainProfile } from '@/engine/server'
 import { installation as served } from '../installation'
@@ -35,11 +36,17 @@ export async function openProfiledChains(specs: readonly { profile: ChainProfile
   installation.settings.allow.push(...allow)
   await installation.engine.start()
   const runner = createRunner(installation)
+  // Runs wait while their chain counts as stalled, so every chain gets blocks as the engine’s clock advances.
+  const mining = startPollLoop({ clock: installation.clock, onError: console.error }, async () => {
+    await Promise.all(nodes.map(({ node }) => node.mine()))
+    return 50_000
+  })
   return {
     engine: installation.engine,
     untilSettled: runner.untilSettled,
     chains: nodes.map(({ profile, node }) => driveChain(installation, runner, profile, node)),
     async close() {
+      await mining.stop()
       await installation.close()
       await Promise.all(nodes.map(({ node }) => node.close()))
     },
@@ -145,7 +152,10 @@ function driveChain(installation: Installation, runner: ReturnType<typeof create
       /** Starts a run, and waits only until its transaction is broadcast. */
       async broadcast() {
         const run = await press()
-        await vi.waitUntil(async () => (await engine.getRun(run)).settlements[0]?.status === 'broadcast', { ...longPoll, interval: 50 })
+        await vi.waitUntil(async () => (await engine.getRun(run)).events.some(({ type }) => type === 'settlement.broadcast'), {
+          ...longPoll,
+          interval: 50,
+        })
         return run
       },
     }

@@ -35,6 +35,8 @@ export interface ProfiledNode extends PublicNode {
   rejections: string[]
   /** Mines blocks with this base fee from now on. It starts at the profile’s usual one. */
   setBaseFee(wei: bigint): Promise<void>
+  /** Mines three blocks, unless transactions are held. */
+  mine(): Promise<void>
   /** `hold(true)` leaves transactions pending until `hold(false)`. */
   hold(isHeld: boolean): Promise<void>
 }
@@ -162,5 +164,5 @@ export async function startProfiledNode(profile: ChainProfile, opStack?: OpStack
       isHeld = next
       return mine()
     })
-  return { ...node, answers, charges, rejections, setBaseFee, hold }
+  return { ...node, answers, charges, rejections, setBaseFee, hold, mine: () => inTurn(mine) }
 }
