@@ -154,7 +154,7 @@ function Profile({ survey: { profile, symbol } }: { survey: ChainSurvey }) {
         dense
         facts={[
           { id: 'base', name: labels.baseFee, value: labels.baseFeeOf(formatGwei(usualBaseFeeWei), formatGwei(peakBaseFeeWei)) },
-          { id: 'tip', name: labels.minTip, value: chainTexts.one.gwei(formatGwei(minTipWei)) },
+          { id: 'tip', name: labels.minTip, value: minTipWei === '1' ? labels.oneWei : chainTexts.one.gwei(formatGwei(minTipWei)) },
           {
             id: 'cap',
             name: labels.feeCap,

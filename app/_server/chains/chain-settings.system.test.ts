@@ -156,7 +156,7 @@ test('a minimum tip is offered, kept by a client that omits it, and removed by n
   await save({ multiplier: 3 })
   await expectSaved({ multiplier: 3, minTipWei: '25000000000' })
   const offeredTip = async () =>
-    (await installation.engine.chains.get(chain)?.sign({ to: zeroAddress, data: '0x' }, 0))?.maxPriorityFeePerGasWei
+    (await installation.engine.chains.get(chain)?.sign({ to: zeroAddress, data: '0x', gas: 21_000n }, 0))?.maxPriorityFeePerGasWei
   await expect.poll(offeredTip, { timeout: 20_000 }).toBe(25_000_000_000n)
   expect(await save({ capWei: '1' })).toMatchObject({ status: 422, body: { code: 'min_tip_above_cap' } })
   await save({ minTipWei: null })

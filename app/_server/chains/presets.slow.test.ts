@@ -84,10 +84,10 @@ describe('where unused gas is charged', () => {
     const first = await feed.runFirst()
     const before = node.charges.length
     const runs: Hex[] = []
-    while (runs.length < 13) runs.push(await feed.broadcast())
+    while (runs.length < 13) runs.push(await feed.start())
     // Rounds 15 to 18 are all simulated as round 15, so the last two get the gas for a new storage slot, which they do not use.
     await node.hold(true)
-    while (runs.length < 17) runs.push(await feed.broadcast())
+    while (runs.length < 17) runs.push(await feed.start())
     await node.hold(false)
     await Promise.all(runs.map(opened.untilSettled))
     const later = await feed.run('round 19')

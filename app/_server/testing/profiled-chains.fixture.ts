@@ -149,10 +149,10 @@ function driveChain(installation: Installation, runner: ReturnType<typeof create
           node.charges.filter((charge) => charge.hash === hash),
         )
       },
-      /** Starts a run, and waits only until its transaction is broadcast. */
-      async broadcast() {
+      /** Starts a run, and waits only until its transaction is signed. */
+      async start() {
         const run = await press()
-        await vi.waitUntil(async () => (await engine.getRun(run)).events.some(({ type }) => type === 'settlement.broadcast'), {
+        await vi.waitUntil(async () => (await engine.getRun(run)).settlements.length > 0, {
           ...longPoll,
           interval: 50,
         })
