@@ -19,10 +19,10 @@ const FAULTS: Record<Exclude<RejectionClass, 'known'>, { code: string; remedy(ac
   fee_too_high: { code: 'fee_above_node_cap', remedy: () => 'Wait until gas is cheaper, or add an RPC node with a higher fee cap.' },
   unfunded: { code: 'relayer_unfunded', remedy: (account) => `Send funds to ${account}.` },
   gas_too_low: { code: 'transaction_refused', remedy: () => 'The node’s own gas estimate is no higher, so add another RPC node.' },
-  gas_too_high: [
-    'transaction_refused',
-    () => 'The call needs more gas than the node allows. Lower its gas limit, or add another RPC node.',
-  ],
+  gas_too_high: {
+    code: 'transaction_refused',
+    remedy: () => 'The call needs more gas than the node allows. Lower its gas limit, or add another RPC node.',
+  },
   type_unsupported: { code: 'fee_kind_unsupported', remedy: () => 'Set the chain’s fee kind to legacy.' },
   nonce_gap: { code: 'transaction_refused', remedy: () => 'The node has not seen an earlier transaction of this account yet.' },
   busy: { code: 'transaction_refused', remedy: () => 'If this persists, add another RPC node.' },
