@@ -1,5 +1,6 @@
 import {
   type Address,
+  createPublicClient,
   createTestClient,
   formatEther,
   type Hex,
@@ -68,6 +69,7 @@ export async function startProfiledNode(profile: ChainProfile, opStack?: OpStack
   const nowS = Math.floor(Date.now() / 1_000)
   const node = await startPublicNode({ chainId: profile.chainId, startedAtS: nowS - Math.ceil(HISTORY_BLOCKS * blockTimeS) }, answers)
   const anvil = createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions)
+  const reader = createPublicClient({ transport: http(node.anvil.url) })
   const charges: Charge[] = []
   const rejections: string[] = []
   const pending = new Map<Hex, Hex>()
@@ -87,7 +89,7 @@ export async function startProfiledNode(profile: ChainProfile, opStack?: OpStack
 
   /** Takes from the sender what the chain charges beyond anvil’s fee. As on Avalanche, the receipt’s `gasUsed` is the gas that was charged. */
   async function charge(hash: Hex, raw: Hex) {
-    const receipt = await anvil.request({ method: 'eth_getTransactionReceipt', params: [hash] })
+    const receipt = await reader.request({ method: 'eth_getTransactionReceipt', params: [hash] })
     if (!receipt) return
     pending.delete(hash)
     const { from, status } = receipt
