@@ -118,8 +118,8 @@ export interface Engine
   /** Returns the data of a finished run that a rehearsal needs, or why it is not available. */
   getRecordedRun(id: Hex): Promise<LoadedRecording>
   relayers(): Promise<RelayerView[]>
-  /** Returns, for each chain, the pending transaction that its nodes reject. */
-  rejections(): Promise<{ chain: string; nonce: number; message: string; remedy: string; sinceMs: number }[]>
+  /** Returns the rejected or overdue transaction of each chain that has one. */
+  blockingNonces(): Promise<HealthView['blockingNonces']>
   health(): Promise<HealthView>
   /** Returns the health of deployments by id. It probes the chains that they use. */
   deploymentHealth(ids: readonly string[]): Promise<Map<string, DeploymentHealth>>

@@ -29,7 +29,7 @@ import type { Chain, Clock, InstanceRecord, SubstrateChain } from './interfaces'
 import { MIN_FAILING } from './runtime/alerts/find-incidents'
 import { assessDeployments } from './runtime/health/assess-deployments'
 import { createChainProbe } from './runtime/health/chain-probes'
-import { findRejected } from './runtime/relayer/describe-rejection'
+import { findBlockingNonces } from './runtime/relayer/blocking-nonces'
 import type { RunningEngine } from './runtime/run-engine'
 import { requestPush } from './runtime/tx-monitor/push-transaction'
 import { act } from './runtime/use-cases/act'
@@ -177,7 +177,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     getEvidence: (id) => buildEvidence(cases, id),
     getRecordedRun: (id) => loadRecordedRun(cases, id),
     relayers: () => viewRelayers(cases),
-    rejections: () => findRejected(cases),
+    blockingNonces: () => findBlockingNonces(cases.store, cases.clock.nowMs()),
     health: () => viewHealth(cases),
     deploymentHealth: (ids) => assessDeployments(cases, { ids, probeChain }),
     recoverability: (ids) => viewRecoverability(cases, ids, existsSync(path.join(settings.phatDir, 'chain'))),

@@ -28,8 +28,8 @@ export const chainSchema = z.object({
   head: z.object({ number: z.int(), timeMs }).nullable(),
   /** Present while the chain’s nodes answer but show no new block: the newest block, and its time. */
   stall: z.object({ block: z.int(), sinceMs: timeMs }).exactOptional(),
-  /** Present while the chain’s nodes reject a pending transaction of the relayer. `problem` quotes a node. */
-  rejection: z.object({ nonce: z.int(), problem: z.string(), remedy: z.string(), sinceMs: timeMs }).exactOptional(),
+  /** Present while a pending transaction of the relayer is rejected or overdue. `problem` quotes a node’s rejection. */
+  blockedBy: z.object({ nonce: z.int(), problem: z.string(), remedy: z.string(), sinceMs: timeMs }).exactOptional(),
   gasPriceWei: weiText.nullable(),
   /** What one of its coins costs in US dollars, as a decimal; null where it has no price, or none is known. */
   coinUsd: z.string().nullable(),

@@ -53,6 +53,8 @@ export interface GasOffer {
   head: BlockRef
   /** The maximum fee per unit of gas. The sender’s balance must cover this rate, even though the final price is usually lower. */
   maxFeePerGasWei: bigint
+  /** The market’s tip per unit of gas, which is part of that fee. */
+  tipWei: bigint
 }
 
 /** A mined transaction. */

@@ -87,8 +87,8 @@ export function ChainPage() {
   )
 }
 
-const problemLabel = ({ state, stall, rejection }: ChainInfo): string | undefined =>
-  state === 'down' ? texts.down : stall ? texts.stalled : rejection && texts.rejecting
+const problemLabel = ({ state, stall, blockedBy }: ChainInfo): string | undefined =>
+  state === 'down' ? texts.down : stall ? texts.stalled : blockedBy && texts.blocked
 
 /** The page of an EVM chain. `children` is the header that the pages of all chains share. */
 function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children: ReactNode; localCard: ReactNode }) {
@@ -124,11 +124,11 @@ function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children:
           code="chain_stalled"
         />
       )}
-      {chain.rejection && (
+      {chain.blockedBy && (
         <ErrorState
-          title={texts.rejectingTitle(formatCount(chain.rejection.nonce))}
-          what={chain.rejection.problem}
-          remedy={chain.rejection.remedy}
+          title={texts.blockedTitle(formatCount(chain.blockedBy.nonce))}
+          what={chain.blockedBy.problem}
+          remedy={chain.blockedBy.remedy}
         />
       )}
       <BlocksCard chain={chain} onTransaction={setHash} />

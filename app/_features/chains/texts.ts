@@ -17,8 +17,8 @@ export const chainTexts = {
   stalledText: (block: string) =>
     `Its RPC nodes respond, but their latest block is still ${block}. Triggers do not fire, reads are stale and writes are not confirmed.`,
   stalledRemedy: 'Compare that block with an explorer. If the chain has moved on, add another URL under RPC nodes, or restart the node.',
-  rejecting: 'Rejecting',
-  rejectingTitle: (nonce: string) => `The transaction with nonce ${nonce} is being rejected`,
+  blocked: 'Blocked',
+  blockedTitle: (nonce: string) => `The transaction with nonce ${nonce} blocks later writes`,
   downTitle: 'The chain is not responding',
   downRemedy: 'phat start restarts a local chain automatically. Signed reports are queued, and are sent when the chain responds.',
   block: (number: string) => `Block ${number}`,

@@ -41,8 +41,8 @@ export const gasRatios = (): Map<string, number> =>
 
 /** Lists the target chains with their relayers. It waits up to `priceMs` for a coin price that is not cached yet. */
 export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> {
-  const { chains, relayers, rejections } = installation()
-  const [accounts, stalls, rejected] = await Promise.all([relayers(), database().chainStall.findMany(), rejections()])
+  const { chains, relayers, blockingNonces } = installation()
+  const [accounts, stalls, blocking] = await Promise.all([relayers(), database().chainStall.findMany(), blockingNonces()])
   const views = [...chains.values()].map((chain) =>
     viewChain(
       chain,
@@ -56,13 +56,13 @@ export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> 
     if (!stall || !view.head || view.head.number > stall.block) return view
     return { ...view, stall: { block: Number(stall.block), sinceMs: Number(stall.sinceMs) } }
   }
-  const withRejection = (view: ChainInfo): ChainInfo => {
-    const found = rejected.find(({ chain }) => chain === view.id)
+  const withBlockingNonce = (view: ChainInfo): ChainInfo => {
+    const found = blocking.find(({ chain }) => chain === view.id)
     return found
-      ? { ...view, rejection: { nonce: found.nonce, problem: found.message, remedy: found.remedy, sinceMs: found.sinceMs } }
+      ? { ...view, blockedBy: { nonce: found.nonce, problem: found.message, remedy: found.remedy, sinceMs: found.sinceMs } }
       : view
   }
-  return { chains: (await Promise.all(views)).map(withStall).map(withRejection) }
+  return { chains: (await Promise.all(views)).map(withStall).map(withBlockingNonce) }
 }
 
 async function viewChain(

@@ -68,6 +68,11 @@ test.each(specs)('$profile.name is set up, and settles a feed and a call at its 
   if (profile !== OPERATOR_CHAIN) expect((await chain.settings())?.settings?.finality.tag).toBe(profile.finality.value.tag)
 })
 
+test('a new feed fits under Polygon’s fee cap at the peak fee, by giving up its gas margin', async () => {
+  const { chain } = await journeyOf(PROFILES.polygon)
+  expectQuoted(chain.profile, [await chain.workflow('feed', 2).runFirst()])
+})
+
 test('a budget counts the operator fee', async () => {
   const { chain } = await journeyOf(OPERATOR_CHAIN)
   // The first six transactions belong to the setup, which has a limit of its own.

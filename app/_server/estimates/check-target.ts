@@ -33,11 +33,11 @@ export async function checkTarget(chain: Chain, call: TargetCall): Promise<Targe
   }
 }
 
-/** Returns the gas that the target contract uses for the call, or null if the node cannot measure it. */
+/** Returns the gas that the target contract uses for the call, with that of its calldata, or null if the node cannot measure it. */
 export async function measureCallGas(chain: Chain, call: TargetCall): Promise<number | null> {
   const { payload } = payloadOf(call)
   const result = await chain.simulate({ to: call.address, data: payload }, call.forwarder).catch(() => null)
-  return result?.ok ? Math.max(0, Number(result.gas) - intrinsicGas(payload)) : null
+  return result?.ok ? Math.max(0, Number(result.gas) - intrinsicGas('0x')) : null
 }
 
 /** Returns the dry run’s calldata if it calls the target’s function, and otherwise calldata with placeholder arguments. */

@@ -50,12 +50,12 @@ export async function getHealth(): Promise<Health> {
   }
 }
 
-/** A chain is down while it is stalled or rejects a transaction. A read-only chain is listed only while it is stalled. */
-function chainsOf({ chains, stalls, rejections }: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
+/** A chain is down while it is stalled, or a transaction is rejected or overdue. A read-only chain is listed only while it is stalled. */
+function chainsOf({ chains, stalls, blockingNonces }: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
   const parts = new Map(chains.map(({ id, name }) => [id, { id, name, ...UP }]))
   for (const { id, name } of chains) {
-    const rejection = rejections.find((one) => one.id === id)
-    if (rejection) parts.set(id, { id, name, ...down(rejection.problem, rejection.remedy) })
+    const blocking = blockingNonces.find(({ chain }) => chain === id)
+    if (blocking) parts.set(id, { id, name, ...down(blocking.message, blocking.remedy) })
   }
   for (const { id, name, problem, remedy } of stalls) parts.set(id, { id, name, ...down(problem, remedy) })
   for (const { id, name, problem } of chains)

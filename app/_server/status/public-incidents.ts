@@ -8,6 +8,7 @@ const KINDS = new Map<string, PublicIncident['kind']>([
   ['feed_stopped', 'feed_stale'],
   ['chain_stalled', 'chain'],
   ['transaction_refused', 'chain'],
+  ['not_mined_yet', 'chain'],
   ['budget_spent', 'gas_budget'],
   ['trigger_behind', 'trigger'],
   ['chain_not_followed', 'trigger'],

@@ -66,11 +66,10 @@ test('an offer above a node’s cap gives up headroom, and most of it if the cap
   expect(feesBelow(settings, market, offered, 109n)).toBeNull()
 })
 
-test('a lowered offer keeps a named minimum tip, but not a tip that fee bumps have inflated', () => {
-  const bumped = { maxFeePerGasWei: 400n, maxPriorityFeePerGasWei: 90n }
-  expect(feesBelow(settings, market, bumped, 170n)).toEqual({ maxFeePerGasWei: 170n, maxPriorityFeePerGasWei: 30n })
-  expect(feesBelow(settings, market, bumped, 170n, { minTipWei: 60n })).toEqual({ maxFeePerGasWei: 170n, maxPriorityFeePerGasWei: 60n })
-  expect(feesBelow(settings, market, bumped, 170n, { minTipWei: 71n })).toBeNull()
+test('a lowered offer keeps its tip, and leaves room for a minimum that a node has named', () => {
+  const rejected = { maxFeePerGasWei: 400n, maxPriorityFeePerGasWei: 70n }
+  expect(feesBelow(settings, market, rejected, 170n)).toEqual({ maxFeePerGasWei: 170n, maxPriorityFeePerGasWei: 70n })
+  expect(feesBelow(settings, market, rejected, 169n, { minTipWei: 70n })).toBeNull()
 })
 
 test.each(['eip1559', 'legacy'] as const)('a lowered %s offer fits the limit and can be mined, and exists if any does', (kind) => {

@@ -4,9 +4,6 @@ import type { NamedLimits } from '../../protocol/settle/rejections/classes'
 
 type FeeSettings = Pick<ChainSettings, 'name' | 'fees'>
 
-/** A lowered offer keeps at most this multiple of the market’s tip. */
-const MAX_TIP_FACTOR = 3n
-
 /** The fees that a transaction offers per unit of gas. On a legacy chain both fields hold the gas price. */
 export type FeeOffer = Pick<SignedTransaction, 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei'>
 
@@ -79,8 +76,8 @@ export function feesBelow(
   const baseFeeWei = atLeast(named.minFeeWei ?? 0n, market.baseFeeWei)
   const minTipWei = atLeast(named.minTipWei ?? 0n, isLegacy ? market.tipWei : atMost(rejected.maxPriorityFeePerGasWei, market.tipWei))
   const maxWei = limitWei < rejected.maxFeePerGasWei ? limitWei : raise(baseFeeWei) + minTipWei
-  // A raised tip is kept only up to a limit. Under a cap the max fee cannot grow, so nothing else would stop repeated fee bumps.
-  const tipWei = isLegacy ? minTipWei : atLeast(minTipWei, atMost(MAX_TIP_FACTOR * market.tipWei, rejected.maxPriorityFeePerGasWei))
+  // The tip is kept if it fits, because it may be a minimum that a node has named earlier.
+  const tipWei = isLegacy || rejected.maxPriorityFeePerGasWei > maxWei ? minTipWei : atLeast(minTipWei, rejected.maxPriorityFeePerGasWei)
   const maxFeePerGasWei = atMost(maxWei, offerFees(settings, { baseFeeWei, tipWei }).maxFeePerGasWei)
   if (maxFeePerGasWei >= rejected.maxFeePerGasWei || maxFeePerGasWei < baseFeeWei + minTipWei) return null
   return { maxFeePerGasWei, maxPriorityFeePerGasWei: isLegacy ? maxFeePerGasWei : atMost(maxFeePerGasWei, tipWei) }

@@ -13,6 +13,8 @@ import { toReceipt } from './receipts'
 import { isRevert, revertFault } from './reverts'
 import { readRpcError, toChainFault } from './rpc/rpc'
 
+/** The margin above a gas estimate that is kept even under a node’s fee cap. */
+const LEAST_GAS_MARGIN = 1.05
 const MAX_RECEIPT_RETRIES = 5
 const RECEIPT_RETRY_DELAY_MS = 40
 /**
@@ -62,7 +64,7 @@ export function createSender(settings: SenderSettings, rpc: PublicClient, accoun
 
   async function offer(): Promise<GasOffer> {
     const market = await readCachedMarket()
-    return { head: market.head, maxFeePerGasWei: offerFees(settings, market).maxFeePerGasWei }
+    return { head: market.head, maxFeePerGasWei: offerFees(settings, market).maxFeePerGasWei, tipWei: market.tipWei }
   }
 
   async function gasPriceWei(): Promise<bigint> {
@@ -118,10 +120,16 @@ export function createSender(settings: SenderSettings, rpc: PublicClient, accoun
     switch (REACTIONS[rejection.class].refit) {
       case 'raise_fee':
         return withFees(feesAbove(settings, await market(), tx, rejection))
-      case 'lower_fee':
-        return withFees(
-          feesBelow(settings, await market(), tx, (rejection.maxTotalFeeWei ?? tx.gas * tx.maxFeePerGasWei) / tx.gas, rejection),
-        )
+      case 'lower_fee': {
+        const [prices, { maxTotalFeeWei = tx.gas * tx.maxFeePerGasWei }] = [await market(), rejection]
+        const fees = feesBelow(settings, prices, tx, maxTotalFeeWei / tx.gas, rejection)
+        if (fees) return withFees(fees)
+        // Without any headroom left, most of the gas limit’s margin is given up too.
+        const gas = gasLimitFor(await estimateGas(call), LEAST_GAS_MARGIN)
+        if (gas >= tx.gas) return null
+        const lowered = gas * tx.maxFeePerGasWei <= maxTotalFeeWei ? tx : feesBelow(settings, prices, tx, maxTotalFeeWei / gas, rejection)
+        return lowered && signWith(call, gas, lowered)
+      }
       case 'fit_balance': {
         const balance = await orChainFault(rpc.request({ method: 'eth_getBalance', params: [account.address, 'latest'] }))
         const affordableWei = (hexToBigInt(balance) - value) / tx.gas

@@ -26,7 +26,7 @@ export interface Write extends FeedKind {
   isFeed: boolean
   /** The gas that the report gives its receiver, including the `deliveryMultiplier`. A second-generation feed ignores it. */
   deliveryGas: number
-  /** The gas that the contract used in a simulation on this chain. Without it, the contract is assumed to store one value. */
+  /** The gas that the contract used in a simulation on this chain. The contract is assumed to store at least one value. */
   callGas?: number | null | undefined
   /** The gas and calldata that an answer to a request needs beyond those of a call. */
   answer?: { gas: number; firstGas: number; bytes: number } | undefined
@@ -50,7 +50,7 @@ export function worksOf(metering: Metering, write: Write): Record<'feed' | 'sign
   const [gas, bytes] = [firstGas(n, kind), firstBytes(n, kind)]
   const anchorGas = (settleGas(n, { generation }) + CALL_OVERHEAD_GAS[generation]) * gasRatio
   const assumedGas = (settleGas(n, kind) + (answer?.gas ?? 0)) * gasRatio
-  const usedGas = !isFeed && typeof callGas === 'number' ? anchorGas + callGas : assumedGas
+  const usedGas = !isFeed && typeof callGas === 'number' ? Math.max(anchorGas + callGas, assumedGas) : assumedGas
   // A second-generation feed needs less than twice the gas that it uses, so its unused gas is free.
   const leastLimit = isFeed && generation === 2 ? usedGas : anchorGas + deliveryGas * RESERVE_FACTOR
   const settlement = (extraGas: number): Work => ({

@@ -18,7 +18,7 @@ test.each<[string, ChainStall[], string[]]>([
       followedChains: async () => [CHAIN],
       chainCursors: async () => [{ deployment: zeroHash, version: 1, sinceMs: 0, changedMs: 0, place: null, problem }],
       chainStalls: async () => stalls,
-      rejectedNonces: async () => [],
+      rejectedOrOldNonces: async () => [],
       cancelledNonces: async () => [],
       deploymentsUsing: async () => [zeroHash],
     },

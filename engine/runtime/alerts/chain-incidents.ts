@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { ChainCursor, ChainStall, SkippedTrigger, Store } from '../../adapters/prisma/store'
 import type { Incident } from '../../interfaces'
 import { describeTriggerProblem } from '../../protocol/health/trigger-problem'
+import { findBlockingNonces } from '../relayer/blocking-nonces'
 import { describeStall, describeStallEnd } from './describe-stall'
 
 /** An RPC outage shorter than this is backfilled without notifying the owner. */
@@ -14,7 +15,7 @@ const CANCELLED_INCIDENT_MS = 600_000
 /** The prefix of these incidents’ subjects. It cannot collide with the subject of a data source, which starts with a brick’s id. */
 export const SUBJECT_PREFIX = '(chain) '
 
-type RejectionReader = Pick<Store, 'rejectedNonces' | 'cancelledNonces' | 'deploymentsUsing'>
+type RejectionReader = Pick<Store, 'rejectedOrOldNonces' | 'cancelledNonces' | 'deploymentsUsing'>
 
 const RESOLVED_TEXTS: Readonly<Record<string, string>> = {
   blocks_left_out: 'Blocks are no longer being skipped. The skipped blocks are not scanned again.',
@@ -39,26 +40,28 @@ export async function chainIncidents(
   }
   for (const stall of stalls)
     incidents.push(...(await store.deploymentsUsing(stall.chain)).map((deployment) => stallIncident(deployment, stall)))
-  return [...incidents, ...(await rejectionIncidents(store, nowMs))]
+  return [...incidents, ...(await rejectionIncidents(store, stalls, nowMs))]
 }
 
 /** The incident lasts beyond a cancellation, because the cancelled call is signed again, and may well be rejected again. */
-async function rejectionIncidents(store: RejectionReader, nowMs: number): Promise<Incident[]> {
+async function rejectionIncidents(store: RejectionReader, stalls: readonly ChainStall[], nowMs: number): Promise<Incident[]> {
   const cancelled = (await store.cancelledNonces(nowMs - CANCELLED_INCIDENT_MS)).map(({ chain, reason, atMs }) => ({
-    ...{ chain, sinceMs: atMs, text: `${reason} The transaction was cancelled.` },
+    ...{ chain, code: 'transaction_refused', sinceMs: atMs, text: `${reason} The transaction was cancelled.` },
     remedy: 'The chain’s page shows whose transaction it was. Its call is sent again while its report is valid.',
   }))
-  const rejected = (await store.rejectedNonces(nowMs - REJECTED_ALERT_MS)).map(({ chain, message, remedy, sinceMs }) => ({
-    ...{ chain, sinceMs, remedy },
+  const blocking = (await findBlockingNonces(store, nowMs, REJECTED_ALERT_MS)).map(({ chain, code, message, remedy, sinceMs }) => ({
+    ...{ chain, code, sinceMs, remedy },
     text: `${message} Later writes to this chain wait behind it.`,
   }))
-  const byChain = new Map([...cancelled, ...rejected].map((one) => [one.chain, one]))
+  const byChain = new Map([...cancelled, ...blocking].map((one) => [one.chain, one]))
+  // The stall of a chain has an incident of its own.
+  for (const { chain } of stalls) byChain.delete(chain)
   const incidents: Incident[] = []
   for (const { chain, ...problem } of byChain.values())
     for (const deploymentId of await store.deploymentsUsing(chain, { isWritten: true }))
       incidents.push({
-        ...{ deploymentId, subject: `${SUBJECT_PREFIX}rejected ${chain}`, code: 'transaction_refused', ...problem, mend: null },
-        overText: 'No transaction of the relayer is being rejected or cancelled any more.',
+        ...{ deploymentId, subject: `${SUBJECT_PREFIX}rejected ${chain}`, ...problem, mend: null },
+        overText: 'No transaction of the relayer is rejected, overdue or cancelled any more.',
       })
   return incidents
 }

@@ -10,7 +10,7 @@ import { takesTurns } from '../../protocol/schedule/queue'
 import { settleGas } from '../../protocol/settle/gas'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { RuntimeDeps } from '../deps'
-import { findRejected } from '../relayer/describe-rejection'
+import { findBlockingNonces } from '../relayer/blocking-nonces'
 import { getGasPrice } from '../relayer/gas-price'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
@@ -138,7 +138,9 @@ async function findChainOutage(deps: RuntimeDeps, { deployment, terms }: LoadedR
   if (stall) return { awaited: `${stall.name} makes blocks again` }
   const maxUnminedMs = Math.max(MIN_UNMINED_MS, ...evm.map(({ settings }) => UNMINED_BLOCKS * settings.blockTimeMs))
   if (unmined.count >= MAX_UNMINED || (unmined.sinceMs !== null && clock.nowMs() - unmined.sinceMs > maxUnminedMs)) {
-    const details = (await findRejected(deps)).filter(({ chain }) => evmIds.includes(chain)).map(({ message }) => message)
+    const details = (await findBlockingNonces(store, clock.nowMs()))
+      .filter(({ chain }) => evmIds.includes(chain))
+      .map(({ message }) => message)
     return { awaited: 'earlier transactions are mined', details, retryMs: UNMINED_RETRY_MS }
   }
   for (const chain of evm) {

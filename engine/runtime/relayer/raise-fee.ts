@@ -23,12 +23,20 @@ const AMPLE_FEE_FACTOR = 3n
  * @throws {Fault} `fee_above_cap`, or the fault of a failed RPC request.
  */
 export async function isWorthRaising(deps: RuntimeDeps, chain: Chain, { rejection }: NonceRecord, stuck: TxRecord): Promise<boolean> {
-  const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain, deps.clock)
+  const { balanceWei, maxFeePerGasWei, tipWei } = await getGasPrice(chain, deps.clock)
   if (stuck.gas * stuck.maxFeePerGasWei >= balanceWei) return false
   // A withdrawal that exceeds the remaining balance is replaced by a smaller one.
   if (maxCostWei(stuck) > balanceWei) return true
   if (rejection && !REACTIONS[rejection.class].bumpsFee) return false
+  // Under a node’s fee cap only the tip can grow, which outbids nothing, and the check of the max fee would never end that.
+  if (rejection?.class === 'replacement_underpriced' && stuck.maxPriorityFeePerGasWei > AMPLE_FEE_FACTOR * tipWei) return false
   return stuck.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei
+}
+
+/** Whether a transaction offers less than the market price, or less than half of its tip. @throws {Fault} `fee_above_cap`. */
+export async function isPricedOut(deps: RuntimeDeps, chain: Chain, tx: TxRecord): Promise<boolean> {
+  const [{ tipWei }, priceWei] = await Promise.all([getGasPrice(chain, deps.clock), chain.gasPriceWei()])
+  return tx.maxFeePerGasWei < priceWei || 2n * tx.maxPriorityFeePerGasWei < tipWei
 }
 
 /** Signs and stores a transaction that repeats `stuck` with higher fees (replace-by-fee). */

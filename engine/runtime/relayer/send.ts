@@ -48,7 +48,8 @@ export async function offerToNodes(deps: RuntimeDeps, chain: Chain, tx: TxRecord
     signToFit: (rejected, rejection) => chain.signToFit(rejected, rejection).then((fitted) => fitted && { ...rejected, ...fitted }),
   }
   try {
-    const accepted = await broadcastToFit(sender, tx, async (fitted) => {
+    const accepted = await broadcastToFit(sender, tx, async (fitted, { message }) => {
+      deps.log(`Nonce ${tx.nonce} is signed again to fit. ${message}`, { chain: tx.chain })
       await deps.store.addTransaction(fitted, deps.clock.nowMs())
       recordBroadcast(deps, fitted.hash)
     })

@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
-import { describeWaitBehind, findRejected } from '../relayer/describe-rejection'
+import { describeWaitBehind, findBlockingNonces } from '../relayer/blocking-nonces'
 import { type RelayRequest, relay } from '../relayer/relay'
 import { send } from '../relayer/send'
 
@@ -37,7 +37,9 @@ export async function sendOnce(deps: RuntimeDeps, chain: Chain, { ref, call, ...
   )
     if ((await isMined()) && (await done())) return
   const own = (await readAttempts()).at(-1)
-  const first = (await findRejected(deps)).find((one) => one.chain === id && own?.status === 'open' && one.nonce <= own.nonce)
+  const first = (await findBlockingNonces(deps.store, deps.clock.nowMs())).find(
+    (one) => one.chain === id && own?.status === 'open' && one.nonce <= own.nonce,
+  )
   const cause = first && first.nonce !== own?.nonce ? describeWaitBehind(first) : first
   throw new Fault(
     'not_mined_yet',

@@ -61,7 +61,7 @@ export async function watchNonces(
     const receipts = results.flatMap((result) => (result.status === 'fulfilled' && result.value ? [result.value] : []))
     return findFinalBlocks(chain, head, settlementByNonce.size > 0 ? receipts : [])
   })
-  async function checkNonce(record: NonceRecord, index: number, isBehindRejected: boolean): Promise<CheckedNonce | null> {
+  async function checkNonce(record: NonceRecord, index: number, earlier: QueuePosition['earlier']): Promise<CheckedNonce | null> {
     const { nonce } = record
     const pending = { record, signed: transactionsByNonce.get(nonce) ?? [], settlement: settlementByNonce.get(nonce) ?? null }
     const checked = { nonce, settlement: pending.settlement, rejection: nonce < mined ? null : record.rejection }
@@ -73,7 +73,7 @@ export async function watchNonces(
         return null
       }
       if (nonce < mined) return await handleMissingReceipt(deps, chain, record, pending.settlement).then(() => checked)
-      const position = { head, awaited: nonce === mined ? awaited : NOT_AWAITED, isBehindRejected, later: () => open.slice(index + 1) }
+      const position = { head, awaited: nonce === mined ? awaited : NOT_AWAITED, earlier, later: () => open.slice(index + 1) }
       return { ...checked, rejection: await retryPending(deps, chain, pending, position) }
     } catch (error) {
       // An error with one nonce must not block the others.
@@ -83,10 +83,11 @@ export async function watchNonces(
     }
   }
   // Rejected nonces are retried one after another until one is rejected again, because some sequencers only accept them in order.
-  let isBlocked = Promise.resolve(false)
+  let earlier = Promise.resolve<QueuePosition['earlier']>('accepted')
   const checks = open.map((record, index) => {
-    const check = isBlocked.then((isBehindRejected) => checkNonce(record, index, isBehindRejected))
-    if (record.rejection && record.nonce >= mined) isBlocked = isBlocked.then(async (was) => was || Boolean((await check)?.rejection))
+    const check = earlier.then((state) => checkNonce(record, index, state))
+    if (record.rejection && record.nonce >= mined)
+      earlier = earlier.then(async (state) => (state === 'rejected' || (await check)?.rejection ? 'rejected' : 'just_accepted'))
     return check
   })
   const stillPending = (await Promise.all(checks)).filter((one) => one !== null)

@@ -1,4 +1,4 @@
-import { type Hex, parseGwei, parseTransaction } from 'viem'
+import { type Hex, keccak256, parseGwei, parseTransaction } from 'viem'
 import { expect, test, vi } from 'vitest'
 import { refuse } from '../../adapters/evm/public-node.fixture'
 import { chainIncidents } from '../alerts/chain-incidents'
@@ -55,7 +55,7 @@ test('a rejected creation is quoted everywhere, gives way to other deployments, 
   clock.shiftWallClock(30_000)
   await eventually(reasonOf(behind)).toMatch(new RegExp(`comes first.+${SAID}`))
   await eventually(reasonOf(blocked)).toMatch(new RegExp(`${SAID}.+no remedy`))
-  expect((await engine.health()).rejections).toMatchObject([{ id: FAR, problem: expect.stringContaining(SAID) }])
+  expect((await engine.health()).blockingNonces).toMatchObject([{ chain: FAR, message: expect.stringContaining(SAID) }])
   const alert = { code: 'transaction_refused', text: expect.stringContaining(SAID) }
   expect(await chainIncidents(store, clock.nowMs())).toMatchObject([alert, alert])
   const nonce = (await rejected())?.nonce ?? -1
@@ -68,5 +68,16 @@ test('a rejected creation is quoted everywhere, gives way to other deployments, 
 
   delete answers.eth_sendRawTransaction
   await settle(blocked)
-  expect((await engine.health()).rejections).toEqual([])
+  expect((await engine.health()).blockingNonces).toEqual([])
+})
+
+test('a transaction that a node accepts and never mines is shown as overdue', async () => {
+  const { engine, clock, answers, press, settle } = await openFarChain({}, { finality: atOnce })
+  await settle()
+  answers.eth_sendRawTransaction = ([raw]) => keccak256(raw as Hex)
+  const run = await press()
+  await expect.poll(async () => (await engine.getRun(run)).settlements, { timeout: 60_000 }).toHaveLength(1)
+  expect((await engine.health()).blockingNonces).toEqual([])
+  clock.shiftWallClock(600_000)
+  expect((await engine.health()).blockingNonces).toMatchObject([{ chain: FAR, code: 'not_mined_yet' }])
 })

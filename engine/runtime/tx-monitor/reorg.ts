@@ -4,7 +4,7 @@ import type { BlockRef, Chain, SettlementRecord, TxRecord } from '../../interfac
 import type { RuntimeDeps } from '../deps'
 import { openAccount } from '../relayer/open-account'
 import { lowerAddress } from '../relayer/relay'
-import { currentTransaction } from '../relayer/send'
+import { currentTransaction, recordBroadcast } from '../relayer/send'
 import { advanceRun } from '../runs/advance'
 import { invalidateReadyTargets } from '../signer-sets/ensure-target'
 import { invalidateSeals } from '../signer-sets/epoch'
@@ -56,7 +56,11 @@ async function rebroadcast(deps: RuntimeDeps, chain: Chain, record: NonceRecord,
   const { purpose, address, nonce } = record
   const current = currentTransaction(record, signed)
   const settlement = purpose === 'settlement' ? await deps.store.settlementByNonce(chain.settings.id, address, nonce) : null
-  if (current) await resend(deps, chain, { record, settlement }, current)
+  if (!current) return
+  const sentMs = deps.sent.get(current.hash)
+  await resend(deps, chain, { record, settlement }, current)
+  // This also runs after every failed poll. It must not postpone the regular retry, which raises fees and cancels.
+  if (sentMs !== undefined) recordBroadcast(deps, current.hash, sentMs)
 }
 
 async function findDroppedNonces(deps: RuntimeDeps, chain: Chain, head: BlockRef): Promise<NonceRecord[]> {

@@ -5,7 +5,8 @@ import type { NonceRecord, StoredRejection } from '../../adapters/prisma/store'
 import type { BlockRef, Chain, SettlementRecord, TxRecord } from '../../interfaces'
 import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import type { RuntimeDeps } from '../deps'
-import { isWorthRaising, markBroadcast, signCancellation, signWithHigherFee } from '../relayer/raise-fee'
+import { MAX_UNMINED_MS } from '../relayer/blocking-nonces'
+import { isPricedOut, isWorthRaising, markBroadcast, signCancellation, signWithHigherFee } from '../relayer/raise-fee'
 import { currentTransaction, isEmptyTransfer, offerToNodes, recordBroadcast, sendAgain } from '../relayer/send'
 
 /** The interval at which a pending transaction is rebroadcast, in ms. A node may have dropped it from its mempool. */
@@ -17,8 +18,6 @@ const rejectedRetryMs = (ageMs: number): number => Math.max(3_000, ageMs / 10)
 const MAX_REJECTED_MS = 60_000
 /** Unless a node objects to the transaction itself, it is not cancelled before it has been next in line for this long. */
 const MIN_AWAITED_MS = 60_000
-/** How long a transaction may stay unmined for any other reason while later ones wait. */
-const MAX_UNMINED_MS = 600_000
 /** A settlement that is still pending after this long is marked `broadcast`. Most are mined sooner, which saves that write. */
 const MARK_BROADCAST_AFTER_MS = 500
 
@@ -34,8 +33,8 @@ export interface QueuePosition {
   head: BlockRef
   /** For how long this nonce has been the account’s next one to be mined. Both are 0 while an earlier nonce is pending. */
   awaited: { blocks: bigint; ms: number }
-  /** Whether the nodes reject an earlier nonce. */
-  isBehindRejected: boolean
+  /** Whether the nodes reject an earlier nonce, or have rejected one until this very check. */
+  earlier: 'accepted' | 'rejected' | 'just_accepted'
   /** Returns the account’s later pending nonces. */
   later(): readonly NonceRecord[]
 }
@@ -49,8 +48,10 @@ export async function retryPending(deps: RuntimeDeps, chain: Chain, pending: Pen
   const sentMs = deps.sent.get(current.hash)
   const isOnlySigned = settlement?.status === 'signed' && !record.rejection && !record.isCancelled
   const rejectedMs =
-    record.rejection && !position.isBehindRejected ? deps.clock.nowMs() - record.rejection.sinceMs : Number.POSITIVE_INFINITY
+    record.rejection && position.earlier !== 'rejected' ? deps.clock.nowMs() - record.rejection.sinceMs : Number.POSITIVE_INFINITY
   const intervalMs = Math.min(rejectedRetryMs(rejectedMs), rebroadcastIntervalMs(chain))
+  // A sequencer without a pool takes a backlog only in order, so the backlog follows its first transaction at once.
+  if (record.rejection && position.earlier === 'just_accepted') return replaceOrResend(deps, chain, pending, current, position)
   // Another process may be about to broadcast a transaction that is signed but not yet sent. Wait one second before broadcasting it here.
   if (sentMs === undefined) recordBroadcast(deps, current.hash, isOnlySigned ? nowMs - intervalMs + 1_000 : nowMs)
   else if (nowMs - sentMs > intervalMs) return replaceOrResend(deps, chain, pending, current, position)
@@ -86,7 +87,7 @@ async function replaceOrResend(deps: RuntimeDeps, chain: Chain, pending: Pending
     if (isCall && (record.isCancelled || (isExpired && (isOld || record.rejection))))
       return await cancel(deps, chain, pending, head, record.rejection?.message ?? null)
     // A transaction that is behind others may only be waiting for them, unless it offers less than the market price.
-    const isLate = isOld && (awaited.blocks > bumpAfter || current.maxFeePerGasWei < (await chain.gasPriceWei()))
+    const isLate = isOld && (awaited.blocks > bumpAfter || (await isPricedOut(deps, chain, current)))
     const isRaised = isLate && (await isWorthRaising(deps, chain, record, current))
     rejection = await resend(deps, chain, pending, isRaised ? await signWithHigherFee(deps, chain, record, current, head) : current)
   } catch (error) {
@@ -104,14 +105,15 @@ async function replaceOrResend(deps: RuntimeDeps, chain: Chain, pending: Pending
 function reasonToCancel(
   { clock, timeouts }: RuntimeDeps,
   { settings }: Chain,
-  { createdMs }: NonceRecord,
+  { createdMs, rejection: before }: NonceRecord,
   rejection: StoredRejection | null,
-  { awaited, isBehindRejected, later }: QueuePosition,
+  { awaited, earlier, later }: QueuePosition,
 ): string | null {
-  const about = rejection && REACTIONS[rejection.class].about
+  // The rejection’s age may come from an outage, so a single objection to the transaction does not count.
+  const isObjectedTo = [before, rejection].every((one) => one && REACTIONS[one.class].about === 'transaction')
   const isAwaited = awaited.ms >= MIN_AWAITED_MS
   const isBlocking =
-    rejection && !isBehindRejected && clock.nowMs() - rejection.sinceMs >= MAX_REJECTED_MS && (about === 'transaction' || isAwaited)
+    rejection && earlier !== 'rejected' && clock.nowMs() - rejection.sinceMs >= MAX_REJECTED_MS && (isObjectedTo || isAwaited)
   // A later transaction that is rejected for reasons of its own gains nothing, as when a fee spike hits them all.
   if (isBlocking && later().some((one) => !one.rejection || REACTIONS[one.rejection.class].mayFollowFromGap)) return rejection.message
   const isOverdue = clock.nowMs() - createdMs >= MAX_UNMINED_MS && isAwaited && awaited.blocks > timeouts.bumpAfterBlocks
@@ -128,18 +130,11 @@ function reasonToCancel(
  */
 async function tryCancel(deps: RuntimeDeps, chain: Chain, record: NonceRecord, head: BlockRef, reason: string) {
   const { store, clock } = deps
+  // This throws while the base fee is above the max gas price, when a pool would accept a transfer that cannot be mined either.
+  await chain.offer()
   const signed = await store.transactions(record.chain, record.address, [record.nonce])
   const { rejection } = await offerToNodes(deps, chain, await signCancellation(deps, chain, record, signed, head), record.rejection)
-  if (rejection && record.rejection) return record.rejection
-  if (rejection) {
-    // The call itself is accepted but not mined, so only this rejection shows that the chain’s writes are blocked.
-    const overdue = {
-      ...rejection,
-      message: `${reason} It cannot be cancelled. ${rejection.message}`,
-      sinceMs: record.createdMs + MAX_UNMINED_MS,
-    }
-    return store.setRejection(record, overdue).then(() => overdue)
-  }
+  if (rejection) return record.rejection
   await store.cancelNonce(record, clock.nowMs(), reason)
   await store.setRejection(record, null)
   deps.log(`Nonce ${record.nonce} is cancelled, because it blocks later transactions. ${reason}`, { chain: record.chain })

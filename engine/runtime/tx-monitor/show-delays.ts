@@ -4,7 +4,7 @@ import type { StoredRejection } from '../../adapters/prisma/store'
 import type { Chain, SettlementRecord } from '../../interfaces'
 import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import type { RuntimeDeps } from '../deps'
-import { describeWaitBehind, SHOW_REJECTION_AFTER_MS } from '../relayer/describe-rejection'
+import { describeWaitBehind, SHOW_REJECTION_AFTER_MS } from '../relayer/blocking-nonces'
 import { advanceRun } from '../runs/advance'
 import { clearDelayReason, setDelayReason } from './chain-incidents'
 

@@ -25,13 +25,18 @@ export interface RejectionStore {
   setRejection(at: NonceKey, rejection: StoredRejection | null): Promise<void>
   /** Marks a nonce as cancelled, unless it is already. `reason` is null if nothing was wrong with its transaction. */
   cancelNonce(at: NonceKey, atMs: number, reason: string | null): Promise<void>
-  /** Returns, for each chain, the first pending nonce of its relayer that has been rejected since `sinceMs` or earlier. */
-  rejectedNonces(sinceMs: number): Promise<(StoredRejection & { chain: ChainId; nonce: number })[]>
+  /**
+   * Returns, for each chain, the first pending nonce of its relayer that has been rejected since `before.rejectedMs`. If there is none, it
+   * returns the first that was created by `before.createdMs`.
+   */
+  rejectedOrOldNonces(before: { rejectedMs: number; createdMs: number }): Promise<z.output<typeof pendingSchema>>
   /** Returns, for each chain, the newest nonce that was cancelled with a reason after `afterMs`. */
   cancelledNonces(afterMs: number): Promise<{ chain: ChainId; reason: string; atMs: number }[]>
 }
 
-const rejectedSchema = z.array(z.object({ chain: z.string(), nonce: z.int(), rejection: storedRejectionSchema }))
+const pendingSchema = z.array(
+  z.object({ chain: z.string(), nonce: z.int(), rejection: storedRejectionSchema.nullable(), createdMs: z.coerce.number() }),
+)
 const cancelledSchema = z.array(z.object({ chain: z.string(), reason: z.string(), atMs: z.coerce.number() }))
 
 /** Implements `RejectionStore` in Postgres. */
@@ -45,11 +50,12 @@ export const createRejectionStore = (db: Database): RejectionStore => ({
   async cancelNonce({ chain, address, nonce }, cancelledMs, cancelReason) {
     await db.nonce.updateMany({ where: { chain, address, nonce, cancelledMs: null }, data: { cancelledMs, cancelReason } })
   },
-  async rejectedNonces(sinceMs) {
-    const rows = await db.$queryRaw`select distinct on (n.chain) n.chain, n.nonce, n.rejection
-      from account a join nonce n on (n.chain, n.address, n.status) = (a.chain, a.address, 'open')
-      where not a.is_former and (n.rejection->>'sinceMs')::numeric <= ${sinceMs} order by n.chain, n.nonce`
-    return rejectedSchema.parse(rows).map(({ rejection, ...at }) => ({ ...rejection, ...at }))
+  async rejectedOrOldNonces({ rejectedMs, createdMs }) {
+    const rows = await db.$queryRaw`select distinct on (n.chain) n.chain, n.nonce, n.rejection, n.created_ms as "createdMs"
+      from account a join nonce n on (n.chain, n.address, n.status) = (a.chain, a.address, 'open'),
+        lateral (select coalesce((n.rejection->>'sinceMs')::numeric <= ${rejectedMs}, false) as is_rejected) r
+      where not a.is_former and (r.is_rejected or n.created_ms <= ${createdMs}) order by n.chain, r.is_rejected desc, n.nonce`
+    return pendingSchema.parse(rows)
   },
   async cancelledNonces(afterMs) {
     const rows = await db.$queryRaw`select distinct on (chain) chain, cancel_reason as reason, cancelled_ms as "atMs"

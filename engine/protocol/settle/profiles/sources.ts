@@ -15,11 +15,10 @@ export const SOURCES = {
   opGeth: github('op-geth’s defaults', 'ethereum-optimism/op-geth', '2024-10'),
   opDocs: github('Optimism’s documentation', 'ethereum-optimism/docs', '2025-11'),
   karst: github('op-reth 2.3.3', 'ethereum-optimism/optimism/releases/tag/op-reth%2Fv2.3.3', '2026-06'),
-  baseBlocks: github('Base’s block building', 'base/docs', '2025-09'),
   baseChangelog: {
-    title: 'Base’s minimum base fee',
+    title: 'Base’s configuration changelog',
     url: 'https://docs.base.org/base-chain/network-information/configuration-changelog',
-    date: '2026-02',
+    date: '2026-05',
   },
   arbitrumDocs: github('Arbitrum’s documentation', 'OffchainLabs/arbitrum-docs', '2026-08'),
   bsc: github('The BSC client', 'bnb-chain/bsc', '2026-04'),

@@ -36,7 +36,7 @@ const optimism: Rules = {
   minChargedShare: from('opGeth', 0),
 }
 
-const base: Rules = { ...optimism, usualBaseFeeWei: from('baseChangelog', gwei(0.002)), gasCap: from('baseBlocks', EIP_7825_CAP) }
+const base: Rules = { ...optimism, usualBaseFeeWei: from('baseChangelog', gwei(0.005)), gasCap: from('baseChangelog', EIP_7825_CAP) }
 
 const arbitrum: Rules = {
   usualBaseFeeWei: from('arbitrumDocs', gwei(0.02)),

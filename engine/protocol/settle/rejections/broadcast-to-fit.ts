@@ -18,7 +18,7 @@ interface Sender<Tx> {
 export async function broadcastToFit<Tx extends { raw: Hex }>(
   sender: Sender<Tx>,
   first: Tx,
-  beforeBroadcast: (tx: Tx) => Promise<void>,
+  beforeBroadcast: (tx: Tx, cause: TransactionRejected) => Promise<void>,
 ): Promise<Tx> {
   const named: NamedLimits = {}
   for (let tx = first, refits = 0; ; refits++) {
@@ -26,9 +26,10 @@ export async function broadcastToFit<Tx extends { raw: Hex }>(
       await sender.broadcast(tx.raw)
       return tx
     } catch (error) {
-      const fitted = error instanceof TransactionRejected && refits < MAX_REFITS ? await fitAnyNode(sender, tx, error, named) : null
+      if (!(error instanceof TransactionRejected) || refits === MAX_REFITS) throw error
+      const fitted = await fitAnyNode(sender, tx, error, named)
       if (!fitted) throw error
-      await beforeBroadcast(fitted)
+      await beforeBroadcast(fitted, error)
       tx = fitted
     }
   }

@@ -2,7 +2,7 @@ import { Fault } from '../../../../bricks/kit'
 import type { DatabaseProblem } from '../../../adapters/prisma/store'
 import { describeStall } from '../../alerts/describe-stall'
 import { type DispatcherProblem, findDispatcherProblem } from '../../dispatch/problems'
-import { findRejected } from '../../relayer/describe-rejection'
+import { type BlockingNonce, findBlockingNonces } from '../../relayer/blocking-nonces'
 import type { CaseDeps } from '../deps'
 
 /** The health of the database, the engines and the chains. */
@@ -20,8 +20,8 @@ export interface HealthView {
   chains: { id: string; name: string; local: boolean; head: number | null; problem?: string }[]
   /** The chains whose nodes answer but show no new block, including read-only chains. */
   stalls: { id: string; name: string; problem: string; remedy: string }[]
-  /** The chains whose nodes reject a pending transaction of the relayer. */
-  rejections: { id: string; problem: string; remedy: string }[]
+  /** The rejected or overdue transaction of each chain that has one. */
+  blockingNonces: BlockingNonce[]
 }
 
 const TIMEOUT_MS = 3_000
@@ -34,13 +34,13 @@ export async function viewHealth({
   substrateChains,
 }: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 'substrateChains'>): Promise<HealthView> {
   const writable = [...chains.values(), ...[...substrateChains.values()].filter(({ settings }) => settings.isWritable)]
-  const [databaseProblem, engines, dispatchers, instance, stalls, rejected, heads] = await Promise.all([
+  const [databaseProblem, engines, dispatchers, instance, stalls, blockingNonces, heads] = await Promise.all([
     store.checkHealth(),
     withTimeout('The database', store.engines()).catch(() => null),
     withTimeout('The database', store.dispatchers()).catch(() => null),
     withTimeout('The database', store.instance()).catch(() => null),
     withTimeout('The database', store.chainStalls()).catch(() => []),
-    withTimeout('The database', findRejected({ store, clock })).catch(() => []),
+    withTimeout('The database', findBlockingNonces(store, clock.nowMs())).catch(() => []),
     Promise.all(
       writable.map(async (chain) => {
         const { id, name, local } = chain.settings
@@ -60,7 +60,7 @@ export async function viewHealth({
     instance: instance?.id ?? null,
     chains: heads,
     stalls: stalls.map((stall) => ({ id: stall.chain, name: stall.name, ...describeStall(stall) })),
-    rejections: rejected.map(({ chain, message, remedy }) => ({ id: chain, problem: message, remedy })),
+    blockingNonces,
   }
 }
 

@@ -32,7 +32,7 @@ async function chainBehind({ onTestFinished }: TestContext, answers: Record<stri
   await deployProxied(direct, secondAnchor())
   const settings = firstChain(`${node.url}/v2/${API_KEY}`, { chainId: 7_331, ...contracts, local: false })
   const finality = { tag: 'finalized', confirmations: 0, timeoutMs: 60_000 } as const
-  const chain = createEvmChain({ settings: { ...settings, finality }, relayerKey: deployerKey })
+  const chain = createEvmChain({ settings: { ...settings, finality, fees: { ...settings.fees, minTipWei: 1n } }, relayerKey: deployerKey })
   const anvil = createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions)
 
   /** Runs a check, and asserts what must hold after every one. */
@@ -116,6 +116,15 @@ test.concurrent('a sequencer without a pool leaves the replacement untested', as
   const report = await check()
   expect(problemsOf(report)).toEqual({ replacement: matching(/^not_tested: .*nonce too high/) })
   expect(formatCheckReport(report)).toMatch(/No step failed\. Not tested: replacement\.$/)
+})
+
+test.concurrent('any other rejection of the transaction to be replaced fails the step', async (context) => {
+  const { check, chain } = await chainBehind(context, {
+    eth_sendRawTransaction: async (params, pass) =>
+      transactionOf(params).nonce === (await nextNonce()) ? pass(params) : refuse('txpool is full')(),
+  })
+  const nextNonce = (): Promise<number> => chain.nonce(chain.relayer, 'pending')
+  expect(problemsOf(await check())).toEqual({ replacement: matching(/^failed: .*txpool is full/) })
 })
 
 test.concurrent('a minimum tip that the node names is met, as the relayer meets it', async (context) => {

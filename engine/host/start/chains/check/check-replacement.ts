@@ -1,5 +1,6 @@
 import { Fault } from '../../../../../bricks/kit'
 import type { Chain, SignedTransaction } from '../../../../interfaces'
+import { TransactionRejected } from '../../../../protocol/settle/rejections/rejected'
 import { readWithRetries } from '../trial-deployment'
 import { emptyTransfer } from './check-account'
 import type { StepContext } from './check-deliveries'
@@ -30,19 +31,20 @@ export async function checkReplacement({ chain, account }: StepContext): Promise
     throw checkFault(`${Fault.from(error).message} ${gap}`)
   })
   await account.awaitIdle()
-  if (originalError)
-    throw new NotTested(`The node did not accept a transaction behind a nonce gap, so there was none to replace. ${originalError}`)
+  if (originalError instanceof TransactionRejected && originalError.rejection.class === 'nonce_gap')
+    throw new NotTested(`The node did not accept a transaction behind a nonce gap, so there was none to replace. ${originalError.message}`)
+  if (originalError) throw originalError
 
   const mined = await readWithRetries(chain, async () => (await client.receipt(replacement.hash)) ?? (await client.receipt(original.hash)))
   if (mined?.hash === replacement.hash) return 'A waiting transaction was replaced by one with a higher fee.'
-  if (replacementError) throw checkFault(`The node rejected a replacement with at least 12.5 % higher fees. ${replacementError}`)
+  if (replacementError) throw checkFault(`The node rejected a replacement with at least 12.5 % higher fees. ${replacementError.message}`)
   if (mined) throw checkFault('The node accepted a replacement with at least 12.5 % higher fees, but the original was mined.')
-  throw new NotTested('The node accepted a transaction behind a nonce gap and its replacement, but dropped both.')
+  throw checkFault('The node accepted a transaction behind a nonce gap and its replacement, but dropped both.')
 }
 
-/** Returns the message of a failed broadcast, or undefined if the node accepted the transaction. */
-const tryBroadcast = (chain: Chain, { raw }: SignedTransaction): Promise<string | undefined> =>
+/** Returns the fault of a failed broadcast, or undefined if the node accepted the transaction. */
+const tryBroadcast = (chain: Chain, { raw }: SignedTransaction): Promise<Fault | undefined> =>
   chain.broadcast(raw).then(
     () => undefined,
-    (error: unknown) => Fault.from(error).message,
+    (error: unknown) => Fault.from(error),
   )

@@ -48,7 +48,7 @@ export function toCheckReport({ chain: { settings, relayer }, clients, steps, ge
     chain: id,
     name,
     clients: clients.map((client) => client && clean(client).slice(0, MAX_CLIENT_LENGTH)),
-    settings: { blockTimeMs, finality, fees: { ...fees, capWei: String(fees.capWei) }, gas },
+    settings: { blockTimeMs, finality, fees: { ...fees, capWei: String(fees.capWei), minTipWei: fees.minTipWei?.toString() }, gas },
     generation: generation ?? null,
     account: relayer,
     limitWei: cost ? String(cost.limitWei) : null,

@@ -20,9 +20,9 @@ export const feeWeiOf = ({ gasUsed, effectiveGasPriceWei }: Receipt): bigint => 
 export function assertWithinLimit({ limitWei, surcharges }: CheckCost, transactions: readonly Spending[]): void {
   const byNonce = new Map<number, bigint>()
   for (const { signed } of transactions) {
-    // No transaction can cap its L1 data fee. Its uncompressed size leaves a margin for a rising price.
+    // No transaction can cap its L1 data fee. Counting it twice leaves a margin for a rising price.
     const work = { gas: Number(signed.gas), bytes: size(signed.raw), transactions: 1 }
-    const maxWei = signed.gas * signed.maxFeePerGasWei + surchargeWei(surcharges, work)
+    const maxWei = signed.gas * signed.maxFeePerGasWei + 2n * surchargeWei(surcharges, work)
     if (maxWei > (byNonce.get(signed.nonce) ?? 0n)) byNonce.set(signed.nonce, maxWei)
   }
   for (const { signed, receipt } of transactions) if (receipt) byNonce.set(signed.nonce, feeWeiOf(receipt))
