@@ -12,7 +12,7 @@ import { createSender } from './sender.fixture'
 
 const OPERATORS = testOperators('North', 'East', 'South', 'West')
 /** Simulated workers with each generation of contracts, and four nodes. */
-const COMMITTEES = [{}, secondGeneration([], { keepsAll: true }), secondGeneration(OPERATORS, { keepsAll: true })]
+export const COMMITTEES = [{}, secondGeneration([], { keepsAll: true }), secondGeneration(OPERATORS, { keepsAll: true })]
 
 /** The subjects of a batch, which share their blocks, reorgs, restarts and restores. That saves most of the chain’s work. */
 export interface Subjects {
