@@ -51,6 +51,8 @@ export function createNetwork(
 
   return {
     received: around.received,
+    /** Whether a node has been sent a transaction of the victim whose nonce is still unused. */
+    isVictimPending: () => [...around.received.values()].some((tx) => tx.nonce >= chain.head().nonce && victimFault(tx)),
     /** Serves the nodes’ URLs, and passes any other request to `fallback`. */
     fetchOr:
       (fallback: typeof fetch): typeof fetch =>

@@ -5,12 +5,14 @@ import { chainOf } from '../../deps'
 import { CHAIN } from '../model/chain.fixture'
 import type { WebhookSubject } from '../model/ledger.fixture'
 import { COMMITTEES, openModel } from '../model/open-model.fixture'
+import { createWebhookOwner } from '../model/owner.fixture'
 import { openMinedChain } from './mined-chain.fixture'
 import { nodeUrlsOf } from './network.fixture'
 import { MAX_FEE_GWEI } from './sequences.fixture'
 
 export const BLOCK_MS = 12_000
 const MINUTE_MS = 60_000
+const MAX_PAYROLLS = 120
 const [FIRST_GENERATION, SECOND_GENERATION, NAMED_OPERATORS] = COMMITTEES
 
 /** The kinds of deployment. Some reports expire within a fault, and some outlast the relayer’s longest timeout. */
@@ -31,6 +33,10 @@ export type World = Awaited<ReturnType<typeof openWorld>>
 export async function openWorld() {
   const model = await openModel()
   const { clock } = model.engine
+  // A receiver that is placed during a sequence could vanish in a reorg, or be unknown to a lagging node.
+  const payrolls = await Promise.all(Array.from({ length: MAX_PAYROLLS }, model.chain.placePayroll))
+  const placePayroll = async () => payrolls.pop() ?? Promise.reject(new Error('The sequences need more than MAX_PAYROLLS payrolls.'))
+  const owner = createWebhookOwner(model.engine, { ...model.chain, placePayroll }, {})
   const now = clock.nowMs()
   vi.useFakeTimers({ toFake: ['Date', 'performance'], now })
   clock.shiftWallClock(now - clock.nowMs())
@@ -50,7 +56,7 @@ export async function openWorld() {
       const found = KINDS[kind]
       if (!found) throw new Error(`There is no kind ${kind}.`)
       // A call may lose its place in the order here, which `isDisturbed` allows.
-      return model.owner.create({ ...found, isDisturbed: true }, found.terms)
+      return owner.create({ ...found, isDisturbed: true }, found.terms)
     },
     async close() {
       vi.useRealTimers()

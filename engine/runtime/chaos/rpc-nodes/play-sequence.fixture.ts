@@ -52,12 +52,13 @@ async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isV
   const [victim, bystander] = [subjectOf(stage, kinds[0]), subjectOf(stage, kinds[1])]
   stage.network.set({ victim: { id: victim.deployment, fault } })
   for (let sent = 0; sent < messages; sent++) await stage.send(victim)
-  await stage.work()
   // An error whose reaction is to wait claims that the node has a transaction for the nonce, so it amounts to accepting and dropping.
   const kind = 'error' in fault && REACTIONS[fault.error.class] !== 'wait' ? 'rejected' : 'unmined'
   const limitMs = BLOCKS_OTHERS_MS[kind] + GRACE_MS
   const validityMs = bystander.committee.validityMs ?? 0
   for (let write = 0; write < (kind === 'rejected' ? writes : 1); write++) {
+    // The victim’s report may have expired, and then blocks nothing any more.
+    if ((await stage.waitFor(GRACE_MS, async () => (stage.network.isVictimPending() ? [] : ['no transaction']))).length > 0) return
     const runs: Hex[] = []
     let nextMs = 0
     const late = await stage.waitFor(limitMs, async () => {

@@ -62,7 +62,6 @@ export function createStage(world: World, sequence: Pick<Sequence, 'rules' | 'mi
     startBlock: Number(chain.head().header.number),
     /** Sends a message to a deployment’s webhook, and returns its run. */
     async send(subject: WebhookSubject): Promise<Hex> {
-      await model.engine.pollNodes()
       vi.advanceTimersByTime(1)
       await model.send(subject, { kind: 'send', message: 0 })
       // The sender has moved the API’s clock, and the engine must not be behind it.
