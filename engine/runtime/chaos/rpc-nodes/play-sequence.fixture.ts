@@ -40,7 +40,9 @@ async function playStep(stage: Stage, kinds: readonly number[], step: Step) {
   const victim = step.victim && { id: subjectOf(stage, kinds[step.victim.deployment]).deployment, fault: step.victim.fault }
   network.set({ ...step, victim })
   stage.setKill(step.kill)
-  for (const at of [step.deploys ?? [], step.messages].flat()) await stage.send(subjectOf(stage, kinds[at]))
+  // A new deployment always gets a message, and so does the first one if the sequence would otherwise begin with none.
+  const receivers = [step.deploys ?? [], step.messages].flat()
+  for (const at of receivers.length + stage.messages.length > 0 ? receivers : [0]) await stage.send(subjectOf(stage, kinds[at]))
   await stage.work()
   if (step.clearsPools) network.clearPools()
   for (let block = 0; block < step.blocks; block++) await stage.nextBlock()

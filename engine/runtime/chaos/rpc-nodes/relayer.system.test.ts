@@ -30,5 +30,5 @@ test.for(sampleSequences(SEQUENCES))(
 )
 
 test('each kind of fault has had an effect', () => {
-  console.log(tally)
+  console.log(tally, process.cpuUsage())
 })
