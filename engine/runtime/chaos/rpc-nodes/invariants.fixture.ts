@@ -66,11 +66,12 @@ function highestOfferWei(sequence: Sequence): bigint {
 }
 
 /** Checks that faults make the relayer neither sign nor pay without bound. */
-function checkSpending({ world, network, messages, startBlock }: Stage, sequence: Sequence, minutes: number): string[] {
+function checkSpending({ world, network, messages, startBlock, tally }: Stage, sequence: Sequence, minutes: number): string[] {
   const signed = [...network.received.values()]
   const faults: string[] = []
   for (const nonce of new Set(signed.map((tx) => tx.nonce))) {
     const { length } = signed.filter((tx) => tx.nonce === nonce)
+    tally[`TMP per nonce ${length}`] = 1
     if (length > MAX_TRANSACTIONS_PER_NONCE) faults.push(`Nonce ${nonce} has ${length} transactions.`)
   }
   const limitsWei = [MAX_FEE_FACTOR * highestOfferWei(sequence), parseGwei(`${MAX_FEE_GWEI}`)]

@@ -23,27 +23,29 @@ export function createNetwork(
   { count, log }: Pick<Surroundings, 'count' | 'log'>,
 ) {
   let conditions: Conditions = {}
+  let prefersOldest = minerPrefers === 'oldest'
   const victimFault = ({ data }: Transaction) =>
     data.includes(conditions.victim?.id.slice(2) ?? 'none') ? conditions.victim?.fault : undefined
-  const around: Surroundings = { chain, missingWei: 0n, received: new Map(), victimFault, count, log }
+  const around: Surroundings = { chain, missingWei: 0n, received: new Map(), leaked: new Map(), victimFault, count, log }
   const nodes = NODE_NAMES.map((name, at) => createRpcNode(name, rules[at] ?? {}, around))
 
   /** Picks transactions in the order of their nonces, for as long as the next one pays the base fee and can be afforded. */
   function fillBlock(baseFeeWei: bigint): Transaction[] {
-    const arrivals = [...around.received.keys()]
+    const signed = [...around.received.values()]
     const picked: Transaction[] = []
     let leftWei = chain.head().balanceWei - around.missingWei
     for (let { nonce } = chain.head(); ; nonce++) {
-      const offers = nodes
-        .flatMap((node) => node.offer(nonce) ?? [])
-        .toSorted((a, b) => arrivals.indexOf(a.hash) - arrivals.indexOf(b.hash))
-      const minable = offers.filter((tx) => tx.maxFeeWei >= baseFeeWei && maxCostWei(tx) <= leftWei)
-      const tx = minable.at(minerPrefers === 'oldest' ? 0 : -1)
+      const pooled = nodes.flatMap((node) => node.offer(nonce) ?? [])
+      const leaked = [...around.leaked.values()].filter((tx) => tx.nonce === nonce && pooled.length > 0)
+      const offers = signed.filter(({ hash }) => [...pooled, ...leaked].some((tx) => tx.hash === hash))
+      const tx = offers.filter((one) => one.maxFeeWei >= baseFeeWei && maxCostWei(one) <= leftWei).at(prefersOldest ? 0 : -1)
       if (offers.some(({ maxFeeWei }) => maxFeeWei < baseFeeWei)) count('transactions priced out by a spike')
       if (!tx) return picked
-      if (offers[0]?.hash !== offers.at(-1)?.hash) count('pools that disagree about a nonce')
-      if (arrivals.slice(arrivals.indexOf(tx.hash) + 1).some((hash) => around.received.get(hash)?.nonce === nonce))
-        count('replaced transactions that were mined')
+      if (pooled[0]?.hash !== pooled.at(-1)?.hash) count('pools that disagree about a nonce')
+      const later = signed.slice(signed.indexOf(tx) + 1).filter((one) => one.nonce === nonce)
+      if (later.length > 0) count('replaced transactions that were mined')
+      if (tx.data === '0x') count('empty transfers')
+      else if (later.some(({ data }) => data === '0x')) count('cancelled calls that were mined')
       picked.push(tx)
       leftWei -= maxCostWei(tx)
     }
@@ -82,6 +84,7 @@ export function createNetwork(
     },
     async reorg({ depth, keepsTransactions }: NonNullable<Step['reorg']>) {
       const dropped = await chain.reorg(depth)
+      prefersOldest = !prefersOldest
       log(`reorg of ${depth} blocks, with the nonces [${dropped.map(({ nonce }) => nonce)}]`)
       if (dropped.length > 0) count('reorgs that undid a transaction')
       for (const tx of dropped)

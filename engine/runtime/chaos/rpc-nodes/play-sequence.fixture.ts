@@ -3,12 +3,19 @@ import { REACTIONS } from '../../../protocol/settle/rejections/classes'
 import { count, type Tally, type WebhookSubject } from '../model/ledger.fixture'
 import { deliveriesOf, findUnfinished, findViolations } from './invariants.fixture'
 import { BLOCK_MS, type World } from './open-world.fixture'
-import { type Blockade, KINDS, type Sequence, type Step } from './sequences.fixture'
+import { type Blockade, KINDS, type SendFault, type Sequence, type Step } from './sequences.fixture'
 import { createStage, type Stage } from './stage.fixture'
 
 const MINUTE_MS = 60_000
-/** How long the manual lets a transaction block later ones: one that nodes reject, and one that they accept and never mine. */
-const BLOCKS_OTHERS_MS = { rejected: MINUTE_MS, unmined: 10 * MINUTE_MS }
+/**
+ * How long the manual lets a deployment’s `first` transaction block later ones, and each `further` one after that. The engine checks every
+ * 3 blocks, and the empty transfer takes a block. `deferred` is for errors that say that the node is busy, or that it expects another nonce.
+ */
+const BLOCKS_OTHERS_MS = {
+  rejected: { first: MINUTE_MS, further: 0 },
+  deferred: { first: MINUTE_MS, further: MINUTE_MS + 4 * BLOCK_MS },
+  unmined: { first: 10 * MINUTE_MS, further: (8 + 4 + 1) * BLOCK_MS },
+}
 /** The time for the empty transfer and the waiting transaction to fit the nodes’ rules, and to be mined. */
 const GRACE_MS = 8 * BLOCK_MS
 /** The time in which the engine must finish all work once the faults have stopped. */
@@ -49,16 +56,21 @@ async function playStep(stage: Stage, kinds: readonly number[], step: Step) {
   if (step.reorg) await network.reorg(step.reorg)
 }
 
-async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isVictimNew, messages, writes }: Blockade) {
+function kindOfBlockade(fault: SendFault): keyof typeof BLOCKS_OTHERS_MS {
+  // A node that claims to know a transaction which it does not have has accepted and dropped it.
+  if (!('error' in fault) || fault.error.class === 'known') return 'unmined'
+  return REACTIONS[fault.error.class].about === 'transaction' ? 'rejected' : 'deferred'
+}
+
+async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isVictimNew, messages, writes, reorg }: Blockade) {
   if (isVictimNew) await replaceSubject(stage, kinds[0])
   const [victim, bystander] = [subjectOf(stage, kinds[0]), subjectOf(stage, kinds[1])]
   stage.network.set({ victim: { id: victim.deployment, fault } })
   for (let sent = 0; sent < messages; sent++) await stage.send(victim)
-  // An error whose reaction is to wait claims that the node has a transaction for the nonce, so it amounts to accepting and dropping.
-  const kind = 'error' in fault && REACTIONS[fault.error.class] !== 'wait' ? 'rejected' : 'unmined'
-  const limitMs = BLOCKS_OTHERS_MS[kind] + GRACE_MS
+  const kind = kindOfBlockade(fault)
+  const limitMs = BLOCKS_OTHERS_MS[kind].first + (messages - 1) * BLOCKS_OTHERS_MS[kind].further + GRACE_MS
   const validityMs = bystander.committee.validityMs ?? 0
-  for (let write = 0; write < (kind === 'rejected' ? writes : 1); write++) {
+  for (let write = 0; write < (kind === 'unmined' ? 1 : writes); write++) {
     // The victim’s report may have expired, and then blocks nothing any more.
     if ((await stage.waitFor(GRACE_MS, async () => (stage.network.isVictimPending() ? [] : ['no transaction']))).length > 0) return
     const runs: Hex[] = []
@@ -76,11 +88,14 @@ async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isV
     demand(`A deployment waits behind another’s ${kind} transaction.`, late)
     count(stage.tally, `writes behind ${kind} transactions`)
   }
+  if (reorg) await stage.network.reorg(reorg)
 }
 
 /** Requires that the engine finishes all work by itself, and that each of the subjects then writes. */
 async function requireRecovery(stage: Stage, subjects: readonly WebhookSubject[]) {
+  const t0 = Date.now()
   demand('The engine has not recovered.', await stage.waitFor(RECOVERY_MS, () => findUnfinished(stage)))
+  count(stage.tally, `TMP recovery ${Math.ceil((Date.now() - t0) / MINUTE_MS)}`)
   const runs: Hex[] = []
   for (const subject of subjects) runs.push(await stage.send(subject))
   demand('The next messages are stuck.', await stage.waitFor(RECOVERY_MS, () => findUnfinished(stage)))
@@ -120,6 +135,8 @@ export async function playSequence(world: World, sequence: Sequence, tally: Tall
     stage.log('the faults stop')
     stage.network.set({})
     stage.setKill(undefined)
+    // The return to the usual base fee is the last fault.
+    await stage.nextBlock()
     await requireRecovery(stage, [...new Set(stage.messages.map(({ subject }) => subject))])
     demand('The outcome is wrong.', await findViolations(stage, sequence, (Date.now() - startMs) / MINUTE_MS))
     return ''

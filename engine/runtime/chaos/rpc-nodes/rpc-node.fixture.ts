@@ -11,6 +11,8 @@ export interface Surroundings {
   missingWei: bigint
   /** Every transaction that any node has been sent, in the order of arrival. */
   received: Map<Hex, Transaction>
+  /** The transactions that were leaked to the miner. */
+  leaked: Map<Hex, Transaction>
   /** Returns the fault that hits this transaction because of its deployment. */
   victimFault(tx: Transaction): SendFault | undefined
   /** Counts a fault that has had an effect. */
@@ -53,7 +55,8 @@ export function createRpcNode(name: string, rules: NodeRules, around: Surroundin
   function receive(tx: Transaction): RpcReply | undefined {
     const own = sendFaultOf(tx)
     if (!own || own.kind === 'lags' || own.kind === 'stricter rules') return admit(tx)
-    const isKept = own.kind !== 'rejects' && own.kind !== 'accepts and drops'
+    if (own.kind === 'rejects but leaks') around.leaked.set(tx.hash, tx)
+    const isKept = ['rejects but keeps', 'times out but keeps', 'accepts and withholds'].includes(own.kind)
     const reply = isKept ? admit(tx) : { result: tx.hash }
     if ('error' in reply) return reply
     count(`node ${own.kind}`)

@@ -21,9 +21,9 @@ export interface NodeRules {
   isSequencer?: boolean
 }
 
-/** How a node mistreats a transaction that it is sent. */
+/** How a node mistreats a transaction. One that it leaks is in no node’s pool, but reaches the miner when a rival for its nonce does. */
 export type SendFault =
-  | { kind: 'rejects' | 'rejects but keeps'; error: RejectionSample }
+  | { kind: 'rejects' | 'rejects but keeps' | 'rejects but leaks'; error: RejectionSample }
   | { kind: 'times out but keeps' | 'accepts and drops' | 'accepts and withholds' }
 
 /** What is wrong with a node during one step. */
@@ -53,7 +53,7 @@ export interface Step {
 interface Setting {
   kinds: number[]
   rules: NodeRules[]
-  /** Which transaction is mined if the pools hold different ones for a nonce. */
+  /** Which transaction is mined if the pools hold different ones for a nonce. After each reorg it is the other one. */
   minerPrefers: 'oldest' | 'newest'
 }
 
@@ -65,6 +65,8 @@ export interface Blockade {
   messages: number
   /** How many times the second deployment must write before the fault ends. */
   writes: number
+  /** A reorg just after the last of those writes. */
+  reorg: Step['reorg']
 }
 
 export type Sequence = Setting & { number: number } & ({ steps: Step[] } | { blockade: Blockade })
@@ -81,7 +83,7 @@ const error = fc.oneof(
     .filter((samples) => samples.length > 0)
     .map((samples) => fc.constantFrom(...samples)),
 )
-const rejection = fc.record({ kind: fc.constantFrom('rejects', 'rejects', 'rejects but keeps'), error })
+const rejection = fc.record({ kind: fc.constantFrom('rejects', 'rejects but keeps', 'rejects but leaks'), error })
 const silentFault = fc.record({ kind: fc.constantFrom('times out but keeps', 'accepts and drops', 'accepts and withholds') })
 const sendFault = fc.oneof({ weight: 2, arbitrary: rejection }, { weight: 1, arbitrary: silentFault })
 
@@ -99,6 +101,8 @@ const nodeFault = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('stricter rules'), rules: stricterRules }) },
 )
 
+const reorg = fc.record({ depth: fc.integer({ min: 1, max: CONFIRMATIONS }), keepsTransactions: fc.boolean() })
+
 const step: fc.Arbitrary<Step> = fc.record({
   blocks: fc.constantFrom(1, 1, 1, 2, 2, 3, 7, 12),
   messages: fc.array(deployment, { maxLength: 3 }),
@@ -114,7 +118,7 @@ const step: fc.Arbitrary<Step> = fc.record({
   balance: sometimes(12, fc.constantFrom(0, 0.3)),
   clearsPools: fc.constantFrom(false, false, false, false, true),
   kill: sometimes(4, fc.record({ afterOperations: fc.integer({ min: 1, max: 60 }), downBlocks: fc.constantFrom(0, 0, 1, 3) })),
-  reorg: sometimes(4, fc.record({ depth: fc.integer({ min: 1, max: CONFIRMATIONS }), keepsTransactions: fc.boolean() })),
+  reorg: sometimes(4, reorg),
 })
 
 /** Every transaction of the model can meet these rules at the usual base fee, though not always with the usual headroom or tip. */
@@ -134,9 +138,12 @@ const setting = {
 }
 
 const blockadeWith = (fault: fc.Arbitrary<SendFault>, writes: fc.Arbitrary<number>) =>
-  fc.record({ fault, isVictimNew: fc.boolean(), messages: fc.constantFrom(1, 1, 3), writes })
+  fc.record({ fault, isVictimNew: fc.boolean(), messages: fc.constantFrom(1, 1, 3), writes, reorg: sometimes(2, reorg) })
 const blockade = fc.oneof(
-  { weight: 3, arbitrary: blockadeWith(fc.record({ kind: fc.constant('rejects'), error }), fc.constantFrom(1, 2, 7)) },
+  {
+    weight: 3,
+    arbitrary: blockadeWith(fc.record({ kind: fc.constantFrom('rejects', 'rejects but leaks'), error }), fc.constantFrom(1, 2, 7)),
+  },
   {
     weight: 1,
     arbitrary: blockadeWith(fc.record({ kind: fc.constantFrom('accepts and drops', 'accepts and withholds') }), fc.constant(1)),
@@ -149,11 +156,9 @@ const BLOCKADE_EVERY = 10
 /** Returns the seed’s sequences. */
 export function sampleSequences(count: number): Sequence[] {
   const parts = fc.record({ ...setting, steps: fc.array(step, { minLength: 2, maxLength: 4 }), blockade })
-  return fc
-    .sample(fc.noBias(parts), count)
-    .map(({ steps, blockade, ...rest }, at) => ({
-      number: at + 1,
-      ...rest,
-      ...((at + 1) % BLOCKADE_EVERY === 0 ? { blockade } : { steps }),
-    }))
+  return fc.sample(fc.noBias(parts), count).map(({ steps, blockade, ...rest }, at) => ({
+    number: at + 1,
+    ...rest,
+    ...((at + 1) % BLOCKADE_EVERY === 0 ? { blockade } : { steps }),
+  }))
 }
