@@ -3,11 +3,11 @@
 import { formatEther, type Hex, parseEventLogs, parseGwei } from 'viem'
 import { anchorAbi } from '../../../contracts/abi.gen'
 import { account } from '../model/accounting.fixture'
-import { MAX_FEE_GWEI, type Sequence, SUGGESTED_TIP_GWEI, USUAL_BASE_FEE_GWEI } from './sequences.fixture'
+import { MAX_FEE_GWEI, MAX_LAG_BLOCKS, type Sequence, SUGGESTED_TIP_GWEI } from './sequences.fixture'
 import type { Stage } from './stage.fixture'
 
 /** However long a fault lasts, the relayer signs at most this many transactions for one nonce. */
-const MAX_TRANSACTIONS_PER_NONCE = 24
+const MAX_TRANSACTIONS_PER_NONCE = 16
 /** The manual lets a fee rise while it is below three times that of a new transaction. The last raise may double it. */
 const MAX_FEE_FACTOR = 6n
 /** A message can need a feed, a signer set and a report. */
@@ -33,16 +33,20 @@ export async function findUnfinished(stage: Stage): Promise<string[]> {
   ]
 }
 
-/** Checks that no report was delivered twice, and that the API and the chain agree on which were delivered, and in which transaction. */
+/**
+ * Checks that no call was delivered twice, and that the API and the chain agree on which reports were delivered. A run may show a later
+ * transaction than the one that delivered, which only confirmed the delivery. An anchor may repeat a feed’s write, which the feed ignores.
+ */
 async function checkRuns(stage: Stage): Promise<string[]> {
-  const checks = stage.messages.map(async ({ run: id }) => {
+  const mined = stage.world.chain.minedAfter(stage.startBlock).map(({ transaction }) => transaction.hash)
+  const checks = stage.messages.map(async ({ run: id, subject }) => {
     const { run, settlements } = await stage.world.model.engine.api().getRun(id)
-    const onChain = deliveriesOf(stage, id)
-    const stored = settlements.filter(({ status, delivered }) => status === 'final' && delivered).map(({ txHash }) => txHash)
+    const { length } = deliveriesOf(stage, id)
     const name = `Run ${id.slice(0, 8)} (${run.status}: ${run.reason})`
-    if (onChain.length > 1) return `${name} was delivered ${onChain.length} times.`
-    if ((run.status === 'settled') !== (onChain.length === 1)) return `${name} has ${onChain.length} deliveries on chain.`
-    return `${stored}` === `${onChain}` ? [] : `${name} shows the delivery [${stored}], and the chain has [${onChain}].`
+    if (length > 1 && !subject.workflow.isFeed) return `${name} was delivered ${length} times.`
+    if ((run.status === 'settled') !== length > 0) return `${name} has ${length} deliveries on chain.`
+    const wrong = settlements.find(({ delivered, txHash }) => delivered && (length === 0 || !mined.includes(txHash ?? '0x')))
+    return wrong ? `${name} shows a delivery in ${wrong.txHash}, which the chain does not have.` : []
   })
   return (await Promise.all(checks)).flat()
 }
@@ -54,27 +58,28 @@ async function checkReceivers({ world: { model }, messages }: Stage): Promise<st
   return (await Promise.all(checks)).flat()
 }
 
-/** Returns the max fee of a new transaction at the sequence’s highest base fee, with the highest tip or fee that any node asks for. */
-function highestOfferWei(sequence: Sequence): bigint {
-  const steps = 'steps' in sequence ? sequence.steps : []
-  const faults = 'steps' in sequence ? steps.flatMap(({ nodes, victim }) => [...nodes, victim?.fault]) : [sequence.blockade.fault]
+const highest = (amounts: readonly bigint[]) => amounts.reduce((max, one) => (one > max ? one : max), 0n)
+
+/** Returns the max fee of a new transaction at the highest base fee that a node could show, with the highest tip or fee that any node asks for. */
+function highestOfferWei({ world, startBlock }: Stage, sequence: Sequence): bigint {
+  const faults = 'steps' in sequence ? sequence.steps.flatMap(({ nodes, victim }) => [...nodes, victim?.fault]) : [sequence.blockade.fault]
   const rules = [...sequence.rules, ...faults.flatMap((fault) => (fault && 'rules' in fault ? fault.rules : []))]
   const named = faults.flatMap((fault) => (fault && 'error' in fault ? [fault.error.minTipWei ?? 0n, fault.error.minFeeWei ?? 0n] : []))
   const tipGwei = Math.max(SUGGESTED_TIP_GWEI, ...rules.map(({ minTipGwei = 0 }) => minTipGwei))
-  const baseFeeGwei = Math.max(USUAL_BASE_FEE_GWEI, ...steps.map((step) => step.baseFeeGwei))
-  return parseGwei(`${2 * baseFeeGwei + tipGwei}`) + named.reduce((most, wei) => (wei > most ? wei : most), 0n)
+  const baseFees = world.chain.blocksAfter(startBlock - MAX_LAG_BLOCKS).map(({ header }) => BigInt(header.baseFeePerGas ?? 0))
+  return 2n * highest(baseFees) + parseGwei(`${tipGwei}`) + highest(named)
 }
 
 /** Checks that faults make the relayer neither sign nor pay without bound. */
-function checkSpending({ world, network, messages, startBlock, tally }: Stage, sequence: Sequence, minutes: number): string[] {
+function checkSpending(stage: Stage, sequence: Sequence, minutes: number): string[] {
+  const { world, network, messages, startBlock } = stage
   const signed = [...network.received.values()]
   const faults: string[] = []
   for (const nonce of new Set(signed.map((tx) => tx.nonce))) {
     const { length } = signed.filter((tx) => tx.nonce === nonce)
-    tally[`TMP per nonce ${length}`] = 1
     if (length > MAX_TRANSACTIONS_PER_NONCE) faults.push(`Nonce ${nonce} has ${length} transactions.`)
   }
-  const limitsWei = [MAX_FEE_FACTOR * highestOfferWei(sequence), parseGwei(`${MAX_FEE_GWEI}`)]
+  const limitsWei = [MAX_FEE_FACTOR * highestOfferWei(stage, sequence), parseGwei(`${MAX_FEE_GWEI}`)]
   for (const { nonce, maxFeeWei } of signed)
     if (limitsWei.some((wei) => maxFeeWei > wei)) faults.push(`Nonce ${nonce} offers ${maxFeeWei} wei for a unit of gas.`)
   // A call is voided at most once a minute, and only an empty transfer is paid for then.

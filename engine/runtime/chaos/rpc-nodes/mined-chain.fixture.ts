@@ -53,6 +53,7 @@ export async function openMinedChain(url: string, relayer: Hex) {
   const first: MinedBlock = { header: await readHeader(), mined: [], nonce, balanceWei: FUNDS_WEI }
   const blocks = [first]
   const blockAt = (number: number): MinedBlock | undefined => blocks[number - Number(first.header.number)]
+  const blocksAfter = (number: number) => blocks.slice(Math.max(number + 1 - Number(first.header.number), 0))
   const head = (lag = 0) => blocks.at(-1 - lag) ?? first
 
   async function mine(transactions: readonly Transaction[], baseFeeWei: bigint, timeS: number) {
@@ -73,9 +74,9 @@ export async function openMinedChain(url: string, relayer: Hex) {
   }
 
   return {
-    ...{ forward, mine, head, blockAt },
+    ...{ forward, mine, head, blockAt, blocksAfter },
     /** Returns the canonical transactions after a block. */
-    minedAfter: (number: number) => blocks.slice(Math.max(number + 1 - Number(first.header.number), 0)).flatMap(({ mined }) => mined),
+    minedAfter: (number: number) => blocksAfter(number).flatMap(({ mined }) => mined),
     /** Replaces the newest blocks by empty ones, and returns the transactions that they had. */
     async reorg(depth: number): Promise<Transaction[]> {
       const replaced = blocks.splice(-depth)

@@ -3,7 +3,7 @@ import { REACTIONS } from '../../../protocol/settle/rejections/classes'
 import { count, type Tally, type WebhookSubject } from '../model/ledger.fixture'
 import { deliveriesOf, findUnfinished, findViolations } from './invariants.fixture'
 import { BLOCK_MS, type World } from './open-world.fixture'
-import { type Blockade, KINDS, type SendFault, type Sequence, type Step } from './sequences.fixture'
+import { type Blockade, KINDS, MAX_LAG_BLOCKS, type SendFault, type Sequence, type Step } from './sequences.fixture'
 import { createStage, type Stage } from './stage.fixture'
 
 const MINUTE_MS = 60_000
@@ -19,9 +19,7 @@ const BLOCKS_OTHERS_MS = {
 /** The time for the empty transfer and the waiting transaction to fit the nodes’ rules, and to be mined. */
 const GRACE_MS = 8 * BLOCK_MS
 /** The time in which the engine must finish all work once the faults have stopped. */
-const RECOVERY_MS = 15 * MINUTE_MS
-/** The longest fault can leave a node this many blocks behind. */
-const MAX_LAG_BLOCKS = 12
+const RECOVERY_MS = 6 * MINUTE_MS
 
 /** Thrown when a sequence cannot go on. */
 class Violation extends Error {}
@@ -93,9 +91,7 @@ async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isV
 
 /** Requires that the engine finishes all work by itself, and that each of the subjects then writes. */
 async function requireRecovery(stage: Stage, subjects: readonly WebhookSubject[]) {
-  const t0 = Date.now()
   demand('The engine has not recovered.', await stage.waitFor(RECOVERY_MS, () => findUnfinished(stage)))
-  count(stage.tally, `TMP recovery ${Math.ceil((Date.now() - t0) / MINUTE_MS)}`)
   const runs: Hex[] = []
   for (const subject of subjects) runs.push(await stage.send(subject))
   demand('The next messages are stuck.', await stage.waitFor(RECOVERY_MS, () => findUnfinished(stage)))
@@ -110,6 +106,7 @@ async function requireRecovery(stage: Stage, subjects: readonly WebhookSubject[]
 export async function warmUp(world: World): Promise<void> {
   const stage = createStage(world, { rules: [{ feeCap: 100 }, { feeCap: 100 }], minerPrefers: 'newest' }, {})
   try {
+    // A lagging node needs blocks to be behind.
     for (let block = 0; block < MAX_LAG_BLOCKS; block++) await stage.nextBlock()
     for (let kind = 0; kind < KINDS; kind++) await replaceSubject(stage, kind)
     await requireRecovery(stage, [...world.subjects.values()])

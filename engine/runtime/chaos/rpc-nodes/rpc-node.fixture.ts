@@ -2,7 +2,7 @@ import { type Hex, isHex, numberToHex, parseGwei } from 'viem'
 import * as z from 'zod'
 import { decodeTransaction, type MinedChain, type RpcReply, type Transaction } from './mined-chain.fixture'
 import { findBrokenRule, pendingNonce } from './pool-rules.fixture'
-import { type NodeFault, type NodeRules, type SendFault, SUGGESTED_TIP_GWEI } from './sequences.fixture'
+import { MAX_LAG_BLOCKS, type NodeFault, type NodeRules, type SendFault, SUGGESTED_TIP_GWEI } from './sequences.fixture'
 
 /** What the nodes of one sequence have in common. */
 export interface Surroundings {
@@ -30,6 +30,7 @@ export type RpcNode = ReturnType<typeof createRpcNode>
 export function createRpcNode(name: string, rules: NodeRules, around: Surroundings) {
   const { chain, received, count, log } = around
   const pool = new Map<number, Transaction>()
+  const startBlock = Number(chain.head().header.number)
   let fault: NodeFault | undefined
 
   const head = () => chain.head(fault?.kind === 'lags' ? fault.blocks : 0)
@@ -39,7 +40,7 @@ export function createRpcNode(name: string, rules: NodeRules, around: Surroundin
   const sendFaultOf = (tx: Transaction) => around.victimFault(tx) ?? fault
 
   function findMined(hash: unknown) {
-    const found = chain.minedAfter(0).find(({ transaction }) => transaction.hash === hash)
+    const found = chain.minedAfter(startBlock - MAX_LAG_BLOCKS).find(({ transaction }) => transaction.hash === hash)
     return found && Number(found.receipt.blockNumber) <= height() ? found : undefined
   }
 

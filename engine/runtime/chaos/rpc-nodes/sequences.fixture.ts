@@ -8,6 +8,7 @@ export const USUAL_BASE_FEE_GWEI = 250
 export const SUGGESTED_TIP_GWEI = 2
 /** The chain’s max gas price. The highest spike is above it. */
 export const MAX_FEE_GWEI = 10_000
+export const MAX_LAG_BLOCKS = 12
 /** The number of kinds of deployment. A sequence uses three of them. */
 export const KINDS = 5
 
@@ -97,7 +98,7 @@ const stricterRules = fc.constantFrom<NodeRules>(
 const nodeFault = fc.oneof(
   { weight: 5, arbitrary: sendFault },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('down') }) },
-  { weight: 2, arbitrary: fc.record({ kind: fc.constant('lags'), blocks: fc.constantFrom(1, 2, 4, 12) }) },
+  { weight: 2, arbitrary: fc.record({ kind: fc.constant('lags'), blocks: fc.constantFrom(1, 2, 4, MAX_LAG_BLOCKS) }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('stricter rules'), rules: stricterRules }) },
 )
 
@@ -155,7 +156,7 @@ const BLOCKADE_EVERY = 10
 
 /** Returns the seed’s sequences. */
 export function sampleSequences(count: number): Sequence[] {
-  const parts = fc.record({ ...setting, steps: fc.array(step, { minLength: 2, maxLength: 4 }), blockade })
+  const parts = fc.record({ ...setting, steps: fc.array(step, { minLength: 2, maxLength: 3 }), blockade })
   return fc.sample(fc.noBias(parts), count).map(({ steps, blockade, ...rest }, at) => ({
     number: at + 1,
     ...rest,

@@ -10,7 +10,9 @@ import type { Sequence, Step } from './sequences.fixture'
 
 /** The engine works at each block and this long after it, which is its shortest delay before it retries a run. */
 const RETRY_MS = 2_000
-const realFetch = globalThis.fetch
+/** The adapters wait up to this long in real time, to batch writes or to retry a request. Nothing changes meanwhile, so it is skipped. */
+const MAX_SKIPPED_DELAY_MS = 100
+const { fetch: realFetch, setTimeout: realSetTimeout } = globalThis
 
 export type Stage = ReturnType<typeof createStage>
 
@@ -23,6 +25,9 @@ export function createStage(world: World, sequence: Pick<Sequence, 'rules' | 'mi
   const log = (line: string) => void lines.push(`${Math.floor((Date.now() - startMs) / 1_000)} s: ${line}`)
   const network = createNetwork(chain, sequence, { log, count: (situation) => count(tally, situation) })
   vi.stubGlobal('fetch', network.fetchOr(realFetch))
+  vi.stubGlobal('setTimeout', (callback: () => void, ms = 0, ...args: []) =>
+    realSetTimeout(callback, ms > MAX_SKIPPED_DELAY_MS ? ms : 0, ...args),
+  )
   const messages: { subject: WebhookSubject; run: Hex }[] = []
   const openNonces = () => store.openNonces(settings.id, lowerAddress(world.relayer))
   let running: EngineProcess | undefined
