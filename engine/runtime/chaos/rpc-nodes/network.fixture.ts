@@ -14,8 +14,6 @@ const requestSchema = z.object({ id: z.unknown(), method: z.string(), params: z.
 /** Returns the URLs of the two nodes. They are paths on anvil’s port, but only the network’s `fetch` serves them. */
 export const nodeUrlsOf = (anvilUrl: string): string[] => NODE_NAMES.map((name) => `${anvilUrl}/${name}`)
 
-export type Network = ReturnType<typeof createNetwork>
-
 /** Creates the two RPC nodes of a sequence, and the miner behind them. */
 export function createNetwork(
   chain: MinedChain,

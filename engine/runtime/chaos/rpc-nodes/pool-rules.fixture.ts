@@ -3,7 +3,7 @@ import type { Transaction } from './mined-chain.fixture'
 import type { NodeRules } from './sequences.fixture'
 
 /** What a node knows when a transaction arrives. `pool` holds the relayer’s unmined transactions by nonce. */
-export interface PoolState {
+interface PoolState {
   pool: ReadonlyMap<number, Transaction>
   nonce: number
   balanceWei: bigint

@@ -24,8 +24,6 @@ const hexSchema = z.custom<Hex>(isHex)
 const logFilterSchema = z.looseObject({ toBlock: hexSchema })
 const failure = (message: string, code = -32_000): RpcReply => ({ error: { code, message } })
 
-export type RpcNode = ReturnType<typeof createRpcNode>
-
 /** Creates an RPC node with a transaction pool of its own. It passes nothing on to the other node, and the miner reads both pools. */
 export function createRpcNode(name: string, rules: NodeRules, around: Surroundings) {
   const { chain, received, count, log } = around
