@@ -1,5 +1,6 @@
 import { quorumOf } from '../committee/committee'
 import type { Generation } from '../deploy/terms'
+import { profileOf } from './profiles/table'
 
 /** The kind of feed that an estimate is for. The default is the first generation. */
 export interface FeedKind {
@@ -12,8 +13,8 @@ const FIRST_GENERATION: FeedKind = { generation: 1 }
 // Gas and sizes measured on the contracts for a feed, by generation. `firstUpdate` also creates the deployment’s forwarder, and fills slots
 // that were empty.
 const MEASURED = {
-  1: { update: 98_650, firstUpdate: 180_000, newFeed: 463_000, newSet: 115_000, perSetSignature: 3_000, feedBytes: 250 },
-  2: { update: 57_700, firstUpdate: 177_000, newFeed: 860_000, newSet: 96_300, perSetSignature: 6_090, feedBytes: 4_500 },
+  1: { update: 98_650, firstUpdate: 180_000, newFeed: 463_000, newSet: 115_000, perSetSignature: 3_000, feedBytes: 150 },
+  2: { update: 57_700, firstUpdate: 177_000, newFeed: 860_000, newSet: 96_300, perSetSignature: 6_090, feedBytes: 2_630 },
 }
 const ONE_SIGNATURE = 5_270
 /** A round in a storage slot that was empty costs this much more than one that overwrites an older round. */
@@ -38,10 +39,10 @@ export function firstGasToCover(n: number, kind: FeedKind): ReturnType<typeof fi
   return kind.generation === 2 ? { ...gas, settlement: 2 * gas.settlement } : gas
 }
 
-/** The approximate sizes of the same transactions, in bytes. Some chains charge a data fee besides gas. */
+/** The approximate sizes of the same transactions after compression, in bytes. An OP Stack chain charges its data fee for these. */
 export function firstBytes(n: number, { generation }: FeedKind = FIRST_GENERATION): ReturnType<typeof firstGas> {
   const signatures = 65 * quorumOf(n).q
-  return { feed: MEASURED[generation].feedBytes, signerSet: 430 + 40 * n + signatures, settlement: 770 + 20 * n + signatures }
+  return { feed: MEASURED[generation].feedBytes, signerSet: 90 + 40 * n + signatures, settlement: 360 + 20 * n + signatures }
 }
 
 /** The gas that Feed write gives its delivery, before the chain’s `deliveryMultiplier`. */
@@ -49,8 +50,8 @@ export const FEED_DELIVERY_GAS = 120_000
 /** A delivery’s gas limit leaves this much headroom above a measurement, because a call’s cost varies with the contract’s state. */
 export const GAS_HEADROOM = 1.2
 /**
- * The multipliers to choose from. The steps are coarse because unused gas is not paid for, and because a feed’s first write fills two
- * storage slots instead of one.
+ * The multipliers to choose from. The steps are coarse because most chains do not charge for unused gas, and because a feed’s first write
+ * fills two storage slots instead of one.
  */
 export const DELIVERY_MULTIPLIERS: readonly number[] = [1, 4, 16, 64, 256, 1_024, 4_096, 16_384]
 
@@ -60,6 +61,19 @@ export const DELIVERY_MULTIPLIERS: readonly number[] = [1, 4, 16, 64, 256, 1_024
  */
 export const feedMultiplierFor = (gasNeeded: number): number | undefined =>
   DELIVERY_MULTIPLIERS.find((multiplier) => multiplier * FEED_DELIVERY_GAS >= gasNeeded * GAS_HEADROOM)
+
+/** Returns the share of a gas limit that a chain charges even if it is not used. It is 0 on most chains. */
+export const minChargedShareOf = (id: string | undefined): number => profileOf(id)?.minChargedShare.value ?? 0
+
+/**
+ * The highest `estimateMultiplier` on a chain that charges for unused gas. A small margin suffices, because a call’s estimate already has
+ * all the gas that its receiver may use, and a feed’s write never costs more after an earlier write than before it.
+ */
+export const CHARGED_GAS_MULTIPLIER = 1.05
+
+/** Returns the `estimateMultiplier` in effect on a chain, given the one in its settings. */
+export const estimateMultiplierOn = (id: string, configured: number): number =>
+  minChargedShareOf(id) > 0 ? Math.min(configured, CHARGED_GAS_MULTIPLIER) : configured
 
 /** A transaction’s gas cap (EIP-7825). Where a higher limit is accepted, the excess pays for storage only (EIP-8037). */
 export const MAX_TRANSACTION_GAS = 2 ** 24
