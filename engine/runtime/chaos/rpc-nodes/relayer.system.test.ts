@@ -63,6 +63,5 @@ const MIN_COUNTS = {
 }
 
 test('each kind of fault has had an effect', () => {
-  console.log(tally, process.cpuUsage()) // TMP
   for (const [situation, min] of Object.entries(MIN_COUNTS)) expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(min)
 })
