@@ -68,6 +68,11 @@ test.each(specs)('$profile.name is set up, and settles a feed and a call at its 
   if (profile !== OPERATOR_CHAIN) expect((await chain.settings())?.settings?.finality.tag).toBe(profile.finality.value.tag)
 })
 
+test('a new feed fits under Polygon’s fee cap at the peak fee, by giving up its gas margin', async () => {
+  const { chain } = await journeyOf(PROFILES.polygon)
+  expectQuoted(chain.profile, [await chain.workflow('feed', 2).runFirst()])
+})
+
 test('a budget counts the operator fee', async () => {
   const { chain } = await journeyOf(OPERATOR_CHAIN)
   // The first six transactions belong to the setup, which has a limit of its own.
@@ -84,10 +89,10 @@ describe('where unused gas is charged', () => {
     const first = await feed.runFirst()
     const before = node.charges.length
     const runs: Hex[] = []
-    while (runs.length < 13) runs.push(await feed.broadcast())
+    while (runs.length < 13) runs.push(await feed.start())
     // Rounds 15 to 18 are all simulated as round 15, so the last two get the gas for a new storage slot, which they do not use.
     await node.hold(true)
-    while (runs.length < 17) runs.push(await feed.broadcast())
+    while (runs.length < 17) runs.push(await feed.start())
     await node.hold(false)
     await Promise.all(runs.map(opened.untilSettled))
     const later = await feed.run('round 19')
