@@ -32,6 +32,11 @@ const setVersions = createLruCachePerDeps<Promise<Record<string, number>>>(5_000
 /** A chain counts as idle if it has made no block for at least this long after a report’s expiry. */
 const MIN_IDLE_MS = 15_000
 
+/** An account has a backlog while one of its transactions has been pending for this long. */
+const BACKLOG_AGE_MS = 60_000
+/** This is much longer than the interval at which queued runs look for the end of a backlog, so that they get their nonces first. */
+const BACKLOG_RETRY_MS = 30_000
+
 /** EVM chains: the relayer sends each report with a quorum of signatures to an anchor contract, which verifies them. */
 export const evmDestination: Destination = {
   /** Named operators are registered before they observe. A drawn committee only gets its version here, and is registered with its first report. */
@@ -62,6 +67,10 @@ export const evmDestination: Destination = {
     const failures: DeliveryAttemptFailure[] = []
     let hasProgressed = false
     for (const { report, settlement } of slots) {
+      if (settlement?.status === 'reverted' && (await hasBacklog(deps, settlement))) {
+        failures.push({ reason: 'The call is signed again once the transactions that waited for it are mined.', waitMs: BACKLOG_RETRY_MS })
+        break
+      }
       try {
         const written = await findWriteBeforeRestore(deps, loaded, report)
         if (written) {
@@ -135,6 +144,11 @@ export const evmDestination: Destination = {
   },
 
   watch: watchChains,
+}
+
+/** Whether a call that has lost its nonce must wait. It may block the account again, which would starve the runs that waited for it. */
+async function hasBacklog({ store, clock }: RuntimeDeps, { chain, account }: SettlementRecord): Promise<boolean> {
+  return (await store.openNonces(chain, account)).some(({ createdMs }) => clock.nowMs() - createdMs >= BACKLOG_AGE_MS)
 }
 
 /** Returns the event for a report that was not sent because it would revert. */

@@ -105,7 +105,15 @@ async function reopenSettlement(deps: RuntimeDeps, { run, slot, txHash, blockNum
     from: ['settling', 'settled', 'partly_settled', 'failed'],
     to: 'settling',
     endedMs: null,
-    settlement: { slot, from: ['included', 'final'], status: 'broadcast', blockNumber: null, blockHash: null, superseded: false },
+    settlement: {
+      slot,
+      from: ['included', 'final'],
+      status: 'broadcast',
+      blockNumber: null,
+      blockHash: null,
+      delivered: null,
+      superseded: false,
+    },
     events: [{ type: 'settlement.reorged', data: { slot, hash: txHash ?? '0x', block: Number(blockNumber ?? 0n) } }],
   })
 }
