@@ -18,7 +18,7 @@ export const chainTexts = {
     `Its RPC nodes respond, but their latest block is still ${block}. Triggers do not fire, reads are stale and writes are not confirmed.`,
   stalledRemedy: 'Compare that block with an explorer. If the chain has moved on, add another URL under RPC nodes, or restart the node.',
   blocked: 'Blocked',
-  blockedTitle: (nonce: string) => `The transaction with nonce ${nonce} blocks later writes`,
+  blockedTitle: (nonce: string) => `Writes wait for the transaction with nonce ${nonce}`,
   downTitle: 'The chain is not responding',
   downRemedy: 'phat start restarts a local chain automatically. Signed reports are queued, and are sent when the chain responds.',
   block: (number: string) => `Block ${number}`,

@@ -80,7 +80,7 @@ function columnsOf(chain: ChainInfo, onTransaction: (hash: string) => void): Col
       cell: (row) => (
         <>
           <PurposeLink purpose={row.for} />
-          {row.reason !== null && <span className="block text-2xs text-bad">{row.reason}</span>}
+          {row.reason !== null && <span className="wrap-anywhere block text-2xs text-bad">{row.reason}</span>}
         </>
       ),
     },

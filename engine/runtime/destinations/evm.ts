@@ -6,6 +6,7 @@ import { operatorsOf } from '../../protocol/deploy/terms'
 import { encodeRedeliver, encodeSettle } from '../../protocol/settle/encode'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { chainOf, type RuntimeDeps } from '../deps'
+import { mustYield } from '../relayer/blocking-nonces'
 import { answerProtocolOf, checkAnswer } from '../relayer/check-answer'
 import { checkDelivery, DeliveryReverts, isKeptOnChain, wouldFail } from '../relayer/check-delivery'
 import { checkFeedWrite } from '../relayer/check-feed-write'
@@ -32,10 +33,8 @@ const setVersions = createLruCachePerDeps<Promise<Record<string, number>>>(5_000
 /** A chain counts as idle if it has made no block for at least this long after a report’s expiry. */
 const MIN_IDLE_MS = 15_000
 
-/** An account has a backlog while one of its transactions has been pending for this long. */
-const BACKLOG_AGE_MS = 60_000
-/** This is much longer than the interval at which queued runs look for the end of a backlog, so that they get their nonces first. */
-const BACKLOG_RETRY_MS = 30_000
+/** A cancelled call that yields looks again much less often than queued runs do, so that these get their nonces first. */
+const YIELD_RETRY_MS = 30_000
 
 /** EVM chains: the relayer sends each report with a quorum of signatures to an anchor contract, which verifies them. */
 export const evmDestination: Destination = {
@@ -67,11 +66,11 @@ export const evmDestination: Destination = {
     const failures: DeliveryAttemptFailure[] = []
     let hasProgressed = false
     for (const { report, settlement } of slots) {
-      if (settlement?.status === 'reverted' && (await hasBacklog(deps, settlement))) {
-        failures.push({ reason: 'The call is signed again once the transactions that waited for it are mined.', waitMs: BACKLOG_RETRY_MS })
-        break
-      }
       try {
+        if (settlement?.status === 'reverted' && (await mustYield(deps.store, chainOf(deps, report.chain), settlement))) {
+          failures.push({ reason: 'The call is signed again once the transactions that waited for it are mined.', waitMs: YIELD_RETRY_MS })
+          break
+        }
         const written = await findWriteBeforeRestore(deps, loaded, report)
         if (written) {
           const data = { slot: report.slot, chain: report.chain, receiver: report.receiver, ...written }
@@ -144,11 +143,6 @@ export const evmDestination: Destination = {
   },
 
   watch: watchChains,
-}
-
-/** Whether a call that has lost its nonce must wait. It may block the account again, which would starve the runs that waited for it. */
-async function hasBacklog({ store, clock }: RuntimeDeps, { chain, account }: SettlementRecord): Promise<boolean> {
-  return (await store.openNonces(chain, account)).some(({ createdMs }) => clock.nowMs() - createdMs >= BACKLOG_AGE_MS)
 }
 
 /** Returns the event for a report that was not sent because it would revert. */

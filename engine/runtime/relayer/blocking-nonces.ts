@@ -1,6 +1,8 @@
 import { chainName } from '../../../bricks/kit/chains/chain-names'
-import type { Store } from '../../adapters/prisma/store'
-import type { ChainId } from '../../interfaces'
+import type { NonceRecord, Store } from '../../adapters/prisma/store'
+import type { Chain, ChainId, SettlementRecord } from '../../interfaces'
+import { REACTIONS } from '../../protocol/settle/rejections/classes'
+import { lowerAddress } from './relay'
 
 /** A rejection that passes sooner than this, such as that of a nonce which has just been mined, is not shown on runs or in health checks. */
 export const SHOW_REJECTION_AFTER_MS = 5_000
@@ -27,12 +29,30 @@ export async function findBlockingNonces(
   return found.map(({ chain, nonce, rejection, createdMs }) =>
     rejection
       ? { chain, nonce, code: 'transaction_refused', message: rejection.message, remedy: rejection.remedy, sinceMs: rejection.sinceMs }
-      : {
-          ...{ chain, nonce, code: 'not_mined_yet', sinceMs: createdMs },
-          message: `${chainName(chain)} has not mined a transaction of the relayer for over ${MAX_UNMINED_MS / 60_000} minutes.`,
-          remedy: 'Compare the chain’s max gas price with its current price, and look at the waiting runs and the engine’s log.',
-        },
+      : { chain, nonce, code: 'not_mined_yet', ...describeOverdue(chainName(chain)), sinceMs: createdMs },
   )
+}
+
+/** Says that a transaction is overdue. `cause` is the error of its last retry, if there was one. */
+export const describeOverdue = (chain: string, cause?: { message: string; remedy: string }) => ({
+  message: `${chain} has not mined a transaction of the relayer for over ${MAX_UNMINED_MS / 60_000} minutes.${cause ? ` ${cause.message}` : ''}`,
+  remedy: cause?.remedy ?? 'Compare the chain’s max gas price with its current price, and look at the waiting runs and the engine’s log.',
+})
+
+/** Whether nothing but an earlier nonce is known to keep a pending transaction from being mined. */
+export const isOnlyWaiting = ({ rejection }: NonceRecord): boolean => !rejection || REACTIONS[rejection.class].mayFollowFromGap === true
+
+/**
+ * Whether a cancelled call must wait for a new nonce. It may block the account again, so the transactions that waited for it go first, and
+ * with them the runs that are queued behind those. The monitor cancels whatever blocks them, so the wait ends.
+ */
+export async function mustYield(store: Pick<Store, 'minedNonces' | 'openNonces'>, chain: Chain, { account, nonce }: SettlementRecord) {
+  if (account !== lowerAddress(chain.relayer)) return false
+  const [own] = await store.minedNonces(chain.settings.id, account, 1, nonce + 1)
+  const cancelledMs = own?.nonce === nonce ? own.cancelledMs : null
+  if (cancelledMs === null) return false
+  const [, ...behind] = await store.openNonces(chain.settings.id, account)
+  return behind.some((one) => one.createdMs < cancelledMs && isOnlyWaiting(one))
 }
 
 /** Says, for a run’s page, that its transaction waits behind another. */

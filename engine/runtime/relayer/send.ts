@@ -76,8 +76,8 @@ export function isEmptyTransfer({ raw, address }: TxRecord): boolean {
  * Returns the transaction to broadcast for a nonce, of all that were signed for it. An empty transfer only takes the place of the call once
  * the nonce is cancelled.
  */
-export const currentTransaction = ({ isCancelled }: NonceRecord, signed: readonly TxRecord[]): TxRecord | undefined =>
-  (signed.length > 1 ? signed.findLast((tx) => isEmptyTransfer(tx) === isCancelled) : undefined) ?? signed.at(-1)
+export const currentTransaction = ({ cancelledMs }: NonceRecord, signed: readonly TxRecord[]): TxRecord | undefined =>
+  (signed.length > 1 ? signed.findLast((tx) => isEmptyTransfer(tx) === (cancelledMs !== null)) : undefined) ?? signed.at(-1)
 
 const SENT_TTL_MS = 600_000
 

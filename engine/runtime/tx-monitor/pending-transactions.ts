@@ -62,9 +62,9 @@ export async function watchNonces(
     return findFinalBlocks(chain, head, settlementByNonce.size > 0 ? receipts : [])
   })
   async function checkNonce(record: NonceRecord, index: number, earlier: QueuePosition['earlier']): Promise<CheckedNonce | null> {
-    const { nonce } = record
+    const { nonce, createdMs } = record
     const pending = { record, signed: transactionsByNonce.get(nonce) ?? [], settlement: settlementByNonce.get(nonce) ?? null }
-    const checked = { nonce, settlement: pending.settlement, rejection: nonce < mined ? null : record.rejection }
+    const checked = { nonce, createdMs, settlement: pending.settlement, rejection: nonce < mined ? null : record.rejection }
     try {
       const receipt = await lookups[index]
       if (receipt) {

@@ -69,7 +69,7 @@ export async function pushTransaction(deps: RuntimeDeps, text: string): Promise<
     const settlement = record.purpose === 'settlement' ? await deps.store.settlementByNonce(id, address, nonce) : null
     const pending = { record, signed, settlement }
     try {
-      if (act === 'cancel' && !(record.isCancelled && isEmptyTransfer(current)))
+      if (act === 'cancel' && !(record.cancelledMs !== null && isEmptyTransfer(current)))
         await cancel(deps, chain, pending, await chain.head(), null)
       else
         await resend(

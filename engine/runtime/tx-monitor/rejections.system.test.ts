@@ -80,4 +80,6 @@ test('a transaction that a node accepts and never mines is shown as overdue', as
   expect((await engine.health()).blockingNonces).toEqual([])
   clock.shiftWallClock(600_000)
   expect((await engine.health()).blockingNonces).toMatchObject([{ chain: FAR, code: 'not_mined_yet' }])
+  const reason = () => clock.advance(5_000).then(async () => (await engine.getRun(run)).run.reason)
+  await expect.poll(reason, { timeout: 60_000 }).toMatch(/for over 10 minutes/)
 })

@@ -1,11 +1,12 @@
 // This file decides what happens to a nonce that is not mined: its transaction is rebroadcast, gets a higher fee, or is cancelled.
 // A nonce is never given to another call, because even a rejected transaction may have reached a pool.
 
+import { Fault } from '../../../bricks/kit'
 import type { NonceRecord, StoredRejection } from '../../adapters/prisma/store'
 import type { BlockRef, Chain, SettlementRecord, TxRecord } from '../../interfaces'
 import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import type { RuntimeDeps } from '../deps'
-import { MAX_UNMINED_MS } from '../relayer/blocking-nonces'
+import { isOnlyWaiting, MAX_UNMINED_MS } from '../relayer/blocking-nonces'
 import { isPricedOut, isWorthRaising, markBroadcast, signCancellation, signWithHigherFee } from '../relayer/raise-fee'
 import { currentTransaction, isEmptyTransfer, offerToNodes, recordBroadcast, sendAgain } from '../relayer/send'
 
@@ -46,7 +47,7 @@ export async function retryPending(deps: RuntimeDeps, chain: Chain, pending: Pen
   if (!current) return null
   const nowMs = deps.clock.monotonicMs()
   const sentMs = deps.sent.get(current.hash)
-  const isOnlySigned = settlement?.status === 'signed' && !record.rejection && !record.isCancelled
+  const isOnlySigned = settlement?.status === 'signed' && !record.rejection && record.cancelledMs === null
   const rejectedMs =
     record.rejection && position.earlier !== 'rejected' ? deps.clock.nowMs() - record.rejection.sinceMs : Number.POSITIVE_INFINITY
   const intervalMs = Math.min(rejectedRetryMs(rejectedMs), rebroadcastIntervalMs(chain))
@@ -84,7 +85,7 @@ async function replaceOrResend(deps: RuntimeDeps, chain: Chain, pending: Pending
   let rejection: StoredRejection | null
   let failure: { error: unknown } | undefined
   try {
-    if (isCall && (record.isCancelled || (isExpired && (isOld || record.rejection))))
+    if (isCall && (record.cancelledMs !== null || (isExpired && (isOld || record.rejection))))
       return await cancel(deps, chain, pending, head, record.rejection?.message ?? null)
     // A transaction that is behind others may only be waiting for them, unless it offers less than the market price.
     const isLate = isOld && (awaited.blocks > bumpAfter || (await isPricedOut(deps, chain, current)))
@@ -115,7 +116,7 @@ function reasonToCancel(
   const isBlocking =
     rejection && earlier !== 'rejected' && clock.nowMs() - rejection.sinceMs >= MAX_REJECTED_MS && (isObjectedTo || isAwaited)
   // A later transaction that is rejected for reasons of its own gains nothing, as when a fee spike hits them all.
-  if (isBlocking && later().some((one) => !one.rejection || REACTIONS[one.rejection.class].mayFollowFromGap)) return rejection.message
+  if (isBlocking && later().some(isOnlyWaiting)) return rejection.message
   const isOverdue = clock.nowMs() - createdMs >= MAX_UNMINED_MS && isAwaited && awaited.blocks > timeouts.bumpAfterBlocks
   if (!isOverdue || later().length === 0) return null
   return (
@@ -134,7 +135,9 @@ async function tryCancel(deps: RuntimeDeps, chain: Chain, record: NonceRecord, h
   await chain.offer()
   const signed = await store.transactions(record.chain, record.address, [record.nonce])
   const { rejection } = await offerToNodes(deps, chain, await signCancellation(deps, chain, record, signed, head), record.rejection)
-  if (rejection) return record.rejection
+  if (rejection && record.rejection) return record.rejection
+  if (rejection)
+    throw new Fault('transaction_refused', `Its cancellation failed. ${rejection.message}`, { remedy: rejection.remedy, retry: true })
   await store.cancelNonce(record, clock.nowMs(), reason)
   await store.setRejection(record, null)
   deps.log(`Nonce ${record.nonce} is cancelled, because it blocks later transactions. ${reason}`, { chain: record.chain })

@@ -29,8 +29,8 @@ export interface NonceRecord {
   createdMs: number
   /** Why no node accepted its transaction at the last attempt. */
   rejection: StoredRejection | null
-  /** Whether an empty transfer is sent instead of the call. The call may still be mined, if it has reached a pool. */
-  isCancelled: boolean
+  /** Since when an empty transfer is sent instead of the call. The call may still be mined, if it has reached a pool. */
+  cancelledMs: number | null
 }
 
 /** An update to a nonce’s status. `feeWei` is the transaction’s cost, for nonces that have no settlement to record it. */
@@ -79,7 +79,7 @@ export interface RelayStore {
   expireSettlement(chain: string, account: Hex, nonce: number, atMs: number): Promise<void>
   /**
    * Checks for deliveries of a run’s deployment that come before the run’s next one. `unmined`: this run or an earlier run has an unmined
-   * settlement on `chain`. `unsent`: an earlier run is waiting to be sent.
+   * settlement on `chain`, or an earlier run waits to sign one again. `unsent`: an earlier run is waiting to be sent.
    */
   earlierDeliveries(chain: string, run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<{ unmined: boolean; unsent: boolean }>
   /** Returns the settlements that are still waiting to be mined or to become final. */
@@ -102,7 +102,7 @@ const toNonce = (row: Nonce): NonceRecord => ({
   blockHash: toHexOrNull(row.blockHash),
   createdMs: Number(row.createdMs),
   rejection: storedRejectionSchema.nullable().parse(row.rejection),
-  isCancelled: row.cancelledMs !== null,
+  cancelledMs: row.cancelledMs === null ? null : Number(row.cancelledMs),
 })
 
 const toTx = (row: Tx): TxRecord => ({
@@ -222,7 +222,8 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
         'earlier_deliveries',
         `with settling as (select id, number, wake_ms, reason from run
            where deployment_id = $2 and status = 'settling' and retrying_since_ms is null and number <= $3)
-         select exists (select from settling r join settlement s on s.run_id = r.id where s.chain = $1 and s.status in ('signed', 'broadcast')) as unmined,
+         select exists (select from settling r join settlement s on s.run_id = r.id where s.chain = $1
+           and (s.status in ('signed', 'broadcast') or (s.status = 'reverted' and r.number < $3 and r.wake_ms is not null))) as unmined,
            exists (select from settling where number < $3 and wake_ms is not null and reason <> '') as unsent`,
         [chain, deploymentId, number],
       )
