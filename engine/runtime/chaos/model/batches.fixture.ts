@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { CONFIRMATIONS, VALIDITY_MS } from './chain.fixture'
 
 /** A batch has each scheduled workflow and each webhook workflow on each of three committees. */
-export const SCHEDULED_SEQUENCES = 6
+export const SCHEDULED_SEQUENCES = 17
 export const WEBHOOK_SEQUENCES = 12
 const ROUNDS = 10
 const WEBHOOK_WORKFLOWS = [
