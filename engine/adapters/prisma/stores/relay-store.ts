@@ -200,7 +200,7 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
     },
     async addTransaction(tx, atMs) {
       const { chain, address, nonce, hash, signedAtBlock } = tx
-      // The order of a nonce’s transactions must not depend on the clock, which may stand still or differ between engines.
+      // The order of a nonce’s transactions must not depend on the clock, which can give two of them the same time, and differs between engines.
       const { _max } = await db.tx.aggregate({ where: { chain, address, nonce }, _max: { createdMs: true } })
       const row = fromTx(tx, Math.max(atMs, Number(_max.createdMs ?? 0) + 1))
       await db.tx.upsert({ where: { hash }, create: row, update: { signedAtBlock, createdMs: row.createdMs } })
