@@ -83,3 +83,14 @@ test('a transaction that a node accepts and never mines is shown as overdue', as
   const reason = () => clock.advance(5_000).then(async () => (await engine.getRun(run)).run.reason)
   await expect.poll(reason, { timeout: 60_000 }).toMatch(/for over 10 minutes/)
 })
+
+test('a run whose transaction is rejected until its report expires ends with the node’s words', async () => {
+  const { engine, clock, answers, press, settle, ended } = await openFarChain({}, { finality: atOnce })
+  await settle()
+  answers.eth_sendRawTransaction = ([raw]) => (parseTransaction(raw as Hex).data ? refuse(SAID)() : undefined)
+  const run = await press()
+  const reason = () => clock.advance(1_000).then(async () => (await engine.getRun(run)).run.reason)
+  await expect.poll(reason, { timeout: 60_000 }).toContain(SAID)
+  clock.shiftWallClock(600_000)
+  expect((await ended(run)).run).toMatchObject({ status: 'failed', reason: expect.stringContaining(SAID) })
+})
