@@ -34,7 +34,7 @@ const setVersions = createLruCachePerDeps<Promise<Record<string, number>>>(5_000
 const MIN_IDLE_MS = 15_000
 
 /** A cancelled call that yields looks again much less often than queued runs do, so that these get their nonces first. */
-const YIELD_RETRY_MS = 30_000
+const YIELD_RETRY_MS = 10_000
 
 /** EVM chains: the relayer sends each report with a quorum of signatures to an anchor contract, which verifies them. */
 export const evmDestination: Destination = {
@@ -67,7 +67,7 @@ export const evmDestination: Destination = {
     let hasProgressed = false
     for (const { report, settlement } of slots) {
       try {
-        if (settlement?.status === 'reverted' && (await mustYield(deps.store, chainOf(deps, report.chain), settlement))) {
+        if (settlement?.status === 'reverted' && (await mustYield(deps, chainOf(deps, report.chain), settlement))) {
           failures.push({ reason: 'The call is signed again once the transactions that waited for it are mined.', waitMs: YIELD_RETRY_MS })
           break
         }

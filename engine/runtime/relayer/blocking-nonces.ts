@@ -2,6 +2,8 @@ import { chainName } from '../../../bricks/kit/chains/chain-names'
 import type { NonceRecord, Store } from '../../adapters/prisma/store'
 import type { Chain, ChainId, SettlementRecord } from '../../interfaces'
 import { REACTIONS } from '../../protocol/settle/rejections/classes'
+import { createLruCachePerDeps } from '../async/lru-cache'
+import type { RuntimeDeps } from '../deps'
 import { lowerAddress } from './relay'
 
 /** A rejection that passes sooner than this, such as that of a nonce which has just been mined, is not shown on runs or in health checks. */
@@ -42,17 +44,23 @@ export const describeOverdue = (chain: string, cause?: { message: string; remedy
 /** Whether nothing but an earlier nonce is known to keep a pending transaction from being mined. */
 export const isOnlyWaiting = ({ rejection }: NonceRecord): boolean => !rejection || REACTIONS[rejection.class].mayFollowFromGap === true
 
+/** The cancelled nonces that have been seen with no transaction waiting behind them any more. */
+const seenUnblocked = createLruCachePerDeps<true>(10_000)
+
 /**
- * Whether a cancelled call must wait for a new nonce. It may block the account again, so the transactions that waited for it go first, and
- * with them the runs that are queued behind those. The monitor cancels whatever blocks them, so the wait ends.
+ * Whether a cancelled call must wait for a new nonce. It may block the account again, so the transactions that waited for it go first. The
+ * monitor cancels whatever blocks those, so the wait ends. The call then waits once more, so that the runs queued behind them get nonces.
  */
-export async function mustYield(store: Pick<Store, 'minedNonces' | 'openNonces'>, chain: Chain, { account, nonce }: SettlementRecord) {
-  if (account !== lowerAddress(chain.relayer)) return false
-  const [own] = await store.minedNonces(chain.settings.id, account, 1, nonce + 1)
+export async function mustYield(deps: RuntimeDeps, chain: Chain, { account, nonce }: SettlementRecord): Promise<boolean> {
+  const { id } = chain.settings
+  const key = `${id}/${account}/${nonce}`
+  if (account !== lowerAddress(chain.relayer) || seenUnblocked(deps).get(key)) return false
+  const [own] = await deps.store.minedNonces(id, account, 1, nonce + 1)
   const cancelledMs = own?.nonce === nonce ? own.cancelledMs : null
   if (cancelledMs === null) return false
-  const [, ...behind] = await store.openNonces(chain.settings.id, account)
-  return behind.some((one) => one.createdMs < cancelledMs && isOnlyWaiting(one))
+  const [, ...behind] = await deps.store.openNonces(id, account)
+  if (!behind.some((one) => one.createdMs < cancelledMs && isOnlyWaiting(one))) seenUnblocked(deps).set(key, true)
+  return true
 }
 
 /** Says, for a run’s page, that its transaction waits behind another. */

@@ -20,7 +20,7 @@ export interface StallStore {
   saveChainStall(stall: ChainStall): Promise<void>
   clearChainStall(chain: ChainId): Promise<void>
   /** Returns the running deployments that a chain triggers, or that read it or write to it. With `isWritten`, only the last kind. */
-  deploymentsUsing(chain: ChainId, only?: { isWritten: boolean }): Promise<Hex[]>
+  deploymentsUsing(chain: ChainId, only?: { isWritten?: boolean }): Promise<Hex[]>
 }
 
 const idsSchema = z.array(z.object({ id: hex }))
@@ -37,7 +37,7 @@ export const createStallStore = (db: Database): StallStore => ({
   async clearChainStall(chain) {
     await db.chainStall.deleteMany({ where: { chain } })
   },
-  async deploymentsUsing(chain, { isWritten } = { isWritten: false }) {
+  async deploymentsUsing(chain, { isWritten = false } = {}) {
     // A bundle’s text is canonical JSON. It is searched as text, because it may hold escapes that jsonb rejects.
     const readsChain = `"chainsRead":\\[[^]]*"${chain}"`
     const rows = await db.$queryRaw`select d.id from deployment d
