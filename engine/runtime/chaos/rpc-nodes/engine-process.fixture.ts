@@ -18,7 +18,7 @@ export type EngineProcess = ReturnType<typeof createEngineProcess>
 
 /**
  * Creates one life of an engine: the real transaction monitor, coordinator and EVM adapter, with the product’s failover between the nodes.
- * Time stands still while it works, because `work` returns only once all its tasks sleep. So a slow machine changes nothing.
+ * The clock is frozen while it works, because `work` returns only once all its tasks sleep. So a slow machine changes nothing.
  */
 export function createEngineProcess(engine: ModelEngine, settings: ChainSettings, log: (line: string) => void) {
   const sleepers = new Map<() => void, number>()

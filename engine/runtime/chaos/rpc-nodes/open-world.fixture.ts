@@ -27,7 +27,7 @@ const KINDS = [
 export type World = Awaited<ReturnType<typeof openWorld>>
 
 /**
- * Opens an installation that many sequences share. Until it is closed, `Date` and `performance` stand still except in
+ * Opens an installation that many sequences share. Until it is closed, `Date` and `performance` are frozen except in
  * `vi.advanceTimersByTime`, because the adapters’ caches and cooldowns read them. The workers read the chain itself, and not its nodes.
  */
 export async function openWorld() {
