@@ -33,6 +33,7 @@ import hysteresis from './hysteresis'
 import identical from './identical'
 import interval from './interval'
 import jsonSelect from './json-select'
+import jumpLimit from './jump-limit'
 import list from './list'
 import lookup from './lookup'
 import loop from './loop'
@@ -45,6 +46,7 @@ import mode from './mode'
 import newBlock from './new-block'
 import notify from './notify'
 import onFailure from './on-failure'
+import once from './once'
 import parseNumber from './parse-number'
 import performOnce from './perform-once'
 import previous from './previous'
@@ -72,6 +74,7 @@ import twap from './twap'
 import union from './union'
 import units from './units'
 import webhook from './webhook'
+import whenPresent from './when-present'
 import xml from './xml'
 
 /** Every brick there is, by name. */
@@ -110,6 +113,7 @@ export const bricks = [
   identical,
   interval,
   jsonSelect,
+  jumpLimit,
   list,
   lookup,
   loop,
@@ -122,6 +126,7 @@ export const bricks = [
   newBlock,
   notify,
   onFailure,
+  once,
   parseNumber,
   performOnce,
   previous,
@@ -149,5 +154,6 @@ export const bricks = [
   union,
   units,
   webhook,
+  whenPresent,
   xml,
 ] as const

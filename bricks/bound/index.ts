@@ -49,6 +49,7 @@ export default defineBrick({
   onward: { aside: ['within'] },
   check: ({ config, inputs }) => checkLimits(config, inputs),
   shifts: () => ({ places: 0 }),
+  passesValue: ({ outside }) => outside === 'fault',
   words: describe,
   subtitle: describe,
   rows: ({ min, max, outside }) => [

@@ -1,8 +1,8 @@
+import { type CsvRecord, checkSize, nameColumns } from '../kit/documents/csv-records'
 import { bothEnds } from '../kit/tables/row-times'
 import { cellSplitter, groupNames, isValue, MISSING_MARK, type Word, wordsOf } from './aligned-cells'
 import type { CsvConfig } from './config'
-import { foldText, hasColumn, nameColumns, SEARCHED_ROWS, wantedColumns } from './header'
-import { type CsvRecord, checkSize } from './records'
+import { foldText, hasColumn, SEARCHED_ROWS, wantedColumns } from './header'
 
 /** A table that was split at spaces. `skipped` are the rows of units below the header. */
 export interface AlignedTable {

@@ -1,6 +1,7 @@
 import { describeNearest, Fault } from '../kit'
+import { type CsvRecord, countFilled, previewRecords } from '../kit/documents/csv-records'
+import { quoteList } from '../kit/documents/quote-list'
 import type { CsvConfig } from './config'
-import { type CsvRecord, countFilled, previewRecords } from './records'
 
 const DELIMITERS = { tab: '\t', semicolon: ';', comma: ',', pipe: '|' }
 /** The header is looked for in this many rows. */
@@ -59,19 +60,6 @@ function commonWidth(records: readonly CsvRecord[]): { width: number; rows: numb
 const isFull = (record: CsvRecord, width: number): boolean =>
   record.cells.length >= width - Number(width > 2) && countFilled(record) + Number(record.cells[0] === '') > Math.max(width / 2, 1)
 
-/** Names the columns of a header row. An unnamed column is named by its position, and duplicates become `Price (1)` and `Price (2)`. */
-export function nameColumns(cells: readonly string[]): string[] {
-  const names = cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1).map((cell, at) => cell || String(at + 1))
-  const taken = new Set(names)
-  return names.map((name, at) => {
-    if (names.indexOf(name) === at && names.lastIndexOf(name) === at) return name
-    let count = 1
-    while (taken.has(`${name} (${count})`)) count++
-    taken.add(`${name} (${count})`)
-    return `${name} (${count})`
-  })
-}
-
 /** The names of a table’s columns. `allowsHash` says that the `#` that starts a commented header is optional. */
 export interface Header {
   columns: readonly string[]
@@ -106,7 +94,3 @@ export function findColumn(header: Header, name: string): number {
     throw new Fault('column_ambiguous', `${matches.length} columns are named “${name}”.`, { remedy: `Write one of ${quoteList(matches)}.` })
   return columns.indexOf(match)
 }
-
-/** Quotes the first few texts of a list for a message. */
-export const quoteList = (texts: readonly string[]): string =>
-  [...texts.slice(0, 12).map((text) => `“${text.slice(0, 60)}”`), ...(texts.length > 12 ? ['…'] : [])].join(', ')

@@ -1,4 +1,7 @@
 import { defineBrick, type ExecuteContext, orMissing, passMissing, type VersionDifference } from '../kit'
+import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
+import { columnsOf } from '../kit/confirmed/describe'
+import { openCsv } from '../kit/confirmed/open-csv'
 import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
 import { describePickedTotals } from '../kit/tables/without-totals'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
@@ -78,7 +81,18 @@ const replaced: VersionDifference<CsvConfig> = {
       : 'This version only warns about a row that may be a total, a fill value such as -999, a row whose cells may have moved, and a doubtful decimal mark; version 2 refuses them.',
 }
 
-export default { ...csv, earlier: [{ ...csv, version: 1, replaced, ...releasedTwice('csv', read) }] }
+export default withConfirmedSource(
+  { ...csv, earlier: [{ ...csv, version: 1, replaced, ...releasedTwice('csv', read) }] },
+  {
+    port: 'value',
+    open: (input, confirmed) => openCsv(documentText(input), confirmed.csv ?? { delimiter: 'comma', headerRow: 1 }, columnsOf(confirmed)),
+    execute: readingWith({ ...STRICT_RULES, comparesExactly: true }, read),
+    differs: ({ where }) =>
+      Object.keys(where ?? {}).length > 0
+        ? 'This version ignores case in “Rows where” if no row matches exactly, so it can take GBp for GBP; version 3 compares exactly.'
+        : undefined,
+  },
+)
 
 const typeOf = (config: CsvConfig): string => (config.column === '' ? 'json' : fieldType(config))
 

@@ -1,4 +1,4 @@
-import { type CsvRecord, countFilled } from './records'
+import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 
 const DATE = /^\d{4}(?:-(?:\d\d|[QHSW]\d+)(?:-\d\d)?)?$/
 const NUMERIC = /^[^\p{L}\d]*\d[^\p{L}]*$/u

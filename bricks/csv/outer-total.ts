@@ -1,5 +1,5 @@
+import type { CsvRecord } from '../kit/documents/csv-records'
 import { readWithMark } from '../kit/numbers/written-number'
-import type { CsvRecord } from './records'
 
 const TOTAL = /^(?:(?:grand )?totals?|sum|summe|gesamt|insgesamt):?$/i
 const MENTIONS_TOTAL = /\b(?:totals?|sum|summe|gesamt\w*|insgesamt)\b/i

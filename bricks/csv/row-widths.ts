@@ -1,11 +1,11 @@
 import { Fault } from '../kit'
+import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { readWithMark } from '../kit/numbers/written-number'
 import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { bothEnds } from '../kit/tables/row-times'
 import { PLACEHOLDER } from '../kit/tables/take-fields'
 import { asWarning } from '../kit/warning'
 import type { CsvConfig } from './config'
-import { type CsvRecord, countFilled } from './records'
 import type { Table } from './table'
 
 type Kind = 'number' | 'digits' | 'text'

@@ -1,15 +1,18 @@
 import { Fault, type Json, type PortValues, readNumber, withOrder } from '../kit'
+import type { CsvRecord } from '../kit/documents/csv-records'
+import { quoteList } from '../kit/documents/quote-list'
 import { declaredFills } from '../kit/numbers/fill-values'
 import type { Reading } from '../kit/releases/reader-rules'
 import { readRowTimes } from '../kit/tables/row-times'
 import { type FieldContext, takeFields } from '../kit/tables/take-fields'
+import { warnOfUnconfirmedRows } from '../kit/tables/unconfirmed-rows'
 import { withoutTotals } from '../kit/tables/without-totals'
 import { documentNumberReader } from '../kit/text-fields'
+import { asWarning } from '../kit/warning'
 import type { CsvConfig } from './config'
 import { marksOf } from './decimal-mark'
-import { findColumn, foldText, quoteList } from './header'
+import { findColumn, foldText } from './header'
 import { findOuterTotal } from './outer-total'
-import type { CsvRecord } from './records'
 import { checkUnmatchedRows, describeMovedCells, refuseShiftedRows, refuseWideRows } from './row-widths'
 import type { Table } from './table'
 import { findTimeColumns, guessTimes, timesIn } from './times'
@@ -21,7 +24,7 @@ export function selectFromTable(table: Table, config: CsvConfig, reading: Readin
   refuseWideRows(table)
   const filterColumns = Object.keys(config.where).map((name) => findColumn(table, name))
   const timeColumns = config.timeColumn ? findTimeColumns(table, config.timeColumn) : []
-  const rows = matchingRows(table, config)
+  const rows = matchingRows(table, config, reading)
   const describe = (row: CsvRecord) => `Row ${row.number} (${quoteList([rowText(row)])})`
   const skipsTotal = filterColumns.length === 0
   const outerTotal = skipsTotal ? findOuterTotal(rows, column) : undefined
@@ -30,6 +33,7 @@ export function selectFromTable(table: Table, config: CsvConfig, reading: Readin
   const kept = new Set(data)
   const leftOut = [...rows.filter((row) => !kept.has(row)), ...table.notes].map(rowText)
   if (leftOut.length > 0) explain(`Left out as notes or totals: ${quoteList(leftOut)}.`)
+  if (config.take === 'all' && column !== undefined) warnOfUnconfirmedRows(data, rowText, reading)
   const verify = (read: readonly { row: CsvRecord }[]) => {
     const lastColumn = Math.max(column ?? table.columns.length - 1, ...timeColumns)
     const lastFilter = Math.max(-1, ...filterColumns)
@@ -84,19 +88,34 @@ function nearMatches({ rows }: Table, matching: readonly CsvRecord[], { where }:
   return rows.filter((row) => !matched.has(row) && texts.every((text) => (row.isUnaligned ? rowText(row) : row.cells).includes(text)))
 }
 
-function matchingRows(table: Table, { where }: CsvConfig): CsvRecord[] {
+function matchingRows(table: Table, { where }: CsvConfig, reading: Reading): CsvRecord[] {
   const { columns, rows } = table
   const filters = Object.entries(where).map(([name, text]) => ({ name, text, column: findColumn(table, name) }))
   const remedy = 'Compare “Rows where” with the file, or check whether the source responded with an error.'
   if (rows.length === 0) throw new Fault('row_missing', `The text has no rows below ${quoteList(columns) || 'a header'}.`, { remedy })
-  return filters.reduce((remaining, { name, text, column }) => {
+  const describeOtherSpelling = (among: readonly CsvRecord[]) => {
+    const near = among.find(({ cells }) => filters.every(({ text, column }) => foldText(cells[column] ?? '') === foldText(text)))
+    const other = near && filters.find(({ text, column }) => (near.cells[column] ?? '') !== text.trim())
+    return other && `Row ${near.number} has “${near.cells[other.column]}” in the column “${other.name}”, not “${other.text}”.`
+  }
+  const matching = filters.reduce((remaining, { name, text, column }) => {
     // An exact match takes precedence, because case can be meaningful: GBp is a hundredth of GBP.
     const exact = remaining.filter(({ cells }) => (cells[column] ?? '') === text.trim())
-    const found = exact.length > 0 ? exact : remaining.filter(({ cells }) => foldText(cells[column] ?? '') === foldText(text))
+    const found =
+      exact.length > 0 || reading.comparesExactly
+        ? exact
+        : remaining.filter(({ cells }) => foldText(cells[column] ?? '') === foldText(text))
     if (found.length > 0) return found
     const present = [...new Set(remaining.map(({ cells }) => cells[column] ?? ''))]
-    throw new Fault('row_missing', `No row has “${text}” in the column “${name}”, which has ${quoteList(present)}.`, { remedy })
+    const message = `No row has “${text}” in the column “${name}”, which has ${quoteList(present)}.`
+    const spelling = describeOtherSpelling(rows)
+    // The messages of versions 1 and 2 are released, so only their remedy can name the spelling.
+    if (spelling && reading.comparesExactly) throw new Fault('row_missing', `No row matches exactly. ${spelling}`, { remedy })
+    throw new Fault('row_missing', message, { remedy: spelling ? `${spelling} ${remedy}` : remedy })
   }, rows)
+  const spelling = describeOtherSpelling(matching)
+  if (spelling) reading.explain(asWarning(`${spelling} This version of the brick reads it anyway, and the newest refuses it.`))
+  return matching
 }
 
 /** Codes such as 007, +4930 and 12E4 look like numbers, and stay text. */

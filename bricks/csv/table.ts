@@ -1,13 +1,13 @@
 import { Fault } from '../kit'
+import { type CsvRecord, countFilled, nameColumns, previewRecords, readRecords } from '../kit/documents/csv-records'
 import type { Reading } from '../kit/releases/reader-rules'
 import { textTooLarge } from '../kit/text-fields'
 import { sniffFormat } from '../kit/text-format'
 import { asWarning } from '../kit/warning'
 import { readAlignedTable } from './aligned-table'
 import type { CsvConfig } from './config'
-import { findLayout, type Header, hasColumn, nameColumns, wantedColumns } from './header'
+import { findLayout, type Header, hasColumn, wantedColumns } from './header'
 import { dataRecords } from './notes'
-import { type CsvRecord, countFilled, previewRecords, readRecords } from './records'
 
 /** The columns and data rows of a file. `notes` are the rows below the header that were left out. */
 export interface Table extends Header {

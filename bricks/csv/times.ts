@@ -1,6 +1,6 @@
+import type { CsvRecord } from '../kit/documents/csv-records'
 import { bothEnds, isDate, type RowTimes } from '../kit/tables/row-times'
 import { findColumn, hasColumn } from './header'
-import type { CsvRecord } from './records'
 import type { Table } from './table'
 
 /** Returns the columns that “Time column” names: one, or several such as `Date Time` or `YY MM DD hh mm`. */

@@ -22,10 +22,10 @@ import {
   secretNames,
   writeJson,
 } from '../kit'
-import { holdsError } from '../kit/http/error-body'
+import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../kit/http/error-body'
 import { describeTotalRisk } from '../kit/http/join-pages'
 import { isJsonObject } from '../kit/json/json-fields'
-import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
+import { ignoreEmptyErrors, type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
 import { type GraphqlConfig, graphqlConfig, type PagedGraphqlConfig, pagedGraphqlConfig } from './config'
 import { isQuery } from './operations'
 import { readAllPages } from './pages'
@@ -115,10 +115,12 @@ const secondVersion = {
   ...releasedTwice('graphql', queryAllPages),
 }
 
-export default requireExamples(secondVersion, {
+const thirdVersion = requireExamples(secondVersion, {
   execute: readingWith(STRICT_RULES, queryAllPages),
   differs: (config: PagedGraphqlConfig, _, workflow) => (config.partialList === 'all' ? describeTotalRisk(config, workflow) : undefined),
 })
+
+export default ignoreEmptyErrors(thirdVersion, queryAllPages)
 
 function queryAllPages(context: ExecuteContext<PagedGraphqlConfig, 'http'>, reading: Reading) {
   const { config, inputs, host } = context
@@ -127,28 +129,34 @@ function queryAllPages(context: ExecuteContext<PagedGraphqlConfig, 'http'>, read
     const data = await readAllPages(config, { ...config.variables, ...wired }, reading, async (query, variables) => {
       const request = buildRequest({ ...config, query }, { ...wired, ...variables })
       const { body } = await requestWithRetries(host.http, onlySecretsOf(textsOf(config), request), config)
-      return readData(hostOf(request.url), withErrorList(parseLossless(body)))
+      return readGatewayData(hostOf(request.url), parseLossless(body), reading)
     })
     return { data }
   })
 }
 
 /** Some gateways send `errors` or `error` as an object or a text instead of the list that the specification requires. */
-function withErrorList(response: Json): Json {
-  if (!isJsonObject(response) || Array.isArray(response.errors)) return response
-  const error = response.errors ?? response.error ?? null
-  return holdsError(error) ? { errors: [{ message: writeJson(error) }] } : response
+function readGatewayData(host: string, response: Json, { ignoresEmptyErrors }: Reading): Json {
+  if (!isJsonObject(response) || Array.isArray(response.errors)) return readData(host, response)
+  const { data = null, errors = null, error = null } = response
+  const isEmpty = data !== null && !holdsErrorDetails([errors, error])
+  if (isEmpty && ignoresEmptyErrors) return data
+  const reported = ignoresEmptyErrors ? ([errors, error].find(holdsErrorDetails) ?? errors ?? error) : (errors ?? error)
+  if (!holdsError(reported)) return readData(host, response)
+  return readData(host, { errors: [{ message: writeJson(reported) }] }, isEmpty ? emptyErrorAdvice('GraphQL', 4) : undefined)
 }
 
 /** Extracts a response’s data, per section 7.1 of the GraphQL specification. Partial data with errors is rejected. */
-function readData(host: string, response: Json): Json {
+function readData(
+  host: string,
+  response: Json,
+  advice = { remedy: 'Try the query with the same variables in the endpoint’s own explorer.' },
+): Json {
   const { data, errors } = isJsonObject(response) ? response : {}
   const [first] = Array.isArray(errors) ? errors : []
   if (first === undefined && data !== undefined && data !== null) return data
   const message = isJsonObject(first) && typeof first.message === 'string' ? first.message : 'it gave neither data nor errors'
-  throw new Fault('graphql_errors', `${host} did not answer the query: ${message.replace(/\s+/g, ' ').slice(0, 200)}.`, {
-    remedy: 'Try the query with the same variables in the endpoint’s own explorer.',
-  })
+  throw new Fault('graphql_errors', `${host} did not answer the query: ${message.replace(/\s+/g, ' ').slice(0, 200)}.`, advice)
 }
 
 function checkQuery(query: string): ConfigIssue[] {

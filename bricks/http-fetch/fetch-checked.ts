@@ -1,5 +1,5 @@
-import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, type PortValues, writeJson } from '../kit'
-import { findErrorBody } from '../kit/http/error-body'
+import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, type PortValues, parseLossless, writeJson } from '../kit'
+import { emptyErrorAdvice, findErrorBody, withoutEmptyErrors } from '../kit/http/error-body'
 import { parseJsonReply } from '../kit/http/json-reply'
 import { withValueAt } from '../kit/json/json-fields'
 import type { Reading } from '../kit/releases/reader-rules'
@@ -23,7 +23,7 @@ type Send = (request: HttpRequest) => Promise<HttpReply>
 export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequest, send: Send, reading: Reading): Promise<PortValues> {
   if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, reading)
   const reply = await send({ ...request, keepPagingHeaders: true })
-  const body = config.expect === 'json' ? readChecked(config, request, reply) : undefined
+  const body = config.expect === 'json' ? readChecked(config, request, reply, reading) : undefined
   const pagingEvidence =
     config.partialList === 'accept'
       ? undefined
@@ -49,7 +49,7 @@ async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: 
     readPages,
     send,
     reading,
-    parse: (request, reply, page) => readChecked(config, request, reply, page),
+    parse: (request, reply, page) => readChecked(config, request, reply, reading, page),
     checkEnd(bodies) {
       const flag = findMoreFlag(bodies.at(-1) ?? null)
       if (config.morePages === 'stop' && bodies.length === pageLimit(config))
@@ -64,12 +64,19 @@ async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: 
   return { body: keys ? withValueAt(last.body, keys, items) : items, status: String(last.status) }
 }
 
-function readChecked(config: CheckedFetchConfig, { url }: HttpRequest, reply: HttpReply, page?: number): Json {
-  const body = readReply(config, url, reply, page === undefined ? (text) => parseJsonReply(text, 'Response format') : undefined)
-  const error = config.errorBody === 'accept' ? undefined : findErrorBody(body)
+function readChecked(config: CheckedFetchConfig, { url }: HttpRequest, reply: HttpReply, reading: Reading, page?: number): Json {
+  const { ignoresEmptyErrors = false } = reading
+  const parse = page === undefined ? (text: string) => parseJsonReply(text, 'Response format') : parseLossless
+  const body = readReply(config, url, reply, { parse, ignoresEmptyErrors })
+  const error = config.errorBody === 'accept' ? undefined : findErrorBody(ignoresEmptyErrors ? withoutEmptyErrors(body) : body)
   if (!error) return body
   const where = page === undefined ? '' : ` on page ${page}`
-  throw new Fault('http_error_body', `${hostOf(url)} answered ${reply.status} with an error${where}: ${writeJson(error).slice(0, 200)}.`, {
-    remedy: 'Look up the error in the source’s documentation. If this field is ordinary data, set “If the body reports an error”.',
-  })
+  const advice = findErrorBody(withoutEmptyErrors(body))
+    ? { remedy: 'Look up the error in the source’s documentation. If this field is ordinary data, set “If the body reports an error”.' }
+    : emptyErrorAdvice('HTTP fetch', 5)
+  throw new Fault(
+    'http_error_body',
+    `${hostOf(url)} answered ${reply.status} with an error${where}: ${writeJson(error).slice(0, 200)}.`,
+    advice,
+  )
 }

@@ -1,16 +1,18 @@
 import { requireExamples } from '../kit'
 import { describeTotalRisk } from '../kit/http/join-pages'
-import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
+import { ignoreEmptyErrors, readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
 import type { HttpFetchConfig } from './config'
 import { fetcherAt, httpFetchAt, isPaged } from './definition'
 import { readPages } from './pages'
 import v1 from './v1'
 import v2 from './v2'
 
-export default requireExamples(
+const v4 = requireExamples(
   { ...httpFetchAt(3, readPages), earlier: [v1, v2] },
   {
     execute: readingWith(STRICT_RULES, fetcherAt(3, readPages)),
     differs: (config: HttpFetchConfig, _, workflow) => (isPaged(config) ? describeTotalRisk(config, workflow) : undefined),
   },
 )
+
+export default ignoreEmptyErrors(v4, fetcherAt(3, readPages))

@@ -1,15 +1,22 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, hostOf, type Json, parseLossless, writeJson } from '../kit'
-import { holdsError } from '../kit/http/error-body'
+import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../kit/http/error-body'
 import type { HttpFetchConfig } from './config'
 
 /** Parses a reply as JSON, and rejects it if its error field is set. @throws {Fault} `not_json`, `too_deep`, `http_error_body`. */
-export function readReply({ errorField }: HttpFetchConfig, url: string, { body }: HttpReply, parse = parseLossless): Json {
+export function readReply(
+  { errorField }: HttpFetchConfig,
+  url: string,
+  { body }: HttpReply,
+  { parse = parseLossless, ignoresEmptyErrors = false } = {},
+): Json {
   const json = parse(body)
-  const error = errorField ? compilePath(errorField).select(json).find(holdsError) : undefined
+  const matches = errorField ? compilePath(errorField).select(json) : []
+  const error = matches.find(ignoresEmptyErrors ? holdsErrorDetails : holdsError)
   if (error === undefined) return json
-  throw new Fault('http_error_body', `${hostOf(url)} answered with an error: ${stringify(error)}.`, {
-    remedy: 'Look up the error in the source’s documentation. The cause may be the request, the API key or the source itself.',
-  })
+  const advice = matches.some(holdsErrorDetails)
+    ? { remedy: 'Look up the error in the source’s documentation. The cause may be the request, the API key or the source itself.' }
+    : emptyErrorAdvice('HTTP fetch', 5)
+  throw new Fault('http_error_body', `${hostOf(url)} answered with an error: ${stringify(error)}.`, advice)
 }
 
 const stringify = (value: Json): string => {

@@ -11,11 +11,14 @@ const config = sendSettings.extend({
   }),
 })
 
-export default {
-  ...httpSendAt(2, config, ({ config: { ignoreBodyErrors } }) => ({
+/** Version 3 no longer counts an error field that holds only empty values as an error. */
+const withToggleAt = (version: 2 | 3) => ({
+  ...httpSendAt(version, config, ({ config: { ignoreBodyErrors } }) => ({
     isIgnored: ignoreBodyErrors,
     howToIgnore: 'turn on “Ignore errors in the response body” in the brick, and deploy the new version',
+    ignoresEmptyErrors: version >= 3,
   })),
   refusesExamples: true as const,
-  earlier: [v1],
-}
+})
+
+export default { ...withToggleAt(3), earlier: [v1, { ...withToggleAt(2), replaced: { differs: () => undefined } }] }

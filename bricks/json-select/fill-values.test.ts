@@ -25,7 +25,7 @@ it.each([
       ({ code }) => code,
     )
   expect(await resultOf(jsonSelect)).toEqual(expected)
-  // Earlier versions refuse only if the settings ask for it.
+  // Versions 1 to 3 refuse only if the settings ask for it.
   for (const brick of jsonSelect.earlier)
-    expect(await resultOf(brick)).toEqual(expected === 'fill_value' && !config.fillValues ? 'warning' : expected)
+    expect(await resultOf(brick)).toEqual(expected === 'fill_value' && !config.fillValues && brick.version < 4 ? 'warning' : expected)
 })

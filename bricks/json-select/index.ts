@@ -1,5 +1,6 @@
 import { defineBrick, formatType, type InputTypes, keysOfPath, type WireType } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
+import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
 import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkSettings } from './check'
 import { checkedSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
@@ -76,4 +77,7 @@ const jsonSelect = defineBrick({
   execute: readingWith(STRICT_RULES, ({ config, inputs }, reading) => select(asJson(inputs.json), config, reading)),
 })
 
-export default { ...jsonSelect, refusesExamples: true as const, earlier: earlierVersions(jsonSelect) }
+export default withConfirmedSource(
+  { ...jsonSelect, refusesExamples: true, earlier: earlierVersions(jsonSelect) },
+  { port: 'json', open: (input) => ({ tree: asJson(input) }), differs: () => undefined },
+)

@@ -4,6 +4,7 @@ import { formatLocation } from '../kit/json/json-path-gaps'
 import { combinesItems, type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { describeOlderRow, isDate } from '../kit/tables/row-times'
 import { ALL_ITEMS, isTotalLabel } from '../kit/tables/total-labels'
+import { warnOfUnconfirmedRows } from '../kit/tables/unconfirmed-rows'
 import { findingsOf, mayBeTotalWarning, totalRowFault } from '../kit/tables/without-totals'
 import { asWarning } from '../kit/warning'
 import type { JsonSelectConfig } from './config'
@@ -24,7 +25,17 @@ export const readsItems = ({ as, take }: JsonSelectConfig): boolean => as === 'd
 export function checkItems(json: Json, matches: readonly PathMatch[], config: JsonSelectConfig, reading: Reading): Set<PathMatch> {
   if (!readsItems(config)) return new Set()
   const filled = matches.filter(({ value }) => value !== null)
-  if (config.take === 'all') return findTotalItems(json, filled, config, reading)
+  if (config.take === 'all') {
+    const totals = findTotalItems(json, filled, config, reading)
+    const labelOf = ({ location }: PathMatch) =>
+      typeof location.at(-1) === 'string'
+        ? textsIn(valueAt(json, location.slice(0, -1)), MAX_LABEL_DEPTH - 1).find((text) => /\p{L}/u.test(text))
+        : undefined
+    // The items of a bare list have no labels, so none can be a total.
+    const named = filled.filter((match) => !totals.has(match) && typeof match.location.at(-1) === 'string')
+    warnOfUnconfirmedRows(named, (match) => `${labelOf(match) ?? ''} ${formatLocation(match.location)}`.trim(), reading)
+    return totals
+  }
   const chosen = filled.at(config.take === 'last' ? -1 : 0)
   // A filter passes over newer items on purpose.
   const warning = chosen && !config.path.includes('?') && describeOlderItem(json, chosen.location, config)

@@ -5,6 +5,7 @@ import type { EffectSpec } from './definition/effect'
 import type { ExecuteContext, ItemUse, WorkflowFacts } from './definition/execute'
 import type { FinalityLag } from './definition/finality-lag'
 import type { GateSpec } from './definition/gate'
+import type { HoldSpec } from './definition/hold'
 import type { Limits, Permissions } from './definition/permissions'
 import type { AutoWireHints, InputPort, InputTypes, OutputTypes } from './definition/ports'
 import type { RowChoice } from './definition/row-choice'
@@ -14,7 +15,7 @@ import type { Need } from './host'
 import type { Json } from './json/json'
 import type { PastRelease } from './releases/past-releases'
 import type { TriggerSpec } from './trigger'
-import type { PortValues } from './types/values'
+import type { PortValues, Value } from './types/values'
 
 /** The values that other settings must have for a setting to apply. */
 type SettingCondition = Readonly<Record<string, readonly string[]>>
@@ -130,10 +131,21 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   /** Set to keep state between runs, through `state` and `remember` in the execute context. */
   stateful?: boolean
   /**
+   * For stateful bricks that must know what was written: returns the state to store in place of `state` if the brick’s value reaches a
+   * write that is dated `timeMs`. Later runs wait for that write.
+   */
+  afterWrite?(state: Value, timeMs: number): Value
+  /**
    * For stateful bricks that filter values: the data outputs that a run may leave empty. A write that depends on one has no heartbeat.
    * Signals always count as such outputs.
    */
   withholds?: readonly string[]
+  /** Set if the brick may skip what follows for any length of time. A write behind it has no heartbeat, even if a later brick sets one. */
+  suspendsHeartbeat?: true
+  /** The input that makes the brick skip what follows while it is null. Workers need not agree on its other inputs meanwhile. */
+  awaitedInput?(config: z.output<Schema>): string
+  /** Set if what follows the brick is written at most once. */
+  writesOnce?: true
   /**
    * For stateful bricks that store a key for each value of `input`. The keys stop matching if that input or `format` changes, and only
    * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.
@@ -141,6 +153,10 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   storedKeys?(config: z.output<Schema>): { input: string; format: string; capacity: number }
   /** The outputs of a stateful brick whose values depend on earlier runs, if its others only pass an input on or filter it. The default is all. */
   accumulatingPorts?: readonly string[]
+  /** Whether the brick’s `value` output, if it has one in a run, is always its `value` input. Gates and holds need not declare it. */
+  passesValue?(config: z.output<Schema>): boolean
+  /** Set if the brick’s `value` output is its `value` input of the previous run, even if that run was stopped. */
+  delaysValue?: true
   /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited, unless its input `at` gives another. */
   readsAtTrigger?(config: z.output<Schema>): boolean
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
@@ -163,6 +179,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   band?(config: z.output<Schema>): string
   /** For bricks with a `band` and a `heartbeat`: lets a backtest vary both. */
   gate?: GateSpec<z.output<Schema>>
+  /** For bricks that hold a suspicious value: lets the engine report the hold. */
+  hold?: HoldSpec<z.output<Schema>>
   /**
    * Returns the setting that makes the brick use randomness, or undefined if this config uses none. The random values are derived from the
    * trigger’s input, so the compiler warns if that input is predictable.

@@ -8,6 +8,8 @@ export interface MissedSource {
 export interface SettingsFix {
   title: string
   settings: Record<string, string | number | boolean>
+  /** Also upgrades the brick to this version, which must take the same settings. */
+  version?: number
 }
 
 /** The details of a {@link Fault} besides its code and message. */

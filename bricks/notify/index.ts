@@ -5,5 +5,6 @@ import v1 from './v1'
 const replaced = { differs: describeUnconfirmed }
 const v2 = { ...defineNotify(2, compose), replaced }
 const v3 = { ...defineNotify(3, compose), refusesExamples: true as const, replaced }
+const v4 = { ...defineNotify(4, compose), refusesExamples: true as const, replaced: { differs: () => undefined } }
 
-export default { ...defineNotify(4, compose), refusesExamples: true as const, earlier: [v1, v2, v3] }
+export default { ...defineNotify(5, compose), refusesExamples: true as const, earlier: [v1, v2, v3, v4] }

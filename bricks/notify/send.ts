@@ -9,6 +9,8 @@ type Context = EffectContext<NotifyConfig, 'http' | 'mail'>
 /** How a version of the brick sends. With `waitsForDiscord`, only Discord’s reply with the stored message counts as a confirmation. */
 export interface SendRules {
   waitsForDiscord: boolean
+  /** Whether a webhook’s error field that holds only empty values is no error. */
+  ignoresEmptyErrors: boolean
 }
 
 const TELEGRAM = 'api.telegram.org'
@@ -39,11 +41,15 @@ export async function send(context: Context, message: Message, rules: SendRules)
 }
 
 /** Posts a notification, and returns a sentence on what the reply leaves unknown, if anything. */
-async function sendHttp(context: Context, message: Message, { waitsForDiscord }: SendRules): Promise<string | undefined> {
+async function sendHttp(
+  context: Context,
+  message: Message,
+  { waitsForDiscord, ignoresEmptyErrors }: SendRules,
+): Promise<string | undefined> {
   const { channel, url } = context.config
   const options = {
     code: 'notify_refused',
-    ...(channel === 'webhook' ? { bodyErrors: installationPolicy(context, url) } : { rejectsHtml: true }),
+    ...(channel === 'webhook' ? { bodyErrors: { ...installationPolicy(context, url), ignoresEmptyErrors } } : { rejectsHtml: true }),
   }
   const waits = channel === 'discord' && waitsForDiscord
   const request = { ...requestOf(context, message), ...(waits && { url: withWait(url) }) }

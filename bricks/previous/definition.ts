@@ -56,6 +56,7 @@ export const definePrevious = (version: number, clock: RunClock) =>
     outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json', at: 'time', first: 'bool' }),
     onward: { aside: ['at', 'first'] },
     stateful: true,
+    delaysValue: true,
     check: ({ config, inputs }) => checkDefault(config, inputs.value),
     codes: {
       state_too_large: {

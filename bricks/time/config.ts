@@ -62,14 +62,3 @@ export const timeConfig = z.object({
 
 /** Settings of the Time brick, with defaults applied. */
 export type TimeConfig = z.output<typeof timeConfig>
-
-/** Whether the setting is an IANA name. Abbreviations are not accepted, because some, such as IST, name several zones. */
-export const isZoneName = (setting: string): boolean => setting.includes('/')
-
-/** Parses an offset such as `+02:00` to minutes east of UTC. Any other text gives 0. */
-export function offsetMinutes(text: string): number {
-  const found = /^([+-])(\d\d):(\d\d)$/.exec(text)
-  if (!found) return 0
-  const minutes = Number(found[2]) * 60 + Number(found[3])
-  return found[1] === '-' ? -minutes : minutes
-}

@@ -9,11 +9,11 @@ import {
   passMissing,
   type Value,
 } from '../kit'
-import { isZoneName, type TimeConfig, timeConfig } from './config'
+import { isZoneName, zoneFormatter } from '../kit/time/zone-offset'
+import { type TimeConfig, timeConfig } from './config'
 import { parseTime } from './parse'
 import { compilePattern } from './pattern'
 import { addDuration, difference, formatTime, isWholeMs } from './write'
-import { zoneFormatter } from './zone'
 
 export default defineBrick({
   id: 'time',

@@ -2,8 +2,9 @@ import { type Exact, Fault, readDecimal, rescale, type SettingsFix, type Value }
 import { ENGLISH_MONTHS, ENGLISH_WEEKDAYS } from '../kit/time/calendar-names'
 import { DATE_ORDER_NAMES, dateAmbiguous, dateOrderAdvice } from '../kit/time/date-order'
 import { isAmbiguousDate, readTimestamp } from '../kit/time/timestamp'
+import { isZoneName, offsetMinutes } from '../kit/time/zone-offset'
 import { asWarning } from '../kit/warning'
-import { isZoneName, offsetMinutes, type TimeConfig } from './config'
+import type { TimeConfig } from './config'
 import { fromLocalTime } from './zone'
 
 /** The limit of JavaScript’s `Date`, in ms before or after 1970. */

@@ -1,8 +1,8 @@
 import { Fault, readDecimal, rescale, writeDecimal } from '../kit'
-import { isZoneName, offsetMinutes, type TimeConfig } from './config'
+import { isZoneName, offsetAt, offsetMinutes } from '../kit/time/zone-offset'
+import type { TimeConfig } from './config'
 import { MAX_DATE_MS } from './parse'
 import { compilePattern } from './pattern'
-import { offsetAt } from './zone'
 
 /** The length of each duration unit, in milliseconds. */
 export const MS_PER: Readonly<Record<TimeConfig['unit'], bigint>> = { ms: 1n, s: 1000n, min: 60_000n, h: 3_600_000n, d: 86_400_000n }

@@ -1,6 +1,6 @@
 import { Fault } from '../kit'
+import { childText, type XmlNode } from '../kit/documents/xml-document'
 import { textTooLarge } from '../kit/text-fields'
-import { childText, type XmlNode } from './document'
 
 const MAX_POSITIONS = 200_000
 

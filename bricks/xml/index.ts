@@ -1,8 +1,10 @@
 import { type ConfigIssue, defineBrick, type ExecuteContext, Fault, orMissing, passMissing, type VersionDifference } from '../kit'
+import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
+import { openXml } from '../kit/confirmed/open-xml'
+import { readDocument } from '../kit/documents/xml-document'
 import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
 import { describePickedTotals } from '../kit/tables/without-totals'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
-import { readDocument } from './document'
 import { parsePath } from './path'
 import { selectFromDocument, type XmlConfig, xmlConfig } from './select'
 import { parseTimePath } from './times'
@@ -60,7 +62,10 @@ const replaced: VersionDifference<XmlConfig> = {
   },
 }
 
-export default { ...xml, earlier: [{ ...xml, version: 1, replaced, ...releasedTwice('xml', read) }] }
+export default withConfirmedSource(
+  { ...xml, earlier: [{ ...xml, version: 1, replaced, ...releasedTwice('xml', read) }] },
+  { port: 'value', open: (input) => openXml(documentText(input)), differs: () => undefined },
+)
 
 const typeOf = (config: XmlConfig): string => (config.path === '' ? 'json' : fieldType(config))
 

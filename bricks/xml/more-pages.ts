@@ -1,10 +1,10 @@
 import { Fault } from '../kit'
+import { childText, lineage, subtree, type XmlNode } from '../kit/documents/xml-document'
 import { normalizeName } from '../kit/json/json-fields'
 import { readWithMark } from '../kit/numbers/written-number'
 import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { saysIncomplete } from '../kit/tables/incomplete'
 import { asWarning } from '../kit/warning'
-import { childText, lineage, subtree, type XmlNode } from './document'
 
 const MORE_FLAG =
   /^(?:hasmore\w*|hasnext(?:page)?|more(?:results|data|pages|records|items)?(?:available)?|(?:is)?truncated|incompleteresults|exceededtransferlimit)$/

@@ -1,5 +1,5 @@
 import { Fault } from '../kit'
-import { isAttribute, subtree, type XmlNode } from './document'
+import { isAttribute, subtree, type XmlNode } from '../kit/documents/xml-document'
 
 /** One step of a path. `deep` is set after `//`. */
 export interface Step {

@@ -1,6 +1,6 @@
 import { Fault } from '../kit'
+import { isAttribute, lineage, subtree, type XmlNode } from '../kit/documents/xml-document'
 import { bothEnds, isDate, type RowTimes } from '../kit/tables/row-times'
-import { isAttribute, lineage, subtree, type XmlNode } from './document'
 import { followPath, parsePath, type Step } from './path'
 
 type NodeTimes = RowTimes<{ node: XmlNode; place: string }>

@@ -1,8 +1,9 @@
+import { isAttribute, lineage, type XmlNode } from '../kit/documents/xml-document'
 import type { Reading } from '../kit/releases/reader-rules'
 import { splitWords } from '../kit/tables/total-labels'
+import { warnOfUnconfirmedRows } from '../kit/tables/unconfirmed-rows'
 import { withoutTotals } from '../kit/tables/without-totals'
 import type { TextFieldConfig } from '../kit/text-fields'
-import { isAttribute, lineage, type XmlNode } from './document'
 
 const MAX_DETAILS = 12
 /** A row starts with the names of the match and of its parent. */
@@ -44,5 +45,7 @@ export function withoutTotalItems<Field extends { node: XmlNode; text: string; p
   const kept = new Set(data)
   const totals = rows.filter((row) => !kept.has(row))
   if (totals.length > 0) reading.explain(`Left out as totals: ${totals.slice(0, 12).map(describe).join(', ')}.`)
+  if (config.take === 'all')
+    warnOfUnconfirmedRows(data, ({ cells }) => [...cells.slice(VALUE_COLUMN + 1), cells[VALUE_COLUMN]].join(' '), reading)
   return data.flatMap(({ field }) => field ?? [])
 }

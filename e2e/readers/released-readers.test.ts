@@ -2,11 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { dryRun, type Reply } from '../../engine/sdk'
 import { chainOf, FETCH_JSON, FETCH_TEXT, list, replying, SOURCE_URL, type Step } from './workflows.fixture'
 
-/** Returns the agreed value, with “?” if a step warns, or the code of the fault. */
+/** Every sum of unconfirmed rows gets this warning, whatever the reader finds in them. */
+const UNCONFIRMED = /Warning: All \d+ rows count as data/
+
+/** Returns the agreed value, with “?” if a step has a doubt about it, or the code of the fault. */
 async function resultOf(steps: Step[], ...replies: (string | Reply)[]) {
   const run = await dryRun(chainOf(steps), replying(replies.map((body) => (typeof body === 'string' ? { body } : body))))
   const results = Object.values(run.steps)
-  const warns = results.some(({ reason }) => reason?.includes('Warning: '))
+  const warns = results.some(({ reason }) => reason?.replace(UNCONFIRMED, '').includes('Warning: '))
   const isOutdated = run.diagnostics.some(({ code, node }) => code === 'newer_version' && node !== 's1')
   return { result: results.find(({ fault }) => fault)?.fault?.code ?? `${run.agreed.agree?.value}${warns ? '?' : ''}`, isOutdated }
 }
@@ -170,4 +173,12 @@ test('a paged request of an earlier version is outdated, unless it ignores total
   }
   expect(await codesOf({})).toContain('newer_version')
   expect(await codesOf({ statedTotal: 'ignore' })).not.toContain('newer_version')
+})
+
+test.each([1, 2, 3])('CSV %i names the rows of an unconfirmed sum, because it may miss their total', async (version) => {
+  const body = table('Cash,100.4', 'Bills,200.4', 'Repo,50.4', 'Net assets,351.3')
+  const run = await dryRun(chainOf([FETCH_TEXT, ['csv', version, { column: 'Amount', take: 'all' }], sum]), replying([{ body }]))
+  expect(run.diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'doubtful_input', message: expect.stringContaining('Net assets') }),
+  )
 })

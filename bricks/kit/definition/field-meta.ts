@@ -22,6 +22,7 @@ export type Widget =
   | 'number'
   | 'list'
   | 'map'
+  | 'source'
 
 /** The languages of the `code` widget. A `javascript` field holds TypeScript if the brick’s `language` setting is `typescript`. */
 export type CodeLanguage = 'javascript' | 'json' | 'template' | 'graphql'

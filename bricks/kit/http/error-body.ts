@@ -1,3 +1,4 @@
+import type { FaultOptions } from '../fault'
 import { decimalLiteral, isLosslessNumber, type Json } from '../json/json'
 import { isJsonObject, type JsonObject, normalizeName } from '../json/json-fields'
 
@@ -52,6 +53,44 @@ export function holdsError(value: Json): boolean {
   if (typeof value === 'object' && !isLosslessNumber(value)) return Object.keys(value).length > 0
   return !/^\s*[-+]?0*(?:\.0*)?\s*$/.test(String(value))
 }
+
+/** Whether anything in a value, at any depth, reports an error. Unlike `holdsError`, it does not count keys or items that are empty. */
+export function holdsErrorDetails(value: Json): boolean {
+  if (Array.isArray(value)) return value.some(holdsErrorDetails)
+  return isJsonObject(value) ? Object.values(value).some(holdsErrorDetails) : holdsError(value)
+}
+
+/**
+ * Sets the error fields that hold only empty values to null, so that `findErrorBody` passes them. A reply with nothing else in it stays as
+ * it is, because there the error field is the answer.
+ *
+ * @example
+ * withoutEmptyErrors({ errors: { token: [] }, rate: 2 }) // => { errors: null, rate: 2 }
+ * withoutEmptyErrors({ errors: { token: [] } }) // => { errors: { token: [] } }
+ */
+export function withoutEmptyErrors(body: Json): Json {
+  if (Array.isArray(body)) return body.map((item) => (isJsonObject(item) && 'jsonrpc' in item ? withoutEmptyErrors(item) : item))
+  if (!isJsonObject(body)) return body
+  const isError = (key: string) => ERROR_FIELD.test(normalizeName(key))
+  const fields = Object.entries(body)
+  const isRpcField = (key: string) => 'jsonrpc' in body && (key === 'jsonrpc' || key === 'id')
+  if (fields.every(([key, value]) => value === null || isError(key) || isRpcField(key))) return body
+  const cleared = fields.map(([key, value]) => {
+    if (isError(key) && !holdsErrorDetails(value)) return [key, null]
+    return [key, normalizeName(key) === 'status' && isJsonObject(value) ? withoutEmptyErrors(value) : value]
+  })
+  return Object.fromEntries(cleared)
+}
+
+/** The remedy of a brick version that fails on an error field which holds only empty values. */
+export const EMPTY_ERROR_REMEDY =
+  'The error field holds only empty values. Upgrade the brick to its newest version, which does not count them as an error.'
+
+/** Returns the options of such a fault, with the upgrade as its fix. */
+export const emptyErrorAdvice = (title: string, version: number): FaultOptions => ({
+  remedy: EMPTY_ERROR_REMEDY,
+  fixes: [{ title: `Upgrade ${title} to version ${version}`, settings: {}, version }],
+})
 
 /** Etherscan also sends status "0" with an empty list, which is no error: “No transactions found”. */
 const isEtherscanError = ({ status, message, result }: JsonObject): boolean =>

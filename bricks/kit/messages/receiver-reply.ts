@@ -1,5 +1,5 @@
 import type { HttpReply } from '../host'
-import { findErrorBody } from '../http/error-body'
+import { findErrorBody, withoutEmptyErrors } from '../http/error-body'
 import { retryAfterMs } from '../http/http'
 import { decimalLiteral, type Json, parseLossless } from '../json/json'
 import { isJsonObject, type JsonObject } from '../json/json-fields'
@@ -16,14 +16,15 @@ const OWN_CODE = /^[1-9]\d{3,}$/
  * them, with exceptions for webhooks: a receiver’s custom `code` is judged by the message beside it, and a `Note` field is not taken for
  * Alpha Vantage’s rate limit.
  */
-function reportsError(reply: JsonObject): boolean {
+function reportsError(reply: JsonObject, ignoresEmptyErrors: boolean): boolean {
   const message = textOf(reply.message ?? reply.msg)
   const hasOwnCode = OWN_CODE.test(textOf(reply.code))
   if (hasOwnCode && FAILURE.test(message)) return true
   const isConfirmed = reply.success === true || reply.ok === true || CONFIRMATION.test(message)
   const isHarmless = (key: string, value: Json) =>
     key === 'Note' || key === 'Information' || /^no_?error$/i.test(textOf(value)) || (key === 'code' && hasOwnCode && isConfirmed)
-  return findErrorBody(Object.fromEntries(Object.entries(reply).filter(([key, value]) => !isHarmless(key, value)))) !== undefined
+  const envelope = Object.fromEntries(Object.entries(reply).filter(([key, value]) => !isHarmless(key, value)))
+  return findErrorBody(ignoresEmptyErrors ? withoutEmptyErrors(envelope) : envelope) !== undefined
 }
 
 const textOf = (value: Json | undefined): string => decimalLiteral(value ?? null) ?? ''
@@ -48,7 +49,7 @@ export const isTransientStoreError = (body: string): boolean => TRANSIENT_STORE_
  * Finds an error in the body of a 2xx reply: S3’s `<Error>` document, the text of a Microsoft Teams connector, or a JSON envelope such as
  * the `"ok": false` of Slack and Telegram. Fields that only repeat `sentBody` are data, since many APIs return what they stored.
  */
-export function findReportedError({ status, body }: HttpReply, sentBody = ''): ReportedError | undefined {
+export function findReportedError({ status, body }: HttpReply, sentBody = '', ignoresEmptyErrors = false): ReportedError | undefined {
   const stored = storeError(body)
   if (stored) return { detail: stored.detail, isTransient: isTransientStoreError(body) }
   if (body.startsWith(TEAMS_ERROR)) return { detail: shorten(body), isTransient: !/HTTP error 4(?!08|29)\d\d/.test(body) }
@@ -57,7 +58,8 @@ export function findReportedError({ status, body }: HttpReply, sentBody = ''): R
   const reply = parseObject(body)
   const sent = parseObject(sentBody)
   const isEcho = (key: string, value: Json) => Object.hasOwn(sent, key) && JSON.stringify(sent[key]) === JSON.stringify(value)
-  if (!reportsError(Object.fromEntries(Object.entries(reply).filter(([key, value]) => !isEcho(key, value))))) return undefined
+  if (!reportsError(Object.fromEntries(Object.entries(reply).filter(([key, value]) => !isEcho(key, value))), ignoresEmptyErrors))
+    return undefined
   const detail = shorten(body)
   return { detail, isTransient: /^(?:429|5\d\d)$/.test(decimalLiteral(reply.error_code ?? null) ?? '') || TRANSIENT_TEXT.test(detail) }
 }

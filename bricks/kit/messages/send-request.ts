@@ -1,5 +1,6 @@
 import { Fault } from '../fault'
 import type { Host, HttpReply, HttpRequest } from '../host'
+import { EMPTY_ERROR_REMEDY } from '../http/error-body'
 import { hostOf } from '../http/host-of'
 import { refuseStatus } from '../http/http-status'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../http/redirect'
@@ -22,6 +23,8 @@ export interface SendOptions {
 export interface BodyErrorPolicy {
   isIgnored: boolean
   howToIgnore: string
+  /** Set if an error field that holds only empty values, at any depth, is no error. */
+  ignoresEmptyErrors?: boolean
 }
 
 /**
@@ -68,7 +71,7 @@ export async function sendRequest(http: Host['http'], request: HttpRequest, opti
   const isIgnored = options.bodyErrors?.isIgnored
   const fault = statusFault(request, reply) ?? (isIgnored ? undefined : bodyFault(request, reply, options))
   if (fault) throw fault
-  const ignored = isIgnored && findReportedError(reply, request.body)
+  const ignored = isIgnored && findReportedError(reply, request.body, options.bodyErrors?.ignoresEmptyErrors)
   return ignored ? { reply, caveat: `A possible error in its response was ignored: “${ignored.detail}”.` } : { reply }
 }
 
@@ -103,10 +106,11 @@ function bodyFault({ url, body }: HttpRequest, reply: HttpReply, { code, rejects
   const messagePrefix = `${hostOf(url)} responded with ${reply.status}`
   if (rejectsHtml && /^\s*<(?:!doctype html|html)/i.test(reply.body))
     return new Fault(code, `${messagePrefix} and a web page instead of a confirmation.`, { remedy: CHECK_URL_REMEDY })
-  const error = findReportedError(reply, body)
+  const error = findReportedError(reply, body, bodyErrors?.ignoresEmptyErrors)
   if (!error) return undefined
   const retryAfterMs = requestedDelayMs(reply)
-  const remedy = storeError(reply.body)?.remedy ?? DEFAULT_REMEDY
+  const isEmpty = bodyErrors && !findReportedError(reply, body, true)
+  const remedy = isEmpty ? EMPTY_ERROR_REMEDY : (storeError(reply.body)?.remedy ?? DEFAULT_REMEDY)
   return new Fault(code, `${messagePrefix} and reported an error: “${error.detail}”.`, {
     remedy: bodyErrors
       ? `${remedy} If the receiver did accept the message, every further attempt delivers it again. To count such responses as sent, ${bodyErrors.howToIgnore}.`

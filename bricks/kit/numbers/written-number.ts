@@ -10,11 +10,15 @@ const grammar = (mark: string, group: string): RegExp =>
       `(?:[1-9]\\d{0,2}([${group}'’ \u00a0\u2009\u202f])\\d{3}(?:\\1\\d{3})*|[1-9]\\d?(?:[${group}]\\d{2})+[${group}]\\d{3})(?:[${mark}]\\d+)?)$`,
   )
 const GRAMMARS = { point: grammar('.', ','), comma: grammar(',', '.') }
+const PLAIN = { point: /^(-?[1-9]\d{0,17})(?:\.(?=\d)(\d{0,18}?)0{0,18})?$/, comma: /^(-?[1-9]\d{0,17})(?:,(?=\d)(\d{0,18}?)0{0,18})?$/ }
 const MAX_LENGTH = 400
 
 /** Returns the canonical decimal of a number written with this decimal mark, optional thousands separators and a currency symbol. */
 export function readWithMark(written: string, mark: DecimalMark): string | undefined {
   if (written.length > MAX_LENGTH) return undefined
+  // Most numbers only lose their trailing zeros, which is several times faster than parsing them.
+  const [, whole, fraction] = PLAIN[mark].exec(written) ?? []
+  if (whole !== undefined) return fraction ? `${whole}.${fraction}` : whole
   const text = written.replace('−', '-').replace(/(?<=^[+-]?)[$€£¥₹]\s?|\s?[$€£¥₹]$/, '')
   if (!GRAMMARS[mark].test(text)) return undefined
   return canonicalDecimal(mark === 'point' ? text.replace(/[^\d.eE+-]/g, '') : text.replace(/[^\d,eE+-]/g, '').replace(',', '.'))

@@ -24,8 +24,8 @@ const SETTINGS = new Map([
   ['xml', [...TEXT_FIELDS, 'timePath', 'partialList']],
 ])
 
-/** The versions of the bricks that fetch a reader’s input, which the editor of that release added to every new workflow. */
-const SOURCES = ['graphql@3', 'http-fetch@4', 'storage-read@6']
+/** The versions of the bricks that fetch a reader’s input, which the editor of that release added to every new workflow, and their successors. */
+const SOURCES = ['graphql@3', 'graphql@4', 'http-fetch@4', 'http-fetch@5', 'storage-read@6']
 
 /**
  * Whether a workflow has a setting or a source that release 50df2656 introduced. No earlier release can have run it, so its owner signed

@@ -17,6 +17,10 @@ export interface ReaderRules {
   refusesPickedTotals?: true
   /** Set if “Total rows” also leaves out a row that merely equals a sum. */
   dropsSums?: true
+  /** Set if a filter never falls back to a text that differs in case. */
+  comparesExactly?: true
+  /** Set if an error field that holds only empty values, at any depth, is no error. */
+  ignoresEmptyErrors?: true
 }
 
 /** The rules for one execution, with what the checks need from its context. */
@@ -48,6 +52,20 @@ export const readingWith =
 
 /** The rules of the reader versions that came after 50df2656. */
 export const STRICT_RULES: ReaderRules = { doubts: 'refuse', refusesPickedTotals: true }
+
+/** Adds the version of a brick that fetches JSON which ignores empty error fields. No setting shows the difference, so nothing warns. */
+export function ignoreEmptyErrors<Released extends Brick, Config, Needs extends Need>(
+  released: Released,
+  read: Read<Config, Needs>,
+): Released {
+  const { earlier = [], ...last } = released
+  return {
+    ...released,
+    version: released.version + 1,
+    earlier: [...earlier, { ...last, replaced: { differs: () => undefined } }],
+    execute: readingWith({ ...STRICT_RULES, ignoresEmptyErrors: true }, read),
+  }
+}
 
 /**
  * Returns the behaviour of a reader version that both 48f47810 and 50df2656 released. It gives the results of 48f47810 with warnings, unless

@@ -17,10 +17,12 @@ import { checkPartialTotals } from './checks/check-partial-totals'
 import { checkReadBeforeCall } from './checks/check-read-before-call'
 import { checkRowTimes } from './checks/check-row-times'
 import { checkScale } from './checks/check-scale'
+import { checkStoppedReference } from './checks/check-stopped-reference'
 import { checkTargets } from './checks/check-targets'
 import { checkTextReaders } from './checks/check-text-readers'
 import { withTokenAmountChecks } from './checks/check-token-amounts'
 import { checkTriggerFit } from './checks/check-trigger-fit'
+import { checkUntrackedWrites } from './checks/check-untracked-writes'
 import { checkUnused, isConstant } from './checks/check-unused'
 import { checkUpkeepTarget } from './checks/check-upkeep-target'
 import { checkWake } from './checks/check-wake'
@@ -145,6 +147,8 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     ...checkTargets(validNodes, original.meta.targets),
     ...checkUpkeepTarget(resolved, original.meta.targets),
     ...checkReadBeforeCall(validNodes, original.meta.targets),
+    ...checkStoppedReference(resolved),
+    ...checkUntrackedWrites(resolved),
     ...checkUnused(resolved),
   )
 

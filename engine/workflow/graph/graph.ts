@@ -152,6 +152,10 @@ export const graphSchema = z.strictObject({
         description:
           'Brick → output port → the value that dry runs use instead of running the brick. Never part of a bundle or a share link.',
       }),
+    samples: z
+      .record(nodeId, z.string())
+      .exactOptional()
+      .meta({ description: 'Brick → the response on which its source was confirmed. Never part of a bundle or a share link.' }),
     parameters: z.array(parameterSchema).max(MAX_PARAMETERS).exactOptional(),
     definitions: z
       .array(definitionSchema)
@@ -182,8 +186,8 @@ export const emptyGraph = (name = 'Untitled'): Graph => ({
   meta: { summary: '', tags: [], targets: {} },
 })
 
-/** Returns a graph that is safe to share. Pinned values are removed, because they may have been fetched with a secret. */
-export function withoutPins({ meta: { pins: _, ...meta }, ...graph }: Graph): Graph {
+/** Returns a graph that is safe to share. Pins and confirmed responses are removed, because they may have been fetched with a secret. */
+export function withoutPins({ meta: { pins: _pins, samples: _samples, ...meta }, ...graph }: Graph): Graph {
   return { ...graph, meta }
 }
 

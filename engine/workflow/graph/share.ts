@@ -73,7 +73,7 @@ const refuse = (code: string, message: string): ParsedGraph => ({ ok: false, dia
 
 type Compact = z.output<typeof compactSchema>
 
-function compact({ name, nodes, wires, meta: { pins: _, ...meta } }: Graph): Compact {
+function compact({ name, nodes, wires, meta: { pins: _pins, samples: _samples, ...meta } }: Graph): Compact {
   const bricks = new StringTable()
   const ports = new StringTable()
   const index = new Map(nodes.map(({ id }, at) => [id, at]))

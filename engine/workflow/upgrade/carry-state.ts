@@ -51,7 +51,7 @@ function renameNode({ nodes, wires, meta, ...graph }: Graph, from: string, to: s
   const rename = (id: string) => (id === from ? to : id)
   const renameRef = <Ref extends { node: string }>(ref: Ref): Ref => ({ ...ref, node: rename(ref.node) })
   const renameKeys = <T>(record: Record<string, T>) => Object.fromEntries(Object.entries(record).map(([id, value]) => [rename(id), value]))
-  const { targets, pins, groups, parameters } = meta
+  const { targets, pins, samples, groups, parameters } = meta
   return {
     ...graph,
     nodes: nodes.map((node) => ({ ...node, id: rename(node.id) })),
@@ -60,6 +60,7 @@ function renameNode({ nodes, wires, meta, ...graph }: Graph, from: string, to: s
       ...meta,
       targets: renameKeys(targets),
       ...(pins && { pins: renameKeys(pins) }),
+      ...(samples && { samples: renameKeys(samples) }),
       ...(groups && { groups: groups.map((group) => ({ ...group, nodes: group.nodes.map(rename) })) }),
       ...(parameters && { parameters: parameters.map((one) => ({ ...one, settings: one.settings.map(renameRef) })) }),
     },

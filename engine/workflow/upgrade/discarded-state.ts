@@ -15,7 +15,7 @@ export type StateLoss =
   | { cause: 'replaced'; by: BundleStep }
   | { cause: 'changeover' | 'removed' | 'keys' | 'input' | 'capacity' | 'deduplication' }
 
-/** A step of the running version whose state is lost, and the calls that may be repeated as a result. */
+/** A step of the running version whose state is lost, and the calls that may be repeated as a result, or the writes that a hold protects. */
 export type DiscardedState = StateLoss & { step: BundleStep; calls: string[] }
 
 /**
@@ -79,11 +79,18 @@ export function listDiscardedState(
     const loss = brickOf(step)?.stateful && lossOf(step, now)
     if (!loss) return []
     const successors = now?.brick === step.brick ? [now] : unmatched(newSteps, oldSteps, step)
-    const guardedNow = callsAfter(successors, next, catalogue)
-    const calls = guardedNow.length > 0 ? guardedNow : callsAfter([step], running, catalogue)
+    const protectedIn = brickOf(step)?.afterWrite ? withAllWrites : (version: VersionSteps) => version
+    const guardedNow = callsAfter(successors, protectedIn(next), catalogue)
+    const calls = guardedNow.length > 0 ? guardedNow : callsAfter([step], protectedIn(running), catalogue)
     return calls.length > 0 ? [{ step, ...loss, calls }] : []
   })
 }
+
+/** Counts feed writes and effects as calls. A brick that tracks writes exists to keep a second or a wrong value from them too. */
+const withAllWrites = ({ content }: VersionSteps): VersionSteps => ({
+  content,
+  calls: content.plan.steps.flatMap(({ id, kind }) => (kind === 'settle' || kind === 'effect' ? id : [])),
+})
 
 /** Returns the calls that depend on any of these steps. A step that stops the run holds back every call, wired to it or not. */
 function callsAfter(sources: readonly BundleStep[], { content, calls }: VersionSteps, catalogue: Catalogue): string[] {

@@ -11,13 +11,17 @@ import { docComment, key, literal, typeOfObject, typeOfSchema } from './settings
 
 const HEADER = `// Written by "npm run generate" from the catalogue. Do not edit.
 import { type Brick, brickFactory } from './brick'
-import type { DeclaredInputs, Dynamic, DynamicInputs, DynamicPorts, Input, InputsArgument, KindFor, KindOf, Numbered, Output, ValueKind } from './ports'
+import type { DeclaredInputs, Dynamic, DynamicInputs, DynamicPorts, Input, InputsArgument, KindFor, KindOf, Numbered, Output, ReaderOutputs, ValueKind } from './ports'
 `
 const BRICKS_DOCS = docComment(
   '',
   'Every built-in brick, by name and version. A version never changes its results, so a program keeps its bundle id.',
   '@example',
   "flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: oracle.price }))",
+)
+const CONFIRMED_DOCS = docComment(
+  '',
+  'The setting `confirmed` of CSV, XML and JSON select, as `confirmSource` and `phat confirm` return it.',
 )
 
 /** Renders engine/sdk/bricks.gen.ts: one typed function for each version of each brick. @param {readonly Brick[]} bricks @param {Tools} tools */
@@ -44,6 +48,8 @@ export function renderSdkBricks(bricks, tools) {
     factories.push(`  ${name}: { ${versions.map(({ id, version }) => `v${version}: brickFactory('${id}', ${version})`).join(', ')} },\n`)
   }
   const catalogue = `${BRICKS_DOCS}export const bricks: Bricks = {\n${factories.join('')}}\n`
+  const confirmed = bricks.map((brick) => tools.settingsSchema(brick).properties?.confirmed).find(Boolean)
+  interfaces.push(`${CONFIRMED_DOCS}export interface Confirmed ${typeOfSchema(confirmed)}\n`)
   return [HEADER, catalogue, `export interface Bricks {\n${members.join('')}}\n`, ...interfaces].join('\n')
 }
 
@@ -65,7 +71,8 @@ function renderSignature(brick, tools, declare) {
   const probes = probePorts(brick, { ...choices, ...(text && { [text]: ['a'] }) }, text ? [text, ...by] : by, tools)
   const custom = declaredRule?.inputs ?? (typeof brick.inputs === 'function' && !declaredRule ? 'DynamicInputs' : undefined)
 
-  const outputs = renderOutputs(probes, rule)
+  // The setting `confirmed` replaces all others of a reader, and so decides its outputs.
+  const outputs = fields.confirmed ? `ReaderOutputs<Source, ${renderOutputs(probes, rule)}>` : renderOutputs(probes, rule)
   const passesValue = /\bK\b/.test(outputs)
   const inputs = renderInputs(probes, by, custom, passesValue, tools)
   const generics = [...by, ...(rule.generics ?? [])]
@@ -74,6 +81,7 @@ function renderSignature(brick, tools, declare) {
       const type = typeOfSchema(fields[name])
       return { name, generic: genericOf(name), type, initial: fields[name]?.default === undefined ? type : literal(fields[name].default) }
     })
+  if (fields.confirmed) generics.push({ name: 'confirmed', generic: 'Source', type: 'Confirmed | undefined', initial: 'undefined' })
   const list = (/** @type {string[]} */ items) => (items.length > 0 ? `<${items.join(', ')}>` : '')
   const names = list(generics.map(({ generic }) => generic))
   const settings = declare(`${names} ${typeOfObject(schema, '', Object.fromEntries(generics.map(({ name, generic }) => [name, generic])))}`)

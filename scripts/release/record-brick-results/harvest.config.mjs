@@ -10,7 +10,7 @@ export default defineConfig({
   plugins: [nativeCrypto],
   resolve: { alias: { '@': root } },
   test: {
-    include: ['bricks/**/*.test.ts'],
+    include: ['bricks/**/*.test.ts', 'engine/workflow/source/confirm-source.test.ts'],
     exclude: [...configDefaults.exclude, '**/*.{integration,system,long}.test.*'],
     setupFiles: ['scripts/test-worker.mjs', path.join(import.meta.dirname, 'harvest-setup.mjs')],
     maxWorkers: 2,

@@ -13,9 +13,9 @@ import { encode } from './values.mjs'
 
 const MAX_RUNS = 12
 
-/** Runs the tests of some bricks and of the catalogue, and returns their calls. @param {string} root @param {string[]} ids */
+/** Runs the tests of some bricks, the catalogue and confirmed sources, and returns their calls. @param {string} root @param {string[]} ids */
 export function harvestCalls(root, ids) {
-  const filters = ['bricks/catalogue', ...ids.map((id) => `bricks/${id}/`)]
+  const filters = ['bricks/catalogue', 'engine/workflow/source/', ...ids.map((id) => `bricks/${id}/`)]
   const folder = mkdtempSync(path.join(tmpdir(), 'phat-harvest-'))
   const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', path.join(import.meta.dirname, 'harvest.config.mjs'), ...filters]
   try {

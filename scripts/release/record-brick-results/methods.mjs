@@ -25,6 +25,7 @@ export const METHODS = {
   'trigger.delivery.greet': 'first',
   'trigger.delivery.receipt': 'first',
   'trigger.delivery.contentTypes': 'first',
+  afterWrite: 'none',
   passes: 'watch',
   side: 'watch',
   checkRuntime: 'watch',
@@ -33,6 +34,7 @@ export const METHODS = {
   ...Object.fromEntries(
     [
       ...['config', 'inputs', 'permissions', 'limits', 'loop.mostItems', 'stops', 'stateful', 'reads', 'preventsRepeats', 'itemUse'],
+      ...['awaitedInput', 'writesOnce'],
       ...['interface', 'extrinsic', 'onBehalfOf', 'answers'].map((name) => `settle.${name}`),
       ...['precedesSettlement', 'overwrites', 'answer.withinMs'].map((name) => `effect.${name}`),
       ...['witness', 'trustsGateway', 'freshMs', 'punctual', 'missed', 'watch'].map((name) => `trigger.${name}`),

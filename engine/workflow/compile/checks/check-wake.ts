@@ -3,14 +3,14 @@ import type { ResolvedNode } from '../resolve'
 
 /**
  * Warns of a write that relies on a polling trigger’s check, which only one machine performs. The path to each write should check again,
- * with a branch or a brick that reads the last settled value. Nodes are in run order. Code: `unguarded_wake`.
+ * with a branch or a brick that requires a move from the last settled value. Nodes are in run order. Code: `unguarded_wake`.
  */
 export function checkWake(nodes: readonly ResolvedNode[]): Diagnostic[] {
   const trigger = nodes.find(({ brick }) => brick.trigger?.wake)
   if (!trigger) return []
   const guarded = new Set<string>()
   return nodes.flatMap(({ node, brick, from }): Diagnostic[] => {
-    const guards = brick.kind === 'flow' || brick.reads === 'settled'
+    const guards = brick.kind === 'flow' || (brick.reads === 'settled' && !brick.hold)
     if (guards || Object.values(from).some((ref) => guarded.has(ref.node))) guarded.add(node.id)
     if (brick.kind !== 'settle' || guarded.has(node.id)) return []
     return [

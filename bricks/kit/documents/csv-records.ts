@@ -1,6 +1,6 @@
 import Papa from 'papaparse'
-import { Fault } from '../kit'
-import { textTooLarge } from '../kit/text-fields'
+import { Fault } from '../fault'
+import { textTooLarge } from '../text-fields'
 
 /** One row of a file. `number` counts from 1, as a spreadsheet does. */
 export interface CsvRecord {
@@ -43,6 +43,32 @@ export function readRecords(text: string, delimiter: string): CsvRecord[] {
   return toRecords(data)
 }
 
+/** A row whose cells are not trimmed yet. `end` is its position in the text, and `isBroken` says that a quote is not closed properly. */
+export type ScannedRecord = CsvRecord & { end: number; isBroken: boolean }
+
+/** Splits a text with `\n` line breaks row by row, without keeping the rows and so without a limit, until `visit` returns `stop`. */
+export function scanRecords(text: string, delimiter: string, visit: (record: ScannedRecord) => 'stop' | undefined): void {
+  const start = text.slice(0, 262_144)
+  // As in `parse`, the space in `a, "b"` is part of the delimiter, unless a delimiter outside quotes lacks it.
+  const lacksSpace = () =>
+    start
+      .replace(/"[^"]*"/g, '"')
+      .split(delimiter)
+      .slice(1)
+      .some((cell) => /^\S/.test(cell))
+  let number = 0
+  Papa.parse<string[]>(text, {
+    delimiter: start.includes(`${delimiter} "`) && !lacksSpace() ? `${delimiter} ` : delimiter,
+    newline: '\n',
+    step({ data, errors, meta }, parser) {
+      if (visit({ number: ++number, cells: data, end: meta.cursor, isBroken: errors.length > 0 }) === 'stop') parser.abort()
+    },
+  })
+}
+
+/** Returns the text of a cell that is written as `="…"`, with which exports stop a spreadsheet from converting it. */
+export const unwrapCell = (cell: string): string => (cell[0] === '=' ? cell.replace(/^="(.*)"$/, '$1') : cell)
+
 /** Refuses a table beyond the limits. @throws {Fault} `text_too_large`. */
 export function checkSize(lines: number, columns: number): void {
   if (lines > MAX_ROWS + 1) throw textTooLarge(`${MAX_ROWS} rows`)
@@ -51,3 +77,16 @@ export function checkSize(lines: number, columns: number): void {
 
 /** Returns how many cells of a row are not empty. */
 export const countFilled = ({ cells }: CsvRecord): number => cells.filter((cell) => cell !== '').length
+
+/** Names the columns of a header row. An unnamed column is named by its position, and duplicates become `Price (1)` and `Price (2)`. */
+export function nameColumns(cells: readonly string[]): string[] {
+  const names = cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1).map((cell, at) => cell || String(at + 1))
+  const taken = new Set(names)
+  return names.map((name, at) => {
+    if (names.indexOf(name) === at && names.lastIndexOf(name) === at) return name
+    let count = 1
+    while (taken.has(`${name} (${count})`)) count++
+    taken.add(`${name} (${count})`)
+    return `${name} (${count})`
+  })
+}

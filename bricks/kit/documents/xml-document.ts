@@ -1,7 +1,8 @@
 import { parseXml, XmlElement, XmlError, XmlText } from '@rgrove/parse-xml'
-import { Fault, type Json } from '../kit'
-import { textTooLarge } from '../kit/text-fields'
-import { sniffFormat, suggestReader } from '../kit/text-format'
+import { Fault } from '../fault'
+import type { Json } from '../json/json'
+import { textTooLarge } from '../text-fields'
+import { sniffFormat, suggestReader } from '../text-format'
 
 /** An element, or an attribute if `name` starts with `@`. `name` has no prefix, and `order` is the position in the document. */
 export interface XmlNode {

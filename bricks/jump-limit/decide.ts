@@ -1,0 +1,96 @@
+import {
+  absolute,
+  amountOf,
+  compareDecimals,
+  Fault,
+  formatDuration,
+  type GateContext,
+  type HeldValue,
+  multiply,
+  type QuietRange,
+  readDecimal,
+  subtract,
+  type Value,
+} from '../kit'
+import { eventTimeMs } from '../kit/time/event-time'
+import type { Config } from './config'
+import { readState, type State, startingState } from './state'
+
+const HUNDRED = readDecimal('100')
+
+/** Whether `amount` differs from `base` by at most `percent` of `base`. Nothing is divided, so only 0 is near 0. */
+function isNear(amount: string, base: string, percent: string): boolean {
+  const change = absolute(subtract(readDecimal(amount), readDecimal(base)))
+  return compareDecimals(multiply(change, HUNDRED), multiply(readDecimal(percent), absolute(readDecimal(base)))) <= 0
+}
+
+/** An acceptance names its hold by the time at which that began, so it cannot let a later jump through. */
+const isAccepted = ({ percent, acceptedValue, acceptedHold = '' }: Config, amount: string, sinceMs: number): boolean =>
+  acceptedValue !== undefined && Date.parse(acceptedHold) === sinceMs && isNear(amount, acceptedValue, percent)
+
+interface Run {
+  amount: string
+  /** The run’s time, which identifies a hold that it begins. */
+  nowMs: number
+  /** The time by which a hold’s length is measured. */
+  eventMs: number
+}
+
+/** Returns a run’s new state. It never changes the reference, because it cannot know whether the value will be written. */
+function decide(config: Config, state: State, { amount, nowMs, eventMs }: Run): { next: State; reason?: string } {
+  const { percent, releaseAfterMs } = config
+  const { reference } = state
+  const passed = { amount, isHeld: false }
+  if (!reference) return { next: { last: passed }, reason: 'no value has been written yet, so the jump limit does not apply' }
+  if (isNear(amount, reference.amount, percent)) return { next: { reference, last: passed } }
+
+  const sinceMs = state.jump?.sinceMs ?? nowMs
+  const level = state.jump && isNear(amount, state.jump.level.amount, percent) ? state.jump.level : { amount, timeMs: eventMs }
+  const released = { reference, last: passed, jump: { sinceMs, level } }
+  const jump = `jump from ${reference.amount} to ${amount}`
+  if (isAccepted(config, amount, sinceMs)) return { next: released, reason: `the owner accepted the ${jump}` }
+  if (releaseAfterMs !== undefined && eventMs - level.timeMs >= releaseAfterMs)
+    return { next: released, reason: `the ${jump} has lasted ${formatDuration(releaseAfterMs)}, and is released` }
+  return {
+    next: { ...released, last: { amount, isHeld: true } },
+    reason: `Held: ${amount} is more than ${percent}\u00a0% from the last written value, ${reference.amount}`,
+  }
+}
+
+/** Decides whether the input is held, and stores the new state. */
+export function holds(context: GateContext<Config>): boolean {
+  const { config, inputs, nowMs, state, settled, remember, explain } = context
+  const amount = amountOf(inputs.value)
+  if (amount === undefined)
+    throw new Fault('input_missing', 'No number arrived at Jump limit.', { remedy: 'Wire a decimal or a price to it.' })
+  const { next, reason } = decide(config, startingState(state, settled), { amount, nowMs, eventMs: eventTimeMs(context) })
+  remember(next)
+  if (reason !== undefined) explain?.(reason)
+  return next.last?.isHeld === true
+}
+
+/** Exceeds the rounding error of a double, relative to the value. */
+const FLOAT_MARGIN = 1e-12
+
+/** Returns the values that are certainly near the reference. During a jump there is no such range, because they would end it. */
+export function quietRange({ percent }: Config, stored: Value): QuietRange | undefined {
+  const { reference, jump } = readState(stored)
+  if (!reference || jump) return undefined
+  const value = Number(reference.amount)
+  const width = Math.abs(value) * ((Number(percent) / 100) * (1 - FLOAT_MARGIN) - FLOAT_MARGIN)
+  return { above: value - width, below: value + width, untilMs: Number.POSITIVE_INFINITY }
+}
+
+/** Describes the value that the newest run held, if it held one. */
+export function heldValue(config: Config, stored: unknown): HeldValue | undefined {
+  const { reference, last, jump } = readState(stored)
+  if (!reference || !jump || !last?.isHeld) return undefined
+  return {
+    value: last.amount,
+    reference: reference.amount,
+    sinceMs: jump.sinceMs,
+    releaseMs: config.releaseAfterMs === undefined ? null : jump.level.timeMs + config.releaseAfterMs,
+    acceptance: { acceptedValue: last.amount, acceptedHold: new Date(jump.sinceMs).toISOString() },
+    isAccepted: isAccepted(config, last.amount, jump.sinceMs),
+  }
+}

@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest'
+import type { Value } from '../kit'
+import { runBrick } from '../kit/run-brick.fixture'
+import jumpLimit from '.'
+import { heldValue } from './decide'
+import { afterWrite } from './state'
+
+const HOUR_MS = 3_600_000
+
+/** Runs the brick hourly from time 0, writes whatever passes, and returns the written values and the last state. */
+async function play(values: readonly Value[], config = {}) {
+  const written: (Value | undefined)[] = []
+  let state: Value = null
+  for (const [hour, value] of values.entries()) {
+    const nowMs = hour * HOUR_MS
+    const { outputs, remembered = null } = await runBrick(jumpLimit, { config, inputs: { value }, state, nowMs })
+    state = outputs.value === undefined ? remembered : afterWrite(remembered, nowMs)
+    written.push(outputs.value)
+  }
+  return { written, state }
+}
+
+it.each([
+  ['a change that equals the limit', '100', '110', true],
+  ['a larger rise', '100', '110.000001', false],
+  ['a larger fall', '100', '89.999999', false],
+  ['a negative value within the limit', '-100', '-110', true],
+  ['a negative value beyond it', '-100', '-111', false],
+  ['a change of sign', '1', '-1', false],
+  ['a fall to 0', '100', '0', false],
+  ['0 after 0', '0', '0', true],
+  ['any other value after 0', '0', '0.000001', false],
+])('decides on %s', async (_, first, second, passes) => {
+  expect((await play([first, second])).written).toEqual([first, passes ? second : undefined])
+})
+
+it('passes a price on unchanged', async () => {
+  const price = { amount: '400', base: 'ETH', quote: 'USD', sources: ['demo'], timeMs: 1 }
+  expect((await play([price, { ...price, amount: '4' }])).written).toEqual([price, undefined])
+})
+
+it('describes a hold, with the settings that accept it and no other', async () => {
+  const { state } = await play(['400', '4000', '40'])
+  const held = heldValue({ percent: '10', releaseAfterMs: 5 * HOUR_MS }, state)
+  const acceptance = { acceptedValue: '40', acceptedHold: '1970-01-01T01:00:00.000Z' }
+  expect(held).toEqual({ value: '40', reference: '400', sinceMs: HOUR_MS, releaseMs: 7 * HOUR_MS, acceptance, isAccepted: false })
+  expect(heldValue({ percent: '10', ...acceptance }, state)?.isAccepted).toBe(true)
+  expect((await play(['400', '4000', '41'], acceptance)).written).toEqual(['400', undefined, '41'])
+  expect((await play(['400', '4000', '400', '40'], acceptance)).written).toEqual(['400', undefined, '400', undefined])
+})
+
+it('compares with the feed when it has no state, unless the feed holds another quantity', async () => {
+  const feed = { amount: '400', updatedAtMs: 1000 }
+  const outputsWith = async (otherValue: boolean) =>
+    (await runBrick(jumpLimit, { inputs: { value: '40000' }, settled: [{ ...feed, otherValue }] })).outputs
+  expect([await outputsWith(false), await outputsWith(true)]).toEqual([{}, { value: '40000' }])
+})
+
+it('keeps its reference when the feed ignores a late message', async () => {
+  const { state } = await play(['100', '100'])
+  const { remembered = null } = await runBrick(jumpLimit, { inputs: { value: '109' }, state })
+  const next = await runBrick(jumpLimit, { inputs: { value: '118' }, state: afterWrite(remembered, HOUR_MS - 1) })
+  expect(next).toMatchObject({ outputs: {}, reasons: [expect.stringMatching(/^Held: 118 .* last written value, 100$/)] })
+})
+
+it('reports settings that would not do what they seem to', () => {
+  const issuesOf = (config: object) => jumpLimit.check?.({ config: jumpLimit.config.parse(config), inputs: {} })
+  expect(issuesOf({ acceptedValue: '40' })).toMatchObject([{ code: 'bad_value', path: 'acceptedHold' }])
+  expect(issuesOf({ percent: '100' })).toMatchObject([{ code: 'jump_limit_wide', severity: 'warning' }])
+  expect(jumpLimit.config.safeParse({ percent: '0' }).success).toBe(false)
+})

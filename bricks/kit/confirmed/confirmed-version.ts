@@ -1,0 +1,91 @@
+import type * as z from 'zod'
+import type { Brick, VersionDifference } from '../brick'
+import type { ConfigIssue } from '../definition/config-issue'
+import { canonicalJson } from '../json/canonical'
+import { asOptionalAs } from '../optional'
+import { UNSET } from '../settings'
+import type { PortValues, Value } from '../types/values'
+import { describeSelection, describeTexts, fieldName, findContradiction } from './describe'
+import { readConfirmed } from './read-confirmed'
+import { type Confirmed, confirmedSchema } from './schema'
+import type { Source } from './source'
+
+const confirmedSetting = confirmedSchema.optional().meta({
+  title: 'Confirmed source',
+  widget: 'source',
+  description: 'What you confirmed on a real response. A run reads exactly this, and fails if the response departs from it.',
+})
+
+interface Reader extends VersionDifference<Record<string, unknown>> {
+  /** The input port of the response. */
+  port: string
+  open(input: Value | undefined, confirmed: Confirmed): Source
+  /** Reads a source that has not been confirmed, if the new version does that differently. */
+  execute?: Brick['execute']
+}
+
+type Config = Record<string, unknown> & { confirmed?: Confirmed }
+
+/**
+ * Adds the version of a reader that has the setting `confirmed`, which replaces all other settings. Without it, the version keeps the
+ * released settings, because a brick id without a version means the newest.
+ */
+export function withConfirmedSource(released: Brick, reader: Reader): Brick {
+  const { earlier = [], ...last } = released
+  const schema: z.ZodObject = last.config
+  const defaults = schema.parse({})
+  const names = Object.keys(schema.shape)
+  const { execute = last.execute } = reader
+  return {
+    ...last,
+    version: last.version + 1,
+    earlier: [...earlier, { ...last, replaced: { differs: reader.differs } }],
+    config: schema.extend({ confirmed: confirmedSetting }),
+    only: Object.fromEntries(
+      names.map((name) => [name, [last.only?.[name] ?? {}].flat().map((rule) => ({ ...rule, confirmed: [UNSET] }))]),
+    ),
+    outputs(context) {
+      const { confirmed }: Config = context.config
+      if (!confirmed) return typeof last.outputs === 'function' ? last.outputs(context) : last.outputs
+      const optional = (type: string) => (confirmed.when ? `${type}?` : asOptionalAs(context.inputs[reader.port], type))
+      return { value: optional(typeOf(confirmed)), ...(confirmed.time && { time: optional('text') }) }
+    },
+    onward: { aside: ['time'] },
+    check(context): ConfigIssue[] {
+      const config: Config = context.config
+      if (!config.confirmed) return last.check?.(context) ?? []
+      const other = names.find((name) => canonicalJson(config[name] ?? null) !== canonicalJson(defaults[name] ?? null))
+      const message = other
+        ? `The setting “${other}” has no effect on a confirmed source. Remove it, or confirm the source again.`
+        : findContradiction(config.confirmed, last.parses === 'CSV')
+      return message === undefined ? [] : [{ code: 'bad_confirmation', path: other ?? 'confirmed', message }]
+    },
+    ...(last.readsRow && { readsRow: (config: Config) => (config.confirmed ? undefined : last.readsRow?.(config)) }),
+    ...(last.itemUse && { itemUse: (config: Config) => (config.confirmed ? undefined : last.itemUse?.(config)) }),
+    words: (config: Config) => (config.confirmed ? `read ${describeSelection(config.confirmed)}` : (last.words?.(config) ?? '')),
+    subtitle: (config: Config) => (config.confirmed ? describeSelection(config.confirmed) : (last.subtitle?.(config) ?? '')),
+    outputName: (config: Config) => (config.confirmed ? fieldName(config.confirmed.value.path) : last.outputName?.(config)),
+    rows: (config: Config) => (config.confirmed ? cardRows(config.confirmed) : (last.rows?.(config) ?? [])),
+    execute(context): PortValues | Promise<PortValues> {
+      const { confirmed }: Config = context.config
+      if (!confirmed) return execute?.(context) ?? {}
+      const input = context.inputs[reader.port]
+      // A missing text stays missing, whereas null in JSON is a response.
+      const { value, time, notes } =
+        input === null && last.parses ? { value: null, time: null, notes: [] } : readConfirmed(reader.open(input, confirmed), confirmed)
+      for (const note of notes) context.explain(note)
+      return { value, ...(confirmed.time && { time }) }
+    },
+  }
+}
+
+function typeOf({ value: { as, unit }, rows }: Confirmed): string {
+  const type = as === 'decimal' && unit ? `decimal(${unit})` : as
+  return rows?.take === 'all' ? `list<${type}>` : type
+}
+
+const cardRows = (confirmed: Confirmed) => [
+  { label: 'Read as', value: typeOf(confirmed) },
+  { label: 'Time', value: confirmed.time?.paths.map(fieldName).join(' ') ?? 'none' },
+  ...(confirmed.when ? [{ label: 'When', value: describeTexts(confirmed.when) }] : []),
+]

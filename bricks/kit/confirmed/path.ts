@@ -1,0 +1,50 @@
+/** The step `[*]`, which stands for the row that is being read. */
+export const ROW = Symbol('row')
+/** The step `~` after `[*]`, which gives the row’s key instead of its content. */
+export const ROW_KEY = Symbol('row key')
+
+/** A field name, a list index (negative from the end), or the texts that the fields of exactly one list item have. */
+export type Step = string | number | { where: readonly (readonly [field: string, text: string])[] } | typeof ROW | typeof ROW_KEY
+
+const QUOTED = String.raw`"(?:[^"\\\0-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"`
+const NAME = String.raw`\.[\p{L}_][\p{L}\d_]*|\[${QUOTED}\]`
+const CONDITION = `@(${NAME})==(${QUOTED})`
+const STEP = new RegExp(String.raw`${NAME}|\[(?:-?\d{1,9}|\*|\?${CONDITION}(?:&&${CONDITION})*)\]|(?<=\[\*\])~$`, 'guy')
+
+const readName = (token: string): string => (token.startsWith('.') ? token.slice(1) : JSON.parse(token.slice(1, -1)))
+const formatName = (name: string): string => (/^[\p{L}_][\p{L}\d_]*$/u.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`)
+
+/**
+ * Parses a path in a subset of JSONPath, with at most one `[*]`. Returns undefined for any other text.
+ *
+ * @example
+ * parsePath('$.rates[?@.code=="USD"].history[*]["mid price"]')
+ */
+export function parsePath(path: string): Step[] | undefined {
+  const tokens = path.slice(1).match(STEP) ?? []
+  if (`$${tokens.join('')}` !== path) return undefined
+  const steps = tokens.map((token): Step => {
+    if (token === '[*]') return ROW
+    if (token === '~') return ROW_KEY
+    if (token.startsWith('[?')) {
+      const conditions = [...token.matchAll(new RegExp(CONDITION, 'gu'))]
+      return { where: conditions.map(([, name = '', text = '']) => [readName(name), JSON.parse(text)]) }
+    }
+    return /^\[-?\d/.test(token) ? Number(token.slice(1, -1)) : readName(token)
+  })
+  return steps.indexOf(ROW) === steps.lastIndexOf(ROW) ? steps : undefined
+}
+
+/** Parses a path that the schema has accepted. */
+export const stepsOf = (path: string): Step[] => parsePath(path) ?? []
+
+/** The inverse of {@link parsePath}. */
+export const formatPath = (steps: readonly Step[]): string => `$${steps.map(formatStep).join('')}`
+
+function formatStep(step: Step): string {
+  if (step === ROW) return '[*]'
+  if (step === ROW_KEY) return '~'
+  if (typeof step === 'object')
+    return `[?${step.where.map(([field, text]) => `@${formatName(field)}==${JSON.stringify(text)}`).join('&&')}]`
+  return typeof step === 'number' ? `[${step}]` : formatName(step)
+}

@@ -1,0 +1,113 @@
+import * as z from 'zod'
+import { unitSetting } from '../numbers/number-settings'
+import { DATE_ORDERS } from '../time/date-text'
+import { parsePath } from './path'
+
+/** The most rows whose labels a confirmed source can list. */
+export const MAX_LABELS = 2000
+
+const path = z
+  .string()
+  .max(2000)
+  .refine((text) => parsePath(text) !== undefined, 'Use a path such as $.data.price or $.rows[*].amount.')
+const text = z.string().max(1000)
+const textsAt = z.record(path, text)
+const labels = z.array(text).max(MAX_LABELS)
+const flag = z.literal(true).exactOptional()
+
+/** The characters between the cells of a CSV row. `spaces` stands for any run of white space. */
+export const DELIMITERS = { comma: ',', semicolon: ';', tab: '\t', pipe: '|', spaces: ' ' } as const
+
+const csv = z.strictObject({
+  delimiter: z.enum(['comma', 'semicolon', 'tab', 'pipe', 'spaces']),
+  /** The row with the column names, or 0 if there is none. If that row lacks them, the first row that has them is the header. */
+  headerRow: z.int().min(0).max(1000),
+  /** The number of columns of a file without a header. */
+  width: z.int().min(1).exactOptional(),
+  /** How many cells a row may have more than the header, such as [0, -1] if empty last cells are left off. The default is [0]. */
+  extraCells: z.array(z.int()).max(50).exactOptional(),
+  endsWithLineBreak: flag,
+  /** Lines that must stay as they are, such as a title that states the unit. Their filled cells are joined by “, ”, and “…” is any text. */
+  lines: z.array(text).max(10).exactOptional(),
+})
+
+const value = z.strictObject({
+  path,
+  as: z.enum(['decimal', 'text', 'bool']),
+  /** How the source writes the value. It is absent if the confirmed response had no value yet. */
+  type: z.enum(['number', 'text', 'hex', 'bool']).exactOptional(),
+  unit: unitSetting().unwrap().exactOptional(),
+  /** The default is `point`. */
+  decimalMark: z.enum(['point', 'comma']).exactOptional(),
+  /** Set if the confirmed numbers had no fraction. Either mark is then read, unless the two readings differ. */
+  eitherMark: flag,
+  /** Whether the other mark separates thousands, so that 1,234 is not ambiguous. */
+  thousandsSeparator: flag,
+  /** The text beside the number, such as `$` or `%`. */
+  symbol: z.string().max(20).exactOptional(),
+  negativeInParentheses: flag,
+  /** Set for a count, such as a score, which cannot have a fraction. */
+  whole: flag,
+  /** The marks for a missing value, besides null and empty text. */
+  missing: z.array(text).max(20).exactOptional(),
+  /** Whether a row may lack the field altogether. */
+  mayBeAbsent: flag,
+  skipMissing: flag,
+  /** The attributes that the value’s XML element may have. A new one may change its meaning, as a multiplier does. */
+  attributes: z.array(text).max(50).exactOptional(),
+})
+
+const time = z.strictObject({
+  /** One field, or several that are joined, such as a date and a time of day. */
+  paths: z.array(path).min(1).max(6),
+  format: z.enum(['s', 'ms', 'us', 'ns', 'date', 'period']),
+  /** A date in the notation that all others must have. Unix times need none. */
+  example: z.string().max(64).exactOptional(),
+  dateOrder: z.enum(DATE_ORDERS).exactOptional(),
+  /** The IANA zone of a time without an offset. The default is UTC. */
+  timeZone: z.string().max(64).exactOptional(),
+  /** Makes the newest row date a list. By default, the oldest does. */
+  ofNewestRow: flag,
+})
+
+const rows = z.strictObject({
+  take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all']),
+  where: textsAt.exactOptional(),
+  /** Which of several rows with the same time is read. Without it, they must have the same value. */
+  ties: z.enum(['first', 'last']).exactOptional(),
+  /** How many rows at each end are notes, as long as they hold no number. */
+  notesAbove: z.int().min(1).exactOptional(),
+  notesBelow: z.int().min(1).exactOptional(),
+  /** The fields whose texts, joined by “ / ”, are a row’s label. */
+  labelBy: z.array(path).min(1).max(8).exactOptional(),
+  include: labels.exactOptional(),
+  leaveOut: labels.exactOptional(),
+  /** Rows without a value, such as headings. */
+  blank: labels.exactOptional(),
+  /** Whether rows may be added, or also removed. By default, the rows are exactly those that are listed. */
+  changes: z.enum(['added', 'any']).exactOptional(),
+  labelsRepeat: flag,
+  count: z.int().min(1).exactOptional(),
+  /** The row, or the field outside the rows, that the values must add up to. */
+  total: z.union([z.strictObject({ label: text }), z.strictObject({ path })]).exactOptional(),
+})
+
+/** What a person confirmed about a source, as the setting `confirmed` holds it. A path has `[*]` where it passes through the rows. */
+export const confirmedSchema = z.strictObject({
+  csv: csv.exactOptional(),
+  value,
+  time: time.exactOptional(),
+  rows: rows.exactOptional(),
+  /** Fields that say what the value is, such as a currency, with the text that each must have. */
+  checks: textsAt.exactOptional(),
+  /** The lengths of the lists that are read by position. */
+  lengths: z.record(path, z.int().min(1)).exactOptional(),
+  /** The value is null until each of these fields has its text. */
+  when: textsAt.exactOptional(),
+})
+
+export type Confirmed = z.output<typeof confirmedSchema>
+export type ConfirmedCsv = z.output<typeof csv>
+export type ConfirmedValue = z.output<typeof value>
+export type ConfirmedTime = z.output<typeof time>
+export type ConfirmedRows = z.output<typeof rows>

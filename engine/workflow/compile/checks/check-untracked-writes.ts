@@ -1,0 +1,32 @@
+import type { Diagnostic } from '../../graph/diagnostic'
+import type { ResolvedNode } from '../resolve'
+import { nodesBefore } from './nodes-before'
+
+/**
+ * Warns of a write that does not depend on a brick which tracks what was written. A run’s state is signed and stored as a whole, so the
+ * delivery of that write also stores the tracker’s value as written. Code: `write_not_tracked`.
+ */
+export function checkUntrackedWrites(nodes: readonly ResolvedNode[]): Diagnostic[] {
+  const trackers = nodes.filter(({ brick }) => brick.afterWrite)
+  if (trackers.length === 0) return []
+  const writes = nodes.flatMap((write) => (write.brick.kind === 'settle' ? { write, before: nodesBefore(write, nodes) } : []))
+  // If all state only records writes, the engine drops it unless a write after the tracker is delivered.
+  const isStateDropped =
+    trackers.length === 1 &&
+    nodes.every(({ brick }) => !brick.stateful || brick.reads === 'settled') &&
+    writes.some(({ before }) => before.some(({ brick }) => brick.afterWrite))
+  if (isStateDropped) return []
+  return writes.flatMap(({ write, before }): Diagnostic[] => {
+    const tracker = trackers.find((one) => !before.includes(one))
+    if (!tracker) return []
+    const { title } = tracker.brick
+    return [
+      {
+        severity: 'warning',
+        code: 'write_not_tracked',
+        node: write.node.id,
+        message: `This write does not depend on ${title} (“${tracker.node.id}”). If it is delivered in a run in which everything after ${title} fails, that brick still counts its value as written. Move this write to a workflow of its own.`,
+      },
+    ]
+  })
+}
