@@ -2,7 +2,7 @@
 const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/'
 // The pure stages, in pipeline order. Every folder of engine/ is listed here or in OTHER_FOLDERS.
 const STAGES = [
-  ...['workflow/graph', 'workflow/compile', 'importers', 'workflow/bundle', 'workflow/upgrade'],
+  ...['workflow/graph', 'workflow/compile', 'workflow/source', 'importers', 'workflow/bundle', 'workflow/upgrade'],
   ...['protocol/deploy', 'protocol/chain-watch', 'protocol/schedule', 'protocol/committee', 'protocol/evaluate', 'protocol/observe'],
   ...['protocol/agree', 'protocol/attest', 'protocol/settle', 'protocol/record', 'protocol/health'],
   ...['analysis/dry-run', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],
@@ -145,13 +145,13 @@ module.exports = {
     {
       name: 'app-uses-entry-points',
       comment:
-        'The app enters by engine/core, engine/server, the catalogue and the kit. Statuses and toTypeScript have small entry points of their own.',
+        'The app enters by engine/core, engine/server, the catalogue and the kit. Sources, statuses and toTypeScript have small entry points of their own.',
       severity: 'error',
       from: { path: '^app/', pathNot: TEST },
       to: {
         path: '^(engine|bricks)/',
         pathNot:
-          '^engine/(core|server|protocol/record/statuses|sdk/to-typescript|host/telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
+          '^engine/(core|server|workflow/source/index|protocol/record/statuses|sdk/to-typescript|host/telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
       },
     },
     {

@@ -1,0 +1,114 @@
+import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { type Row, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import { bothEnds } from '../../../bricks/kit/tables/row-times'
+import type { SourceChoices } from './choices'
+import { CHANGING_NAME, ID_NAME, QUANTITY_NAME, THING_NAME } from './field-names'
+import { type Field, fieldsOfRow, isPlainNumber, nameOf } from './fields'
+import { findParallelTimes, findTimeAmong, isTimeText, looksLikeTime, timeTextOf } from './propose-time'
+
+const MAX_FILTERS = 4
+
+/** A list on the way to the value, and what could find the chosen row again. */
+export interface ListOnPath {
+  rows: Row[]
+  row: Row
+  /** The row’s other fields, in the order of the response. */
+  fields: Field[]
+  /** The row’s fields that may describe it, the most likely label first. */
+  labels: Field[]
+  /** The labels that have another text in every row. */
+  keys: Field[]
+  /** Whether the rows have times, by which the newest could be found. */
+  isDated: boolean
+  /** The fields that date the rows, if they are read as a series. */
+  time: Step[][]
+  /** The labels that pick the row, or in a series its rows. */
+  where: Field[]
+  /** In a series, the other fields that may tell several series apart. */
+  groups: Field[]
+  /** Whether `where` leaves exactly one row, or in a series one row for each time. */
+  isUnique: boolean
+}
+
+/** Whether a label says what thing its row is about. */
+export const namesThing = ({ name }: Field): boolean => THING_NAME.test(name)
+
+/** Whether a field’s text, or that of the object around it, is likely to change in the ordinary course of things. */
+export const mayChange = ({ name, steps }: Field): boolean =>
+  CHANGING_NAME.test(name) || (typeof steps.at(-2) === 'string' && CHANGING_NAME.test(nameOf(steps.slice(0, -1))))
+
+/** Looks at the list in which the path’s step `at` is one row. */
+export function analyzeList(source: Source, path: readonly Step[], at: number, { take, when = {} }: SourceChoices): ListOnPath {
+  const valueSteps = path.with(at, ROW)
+  const rows = rowsAt(source, valueSteps)
+  const row = rows.find(({ key }) => key === path[at]) ?? { key: 0, count: rows.length }
+  const fields = fieldsOfRow(source, valueSteps.slice(0, at + 1), row).filter(({ steps }) => formatPath(steps) !== formatPath(valueSteps))
+  const own = findTimeAmong(fields, 'series')
+  const isAwaited = ({ steps }: Field) => Object.keys(when).some((field) => field.replace(/["'\]]+$/, '').endsWith(String(steps.at(-1))))
+  const rank = (field: Field) =>
+    4 * Number(namesThing(field)) +
+    2 * Number(ID_NAME.test(field.name)) +
+    3 * Number(!isPlainNumber(field.value)) -
+    10 * Number(mayChange(field)) -
+    field.steps.length
+  const labels = fields
+    .filter((field, position) => isLabel(field, position === 0) && !isAwaited(field) && !own.includes(field.steps))
+    .slice(0, 30)
+    .sort((a, b) => rank(b) - rank(a))
+  const stable = labels.filter((field) => field.text !== '' && !mayChange(field))
+  const filled = stable.length > 0 || own.length > 0 ? stable : labels.filter(({ text }) => text !== '')
+  const textsIn = ({ steps }: Field, among: readonly Row[]) => among.flatMap((each) => textAt(source, steps, each) || [])
+  const keys = filled.filter((field) => {
+    const texts = textsIn(field, rows)
+    return new Set(texts).size === texts.length && texts.length * 2 > rows.length
+  })
+
+  const isScalar = at === path.length - 1 && typeof row.key === 'number'
+  const time = own.length > 0 || !isScalar ? own : findParallelTimes(source, path.slice(0, at), rows.length)
+  const timeOf = (each: Row) => timeTextOf(source, time, each)
+  const times = time.length > 0 ? bothEnds(rows).map(timeOf).filter(isTimeText) : []
+  const isDated = new Set(times).size > 1 || (times.length === 1 && (filled.length === 0 || typeof row.key === 'string'))
+  const list = { rows, row, fields, labels, keys, isDated, groups: [] }
+  const isSeries = take === 'newest' || take === 'oldest' ? time.length > 0 : isDated && keys.length === 0 && take !== 'one'
+  // The symbol of a single row must stay, because other rows may join it.
+  const things = filled.filter(namesThing).slice(0, 1)
+  if (!isSeries) {
+    const ranked = [...keys, ...filled.filter((field) => !keys.includes(field))]
+    return { ...list, time: [], ...separate(source, ranked, rows, rows.length === 1 ? things : []) }
+  }
+  const repeated = filled.filter((field) => !keys.includes(field) || (namesThing(field) && new Set(times).size === 1))
+  const simultaneous = rows.filter((each) => timeOf(each) === timeOf(row))
+  const symbols = repeated.filter((field) => namesThing(field) && (rows.length === 1 || new Set(textsIn(field, rows)).size > 1)).slice(0, 1)
+  const picked = separate(source, repeated.filter(namesThing), simultaneous, symbols)
+  const counters = picked.isUnique
+    ? []
+    : fields.filter((field) => /^\d{1,4}$/.test(field.text) && !QUANTITY_NAME.test(field.name) && !own.includes(field.steps))
+  const splitsRows = (field: Field) => {
+    const texts = textsIn(
+      field,
+      picked.where.reduce((among, { steps, text }) => among.filter((each) => textAt(source, steps, each) === text), rows),
+    )
+    return new Set(texts).size > 1 && new Set(texts).size < texts.length
+  }
+  return { ...list, time, ...picked, groups: [...new Set([...repeated, ...counters])].filter(splitsRows) }
+}
+
+function isLabel(field: Field, isFirst: boolean): boolean {
+  const { name, text, value } = field
+  if (text.length > 200 || typeof value === 'boolean' || looksLikeTime(field)) return false
+  const isKey = ID_NAME.test(name) || namesThing(field) || (isFirst && /\p{L}/u.test(name))
+  return !isPlainNumber(value) || text.startsWith('0x') || (isKey && !QUANTITY_NAME.test(name) && /^\d+$/.test(text))
+}
+
+/** Adds labels to a filter for as long as they separate the chosen row from its rivals. */
+function separate(source: Source, labels: readonly Field[], all: readonly Row[], start: readonly Field[]) {
+  const alike = (among: readonly Row[], { steps, text }: Field) => among.filter((each) => textAt(source, steps, each) === text)
+  const where = [...start]
+  let rivals = start.reduce(alike, all)
+  for (const label of labels) {
+    const remaining = rivals.length > 1 && where.length < MAX_FILTERS ? alike(rivals, label) : rivals
+    if (remaining.length < rivals.length) where.push(label)
+    rivals = remaining
+  }
+  return { where, isUnique: rivals.length <= 1 }
+}

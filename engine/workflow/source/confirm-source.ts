@@ -1,0 +1,127 @@
+import { add, compareDecimals, divide, Fault, type FaultData, readDecimal, writeDecimal } from '../../../bricks/kit'
+import { columnsOf, findContradiction } from '../../../bricks/kit/confirmed/describe'
+import { openCsv } from '../../../bricks/kit/confirmed/open-csv'
+import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
+import { type ConfirmedReading, readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
+import { type Confirmed, confirmedSchema } from '../../../bricks/kit/confirmed/schema'
+import { contentOf, find, requireText, rowsAt, sourceChanged } from '../../../bricks/kit/confirmed/source'
+import { isJsonObject } from '../../../bricks/kit/json/json-fields'
+import { TOTAL } from '../../../bricks/kit/tables/total-labels'
+import { documentText } from '../../../bricks/kit/text-fields'
+import { formatAge, isInFuture, readTimestamp } from '../../../bricks/kit/time/timestamp'
+import type { Findings, SourceChoices } from './choices'
+import type { Combination } from './draw-sources'
+import { fieldsOfRow, readPath } from './fields'
+import { type OpenResponse, openResponse } from './open-response'
+import { proposeConfirmed } from './propose-confirmed'
+import { type Guards, proposeAwaitedRange, proposeMaxAge, proposeRange } from './propose-guards'
+import type { ProposedRow } from './propose-table'
+import { suggestValues, type ValueSuggestion } from './propose-value'
+
+/** A proposal for reading a response. It may be confirmed if it has a `result` and no `questions`. */
+export interface SourceProposal extends Findings {
+  /** Absent if the response cannot be parsed. */
+  response?: OpenResponse
+  /** The numbers that the user may mean, the most likely first. The first is read until they choose one. */
+  suggestions: ValueSuggestion[]
+  confirmed?: Confirmed
+  /** The role of each row, if all rows are read. */
+  rows: ProposedRow[]
+  /** What a run would read. `value` combines a list, and the paths are those of the cells that were read. */
+  result?: { value: string | boolean | null; time: string | null; valuePaths: string[]; timePaths: string[]; notes: string[] }
+  guards: Guards
+  /** Why there is no result. */
+  fault?: FaultData
+}
+
+const STALE_AFTER_MS = 7 * 86_400_000
+
+/**
+ * Proposes how to read a response, and reads it in that way with the code that runs use. Call it again with more `choices` after each
+ * answer or correction.
+ *
+ * @example
+ * proposeSource('Wallet,Balance\nHot,10\nCold,5\nTotal,15\n', {}, { nowMs }).result?.value // => '15', checked against the row Total
+ */
+export function proposeSource(
+  text: string,
+  choices: SourceChoices,
+  { nowMs, combine }: { nowMs: number; combine?: Combination | undefined },
+): SourceProposal {
+  const proposal: SourceProposal = { suggestions: [], questions: [], doubts: [], rows: [], guards: {} }
+  try {
+    const response = openResponse(text, choices)
+    proposal.response = response
+    proposal.suggestions = suggestValues(response.source, choices.words)
+    const clicked =
+      choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
+    const { confirmed, rows } = proposeConfirmed({ response, text, nowMs }, clicked, choices, proposal)
+    proposal.rows = rows
+    proposal.confirmed = validate(confirmed, response)
+    const source = confirmed.csv ? openCsv(documentText(text), confirmed.csv, columnsOf(confirmed)) : response.source
+    const reading = readConfirmed(source, confirmed)
+    const cellsOf = (path: string) =>
+      (reading.rows.length > 0 ? reading.rows : [undefined]).map((row) => formatPath(find(source, stepsOf(path), row).location))
+    const value = combineValues(reading.value, confirmed.value.as === 'decimal' ? combine : 'count')
+    const timePaths = [...new Set(confirmed.time?.paths.flatMap(cellsOf))]
+    proposal.result = { value, time: reading.time, valuePaths: cellsOf(confirmed.value.path), timePaths, notes: reading.notes }
+    if (confirmed.value.as === 'decimal' && typeof value === 'string') proposal.guards.range = proposeRange(value, confirmed)
+    if (confirmed.value.as === 'decimal' && value === null) proposal.guards.range = proposeAwaitedRange(confirmed)
+    if (reading.time !== null && !confirmed.when) proposal.guards.maxAgeMs = checkAge(reading.time, confirmed, nowMs, proposal)
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error
+    const remedy = error.code === 'source_changed' ? 'Choose another value, time or rows.' : error.remedy
+    proposal.fault = { ...error.toJSON(), remedy }
+  }
+  return proposal
+}
+
+/** Proposes the most likely number, or its whole column if a row is labelled as the total. */
+function proposeValue({ source }: OpenResponse, [first]: readonly ValueSuggestion[], { take, where, words }: SourceChoices): Step[] {
+  if (!first) throw new Fault('path_missing', 'The response has no number.', { remedy: 'Choose the text to read, or check the URL.' })
+  const steps = stepsOf(first.path)
+  const at = steps.findLastIndex((step) => typeof step === 'number')
+  if (at < 0 || take || (words && !where)) return steps
+  const column = steps.with(at, ROW)
+  const rows = rowsAt(source, column).slice(-20)
+  const hasTotal = rows.some((row) => fieldsOfRow(source, column.slice(0, at + 1), row).some(({ text }) => TOTAL.test(text)))
+  return hasTotal || where ? column : steps
+}
+
+function readValueChoice(text: string, { source }: OpenResponse): Step[] {
+  const [first] = Array.isArray(source.tree) ? source.tree : []
+  const steps = !text.startsWith('$') && isJsonObject(first) ? ([ROW, text] as const) : readPath(text)
+  const rows = steps.includes(ROW) ? rowsAt(source, steps) : [undefined]
+  const row = rows.find((each) => contentOf(source, find(source, steps, each).value) !== undefined) ?? rows[0]
+  if (rows.length === 0) throw sourceChanged('The response has no rows with data.')
+  requireText(source, steps, row)
+  return steps.filter((step) => !(source.isXml && step === '#text'))
+}
+
+function validate(confirmed: Confirmed, { format }: OpenResponse): Confirmed {
+  const [issue] = confirmedSchema.safeParse(confirmed).error?.issues ?? []
+  const problem = issue ? `“${issue.path.join('.')}” is not valid: ${issue.message}` : findContradiction(confirmed, format === 'csv')
+  if (problem) throw new Fault('bad_confirmation', problem, { remedy: 'Change that choice.' })
+  return confirmed
+}
+
+/** Combines a list as the List brick does. */
+function combineValues(value: ConfirmedReading['value'], combine: Combination = 'sum'): string | boolean | null {
+  if (!Array.isArray(value)) return value
+  if (combine === 'count') return String(value.length)
+  const numbers = value.map((item) => readDecimal(String(item))).sort(compareDecimals)
+  const middle = numbers.slice(Math.ceil(numbers.length / 2) - 1, Math.floor(numbers.length / 2) + 1)
+  const items = { sum: numbers, mean: numbers, median: middle, min: numbers.slice(0, 1), max: numbers.slice(-1) }[combine]
+  const sum = items.reduce(add)
+  return writeDecimal(combine === 'mean' || combine === 'median' ? divide(sum, readDecimal(String(items.length)), 18) : sum)
+}
+
+function checkAge(time: string, confirmed: Confirmed, nowMs: number, { doubts }: Findings): number | undefined {
+  const timestamp = readTimestamp(time)
+  if (timestamp && isInFuture(timestamp, nowMs))
+    doubts.push(`The time ${time} is in the future, which the age guard refuses. Choose another time or its zone, or turn the guard off.`)
+  const { maxAgeMs, ageMs = 0 } = proposeMaxAge(time, confirmed, nowMs) ?? {}
+  if (ageMs > STALE_AFTER_MS && confirmed.time?.format !== 'period')
+    doubts.push(`The value is already ${formatAge(ageMs)} old. Check that the source still updates.`)
+  return maxAgeMs
+}

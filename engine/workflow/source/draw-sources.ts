@@ -1,0 +1,74 @@
+import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
+import type { GraphNode, PortRef } from '../graph/graph'
+import type { Guards } from './propose-guards'
+
+/** How the values of several rows become one number. */
+export const COMBINATIONS = ['sum', 'mean', 'median', 'min', 'max', 'count'] as const
+
+export type Combination = (typeof COMBINATIONS)[number]
+
+/** A source that a person has confirmed, with everything that its bricks need. */
+export interface ConfirmedSource {
+  /** The settings of HTTP fetch, such as `url` and `auth`. */
+  request: GraphNode['config']
+  format: 'json' | 'csv' | 'xml'
+  confirmed: Confirmed
+  /** Applies if all rows are read. The default is their sum. */
+  combine?: Combination | undefined
+  guards: Guards
+}
+
+/** Adds the newest version of a brick to a graph, wired from `inputs`. */
+export type AddBrick = (
+  brick: string,
+  config: GraphNode['config'],
+  inputs: Readonly<Record<string, PortRef>>,
+) => { id: string; port(name: string): PortRef }
+
+/** The brick that reads each format, its input, and the output of HTTP fetch that is wired to it. */
+export const READERS = {
+  json: { brick: 'json-select', input: 'json', output: 'body' },
+  csv: { brick: 'csv', input: 'value', output: 'text' },
+  xml: { brick: 'xml', input: 'value', output: 'text' },
+} as const
+
+/** Adds the bricks of one source: the request, the reader, and its guards. Returns the guarded value, and the reader’s id. */
+export function drawSource(add: AddBrick, run: PortRef, source: ConfirmedSource): { value: PortRef; reader: string } {
+  const { format, confirmed, combine = 'sum', guards } = source
+  const { expect: _, ...request } = source.request
+  const { brick, input, output } = READERS[format]
+  const response = add('http-fetch', format === 'json' ? request : { ...request, expect: 'text' }, { run })
+  const reader = add(brick, { confirmed }, { [input]: response.port(output) })
+  let value = reader.port('value')
+  if (confirmed.rows?.take === 'all') {
+    // The reader has dealt with the marks for missing values, so List must not guess at others.
+    const items = confirmed.value.as === 'decimal' ? { fillValues: 'keep' } : { items: confirmed.value.as }
+    value = add('list', { operation: combine, ...items, ...(combine === 'median' && { convention: 'mean-of-two' }) }, { value }).port(
+      'value',
+    )
+  }
+  if (confirmed.time && !confirmed.when && guards.maxAgeMs !== undefined) {
+    const config = { maxAgeMs: guards.maxAgeMs, ...(confirmed.time.format === 'period' && { format: 'period' }) }
+    value = add('max-age', config, { value, time: reader.port('time') }).port('value')
+  }
+  if (guards.range) value = add('bound', { ...guards.range }, { value }).port('value')
+  return { value, reader: reader.id }
+}
+
+/** The most sources of one median, which is the most inputs of Merge. */
+export const MAX_SOURCES = 8
+
+/** The default number of sources that must answer: more than half. */
+export const defaultMinSources = (count: number): number => Math.floor(count / 2) + 1
+
+/** Adds the median over the values of several sources, of which `minSources` must answer. One value is returned as it is. */
+export function drawMedianOfSources(
+  add: AddBrick,
+  values: readonly [PortRef, ...PortRef[]],
+  minSources = defaultMinSources(values.length),
+): PortRef {
+  if (values.length === 1) return values[0]
+  const inputs = Object.fromEntries(values.map((value, at) => [`value${at + 1}`, value]))
+  const value = add('merge', { give: 'list', count: values.length }, inputs).port('value')
+  return add('list', { operation: 'median', convention: 'mean-of-two', minItems: minSources, fillValues: 'keep' }, { value }).port('value')
+}

@@ -1,0 +1,51 @@
+import { Fault, parseLossless } from '../../../bricks/kit'
+import { type CsvSource, openCsv, splitCsv } from '../../../bricks/kit/confirmed/open-csv'
+import { openXml } from '../../../bricks/kit/confirmed/open-xml'
+import { parsePath } from '../../../bricks/kit/confirmed/path'
+import type { ConfirmedCsv } from '../../../bricks/kit/confirmed/schema'
+import type { Source } from '../../../bricks/kit/confirmed/source'
+import { documentText } from '../../../bricks/kit/text-fields'
+import { sniffFormat } from '../../../bricks/kit/text-format'
+import type { SourceChoices } from './choices'
+import { commonWidth, proposeLayout } from './table/layout'
+
+/** A response as a tree. A CSV file also has its layout, columns and rows. */
+export type OpenResponse = { format: 'json' | 'xml'; source: Source } | { format: 'csv'; source: CsvSource; csv: ConfirmedCsv }
+
+/** Opens a response in the chosen or the detected format. @throws {Fault} `not_json`, `not_xml`, `not_csv`, `text_too_large`. */
+export function openResponse(response: string, choices: SourceChoices = {}): OpenResponse {
+  const text = documentText(response)
+  const sniffed = sniffFormat(text)
+  if (text.trim() === '' || (sniffed === 'html' && !choices.format))
+    throw new Fault('not_json', `The response is ${sniffed ? 'a web page, not JSON, CSV or XML' : 'empty'}.`, {
+      remedy: 'Use the URL of the data itself. The source may also require an API key.',
+    })
+  const isJson = sniffed === 'json' || /^\s*(?:[[{]\s*[[{"\]}tfn]|(?:-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|"[^"]*"|true|false)\s*$)/i.test(text)
+  const format = choices.format ?? (isJson ? 'json' : sniffed === 'xml' && !/^<\w+>[,;\t]/.test(text) ? 'xml' : 'csv')
+  if (format !== 'csv') return { format, source: format === 'json' ? { tree: parseLossless(text) } : openXml(text) }
+  const { width, ...layout } = proposeLayout(text, choices)
+  if (choices.headerRow === undefined && layout.headerRow > 0) layout.headerRow = findRowWithColumn(text, layout, choices.value)
+  const csv = { ...layout, ...(layout.headerRow === 0 && { width }) }
+  const source = openCsv(text, csv, [])
+  // Rows may be shorter than most if the file shows that they are, but never longer.
+  const usual = commonWidth(source.records, 0)
+  const widths = new Set([usual, ...source.records.map(({ cells }) => cells.length).filter((width) => width < usual)])
+  const extraCells = [...widths].map((each) => each - source.width).slice(0, 50)
+  const endsWithLineBreak = /[\r\n]$/.test(text)
+  return {
+    format,
+    source,
+    csv: { ...csv, ...(extraCells.join() !== '0' && { extraCells }), ...(endsWithLineBreak && { endsWithLineBreak }) },
+  }
+}
+
+/** Returns the proposed header row, unless only an earlier row has the column that the user named. */
+function findRowWithColumn(text: string, { delimiter, headerRow }: Pick<ConfirmedCsv, 'delimiter' | 'headerRow'>, value = ''): number {
+  const column = parsePath(value)?.at(-1) ?? value
+  if (headerRow === 1 || typeof column !== 'string' || column === '') return headerRow
+  return (
+    splitCsv(text, delimiter)
+      .slice(0, headerRow)
+      .findLast(({ cells }) => cells.length > 1 && cells.includes(column))?.number ?? headerRow
+  )
+}

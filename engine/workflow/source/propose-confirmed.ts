@@ -1,0 +1,92 @@
+import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { isMissing } from '../../../bricks/kit/confirmed/read-value'
+import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
+import { labelReader, selectRows } from '../../../bricks/kit/confirmed/select-rows'
+import { attributesAt, contentOf, find, type Row } from '../../../bricks/kit/confirmed/source'
+import { mayChange } from './analyze-list'
+import type { Findings, SourceChoices } from './choices'
+import { fieldsAround, readField } from './fields'
+import type { OpenResponse } from './open-response'
+import { proposeChecks, readChecks } from './propose-checks'
+import { proposeCsv } from './propose-csv'
+import { proposeNumber } from './propose-number'
+import { proposePath } from './propose-path'
+import { countNotes, proposeTake } from './propose-rows'
+import { type ProposedRow, proposeTable } from './propose-table'
+import { isTimeText, proposeTime, proposeTimeFields, timeTextOf } from './propose-time'
+import { askHowToFindRow } from './row-question'
+import { describeUncheckedTexts } from './unchecked-texts'
+
+/** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
+export function proposeConfirmed(
+  { response, text, nowMs }: { response: OpenResponse; text: string; nowMs: number },
+  clicked: readonly Step[],
+  choices: SourceChoices,
+  findings: Findings,
+): { confirmed: Confirmed; rows: ProposedRow[] } {
+  const { source } = response
+  const { steps, list, lengths } = proposePath(source, clicked, choices, findings)
+  const fieldAt = (field: string) => readField(field, source, steps, list?.row)
+  const textsAt = (texts: Record<string, string>) =>
+    Object.fromEntries(Object.entries(texts).map(([field, text]) => [formatPath(fieldAt(field)), text]))
+  const isColumn = clicked.includes(ROW)
+  const isAll = choices.take === 'all' || (isColumn && !choices.take && !choices.where && list?.time.length === 0)
+  const picksByLabel = list && !isAll && (!isColumn || list.time.length > 0) && (list.time.length > 0 || (choices.take ?? 'one') === 'one')
+  const where = choices.where
+    ? textsAt(choices.where)
+    : Object.fromEntries((picksByLabel ? list.where : []).map(({ steps, text }) => [formatPath(steps), text]))
+  const filter = Object.keys(where).length > 0 ? { where } : {}
+  if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings)
+  const notes = list && (isAll || !filter.where) ? countNotes(source, steps, list) : {}
+  const lenient = { tree: source.tree, ...(source.isXml && { isXml: source.isXml }) }
+  const matching = list ? selectRows(lenient, formatPath(steps), { take: 'one', ...filter, ...notes }).rows : []
+  const row = list && (matching.find(({ key }) => key === list.row.key) ?? matching[0])
+  const valueIn = (each: Row | undefined) => contentOf(source, find(source, steps, each).value)
+  const when = choices.when && Object.keys(choices.when).length > 0 ? { when: textsAt(choices.when) } : {}
+  const column = {
+    steps,
+    own: valueIn(row),
+    values: list ? list.rows.map(valueIn) : [valueIn(undefined)],
+    around: fieldsAround(source, steps, row),
+  }
+  const value = proposeNumber(response, text, column, choices, findings)
+
+  const table = list && isAll ? proposeTable(source, { list, rows: matching, value }, choices, findings) : undefined
+  if (table && filter.where && matching.length === 1 && (list?.rows.length ?? 0) > 1)
+    findings.doubts.push('The filter leaves only one row. Remove it to combine all rows.')
+  const series = list?.time ?? []
+  const timeFields = choices.time?.map(fieldAt) ?? (series.length > 0 ? series : proposeTimeFields(source, steps, row))
+  const isDated = (each: Row) => series.length === 0 || isTimeText(timeTextOf(source, series, each))
+  const data = table ? table.rows.filter(({ role }) => role === 'include').map((each) => each.row) : matching.filter(isDated)
+  const time =
+    timeFields.length > 0 ? proposeTime(source, timeFields, list ? [...data, ...list.rows] : [undefined], choices, findings) : undefined
+  if (!time && !choices.when) findings.doubts.push('This source has no time, so a run cannot tell whether its value is current.')
+
+  const { row: readRow = row, ...picked } = list && !table ? proposeTake(source, { list, data, time, nowMs }, choices.take, findings) : {}
+  const undated = table ? [] : matching.filter((each) => !isDated(each))
+  const labelBy = series.map(formatPath)
+  const rule = table?.rule ?? (undated.length > 0 ? { labelBy, leaveOut: undated.map(labelReader(source, labelBy)) } : {})
+  const skipMissing = choices.skipMissing ?? (series.length > 0 && !isAll && data.some((each) => isMissing(valueIn(each), value)))
+
+  // A label that all rows of a series share names the series.
+  const constantLabels =
+    list && series.length > 0 && data.length > 1
+      ? list.labels.flatMap((field) => (field.text === '' || mayChange(field) ? [] : [field.steps]))
+      : []
+  const fields = choices.checks?.map(fieldAt) ?? [...proposeChecks(source, steps, table ? data[0] : readRow), ...constantLabels]
+  const open = fields.filter((field) => !(formatPath(field) in { ...where, ...when.when }))
+  const checks = readChecks(source, open, { read: table ? data : [readRow], others: choices.checks ? undefined : data }, findings)
+  const attributes = [...new Set((list ? data : [undefined]).flatMap((each) => attributesAt(source, steps, each)))].slice(0, 50)
+  const confirmed: Confirmed = {
+    value: { ...value, ...(skipMissing && list && { skipMissing }), ...(attributes.length > 0 && { attributes }) },
+    ...(time && { time: { ...time, ...(isAll && series.length > 0 && { ofNewestRow: true }) } }),
+    ...(list && { rows: { take: 'all', ...picked, ...filter, ...notes, ...rule } }),
+    ...(checks.length > 0 && { checks: Object.fromEntries(checks) }),
+    ...(Object.keys(lengths).length > 0 && { lengths }),
+    ...when,
+  }
+  const unchecked = describeUncheckedTexts(source, confirmed, readRow)
+  if (unchecked) findings.doubts.push(unchecked)
+  const csv = response.format === 'csv' && { csv: proposeCsv(text, response, confirmed) }
+  return { confirmed: { ...csv, ...confirmed }, rows: table?.rows ?? [] }
+}

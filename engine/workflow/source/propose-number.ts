@@ -1,0 +1,118 @@
+import type { Json } from '../../../bricks/kit'
+import { formatPath, type Step } from '../../../bricks/kit/confirmed/path'
+import { looksNumeric, splitNumber, typeOfValue } from '../../../bricks/kit/confirmed/read-value'
+import type { ConfirmedValue } from '../../../bricks/kit/confirmed/schema'
+import { textOf } from '../../../bricks/kit/confirmed/source'
+import { declaredFills, judgeFillValues } from '../../../bricks/kit/numbers/fill-values'
+import { type DecimalMark, detectDecimalMarks, isDottedDate, readWithMark } from '../../../bricks/kit/numbers/written-number'
+import { PLACEHOLDER } from '../../../bricks/kit/tables/take-fields'
+import type { Findings, SourceChoices } from './choices'
+import { type Field, nameOf } from './fields'
+import type { OpenResponse } from './open-response'
+import { isMissingCell } from './table/number-cell'
+
+const SYMBOL_UNITS: Readonly<Record<string, string>> = { '€': 'EUR', '£': 'GBP', '₹': 'INR', US$: 'USD', '%': 'percent' }
+const CURRENCY = /\b(?:usd|eur|gbp|jpy|chf|cad|aud|cny|inr)\b/
+
+/** The value that is read, the others of its column, and the fields around it. */
+export interface Column {
+  steps: readonly Step[]
+  own: Json | undefined
+  values: readonly (Json | undefined)[]
+  around: readonly Field[]
+}
+
+/** Whether a text stands for a missing value. */
+export const isPlaceholder = (text: string): boolean =>
+  isMissingCell(text) || PLACEHOLDER.test(text) || /^(?:MM|x|\?|#\w+[!?]?)$/.test(text)
+
+/** Proposes how the value is written: its type, decimal mark, symbol, unit and marks for missing values. */
+export function proposeNumber(
+  response: OpenResponse,
+  file: string,
+  column: Column,
+  choices: SourceChoices,
+  findings: Findings,
+): ConfirmedValue {
+  const { steps, values } = column
+  const hasValue = (value: Json | undefined) => !isPlaceholder(textOf(value)?.trim() ?? '')
+  const sample = hasValue(column.own) ? column.own : (values.find(looksNumeric) ?? values.find(hasValue))
+  const isBool = /^(?:true|false)$/.test(textOf(sample) ?? '')
+  const as = choices.as ?? (sample === undefined || looksNumeric(sample) ? 'decimal' : isBool ? 'bool' : 'text')
+  const written = typeOfValue(sample)
+  const type = written === 'hex' && as === 'text' ? 'text' : written
+  const base = { path: formatPath(steps), as, ...(type && { type }), ...(values.includes(undefined) && { mayBeAbsent: true as const }) }
+  if (as !== 'decimal') return { ...base, ...(choices.missing?.length && { missing: choices.missing }) }
+
+  const texts = values.map((value) => textOf(value)?.trim() ?? '')
+  const numbers = texts.flatMap((text) => splitNumber(text) ?? [])
+  const digits = numbers.map((number) => number.digits)
+  const proposed = type === 'text' ? (choices.decimalMark ?? proposeMark(response, digits, column, findings)) : 'point'
+  const mark = proposed ?? 'point'
+  const isGrouped = digits.some((text) => text.includes(mark === 'point' ? ',' : '.'))
+  const symbol = (type === 'text' && splitNumber(textOf(sample) ?? '')?.symbol) || ''
+  const read = digits.flatMap((text) => readWithMark(text, mark) ?? [])
+  const { fills, suspects } = judgeFillValues(read, undefined)
+  const declared = response.format === 'json' ? [] : declaredFills(file.slice(0, 20_000).split('\n'))
+  const placeholders = texts.filter((text) => text !== '' && isPlaceholder(text))
+  const missing = choices.missing ?? [...new Set([...placeholders, ...fills, ...declared])].slice(0, 20)
+  const suspect = [...fills, ...suspects].find((text) => !missing.includes(text))
+  if (suspect) findings.doubts.push(`${suspect} stands out. If it means “no value”, add it to the marks for missing values.`)
+  const unit = choices.unit ?? proposeUnit(symbol, column)
+  return {
+    ...base,
+    ...(unit && { unit }),
+    ...(mark === 'comma' && { decimalMark: mark }),
+    ...(proposed === undefined && { eitherMark: true }),
+    ...(type === 'text' && (choices.thousandsSeparator ?? isGrouped) && { thousandsSeparator: true }),
+    ...(symbol && { symbol }),
+    ...(choices.when &&
+      steps.some((step) => /\b(?:scores?|goals|votes|seats)\b/.test(nameOf([step]))) &&
+      !read.some((text) => text.includes('.')) && { whole: true }),
+    ...(numbers.some(({ inParentheses }) => inParentheses) && { negativeInParentheses: true }),
+    ...(missing.length > 0 && { missing }),
+  }
+}
+
+/** Returns undefined if the column has only whole numbers, and the file may be from a locale with a decimal comma. */
+function proposeMark(
+  response: OpenResponse,
+  digits: readonly string[],
+  { around }: Column,
+  { questions }: Findings,
+): DecimalMark | undefined {
+  const [proven, other] = detectDecimalMarks(digits)
+  if (proven && !other) return proven
+  const doubtful = digits.find((text) => /[.,]/.test(text))
+  const nearby = detectDecimalMarks(around.map(({ text }) => text).filter((text) => !isDottedDate(text)))
+  const isEuropean = (response.format === 'csv' && response.csv.delimiter === 'semicolon') || around.some(({ text }) => isDottedDate(text))
+  const likely = nearby.length === 1 && nearby[0] ? nearby[0] : isEuropean ? 'comma' : 'point'
+  if (doubtful === undefined) return nearby.length === 1 || likely === 'point' ? likely : undefined
+  if (!other && (nearby.length === 1 || (likely === 'point' && !doubtful.includes(',')))) return likely
+  questions.push({
+    choice: 'decimalMark',
+    text: `Which number is “${doubtful}”?`,
+    options: (['point', 'comma'] as const).flatMap((decimalMark) => {
+      const number = readWithMark(doubtful, decimalMark)
+      return number === undefined ? [] : [{ label: `${number} (decimal ${decimalMark})`, choices: { decimalMark } }]
+    }),
+  })
+  return likely
+}
+
+function proposeUnit(symbol: string, { steps, around }: Column): string | undefined {
+  const stated = around.find(
+    ({ name, text, steps: own }) =>
+      /^(?:currency|unit|ccy)$/.test(name) &&
+      text !== '' &&
+      own.length >= steps.length &&
+      steps.slice(0, -1).every((step, at) => step === own[at]),
+  )?.text
+  // In a list of exchange rates, the currency names the row, and is not the unit.
+  const unit =
+    SYMBOL_UNITS[symbol] ??
+    (symbol ||
+      (/rate|kurs/.test(nameOf(steps)) ? undefined : stated) ||
+      CURRENCY.exec(`${nameOf(steps)} ${/price/.test(nameOf(steps)) ? nameOf(steps.slice(0, -1)) : ''}`)?.[0].toUpperCase())
+  return unit !== undefined && /^[A-Za-z][\w.-]{0,31}$/.test(unit) ? unit : undefined
+}

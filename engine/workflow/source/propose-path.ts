@@ -1,0 +1,105 @@
+import type { Json } from '../../../bricks/kit'
+import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { looksNumeric } from '../../../bricks/kit/confirmed/read-value'
+import { find, type Row, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import { isJsonObject } from '../../../bricks/kit/json/json-fields'
+import { analyzeList, type ListOnPath } from './analyze-list'
+import type { Findings, SourceChoices } from './choices'
+import { isFlatList, MAX_TUPLE } from './fields'
+import { isTimeText } from './propose-time'
+
+/** The path of the value, with `[*]` at the list that holds its rows. */
+export interface ProposedPath {
+  steps: Step[]
+  list: ListOnPath | undefined
+  lengths: Record<string, number>
+}
+
+/**
+ * Turns the path of a clicked value into one that finds it again tomorrow. An index becomes the item’s label, and a series becomes rows, of
+ * which the newest is read. Only an item with neither keeps its position.
+ */
+export function proposePath(source: Source, clicked: readonly Step[], choices: SourceChoices, findings: Findings): ProposedPath {
+  // An XML element that occurs once is a list of one.
+  if (
+    source.isXml &&
+    choices.take !== undefined &&
+    choices.take !== 'one' &&
+    clicked.length > 1 &&
+    !clicked.some((step) => typeof step !== 'string')
+  )
+    return proposePath(source, clicked.toSpliced(-1, 0, 0), choices, findings)
+  const { doubts } = findings
+  const given = clicked.indexOf(ROW)
+  const sample = given < 0 ? undefined : sampleRow(source, clicked)
+  const { location } = find(source, clicked, sample)
+  const valueAt = (length: number) => find(source, clicked.slice(0, length), sample).value
+  const concrete = clicked.map((step, at) => (step === ROW || typeof step === 'number' ? (location[at] ?? step) : step))
+  const lists = new Map<number, ListOnPath>()
+  const analyze = (at: number) => lists.set(at, analyzeList(source, concrete, at, {})).get(at)
+  const tuples: number[] = []
+  for (const [at, step] of clicked.entries()) {
+    const list = valueAt(at)
+    // An object whose keys are dates or numbers is a list too, except a row of a CSV file without a header.
+    const isListKey =
+      typeof step === 'string' && isJsonObject(list) && (isTimeText(step) || (isNumbered(Object.keys(list)) && !source.checkRow))
+    if (typeof step !== 'number' && step !== ROW && !isListKey) continue
+    const isSeries = analyze(at)?.time.length
+    const isInRow = [...lists.keys()].some((outer) => outer === at - 1)
+    if (step !== ROW && (!isSeries || isInRow) && isFlatList(list) && list.length <= MAX_TUPLE) tuples.push(at)
+  }
+  const wantsRows = choices.take !== undefined && choices.take !== 'one'
+  const plain = [...lists.keys()].filter((at) => !tuples.includes(at))
+  const byTime = choices.take === 'newest' || choices.take === 'oldest'
+  const byPosition = choices.take === 'one' && choices.where !== undefined && Object.keys(choices.where).length === 0
+  const series =
+    choices.take === 'all' || byPosition ? undefined : plain.find((at) => (byTime ? lists.get(at)?.isDated : lists.get(at)?.time.length))
+  const inner = byPosition ? undefined : plain.at(-1)
+  const rowAt = given >= 0 ? given : (series ?? inner ?? (wantsRows ? (tuples.at(-1) ?? objectOfRows(source, concrete, valueAt)) : -1))
+
+  const steps: Step[] = []
+  const lengths: Record<string, number> = {}
+  for (const [at, step] of clicked.entries()) {
+    const { where = [], isUnique, rows = [] } = (!tuples.includes(at) && lists.get(at)) || {}
+    const filter = where.flatMap(({ steps: own, text }) =>
+      own.length === at + 2 && typeof own[at + 1] === 'string' ? [[String(own[at + 1]), text] as const] : [],
+    )
+    if (at === rowAt) steps.push(ROW)
+    else if (typeof step !== 'number') steps.push(step)
+    else if (
+      !(byPosition && at === plain.at(-1)) &&
+      isUnique &&
+      filter.length > 0 &&
+      filter.length === where.length &&
+      !lists.get(at)?.time.length
+    )
+      steps.push({ where: filter })
+    else {
+      const list = valueAt(at)
+      lengths[formatPath(steps)] = Array.isArray(list) ? list.length : 1
+      if (rows.length > 1 && !tuples.includes(at))
+        doubts.push(`The items of ${formatPath(steps)} have no label, so a change of their order would go unnoticed.`)
+      steps.push(step)
+    }
+  }
+  if (rowAt < 0) return { steps, list: undefined, lengths }
+  return { steps, list: analyzeList(source, steps.with(rowAt, concrete[rowAt] ?? 0), rowAt, choices), lengths }
+}
+
+const isNumbered = (keys: readonly string[]): boolean => keys.length > 1 && keys.every((key) => /^\d+$/.test(key))
+
+/** Returns the first row that has a number at a path with `[*]`. */
+function sampleRow(source: Source, steps: readonly Step[]): Row | undefined {
+  const rows = rowsAt(source, steps)
+  return rows.find((row) => looksNumeric(textAt(source, steps, row))) ?? rows[0]
+}
+
+/** Returns the position of the innermost object whose fields are alike, as in `{"hot": {"balance": 1}, "cold": {"balance": 2}}`. */
+function objectOfRows(source: Source, steps: readonly Step[], valueAt: (length: number) => Json | undefined): number {
+  const isAlike = (at: number) => {
+    const each = steps.with(at, ROW)
+    return isJsonObject(valueAt(at)) && rowsAt(source, each).filter((row) => looksNumeric(textAt(source, each, row))).length > 1
+  }
+  const outer = [...steps.keys()].slice(0, -1).findLast(isAlike)
+  return outer ?? steps.length - 1
+}

@@ -1,0 +1,61 @@
+import { ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { timeReader } from '../../../bricks/kit/confirmed/read-time'
+import { looksNumeric } from '../../../bricks/kit/confirmed/read-value'
+import type { ConfirmedRows, ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
+import { find, type Row, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import type { ListOnPath } from './analyze-list'
+import type { Findings } from './choices'
+import { fieldsOfRow } from './fields'
+import { isPlaceholder } from './propose-number'
+import { isTimeText, timeTextOf } from './propose-time'
+
+const MS_PER_UNIT = { s: 1000, ms: 1, us: 1e-3, ns: 1e-6, date: 1, period: 1 }
+
+/** Counts the rows at each end that are notes: they have no number, and neither a label with a mark for a missing value nor a time. */
+export function countNotes(
+  source: Source,
+  steps: readonly Step[],
+  { rows, time }: ListOnPath,
+): Pick<ConfirmedRows, 'notesAbove' | 'notesBelow'> {
+  const isData = (row: Row) => {
+    const text = textAt(source, steps, row) ?? ''
+    if (looksNumeric(text)) return true
+    if (time.length > 0) return isTimeText(timeTextOf(source, time, row))
+    const filled = fieldsOfRow(source, steps.slice(0, steps.indexOf(ROW) + 1), row).filter((field) => field.text !== '')
+    return isPlaceholder(text) && (filled.length > 1 || find(source, steps, row).value === null)
+  }
+  if (!rows.some((row) => looksNumeric(textAt(source, steps, row)))) return {}
+  const [notesAbove, notesBelow] = [rows.findIndex(isData), rows.length - 1 - rows.findLastIndex(isData)]
+  return { ...(notesAbove > 0 && { notesAbove }), ...(notesBelow > 0 && { notesBelow }) }
+}
+
+/** Proposes which single row is read: the only match, the newest of a series, or else the first or the last. */
+export function proposeTake(
+  source: Source,
+  { list, data, time, nowMs }: { list: ListOnPath; data: readonly Row[]; time: ConfirmedTime | undefined; nowMs: number },
+  chosen: ConfirmedRows['take'] | undefined,
+  { doubts }: Findings,
+): Pick<ConfirmedRows, 'take' | 'ties'> & { row: Row | undefined } {
+  // A table of one day’s rows may get those of the next day.
+  const isDaily = time?.example !== undefined && !time.example.includes(':') && !list.isDated
+  const isDated =
+    time?.paths.some((path) => path.includes('[*]')) &&
+    (list.time.length > 0 || chosen === 'newest' || chosen === 'oldest' || (data.length === 1 && isDaily))
+  if (time && isDated && (chosen === undefined || chosen === 'newest' || chosen === 'oldest')) {
+    const times = timeReader(source, time)
+    const orders = data.map(times.orderOf)
+    const isAscending = (orders[0] ?? 0) <= (orders.at(-1) ?? 0)
+    const [oldest, newest] = isAscending ? [data[0], data.at(-1)] : [data.at(-1), data[0]]
+    const isForecast = Date.parse(times.textOf(newest)) > nowMs + 86_400_000
+    const take = chosen ?? (isForecast && oldest?.key === list.row.key ? 'oldest' : 'newest')
+    // Trades that are seconds apart will sooner or later have the same time.
+    const gapsMs = orders.slice(1, 20).map((order, at) => Math.abs(order - (orders[at] ?? 0)) * MS_PER_UNIT[time.format])
+    const hasTies = new Set(orders).size > 1 && gapsMs.some((ms) => ms < 60_000)
+    const ties = isAscending === (take === 'newest') ? 'last' : 'first'
+    if (hasTies) doubts.push(`Of several rows with the same time, a run reads the ${ties}.`)
+    return { take, row: take === 'newest' ? newest : oldest, ...(hasTies && { ties }) }
+  }
+  const take = chosen ?? (data.length === 1 ? 'one' : data[0]?.key === list.row.key ? 'first' : 'last')
+  if (take === 'first' || take === 'last') doubts.push(`A run reads the ${take} row, so a change of the order would go unnoticed.`)
+  return { take, row: data.at(take === 'last' ? -1 : 0) }
+}

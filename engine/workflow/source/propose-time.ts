@@ -1,0 +1,132 @@
+import { Fault } from '../../../bricks/kit'
+import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { joinTime, notationOf } from '../../../bricks/kit/confirmed/read-time'
+import type { ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
+import { find, type Row, type Source, sourceChanged, textAt } from '../../../bricks/kit/confirmed/source'
+import { bothEnds, isDate } from '../../../bricks/kit/tables/row-times'
+import { isClock } from '../../../bricks/kit/time/calendar-text'
+import { DATE_ORDER_NAMES } from '../../../bricks/kit/time/date-order'
+import { formatTimestamp, possibleOrders, readTimestamp } from '../../../bricks/kit/time/timestamp'
+import { isZoneName, zoneFormatter } from '../../../bricks/kit/time/zone-offset'
+import type { Findings, SourceChoices } from './choices'
+import { type Field, fieldsAround, fieldsBelow, isFlatList } from './fields'
+
+const TIME_NAME = /time|date|datum|updat|modif|publish|\b(?:ts|t|dt|at|as ?of|epoch|unix|period|day|key|zeit|stand)\b/
+const UPDATE_NAME = /updat|modif|publish|refresh|\b(?:as ?of|last|stand)\b/
+/** Times that do not say when the value was measured. */
+const OTHER_TIME_NAME = /next|expir|matur|kick|founded|listed|launch|genesis|birth|sunrise|sunset|\b(?:until|due|ath|atl|added|prev\w*)\b/
+const PART_NAMES = [
+  /^(?:y+|yr|year|jahr)$/,
+  /^(?:mm?|mo|month|monat)$/,
+  /^(?:dd?|dy|day|tag)$/,
+  /^(?:hh|hr|hour)$/,
+  /^(?:mm|mn|min|minute)\b/,
+]
+const UNIX_UNITS = ['s', 'ms', 'us', 'ns'] as const
+
+const unixUnitOf = (text: string) => UNIX_UNITS.find((unit) => readTimestamp(text, unit))
+
+/** Whether a field holds a time. A large number only counts under the name of a time, or without any name. */
+export const looksLikeTime = ({ name, text, steps }: Field): boolean =>
+  (isDate(text) && (!/^\d+$/.test(text) || TIME_NAME.test(name))) ||
+  (unixUnitOf(text) !== undefined &&
+    (TIME_NAME.test(name) ||
+      (typeof steps.at(-1) === 'number' && (name === '' || /^1\d{12}$/.test(text)) && (steps.at(-1) === 0 || /^\d{13}$/.test(text))))) ||
+  (/^(?:19|20)\d\d(?:\d\d)?$/.test(text) && /^(?:year|jahr|date|key|(?:time )?period)$/.test(name))
+
+/** Returns the fields that make up the best time among the given ones, or none. A series is ordered by its dates, not by its revisions. */
+export function findTimeAmong(fields: readonly (Field & { distance?: number })[], use?: 'series'): Step[][] {
+  const start = fields.findIndex(({ name, text }) => PART_NAMES[0]?.test(name) && /^\d{4}$/.test(text))
+  const following = start < 0 ? [] : fields.slice(start, start + PART_NAMES.length)
+  const count = following.findIndex(({ name }, at) => !PART_NAMES[at]?.test(name))
+  const parts = count < 0 ? following : following.slice(0, count)
+  const scoreOf = ({ name, distance = 0 }: (typeof fields)[number]) =>
+    (use ? -1 : 3) * Number(UPDATE_NAME.test(name)) +
+    Number(TIME_NAME.test(name)) -
+    3 * Number(/creat|start|open|server|realtime/.test(name)) -
+    3 * distance
+  const times = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
+  const [best] = times.filter((field) => field !== parts[0] || times.length === 1).sort((a, b) => scoreOf(b) - scoreOf(a))
+  if (!best || best === parts[0]) {
+    const next = following[1]
+    const hasPeriod = parts.length === 1 && next && /\p{L}/u.test(next.text) && readTimestamp(`${parts[0]?.text} ${next.text}`)
+    return (hasPeriod ? following.slice(0, 2) : parts).map(({ steps }) => steps)
+  }
+  const next = fields[fields.indexOf(best) + 1]
+  return next && isClock(next.text) && !best.text.includes(':') ? [best.steps, next.steps] : [best.steps]
+}
+
+/** Finds a list of times that is as long as the rows, as in `{"time": […], "temperature": […]}`. */
+export function findParallelTimes(source: Source, listSteps: readonly Step[], count: number): Step[][] {
+  const firsts = fieldsBelow(source, [], undefined, () => [0]).filter(({ steps }) => steps.at(-1) === 0)
+  const times = firsts.filter((field) => {
+    const list = find(source, field.steps.slice(0, -1)).value
+    return (
+      looksLikeTime(field) && isFlatList(list) && list.length === count && formatPath(field.steps.slice(0, -1)) !== formatPath(listSteps)
+    )
+  })
+  const shared = ({ steps }: Field) => steps.findIndex((step, at) => step !== listSteps[at])
+  const [nearest] = times.sort((a, b) => shared(b) - shared(a))
+  return nearest ? [[...nearest.steps.slice(0, -1), ROW]] : []
+}
+
+/** Proposes the fields that date a value. */
+export const proposeTimeFields = (source: Source, valueSteps: readonly Step[], row: Row | undefined): Step[][] =>
+  findTimeAmong(fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4))
+
+/** Returns the text of a row’s time. */
+export const timeTextOf = (source: Source, fields: readonly Step[][], row: Row | undefined): string =>
+  joinTime(fields.map((steps) => textAt(source, steps, row)?.trim() ?? ''))
+
+/** Whether a text is a time in any notation. */
+export const isTimeText = (text: string): boolean =>
+  /^\d{4}-\d\d-\d\d|^\d{9,10}(?:\d{3})?$/.test(text) ||
+  isDate(text) ||
+  unixUnitOf(text) !== undefined ||
+  readTimestamp(text, 'period') !== undefined
+
+/** Proposes the notation of a time from its texts in `rows`, of which the first is read. @throws {Fault} `source_changed`, `bad_time_zone`. */
+export function proposeTime(
+  source: Source,
+  fields: readonly Step[][],
+  rows: readonly (Row | undefined)[],
+  { dateOrder, timeZone }: SourceChoices,
+  { questions, doubts }: Findings,
+): ConfirmedTime {
+  const paths = fields.map(formatPath)
+  const texts = bothEnds(rows).map((row) => timeTextOf(source, fields, row))
+  const example = texts.find(isTimeText)
+  if (example === undefined) throw sourceChanged(`“${texts[0]?.slice(0, 64)}” at ${paths.join(' and ')} is not a date or a time.`)
+  const unit = /^[\d.e+]+$/i.test(example) ? texts.map(unixUnitOf).find(Boolean) : undefined
+  if (unit) return { paths, format: unit }
+  if (readTimestamp(example, 'period')) return { paths, format: 'period', example }
+  const orders = possibleOrders(texts.filter((text) => notationOf(text) === notationOf(example) && isDate(text)))
+  const needsOrder = notationOf(example).match(/9/g)?.length !== 1 && !notationOf(example).startsWith('Y')
+  // Dates with dots start with the day wherever they are used.
+  const usual = /^\d\d?\.\d\d?\.\d{4}/.test(example) && orders.includes('dmy') ? 'dmy' : orders.length === 1 ? orders[0] : undefined
+  const order = needsOrder && !/\p{L}{3}/u.test(example.replace(/\d:.*/, '')) ? (dateOrder ?? usual ?? null) : undefined
+  if (order === null)
+    questions.push({
+      choice: 'dateOrder',
+      text: `Which date is “${example}”?`,
+      options: orders.flatMap((each) => {
+        const timestamp = readTimestamp(example, 'date', each)
+        return timestamp ? [{ label: `${formatTimestamp(timestamp)} (${DATE_ORDER_NAMES[each]})`, choices: { dateOrder: each } }] : []
+      }),
+    })
+  const provisional = order === null ? orders[0] : order
+  const isLocal = readTimestamp(example, 'date', provisional)?.kind === 'local'
+  if (isLocal && timeZone && timeZone !== 'UTC' && !isZoneName(timeZone))
+    throw new Fault('bad_time_zone', `“${timeZone}” is not the name of a time zone.`, {
+      remedy: 'Use a name such as Europe/Berlin, or UTC.',
+    })
+  if (isLocal && timeZone) zoneFormatter(timeZone)
+  if (isLocal && !timeZone) doubts.push(`“${example}” has no time zone and is read as UTC. Choose the zone if it is a local time.`)
+  return {
+    paths,
+    format: 'date',
+    example,
+    ...(provisional && { dateOrder: provisional }),
+    ...(isLocal && timeZone && { timeZone }),
+  }
+}
