@@ -186,6 +186,8 @@ export interface SignedDelivery {
   slot: number
   receiver: Hex
   isFeed: boolean
+  /** Set for a feed write of a workflow with a brick such as Only once. Later runs wait for it as for a call. */
+  isOnlyWrite?: boolean | undefined
   /** Whether the call answers a contract’s request. */
   isAnswer?: boolean
   observedAtMs: number

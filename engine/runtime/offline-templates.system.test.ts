@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { familyOf } from '../../bricks/kit/chains/chain-id'
 import { DEMO_HOST } from '../simulator/market'
 import { graphSchema } from '../workflow/graph/graph'
 import { bundleOf, deployGraph, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
@@ -13,7 +12,7 @@ test('every template that needs no internet and no contract settles on a new ins
     .map((file) => graphSchema.parse(JSON.parse(readFileSync(path.join(folder, file), 'utf8'))))
     .filter((graph) => {
       const { permissions, settlements } = bundleOf(graph).content
-      if (permissions.chainsRead.some((chain) => familyOf(chain) !== 'evm')) return false
+      if (permissions.chainsRead.some((chain) => chain !== 'eip155:31337')) return false
       return permissions.hosts.every((host) => host === DEMO_HOST) && settlements.every(({ feed }) => feed)
     })
   expect(graphs.length).toBeGreaterThanOrEqual(8)

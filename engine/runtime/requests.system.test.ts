@@ -83,11 +83,14 @@ test('bad Functions requests get an error answer, and an unlisted consumer start
 test('a source that fails gives a Functions consumer an error, and the run names the cause', slow, async () => {
   const requests = await openRequests(installation, 'functions')
   const { graph, ask, calls, ended } = requests
-  // The installation’s loopback source has no timestamp, so Max age rejects its response at every worker.
+  // The installation’s loopback source has no timestamp, so the reader refuses its response at every worker.
   const nodes = graph.nodes.map((node) => (node.id === 'fetch' ? { ...node, config: { url: installation.source.origin } } : node))
   await upgrade({ ...requests, graph: { ...graph, nodes } })
   await ask()
-  expect(await ended(1)).toMatchObject({ status: 'partly_settled', reason: expect.stringMatching(/fresh: .*4 of 4 workers/) })
+  expect(await ended(1)).toMatchObject({
+    status: 'partly_settled',
+    reason: expect.stringMatching(/price: There is no \$\.time.*4 of 4 workers/),
+  })
   expect(await calls()).toBe(1)
 })
 

@@ -8,6 +8,7 @@ import { type Observation, observationBodySchema, type SettledRead } from '../ob
 import { checkVoteSize, explainInvalidVote } from '../observe/vote'
 import { type Hex, hashOf, observationHash } from '../observe/witness'
 import type { Agreement, Shortfall } from './agreement'
+import { conditionsOf } from './conditions-of'
 import { fitsWindow, inlierTime, lowerMedian, MAX_SKEW_MS, type RunWindow, spansOutage, timesOf } from './observation-times'
 
 /**
@@ -77,7 +78,9 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
   // A Functions consumer waits for an error if there is no result, so a quorum without a value agrees that there is none.
   const mayLackValues = bundle.content.settlements.some(({ answer }) => answer?.protocol === 'functions')
   const values: Record<string, PortValues> = {}
-  for (const step of bundle.content.plan.steps) {
+  const { steps } = bundle.content.plan
+  const deferred: { id: string; message: string; got: number }[] = []
+  for (const step of steps) {
     if (step.part !== 'frontier') continue
     const brick = findBrick(catalogue, step.brick, step.version)
     if (!brick?.agree) throw missingBrick(step)
@@ -95,8 +98,16 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
     const invalidVotes = allVotes.filter((vote) => !votes.includes(vote))
     const verdict = brick.agree(votes, step.config, policy, types)
     judgements[step.id] = [...verdict.judgements, ...invalidVotes.map(({ worker }) => ({ worker, inlier: false, offPercent: null }))]
-    if (!verdict.ok) return shortfallResult(verdict.message, verdict.got, step.id)
-    values[step.id] = verdict.outputs
+    if (verdict.ok) values[step.id] = verdict.outputs
+    else if (conditionsOf(step.id, steps, catalogue)) deferred.push({ id: step.id, ...verdict })
+    else return shortfallResult(verdict.message, verdict.got, step.id)
+  }
+  // A value that is only used once a condition is met may be missing until then, as the score of a match that has not begun is.
+  for (const { id, message, got } of deferred) {
+    if (!conditionsOf(id, steps, catalogue)?.every(({ node, port }) => values[node]?.[port] === null))
+      return shortfallResult(message, got, id)
+    values[id] = {}
+    judgements[id] = []
   }
   return {
     ok: true,

@@ -16,6 +16,7 @@ import { requireRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
 import { whyFailed, whyReported, withBlockedOutputs } from './tail-failures'
 import { callOf, dueEffects, kindOf, stopReasonOf } from './tail-result'
+import { withWrites, writeTrackersOf } from './write-trackers'
 
 /** The inputs of the tail, the steps after agreement. Equal inputs give an equal outcome, in any process. */
 export interface TailInput {
@@ -63,7 +64,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
     nowMs: agreement.nowMs,
     trigger: input.trigger,
     state: input.state.values,
-    settled: settledFor(bundle.content, input.targets, agreement.settled),
+    settled: settledFor(bundle.content, input.targets, agreement.settled, catalogue),
     offChain: offChainSteps(steps, catalogue),
     ...(tick ? { tick } : {}),
     ...(staging?.onStep ? { onStep: staging.onStep } : {}),
@@ -84,7 +85,9 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
       traces[point.node] = { ...trace, state: 'fault', fault: Fault.from(error).toJSON() }
     }
   }
-  const outcome = buildOutcome(input, traces, remembered, reports)
+  const made = [...reports.map(({ node }) => node), ...dueEffects(bundle, traces)]
+  const nextState = withWrites(remembered, writeTrackersOf(steps, catalogue), made, reportTimeOf(input))
+  const outcome = buildOutcome(input, traces, nextState, reports)
   return { ...outcome, ...(reported && { ...whyReported(reported, traces), reportsFailure: true as const }), traces }
 }
 

@@ -29,7 +29,12 @@ function decide(value: string, feeds: Record<string, SettledValue>, state: Value
   const reads = Object.fromEntries(entries.map(([node, feed]) => [`${node}/0`, feed]))
   const brick = findBrick(catalogue, 'deviation', version)
   if (!brick) throw new Error('Deviation is missing.')
-  return runBrick(brick, { inputs: { value }, settled: settledFor(content, targets, reads).deviation ?? null, state, nowMs: 60_000 })
+  return runBrick(brick, {
+    inputs: { value },
+    settled: settledFor(content, targets, reads, catalogue).deviation ?? null,
+    state,
+    nowMs: 60_000,
+  })
 }
 const tenth = { amount: '300', updatedAtMs: 1000 }
 const passed = { amount: '3000', timeMs: 500, feedTimesMs: [0] }
@@ -56,4 +61,22 @@ it('does not take a feed’s rounding for a move', async () => {
 it('knows which steps depend on an HTTP request', () => {
   const offChain = offChainSteps(content.plan.steps, catalogue)
   expect([offChain.has('manual'), offChain.has('deviation')]).toEqual([false, true])
+})
+it.each([
+  ['bound', { outside: 'fault' }, false],
+  ['bound', { outside: 'clamp' }, true],
+  ['when-present', {}, false],
+  ['once', {}, false],
+])('tells Jump limit, but not Deviation, whether a feed behind %s %j holds its value', (brick, config, otherValue) => {
+  const row = createSketch(catalogue)
+  const prices = row.add('price-oracle', { pair: 'ETH/USD' }, { run: row.add('manual').port('run') })
+  const limit = row.add('jump-limit', {}, { value: row.add('median', {}, { value: prices.port('price') }).port('value') }, 'limit')
+  const moved = row.add('deviation', {}, { value: limit.port('value') }, 'moved')
+  row.add('feed-write', {}, { value: row.add(brick, config, { value: moved.port('value') }).port('value'), run: moved.port('pass') }, 'out')
+  const result = compile(row.finish('One feed'), catalogue)
+  if (!result.compiled) throw new Error(JSON.stringify(result.diagnostics))
+  expect(settledFor(makeBundle(result.compiled).content, { out: [target] }, {}, catalogue)).toMatchObject({
+    limit: [{ otherValue }],
+    moved: [{ otherValue: true }],
+  })
 })

@@ -1,5 +1,6 @@
 import type { SettledValue } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
+import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import type { PortRef } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { Agreement } from '../agree/agreement'
@@ -15,13 +16,17 @@ export function settledFor(
   { plan: { steps }, settlements }: BundleContent,
   targets: Targets,
   reads: Agreement['settled'],
+  catalogue: Catalogue,
 ): Record<string, readonly SettledValue[]> {
   const settled: Record<string, readonly SettledValue[]> = {}
   for (const step of steps) {
     if (!step.guards || settledKeys(step.guards, targets).length === 0) continue
     settled[step.id] = step.guards.flatMap((node) => {
       const decimals = settlements.find((point) => point.node === node)?.feed?.decimals
-      const otherValue = !isValueOf(step, steps.find(({ id }) => id === node)?.inputs.value)
+      const written = steps.find(({ id }) => id === node)?.inputs.value
+      const otherValue = findBrick(catalogue, step.brick, step.version)?.hold
+        ? originOf(written, steps, catalogue) !== originOf(step.inputs.value, steps, catalogue)
+        : !isValueOf(step, written)
       return settledKeys([node], targets).map((key) => ({ ...(ownEntryOf(reads, key) ?? NEVER_WRITTEN), decimals, otherValue }))
     })
   }
@@ -32,6 +37,14 @@ export function settledFor(
 const isValueOf = ({ id, inputs }: BundleStep, written: PortRef | undefined): boolean =>
   written !== undefined &&
   [{ node: id, port: 'value' }, inputs.value].some((ref) => ref?.node === written.node && ref.port === written.port)
+
+/** Names the output that a value comes from, looking through the bricks that pass it on unchanged. */
+function originOf(ref: PortRef | undefined, steps: readonly BundleStep[], catalogue: Catalogue): string {
+  const source = ref?.port === 'value' ? steps.find(({ id }) => id === ref.node) : undefined
+  const brick = source && findBrick(catalogue, source.brick, source.version)
+  const isUnchanged = source && (brick?.gate || brick?.hold || brick?.passesValue?.(source.config))
+  return isUnchanged ? originOf(source.inputs.value, steps, catalogue) : `${ref?.node}.${ref?.port}`
+}
 
 /** Returns `<settle step>/<target index>` for every feed that a step guards. If a target is not a feed, the step uses its state instead. */
 export function settledKeys(guards: readonly string[], targets: Targets): string[] {

@@ -1,5 +1,6 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentStatus } from '../record/statuses'
+import type { HeldAt } from './held-values'
 
 /** A chain that a deployment writes to, or that triggers it. */
 export interface ChainFacts {
@@ -66,6 +67,7 @@ export interface HealthFacts extends ActivityFacts {
   isEngineUp: boolean
   /** The messages and chain events whose runs have not started. */
   queue?: Outstanding | null
+  heldValues?: HeldAt[]
   chains: readonly ChainFacts[]
   /**
    * `poll`: a check on a schedule decides whether a run starts. `chain`: events, thresholds or blocks start runs. `missing`: this

@@ -1,6 +1,7 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { HealthState, LastOutcome } from '../record/statuses'
 import type { ChainFacts, HealthFacts, Outstanding } from './facts'
+import type { HeldAt } from './held-values'
 import { describeOpenItems } from './open-items'
 import { THROTTLED_FOR_MS } from './throttling'
 import { describeTriggerProblem } from './trigger-problem'
@@ -18,6 +19,7 @@ export type HealthCause =
   | 'backlog_full'
   | 'queue_full'
   | 'messages_throttled'
+  | 'value_held'
   | 'open_items'
   | 'run_stuck'
   | 'queue_delayed'
@@ -50,6 +52,8 @@ export interface DeploymentHealth {
   /** The queued triggers and the open items, whichever problem is reported, and also while the deployment is not running. */
   queue: Outstanding | null
   openItems: Outstanding | null
+  /** The values that bricks hold, whichever problem is reported. Absent if there are none. */
+  heldValues?: HeldAt[]
 }
 
 /** The time that a run may need from its due time to its block, apart from the chain’s own block time. */
@@ -69,10 +73,11 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   const graceMs = GRACE_MS + Math.max(0, ...facts.chains.map(({ blockTimeMs, writeMs = 0 }) => GRACE_BLOCKS * blockTimeMs + writeMs))
   const { heartbeatMs, writeDueMs } = expectedWrite(facts, nowMs)
   const lastOutcome: LastOutcome = facts.failures ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
-  const { queue = null, openItems = null } = facts
+  const { queue = null, openItems = null, heldValues = [] } = facts
   const base = {
     queue,
     openItems,
+    ...(heldValues.length > 0 && { heldValues }),
     lastOutcome,
     isUpgradeUntested: facts.isUpgradeUntested ?? false,
     lastWriteMs: facts.lastWrite?.atMs ?? null,
@@ -81,7 +86,7 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null }
   const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
   // Open items come last, because they can stay for days and would hide a problem that is happening now.
-  const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs) ?? findOpenItems(facts)
+  const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs) ?? findHold(heldValues) ?? findOpenItems(facts)
   const problem = failure ?? findDelay(facts, staleSinceMs, graceMs, nowMs)
   return { ...base, state: failure ? 'failing' : problem ? 'late' : 'healthy', problem, writeDueMs, staleSinceMs }
 }
@@ -141,6 +146,10 @@ function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding 
     ? { cause: 'backlog_full', message: 'Webhook messages are being rejected, because too many runs are waiting.', sinceMs: null }
     : { cause: 'messages_throttled', message: 'Webhook messages are being rejected, because they exceed a rate limit.', sinceMs: null }
 }
+
+/** The message has no figures, because a status page shows it, and a value that was not written is private. */
+const findHold = ([held]: readonly HeldAt[]): Finding | null =>
+  held ? { cause: 'value_held', message: 'A value is held, because it is too far from the last written one.', sinceMs: held.sinceMs } : null
 
 const findOpenItems = ({ openItems }: HealthFacts): Finding | null =>
   openItems ? { cause: 'open_items', message: describeOpenItems(openItems.count), sinceMs: openItems.oldestMs } : null

@@ -29,10 +29,14 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
     )
   }
   for (const step of plan.steps) if (step.part === 'tail' && isConditional(step)) conditional.add(step.id)
+  const waiting = new Set<string>()
+  for (const step of plan.steps)
+    if (brickOf(step)?.suspendsHeartbeat || Object.values(step.inputs).some(({ node }) => waiting.has(node))) waiting.add(step.id)
   const canStop = plan.steps.some((step) => brickOf(step)?.stops)
 
   const skips = new Map<string, number>()
   for (const { node, feed } of settlements) {
+    if (waiting.has(node)) continue
     const write = steps.get(node)
     const gate = write && gateOf(write)
     const heartbeat = gate && brickOf(gate)?.heartbeat?.(gate.config)

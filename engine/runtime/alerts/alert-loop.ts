@@ -12,6 +12,7 @@ import { chainIncidents } from './chain-incidents'
 import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
+import { holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
 import { watchCommittees } from './watch-committees'
 import { watchSources } from './watch-sources'
@@ -80,14 +81,14 @@ export function createAlertScanner(deps: AlertDeps) {
   const scanSubstrate = watchSubstrate(deps)
   const scanCommittees = watchCommittees(deps)
 
-  /** Returns the incidents that concern a whole deployment, or its open items. */
-  async function findOwnIncidents(watched: readonly WatchedDeployment[]): Promise<OpenIncident[]> {
+  /** Returns the incidents that concern a whole deployment, or its open items, and with `withHolds` its held values. */
+  async function findOwnIncidents(watched: readonly WatchedDeployment[], { withHolds = false } = {}): Promise<OpenIncident[]> {
     const health = await assessDeployments(deps, { ids: watched.map(({ id }) => id), isEngineUp: true })
-    return watched.flatMap((one) =>
-      [incidentOf(one, health.get(one.id), clock.nowMs()), openItemsIncidentOf(one, health.get(one.id))].filter(
-        (found) => found !== undefined,
-      ),
-    )
+    return watched.flatMap((one) => {
+      const own = health.get(one.id)
+      const holds = withHolds ? holdIncidentsOf(one.id, own?.heldValues) : []
+      return [incidentOf(one, own, clock.nowMs()), openItemsIncidentOf(one, own), ...holds].filter((found) => found !== undefined)
+    })
   }
 
   /** Returns the incidents of data sources. Stored ones stay open until their sources have been checked again, also after a restart. */
@@ -193,7 +194,7 @@ export function createAlertScanner(deps: AlertDeps) {
       // The Substrate scan comes first, because it records the stalls that the other checks report.
       const onSubstrate = await scanSubstrate(alerts)
       const open = [
-        ...(await findOwnIncidents(watched)),
+        ...(await findOwnIncidents(watched, { withHolds: true })),
         ...(await findSourceIncidents(watched, alerts)),
         ...(await scanCommittees(watched, alerts)),
         ...[...onSubstrate, ...(await chainIncidents(store, nowMs))].filter(({ deploymentId }) => running.has(deploymentId)),

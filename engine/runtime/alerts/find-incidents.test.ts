@@ -46,3 +46,9 @@ it('reports a message that is retried for five minutes, and does not call it rec
   expect(incidentOf(givenUp, healthy, 720 * MINUTE)?.code).toBe('effect_failed')
   expect(incidentOf({ ...givenUp, failing: null }, healthy, 720 * MINUTE)).toBeUndefined()
 })
+
+it('leaves a feed that a hold makes stale to the hold’s alert, but does not end an earlier incident', () => {
+  const held = { ...stale, heldValues: [{ node: 'limit' }] }
+  expect(incidentOf(watched, held, 999 * MINUTE)).toBeUndefined()
+  expect(incidentOf({ ...watched, hasOpenIncident: true }, held, 999 * MINUTE)?.code).toBe('feed_stopped')
+})

@@ -74,9 +74,11 @@ function blockedRuns({ hasChainTrigger }: WatchedDeployment, { problem }: Deploy
   }
 }
 
-function staleFeed({ lastRun }: WatchedDeployment, health: DeploymentHealth, nowMs: number): Problem | undefined {
+function staleFeed({ lastRun, hasOpenIncident }: WatchedDeployment, health: DeploymentHealth, nowMs: number): Problem | undefined {
   const { staleSinceMs, heartbeatMs } = health
   if (staleSinceMs === null || nowMs - staleSinceMs <= OVERDUE_MS) return undefined
+  // A hold has its own alert. An earlier incident goes on, because the feed has not recovered.
+  if (health.heldValues && !hasOpenIncident) return undefined
   const expected = heartbeatMs === null ? '' : `, and is expected every ${formatMinutes(heartbeatMs)}`
   const last = lastRun ? ` The last run: ${asSentence(lastRun.reason)}` : ''
   return {

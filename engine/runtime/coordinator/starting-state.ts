@@ -10,7 +10,16 @@ import { isPrepared, type LoadedRun, type LoadedVersion, loadRun } from '../runs
 import { usesOutbox } from '../runs/outbox'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults } from '../runs/slot-results'
-import { isStateful, locateState, reservesState, type StateLocation, statesOf, tracksWritesOnly, writerOf } from '../runs/state'
+import {
+  countsAsCall,
+  isStateful,
+  locateState,
+  reservesState,
+  type StateLocation,
+  statesOf,
+  writerOf,
+  writesThatStoreState,
+} from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
 import { checkNewGuard } from './new-guard'
@@ -28,7 +37,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, hasQue
   await checkNewGuard(deps, loaded)
   let newest = await store.state(deployment.id)
   // Members also remember the reports of an earlier version, whatever this one does.
-  const mayHaveDelivered = version.n > 1 || (bundle.content.settlements.length > 0 && !tracksWritesOnly(catalogue, bundle))
+  const mayHaveDelivered = version.n > 1 || writesThatStoreState(catalogue, bundle).length > 0
   if (mayHaveDelivered) {
     await reconcileUndeliveredRun(deps, loaded, newest, hasQueues && usesOutbox(catalogue, loaded))
     // A run that was retried may also have ended meanwhile.
@@ -54,7 +63,8 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   // A state from the nodes has superseded this run’s, and its writer may have no row that would end the search.
   const isEarlier = run.prepared.stateVersion + (run.prepared.stateOffset ?? 0) < newest.version
   if (isEarlier && id !== newestWriter && (await deps.store.recoveredState(run.deploymentId, newest.version))) return
-  if (tracksWritesOnly(deps.catalogue, earlier.bundle)) return
+  const storing = writesThatStoreState(deps.catalogue, earlier.bundle)
+  if (storing.length === 0) return
   // The outcome of a run with a brick that has since been removed is unknown, which must not stop the version that replaced it.
   if (earlier.bundle.content.plan.steps.some(({ brick, version }) => !findBrick(deps.catalogue, brick, version))) return
   const outcome = await outcomeOf(deps, earlier)
@@ -67,10 +77,11 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   const nowMs = deps.clock.nowMs()
   let isDelivered = false
   for (const slot of await loadSlotResults(deps, id, outcome.reports)) {
+    if (!storing.includes(slot.report.node)) continue
     const delivery = deliveryOf(slot.report, run.prepared)
     const reader = targetReaderOf(deps, delivery.chain)
     if (!reader || slot.state === 'delivered') isDelivered ||= slot.state === 'delivered'
-    else if (!isReserved || delivery.isFeed || (isReset && nowMs > delivery.validUntilMs))
+    else if (!isReserved || !countsAsCall(deps.catalogue, earlier.bundle, delivery) || (isReset && nowMs > delivery.validUntilMs))
       isDelivered ||= hasUnstoredState && (await reader.isDelivered(runRef, delivery).catch(() => false))
     else if (hasUnstoredState || !isLongExpired(delivery, nowMs)) {
       const result = await finalResultOf(deps, reader, runRef, delivery)

@@ -1,7 +1,9 @@
 import type { DeploymentActivity } from '../../adapters/prisma/store'
+import { type Holder, holdersOf } from '../../protocol/attest/holders'
 import { MAX_QUEUE_WAIT_MS } from '../../protocol/chain-watch/sighting'
 import type { HealthFacts } from '../../protocol/health/facts'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
+import { heldValuesOf } from '../../protocol/health/held-values'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
 import { maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
@@ -26,7 +28,11 @@ interface AssessOptions {
   isEngineUp?: true
 }
 
-type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & { watchedChain: string | undefined; backfillMs: number }
+type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & {
+  watchedChain: string | undefined
+  backfillMs: number
+  holders: Holder[]
+}
 
 const plans = createLruCachePerDeps<Promise<PlanFacts>>(20_000)
 
@@ -50,12 +56,15 @@ export async function assessDeployments(
     }),
   )
   const chainFactsOf = await loadChainFacts(deps, new Set(deployments.flatMap(({ chainIds }) => chainIds)), probeChain)
+  const mayHold = deployments.filter(({ activity, plan }) => plan.holders.length > 0 && activity.status !== 'closed')
+  const states = await store.newestStates(mayHold.flatMap(({ activity, plan }) => plan.holders.map(({ step }) => [activity.id, step.id])))
   const nowMs = clock.nowMs()
   return new Map(
     deployments.map(({ activity, plan, chainIds }) => {
       const chains = chainIds.map((chain) => chainFactsOf(chain, activity))
       const queue = queueOf(activity, plan, nowMs)
-      return [activity.id, healthOf({ ...activity, ...plan, chains, queue, isEngineUp: engines > 0 }, nowMs)]
+      const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {})
+      return [activity.id, healthOf({ ...activity, ...plan, chains, queue, heldValues, isEngineUp: engines > 0 }, nowMs)]
     }),
   )
 }
@@ -84,6 +93,7 @@ async function loadPlan({ store, catalogue }: HealthDeps, { id, bundleId }: Depl
     maxSkipMs: maxSkipMsOf(content, catalogue),
     watchedChain: trigger?.watch?.chain,
     backfillMs: trigger?.watch?.backfillMs ?? 0,
+    holders: holdersOf(content.plan.steps, catalogue),
   }
 }
 

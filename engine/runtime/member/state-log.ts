@@ -9,7 +9,7 @@ import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
 import { waitsForCalls } from '../runs/outbox'
-import { consumesState, isStateful } from '../runs/state'
+import { consumesState, countsAsCall, isStateful } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import type { StateTask } from './check-state'
 import type { MemberDeps } from './deps'
@@ -40,7 +40,11 @@ export async function advanceStateLog(task: MemberTask, verified: VerifiedTask, 
   if (!isStateful(catalogue, bundle)) return
   const position = positionOf(task, verified)
   const isAnswer = (node: string) => bundle.content.settlements.some((point) => point.node === node && point.answer)
-  const toDelivery = (report: SlotReport) => ({ ...deliveryOf(report, task.prepared), ...(isAnswer(report.node) && { isAnswer: true }) })
+  const toDelivery = (report: SlotReport): SignedDelivery => {
+    const delivery = deliveryOf(report, task.prepared)
+    const isOnlyWrite = delivery.isFeed && countsAsCall(catalogue, bundle, delivery)
+    return { ...delivery, ...(isAnswer(report.node) && { isAnswer: true }), ...(isOnlyWrite && { isOnlyWrite }) }
+  }
   const deliveries = outcome && consumesState(catalogue, bundle, outcome, task.state) ? outcome.reports.map(toDelivery) : []
   const key = canonicalJson([task.run.id, position, task.state.proof?.run ?? null, outcome?.outcomeDigest ?? null, deliveries])
   const isOutbox = isQueuedTrigger(verified.trigger) && !waitsForCalls(catalogue, verified)
@@ -114,7 +118,7 @@ async function checkUndelivered(task: StateTask, last: StateLogEntry & { run: He
   const isIgnored = isSameState || state.proof?.run !== last.run
   const runRef = { deployment: deployment.id, run: last.run }
   for (const delivery of last.deliveries) {
-    const isCall = !delivery.isFeed
+    const isCall = !delivery.isFeed || delivery.isOnlyWrite === true
     // A request accepts only one answer, and another transaction may have provided it.
     const isRelevant = isSameState || (isNextState && isCall && (isIgnored || !delivery.isAnswer))
     if (!isRelevant || spansRestore(delivery, deps)) continue

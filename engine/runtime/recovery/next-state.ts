@@ -6,7 +6,7 @@ import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
 import { deliveryOf, stateReservedFault } from '../runs/delivered'
 import { waitsForCalls } from '../runs/outbox'
-import { consumesState, NO_DRAW, tracksWritesOnly } from '../runs/state'
+import { consumesState, countsAsCall, NO_DRAW, writesThatStoreState } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { askOperators, isRefused, stateUnavailableFault } from './ask-operators'
 import type { ReplayedProposal } from './replay-proposal'
@@ -73,7 +73,7 @@ async function isDelivered(deps: RuntimeDeps, { deployment }: Sender, { run, bun
   const results: boolean[] = []
   for (const delivery of outcome.reports.map((report) => deliveryOf(report, prepared))) {
     const reader = targetReaderOf(deps, delivery.chain)
-    const mustWait = isReserved && !delivery.isFeed
+    const mustWait = isReserved && countsAsCall(deps.catalogue, bundle, delivery)
     const result = !reader
       ? false
       : mustWait
@@ -82,7 +82,8 @@ async function isDelivered(deps: RuntimeDeps, { deployment }: Sender, { run, bun
     if (typeof result === 'string') throw stateReservedFault(run.id, delivery, result)
     results.push(result)
   }
-  return tracksWritesOnly(deps.catalogue, bundle) ? results.every(Boolean) : results.some(Boolean)
+  const storing = writesThatStoreState(deps.catalogue, bundle)
+  return results.every(Boolean) || outcome.reports.some(({ node }, at) => results[at] && storing.includes(node))
 }
 
 /** Asks a run’s operators to sign its outcome, which proves its state and delivers nothing. */

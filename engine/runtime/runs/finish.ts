@@ -11,11 +11,11 @@ import type { RuntimeDeps } from '../deps'
 import { advanceRun } from './advance'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
-import { itemsOfEnd, itemsOfReports } from './open-items'
+import { itemsOfEnd, itemsOfLastWrite, itemsOfReports } from './open-items'
 import { usesOutbox } from './outbox'
 import { outcomeOf } from './outcome'
 import { loadSlotResults, type SlotResult } from './slot-results'
-import { reservesState, statesOf, tracksWritesOnly, withoutLateState } from './state'
+import { reservesState, statesOf, withoutLateState, writesThatStoreState } from './state'
 import { whyExpired } from './why-expired'
 
 /** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
@@ -78,7 +78,8 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
     const items = await itemsOfReports(deps, loaded, outcome, slots)
     return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered) }, items)
   }
-  const states = delivered.length === 0 || tracksWritesOnly(deps.catalogue, loaded.bundle) ? {} : statesOf(stored, run.prepared)
+  const storing = writesThatStoreState(deps.catalogue, loaded.bundle)
+  const states = delivered.some(({ report }) => storing.includes(report.node)) ? statesOf(stored, run.prepared) : {}
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', undeliveredReason(run, slots), states)
   return true
 }
@@ -143,7 +144,7 @@ async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: Tail
     await advanceRun(deps, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...statesToStore(run, outcome) })
     return false
   }
-  await endByVerdict(deps, run, outcome, verdict, { ...items, unlessEffectPending: true })
+  await endByVerdict(deps, loaded, outcome, verdict, { ...items, unlessEffectPending: true })
   return true
 }
 
@@ -159,7 +160,7 @@ export async function finishByEffects(
   change: Pick<RunChange, 'effects' | 'events'>,
 ): Promise<boolean> {
   const verdict = verdictOf(deps, loaded, outcome, effects)
-  return 'end' in verdict && endByVerdict(deps, loaded.run, outcome, verdict, change)
+  return 'end' in verdict && endByVerdict(deps, loaded, outcome, verdict, change)
 }
 
 type JudgedEffects = Parameters<typeof judgeEffects>[1]
@@ -176,17 +177,19 @@ function verdictOf({ catalogue }: RuntimeDeps, { bundle }: LoadedRun, outcome: T
 /** A run whose effects are being retried has already stored its state and let later runs start, so it must not store it again. */
 const statesToStore = (run: RunRecord, outcome: TailResult) => (run.retryingSinceMs === null ? statesOf(outcome, run.prepared) : {})
 
-function endByVerdict(
+async function endByVerdict(
   deps: RuntimeDeps,
-  run: RunRecord,
+  loaded: LoadedRun,
   outcome: TailResult,
   verdict: Extract<EffectsVerdict, { end: RunEnd }>,
   change: Partial<RunChange>,
 ): Promise<boolean> {
+  const { run } = loaded
   const reason = joinSentences(verdict.details)
   const why = verdict.kind === 'failed' ? { reason, code: verdict.code, remedy: verdict.remedy } : { reason }
   const states = verdict.kind === 'done' || verdict.storesState ? statesToStore(run, outcome) : {}
-  return endRun(deps, run, verdict.end, why, { ...change, ...states })
+  const items = verdict.kind === 'failed' ? await itemsOfLastWrite(deps, loaded, outcome, why, verdict.storesState) : {}
+  return endRun(deps, run, verdict.end, why, { ...change, ...states, ...items })
 }
 
 function settledReason({ reason }: Outcome, delivered: readonly { settlement: SettlementRecord | undefined; note?: string }[]): EndReason {

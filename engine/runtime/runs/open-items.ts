@@ -1,19 +1,23 @@
 // Decides what stays open when a run ends, and which earlier items its work supersedes. `advance_run` stores both with the end.
 
+import { canonicalJson } from '../../../bricks/kit'
 import type { NewOpenItem, RunChange, RunRecord } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { feedOrderOf, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
+import { dueEffects } from '../../protocol/attest/tail-result'
+import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
 import type { RunEnd } from '../../protocol/record/statuses'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { Bundle } from '../../workflow/bundle/bundle'
+import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
 import { latestValueVersion } from './latest-value'
-import { loadVersion, type PreparedRun } from './load'
+import { type LoadedRun, loadVersion, type PreparedRun } from './load'
 import { usesOutbox } from './outbox'
 import { failureOf, type SlotResult } from './slot-results'
 import { preventsRepeats, reservesState, tracksWritesOnly } from './state'
@@ -32,6 +36,7 @@ const RESTORED_REMEDY = 'The original installation may have carried this out aft
 const RETRY_REMEDY = 'Once the report has expired, you can have the call signed again.'
 const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'
 const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
+const LAST_WRITE_REMEDY = 'The workflow writes only once, so no later run makes up for this.'
 
 const feedKey = (node: string): string => `feed/${node}`
 const callKey = ({ node, chain, receiver }: SlotReport): string => `call/${node}/${chain}/${receiver}`
@@ -70,6 +75,35 @@ export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: W
   return { openItems: [{ ...triggerItem({ reason, remedy }), ...(key && { key }) }], ...requeued, ...sentTimeOf(deps, run, bundle) }
 }
 
+/** Returns the bricks such as Only once that pass nothing on after this outcome, once its state is stored. */
+function finishedBy({ catalogue }: Deps, bundle: Bundle, { reports, traces }: TailResult): string[] {
+  const trackers = writeTrackersOf(bundle.content.plan.steps, catalogue).filter(({ writesOnce }) => writesOnce)
+  if (trackers.length === 0) return []
+  const made = [...reports.map(({ node }) => node), ...dueEffects(bundle, traces)]
+  return trackers.flatMap(({ id, outputs }) => (outputs.some((output) => made.includes(output)) ? id : []))
+}
+
+const lastWriteItem = ({ reason, remedy }: Why): NewOpenItem =>
+  triggerItem({ reason, remedy: [remedy, LAST_WRITE_REMEDY].filter(Boolean).join(' ') })
+
+/**
+ * Returns the item of a run that has no undelivered report, but a failed effect or a blocked output, if the workflow counts its one write
+ * as made. Without `storesState`, that is so if the state was stored earlier, while an effect was being retried.
+ */
+export async function itemsOfLastWrite(
+  deps: Deps,
+  { run, bundle }: LoadedRun,
+  outcome: TailResult,
+  why: Why,
+  storesState: boolean,
+): Promise<Items> {
+  const finished = finishedBy(deps, bundle, outcome)
+  if (finished.length === 0) return {}
+  const { values } = storesState ? { values: outcome.state } : await deps.store.state(run.deploymentId)
+  const isStored = (id: string) => canonicalJson(ownEntryOf(values, id) ?? null) === canonicalJson(ownEntryOf(outcome.state, id) ?? null)
+  return finished.some(isStored) ? { openItems: [lastWriteItem(why)] } : {}
+}
+
 /**
  * Returns the items of a run with reports: one for each undelivered report, and one for outputs that a failed brick has blocked. `slots`
  * are all of its reports.
@@ -77,16 +111,18 @@ export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: W
 export async function itemsOfReports(
   deps: Deps,
   loaded: PreparedRun,
-  outcome: Omit<TailResult, 'traces'>,
+  outcome: TailResult,
   slots: readonly SlotResult[],
   why: Why = outcome,
 ): Promise<Items> {
   const { run, bundle } = loaded
   const isQueued = run.turn !== null
   const isFeed = (report: SlotReport) => deliveryOf(report, run.prepared).isFeed
-  const relevant = slots.filter(({ report }) => isQueued || !isFeed(report))
-  const undelivered = relevant.filter(({ state }) => state !== 'delivered')
   const isAnyDelivered = slots.some(({ state }) => state === 'delivered')
+  // The next scheduled run replaces a feed’s lost value, unless a delivery to another target has ended the writing.
+  const isLastWrite = isAnyDelivered && finishedBy(deps, bundle, outcome).length > 0
+  const relevant = slots.filter(({ report }) => isQueued || isLastWrite || !isFeed(report))
+  const undelivered = relevant.filter(({ state }) => state !== 'delivered')
   // Without the stored state, the workflow does not know of the call, and makes it again while it is due.
   const isRepeated =
     undelivered.length > 0 && !usesOutbox(deps.catalogue, loaded) && !isAnyDelivered && (await reservesState(deps, loaded, outcome))
@@ -113,7 +149,8 @@ export async function itemsOfReports(
     const texts = { reason: failure?.message ?? why.reason, remedy: advice.filter(Boolean).join(' ') }
     return [{ kind: isFeed(report) ? 'feed' : 'call', ...target, ...texts, canRetry, ...(key && { key }) }]
   })
-  const blocked = isQueued && outcome.code !== undefined && !outcome.reportsFailure ? [triggerItem(outcome)] : []
+  const isBlocked = outcome.code !== undefined && !outcome.reportsFailure
+  const blocked = isBlocked && (isQueued || isLastWrite) ? [isLastWrite ? lastWriteItem(outcome) : triggerItem(outcome)] : []
   // A feed that ignored the value may hold one that is older than an open item’s.
   const keys = relevant.flatMap(({ report, settlement }) => (settlement?.superseded ? [] : (keyOf(report) ?? [])))
   const openKeys = new Set(items.map(({ key }) => key))

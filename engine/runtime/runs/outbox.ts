@@ -16,13 +16,13 @@ interface Workflow {
 }
 
 /**
- * Whether a workflow’s runs must see the result of the previous call. That is so for Perform once, and for any workflow with state that
- * reads the newest state of a chain which it calls: it could otherwise top up a balance twice. Waiting would not change a read at the
- * trigger’s time.
+ * Whether a workflow’s runs must see the result of the previous call. That is so for Perform once, and for Jump limit and Only once,
+ * which count only delivered writes. It is also so for any workflow with state that reads the newest state of a chain which it calls: it could
+ * otherwise top up a balance twice. Waiting would not change a read at the trigger’s time.
  */
 export function waitsForCalls(catalogue: Catalogue, { bundle: { content }, terms }: Workflow): boolean {
   const steps = content.plan.steps.map((step) => ({ ...step, definition: findBrick(catalogue, step.brick, step.version) }))
-  if (steps.some(({ definition }) => definition?.preventsRepeats)) return true
+  if (steps.some(({ definition }) => definition?.preventsRepeats || definition?.afterWrite)) return true
   if (!steps.some(({ definition }) => definition?.stateful)) return false
   const called = content.settlements.flatMap(({ node, feed }) => (feed ? [] : (terms.targets[node] ?? []).map(({ chain }) => chain)))
   const reads = steps.filter((step) => step.part === 'head' && !isReadAtTrigger(step, steps, catalogue))

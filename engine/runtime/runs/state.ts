@@ -1,8 +1,9 @@
 import type { Hex } from 'viem'
 import { canonicalJson } from '../../../bricks/kit'
 import type { Store } from '../../adapters/prisma/store'
-import type { Prepared, RunChange, StateSnapshot } from '../../interfaces'
+import type { Prepared, RunChange, SignedDelivery, StateSnapshot } from '../../interfaces'
 import { OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
+import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -24,28 +25,45 @@ const statefulBricks = (catalogue: Catalogue, { content }: Bundle) =>
 /** Whether a workflow remembers anything between runs. */
 export const isStateful = (catalogue: Catalogue, bundle: Bundle): boolean => statefulBricks(catalogue, bundle).length > 0
 
-/**
- * Whether a workflow’s state only records what it last wrote, as Deviation’s does. A partly settled run drops such state, so that the next
- * run writes again. Any other state is stored, because a counter or a trigger that ran twice would repeat its action on the other targets.
- */
+/** Whether a workflow’s state only records what it last wrote, as that of Deviation and Jump limit does. */
 export const tracksWritesOnly = (catalogue: Catalogue, bundle: Bundle): boolean =>
   statefulBricks(catalogue, bundle).every(({ reads }) => reads === 'settled')
+
+/**
+ * Returns the writes whose delivery to one target makes a run store its state, even if its other reports fail. Usually that is every write,
+ * because a counter that ran twice would repeat its action on the other targets. Deviation’s state is dropped instead, so that the next
+ * run writes again, unless a Jump limit needs the delivered value as its reference.
+ */
+export function writesThatStoreState(catalogue: Catalogue, bundle: Bundle): string[] {
+  const writes = bundle.content.settlements.map(({ node }) => node)
+  if (!tracksWritesOnly(catalogue, bundle)) return writes
+  const tracked = writeTrackersOf(bundle.content.plan.steps, catalogue).flatMap(({ outputs }) => outputs)
+  return writes.filter((node) => tracked.includes(node))
+}
 
 /** Whether a workflow has a brick such as Perform once. */
 export const preventsRepeats = (catalogue: Catalogue, bundle: Bundle): boolean =>
   statefulBricks(catalogue, bundle).some((brick) => brick.preventsRepeats)
 
+/** Whether a workflow has a brick such as Only once, after whose write no other may follow. */
+const writesOnce = (catalogue: Catalogue, bundle: Bundle): boolean => statefulBricks(catalogue, bundle).some((brick) => brick.writesOnce)
+
+/** Whether later runs must treat a report as a call. A feed write cannot be repeated to any effect, unless it must be the only one. */
+export const countsAsCall = (catalogue: Catalogue, bundle: Bundle, { isFeed }: Pick<SignedDelivery, 'isFeed'>): boolean =>
+  !isFeed || writesOnce(catalogue, bundle)
+
 /** Whether another run from the state `from` could repeat what this outcome does. It cannot if the state is unchanged or only tracks writes. */
 export const consumesState = (catalogue: Catalogue, bundle: Bundle, { state }: Outcome, from: Pick<StateSnapshot, 'values'>): boolean =>
   preventsRepeats(catalogue, bundle) || (!tracksWritesOnly(catalogue, bundle) && canonicalJson(state) !== canonicalJson(from.values))
 
-/** Whether a run signed a call that another run from the same state could repeat. A feed write cannot be repeated to any effect. */
+/** Whether a run signed a call that another run from the same state could repeat. */
 export async function reservesState(
   { store, catalogue }: Pick<RuntimeDeps, 'store' | 'catalogue'>,
   { run, bundle }: PreparedRun,
   outcome: Outcome,
 ): Promise<boolean> {
-  if (tracksWritesOnly(catalogue, bundle) || outcome.reports.every((report) => deliveryOf(report, run.prepared).isFeed)) return false
+  const hasCall = outcome.reports.some((report) => countsAsCall(catalogue, bundle, deliveryOf(report, run.prepared)))
+  if (!hasCall || tracksWritesOnly(catalogue, bundle)) return false
   return consumesState(catalogue, bundle, outcome, await loadState(store, run.deploymentId, run.prepared))
 }
 

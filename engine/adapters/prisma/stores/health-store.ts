@@ -35,6 +35,8 @@ export interface DaySpending {
 export interface HealthStore {
   /** Returns the activity of the given deployments, or of all running ones. The cost does not grow with the number of runs. */
   deploymentActivity(ids?: readonly string[]): Promise<DeploymentActivity[]>
+  /** Returns what the given steps have stored in their deployment’s newest state, by deployment and step. */
+  newestStates(steps: readonly (readonly [deployment: Hex, step: string])[]): Promise<Map<Hex, Record<string, unknown>>>
   /** Returns every deployment’s spending on a day (UTC, days since 1970). */
   spendingOn(day: number): Promise<DaySpending[]>
   /**
@@ -77,6 +79,8 @@ const activitySchema = z.array(
     lastThrottled: z.object({ code: z.string(), atMs: time }).nullable(),
   }),
 )
+
+const statesSchema = z.array(z.object({ id: hex, values: z.record(z.string(), z.unknown()) }))
 
 const spendingSchema = z.array(z.object({ chain: z.string(), deployment: hex, owner: hex.nullable(), wei: z.coerce.bigint() }))
 
@@ -149,6 +153,15 @@ export function createHealthStore(db: Database): HealthStore {
           where ${ids ? Prisma.sql`d.id = any(${ids})` : Prisma.sql`d.status = 'running'`}`,
       ])
       return activitySchema.parse(rows)
+    },
+    async newestStates(steps) {
+      if (steps.length === 0) return new Map()
+      const rows = await db.$queryRaw`select wanted.id, jsonb_object_agg(s.step, s.value) as values
+        from unnest(${steps.map(([id]) => id)}::text[], ${steps.map(([, step]) => step)}::text[]) as wanted(id, step)
+        join state s on s.deployment_id = wanted.id and s.step = wanted.step
+          and s.version = (select max(version) from state where deployment_id = wanted.id)
+        group by wanted.id`
+      return new Map(statesSchema.parse(rows).map(({ id, values }) => [id, values]))
     },
     async spendingOn(day) {
       return spendingSchema.parse(

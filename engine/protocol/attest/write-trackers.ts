@@ -1,0 +1,44 @@
+import type { Brick, Value } from '../../../bricks/kit'
+import type { BundleStep } from '../../workflow/bundle/bundle'
+import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+
+/** A step whose brick declares `afterWrite`. */
+export interface WriteTracker {
+  id: string
+  afterWrite: NonNullable<Brick['afterWrite']>
+  writesOnce: boolean
+  /** The writes that depend on the step or, if there are none, the effects. */
+  outputs: string[]
+}
+
+/** Returns the steps of a plan that must know what was written. `steps` are in run order. */
+export function writeTrackersOf(steps: readonly BundleStep[], catalogue: Catalogue): WriteTracker[] {
+  return steps.flatMap((step) => {
+    const { afterWrite, writesOnce = false } = findBrick(catalogue, step.brick, step.version) ?? {}
+    if (!afterWrite) return []
+    const after = new Set([step.id])
+    for (const { id, inputs } of steps) if (Object.values(inputs).some(({ node }) => after.has(node))) after.add(id)
+    const idsOf = (wanted: BundleStep['kind']) => steps.flatMap(({ id, kind }) => (kind === wanted && after.has(id) ? id : []))
+    const writes = idsOf('settle')
+    return [{ id: step.id, afterWrite, writesOnce, outputs: writes.length > 0 ? writes : idsOf('effect') }]
+  })
+}
+
+/**
+ * Tells each tracker whose value reaches one of the writes and effects in `made`, and returns the run’s new state. A brick cannot know
+ * that itself, because a later brick may block the write. The engine stores the state only if the write is delivered.
+ */
+export function withWrites(
+  remembered: Record<string, Value>,
+  trackers: readonly WriteTracker[],
+  made: readonly string[],
+  timeMs: number,
+): Record<string, Value> {
+  let next = remembered
+  for (const { id, afterWrite, outputs } of trackers) {
+    const state = ownEntryOf(remembered, id)
+    if (state !== undefined && outputs.some((output) => made.includes(output))) next = { ...next, [id]: afterWrite(state, timeMs) }
+  }
+  return next
+}
