@@ -25,6 +25,15 @@ describe('a feed', () => {
     expect([runs, minutes, own?.accuracy?.worstGapPercent]).toEqual([2, [0], 50])
   })
 
+  test('behind a Jump limit never gets a value that jumps, and gets the one that recovers', async () => {
+    const limit: Node = ['jump-limit', { percent: '5', releaseAfterMs: 3 * MINUTE_MS }]
+    const direct = workflow({ limit, feed: ['feed-write'] }, ['agree.value limit.value', 'limit.value feed.value'])
+    expect((await run(direct, historyOf([400, 401, 40_000, 40_000, 400, 400]))).minutes).toEqual([0, 1, 4, 5])
+    const gate: Node = ['deviation', { heartbeatMs: 2 * MINUTE_MS }]
+    const gated = workflow({ limit, gate, feed: ['feed-write'] }, ['agree.value limit.value', 'limit.value gate.value', ...GATED])
+    expect((await run(gated, historyOf([400, ...repeat(40, 5)]))).minutes).toEqual([0, 4])
+  })
+
   test('is compared as it is rounded on chain', async () => {
     const { own } = await run(feedWorkflow({}, { feed: ['feed-write', { decimals: 0 }] }), historyOf(repeat(200.5, 3)))
     expect(own?.count).toBe(1)

@@ -7,6 +7,7 @@ import {
   type SettledValue,
   type Value,
 } from '../../../bricks/kit'
+import type { LaneHold } from './lane-hold'
 import type { Ledger } from './ledger'
 import type { RunOutcome } from './run-tail'
 import type { PastRun } from './runs'
@@ -43,6 +44,7 @@ export class Lane {
     private readonly gate: string,
     private readonly spec: GateSpec<object>,
     readonly configs: object[],
+    readonly hold?: LaneHold,
   ) {
     const remember = (state: Value) => {
       this.remembered = state
@@ -60,7 +62,7 @@ export class Lane {
 
   /** Moves the longer heartbeats to a copy of this lane. */
   split(): Lane {
-    const lane = new Lane(this.ledger.copy(), this.gate, this.spec, this.configs.splice(1))
+    const lane = new Lane(this.ledger.copy(), this.gate, this.spec, this.configs.splice(1), this.hold?.copy())
     lane.remembered = this.remembered
     lane.context.state = this.context.state
     if (!this.context.settled) lane.last = this.last
@@ -68,18 +70,19 @@ export class Lane {
     return lane
   }
 
-  /** Lets the gate choose a run’s outcome. */
-  follow(fork: Fork): void {
+  /** Lets the gate choose a run’s outcome, and returns it. */
+  follow(fork: Fork): RunOutcome {
     const { quiet } = this
     const { run, number } = fork
     const isQuiet = quiet && number > quiet.above && number < quiet.below && run.timeMs < quiet.untilMs
-    this.record(run, isQuiet ? fork.ifHeld : this.decide(fork))
+    return this.record(run, isQuiet ? fork.ifHeld : this.decide(fork))
   }
 
-  record(run: PastRun, outcome: RunOutcome): void {
-    if (outcome === EMPTY_OUTCOME) return
+  record(run: PastRun, outcome: RunOutcome): RunOutcome {
+    if (outcome === EMPTY_OUTCOME) return outcome
     this.ledger.record(run, outcome)
     this.updateQuietRange()
+    return outcome
   }
 
   private decide({ run, inputs, ifPassed, ifHeld }: Fork): RunOutcome {

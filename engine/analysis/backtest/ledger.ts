@@ -22,7 +22,7 @@ export class Ledger {
     const steps = program.map(({ step }) => step)
     const writes = steps.filter(({ kind }) => kind === 'settle').map(({ id }) => id)
     const targets = Object.fromEntries(writes.map((node) => [node, [FEED_TARGET]]))
-    const unwritten = settledFor(bundle.content, targets, {})
+    const unwritten = settledFor(bundle.content, targets, {}, subject.catalogue)
     for (const { id, guards = [] } of steps) {
       const feeds = guards.filter((node) => writes.includes(node))
       if (feeds.length === 0) continue

@@ -11,6 +11,7 @@ import {
   writeDecimal,
 } from '../../../bricks/kit'
 import { callOf, dueEffects, kindOf, stopReasonOf } from '../../protocol/attest/tail-result'
+import { withWrites, writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { type EvaluateInput, evaluate } from '../../protocol/evaluate/evaluate'
 import { offChainSteps } from '../../protocol/evaluate/off-chain-steps'
 import type { Program } from '../../protocol/evaluate/program'
@@ -68,6 +69,7 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, hist
   const writes = bundle.content.settlements.flatMap(({ node, feed }) => steps.flatMap((step) => (step.id === node ? [{ step, feed }] : [])))
   const stops = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.stops)
   const hasEffects = steps.some(({ kind }) => kind === 'effect')
+  const trackers = writeTrackersOf(steps, catalogue)
   // Runs are replayed sequentially, so they reuse these objects.
   const agreed: PortValues = {}
   const known = new Map(source ? [[source.node, agreed]] : [])
@@ -95,7 +97,9 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, hist
     const isFailed = kindOf(bundle, traces, outputs.length > 0, stopped) === 'fail'
     if (hasEffects && !isFailed && stopped === undefined)
       for (const node of dueEffects(bundle, traces)) outputs.push({ node, feed: undefined })
-    return { outcome: { outputs, isFailed, failure: firstFailure(program, traces) }, traces, remembered }
+    const made = outputs.map(({ node }) => node)
+    const outcome = { outputs, isFailed, failure: firstFailure(program, traces) }
+    return { outcome, traces, remembered: withWrites(remembered, trackers, made, nowMs) }
   }
 }
 

@@ -20,6 +20,8 @@ const gate: Node = ['deviation']
 const feed: Node = ['feed-write']
 const tell: Node = ['notify', { url: 'https://hooks.example.com/', message: 'It moved.' }]
 const GUARDED = ['agree.value gate.value', ...GATED]
+const limit: Node = ['jump-limit', { percent: '2', releaseAfterMs: 3 * MINUTE_MS }]
+const LIMITED = ['agree.value limit.value', 'limit.value gate.value', ...GATED]
 const stopAbove = { high: ['condition', { operator: 'gt', right: '101' }], stop: ['stop'] } satisfies Record<string, Node>
 
 /** Each workflow, and whether the fast replay must accept it. */
@@ -65,6 +67,18 @@ const WORKFLOWS: [string, Graph, boolean | undefined][] = [
       'gate.pass feed.run',
     ]),
     true,
+  ],
+  ['a Jump limit before the gate', workflow({ limit, gate, feed }, LIMITED), true],
+  ['a Jump limit before a feed that fails', workflow({ limit, gate, feed: ['feed-write', { decimals: 0 }] }, LIMITED), true],
+  [
+    'a Jump limit and a Stop',
+    workflow({ limit, gate, feed, ...stopAbove }, [...LIMITED, 'agree.value high.left', 'high.true stop.run']),
+    true,
+  ],
+  [
+    'a Jump limit after the gate',
+    workflow({ gate, limit, feed }, ['agree.value gate.value', 'gate.value limit.value', 'limit.value feed.value', 'gate.pass feed.run']),
+    false,
   ],
   [
     'a rate limit after the gate',

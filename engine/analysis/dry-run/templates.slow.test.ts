@@ -110,6 +110,8 @@ const writes: Record<string, unknown[]> = {
   'ipfs-attestation': [Number((1_250_000_000 / 1_243_518_204.37).toFixed(8))],
   // 6,481,795.63 among 50,000 shares.
   'fund-nav': [129.635913],
+  // The sample pool’s mean tick is 196,256.
+  'uniswap-v3': [expect.closeTo(1e12 / 1.0001 ** 196_256, 6)],
   'dot-usd-pool': [4.0125],
   // 160,000 DOT a day on a stake of 800 million.
   'staking-yield': [7.3],

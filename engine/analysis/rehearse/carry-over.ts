@@ -41,7 +41,7 @@ export const statefulSteps = ({ content }: Bundle, catalogue: Catalogue) =>
  * a feed, decides by those values alone and is left out.
  */
 export function stepsUsingState(bundle: Bundle, targets: Targets, { settled }: Agreement, catalogue: Catalogue): BundleStep[] {
-  const feedsOf = settledFor(bundle.content, targets, settled)
+  const feedsOf = settledFor(bundle.content, targets, settled, catalogue)
   return statefulSteps(bundle, catalogue).filter(({ id, brick, version, config }) => {
     const feeds = ownEntryOf(feedsOf, id)
     return !(feeds && findBrick(catalogue, brick, version)?.gate?.quietRange(config, feeds))

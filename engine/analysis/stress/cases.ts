@@ -1,5 +1,6 @@
 import { type Exact, multiply, readDecimal } from '../../../bricks/kit'
 import { CHALLENGE_PAGE } from '../dry-run/source-faults'
+import type { ConfirmedReader } from './confirmed-readers'
 import { listDefects } from './defects/page-defects'
 import { valueFields } from './defects/records'
 import { stoppedSeries } from './defects/stopped-series'
@@ -14,7 +15,11 @@ import type { StressSource } from './sources'
 export interface Target {
   source: StressSource
   replies: ProbedReply[]
+  readers: readonly ConfirmedReader[]
 }
+
+/** Whether only final results are read from a source, so that its age does not matter. */
+export const isFinal = ({ readers }: Target): boolean => readers.length > 0 && readers.every((reader) => reader.isFinal)
 
 /** One corruption of one source, alone or while another source is down. */
 export interface Case {
@@ -42,7 +47,7 @@ export function casesOf(target: Target): Case[] {
   const { source, replies } = target
   const cases: Case[] = [{ target, corruption: 'down', bodies: () => new Map() }]
   const withOldNumbers: Case['withOldNumbers'] = (change) => agedBodies(target, (reply) => changeNumbers(valueFields(reply), change))
-  if (replies.some(({ times }) => times.length > 0))
+  if (!isFinal(target) && replies.some(({ times }) => times.length > 0))
     cases.push({ target, corruption: 'weeks old', bodies: () => agedBodies(target), withOldNumbers })
   for (const reply of replies) {
     const { key, body, layout, fields, lists } = reply
@@ -83,7 +88,7 @@ export function casesOf(target: Target): Case[] {
     if (!source.isPaged && layout.format !== 'table' && layout.format !== 'markup') continue
     for (const { corruption, path, edits } of tableDefects(reply)) add(corruption, [path], edits)
     // A series that stops on a later page is history, so only the first page counts.
-    if (source.isPaged && reply !== replies[0]) continue
+    if (isFinal(target) || (source.isPaged && reply !== replies[0])) continue
     for (const { corruption, path, edits, value } of stoppedSeries(reply)) add(corruption, [path], edits, value)
   }
   for (const { corruption, path, bodies } of listDefects(source, replies)) cases.push({ target, corruption, field: path, bodies })

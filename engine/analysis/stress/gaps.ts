@@ -1,6 +1,5 @@
-import type { Target } from './cases'
-import { rowDates } from './defects/records'
-import type { ProbedReply } from './probe'
+import { isFinal, type Target } from './cases'
+import { readNumbers, rowDates } from './defects/records'
 import { isReadableDate, unreadableDateIn } from './reply/timestamps'
 import type { StressSource } from './sources'
 
@@ -40,9 +39,11 @@ export function findGaps({ sources, targets, limit, unrecorded, nowMs }: Coverag
   add('sources that did not respond', 'Not tested, because the clean run got no response', unresponsive)
   const unread = targets.filter(({ replies }) => replies.every(({ fields }) => fields.length === 0)).map(nameOf)
   add('the values of some responses', 'No value was corrupted, because the test found no field that the result depends on', unread)
+  const unwritable = targets.filter(hasUnwritableNumber).map(nameOf)
+  add('wrong numbers', 'No number was changed, because the test cannot write the confirmed notation', unwritable, { isBlind: true })
 
   const ages = targets.flatMap((target) => {
-    const reason = whyNotAged(target.replies, nowMs)
+    const reason = whyNotAged(target, nowMs)
     return reason ? [{ ...reason, name: reason.date === undefined ? nameOf(target) : `“${reason.date}” from ${nameOf(target)}` }] : []
   })
   const oldData = ages.length < targets.length ? `old data from ${ages.length} of ${targets.length} sources` : 'old data'
@@ -54,14 +55,22 @@ export function findGaps({ sources, targets, limit, unrecorded, nowMs }: Coverag
   return gaps
 }
 
+const hasUnwritableNumber = ({ readers, replies }: Target): boolean =>
+  readers.some(({ confirmed }) => confirmed.value.as === 'decimal' && !confirmed.when) &&
+  replies.some(({ fields }) => fields.length > 0) &&
+  replies.flatMap(readNumbers).length === 0
+
 const NOT_AGED = {
   unreadable: 'the date cannot be read',
   old: 'the row that is read has no recent date, so its series may have stopped',
+  final: 'a final result that is written once does not go stale',
   none: 'the test found no recent timestamp',
 }
 
 /** Says why the age of a source’s values was not tested. A time of the whole document does not count if rows have their own dates. */
-function whyNotAged(replies: readonly ProbedReply[], nowMs: number): { kind: keyof typeof NOT_AGED; date?: string } | undefined {
+function whyNotAged(target: Target, nowMs: number): { kind: keyof typeof NOT_AGED; date?: string } | undefined {
+  if (isFinal(target)) return { kind: 'final' }
+  const { replies } = target
   const aged = new Set(replies.flatMap(({ times }) => times.map(({ field }) => field.pattern)))
   const dates = replies.flatMap(rowDates)
   const own = dates.some(({ pattern }) => aged.has(pattern)) ? undefined : dates.at(-1)

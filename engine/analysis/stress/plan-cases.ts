@@ -1,4 +1,5 @@
 import { type Case, casesOf, type Target } from './cases'
+import type { ConfirmedReader } from './confirmed-readers'
 import type { Judge } from './judge'
 import { dataReplies, type ProbedReply, probeReply } from './probe'
 import type { Run } from './runner'
@@ -20,7 +21,7 @@ export function caseLimit(sources: readonly StressSource[]): number {
 export async function findTargets(
   sources: readonly StressSource[],
   run: (scenario: Scenario) => Promise<Run>,
-  { limit, nowMs }: { limit: number; nowMs: number },
+  { limit, nowMs, readersOf }: { limit: number; nowMs: number; readersOf(source: StressSource): ConfirmedReader[] },
 ): Promise<{ targets: Target[]; limited: boolean }> {
   const targets: Target[] = []
   let limited = false
@@ -31,15 +32,17 @@ export async function findTargets(
     // The pages of a paginated source are alike, so only the first, the second and the last are probed. A chain’s replies each answer a
     // different call.
     const chosen = source.isChain ? all : all.filter((_, index) => index < 2 || index === all.length - 1)
+    const readers = readersOf(source)
+    const hasConfirmedTime = readers.some(({ confirmed }) => confirmed.time)
     let replies: ProbedReply[] = []
     // A fallback source is read only while another source is down, so each outage is tried until a field matters.
     for (const down of [[], ...sources.filter((other) => other !== source).map((other) => [other])]) {
       replies = []
-      for (const recorded of chosen) replies.push(await probeReply(recorded, sources, down, attempt, nowMs))
+      for (const recorded of chosen) replies.push(await probeReply(recorded, sources, down, attempt, { nowMs, hasConfirmedTime }))
       if (budget < 0 || replies.some(({ fields }) => fields.length > 0)) break
     }
     limited ||= budget < 0
-    targets.push({ source, replies })
+    targets.push({ source, replies, readers })
   }
   return { targets, limited }
 }

@@ -40,7 +40,7 @@ export async function probeReply(
   sources: readonly StressSource[],
   down: Scenario['down'],
   attempt: TryScenario,
-  nowMs: number,
+  { nowMs, hasConfirmedTime }: { nowMs: number; hasConfirmedTime: boolean },
 ): Promise<ProbedReply> {
   const { key, result } = recorded
   const body = result instanceof Fault ? '' : result.body
@@ -70,7 +70,9 @@ export async function probeReply(
     if (list) lists.push(list)
   }
   const varyingDates = new Set(varyingDatesIn(layout.fields))
-  return { key, body, layout, fields, lists, times: timestampsIn(layout.fields, nowMs), varyingDates }
+  // A confirmed time is among the fields that are read, and dates the value whatever its name says.
+  const trusted = new Set(hasConfirmedTime ? picked.map(({ pattern }) => pattern) : [])
+  return { key, body, layout, fields, lists, times: timestampsIn(layout.fields, nowMs, trusted), varyingDates }
 }
 
 function inflate(field: Field): TextEdit[] {

@@ -1,16 +1,19 @@
-import { type HttpReply, type HttpRequest, type PortValues, plainValues, serializeValue } from '../../../bricks/kit'
+import { type HttpReply, type HttpRequest, type PortValues, plainValues, serializeValue, type Value } from '../../../bricks/kit'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { evaluateTail } from '../../protocol/attest/evaluate-tail'
+import { holdersOf } from '../../protocol/attest/holders'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { ObservationBody } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
+import { anyJson } from '../../protocol/observe/storable'
 import { type Hex, hashOf } from '../../protocol/observe/witness'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import type { Compiled } from '../../workflow/compile/plan'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
+import { ownEntryOf } from '../../workflow/graph/of-node'
 import { targetsOf, triggerInput } from '../dry-run/dry-defaults'
 import type { DryRunOverrides } from '../dry-run/dry-options'
 import { stageOf } from '../dry-run/dry-stage'
@@ -30,7 +33,7 @@ export interface Run {
   failure?: string
 }
 
-/** A compiled workflow that can be run many times with different replies. */
+/** A compiled workflow that can be run many times with different replies. The first run must be the clean one. */
 export interface Runner {
   bundle: Bundle
   run(answer: Answer): Promise<Run>
@@ -62,12 +65,17 @@ export function createRunner(graph: Graph, compiled: Compiled, { catalogue, nowM
   const { staging } = stageOf({ bundle, given: checked, kept: {}, only: undefined, worker: undefined })
   const shared = { bundle, catalogue, run: ID, trigger: checked.trigger ?? triggerInput(bundle, catalogue, nowMs), state: NO_STATE }
   const targets = targetsOf(graph, bundle)
+  const holders = holdersOf(bundle.content.plan.steps, catalogue).map(({ step }) => step.id)
+  // A brick that holds jumps needs a last written value, so it keeps its state from the clean run. Other bricks start empty in every run.
+  let kept: Record<string, Value> | undefined
 
   async function finish(body: ObservationBody): Promise<Run> {
     const verdict = agreeOn({ ...shared, observations: [{ body, signature: '0x' }], policy: quorumOf(1) })
     if (!verdict.ok) return { outputs: new Map(), agreed: {}, traces: {}, failure: verdict.shortfall.message }
     const { agreement } = verdict
-    const tail = await evaluateTail({ ...shared, deployment: ID, validityMs: 600_000, targets, agreement, staging })
+    const state = { ...NO_STATE, values: kept ?? {} }
+    const tail = await evaluateTail({ ...shared, state, deployment: ID, validityMs: 600_000, targets, agreement, staging })
+    kept ??= Object.fromEntries(holders.map((id) => [id, anyJson.parse(ownEntryOf(tail.state, id) ?? null)]))
     const run = { outputs: outputsOf(bundle, catalogue, tail), agreed: agreement.values, traces: tail.traces }
     return tail.kind === 'fail' || tail.reportsFailure ? { ...run, failure: tail.reason } : run
   }

@@ -48,6 +48,18 @@ const alert = (right: string) =>
   )
 
 describe('outcomes', () => {
+  it('measures a jump from the clean run’s value, and says so', async () => {
+    const limited = graphOf(
+      { ...single, limit: ['jump-limit'], gate: ['deviation'], feed: ['feed-write'] },
+      `${READ} agree.value>limit.value limit.value>gate.value gate.value>feed.value gate.pass>feed.run`,
+    )
+    const replies = { 'a.example/p': { price: '3000.5' } }
+    expect(brief(await stress(feed, replies))).toContain('zero: 0')
+    const result = await stress(limited, replies)
+    expect(brief(result)).toEqual([])
+    expect(result.notes).toContainEqual(expect.stringContaining('does not check a deployment’s first value'))
+  })
+
   it('reports each wrong number of a single source, and requests the source only once', async () => {
     const result = await stress(feed, { 'a.example/p': ticker })
     expect(brief(result)).toEqual(['weeks old: 3000.5', 'zero: 0', 'negative: -3000.5', '× 1000: 3000500', '÷ 1000: 3.0005'])

@@ -1,5 +1,6 @@
 import type { HttpReply, HttpRequest } from '../../../bricks/kit'
 import { splitReason } from '../../../bricks/kit/warning'
+import { holdersOf } from '../../protocol/attest/holders'
 import { compile } from '../../workflow/compile/compile'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { expandGraph } from '../../workflow/graph/custom/expand'
@@ -7,6 +8,7 @@ import type { Graph } from '../../workflow/graph/graph'
 import type { DryRunOverrides } from '../dry-run/dry-options'
 import type { Case, Target } from './cases'
 import { resultsOf } from './compare'
+import { confirmedReadersOf } from './confirmed-readers'
 import { summarizeStress } from './describe'
 import { findGaps, type Gap } from './gaps'
 import { findGuards } from './guards/find-guards'
@@ -15,7 +17,7 @@ import { dependsOnOneSource } from './one-source'
 import { caseLimit, findTargets, planCases } from './plan-cases'
 import type { Finding, StressResult } from './result'
 import { createRunner, type Run } from './runner'
-import { groupSources, isAnswered, recordReplies, replay, type Scenario } from './sources'
+import { groupSources, isAnswered, recordReplies, replay, type Scenario, type StressSource } from './sources'
 
 /** The input of {@link stressTest}. */
 export interface StressInput {
@@ -61,7 +63,8 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
   const sources = groupSources(replies, runner, catalogue)
   const answering = sources.filter(({ requests }) => requests.some(isAnswered))
   const limit = caseLimit(sources)
-  const { targets, limited: probesLimited } = await findTargets(answering, run, { limit, nowMs })
+  const readersOf = (source: StressSource) => confirmedReadersOf(source, compiled, clean, catalogue)
+  const { targets, limited: probesLimited } = await findTargets(answering, run, { limit, nowMs, readersOf })
   const judge = createJudge(run, clean, targets)
   const cases = await planCases(targets, judge)
   const counts = { tried: Math.min(cases.length, limit), same: 0, refused: 0 }
@@ -96,6 +99,8 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
   const limited = probesLimited || cases.length > limit
   const gaps = findGaps({ sources, targets, limit: limited ? limit : undefined, unrecorded, nowMs })
   const notes = [...gaps.map(({ note }) => note), ...warningsOf(clean)]
+  for (const { step } of holdersOf(runner.bundle.content.plan.steps, catalogue))
+    notes.push(`${step.id} compared each case with the clean run’s value. It does not check a deployment’s first value.`)
   if (expansion.instances.size > 0 && reached.some(({ guard }) => !guard))
     notes.push('Guards inside custom bricks were not tried. Unpack a custom brick to get them.')
   const result = { ...counts, reached, limited, incomplete: gaps.length > 0, oneSource, notes }

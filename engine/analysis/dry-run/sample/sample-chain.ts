@@ -1,4 +1,15 @@
-import { encodeAbiParameters, keccak256, parseAbiParameters, parseEther, toFunctionSelector, toHex } from 'viem'
+import {
+  decodeFunctionData,
+  encodeAbiParameters,
+  encodeFunctionResult,
+  isHex,
+  keccak256,
+  parseAbi,
+  parseAbiParameters,
+  parseEther,
+  toFunctionSelector,
+  toHex,
+} from 'viem'
 import * as z from 'zod'
 import type { Json } from '../../../../bricks/kit'
 import { SAMPLE_CONSUMERS } from '../../../contracts/sample-addresses'
@@ -11,9 +22,23 @@ const TAGS = ['latest', 'safe', 'finalized']
 const rpcSchema = z.object({ method: z.string(), params: z.array(z.unknown()) })
 const callSchema = z.object({ to: z.string(), data: z.string() })
 
-/** The sample upkeep is due for the first time. Any other contract’s result is unknown. */
+const UNISWAP_POOL = '0x88e6a0c2ddd26feeb64f039a2c41296fcb3f5640'
+const POOL_ABI = parseAbi(['function observe(uint32[] secondsAgos) view returns (int56[], uint160[])'])
+/** At this tick, 1 WETH costs about 3,000 USDC. */
+const POOL_TICK = 196_256n
+const POOL_AGE_SECONDS = 170_000_000n
+
+/** The pool has had the same tick and liquidity for its whole life. */
+function observePool(data: string): Json | undefined {
+  if (!isHex(data) || !data.startsWith(toFunctionSelector(POOL_ABI[0]))) return undefined
+  const ages = decodeFunctionData({ abi: POOL_ABI, data }).args[0].map((secondsAgo) => POOL_AGE_SECONDS - BigInt(secondsAgo))
+  return encodeFunctionResult({ abi: POOL_ABI, result: [ages.map((age) => age * POOL_TICK), ages.map((age) => age << 64n)] })
+}
+
+/** The sample upkeep is due for the first time, and the Uniswap pool has a price. Any other contract’s result is unknown. */
 function sampleCallResult(request: unknown): Json | undefined {
   const call = callSchema.safeParse(request).data
+  if (call?.to.toLowerCase() === UNISWAP_POOL) return observePool(call.data)
   if (call?.to !== SAMPLE_CONSUMERS.upkeep || !call.data.startsWith(toFunctionSelector('checkUpkeep(bytes)'))) return undefined
   return encodeAbiParameters(parseAbiParameters('bool, bytes'), [true, toHex(1, { size: 32 })])
 }

@@ -3,6 +3,7 @@ import type { Expansion } from '../../../workflow/graph/custom/expand'
 import type { Fix } from '../../../workflow/graph/diagnostic'
 import type { Graph, Wire } from '../../../workflow/graph/graph'
 import type { Target } from '../cases'
+import { downstreamOf } from '../confirmed-readers'
 import type { Guard } from '../result'
 import type { Run, StressContext } from '../runner'
 import type { Replies } from '../sources'
@@ -30,13 +31,6 @@ export interface Candidate extends Guard {
   honestNodes?: readonly string[]
   /** Set if the clean run’s value is already too old, so that the guard is right to refuse it. */
   refusesCleanRun?: boolean
-}
-
-/** The given bricks and all that depend on them, in run order. */
-export function downstreamOf({ plan }: Compiled, nodes: readonly string[]): Set<string> {
-  const found = new Set(nodes)
-  for (const { id, inputs } of plan.steps) if (Object.values(inputs).some(({ node }) => found.has(node))) found.add(id)
-  return found
 }
 
 /** The wires that carry a source’s data, the nearest to the source first. */

@@ -1,8 +1,9 @@
-import { absolute, amountOf, divide, type Exact, isDecimal, multiply, readDecimal, writeDecimal } from '../../../../bricks/kit'
+import { absolute, amountOf, divide, isDecimal, multiply, readDecimal } from '../../../../bricks/kit'
 import { groupBy } from '../../../protocol/agree/group-by'
 import { compile } from '../../../workflow/compile/compile'
 import { newestBrick } from '../../../workflow/compile/resolve'
 import { locateFix } from '../../../workflow/graph/custom/locate'
+import { proposeAwaitedRange, proposeRange, roundToTwoDigits } from '../../../workflow/source/propose-guards'
 import type { Case, Target } from '../cases'
 import { isEqual, isInRange } from '../compare'
 import { createJudge, type Judge } from '../judge'
@@ -10,6 +11,7 @@ import type { Guard } from '../result'
 import { createRunner } from '../runner'
 import { replay, type Scenario } from '../sources'
 import { type Candidate, type GuardContext, insertion, wiresAfter } from './candidate'
+import { confirmedTimeCandidates } from './confirmed-time'
 import { maxAgeCandidates } from './max-age'
 import { rowTimeCandidates } from './row-time'
 import { secondSourceCandidates } from './second-source'
@@ -20,11 +22,15 @@ const COMPILE_COST = 5
 
 const isAboutAge = ({ withOldNumbers }: Case): boolean => withOldNumbers !== undefined
 
+/** A reader that waits for a condition has no time until then, so an age guard would make each of those runs fail. */
+const allowsAgeGuard = (testCase: Case): boolean => isAboutAge(testCase) && !testCase.target.readers.some(({ confirmed }) => confirmed.when)
+
 /** The kinds of guard in the order of preference, each with the cases that it is meant for. */
 const TIERS: { appliesTo(testCase: Case): boolean; candidates(target: Target, context: GuardContext): Candidate[] }[] = [
   { appliesTo: () => true, candidates: upgradeCandidates },
-  { appliesTo: isAboutAge, candidates: maxAgeCandidates },
-  { appliesTo: isAboutAge, candidates: rowTimeCandidates },
+  { appliesTo: allowsAgeGuard, candidates: confirmedTimeCandidates },
+  { appliesTo: allowsAgeGuard, candidates: maxAgeCandidates },
+  { appliesTo: allowsAgeGuard, candidates: rowTimeCandidates },
   { appliesTo: (testCase) => !isAboutAge(testCase), candidates: (target, context) => boundCandidates(target, context, '10') },
   { appliesTo: () => true, candidates: secondSourceCandidates },
   // Narrow limits also refuse real moves, so they are the last resort.
@@ -93,19 +99,16 @@ async function judgeWith(candidate: Candidate, { stressContext, replies, clean, 
 function boundCandidates(target: Target, context: GuardContext, factor: string): Candidate[] {
   const { graph, clean, stressContext } = context
   const brick = newestBrick(stressContext.catalogue, 'bound')
+  // Limits around one score would refuse a score of 0, so a value that waits for a condition gets the range that the editor proposes.
+  const awaited = target.readers.find(({ confirmed }) => confirmed.when)?.confirmed
   return wiresAfter(target, context).flatMap(({ from, to }) => {
     const amount = amountOf((clean.agreed[from.node] ?? clean.traces[from.node]?.outputs)?.[from.port])
     if (!brick || !isDecimal(amount) || amount === '0') return []
     const size = absolute(readDecimal(amount))
     const [low, high] = [roundToTwoDigits(divide(size, readDecimal(factor)), 0n), roundToTwoDigits(multiply(size, readDecimal(factor)), 1n)]
-    const config = amount.startsWith('-') ? { min: `-${high}`, max: `-${low}` } : { min: low, max: high }
+    const proposed = awaited && (proposeAwaitedRange(awaited) ?? proposeRange(amount, awaited))
+    const config = proposed ?? (amount.startsWith('-') ? { min: `-${high}`, max: `-${low}` } : { min: low, max: high })
     const title = `Add a Bound from ${config.min} to ${config.max} after ${from.node}.${from.port}`
     return [insertion('bound', { kind: 'insert', title, brick: brick.id, config, on: { to } }, brick.version, graph)]
   })
-}
-
-/** Rounds a positive number to two significant digits: down, or up if `carry` is 1. */
-function roundToTwoDigits({ coefficient, scale }: Exact, carry: 0n | 1n): string {
-  const unit = 10n ** BigInt(Math.max(0, String(coefficient).length - 2))
-  return writeDecimal({ coefficient: ((coefficient + carry * (unit - 1n)) / unit) * unit, scale })
 }

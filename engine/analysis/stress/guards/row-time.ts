@@ -32,6 +32,8 @@ export function rowTimeCandidates(target: Target, context: GuardContext): Candid
     const reader = graph.nodes.find(({ id }) => id === from.node)
     const format = reader && findBrick(stressContext.catalogue, reader.brick, reader.version)?.parses
     if (!maxAge || !reader || !format || from.port !== 'value') return []
+    // A confirmation replaces the settings that are tried here.
+    if (target.readers.some(({ id }) => id === reader.id)) return []
     // A list has the times of all its rows, so the oldest one must pass too.
     const oldest = (time: FieldTime) => times.findLast(({ field }) => field.pattern === time.field.pattern) ?? time
     return newestPerField(times).flatMap((time) => {

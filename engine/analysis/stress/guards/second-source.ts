@@ -2,7 +2,8 @@ import { newestBrick } from '../../../workflow/compile/resolve'
 import type { GraphNode, PortRef, Wire } from '../../../workflow/graph/graph'
 import { ancestorsOf } from '../../dry-run/dry-stage'
 import type { Target } from '../cases'
-import { type Candidate, downstreamOf, type GuardContext, replacement, unusedId } from './candidate'
+import { downstreamOf } from '../confirmed-readers'
+import { type Candidate, type GuardContext, replacement, unusedId } from './candidate'
 
 const COLUMN_WIDTH = 264
 const ROW_HEIGHT = 224

@@ -3,7 +3,8 @@ import { type Catalogue, findBrick, newestBrick } from '../../../workflow/compil
 import type { Fix } from '../../../workflow/graph/diagnostic'
 import type { GraphNode } from '../../../workflow/graph/graph'
 import type { Target } from '../cases'
-import { type Candidate, downstreamOf, type GuardContext, replacement } from './candidate'
+import { downstreamOf } from '../confirmed-readers'
+import { type Candidate, type GuardContext, replacement } from './candidate'
 
 /** The fix that moves a brick to its newest version, or undefined if it has that version. */
 export function upgradeOf(node: GraphNode, catalogue: Catalogue): Extract<Fix, { kind: 'upgrade-node' }> | undefined {

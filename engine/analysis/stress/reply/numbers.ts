@@ -1,4 +1,6 @@
 import { type Exact, readDecimal, rescale, writeDecimal } from '../../../../bricks/kit'
+import { splitNumber } from '../../../../bricks/kit/confirmed/read-value'
+import { readWithMark } from '../../../../bricks/kit/numbers/written-number'
 import type { Field, TextEdit } from './layout'
 
 /** The number in a field, and the edit that replaces it with another in the same notation. */
@@ -27,13 +29,22 @@ export function numberIn({ text, start, end, isWord, integer: scale }: Field): F
   if (HEX_QUANTITY.test(text)) return fieldNumber(whole(BigInt(text)), (next) => integer(next).toString(16).replace(/^-?/, '$&0x'))
   if (PLAIN.test(text)) return fieldNumber(readDecimal(text), writeDecimal)
   const [, prefix = '', digits] = FORMATTED.exec(text) ?? []
-  if (digits === undefined) return undefined
+  if (digits === undefined) return writtenNumberIn(text, fieldNumber)
   // A last comma is the decimal mark, unless it separates a group of three digits as in 1,234.
   const hasDecimalComma = /,\d+$/.test(digits) && !/^-?[1-9]\d{0,2}(?:,\d{3})+$/.test(digits)
   const plain = hasDecimalComma ? digits.replace(/[.']/g, '').replace(',', '.') : digits.replace(/[,']/g, '')
   if (!PLAIN.test(plain)) return undefined
   const suffix = text.slice(prefix.length + digits.length)
   return fieldNumber(readDecimal(plain), (next) => prefix + writeDecimal(next).replace('.', hasDecimalComma ? ',' : '.') + suffix)
+}
+
+/** Reads the other notations of a confirmed source, such as `1 234,5`, `-₹20` and `(4.5)`. A text with letters may be a label. */
+function writtenNumberIn(text: string, fieldNumber: (value: Exact, format: (next: Exact) => string) => FieldNumber) {
+  const { digits = '', symbol = '' } = (!/\p{L}/u.test(text) && splitNumber(text)) || {}
+  const mark = readWithMark(digits, 'point') === undefined ? 'comma' : 'point'
+  const number = readWithMark(digits, mark)
+  if (number === undefined) return undefined
+  return fieldNumber(readDecimal(number), (next) => writeDecimal(next).replace('.', mark === 'comma' ? ',' : '.') + symbol)
 }
 
 const whole = (coefficient: bigint): Exact => ({ coefficient, scale: 0 })

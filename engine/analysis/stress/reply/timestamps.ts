@@ -47,21 +47,24 @@ const COMPACT_DATE = /^(20\d\d[01]\d[0-3]\d)((?:\d\d){0,3})$/
 
 const namesOf = ({ pattern, headers = [] }: Field): string[] => [pattern, ...headers]
 const isNamed = (field: Field, name: RegExp): boolean => namesOf(field).some((each) => name.test(each))
-const candidatesIn = (fields: readonly Field[]) =>
-  fields.filter((field) => /\d/.test(field.text) && !isNamed(field, OTHER_TIME_NAME) && !CREATION_NAME.test(field.pattern))
+const NO_PATTERNS: ReadonlySet<string> = new Set()
+const hasOtherName = (field: Field): boolean => isNamed(field, OTHER_TIME_NAME) || CREATION_NAME.test(field.pattern)
+const candidatesIn = (fields: readonly Field[], trusted = NO_PATTERNS) =>
+  fields.filter((field) => /\d/.test(field.text) && (trusted.has(field.pattern) || !hasOtherName(field)))
 
 /**
  * Returns the timestamps that date a reply, the newest first. A reply is dated if it has a time in the last week, or in the last 45 days
  * in a table or under a name such as `date`. An older time, such as the day of an election, describes the subject and not the reply.
+ * Fields with a `trusted` pattern count as dates under any name.
  */
-export function timestampsIn(fields: readonly Field[], nowMs: number): FieldTime[] {
+export function timestampsIn(fields: readonly Field[], nowMs: number, trusted = NO_PATTERNS): FieldTime[] {
   const splitDates = splitDatesIn(fields)
-  const times = [...groupBy(candidatesIn(fields), ({ pattern }) => pattern).values()].flatMap((group) => {
+  const times = [...groupBy(candidatesIn(fields, trusted), ({ pattern }) => pattern).values()].flatMap((group) => {
     const order = orderOf(group, nowMs)
     const readings = group.flatMap((field) => splitDates.get(field) ?? readField(field, order) ?? [])
     const intervalMs = slowIntervalOf(readings)
     const isCurrent = ({ field, timeMs }: Reading) => {
-      const isDate = isNamed(field, TIME_NAME) || (field.headers !== undefined && !/^\d{9}/.test(field.text))
+      const isDate = trusted.has(field.pattern) || isNamed(field, TIME_NAME) || (field.headers !== undefined && !/^\d{9}/.test(field.text))
       return timeMs >= nowMs - Math.max((isDate ? 45 : 7) * DAY_MS, SLOW_INTERVALS * intervalMs) && timeMs <= nowMs + DAY_MS
     }
     // The older and the forecast items of a series move together with its current ones.

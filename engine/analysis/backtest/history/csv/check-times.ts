@@ -1,8 +1,8 @@
 import type { DateOrder } from '../../../../../bricks/kit/time/date-order'
 import { DAY_MS } from '../period'
 import { invalidCsv, nameColumn, quoteCell } from './answers'
+import type { CsvColumn } from './columns'
 import type { DataRow } from './rows'
-import type { CsvColumn } from './table'
 
 /**
  * How many times larger the dates’ total variation must be as read than with day and month swapped back. Swapped dates jump back and forth

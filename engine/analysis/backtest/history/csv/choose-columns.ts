@@ -1,4 +1,3 @@
-import { type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
 import {
   isAdjustedCloseName,
   isClockName,
@@ -8,9 +7,10 @@ import {
   isStartTimeName,
   isTimeName,
   isValueName,
-} from './column-names'
-import { readNumberCell } from './number-cell'
-import type { CsvColumn } from './table'
+} from '../../../../workflow/source/table/column-names'
+import { readNumberCell } from '../../../../workflow/source/table/number-cell'
+import { type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
+import type { CsvColumn } from './columns'
 
 type Columns = readonly CsvColumn[]
 

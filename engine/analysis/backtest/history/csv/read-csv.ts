@@ -4,10 +4,10 @@ import type { LoadedHistory } from '../history'
 import { countOf, lastDays } from '../period'
 import { type CsvAnswers, type CsvQuestion, invalidCsv, nameColumn, OpenQuestion } from './answers'
 import { chooseClockColumn, chooseTimeColumn, chooseValueColumn, isCandleClose } from './choose-columns'
+import { describeTable } from './columns'
 import { decodeCsv } from './decode'
 import { checkRowCount, readRows } from './rows'
 import { candleDelayMs, describeJumps, toSeries } from './series'
-import { findTable } from './table'
 import { readTimes } from './times'
 import { readValues } from './values'
 
@@ -53,7 +53,7 @@ export function readCsvHistory(bytes: Uint8Array, options: CsvOptions): CsvOutco
 function read(bytes: Uint8Array, { name, answers = {}, days, onProgress }: CsvOptions, layout: CsvLayout): LoadedHistory {
   const text = decodeCsv(bytes)
   checkRowCount(text)
-  const table = findTable(text)
+  const table = describeTable(text)
   const { columns } = table
   layout.columns = columns.filter(({ name, example }) => name || example).map(({ number, name, example }) => ({ number, name, example }))
   const time = chooseTimeColumn(columns, answers)

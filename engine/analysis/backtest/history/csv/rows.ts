@@ -1,12 +1,13 @@
-import Papa from 'papaparse'
+import { scanRecords } from '../../../../../bricks/kit/documents/csv-records'
+import { isSeriesName } from '../../../../workflow/source/table/column-names'
+import { cleanCell } from '../../../../workflow/source/table/layout'
+import { isMissingCell, readNumberCell } from '../../../../workflow/source/table/number-cell'
+import { createTimeReader, type TimeCell } from '../../../../workflow/source/table/time-cell'
 import { MAX_HISTORY_ROWS } from '../history'
 import { countOf, tooManyRows } from '../period'
 import { invalidCsv, nameColumn, quoteCell } from './answers'
 import { withoutMidnight } from './choose-columns'
-import { isSeriesName } from './column-names'
-import { isMissing, readNumberCell } from './number-cell'
-import { type CsvColumn, type CsvTable, cleanCell } from './table'
-import { clockTextOf, createTimeReader, type TimeCell } from './time-cell'
+import type { CsvColumn, CsvTable } from './columns'
 
 /** A row with a time. `number` counts from 1, as a spreadsheet does. */
 export interface DataRow {
@@ -33,6 +34,13 @@ const PARSING_SHARE = 0.8
 
 const cellOf = (cells: readonly string[], column: CsvColumn): string => cleanCell(cells[column.number - 1])
 
+/** Converts a time of day that is a number, either a fraction of a day or digits such as 143200. Other text is returned unchanged. */
+function clockTextOf(cell: string): string {
+  if (!/^0(?:[.,]\d+)?$/.test(cell)) return cell.replace(/^(\d\d?)(\d\d)(\d\d)$/, '$1:$2:$3')
+  const seconds = Math.round(Number(cell.replace(',', '.')) * 86_400)
+  return [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((part) => String(Math.floor(part)).padStart(2, '0')).join(':')
+}
+
 /** Refuses a file with too many rows before it is parsed. Lines without a digit are empty rows. @throws {Fault} `history_too_large`. */
 export function checkRowCount(text: string): void {
   const line = /\d[^\n]*/g
@@ -51,8 +59,7 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
   const meridiem = table.columns.find(({ example }) => /^[ap]\.?m\.?$/i.test(example))
   // Spreadsheets pad the header with empty cells, so a number that its comma has split can fit into the table.
   const unnamedNext = table.delimiter === ',' && chosen.value.name !== '' && table.columns[chosen.value.number]?.name === ''
-  let number = 0
-  function add(cells: readonly string[]) {
+  function add(cells: readonly string[], number: number) {
     const dateText = cellOf(cells, chosen.time)
     const valueText = cellOf(cells, chosen.value)
     if (dateText === '' && valueText === '') return
@@ -65,7 +72,7 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
       const hasValue = readNumberCell(valueText) !== undefined
       const isBroken = (hasValue ? /\d/ : /^\d/).test(timeText)
       const isSummary = cells.some((cell) => SUMMARY.test(cell))
-      if (isSummary || (dateText !== '' && isMissing(dateText)) || (!isBroken && !hasValue)) skipped.push(row)
+      if (isSummary || (dateText !== '' && isMissingCell(dateText)) || (!isBroken && !hasValue)) skipped.push(row)
       else if (footer.push(row) > MAX_FOOTER_ROWS || isBroken) throw notATime(footer[0] ?? row, chosen.time)
       return
     }
@@ -86,15 +93,11 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
       )
     if (rows.push({ number, time, timeText, valueText }) > MAX_HISTORY_ROWS) throw tooManyRows('The file')
   }
-  Papa.parse<string[]>(text, {
-    delimiter: table.delimiter,
-    newline: '\n',
-    step({ data, errors, meta }) {
-      if (++number % PROGRESS_ROWS === 0) onProgress?.((meta.cursor / text.length) * PARSING_SHARE)
-      if (errors.length > 0)
-        throw invalidCsv(`A quoted cell in row ${number} is not closed properly.`, 'Correct its quotes, or export the file again.')
-      if (number > table.skippedRows) add(data)
-    },
+  scanRecords(text, table.delimiter, ({ number, cells, end, isBroken }) => {
+    if (number % PROGRESS_ROWS === 0) onProgress?.((end / text.length) * PARSING_SHARE)
+    if (isBroken)
+      throw invalidCsv(`A quoted cell in row ${number} is not closed properly.`, 'Correct its quotes, or export the file again.')
+    if (number > table.skippedRows) add(cells, number)
   })
   const titles = table.skippedRows - (table.hasHeader ? 1 : 0)
   if (titles > 0) notes.push(`The history leaves out ${countOf(titles, 'row')} above the data.`)

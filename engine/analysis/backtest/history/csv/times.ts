@@ -2,8 +2,8 @@ import { DATE_ORDER_NAMES, type DateOrder } from '../../../../../bricks/kit/time
 import { countOf, MINUTE_MS } from '../period'
 import { CSV_CHOICES, type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
 import { checkNotRanges, checkNotSwapped } from './check-times'
+import type { CsvColumn } from './columns'
 import { type DataRow, notATime } from './rows'
-import type { CsvColumn } from './table'
 import { createZoneConverter } from './zone'
 
 /** A row with its time in Unix ms, and its local wall-clock time as if that were UTC. */

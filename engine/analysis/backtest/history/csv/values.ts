@@ -1,10 +1,10 @@
 import { canonicalDecimal } from '../../../../../bricks/kit/numbers/decimal'
 import type { DecimalMark } from '../../../../../bricks/kit/numbers/written-number'
+import { isMissingCell, type NumberCell, readNumberCell } from '../../../../workflow/source/table/number-cell'
 import { countOf } from '../period'
 import { CSV_CHOICES, type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
-import { isMissing, type NumberCell, readNumberCell } from './number-cell'
+import type { CsvColumn } from './columns'
 import type { DataRow } from './rows'
-import type { CsvColumn } from './table'
 import type { TimedRow } from './times'
 
 export interface Point extends TimedRow {
@@ -23,7 +23,7 @@ export function readValues(rows: readonly TimedRow[], column: CsvColumn, answers
     const { row } = timed
     const cell = readNumberCell(row.valueText)
     if (cell) entries.push({ timed, cell })
-    else if (isMissing(row.valueText)) missing.push(row)
+    else if (isMissingCell(row.valueText)) missing.push(row)
     else
       throw invalidCsv(
         `Row ${row.number}, ${nameColumn(column)}: ${quoteCell(row.valueText)} is not a number.`,

@@ -1,3 +1,4 @@
+import { zoneFormatter } from '../../../../../bricks/kit/time/zone-offset'
 import { DAY_MS, MINUTE_MS } from '../period'
 import { invalidCsv, quoteCell } from './answers'
 
@@ -30,7 +31,7 @@ export function createZoneConverter(zone: string): (wallMs: number) => number[] 
 
 function zoneFormat(timeZone: string): Intl.DateTimeFormat {
   try {
-    return new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' })
+    return zoneFormatter(timeZone)
   } catch {
     throw invalidCsv(`${quoteCell(timeZone)} is not a time zone.`, 'Use a name such as Europe/Berlin, or an offset such as +02:00.')
   }
