@@ -1,5 +1,7 @@
 import * as z from 'zod'
 import { graphSchema } from '../workflow/graph/graph'
+import { sourceChoicesSchema } from '../workflow/source/choices'
+import { COMBINATIONS } from '../workflow/source/draw-sources'
 
 /** What a draft can be made from. */
 export const DRAFT_SOURCES = ['sentence', 'chainlink', 'switchboard', 'n8n', 'node-red'] as const
@@ -27,6 +29,20 @@ export const chipSchema = questionSchema.extend({
   by: z.enum(['text', 'assumed', 'answer', 'model']),
 })
 
+/** A URL that a sentence reads its value from. */
+const draftedSourceSchema = z.object({
+  url: z.string().meta({ description: 'The key for its response or confirmation.' }),
+  state: z.enum(['unconfirmed', 'proposed', 'confirmed']).meta({
+    description: 'An unconfirmed source has no guards. A proposed one was read from its response, but no person has checked it.',
+  }),
+  choices: sourceChoicesSchema.meta({ description: 'What the sentence and the answers say about its value.' }),
+  combine: z.enum(COMBINATIONS).optional(),
+  waits: z.boolean().meta({ description: 'Whether the sentence waits for a field to have a certain text.' }),
+  topics: z.array(z.string()).meta({ description: 'The ids of the chips for its URL, its path and its guards.' }),
+  notes: z.array(z.string()).meta({ description: 'What to check. Each item is also a note in the workflow.' }),
+  reader: z.string().optional().meta({ description: 'The id of the brick that reads its response.' }),
+})
+
 /** A graph drafted from a sentence or another product’s job, with its open questions and what was left out. It contains no credentials. */
 export const draftSchema = z.object({
   from: z.enum(DRAFT_SOURCES),
@@ -40,6 +56,7 @@ export const draftSchema = z.object({
   removed: z
     .array(z.object({ what: z.string(), secret: z.string().optional() }))
     .meta({ description: 'Keys and personal details that were removed, each with the name of the secret that replaces it.' }),
+  sources: z.array(draftedSourceSchema).optional().meta({ description: 'Present when a sentence reads its value from URLs.' }),
   templates: z
     .array(z.object({ slug: z.string(), name: z.string(), summary: z.string() }))
     .optional()
@@ -48,6 +65,7 @@ export const draftSchema = z.object({
 
 export type Question = z.output<typeof questionSchema>
 export type Chip = z.output<typeof chipSchema>
+export type DraftedSource = z.output<typeof draftedSourceSchema>
 export type Draft = z.output<typeof draftSchema>
 
 /** Maps the id of a question or chip to the chosen value or typed text. A draft depends only on its text and these answers. */

@@ -3,6 +3,7 @@ import type { Catalogue } from '../workflow/compile/catalogue'
 import type { GraphNode } from '../workflow/graph/graph'
 import { looksLikeJob } from '../workflow/graph/looks-like-job'
 import type { Answers, Chip, Draft } from './draft'
+import type { KnownSources } from './draft-sources'
 import { draftJob, isJob } from './job'
 import { draftSentence, type Filled } from './sentence'
 
@@ -46,12 +47,13 @@ interface Options {
   fileName?: string | undefined
   filled?: Filled | undefined
   sampleReceiver?: string | undefined
+  known?: KnownSources | undefined
 }
 
 /** Drafts a sentence or a job, whichever the text is. @throws {Fault} `bad_request` for a graph, and what {@link draftJob} throws. */
-export function draftText(text: string, { fileName, filled, sampleReceiver, ...given }: Options): Draft {
+export function draftText(text: string, { fileName, filled, sampleReceiver, known, ...given }: Options): Draft {
   if (/"format"\s*:\s*"phat\.graph\//.test(text))
     throw new Fault('bad_request', 'This text is already a workflow file.', { remedy: 'Import or compile it directly.' })
-  if (isSentence(text, fileName)) return draftSentence(text, { ...given, filled, sampleReceiver })
+  if (isSentence(text, fileName)) return draftSentence(text, { ...given, filled, sampleReceiver, known })
   return withMarketChip(draftJob(text, { ...given, fileName }), given.answers)
 }

@@ -62,6 +62,7 @@ export const templateListings: readonly TemplateListing[] = [
   { slug: 'any-api-request', topics: [FOR_CONTRACTS], keywords: 'anyapi chainlinkclient direct directrequest job callback migrate' },
   { slug: 'vrf-request', topics: [FOR_CONTRACTS, 'Randomness'], keywords: 'randomness number rng fulfillrandomwords coordinator migrate' },
   { slug: 'cre-report', topics: [FOR_CONTRACTS], keywords: 'keystone runtime environment ireceiver forwarder metadata migrate' },
+  { slug: 'uniswap-v3', topics: ['DeFi', 'Crypto prices'], keywords: 'dex amm pool observe tick average ether' },
   { slug: 'dot-usd-pool', topics: ['Polkadot', 'Crypto prices'], keywords: 'substrate dex swap liquidity usdc' },
   { slug: 'staking-yield', topics: ['Polkadot'], keywords: 'substrate dot apr apy reward validator nominator kusama' },
   { slug: 'local-issuance', topics: ['Polkadot'], keywords: 'substrate parachain inflation' },

@@ -1,5 +1,6 @@
 import type { Catalogue } from '../../workflow/compile/catalogue'
-import type { Answers, Draft } from '../draft'
+import type { Answers, Draft, DraftedSource } from '../draft'
+import type { KnownSources } from '../draft-sources'
 import { createSketch } from '../sketch'
 import { chooseSubject, resolveAmbiguities } from './ask/doubts'
 import { Interview, Unanswered } from './ask/interview'
@@ -23,26 +24,29 @@ interface Options {
   filled?: Filled | undefined
   /** The address of the local chain’s Sample receiver, which is offered as the contract to call. */
   sampleReceiver?: string | undefined
+  known?: KnownSources | undefined
 }
 
 /** Drafts a graph that compiles from a sentence, or returns the next question. @throws {Fault} `bad_input` for a text that is too long. */
-export function draftSentence(text: string, { catalogue, answers = {}, filled = {}, sampleReceiver }: Options): Draft {
+export function draftSentence(text: string, { catalogue, answers = {}, filled = {}, sampleReceiver, known }: Options): Draft {
   const { text: sentence, removed } = clean(text)
   const interview = new Interview(answers)
+  const sources: DraftedSource[] = []
   const draft = (result: Pick<Draft, 'graph' | 'questions' | 'notConverted'>): Draft => ({
     from: 'sentence',
     chips: interview.chips,
     converted: [],
     removed: [...removed, ...interview.removed],
+    ...(sources.length > 0 && { sources }),
     ...result,
   })
   try {
     const tokens = resolveAmbiguities(tokenize(sentence), interview)
     const reading = readSlots(tokens, chooseSubject(tokens, interview))
     if (isPriceInDoubt(reading) && !filled.pair) reading.slots.delete('what')
-    // The destination is proposed later, where it is decided, because it depends on what a model filled.
+    // The destination and the median across sources are proposed where they are decided, because they depend on more than their words.
     for (const [slot, value] of reading.slots)
-      if (slot !== 'destination') interview.propose(slot, value, reading.guessed.has(slot) ? 'assumed' : 'text')
+      if (slot !== 'destination' && slot !== 'across') interview.propose(slot, value, reading.guessed.has(slot) ? 'assumed' : 'text')
     for (const [slot, value] of acceptModelSlots(filled, reading)) interview.propose(slot, value, 'model')
 
     // An order to buy is refused before any details are asked for.
@@ -50,7 +54,7 @@ export function draftSentence(text: string, { catalogue, answers = {}, filled = 
     const impossible = reading.slots.has('what') && (isOrder || !reading.has('other')) ? reading.free('beyond', 'not') : []
     const notConverted = confirmIgnoredTokens(impossible, interview, reading, sentence)
     const sketch = createSketch(catalogue)
-    const { name, targets } = drawShape({ interview, reading, sentence, sketch, sampleReceiver })
+    const { name, targets } = drawShape({ interview, reading, sentence, sketch, sampleReceiver, known, sources })
     notConverted.push(...reportUnusedTokens(impossible, interview, reading, sentence))
     if (notConverted.length > 0) sketch.note(`Ignored parts of the sentence: ${notConverted.map(({ what }) => what).join(', ')}`)
     const graph = sketch.finish(name, { targets })

@@ -130,7 +130,8 @@ export class Interview {
   }
 }
 
-function questionOf<T>({ id, about = id, text, offers, example, lookup, read, format }: Topic<T>): Question {
+/** Returns the question that asks for a topic. */
+export function questionOf<T>({ id, about = id, text, offers, example, lookup, read, format }: Topic<T>): Question {
   const choices = [...new Set(offers)].flatMap((value) => {
     const parsed = read(value)
     return parsed === undefined ? [] : [{ label: format(parsed), value }]

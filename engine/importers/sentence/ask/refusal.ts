@@ -4,11 +4,15 @@ import type { Graph } from '../../../workflow/graph/graph'
 import { type Chip, questionSchema } from '../../draft'
 import { Unanswered } from './interview'
 
+const PATH = /^path(?:-\d)?$/
+
 /** Maps a brick to the topic whose value only that brick can fully validate. */
 const TOPICS: Record<string, RegExp> = {
   cron: /^cron$/,
-  'http-fetch': /^source$/,
-  'json-select': /^path$/,
+  'http-fetch': /^source(?:-\d)?$/,
+  'json-select': PATH,
+  csv: PATH,
+  xml: PATH,
   'contract-write': /^signature$/,
   notify: /^hook|^server$/,
 }
@@ -17,8 +21,11 @@ const TOPICS: Record<string, RegExp> = {
 export function askAboutCompileError(graph: Graph, catalogue: Catalogue, chips: readonly Chip[]): void {
   const error = compile(graph, catalogue).diagnostics.find(({ severity }) => severity === 'error')
   if (!error) return
-  const topic = TOPICS[graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''] ?? /^threshold$/
-  const chip = chips.find(({ id }) => topic.test(id))
+  const brick = graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''
+  const matching = chips.filter(({ id }) => (TOPICS[brick] ?? /^threshold$/).test(id))
+  // Of several sources, the second request or reader belongs to the second topic.
+  const alike = graph.nodes.filter((node) => TOPICS[node.brick]?.source === TOPICS[brick]?.source)
+  const chip = (brick !== 'notify' && matching[alike.findIndex(({ id }) => id === error.node)]) || matching[0]
   if (!chip) throw new Error(`A drafted graph does not compile: ${error.message}`)
   throw new Unanswered({ ...questionSchema.parse(chip), problem: error.message })
 }

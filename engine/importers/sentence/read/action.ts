@@ -18,6 +18,7 @@ export function readReceivers(reading: Reading): void {
       channelOf(url.value) ??
       (isDestination || (channels.has('webhook') && reading.has('coin', 'measure') && !reading.has('path')) ? 'webhook' : undefined)
     reading.fill(channel ? 'hook' : 'source', url.value, [url])
+    if (channel) reading.hooks.push(url)
     if (channel && channel !== 'webhook') channels.delete('webhook')
     if (channel) channels.add(channel)
   }

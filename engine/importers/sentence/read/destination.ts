@@ -24,7 +24,8 @@ export function readDestination(reading: Reading): void {
   const fill = (value: string) => reading.fill('destination', value, [])
   reading.claim('destination', reading.free('write', 'tell', 'watch'))
 
-  const refusals = reading.free('not').filter((not) => reading.beside(not, 1, 'write'))
+  // In “never write when status is HALTED”, the negation belongs to the state. It stays unused, and so is asked about.
+  const refusals = reading.has('state') ? [] : reading.free('not').filter((not) => reading.beside(not, 1, 'write'))
   if (refusals.length > 0) {
     reading.claim('destination', refusals)
     if (notifyTokens.length > 0) fill('notify')

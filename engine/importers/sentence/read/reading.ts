@@ -10,12 +10,14 @@ type OtherSubjectSlot =
   | 'source'
   | 'path'
   | 'aggregate'
+  | 'across'
+  | 'minSources'
   | 'account'
   | 'token'
   | 'sender'
   | 'recipient'
 type TimeSlot = 'every' | 'time' | 'days' | 'zone' | 'cron'
-type ConditionSlot = 'threshold' | 'window' | 'heartbeat' | 'average' | 'repeat' | 'limit'
+type ConditionSlot = 'threshold' | 'window' | 'heartbeat' | 'average' | 'repeat' | 'limit' | 'when' | 'once'
 type ActionSlot =
   | 'destination'
   | 'channel'
@@ -40,6 +42,10 @@ export class Reading {
   /** The slots whose value is implied rather than stated. */
   readonly guessed = new Set<Slot>()
   readonly slotOf = new Map<Token, Slot>()
+  /** The URLs of a sentence that has several sources, each with its path. */
+  readonly sources: { url: string; path: Token | undefined }[] = []
+  /** The URLs that receive a message. */
+  readonly hooks: Token[] = []
 
   constructor(readonly tokens: readonly Token[]) {}
 
@@ -58,6 +64,11 @@ export class Reading {
   /** Marks tokens as used once the slot is decided. */
   claim(slot: Slot, tokens: Tokens): void {
     for (const token of tokens) if (token && !this.slotOf.has(token)) this.slotOf.set(token, slot)
+  }
+
+  /** Makes the tokens of one slot count as used once another is decided. */
+  reassign(from: Slot, to: Slot): void {
+    for (const [token, slot] of this.slotOf) if (slot === from) this.slotOf.set(token, to)
   }
 
   all(...kinds: Kind[]): Token[] {

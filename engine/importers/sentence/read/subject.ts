@@ -1,7 +1,9 @@
 import { mayBeOneNumber } from '../tokens/aggregates'
+import { isFinalState, saysOnlyOnce, textOfState } from '../tokens/states'
 import { is, type Token } from '../tokens/token'
 import { STABLE_COINS } from '../words/names'
 import type { Reading } from './reading'
+import { readSources } from './sources'
 
 /** The currency that directly follows another as its quote: ETH/BTC, “ether in euros”, ETHUSDT. */
 function quoteAfter(reading: Reading, base: Token): Token | undefined {
@@ -53,10 +55,13 @@ export function readSubject(reading: Reading, subject: Token | undefined): void 
   for (const demo of reading.free('demo')) reading.fill('market', 'demo', [demo])
   if (reading.slots.has('source') || reading.has('other', 'path')) {
     reading.fill('what', 'json', [])
+    readSources(reading)
+    readOnce(reading)
+    readState(reading)
     reading.fillFrom('aggregate', 'aggregate')
     if (mayBeOneNumber(reading.slots.get('aggregate'), reading.slots.get('path'))) reading.guessed.add('aggregate')
     // Next to an address, these words only describe the number that is read from it.
-    reading.claim('source', [...reading.free('other', 'site', 'fiat', 'gauge', 'degrees'), subject])
+    reading.claim('source', [...reading.free('other', 'site', 'fiat', 'gauge', 'degrees', 'balance'), subject])
   } else if (reading.has('provider')) {
     readPrice(reading, subject)
     readFeedLocation(reading)
@@ -76,6 +81,27 @@ export function readSubject(reading: Reading, subject: Token | undefined): void 
   )
     readWeather(reading, subject)
   else if (subject || reading.has('price', 'fiat', 'exchange', 'average')) readPrice(reading, subject)
+}
+
+/**
+ * Reads “once”. It ends the workflow for good only beside a state, or as “only once” without a schedule. Beside a schedule it may mean once
+ * in each period, so it is a guess unless the state is final.
+ */
+function readOnce(reading: Reading): void {
+  const [once] = reading.free('once')
+  if (!once) return
+  const [state] = reading.all('state')
+  const recurs = (['every', 'time', 'days', 'cron', 'heartbeat'] as const).some((slot) => reading.slots.has(slot)) || reading.has('every')
+  const isSingle = saysOnlyOnce(once) && !recurs
+  reading.fill('once', state || isSingle ? 'once' : 'always', [once])
+  if (state ? recurs && !isFinalState(textOfState(state)) : !isSingle) reading.guessed.add('once')
+}
+
+/** Reads the state that the value waits for. Only a single source can wait, so beside several the words stay unused. */
+function readState(reading: Reading): void {
+  const [state] = reading.sources.length === 0 ? reading.free('state') : []
+  if (state && !state.value.startsWith('=')) reading.fill('when', state.value, [state])
+  reading.claim('when', [state])
 }
 
 /** Whether only a coin’s name suggests a price, among unknown words, as in “when my Aave loan is liquidated”. */

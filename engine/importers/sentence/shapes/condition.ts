@@ -65,7 +65,7 @@ function typedAmount(text: string, unit: string, asksSize: boolean): string | un
 /** Decides the workflow’s condition. The user is asked if the sentence hints at one without stating it. */
 export function resolveCondition(
   { interview, reading }: Drafting,
-  { offers: defaultOffers, unit = '' }: { offers: string[]; unit?: string | undefined },
+  { offers: defaultOffers, unit = '', waits }: { offers: string[]; unit?: string | undefined; waits?: boolean },
   limit?: { text: string; rule: string; always?: string; isValid(condition: Condition): boolean },
 ): Condition {
   const hints = reading.free('move', 'above', 'below', 'reach', 'vague', 'deviation', 'peg', 'outside')
@@ -85,6 +85,7 @@ export function resolveCondition(
     hints.length > 0 ||
     reading.has('when', 'heartbeat') ||
     (!hasCadence &&
+      !waits &&
       (interview.peek('destination') === 'notify' || unclaimedNumbers.length > 0 || reading.slots.get('destination') === 'notify'))
   const stated = parseCondition(reading.slots.get('threshold') ?? '') ?? {}
   const statedNumbers = numbersOf(stated).filter(() => !reading.has('percent'))
@@ -124,7 +125,7 @@ export function resolveCondition(
               : describeThreshold(side ?? (reading.has('transfer') ? 'above' : ''), text, sign?.isInclusive)
         return [parseCondition(whole)].find((read) => read && (limit?.isValid(read) ?? true))
       },
-      format: (chosen) => (numbersOf(chosen).length === 0 && limit?.always) || describeCondition(chosen, unit),
+      format: (chosen) => (numbersOf(chosen).length === 0 && (waits ? 'no threshold' : limit?.always)) || describeCondition(chosen, unit),
     },
     isOpen ? undefined : 'always',
   )

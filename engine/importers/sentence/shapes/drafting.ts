@@ -1,4 +1,6 @@
 import type { PortRef } from '../../../workflow/graph/graph'
+import type { DraftedSource } from '../../draft'
+import type { KnownSources } from '../../draft-sources'
 import type { Sketch } from '../../sketch'
 import type { Interview } from '../ask/interview'
 import type { Reading } from '../read/reading'
@@ -10,6 +12,9 @@ export interface Drafting {
   /** The text that the positions of the tokens refer to. */
   sentence: string
   sketch: Sketch
+  known: KnownSources | undefined
+  /** Collects the URL sources for the draft. */
+  sources: DraftedSource[]
   /** The address of the local chain’s Sample receiver, if the installation has one. */
   sampleReceiver?: string | undefined
 }
@@ -35,6 +40,8 @@ export interface Subject {
   offers: string[]
   /** The default interval between reads. */
   every: string
+  /** Whether the value is only passed on in a certain state, or only once. */
+  waits?: boolean
   /** The hysteresis: how far the value must move back from a threshold before it can fire again. Defaults to 0.5 %. */
   margin?(line: string): string
   /** The margin of a threshold that includes zero: the smallest step of the value. */

@@ -85,13 +85,16 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
     }
   }
   const subject = (what === 'price' ? price : what === 'weather' ? weather : what === 'balance' ? balance : json)(drafting)
-  const condition = resolveCondition(drafting, { offers: subject.offers, unit: subject.quote ?? subject.unit })
+  const condition = resolveCondition(drafting, { ...subject, unit: subject.quote ?? subject.unit })
   const destination = resolveDestination(drafting)
   const isConditional = numbersOf(condition).length > 0
   // “The average of three exchanges” is taken across markets, and not over time.
   const isOverTime =
-    reading.slots.has('average') || reading.all('average').some(({ value }) => value === 'time' || !reading.slots.has('sources'))
-  const { run, intervalMs } = drawSchedule(drafting, isConditional || isOverTime ? subject.every : '1 h', isConditional)
+    reading.slots.has('average') ||
+    reading
+      .all('average')
+      .some((token) => token.value === 'time' || !(reading.slots.has('sources') || reading.slotOf.get(token) === 'across'))
+  const { run, intervalMs } = drawSchedule(drafting, isConditional || isOverTime || subject.waits ? subject.every : '1 h', isConditional)
   let value = subject.draw(run, condition)
   if (isOverTime) {
     reading.claim('average', reading.free('average'))

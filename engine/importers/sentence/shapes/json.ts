@@ -1,30 +1,24 @@
-import { compilePath, Fault } from '../../../../bricks/kit'
-import { normalizeName } from '../../../../bricks/kit/json/json-fields'
-import type { PortRef } from '../../../workflow/graph/graph'
-import type { Sketch } from '../../sketch'
-import { oneOf } from '../ask/interview'
+import { defaultMinSources, drawMedianOfSources } from '../../../workflow/source/draw-sources'
+import type { Topic } from '../ask/interview'
 import { readUrl } from '../ask/typed'
-import { isListPath, mayBeOneNumber } from '../tokens/aggregates'
-import { is } from '../tokens/token'
-import { DEMO_MARKET, type Drafting, type Subject } from './drafting'
+import { settleSources } from '../sources'
+import { aggregateTopic, SAMPLE } from '../sources/path'
+import { planSources } from '../sources/plan'
+import { drawAgreement, settleOnce } from '../sources/wait'
+import type { Drafting, Subject } from './drafting'
 import { price, readPair } from './price'
 
-const SAMPLE = `${DEMO_MARKET}/coinbase/products/ETH-USD/ticker`
+const minSourcesTopic = (count: number): Topic<number> => ({
+  id: 'minSources',
+  about: 'source',
+  text: `How many of the ${count} sources must give a value? With fewer, the run fails.`,
+  offers: Array.from({ length: count }, (_, at) => String(at + 1)),
+  rule: `Give a number from 1 to ${count}.`,
+  read: (text) => (/^[1-9]$/.test(text) && Number(text) <= count ? Number(text) : undefined),
+  format: (min) => `at least ${min} of ${count} must answer`,
+})
 
-const aggregateTopic = {
-  ...oneOf('aggregate', 'Does the path give a single value, or a list? How should a list become one number?', {
-    sum: 'the sum',
-    mean: 'the average',
-    median: 'the median',
-    min: 'the minimum',
-    max: 'the maximum',
-    count: 'the count',
-    one: 'a single value',
-  }),
-  about: 'path',
-}
-
-/** The subject for a number in the JSON at a URL, used for anything that is neither a coin nor the weather. */
+/** The subject for a number at a URL, or the median of several. It is used for anything that is neither a coin nor the weather. */
 export function json(drafting: Drafting): Subject {
   const { interview, reading, sketch } = drafting
   const [other] = reading.all('other')
@@ -47,69 +41,22 @@ export function json(drafting: Drafting): Subject {
     interview.propose('pair', url, 'answer')
     return price(drafting)
   }
-  const words = findFieldWords(drafting)
-  const isExact = url === SAMPLE || reading.all('path').some(({ text }) => !/^\w+$/.test(text))
-  const path = interview.settle(
-    {
-      id: 'path',
-      text: 'What is the JSON path of the number in the response?',
-      offers: ['$.price', '$.value', '$.data.amount'],
-      example: '$.data.price',
-      lookup: isExact ? undefined : { url, fields: words.map(({ text }) => text) },
-      read: readPath,
-      format: (at) => `path ${at}`,
-    },
-    url === SAMPLE ? '$.price' : undefined,
-  )
-  const operation = interview.peek('aggregate') || path.includes('*') ? interview.settle(aggregateTopic, 'one') : 'one'
-  // The path may come from an answer, and only then show that the sentence’s “sum” is of a list.
-  if (operation === 'one' || mayBeOneNumber(operation, path)) interview.confirm('aggregate', aggregateTopic.text)
-  const field = path
-    .replace(/\[\?[^\]]*\]/g, '')
-    .match(/[a-z]\w{0,30}/gi)
-    ?.at(-1)
-  for (const { text, tokens } of words) if (field && normalizeName(text) === normalizeName(field)) reading.claim('path', tokens)
+  const plan = planSources(drafting, url)
+  const count = plan.length
+  const minSources = count > 1 ? interview.settle(minSourcesTopic(count), String(defaultMinSources(count))) : 1
+  const [first, ...others] = settleSources(drafting, plan)
+  const { field, operation, when } = first
   const name = operation === 'one' ? (field ?? 'The value') : `T${aggregateTopic.format(operation).slice(1)} of ${field ?? 'the values'}`
   return {
-    name: `${name} at ${new URL(url).hostname.slice(0, 60)}`,
+    name: count > 1 ? `${name} from ${count} sources` : `${name} at ${new URL(url).hostname.slice(0, 60)}`,
     offers: [],
     every: '5 min',
-    draw(run) {
-      const reply = sketch.add('http-fetch', { url }, { run })
-      const value = drawNumber(sketch, reply.port('body'), path, operation)
-      return sketch.add('median', {}, { value }).port('value')
+    waits: when !== undefined || interview.peek('once') === 'once',
+    draw(run, condition) {
+      const isOnce = settleOnce(drafting, when)
+      const { value: own, state } = first.draw(run, condition, isOnce)
+      const value = drawMedianOfSources(sketch.add, [own, ...others.map(({ draw }) => draw(run, condition, isOnce).value)], minSources)
+      return drawAgreement(drafting, { value, state }, when, isOnce)
     },
-  }
-}
-
-/** The words that may name a field of the response. A word can span several tokens, as “rain_mm” does. */
-function findFieldWords({ reading, sentence }: Drafting) {
-  const words = [...sentence.matchAll(/[\p{L}\d_]+/gu)].map(({ 0: text, index }) => ({
-    text,
-    tokens: reading.tokens.filter(({ from, to }) => from >= index && to <= index + text.length),
-  }))
-  const named = words.filter(({ tokens }) => tokens.some((token) => is(token, 'path')))
-  return named.length > 0 ? named : words.filter(({ tokens }) => tokens.some((token) => is(token, 'unknown', 'other', 'price', 'measure')))
-}
-
-/** Adds the bricks that select a number, or that select a list and reduce it with an operation of List. */
-function drawNumber(sketch: Sketch, json: PortRef, path: string, operation: string): PortRef {
-  const select = (config: object) => sketch.add('json-select', { path, ...config }, { json }).port('value')
-  if (operation === 'one') return select({ as: 'decimal' })
-  // Items of any type can be counted, and so can none.
-  const isCount = operation === 'count'
-  const matches = isCount ? { as: 'json', take: 'all', ifNone: 'empty' } : { as: 'decimal', take: 'all' }
-  const value = select(isListPath(path) ? matches : { as: 'json' })
-  return sketch.add('list', { operation, ...(isCount && { items: 'any' }) }, { value }).port('value')
-}
-
-function readPath(text: string): string | undefined {
-  const path = text.startsWith('$') ? text : `$.${text.replace(/\.(\d+)\b(?![^[]*\])/g, '[$1]')}`
-  try {
-    compilePath(path)
-    return path
-  } catch (error) {
-    if (error instanceof Fault) return undefined
-    throw error
   }
 }

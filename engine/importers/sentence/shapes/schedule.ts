@@ -84,14 +84,14 @@ export function drawSchedule(
     intervalMs,
   })
   const onDays = (days: string) => (days === 'monthly' ? '1 * *' : `* * ${days}`)
-  const { slots, slotOf } = reading
+  const { slots } = reading
   if (slots.has('cron')) return cron(interview.settle(cronTopic), MINUTE_MS)
   const statedMs = readDuration(slots.get('every') ?? '')
   const isWeekly = statedMs === 7 * DAY_MS
   const fitsTimes =
     statedMs === undefined || isWeekly || statedMs === DAY_MS || statedMs === DAY_MS / (slots.get('time') ?? '').split(',').length
   if (fitsTimes && (slots.has('time') || (slots.has('days') && (!isConditional || statedMs)))) {
-    for (const [token, slot] of slotOf) if (slot === 'every') slotOf.set(token, 'days')
+    reading.reassign('every', 'days')
     const days = interview.settle(daysTopic, isWeekly ? '1' : '*')
     const times = interview
       .settle(timeTopic, '9:00')

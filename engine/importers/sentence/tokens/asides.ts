@@ -69,7 +69,9 @@ export function markAsides(tokens: readonly Token[], sentence: string): Token[] 
     const isOrder =
       /^\s+(?:me|us)\b/i.test(sentence.slice(next?.to)) || (is(next, 'tell') && !/s$/i.test(next?.text ?? '') && !DETERMINER.test(trail))
     const isVerb = is(next, 'tell', 'channel') && !isOrder && !isAdverb && !/[,:;!.]/.test(trail)
-    const isGreeting = before === undefined && next !== undefined && !isVerb && (endsClause || is(next, 'watch', 'write', 'call'))
+    // In “suspend writing when status is HALTED”, the first word reverses the state.
+    const leadsAction = is(next, 'watch', 'write', 'call') && !tokens.some((other) => is(other, 'state'))
+    const isGreeting = before === undefined && next !== undefined && !isVerb && (endsClause || leadsAction)
     const isRecipient = is(before, 'tell', 'channel') && endsClause && !isAdverb && !TOPIC.test(lead)
     const isPurpose = is(before, 'for') && POSSESSIVE.test(lead) && (endsClause || is(next, 'every', 'often'))
     const isSignOff = before !== undefined && next === undefined && /[,;!?.]/.test(lead) && !isAdverb

@@ -13,6 +13,7 @@ import { isForecast, isHarmlessAgain, markHeartbeat } from './phrasing'
 import { markProvider } from './providers'
 import { disambiguateByRole } from './roles'
 import { scan } from './scan'
+import { markFallbacks, markStates } from './states'
 import { is, type Token } from './token'
 import { markTransfer } from './transfers'
 import { fixTypo, splitCompound } from './unknown-words'
@@ -40,7 +41,9 @@ export function tokenize(sentence: string): Token[] {
   const classified = [markAggregates, resolveNegations, markProvider, markOutage, markTransfer, markCheck]
     .reduce<readonly Token[]>(
       (marked, mark) => mark(marked),
-      joinReason(markOpening(joinEquals(tokens, sentence), sentence), sentence).map(disambiguateByNeighbours),
+      [markStates, markFallbacks, joinEquals, markOpening, joinReason]
+        .reduce<readonly Token[]>((marked, mark) => mark(marked, sentence), tokens)
+        .map(disambiguateByNeighbours),
     )
     .map(markCounts)
     .map(disambiguateByRole)
@@ -89,7 +92,8 @@ function disambiguateByNeighbours(token: Token, at: number, all: readonly Token[
   if (isForecast(token, at, all)) return { ...token, kind: 'beyond' }
   // “On-call” is a team, not a contract call.
   if (word === 'call' && is(before, 'on')) return { ...token, kind: 'filler' }
-  if (word === 'once' && is(after, 'often')) return { ...token, kind: 'filler' }
+  if (word === 'once' && (is(after, 'often') || (is(before, 'at') && all.some((other) => is(other, 'url')))))
+    return { ...token, kind: 'filler' }
   if (word === '$' && is(after, 'coin', 'unknown') && after?.from === token.to) return { ...token, kind: 'filler' }
   if (word === 'outside' && all.some((other) => is(other, 'measure')) && !is(after, 'number')) return { ...token, kind: 'filler' }
   // In “über Telegram” or “over Slack”, the preposition means “via” and is not a comparison.

@@ -82,7 +82,7 @@ export const dutch: Words = {
   weather: 'weer',
   degrees: 'graden',
   balance: 'saldo',
-  not: 'niet geen nooit zonder behalve',
+  not: 'niet geen nooit zonder behalve tenzij',
   beyond: 'koop verkoop morgen gisteren tussen',
   'other:gold': 'goud',
   other: 'zilver olie aandeel',

@@ -5,7 +5,7 @@ export const english: Words = {
   ...numberWords(`zero one two three four five six seven eight nine ten eleven twelve fifteen twenty thirty forty fifty sixty seventy
     eighty ninety`),
   filler: `the it its it's is are be been being was has have had i i'd i'm i'll my me our us we you your please pls plz thanks
-    thank hi hey hello want wants need would like could can should will do does that this there of from with using use
+    thank hi hey hello want wants need would like could can should will do does that this these there of from with using use
     via into as get gets getting got go goes going went gone make create build set set_up setup just also then so some
     simple new current currently latest live spot token coin crypto time local_time median channel chat group server bot
     app way looking how_to how_do_i how_can_i automatically immediately right_now now level mark threshold trading

@@ -88,7 +88,7 @@ export const french: Words = {
   degrees: 'degre degres',
   minus: 'moins',
   balance: 'solde portefeuille',
-  not: 'ne n pas jamais sans sauf',
+  not: 'ne n pas jamais sans sauf a_moins_que',
   beyond: 'achete acheter vends vendre demain hier entre reste',
   'other:gold': "l'or",
   other: 'argent petrole gaz',

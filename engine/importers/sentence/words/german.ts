@@ -95,7 +95,7 @@ export const german: Words = {
   degrees: 'grad',
   minus: 'minus',
   balance: 'guthaben kontostand',
-  not: 'nicht kein keine keinen nie ohne ausser',
+  not: 'nicht kein keine keinen nie niemals ohne ausser es_sei_denn',
   beyond: 'kauf kaufe kaufen verkaufe verkaufen morgen gestern zwischen bleibt seit vorhersage',
   'other:gold': 'gold',
   other: 'silber ol volumen aktie dax strom',

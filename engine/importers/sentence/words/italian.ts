@@ -83,7 +83,7 @@ export const italian: Words = {
   degrees: 'grado gradi',
   minus: 'meno',
   balance: 'saldo portafoglio',
-  not: 'non mai senza tranne',
+  not: 'non mai senza tranne eccetto a_meno_che',
   beyond: 'compra vendi domani ieri tra',
   'other:gold': 'oro',
   other: 'argento petrolio azioni',

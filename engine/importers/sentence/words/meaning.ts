@@ -5,6 +5,8 @@ type Comparing = 'above' | 'below' | 'least' | 'most' | 'reach' | 'outside' | 'm
 /** `money` is a name that several currencies share; its value lists them. */
 type Pricing = 'price' | 'coin' | 'fiat' | 'money' | 'markets' | 'exchange' | 'provider' | 'demo'
 type Watching = 'weather' | 'measure' | 'city' | 'balance' | 'site' | 'outage' | 'address' | 'url' | 'path' | 'aggregate'
+/** `state` is a clause such as “when status is FINISHED”. */
+type Waiting = 'state' | 'once'
 type Transferring = 'transfer' | 'sender' | 'recipient'
 type Acting = 'write' | 'chain' | 'contract' | 'call' | 'signature' | 'check' | 'tell' | 'watch' | 'channel' | 'mailbox' | 'chat'
 /**
@@ -18,7 +20,7 @@ type Doubtful = 'not' | 'other' | 'unsent' | 'beyond' | 'unknown'
  * time), `often` (a frequency, such as “hourly”), `scale` (a multiplier, such as “thousand”), `one` (the indefinite article) and `tell` (a
  * word that asks for a message).
  */
-export type Kind = Joining | Counting | Timing | Comparing | Pricing | Watching | Transferring | Acting | Doubtful
+export type Kind = Joining | Counting | Timing | Comparing | Pricing | Watching | Waiting | Transferring | Acting | Doubtful
 
 /** A kind and a value of that kind, such as `coin` and `BTC`. */
 export interface Meaning {

@@ -80,7 +80,7 @@ export const portuguese: Words = {
   degrees: 'grau graus',
   minus: 'menos',
   balance: 'saldo carteira',
-  not: 'nao nunca sem exceto',
+  not: 'nao nunca jamais sem exceto a_menos_que',
   beyond: 'compre comprar venda vender amanha ontem entre',
   'other:gold': 'ouro',
   other: 'prata petroleo acoes',

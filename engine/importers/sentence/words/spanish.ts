@@ -84,7 +84,7 @@ export const spanish: Words = {
   degrees: 'grado grados',
   minus: 'menos',
   balance: 'saldo cartera',
-  not: 'no nunca sin excepto salvo',
+  not: 'no nunca jamas sin excepto salvo a_menos_que',
   beyond: 'compra comprar vende vender manana ayer entre',
   'other:gold': 'oro',
   other: 'plata petroleo volumen acciones',

@@ -1,0 +1,30 @@
+import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
+import type { Guards } from '../../../workflow/source/propose-guards'
+import { type Interview, oneOf } from '../ask/interview'
+import { refuseSource } from './path'
+import type { PlannedSource } from './plan'
+
+/**
+ * Checks that the sources of a median measure the same thing, as far as their responses show it. Another unit is refused. Ranges that do
+ * not overlap, such as those of dollars and of cents, are asked about.
+ */
+export function compareSources(interview: Interview, sources: readonly { planned: PlannedSource; source: ConfirmedSource }[]): void {
+  let isAsked = false
+  for (const [at, { planned, source }] of sources.entries())
+    for (const earlier of sources.slice(0, at)) {
+      const [unit, otherUnit] = [source.confirmed.value.unit, earlier.source.confirmed.value.unit]
+      if (unit && otherUnit && unit !== otherUnit)
+        refuseSource(
+          planned,
+          `This value is in ${unit}, but that of ${earlier.planned.name} is in ${otherUnit}. Choose another value or source.`,
+        )
+      if (isAsked || !areFarApart(source.guards, earlier.source.guards)) continue
+      isAsked = true
+      const text = `The values of ${earlier.planned.name} and ${planned.name} are far apart, so they may differ in their unit. Keep both?`
+      interview.settleLater({ ...oneOf('spread', text, { keep: 'keep sources that are far apart' }), about: 'source' })
+    }
+}
+
+/** Whether two sources have ranges that do not overlap. */
+export const areFarApart = ({ range: a }: Guards, { range: b }: Guards): boolean =>
+  Number(a?.max) < Number(b?.min) || Number(b?.max) < Number(a?.min)
