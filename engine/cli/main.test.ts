@@ -15,6 +15,6 @@ test('phat --help lists every command in exactly one group', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue()
   await main(['--help'])
   const listed = String(log.mock.lastCall).match(/(?<=^ {2})[a-z-]+(?= +[A-Z])/gm)
-  const commands = readdirSync(path.join(import.meta.dirname, 'commands')).flatMap((file) => /^[a-z-]+(?=\.ts$)/.exec(file) ?? [])
+  const commands = readdirSync(path.join(import.meta.dirname, 'commands')).flatMap((file) => /^[a-z-]+(?=\.ts$|$)/.exec(file) ?? [])
   expect(listed?.sort()).toEqual(commands.sort())
 })

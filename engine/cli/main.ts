@@ -11,6 +11,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   start: { summary: 'Run the whole product: web app, database, chain and engine', load: () => import('./commands/start') },
   init: { summary: 'Create a project with a workflow, its test, a consumer contract and a CI file', load: () => import('./commands/init') },
   draft: { summary: 'Draft a workflow from a sentence or from another product’s job', load: () => import('./commands/draft') },
+  confirm: { summary: 'Show what a run would read from a source, and confirm it', load: () => import('./commands/confirm') },
   compile: { summary: 'Compile a workflow file into a bundle and print its id', load: () => import('./commands/compile') },
   'dry-run': { summary: 'Run a workflow on a simulated committee, without writing to a chain', load: () => import('./commands/dry-run') },
   stress: { summary: 'Corrupt the responses of a dry run, and report which reach the chain', load: () => import('./commands/stress') },
@@ -52,7 +53,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
 /** The sections of the help, with the most common commands first. */
 export const GROUPS: Record<string, string[]> = {
   'Get started': ['init', 'start'],
-  'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'brick', 'eval', 'mcp'],
+  'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'confirm', 'brick', 'eval', 'mcp'],
   'For deployment owners': ['deploy', 'deployments', 'runs', 'secrets', 'recover'],
   'For auditors and researchers': ['verify', 'offences', 'network'],
   'For node operators': ['node'],

@@ -24,7 +24,7 @@ export function freshNumberFile(maxAgeMs = 300_000): Graph {
 /** Quotes, escapes and invisible characters that could end a literal or change on the way through source code. */
 export const AWKWARD_TEXT = `'"\`\${x}\\ \\\${y} */ </script>\r\n\u2028\u202e\0\t1 é 😀`
 
-/** A workflow with awkward ids and texts, fixed input values, a disabled brick, parameters, and two custom bricks with one id. */
+/** A workflow with awkward ids and texts, fixed input values, a disabled brick, a confirmed reader, parameters, and two custom bricks with one id. */
 function awkwardGraph(): Graph {
   const flow = workflow(AWKWARD_TEXT, { summary: AWKWARD_TEXT.replace('\n', ''), tags: ["it's"] })
   const trigger = flow.add('default', bricks.manual.v1())
@@ -37,6 +37,16 @@ function awkwardGraph(): Graph {
   flow.add('constructor', bricks.feedWrite.v1({}, { value: agree.value }))
   const text = flow.add('bricks', bricks.constant.v1({ type: 'text', value: AWKWARD_TEXT }))
   flow.add('toString', bricks.httpSend.v1({ url: 'https://hooks.example.com/', headers: { 'x-a': '`' } }, { body: text.value }))
+  const table = flow.add('table', bricks.httpFetch.v4({ url: 'https://c.example.com/', expect: 'text' }, { run: trigger.run }))
+  const confirmed = {
+    csv: { delimiter: 'comma', headerRow: 1 },
+    value: { path: '$[*]["Mid price"]', as: 'decimal' },
+    time: { paths: ['$[*].Time'], format: 's' },
+    rows: { take: 'all', where: { '$[*].Metal': AWKWARD_TEXT }, changes: 'any' },
+  } as const
+  const rows = flow.add('rows', bricks.csv.v3({ confirmed }, { value: table.text }))
+  const mean = flow.add('mean', bricks.list.v2({ operation: 'mean' }, { value: rows.value }))
+  flow.add('age', bricks.maxAge.v1({}, { value: mean.value, time: rows.time }))
   flow.setTargets('constructor', [{ chain: 'eip155:1', contract: 'feed' }])
   flow.addParameter('chain', { label: 'Chain', type: 'chain', settings: [{ node: 'constructor', path: ['$target'] }] })
   flow.addParameter('c', { label: 'Offset', type: 'decimal', default: '2', settings: [{ node: 'a_b', path: ['$inputs', 'c'] }] })

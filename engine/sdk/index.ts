@@ -1,11 +1,12 @@
 /** The package’s main entry point, `phat-bricks`. Everything here is public API: surface.test.ts lists it. */
 
 export { anyBrick, type Brick, customBrick } from './brick'
-export { bricks } from './bricks.gen'
+export { bricks, type Confirmed } from './bricks.gen'
 export type { Graph, Json, Parameter, Target, WorkflowSource } from './graph'
 export type { DryRunOptions, Reply, RunOptions } from './options'
 export type { Input, Kind, Output } from './ports'
 export type { CompileResult, Diagnostic, DryRunResult, DryRunState, Recording, StressResult, VerifyResult } from './results'
-export { compile, dryRun, stress, verify } from './run'
+export { compile, confirmSource, dryRun, stress, verify } from './run'
+export type { ConfirmOptions, ConfirmResult, SourceChoices } from './source-types'
 export { toTypeScript } from './to-typescript'
 export { type Workflow, workflow } from './workflow'

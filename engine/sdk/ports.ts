@@ -57,3 +57,20 @@ export type Numbered<Prefix extends string, Count extends number, Port> = number
 
 /** Makes the argument `inputs` optional if no input is required. */
 export type InputsArgument<Inputs> = Record<never, never> extends Inputs ? [inputs?: Inputs] : [inputs: Inputs]
+
+type TakeOf<Source> = Source extends { rows?: infer Rows } ? (Rows extends { take: infer Take } ? Take : never) : never
+
+type ValueKindOf<Source> = Source extends { rows: { take: 'all' } }
+  ? 'list'
+  : 'all' extends TakeOf<Source>
+    ? Dynamic
+    : Source extends { value: { as: infer As } }
+      ? KindFor<As, { decimal: 'decimal'; text: 'text'; bool: 'bool' }>
+      : Dynamic
+
+/** The outputs of a reader: those of its confirmed source, which has `time` only if a time was confirmed, or else `Unconfirmed`. */
+export type ReaderOutputs<Source, Unconfirmed> = [Source] extends [undefined]
+  ? Unconfirmed
+  : undefined extends Source
+    ? DynamicPorts
+    : { value: Output<ValueKindOf<Source>> } & ('time' extends keyof Source ? { time: Output<'text'> } : unknown)

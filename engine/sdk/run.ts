@@ -2,6 +2,7 @@
 import type { WorkflowSource } from './graph'
 import type { DryRunOptions, RunOptions } from './options'
 import type { CompileResult, DryRunResult, StressResult, VerifyResult } from './results'
+import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from './source-types'
 
 /**
  * Checks a workflow and computes its bundle id, like `phat compile`. Mistakes are returned as diagnostics.
@@ -11,6 +12,19 @@ import type { CompileResult, DryRunResult, StressResult, VerifyResult } from './
  */
 export async function compile(workflow: WorkflowSource): Promise<CompileResult> {
   return (await import('./run/compile')).compileWorkflow(workflow)
+}
+
+/**
+ * Confirms how a response is read, like `phat confirm`, and returns the settings of its reader. Whatever `choices` leaves out is proposed,
+ * or returned as a question. A URL is requested only with `live`.
+ * @throws {RangeError} if a choice is unknown or invalid.
+ *
+ * @example
+ * const source = await confirmSource({ response: 'Wallet,Balance\nHot,10\nCold,5\nTotal,15\n' }, { value: 'Balance', take: 'all' })
+ * if (source.ok) flow.add('balances', bricks.csv.v3(source.settings, { value: api.text }))
+ */
+export async function confirmSource(source: Source, choices: SourceChoices = {}, options: ConfirmOptions = {}): Promise<ConfirmResult> {
+  return (await import('./run/confirm-source')).confirmResponse(source, choices, options)
 }
 
 /**

@@ -16,6 +16,17 @@ it('writes a sentence’s graph, which dry-runs', async () => {
   expect(phat(['dry-run', out]).status).toBe(0)
 })
 
+it('reads and guards the sources only with --fetch, and reports the status of one that fails', () => {
+  const ticker = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
+  const sentence = `write the median price from ${ticker} and https://market.demo.invalid/missing hourly`
+  const drafted = (...flags: string[]) => JSON.parse(phat(['draft', sentence, '--json', ...flags]).stdout)
+  expect(drafted().sources).toMatchObject([{ state: 'unconfirmed' }, { state: 'unconfirmed' }])
+  expect(drafted('--fetch')).toMatchObject({
+    sources: [{ state: 'proposed' }, { state: 'unconfirmed' }],
+    questions: [{ id: 'path-2', choices: [], problem: expect.stringContaining('404') }],
+  })
+})
+
 it('asks with the answers to copy, and reads a job from standard input', () => {
   expect(phat(['draft', 'a price feed'])).toMatchObject({ status: 1, stderr: expect.stringMatching(/Questions\n.+\n +--answer /) })
   const job = JSON.stringify({ tasks: [{ httpTask: { url: 'https://api.example/p' } }, { jsonParseTask: { path: '$.p' } }] })

@@ -5,32 +5,43 @@ import { parseArgs } from 'node:util'
 import { Fault } from '../../../bricks/kit'
 import { loadWholeCatalogue } from '../../host/start/load-catalogue'
 import { draftText } from '../../importers'
-import type { Draft, Question } from '../../importers/draft'
+import type { Draft, DraftedSource, Question } from '../../importers/draft'
+import type { KnownSources, SourceResponse } from '../../importers/draft-sources'
 import { withOpenQuestions } from '../../importers/notes'
 import { withNearestTemplates } from '../../importers/sentence'
+import { withSources } from '../../sdk/run/sources'
 import { type Catalogue, newestBrick } from '../../workflow/compile/catalogue'
 import { type Command, EXIT, UsageError } from '../command'
 import { compileGraph } from '../compile-graph'
+import { fetchRequest } from '../confirm/fetch-response'
 import { readTemplates, templateFolder } from '../draft-templates'
 import { readFrom } from '../read-graph'
+import { quoteWord } from '../terminal/quote-word'
 import { formatDiagnostic } from './compile'
 
 /** `phat draft`: drafts a graph from a sentence or another product’s job, and prints the open questions. */
 export const command: Command = {
-  help: `phat draft "SENTENCE" | FILE [--answer ID=VALUE]… [-o OUT] [--json]
+  help: `phat draft "SENTENCE" | FILE [--answer ID=VALUE]… [--fetch] [-o OUT] [--json]
 
 Drafts a workflow and prints it. Give a sentence, or a FILE with a Chainlink or Switchboard job or an n8n or Node-RED flow.
 If a sentence matches no known kind of workflow, the three nearest templates are listed.
-It is rule-based and sends no requests. Assumptions, omissions and open questions go to standard error.
+It is rule-based, and sends no requests without --fetch. Assumptions, omissions and open questions go to standard error.
 --answer   answer a question, or change an assumption; repeatable
+--fetch    request each URL that a sentence reads from, and propose its value, age guard and range from the response.
+           Without it, such a source is unconfirmed and has no guards. {secret:NAME} is the variable PHAT_SECRET_NAME.
 -o, --out  write the workflow to OUT, with open questions as notes
---json     print {ok, from, graph, questions, chips, converted, notConverted, removed, diagnostics}
+--json     print {ok, from, graph, questions, chips, converted, notConverted, removed, sources, diagnostics}
 Exit code 0: the workflow compiles, it writes or sends something, and no question is open. 1: there is something to answer or fix.`,
   async run(args) {
     const { values, positionals } = parseArgs({
       args,
       allowPositionals: true,
-      options: { answer: { type: 'string', multiple: true }, out: { type: 'string', short: 'o' }, json: { type: 'boolean' } },
+      options: {
+        answer: { type: 'string', multiple: true },
+        fetch: { type: 'boolean' },
+        out: { type: 'string', short: 'o' },
+        json: { type: 'boolean' },
+      },
     })
     const argument = positionals.join(' ')
     if (argument.trim() === '') throw new UsageError('Give a sentence, or the path of a job file.')
@@ -38,7 +49,11 @@ Exit code 0: the workflow compiles, it writes or sends something, and no questio
       throw new UsageError('--out would overwrite the job file. Choose another path.')
     const answers = Object.fromEntries((values.answer ?? []).map(readAnswer))
     const catalogue = await loadWholeCatalogue()
-    const draftOf = (text: string, fileName?: string) => withSuggestedTemplates(draftText(text, { catalogue, answers, fileName }), text)
+    const draftOf = async (text: string, fileName?: string) => {
+      const offline = draftText(text, { catalogue, answers, fileName })
+      const known = values.fetch && offline.sources && (await fetchSources(offline.sources))
+      return withSuggestedTemplates(known ? draftText(text, { catalogue, answers, known }) : offline, text)
+    }
     const draft = isFile(argument)
       ? await readFrom(argument, (text) => draftOf(text, argument === '-' ? undefined : path.basename(argument)))
       : await draftOf(argument)
@@ -51,12 +66,26 @@ Exit code 0: the workflow compiles, it writes or sends something, and no questio
     if (values.json) console.log(JSON.stringify({ ok, ...draft, diagnostics }))
     else {
       for (const line of [...formatDraft(draft), ...diagnostics.map(formatDiagnostic)]) console.error(line)
+      if (!values.fetch && draft.sources) console.error('Add --fetch to read the sources, and to get their guards.')
       if (isIdle) console.error('The draft does nothing: it writes no value and sends no message. Add the missing steps in the editor.')
       if (!file) console.error('No workflow was drafted yet.')
       else if (values.out === undefined) console.log(file)
     }
     return ok ? EXIT.ok : EXIT.different
   },
+}
+
+/** Requests each source once. A failure becomes that source’s problem, so that the others are still drafted. */
+async function fetchSources(sources: readonly DraftedSource[]): Promise<KnownSources> {
+  const fetchOne = async ({ url }: DraftedSource): Promise<[string, SourceResponse]> => {
+    try {
+      return [url, { body: (await fetchRequest({ url }, undefined, (built, work) => withSources(built, { live: true }, work))).text }]
+    } catch (error) {
+      if (error instanceof Fault) return [url, { problem: `${error.message} ${error.remedy}` }]
+      throw error
+    }
+  }
+  return { responses: new Map(await Promise.all(sources.map(fetchOne))), nowMs: Date.now() }
 }
 
 /** Adds the nearest templates to a draft whose sentence matches no known kind of workflow. */
@@ -88,11 +117,12 @@ const write = (file: string, text: string): Promise<void> =>
     throw new Fault('no_file', `${file} cannot be written: ${cause.message}`, { remedy: 'Check the path and its permissions.', cause })
   })
 
-function formatDraft({ chips, converted, notConverted, removed, questions, templates = [] }: Draft): string[] {
+function formatDraft({ chips, converted, notConverted, removed, questions, sources = [], templates = [] }: Draft): string[] {
   const lists = {
     Settings: chips.map(
       ({ id, label, by, problem }) => `${id}: ${label}${by === 'assumed' ? ' (assumed)' : ''}${problem ? `. ${problem}` : ''}`,
     ),
+    Sources: sources.flatMap(({ url, state, notes }) => [`${url} (${state})`, ...notes.map((note) => `  ${note}`)]),
     Converted: converted.map(({ what, became }) => `${what} → ${became}`),
     'Not converted': notConverted.map(({ what, why }) => `${what}: ${why}`),
     Removed: removed.map(({ what, secret }) => (secret === undefined ? what : `${what} → {secret:${secret}}`)),
@@ -107,9 +137,6 @@ function formatDraft({ chips, converted, notConverted, removed, questions, templ
 
 const formatQuestion = ({ id, text, problem, choices, typed }: Question): string[] => [
   problem === undefined ? text : `${text} ${problem}`,
-  ...choices.map(({ label, value }) => `  --answer ${quoted(`${id}=${value}`)}  ${label}`),
-  ...(typed ? [`  --answer ${quoted(`${id}=`)}…  ${typed.placeholder}`] : []),
+  ...choices.map(({ label, value }) => `  --answer ${quoteWord(`${id}=${value}`)}  ${label}`),
+  ...(typed ? [`  --answer ${quoteWord(`${id}=`)}…  ${typed.placeholder}`] : []),
 ]
-
-/** Quotes a word for a shell, because users copy these lines and they contain text from the job. */
-const quoted = (word: string): string => (/^[\w=.:/,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)

@@ -23,12 +23,14 @@ import { defaultRosterSize } from '../../simulator/roster'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import type { Graph } from '../../workflow/graph/graph'
+import { findReader } from '../../workflow/source/find-reader'
 import { chainNodes } from '../chain-nodes'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { compileGraph } from '../compile-graph'
 import { loadWorkflow } from '../deploying/load-workflow'
 import { secretsFromEnv } from '../env-secrets'
 import { readPlain } from '../read-graph'
+import { quoteWord } from '../terminal/quote-word'
 import { oneLine } from '../terminal/safe-console'
 import { formatDiagnostic } from './compile'
 
@@ -83,7 +85,8 @@ Exit 0: the committee agreed, or the run stopped at --until. 1: the workflow doe
     const { sample, 'http-replay': replayFile } = values
     if (sample && (past || replayFile !== undefined))
       throw new UsageError(`--sample cannot be combined with ${past ? '--past' : '--http-replay'}, which uses real data.`)
-    const parsed = await loadWorkflow(onlyFile(positionals, 'workflow file'))
+    const file = onlyFile(positionals, 'workflow file')
+    const parsed = await loadWorkflow(file)
     if (!parsed.ok) {
       if (values.json) console.log(JSON.stringify({ ok: false, diagnostics: parsed.diagnostics }))
       else for (const diagnostic of parsed.diagnostics) console.error(formatDiagnostic(diagnostic))
@@ -96,7 +99,12 @@ Exit 0: the committee agreed, or the run stopped at --until. 1: the workflow doe
     const dryRunOutcome = await executeDryRun(graph, { n, seed: values.seed, faults, options, past, replayFile, sample })
     const result = { ...dryRunOutcome, diagnostics: [...warnings, ...dryRunOutcome.diagnostics] }
     if (values.json) console.log(JSON.stringify(result))
-    else printResult(result, (await compileGraph(graph)).compiled?.plan.steps ?? [])
+    else {
+      printResult(result, (await compileGraph(graph)).compiled?.plan.steps ?? [])
+      const replay = replayFile === undefined ? [] : ['--http-replay', replayFile]
+      for (const id of readersToConfirm(graph, result))
+        console.log(`confirm    phat confirm ${[file, '--reader', id, ...replay].map(quoteWord).join(' ')}`)
+    }
     if (result.bundleId === undefined) return EXIT.different
     return result.ok || result.stoppedAt !== undefined ? EXIT.ok : EXIT.refused
   },
@@ -207,6 +215,13 @@ function printResult(result: DryRunOutcome, steps: readonly Pick<BundleStep, 'id
   if (!sourceErrors || (result.ok && !result.sample)) return
   for (const { cause, sources } of sourceErrors.causes) console.log(`sources    ${cause}: ${oneLine(sources.join(', '))}`)
   if (sourceErrors.hasSample && !result.sample) console.log('           Add --sample to run with sample data.')
+}
+
+/** Returns the readers that refused their response, or doubted it. A person has to look at that response. */
+function readersToConfirm(graph: Graph, { steps, diagnostics }: DryRunResult): string[] {
+  const isDoubted = (id: string) => diagnostics.some(({ node, code }) => node === id && code === 'doubtful_input')
+  const hasRefused = (id: string) => Object.hasOwn(steps, id) && steps[id]?.state === 'fault'
+  return graph.nodes.flatMap(({ id }) => ((isDoubted(id) || hasRefused(id)) && findReader(graph, id) ? [id] : []))
 }
 
 /** Prints the notes of the bricks that read or transform a value, and the messages that would be sent. */

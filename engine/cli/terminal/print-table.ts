@@ -5,5 +5,5 @@ export function printTable(rows: readonly (readonly string[])[]): void {
   const widths: number[] = []
   for (const row of rows) for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at] ?? 0, cell.length)
   for (const row of rows)
-    console.log(oneLine(row.map((cell, at) => (at < row.length - 1 ? cell.padEnd(widths[at] ?? 0) : cell)).join('  ')))
+    console.log(oneLine(row.map((cell, at) => (at < row.length - 1 ? cell.padEnd(widths[at] ?? 0) : cell)).join('  ')).trimEnd())
 }

@@ -1,4 +1,4 @@
-import * as records from '@/bricks/csv/records'
+import * as records from '@/bricks/kit/documents/csv-records'
 import * as body from '@/bricks/kit/http/body'
 import * as jsonJson from '@/bricks/kit/json/json'
 import * as receiverReply from '@/bricks/kit/messages/receiver-reply'

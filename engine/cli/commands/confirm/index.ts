@@ -1,0 +1,148 @@
+import { writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import { Fault } from '../../../../bricks/kit'
+import { replayExchanges } from '../../../protocol/observe/exchanges'
+import { withSources } from '../../../sdk/run/sources'
+import type { Graph } from '../../../workflow/graph/graph'
+import { defaultMinSources } from '../../../workflow/source'
+import { type Command, EXIT, UsageError, wholeNumber } from '../../command'
+import { compileGraph } from '../../compile-graph'
+import { confirmInWorkflow, confirmSources, isUrl, type Outcome } from '../../confirm/confirm-sources'
+import type { Network } from '../../confirm/fetch-response'
+import { printReview, printSection, reviewJson } from '../../confirm/print-review'
+import { readArguments, readDuration } from '../../confirm/read-arguments'
+import { loadWorkflow } from '../../deploying/load-workflow'
+import { readFrom } from '../../read-graph'
+import { quoteWord } from '../../terminal/quote-word'
+import { formatDiagnostic } from '../compile'
+import { readRecording } from '../dry-run'
+
+const MODULE = /\.m?[jt]s$/
+
+/** `phat confirm`: shows what a run would read from a source, and records it in a workflow. */
+export const command: Command = {
+  help: `phat confirm URL|FILE [CHOICES] [URL [CHOICES]]… [-o OUT] [--every 1h] [--min-sources N]
+phat confirm WORKFLOW [--reader ID] [CHOICES] [--write | -o OUT]
+
+Shows a source’s response, and what a run would read from it. Whatever you do not choose is proposed or asked. FILE is a saved response.
+For a WORKFLOW, it starts from the reader’s settings, and shows what has changed since the reader was confirmed.
+An option applies to the source before it, or to all sources if it comes first.
+-o, --out      write a guarded feed to OUT: of one URL, or the median of several
+--min-sources  how many sources must answer; by default, more than half
+--write        confirm the reader in the workflow file, and add the guards that it lacks; --range replaces its range
+--header       send "NAME: VALUE"; repeatable. The environment variable PHAT_SECRET_NAME is the value of {secret:NAME}.
+--response     read this saved response instead of making the request
+--http-replay  use recorded responses, as in “phat dry-run”
+--json         print {ok, sources, notes, objection, diagnostics, written}. Each source has its reader’s settings, or its questions.
+
+In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options with “…” are repeatable, and --no-NAME means none, as in --no-time.
+--value FIELD  --word WORD… (ranks the proposed values)  --as decimal|text|bool  --unit USD
+--decimal-mark point|comma  --thousands-separator  --missing MARK…  --skip-missing
+--time FIELD…  --date-order dmy|mdy|ymd  --time-zone Europe/Berlin
+--take one|newest|oldest|first|last|all  --where FIELD=TEXT…
+--label-by FIELD…  --include LABEL…  --leave-out LABEL…  --total LABEL  --total-field FIELD
+--combine sum|mean|median|min|max|count  --changes none|added|same-count|any (expected of rows)
+--check FIELD… (must keep its text)  --when FIELD=TEXT… (no value until then)
+--max-age 3h  --range MIN..MAX (write a negative one as --range=-5..5)
+--format json|csv|xml  --delimiter comma|semicolon|tab|pipe|spaces  --header-row N (0 for none)
+
+Exit 0: nothing is open. 1: a question is open, the sources do not match, the value is outside the workflow’s range, the source has changed and was not confirmed again, or the result does not compile. 3: the request failed, or the choices do not fit the response. A file is written only with exit code 0.`,
+  async run(args) {
+    const { values, sources } = readArguments(args)
+    const [first] = sources
+    const { out, write, reader: readerId, every = '1h', 'min-sources': min, 'http-replay': replayFile } = values
+    const isWorkflow = await isWorkflowFile(first.name)
+    checkArguments(values, sources, isWorkflow)
+    const recording = replayFile === undefined ? undefined : await readRecording(replayFile)
+    const nowMs = recording?.nowMs ?? Date.now()
+    const network: Network = (built, work) =>
+      recording
+        ? work({ clock: { nowMs: () => nowMs }, httpOf: () => replayExchanges(recording.exchanges) })
+        : withSources(built, { live: true }, work)
+    const target = write ? first.name : out
+    if (isWorkflow) {
+      const graph = await loadGraph(first.name)
+      return finish(await confirmInWorkflow(graph, first, { network, nowMs, readerId }), { target, before: graph, json: values.json })
+    }
+    const minSources = min === undefined ? defaultMinSources(sources.length) : wholeNumber(min, '--min-sources', 1, sources.length)
+    const feed = out === undefined ? undefined : { everyMs: readDuration(every, '--every'), minSources }
+    const outcome = await confirmSources(sources, { network, nowMs, feed })
+    const median = sources.length > 1 ? `the median of the sources, of which ${minSources} must answer,` : 'the value'
+    return finish(
+      { ...outcome, notes: outcome.graph ? [`It writes ${median} to a feed every ${every}.`] : [] },
+      { target, json: values.json },
+    )
+  },
+}
+
+type Arguments = ReturnType<typeof readArguments>
+
+/** Standard input can be read only once, and so is always a response. */
+const isWorkflowFile = async (name: string): Promise<boolean> =>
+  !isUrl(name) && name !== '-' && (MODULE.test(name) || (await readFrom(name, (text) => /format["”]?\s*:\s*["“]phat\.graph\//.test(text))))
+
+function checkArguments(
+  { out, write, reader, every, 'min-sources': min, 'http-replay': replay }: Arguments['values'],
+  sources: Arguments['sources'],
+  isWorkflow: boolean,
+): void {
+  const inputs = [replay, ...sources.flatMap(({ name, responseFile }) => [name, responseFile])]
+  const problems: [unknown, string][] = [
+    [isWorkflow && sources.length > 1, 'Specify one workflow file, without other sources.'],
+    [!isWorkflow && (write || reader !== undefined), '--write and --reader need a workflow file.'],
+    [write && out !== undefined, '--write cannot be combined with --out.'],
+    [write && MODULE.test(sources[0].name), '--write cannot edit a module. Copy the reader’s settings from --json, or use --out.'],
+    [(isWorkflow || out === undefined) && (every ?? min) !== undefined, '--every and --min-sources need URLs and --out.'],
+    [
+      !isWorkflow && out !== undefined && !sources.every(({ name }) => isUrl(name)),
+      'A feed needs a URL. Specify it as URL --response FILE.',
+    ],
+    [out !== undefined && inputs.some((name) => name && path.resolve(name) === path.resolve(out)), '--out would overwrite an input file.'],
+    [out !== undefined && MODULE.test(out), '--out writes JSON. Choose a name that ends in .json.'],
+  ]
+  const [, problem] = problems.find(([applies]) => applies) ?? []
+  if (problem) throw new UsageError(problem)
+}
+
+async function loadGraph(file: string): Promise<Graph> {
+  const parsed = await loadWorkflow(file)
+  if (parsed.ok) return parsed.graph
+  const [first] = parsed.diagnostics
+  throw new Fault(first?.code ?? 'bad_graph', `${file}: ${first?.message}`, { remedy: '“phat compile” lists the file’s errors.' })
+}
+
+/** Writes the workflow if nothing is open, prints the result, and returns the exit code. */
+async function finish(
+  { reviews, graph, notes = [], objection }: Outcome,
+  { target, before, json }: { target: string | undefined; before?: Graph; json: boolean | undefined },
+): Promise<number> {
+  const compiled = graph && (await compileGraph(graph))
+  // A reader can be confirmed in a workflow that is not finished yet.
+  const fits = compiled?.ok !== false || (before !== undefined && !(await compileGraph(before)).ok)
+  const written = graph && fits ? target : undefined
+  if (written !== undefined)
+    await writeFile(written, `${JSON.stringify(graph, null, 2)}\n`).catch((cause: Error) => {
+      throw new Fault('no_file', `${written} cannot be written: ${cause.message}`, { remedy: 'Check the path and its permissions.', cause })
+    })
+  const isAsked = reviews.some(({ proposal }) => proposal.questions.length > 0)
+  const isRefused = !isAsked && reviews.some(({ proposal }) => proposal.fault)
+  const ok = fits && !objection && !isAsked && !isRefused && (written !== undefined || !reviews.some(({ departure }) => departure))
+  const diagnostics = compiled?.diagnostics ?? []
+  if (json) console.log(JSON.stringify({ ok, sources: reviews.map(reviewJson), notes, objection, diagnostics, written }))
+  else {
+    for (const [at, review] of reviews.entries()) {
+      if (at > 0) console.log('')
+      printReview(review)
+    }
+    printSection('Workflow', [...notes, ...diagnostics.map(formatDiagnostic)])
+    printSection('Cannot be confirmed', objection ? [objection] : [])
+    const save = before ? 'Add --write to confirm this in the workflow.' : 'Add --out FILE to write a feed that reads this.'
+    const next = isAsked ? 'Run the command again with your answers.' : isRefused || objection || !fits ? '' : save
+    console.log(
+      written === undefined
+        ? `\nNothing was written. ${next}`.trimEnd()
+        : `\nWrote ${written}. Test it with: phat dry-run ${quoteWord(written)}`,
+    )
+  }
+  return ok ? EXIT.ok : isRefused ? EXIT.refused : EXIT.different
+}

@@ -1,0 +1,94 @@
+import { Fault, type Json, writeJson } from '../../../bricks/kit'
+import { dryCommittee } from '../../analysis/dry-run/dry-committee'
+import { dryRun } from '../../analysis/dry-run/dry-run'
+import { allowedAddresses } from '../../host/start/allowed-addresses'
+import { loadCatalogue } from '../../host/start/load-catalogue'
+import { createSketch } from '../../importers/sketch'
+import type { StepTrace } from '../../protocol/evaluate/evaluate'
+import type { withSources } from '../../sdk/run/sources'
+import { defaultRosterSize } from '../../simulator/roster'
+import { type Graph, type GraphNode, type PortRef, withReusables } from '../../workflow/graph/graph'
+import { READERS, type ReaderInGraph, type SourceChoices } from '../../workflow/source'
+import { compileGraph } from '../compile-graph'
+
+/** A response, and the time at which it was received. */
+export interface FetchedResponse {
+  text: string
+  nowMs: number
+}
+
+type WithSources = typeof withSources<FetchedResponse>
+
+/** Calls `work` with the network, or with a recording. */
+export type Network = (built: Parameters<WithSources>[0], work: Parameters<WithSources>[2]) => Promise<FetchedResponse>
+
+/** Requests a URL as the confirmed workflow will: as JSON, unless the format or the response is another. @throws {Fault} */
+export async function fetchRequest(request: GraphNode['config'], format: SourceChoices['format'], network: Network) {
+  const catalogue = await loadCatalogue(['manual', 'http-fetch'])
+  const fetchAs = (expect: 'json' | 'text') => {
+    const sketch = createSketch(catalogue)
+    const fetch = sketch.add('http-fetch', { ...request, expect }, { run: sketch.add('manual').port('run') })
+    return fetchOutput(sketch.finish('Source'), fetch.port(expect === 'json' ? 'body' : 'text'), network)
+  }
+  try {
+    return await fetchAs(format === 'csv' || format === 'xml' ? 'text' : 'json')
+  } catch (error) {
+    if (format || !(error instanceof Fault) || !['not_json', 'not_recorded'].includes(error.code)) throw error
+    return fetchAs('text')
+  }
+}
+
+/** Returns the response that a reader of a workflow gets. `format` replaces the reader’s own. @throws {Fault} */
+export function fetchForReader(graph: Graph, reader: ReaderInGraph, format: SourceChoices['format'], network: Network) {
+  const { node, fetch } = reader
+  if (fetch && format && format !== reader.format) {
+    const config = { ...fetch.node.config, expect: format === 'json' ? 'json' : 'text' }
+    const nodes = graph.nodes.map((each) => (each.id === fetch.node.id ? { ...each, config } : each))
+    return fetchOutput({ ...graph, nodes }, { node: fetch.node.id, port: READERS[format].output }, network)
+  }
+  const input = fetch?.to ?? { node: node.id, port: READERS[reader.format].input }
+  const wire = graph.wires.find(({ to }) => to.node === input.node && to.port === input.port)
+  if (wire) return fetchOutput(graph, wire.from, network)
+  throw new Fault('input_missing', `Nothing is wired to the reader “${node.id}”.`, { remedy: 'Wire a response to it, or pass --response.' })
+}
+
+/** Runs only the bricks that an output depends on, so that an unfinished reader does not keep the workflow from compiling. */
+async function fetchOutput(whole: Graph, { node, port }: PortRef, network: Network): Promise<FetchedResponse> {
+  const needed = new Set([node])
+  for (const id of needed) for (const { from, to } of whole.wires) if (to.node === id) needed.add(from.node)
+  const { summary, tags, definitions = [] } = whole.meta
+  const graph = withReusables(
+    {
+      ...whole,
+      nodes: whole.nodes.filter(({ id }) => needed.has(id)),
+      wires: whole.wires.filter(({ to }) => needed.has(to.node)),
+      meta: { summary, tags, targets: {} },
+    },
+    { definitions },
+  )
+  const built = await compileGraph(graph)
+  return network(built, async ({ clock, httpOf }) => {
+    const traces = new Map<string, StepTrace>()
+    const { reason } = await dryRun({
+      graph,
+      catalogue: built.catalogue,
+      members: dryCommittee('phat', 1),
+      rosterSize: defaultRosterSize,
+      seed: 'phat',
+      allowedHosts: allowedAddresses(),
+      // The request has its own timeout, and a slow response is still a response.
+      tick: () => 0,
+      clock,
+      httpOf,
+      onStep: ({ node, trace }) => traces.set(node, trace),
+    })
+    const outputs = traces.get(node)?.outputs ?? {}
+    // The text of a JSON response has its numbers as the source wrote them.
+    const output: Json | undefined = (port === 'body' ? outputs.text : undefined) ?? outputs[port]
+    if (output !== undefined) return { text: typeof output === 'string' ? output : writeJson(output), nowMs: clock.nowMs() }
+    const failure = [...traces.values()].find(({ fault }) => fault)?.fault ?? reason
+    throw new Fault(failure?.code ?? 'input_missing', failure?.message ?? `“${node}” has no response.`, {
+      remedy: failure?.remedy ?? 'Pass a saved response with --response.',
+    })
+  })
+}

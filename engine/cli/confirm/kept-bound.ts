@@ -1,0 +1,30 @@
+import { compareDecimals, isDecimal, readDecimal } from '../../../bricks/kit'
+import type { Graph, GraphNode } from '../../workflow/graph/graph'
+import { syncParameters } from '../../workflow/graph/parameters/sync-parameters'
+import type { Guards, ReaderInGraph } from '../../workflow/source'
+import { downstreamOf } from '../../workflow/source/find-reader'
+
+/** The bricks that pass a value on as it is. */
+const PASSING = ['max-age', 'median', 'identical', 'when-present', 'once', 'bound']
+
+/** Returns a reader’s Bound if it checks the value itself, and not a number that is computed from it. */
+export function boundOfValue(graph: Graph, { node, list, bound }: ReaderInGraph): GraphNode | undefined {
+  const reached = downstreamOf(graph, node.id, ({ id, brick }) => id === list?.node.id || PASSING.includes(brick))
+  return reached.find(({ id }) => id === bound?.id)
+}
+
+/** Says that a Bound would fail on this value, if it would. `range` replaces the Bound’s own. */
+export function findOutOfRange({ id, config }: GraphNode, range: Guards['range'], value: unknown): string | undefined {
+  if (typeof value !== 'string' || !isDecimal(value) || (config.outside ?? 'fault') !== 'fault') return undefined
+  const { min, max } = range ?? { min: String(config.min ?? '0'), max: String(config.max ?? '') }
+  const compareTo = (limit: string) => (isDecimal(limit) ? compareDecimals(readDecimal(value), readDecimal(limit)) : 0)
+  return compareTo(min) < 0 || compareTo(max) > 0
+    ? `The value ${value} is outside the range ${min}..${max} of the Bound “${id}”, so every run would fail. If the value is right, give a new range with --range MIN..MAX.`
+    : undefined
+}
+
+/** Gives a Bound a new range. */
+export function withRange(graph: Graph, { id }: GraphNode, range: NonNullable<Guards['range']>): Graph {
+  const nodes = graph.nodes.map((node) => (node.id === id ? { ...node, config: { ...node.config, ...range } } : node))
+  return syncParameters(graph, { ...graph, nodes })
+}

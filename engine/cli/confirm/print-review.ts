@@ -1,0 +1,62 @@
+import type { FaultData } from '../../../bricks/kit'
+import type { Combination, Guards, SourceProposal } from '../../workflow/source'
+import { printTable } from '../terminal/print-table'
+import { quoteWord } from '../terminal/quote-word'
+import { oneLine } from '../terminal/safe-console'
+import { argumentsOf } from './choice-flags'
+import { describeGuards, describeReading } from './describe-source'
+import { formatResponse } from './format-response'
+
+/** What the command found out about one source. `guards` are those that it adds, and `departure` is how it differs from its confirmation. */
+export interface Review {
+  name: string
+  proposal: SourceProposal
+  combine: Combination | undefined
+  guards: Guards
+  departure?: FaultData | undefined
+}
+
+/** Prints lines under a title, unless there are none. */
+export function printSection(title: string, lines: readonly string[]): void {
+  if (lines.length > 0) console.log(['', title, ...lines.map((line) => `  ${oneLine(line)}`)].join('\n'))
+}
+
+/** Prints a response with its marks, what a run will read, and what is still open. */
+export function printReview({ name, proposal, combine, guards, departure }: Review): void {
+  const { response, confirmed, result, fault, doubts, questions } = proposal
+  console.log(oneLine(response ? `${name} (${response.format.toUpperCase()})` : name))
+  printTable(formatResponse(proposal).map((row) => ['', ...row]))
+  printSection('Changed since it was confirmed', departure ? [departure.message] : [])
+  const title = questions.length > 0 ? 'Proposed' : 'Reading'
+  printSection(title, confirmed && result ? describeReading(confirmed, result, combine) : [])
+  printSection('Guards', describeGuards(guards))
+  printSection('Doubts', doubts)
+  printSection('Cannot be confirmed', fault ? [fault.message, fault.remedy] : [])
+  const answers = questions.flatMap(({ text, options }) => [
+    text,
+    ...options.map(({ label, choices }) => `  ${argumentsOf(choices).map(quoteWord).join(' ')}  ${label}`),
+  ])
+  printSection('Questions', answers)
+}
+
+/** Returns a review as `--json` prints it. */
+export function reviewJson({ name, proposal, guards, departure }: Review) {
+  const { response, confirmed, result, rows, doubts, questions, fault } = proposal
+  return {
+    source: name,
+    format: response?.format,
+    // Settings that rest on an open question are a guess.
+    settings: result && questions.length === 0 ? { confirmed } : undefined,
+    value: result?.value,
+    time: result?.time,
+    rows: rows.map(({ label, role }) => ({ label, role })),
+    guards,
+    doubts,
+    questions: questions.map(({ options, ...question }) => ({
+      ...question,
+      options: options.map((option) => ({ ...option, arguments: argumentsOf(option.choices) })),
+    })),
+    departure,
+    fault,
+  }
+}

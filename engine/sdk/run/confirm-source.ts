@@ -1,0 +1,49 @@
+import * as z from 'zod'
+import { Fault, type FaultData } from '../../../bricks/kit'
+import { describeReading } from '../../cli/confirm/describe-source'
+import { type FetchedResponse, fetchRequest } from '../../cli/confirm/fetch-response'
+import { reviewSource } from '../../cli/confirm/review-source'
+import { graphNodeSchema } from '../../workflow/graph/graph'
+import { COMBINATIONS, sourceChoicesSchema } from '../../workflow/source'
+import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from '../source-types'
+import { withSources } from './sources'
+
+const argumentsSchema = z.object({
+  source: z.union([z.strictObject({ response: z.string() }), z.looseObject({ url: z.string() })], 'Pass { response } or { url }.'),
+  choices: sourceChoicesSchema,
+  combine: z.enum(COMBINATIONS).optional(),
+})
+
+const reasonOf = ({ code, message, remedy }: FaultData) => ({ reason: { code, message, remedy } })
+
+/** Implements `confirmSource`. */
+export async function confirmResponse(source: Source, choices: SourceChoices, options: ConfirmOptions): Promise<ConfirmResult> {
+  const { error } = argumentsSchema.safeParse({ source, choices, combine: options.combine })
+  if (error) throw new RangeError(`The arguments of confirmSource are not valid:\n${z.prettifyError(error)}`)
+  let response: FetchedResponse
+  try {
+    response =
+      source.response === undefined
+        ? await fetchRequest(settingsOf(source), choices.format, (built, work) => withSources(built, options, work))
+        : { text: source.response, nowMs: options.nowMs ?? Date.now() }
+  } catch (error) {
+    if (error instanceof Fault) return { ok: false, questions: [], ...reasonOf(error) }
+    throw error
+  }
+  const { response: opened, confirmed, result, rows, guards, doubts, questions, fault } = reviewSource(response, choices, options.combine)
+  if (!opened || !confirmed || !result || questions.length > 0) return { ok: false, questions, ...(fault && reasonOf(fault)) }
+  return {
+    ok: true,
+    format: opened.format,
+    settings: { confirmed },
+    value: result.value,
+    time: result.time,
+    rows: rows.map(({ label, role }) => ({ label, role })),
+    guards,
+    summary: describeReading(confirmed, result, options.combine),
+    doubts,
+  }
+}
+
+/** Leaves out the settings that are undefined, as a workflow file would. */
+const settingsOf = (source: Source) => graphNodeSchema.shape.config.parse(JSON.parse(JSON.stringify(source)))

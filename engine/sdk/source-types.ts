@@ -1,0 +1,83 @@
+// The public types of `confirmSource`. They repeat engine/workflow/source/choices.ts, because the published declarations cannot refer to
+// zod. The implementation passes values both ways, so the type check fails if they drift apart.
+import type { Confirmed } from './bricks.gen'
+import type { Json } from './graph'
+import type { RunOptions } from './options'
+import type { Failure } from './results'
+
+/** A response that you have, or the settings of the HTTP fetch that requests it. */
+export type Source = { response: string } | { url: string; response?: never; [setting: string]: Json | undefined }
+
+/** What you have decided about a source. A field is a path, in which `[*]` stands for the rows, or the name of a column. */
+export interface SourceChoices {
+  format?: 'json' | 'csv' | 'xml' | undefined
+  delimiter?: 'comma' | 'semicolon' | 'tab' | 'pipe' | 'spaces' | undefined
+  /** The row with the column names, or 0 if there is none. */
+  headerRow?: number | undefined
+  /** One value, such as `$.data[2].price`, or a column, such as `$.data[*].price`. */
+  value?: string | undefined
+  /** Words that may name the value. They rank the options if `value` is left out. */
+  words?: string[] | undefined
+  as?: 'decimal' | 'text' | 'bool' | undefined
+  unit?: string | undefined
+  decimalMark?: 'point' | 'comma' | undefined
+  thousandsSeparator?: boolean | undefined
+  /** The marks for a missing value, such as `N/A`. */
+  missing?: string[] | undefined
+  skipMissing?: boolean | undefined
+  /** The fields that hold the time. An empty list says that the source has none. */
+  time?: string[] | undefined
+  dateOrder?: 'dmy' | 'mdy' | 'ymd' | undefined
+  /** The IANA zone of a time without an offset. */
+  timeZone?: string | undefined
+  take?: 'one' | 'newest' | 'oldest' | 'first' | 'last' | 'all' | undefined
+  /** The texts that a row’s fields must have. */
+  where?: Record<string, string> | undefined
+  /** The fields that make up a row’s label. */
+  labelBy?: string[] | undefined
+  /** The roles of rows, by their labels. */
+  roles?: Record<string, 'include' | 'leave-out' | 'total'> | undefined
+  /** The field outside the rows that they add up to, or empty text for none. */
+  totalField?: string | undefined
+  /** Which changes of the rows are expected: none, new rows, other rows of the same number, or any. */
+  changes?: 'none' | 'added' | 'same-count' | 'any' | undefined
+  /** The fields that must keep their text, such as a currency. */
+  checks?: string[] | undefined
+  /** The texts that fields must have before the value is read. */
+  when?: Record<string, string> | undefined
+}
+
+/** The options of `confirmSource`. Those of a run say where a URL’s response comes from. */
+export interface ConfirmOptions extends Pick<RunOptions, 'replies' | 'recording' | 'sample' | 'live' | 'nowMs'> {
+  /** How the values of all rows become `value`, for which the range is proposed. Defaults to `sum`. */
+  combine?: 'sum' | 'mean' | 'median' | 'min' | 'max' | 'count'
+}
+
+/** The result of `confirmSource`. It has settings only if nothing is open. */
+export type ConfirmResult =
+  | {
+      ok: true
+      /** Selects the brick: `jsonSelect`, `csv` or `xml`. */
+      format: 'json' | 'csv' | 'xml'
+      /** The settings of that brick. Store them, because confirming on every build would accept every change of the source. */
+      settings: { confirmed: Confirmed }
+      /** What a run reads from this response. It is null while `when` is not met. */
+      value: string | boolean | null
+      time: string | null
+      /** The role of each row, if all rows are read. A `blank` row has no value. */
+      rows: { label: string; role: 'include' | 'leave-out' | 'total' | 'blank' }[]
+      /** Proposed settings for Max age and Bound. */
+      guards: { maxAgeMs?: number | undefined; range?: { min: string; max: string } | undefined }
+      /** What a run reads and refuses, in sentences. */
+      summary: string[]
+      /** What you should check, although it does not prevent confirming. */
+      doubts: string[]
+    }
+  | {
+      ok: false
+      settings?: undefined
+      /** To answer a question, add the choices of one of its options to yours. */
+      questions: { choice: keyof SourceChoices; text: string; options: { label: string; choices: SourceChoices }[] }[]
+      /** Why the request failed, or the choices do not fit the response. */
+      reason?: Failure
+    }
