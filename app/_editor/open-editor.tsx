@@ -65,6 +65,7 @@ export function OpenEditor({
   template,
   filled,
   run,
+  compares = false,
   sheet,
 }: {
   /** The metadata of all built-in bricks. */
@@ -78,6 +79,8 @@ export function OpenEditor({
   /** The query string of the template’s form. With it, the template opens with its parameters and these values. */
   filled?: string | undefined
   run?: string
+  /** Opens the response that `run` refused beside the confirmed one. */
+  compares?: boolean
   /** The sheet to open over the workflow. */
   sheet?: 'deploy' | 'backtest' | undefined
 }) {
@@ -145,6 +148,7 @@ export function OpenEditor({
         if (workflow) history.replaceState(null, '', withBasePath(`/w/${workflow.id}`))
         const store = await open(graph, workflow)
         store?.getState().set({ dry: { ...initialDryRunState(), n: played.members?.length ?? 7, recording: played } })
+        if (store && compares) (await importOnDemand(() => import('./source/refusals'))).compareAfterDryRun(store)
         if (store) startDryRun(store)
       } else await open(emptyGraph(editorTexts.untitled))
     }

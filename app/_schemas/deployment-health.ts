@@ -5,6 +5,17 @@ import { chainId, hex32, timeMs, weiText } from './ids'
 
 const outstandingSchema = z.object({ count: z.int().meta({ description: `Counting stops at ${MAX_COUNTED}.` }), oldestMs: timeMs })
 
+const heldValueSchema = z.object({
+  node: z.string().meta({ description: 'The id of the brick that holds the value.' }),
+  value: z.string(),
+  reference: z.string().meta({ description: 'The last written value.' }),
+  sinceMs: timeMs,
+  releaseMs: timeMs.nullable().meta({ description: 'From when a run releases the value if it lasts. Null if only the owner can.' }),
+  acceptance: z.record(z.string(), z.string()).meta({ description: 'The brick’s settings with which a new version accepts the value.' }),
+  isAccepted: z.boolean().meta({ description: 'True if the running version has accepted it, so that the next run writes it.' }),
+})
+export type HeldValue = z.output<typeof heldValueSchema>
+
 /** Whether a deployment does its job. `status` only tells whether it is allowed to run. */
 export const deploymentHealthSchema = z.object({
   state: healthStateSchema,
@@ -32,6 +43,10 @@ export const deploymentHealthSchema = z.object({
     .nullish()
     .meta({ description: 'The messages and chain events whose runs have not started. Null if there are none.' }),
   openItems: outstandingSchema.nullish().meta({ description: 'Accepted work that was not carried out. Null if there is none.' }),
+  heldValues: z
+    .array(heldValueSchema)
+    .optional()
+    .meta({ description: 'The values that Jump limit bricks hold. Absent if there are none.' }),
 })
 export type DeploymentHealth = z.output<typeof deploymentHealthSchema>
 

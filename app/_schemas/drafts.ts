@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { draftSchema, MAX_GRAPH_BYTES } from '@/engine/core'
+import { confirmedSourceSchema, draftSchema, MAX_GRAPH_BYTES } from '@/engine/core'
 
 /** `POST drafts`: a sentence or a job, with all answers so far. */
 export const draftRequestSchema = z.object({
@@ -9,6 +9,17 @@ export const draftRequestSchema = z.object({
     .record(z.string().max(500), z.string().max(4000))
     .default({})
     .meta({ description: 'Maps the id of a question or chip to the value of a choice, or to a free-text answer.' }),
+  responses: z
+    .record(z.string().max(2000), z.strictObject({ status: z.int().min(100).max(599).default(200), body: z.string() }))
+    .optional()
+    .meta({
+      description:
+        'Maps the `url` of a source to the response that you received from it. The draft then proposes how to read and guard that source.',
+    }),
+  confirmed: z
+    .record(z.string().max(2000), confirmedSourceSchema)
+    .optional()
+    .meta({ description: 'Maps the `url` of a source to what a person confirmed about it, which replaces its response and its path.' }),
 })
 
 /** A draft as the API gives it. */

@@ -181,7 +181,13 @@ export const tryBrickSchema = z.discriminatedUnion('ok', [
       remedy: z.string(),
       retry: z.boolean(),
       fixes: z
-        .array(z.object({ title: z.string(), settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])) }))
+        .array(
+          z.object({
+            title: z.string(),
+            settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])),
+            version: z.int().exactOptional().meta({ description: 'A newer version of the brick, which takes the same settings.' }),
+          }),
+        )
         .readonly()
         .optional()
         .meta({ description: 'Changes of settings that resolve the fault, the recommended one first.' }),

@@ -167,6 +167,7 @@ test('an edited brick becomes a new version, which a workflow takes after review
   const reply = await page.request.post('/api/v1/workflows', { data: { graph: file } })
   await page.goto(`/w/${(await reply.json()).id}`)
   const update = page.getByRole('dialog', { name: `Update “${name}”` })
+  const { version } = file.nodes[0]
   const savedVersion = async () => (await savedGraph(page))?.nodes[0]?.version
 
   await test.step('saving a new version leaves the workflow as it is', async () => {
@@ -178,7 +179,7 @@ test('an edited brick becomes a new version, which a workflow takes after review
     await editor.getByRole('button', { name: 'Save new version' }).click()
     await update.getByRole('button', { name: 'Not now' }).click()
     await page.reload()
-    expect(await savedVersion()).toBe(1)
+    expect(await savedVersion()).toBe(version)
   })
 
   await test.step('the offer shows the change and the new host', async () => {
@@ -192,7 +193,7 @@ test('an edited brick becomes a new version, which a workflow takes after review
   await test.step('the update is one undo step', async () => {
     await update.getByRole('button', { name: 'Update', exact: true }).click()
     await expect(brick(page, name)).toContainText('ticker.example')
-    await expect.poll(savedVersion).toBe(2)
+    await expect.poll(savedVersion).toBe(version + 1)
     await page.keyboard.press('ControlOrMeta+z')
     await expect(brick(page, name)).toContainText('market.demo.invalid')
   })

@@ -115,3 +115,26 @@ test('a broken job says where, and a chosen file’s POST waits until it is aske
   await button(dry, 'Send requests and dry run').click()
   await expect(dry).toContainText('The dry run failed')
 })
+
+test('the URLs of a sentence are confirmed in turn, and become a guarded median', async ({ page }) => {
+  const market = 'https://market.demo.invalid'
+  await openEmpty(page)
+  await page
+    .getByRole('textbox', { name: 'Say what you want' })
+    .fill(
+      `Write the median price from ${market}/coinbase/products/ETH-USD/ticker and ${market}/bitstamp/api/v2/ticker/ethusd/ every minute`,
+    )
+  await page.keyboard.press('Enter')
+  const draft = windowOf(page)
+  await button(draft, 'Confirm source 1').click()
+  await button(page.getByRole('dialog', { name: 'Confirm source 1 of 2' }), 'Confirm').click()
+  const second = page.getByRole('dialog', { name: 'Confirm source 2 of 2' })
+  await button(second, /^last: /).click()
+  await button(second, 'Confirm').click()
+  await expect(draft.getByRole('list', { name: 'Settings of source 2' })).toContainText(/last.*at most .+ old.*plausible from/)
+  await expect(draft.getByRole('region', { name: 'Dry run' })).toContainText('The workflow would write to the chain')
+  expect(await findSeriousViolations(page)).toEqual([])
+  await button(draft, 'Open in the editor').click()
+  await expect(bricksCalled(page, 'Max age')).toHaveCount(2)
+  await expect.poll(async () => Object.keys((await savedGraph(page))?.meta.samples ?? {})).toHaveLength(2)
+})

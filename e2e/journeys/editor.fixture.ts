@@ -65,7 +65,12 @@ export interface SavedGraph {
     disabled?: true
   }[]
   wires: { from: { node: string; port: string }; to: { node: string; port: string } }[]
-  meta: { notes?: { text: string }[]; groups?: { name: string; nodes: string[] }[]; pins?: Record<string, unknown> }
+  meta: {
+    notes?: { text: string }[]
+    groups?: { name: string; nodes: string[] }[]
+    pins?: Record<string, unknown>
+    samples?: Record<string, string>
+  }
 }
 
 /** The wires of a graph as sorted strings, for comparisons. */

@@ -16,6 +16,7 @@ import { operatorsStates } from './states/operators'
 import { publishingStates } from './states/publishing'
 import { rehearsalStates } from './states/rehearsal'
 import { runByStates } from './states/run-by'
+import { sourceStates } from './states/source'
 import { statusPageStates } from './states/status-page'
 import { storageStates } from './states/storage'
 import { teamStates } from './states/team'
@@ -24,6 +25,7 @@ import { teamStates } from './states/team'
 export const states: readonly State[] = [
   ...listStates,
   ...draftStates,
+  ...sourceStates,
   ...editorStates,
   ...deployStates,
   ...backtestStates,

@@ -7,6 +7,8 @@ import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { agreedValue, isOutdated, outcomeSentence } from '../dry-run/view'
 import { FixButtons } from '../inspector/fix-buttons'
 import { useFormatAgreed } from '../show/use-format-agreed'
+import { CompareButtons } from '../source/compare-buttons'
+import { refusedReaders } from '../source/refusals'
 import { useEditor } from '../state/context'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { dryRunResultBox } from './dry-run-result-box'
@@ -35,6 +37,7 @@ export function DryRunResultLayer() {
   })
   const outdated = run.state === 'done' && (settingsChanged || isOutdated(run.graph, graph))
   const fixes = run.state === 'done' && !outdated ? run.result.reason?.fixes : undefined
+  const hasRefusals = run.state === 'done' && !outdated && refusedReaders(run).length > 0
   const doubts = run.state === 'done' ? run.result.diagnostics.filter(({ code }) => code === 'doubtful_input') : []
   const { x, y, width, height } = dryRunResultBox(agreed ? 'agreed' : 'refused', zoneOutlines, boxes)
   return (
@@ -57,6 +60,7 @@ export function DryRunResultLayer() {
             ))}
             {!run.result.ok && <p className="text-bad text-xs">{run.result.reason?.message}</p>}
             {!run.result.ok && fixes && <FixButtons fixes={fixes} className="mt-1" />}
+            {!outdated && <CompareButtons className="mt-1" />}
           </div>
         ) : (
           <ErrorState
@@ -64,7 +68,7 @@ export function DryRunResultLayer() {
             what={run.result.reason?.message ?? ''}
             remedy={run.result.reason?.remedy}
             code={run.result.reason?.code}
-            action={fixes && <FixButtons fixes={fixes} />}
+            action={fixes?.length ? <FixButtons fixes={fixes} /> : hasRefusals && <CompareButtons />}
           />
         )}
       </div>

@@ -20,9 +20,9 @@ export function DeploySheet(props: DeploySheetProps) {
 }
 
 function OpenSheet(props: DeploySheetProps) {
-  const { graph, onOpenChange, workflowId, replacesOperatorIn, onApplySettings } = props
+  const { graph, onOpenChange, workflowId, replacesOperatorIn, upgrades, onApplySettings } = props
   const chains = useQuery(routes.listChains, {}, { refreshMs: 15_000 })
-  const purpose = usePurpose(workflowId, replacesOperatorIn)
+  const purpose = usePurpose(workflowId, replacesOperatorIn ?? upgrades)
   const [frozenPurpose, setFrozenPurpose] = useState<Purpose>()
   const [typed, setTyped] = useState<Readonly<Record<string, DeployForm>>>({})
   const [typedName, setTypedName] = useState('')

@@ -52,6 +52,9 @@ export interface DeploySheetProps {
   lastDryRun: LastDryRun
   /** The deployment in which an operator is replaced. `graph` is then the one that it runs, and its other terms stay as they are. */
   replacesOperatorIn?: string
+  /** The deployment to upgrade, if `graph` is the one that it runs with some settings changed. Its terms stay as they are. */
+  upgrades?: string
+  onDeployed?: () => void
   /** Absent outside the editor, where the sheet only reports the last dry run. */
   dryRun?: DryRunControl
   /** Gives the workflow the name that it was deployed under, if the sheet asked for one. */
@@ -86,13 +89,15 @@ export function FormSheet(props: FormSheetProps) {
   const runningGraph = useMemo(() => (storedGraph === undefined ? undefined : graphSchema.parse(storedGraph)), [storedGraph])
   const edits = useMemo(() => (runningGraph ? listWorkflowChanges(runningGraph, graph, catalogue) : []), [runningGraph, graph])
   const isReplacing = props.replacesOperatorIn !== undefined
+  const keepsTerms = isReplacing || props.upgrades !== undefined
   // The field stays after the deployment has renamed the workflow.
-  const [asksName] = useState(!isReplacing && isUntitled(graph))
-  // Replacing an operator must not adopt a multiplier that the chain has been given since.
-  const offered = isReplacing ? chains.map((chain) => ({ ...chain, deliveryMultiplier: 1 })) : chains
+  const [asksName] = useState(!keepsTerms && isUntitled(graph))
+  // An upgrade that keeps the terms must not adopt a multiplier that the chain has been given since.
+  const offered = keepsTerms ? chains.map((chain) => ({ ...chain, deliveryMultiplier: 1 })) : chains
   const context = { chains: offered, running: upgrade?.terms }
   const onDeployed = () => {
     if (name !== graph.name) props.onRename?.(name)
+    props.onDeployed?.()
   }
   const deploying = useDeploy(
     { graph, name, workflowId, revision, upgrade, runningGraph, calls: lastDryRun.calls, typed, onType, onSign, onFail, onDeployed },
@@ -137,7 +142,7 @@ export function FormSheet(props: FormSheetProps) {
           {isReplacing && runBy}
           <ChecksLine
             graph={graph}
-            lastDryRun={isReplacing ? undefined : lastDryRun}
+            lastDryRun={keepsTerms ? undefined : lastDryRun}
             dryRun={props.dryRun}
             onOpenStressTest={props.onOpenStressTest}
             onBacktest={onBacktest && (() => onBacktest(deploying.quoteRequest))}

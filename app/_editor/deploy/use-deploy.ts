@@ -90,7 +90,9 @@ export function useDeploy(
           calls,
         }
       : undefined
-  const { quote: quoted, isQuoteLoading, problem, refresh } = useQuote(request, directory.fingerprint)
+  // Once the signature is sent, a new quote would show the feed addresses of the owner’s next deployment.
+  const isSent = stage.phase === 'sending' || stage.phase === 'done'
+  const { quote: quoted, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, directory.fingerprint)
   const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
   const quote = quoted && rewindsState ? withoutStateWarnings(quoted) : quoted
   const named = { ...graph, name }

@@ -5,17 +5,19 @@ import { draftTexts as texts } from './texts'
 
 /** The draft’s decided settings, as chips. One that the user did not state has a dashed border, and names its origin. */
 export function DraftSettings({
+  label: listLabel = texts.chips,
   chips,
   open,
   onOpen,
 }: {
+  label?: string
   chips: readonly Chip[]
   open: string | undefined
   onOpen: (id: string | undefined) => void
 }) {
   if (chips.length === 0) return null
   return (
-    <ul aria-label={texts.chips} className="flex flex-wrap gap-1.5">
+    <ul aria-label={listLabel} className="flex flex-wrap gap-1.5">
       {chips.map(({ id, label, by, text, choices, typed, problem }) => {
         const fixed = choices.length === 0 && !typed
         return (

@@ -10,9 +10,11 @@ import { DraftDryRun } from './draft-dry-run'
 import { DraftFrame } from './draft-frame'
 import { DraftPicture } from './draft-picture'
 import { DraftSettings } from './draft-settings'
+import { DraftSources } from './draft-sources'
 import { JobLists } from './job-lists'
 import { NearestTemplates } from './nearest-templates'
 import { QuestionCard } from './question-card'
+import { questionsToShow } from './questions-to-show'
 import { SentenceField } from './sentence-field'
 import type { DraftSource } from './source'
 import { draftTexts as texts } from './texts'
@@ -28,9 +30,14 @@ export function DraftWindow({
   canvas?: { isEmpty: boolean; take: (graph: Graph) => void }
   onClose: () => void
 }) {
-  const { source, draft, laidOut, problem, answers, busy, answer, undo, retry, rewrite } = useDraft(first)
+  const { source, draft, laidOut, problem, answers, confirmations, busy, answer, confirm, undo, retry, rewrite } = useDraft(first)
   const { create, openTemplate, creating, createProblem } = useNewWorkflow()
-  const { questions = [], chips = [] } = draft ?? {}
+  const [skippedText, setSkippedText] = useState<string>()
+  const { questions, chips } = draft ? questionsToShow(draft, skippedText === source.text) : { questions: [], chips: [] }
+  const sources = draft?.sources ?? []
+  const unconfirmed = sources.filter(({ state }) => state !== 'confirmed').length
+  // A single URL keeps its chip, because it can be replaced by a price.
+  const isListed = ({ id, about }: Chip) => sources.some(({ topics }) => topics.includes(id)) && (about !== 'source' || sources.length > 1)
   // The question that the user opened stays open until it gets a valid answer.
   const [chosen, setChosen] = useState<{ id: string | undefined; answers: Answers | undefined }>()
   const choose = (id: string | undefined) => setChosen({ id, answers })
@@ -46,8 +53,8 @@ export function DraftWindow({
     answers?.market !== 'demo' && chips.some(({ id, choices }) => id === 'market' && choices.some(({ value }) => value === 'demo'))
   const open = useRef<HTMLButtonElement>(null)
   useEffect(() => {
-    if (laidOut && !activeQuestion && !document.activeElement?.matches('textarea')) open.current?.focus()
-  }, [laidOut, activeQuestion])
+    if (laidOut && !activeQuestion && unconfirmed === 0 && !document.activeElement?.matches('textarea')) open.current?.focus()
+  }, [laidOut, activeQuestion, unconfirmed])
   const ready = { busy: busy || creating, disabledReason: laidOut || busy ? undefined : texts.notYet }
   const hasExistingBricks = canvas?.isEmpty === false
   return (
@@ -71,7 +78,18 @@ export function DraftWindow({
             disabled={busy || creating}
             onOpen={(slug) => openTemplate(slug, canvas?.isEmpty ? canvas.take : undefined)}
           />
-          <DraftSettings chips={chips} open={chip?.id} onOpen={choose} />
+          <DraftSettings chips={chips.filter((one) => !isListed(one))} open={chip?.id} onOpen={choose} />
+          {draft && sources.length > 0 && (
+            <DraftSources
+              key={source.text}
+              draft={draft}
+              confirmations={confirmations}
+              openChip={chip?.id}
+              onOpenChip={choose}
+              onConfirm={confirm}
+              onSkip={() => setSkippedText(source.text)}
+            />
+          )}
           {activeQuestion && (
             <QuestionCard
               key={activeQuestion.id}
@@ -88,7 +106,7 @@ export function DraftWindow({
           {laidOut && <DraftPicture laidOut={laidOut} />}
           {!laidOut && !problem && !draft?.templates?.length && (
             <p className="dotted flex h-56 items-center justify-center rounded-3 border border-line text-ink-2 text-xs">
-              {!draft ? texts.drafting : questions.length > 0 ? texts.noGraph : texts.nothing}
+              {!draft ? texts.drafting : questions.length > 0 ? texts.noGraph : sources.length > 0 ? texts.sources.noGraph : texts.nothing}
             </p>
           )}
         </div>
@@ -102,7 +120,8 @@ export function DraftWindow({
       <footer className="flex flex-wrap items-center justify-end gap-2 border-line border-t px-4 py-3">
         {createProblem && <Failed title={texts.notOpened} problem={createProblem} />}
         <p role="status" className="grow text-ink-3 text-xs max-md:w-full">
-          {laidOut && questions.length > 0 ? texts.asNotes(questions.length) : texts.unsaved}
+          {laidOut && unconfirmed > 0 && `${texts.sources.open(unconfirmed)} `}
+          {laidOut && draft?.questions.length ? texts.asNotes(draft.questions.length) : texts.unsaved}
         </p>
         {undo && (
           <Button variant="ghost" onClick={undo}>
@@ -116,7 +135,7 @@ export function DraftWindow({
         )}
         <Button
           ref={open}
-          variant="primary"
+          variant={unconfirmed > 0 ? 'secondary' : 'primary'}
           className="max-md:grow"
           {...ready}
           onClick={() => laidOut && (canvas?.isEmpty ? canvas.take : create)(laidOut.graph)}

@@ -19,12 +19,22 @@ export const draftTexts = {
   question: {
     left: (count: number) => (count === 1 ? 'One question' : `${count} questions`),
     now: (label: string) => `Current: ${label}`,
-    path: (path: string) => `path ${path}`,
     typed: 'Your answer',
     send: 'Answer',
     later: 'Later',
     keep: 'Keep',
     undo: 'Undo answer',
+  },
+  sources: {
+    title: 'Sources',
+    settings: (number: number) => `Settings of source ${number}`,
+    unconfirmed: 'Not confirmed, so it has no age or range guard.',
+    confirmed: 'Confirmed',
+    confirm: (number?: number) => (number ? `Confirm source ${number}` : 'Confirm the source'),
+    change: (number?: number) => (number ? `Change source ${number}` : 'Change the source'),
+    dialog: (number: number, count: number) => `Confirm source ${number} of ${count}`,
+    noGraph: 'The workflow appears here after you confirm what it reads.',
+    open: (count: number) => (count === 1 ? 'One source is not confirmed.' : `${count} sources are not confirmed.`),
   },
   templates: {
     title: 'Nearest templates',

@@ -1,15 +1,20 @@
 'use client'
 import { useEffect, useState } from 'react'
-import { type Problem, toProblem } from '@/app/_client/api'
+import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import type { DraftResponse } from '@/app/_schemas'
-import type { Answers } from '@/engine/core'
+import type { Answers, DraftedSource } from '@/engine/core'
+import type { ConfirmedSource } from '@/engine/workflow/source'
+import { withSample } from '../source/samples'
 import { type LaidOutDraft, layOutDraft } from './lay-out-draft'
-import { type PathCache, requestDraft } from './request-draft'
 import type { DraftSource } from './source'
+
+/** The sources that the user has confirmed, by their URLs in the sentence. `sample` is the response that they saw. */
+export type Confirmations = Readonly<Record<string, { source: ConfirmedSource; sample: string }>>
 
 interface DraftRequest {
   source: DraftSource
   answers: Answers
+  confirmations: Confirmations
   /** The request before the last answer. */
   before?: DraftRequest
 }
@@ -23,34 +28,52 @@ interface DraftResult {
 
 /** Drafts a workflow from a text and the answers so far. The previous draft stays visible while the next one is computed. */
 export function useDraft(initialSource: DraftSource) {
-  const [request, setRequest] = useState<DraftRequest>({ source: initialSource, answers: {} })
+  const [request, setRequest] = useState<DraftRequest>({ source: initialSource, answers: {}, confirmations: {} })
   const [result, setResult] = useState<DraftResult>({})
-  const [paths] = useState<PathCache>(() => new Map())
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
-    requestDraft(request.source, request.answers, paths, signal)
+    requestDraft(request, signal)
       .then(async (draft) => ({ draft, laidOut: await layOutDraft(draft) }))
       .catch((error: unknown) => ({ problem: toProblem(error) }))
       .then((outcome) => signal.aborted || setResult({ request, ...outcome }))
     return () => controller.abort()
-  }, [request, paths])
-  const { source, answers, before } = request
+  }, [request])
+  const { source, answers, confirmations, before } = request
   return {
     draft: result.draft,
     laidOut: result.laidOut,
     problem: result.problem,
     source,
+    confirmations,
     /** The answers from which the visible draft was made. */
     answers: result.request?.answers,
     busy: result.request !== request,
-    answer: (id: string, value: string) => setRequest({ source, answers: { ...answers, [id]: value }, before: request }),
+    answer: (id: string, value: string) => setRequest({ ...request, answers: { ...answers, [id]: value }, before: request }),
+    /** A confirmation replaces the earlier answers about the source’s path and guards. */
+    confirm: ({ url, topics }: DraftedSource, confirmation: Confirmations[string]) =>
+      setRequest({
+        source,
+        answers: Object.fromEntries(Object.entries(answers).filter(([id]) => id.startsWith('source') || !topics.includes(id))),
+        confirmations: { ...confirmations, [url]: confirmation },
+        before: request,
+      }),
     undo: before && (() => setRequest(before)),
     retry: () => setRequest({ ...request }),
-    /** A new text discards the earlier answers, which would otherwise override it. */
-    rewrite(next: DraftSource) {
-      paths.clear()
-      setRequest(next.text === source.text ? { ...request } : { source: next, answers: {} })
-    },
+    /** A new text discards the earlier answers and confirmations, which would otherwise override it. */
+    rewrite: (next: DraftSource) =>
+      setRequest(next.text === source.text ? { ...request } : { source: next, answers: {}, confirmations: {} }),
   }
+}
+
+/** Requests a draft, and stores the confirmed responses in its graph. They are not sent to the server for drafting. */
+async function requestDraft({ source, answers, confirmations }: DraftRequest, signal: AbortSignal): Promise<DraftResponse> {
+  const confirmed = Object.fromEntries(Object.entries(confirmations).map(([url, confirmation]) => [url, confirmation.source]))
+  const draft = await callApi(routes.makeDraft, { body: { ...source, answers, confirmed } }, { signal })
+  let { graph } = draft
+  for (const { url, reader } of draft.sources ?? []) {
+    const sample = confirmations[url]?.sample
+    if (graph && reader && sample !== undefined) graph = withSample(graph, reader, sample)
+  }
+  return { ...draft, graph }
 }

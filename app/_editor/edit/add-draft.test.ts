@@ -20,3 +20,10 @@ it('names an untitled canvas, and keeps the name and notes of one without bricks
   const noted = addNote(emptyGraph('Mine'), { x: 0, y: 0 }).graph
   expect(addDraft(noted, one('Draft', 0)).graph).toMatchObject({ name: 'Mine', meta: { notes: noted.meta.notes } })
 })
+
+it('keeps the response on which a reader was confirmed, under the reader’s new id', () => {
+  const reader = { id: 'cron', brick: 'csv', version: 3, config: { confirmed: {} }, position: { x: 0, y: 0 } }
+  const draft: Graph = { ...emptyGraph(), nodes: [reader], meta: { ...emptyGraph().meta, samples: { cron: 'a,1' } } }
+  const { nodes, meta } = addDraft(one('Mine', 0), draft).graph
+  expect(meta.samples).toEqual({ [nodes[1]?.id ?? '']: 'a,1' })
+})

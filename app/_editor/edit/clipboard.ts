@@ -1,6 +1,7 @@
 import { type Point, snap } from '@/app/_graph/geometry'
 import { withInnerIds } from '@/app/_graph/instances'
 import { adoptDefinitions, definitionsUsed, emptyGraph, type Graph, type ParsedGraph, parseGraphText, withReusables } from '@/engine/core'
+import { sampleOf, withSample } from '../source/samples'
 import { mergeParameters, parametersOf } from './copy-parameters'
 import { type Edit, freeId } from './nodes'
 import { groupKey, groupsOf, noteKey, notesOf, partsOf, withParts } from './parts'
@@ -61,11 +62,15 @@ export function pasteGraph(into: Graph, pasted: Graph, at?: Point): Edit {
     const members = group.nodes.flatMap((id) => names.get(id) ?? [])
     return members.length > 0 ? [{ ...group, id: reserveId(groupIds, group.id, 'group'), nodes: members }] : []
   })
-  const withPasted: Graph = {
+  let withPasted: Graph = {
     ...graph,
     nodes: [...graph.nodes, ...nodes],
     wires: [...graph.wires, ...wires],
     meta: { ...graph.meta, targets: { ...graph.meta.targets, ...targets } },
+  }
+  for (const [id, name] of names) {
+    const sample = sampleOf(pasted, id)
+    if (sample !== undefined) withPasted = withSample(withPasted, name, sample)
   }
   return {
     graph:

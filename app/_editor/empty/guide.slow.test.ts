@@ -3,8 +3,11 @@ import { brickLayoutOf } from '@/app/_graph/brick-layout'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, emptyGraph, type Graph, newestBrick } from '@/engine/core'
 import { addAfter } from '../edit/add-after'
+import { addCondition } from './add-condition'
+import { addSource } from './add-source'
 import { answerGuide, GUIDE_STEPS, guideAnswers, guideChoices, guideStep } from './guide'
-import { ON_CHAIN } from './triggers'
+import { confirmedAnswer } from './guide.fixture'
+import { type GuideChoice, ON_CHAIN } from './triggers'
 
 const catalogue = catalogueOf(bricks)
 const ADDRESS = `0x${'1'.repeat(40)}`
@@ -13,22 +16,35 @@ const WATCHED: Record<string, Graph['nodes'][number]['config']> = {
   'chain-threshold': { account: ADDRESS },
   'evm-read': { contract: ADDRESS },
   'feed-read': { contract: ADDRESS },
-  'http-fetch': { url: 'https://own.test/price' },
   notify: { url: 'https://own.test/hook' },
   'substrate-read': { arguments: { key: `0x${'11'.repeat(32)}` } },
 }
 
 /** These answers do not depend on the trigger, so they are tried after one only. */
-const ONLY_AFTER_CRON = ['csv', 'contract', 'upkeep', 'balance', 'max-age']
+const ONLY_AFTER_CRON = ['csv', 'result', 'contract', 'upkeep', 'balance', 'field', 'steady']
+
+const CSV = 'Status,Price\nopen,3.5\n'
+const JSON_BODY = { status: 'open', price: 3.5, time: 1_795_357_920 }
+
+/** Applies an answer. One that opens the dialog confirms a small response. */
+function take(graph: Graph, choice: GuideChoice, taken = ''): Graph {
+  const { purpose } = choice.source ?? {}
+  if (!purpose) return answerGuide(graph, catalogue, choice).graph
+  const isCsv = `${taken} ${choice.id}`.includes('csv')
+  const when = { [isCsv ? '$[*].Status' : '$.status']: 'open' }
+  const answer = confirmedAnswer('own.test/price', isCsv ? CSV : JSON_BODY, purpose === 'value' ? {} : { when })
+  if (purpose === 'condition') return addCondition(graph, catalogue, answer.source, answer.sample).graph
+  return addSource(graph, catalogue, answer, purpose === 'result' ? purpose : undefined).graph
+}
 
 /** Every road through the guide, with the words of its choices. */
 function* roads(graph: Graph, skipped: ReadonlySet<string> = new Set(), taken = ''): Generator<{ graph: Graph; taken: string }> {
   const step = guideStep(graph, catalogue, skipped)
   if (step === undefined) return yield { graph, taken }
   for (const choice of guideAnswers(step, { graph, views: compile(graph, catalogue).nodes, catalogue }, bricks)) {
-    if (ONLY_AFTER_CRON.includes(choice.id) && ['look', 'agree'].includes(step) && !taken.startsWith(' cron')) continue
-    const passed = choice.bricks.length === 0 ? new Set([...skipped, step]) : skipped
-    yield* roads(answerGuide(graph, catalogue, choice).graph, passed, `${taken} ${choice.id}`)
+    if (ONLY_AFTER_CRON.includes(choice.id) && step !== 'write' && !taken.startsWith(' cron')) continue
+    const passed = choice.id === 'skip' ? new Set([...skipped, step]) : skipped
+    yield* roads(take(graph, choice, taken), passed, `${taken} ${choice.id}`)
   }
 }
 
@@ -51,13 +67,11 @@ describe('the guide', () => {
       if (!choice) throw new Error(id)
       return answerGuide(graph, catalogue, choice).graph
     }
-    const looked = answer(answer(emptyGraph(), 'when', 'cron'), 'look', 'url')
-    const url = guideChoices('look', bricks, catalogue).find(({ id }) => id === 'url')
-    expect(url && answerGuide(emptyGraph(), catalogue, url).selection).toEqual(['http-fetch'])
+    const looked = answer(answer(emptyGraph(), 'when', 'cron'), 'look', 'feed')
     const formula = newestBrick(catalogue, 'formula')
     if (!formula) throw new Error('formula')
     const drawn = { graph: looked, views: compile(looked, catalogue).nodes, catalogue }
-    const worked = addAfter(drawn, { node: 'json-select' }, formula, { x: 900, y: 0 }).graph
+    const worked = addAfter(drawn, { node: 'feed-read' }, formula, { x: 900, y: 0 }).graph
     const graph = answer(answer(worked, 'agree', 'median'), 'write', 'feed')
     expect(graph.wires.slice(-2)).toEqual([
       { from: { node: 'formula', port: 'result' }, to: { node: 'median', port: 'value' } },
@@ -72,7 +86,7 @@ describe('the guide', () => {
   it('puts no brick onto its trigger, however tall that is', () => {
     for (const when of guideChoices('when', bricks, catalogue))
       for (const then of [...guideChoices('look', bricks, catalogue), ...guideChoices('write', bricks, catalogue)]) {
-        const [trigger, next] = answerGuide(answerGuide(emptyGraph(), catalogue, when).graph, catalogue, then).graph.nodes
+        const [trigger, next] = take(take(emptyGraph(), when), then).nodes
         if (!trigger || !next) throw new Error(`${when.id} ${then.id}`)
         const { width, height } = brickLayoutOf(
           trigger,
@@ -90,10 +104,8 @@ describe('the guide', () => {
     const ends = [...roads(emptyGraph())].filter(({ taken }) => !taken.includes('substrate-event'))
     expect(ends.length).toBeGreaterThanOrEqual(5 * 3 * 3 * 3 * 2)
     for (const { graph, taken } of ends) {
-      // Nobody can guess which contract, account or timestamp is meant.
-      const timestamp = taken.includes('url max-age') ? { 'max-age': { path: '$.time' } } : {}
-      const settings: typeof WATCHED = { ...WATCHED, ...timestamp }
-      const nodes = graph.nodes.map((node) => ({ ...node, config: { ...node.config, ...settings[node.brick] } }))
+      // Nobody can guess which contract or account is meant.
+      const nodes = graph.nodes.map((node) => ({ ...node, config: { ...node.config, ...WATCHED[node.brick] } }))
       const errors = compile({ ...graph, nodes }, catalogue, { deploying: true }).diagnostics.filter(({ severity }) => severity === 'error')
       expect(`${taken}: ${errors.map(({ code, node }) => `${code} at ${node}`).join()}`).toBe(`${taken}: `)
     }

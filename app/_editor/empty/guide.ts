@@ -19,6 +19,7 @@ import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { placeBeside } from '../edit/layout/place-next'
 import { addNode, connect, type Edit, spliceNode } from '../edit/nodes'
 import { guideCardTexts } from '../texts/guide-card'
+import { findSources } from './find-sources'
 import { type NextValue, RECIPES } from './recipes'
 import { type GuideChoice, triggerChoices } from './triggers'
 
@@ -26,7 +27,7 @@ import { type GuideChoice, triggerChoices } from './triggers'
 export const GUIDE_STEPS = ['when', 'look', 'agree', 'onlyIf', 'write'] as const
 export type GuideStep = (typeof GUIDE_STEPS)[number]
 
-const ANY_NUMBER: NextValue = { kind: 'decimal', gated: false, fields: [], source: 'other' }
+const ANY_NUMBER: NextValue = { kind: 'decimal', gated: false, fields: [], source: 'other', canWait: false, canJump: true }
 
 const EVENT_SOURCES = new Map<string | undefined, NextValue['source']>([
   ['chain-event', 'event'],
@@ -41,10 +42,12 @@ const graphContextOf = (graph: Graph, catalogue: Catalogue): GraphContext => ({ 
 
 /** The next question, judged by what the graph already has; undefined when all are answered. */
 export function guideStep(graph: Graph, catalogue: Catalogue, skipped: ReadonlySet<string>): GuideStep | undefined {
-  const kinds = new Set(expandGraph(graph).graph.nodes.map((node) => brickOf(node, catalogue)?.kind))
+  const used = expandGraph(graph).graph.nodes.map((node) => brickOf(node, catalogue))
+  const kinds = new Set(used.map((brick) => brick?.kind))
   if (!kinds.has('trigger')) return 'when'
   const writes = kinds.has('settle') || kinds.has('effect')
-  const isFiltered = kinds.has('state') || has(graph, 'condition')
+  // A Jump limit or a When present leaves the question open, so that it can be combined with another answer.
+  const isFiltered = used.some((brick) => brick?.kind === 'state' && !brick.hold) || has(graph, 'condition')
   const hasEnough = chainTriggerOf(graph, catalogue) !== undefined && (skipped.has('look') || isFiltered || writes)
   if (!kinds.has('observe') && !hasEnough) return 'look'
   if (kinds.has('observe') && !kinds.has('agree')) return 'agree'
@@ -64,12 +67,9 @@ export function guideAnswers(step: GuideStep, graphContext: GraphContext, bricks
   const { graph, catalogue } = graphContext
   const value = nextValueOf(graphContext)
   const choices = guideChoices(step, bricks, catalogue, value)
-  if (step === 'agree' && canGuardAge(graph)) {
-    const [title, note] = guideCardTexts.maxAge
-    return [...choices, { id: 'max-age', title, note, icon: 'history', bricks: [{ brick: 'max-age' }] }]
-  }
   if (step !== 'look' && step !== 'onlyIf') return choices
-  const [title, note] = guideCardTexts.skips[step]
+  const isConditional = step === 'onlyIf' && (has(graph, 'when-present') || has(graph, 'jump-limit'))
+  const [title, note] = guideCardTexts.skips[isConditional ? 'otherwise' : step]
   const skip: GuideChoice = { id: 'skip', title, note, icon: 'blocks', bricks: [] }
   if (value.source !== 'other' && value.kind !== 'bool') return [skip, ...choices]
   return step === 'look' && value.source === 'other' ? choices : [...choices, skip]
@@ -79,20 +79,15 @@ export function guideAnswers(step: GuideStep, graphContext: GraphContext, bricks
 export function guideChoices(step: GuideStep, bricks: readonly Brick[], catalogue: Catalogue, value = ANY_NUMBER): GuideChoice[] {
   if (step === 'when') return triggerChoices(bricks)
   const choiceTexts: Readonly<Record<string, readonly [string, string] | undefined>> = guideCardTexts.choices[step]
-  return Object.entries(RECIPES[step]).flatMap(([id, recipe]) => {
+  return Object.entries(RECIPES[step]).flatMap(([id, recipe]): GuideChoice[] => {
+    const [title = id, note = ''] = choiceTexts[id] ?? []
+    if (recipe.offered?.(value) === false) return []
+    if ('source' in recipe) return [{ id, title, note, icon: recipe.icon, bricks: [], source: recipe.source }]
     const added = typeof recipe.bricks === 'function' ? recipe.bricks(value) : recipe.bricks
     const brick = newestBrick(catalogue, added.at(-1)?.brick ?? '')
-    const [title, note] = choiceTexts[id] ?? []
-    return brick && recipe.offered?.(value) !== false
-      ? [{ id, title: title ?? brick.title, note: note ?? brick.summary, icon: brick.icon, bricks: added }]
-      : []
+    return brick ? [{ id, title, note, icon: brick.icon, bricks: added }] : []
   })
 }
-
-const hasCsv = ({ nodes }: Graph): boolean => nodes.some(({ brick }) => brick === 'csv')
-const canGuardAge = (graph: Graph): boolean => !has(graph, 'max-age') && (hasCsv(graph) || jsonSelectOf(graph) !== undefined)
-const jsonSelectOf = ({ nodes, wires }: Graph) =>
-  nodes.find(({ id, brick }) => brick === 'json-select' && wires.some(({ to }) => to.node === id && to.port === 'json'))
 
 /** Adds an answer’s bricks one after another, and selects the first, whose settings are filled in first. */
 export function answerGuide(graph: Graph, catalogue: Catalogue, { bricks }: GuideChoice): Edit {
@@ -113,13 +108,9 @@ function extend(graphContext: GraphContext, brick: Brick, config: GraphNode['con
   const { graph, catalogue } = graphContext
   const end = lastBrickOf(graph, catalogue)
   if (end === undefined) return addNode(graph, brick, { x: 0, y: 0 }, config)
-  const through = { in: 'value', out: 'value' }
-  // The timestamp is in the whole response, so Max age goes before the number is selected from it.
-  const select = brick.id === 'max-age' && !hasCsv(graph) ? jsonSelectOf(graph) : undefined
-  if (select) return spliceNode(graph, brick, { node: select.id, port: 'json' }, through, config)
   // A flow or state brick must act on the agreed value, so the agree brick is spliced in before it.
   const testedWire = brick.kind === 'agree' && decides(end, catalogue) ? testedWireOf(graph, graphContext.views, end.id) : undefined
-  if (testedWire) return spliceNode(graph, brick, testedWire.to, through, config)
+  if (testedWire) return spliceNode(graph, brick, testedWire.to, { in: 'value', out: 'value' }, config)
   return addAfter(graphContext, { node: end.id }, brick, placeBeside(graph, catalogue, end.id, brick), config)
 }
 
@@ -186,6 +177,8 @@ function nextValueOf(graphContext: GraphContext): NextValue {
     gated: has(graph, 'condition') || has(graph, 'perform-once'),
     fields: Object.keys(views[source?.id ?? '']?.outputs ?? {}).filter((port) => valuesOf(graphContext, source).includes(port)),
     source: EVENT_SOURCES.get(source?.brick) ?? (chainTriggerOf(graph, catalogue) ? 'chain-trigger' : 'other'),
+    canWait: !has(graph, 'when-present') && findSources(graph) !== undefined,
+    canJump: !has(graph, 'jump-limit') && graph.nodes.every(({ brick, config }) => brick !== 'bound' || Number(config.min) > 0),
   }
 }
 

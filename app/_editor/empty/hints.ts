@@ -2,7 +2,7 @@ import { type Diagnostic, expandGraph, type Graph, type GraphNode } from '@/engi
 import type { GraphContext } from '../edit/add-after'
 import { guideCardTexts } from '../texts/guide-card'
 import { chainTriggerOf, type GuideStep, outputOf } from './guide'
-import { CHECK_UPKEEP, CSV_COLUMN, DEMO_CSV_URL, JSON_PATH } from './recipes'
+import { CHECK_UPKEEP } from './recipes'
 
 const { hints } = guideCardTexts
 const nodeOf = ({ nodes }: Graph, id: string) => nodes.find(({ brick }) => brick === id)
@@ -20,15 +20,7 @@ export function guideHint(step: GuideStep | undefined, graphContext: GraphContex
 }
 
 function sourceHint(graphContext: GraphContext): string | undefined {
-  const [fetch, csv, select, maxAge, read] = ['http-fetch', 'csv', 'json-select', 'max-age', 'evm-read'].map((id) =>
-    nodeOf(graphContext.graph, id),
-  )
-  if (maxAge && csv) return maxAge.config.maxAgeMs === undefined ? hints.csvAge : undefined
-  if (maxAge) return maxAge.config.path ? undefined : hints.jsonAge
-  if (csv && fetch?.config.url === DEMO_CSV_URL) return hints.csv
-  if (csv) return csv.config.column === CSV_COLUMN ? hints.csvColumn(CSV_COLUMN) : undefined
-  if (select && fetch && fetch.config.url === undefined) return hints.json
-  if (select) return select.config.path === JSON_PATH ? hints.jsonPath(JSON_PATH) : undefined
+  const read = nodeOf(graphContext.graph, 'evm-read')
   const balance = nodeOf(graphContext.graph, 'substrate-read')
   if (balance && graphContext.views[balance.id]?.inputs.key) return hints.account
   if (balance) return graphContext.views[balance.id]?.outputs.data_free === 'decimal' ? hints.amounts : undefined

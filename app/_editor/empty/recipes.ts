@@ -11,36 +11,35 @@ export interface NextValue {
   /** The names of the values that the source outputs. */
   fields: readonly string[]
   source: 'event' | 'substrate-event' | 'chain-trigger' | 'other'
+  /** Whether the value comes from a confirmed source, and does not yet depend on one of its fields. */
+  canWait: boolean
+  /** Whether a Jump limit can be added. It measures in percent, which does not suit a value that may be 0 or negative. */
+  canJump: boolean
 }
 
-/** An answer of the guide: its bricks, and the values for which it is offered (all, by default). */
-interface Recipe {
-  bricks: GuideChoice['bricks'] | ((value: NextValue) => GuideChoice['bricks'])
-  offered?: (value: NextValue) => boolean
-}
+/** An answer of the guide: its bricks or the source that it asks for, and the values for which it is offered (all, by default). */
+type Recipe = { offered?: (value: NextValue) => boolean } & (
+  | { bricks: GuideChoice['bricks'] | ((value: NextValue) => GuideChoice['bricks']) }
+  | Required<Pick<GuideChoice, 'icon' | 'source'>>
+)
 
 /** JSON counts as a number, because the compiler offers a brick that converts it. So does a type that is not known yet. */
 const isNumber = ({ kind = 'json' }: NextValue) => ['decimal', 'price', 'json'].includes(kind)
 const isBoolean = ({ kind }: NextValue) => kind === 'bool'
 const isUpkeep = ({ fields }: NextValue) => fields.includes('performData')
 
-/** Presets that the hints look for, to tell whether the user has replaced them. */
-export const DEMO_CSV_URL = 'https://market.demo.invalid/csv/eth-usd.csv'
-export const CSV_COLUMN = 'Price'
-export const JSON_PATH = '$.price'
+const DEMO_JSON_URL = 'https://market.demo.invalid/weather/berlin'
+const DEMO_CSV_URL = 'https://market.demo.invalid/csv/eth-usd.csv'
+/** The hints look for this preset, to tell whether the user has replaced it. */
 export const CHECK_UPKEEP = 'checkUpkeep(bytes checkData) returns (bool upkeepNeeded, bytes performData)'
 
 /** The answers to each question after the trigger, the most likely first. */
 export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Record<string, Recipe>>> = {
   look: {
     price: { bricks: [{ brick: 'price-oracle' }] },
-    url: { bricks: [{ brick: 'http-fetch' }, { brick: 'json-select', config: { path: JSON_PATH, as: 'decimal' } }] },
-    csv: {
-      bricks: [
-        { brick: 'http-fetch', config: { url: DEMO_CSV_URL } },
-        { brick: 'csv', config: { column: CSV_COLUMN } },
-      ],
-    },
+    url: { icon: 'globe', source: { purpose: 'value', example: DEMO_JSON_URL } },
+    csv: { icon: 'table', source: { purpose: 'value', example: DEMO_CSV_URL } },
+    result: { icon: 'trophy', source: { purpose: 'result', example: DEMO_JSON_URL } },
     feed: { bricks: [{ brick: 'feed-read' }] },
     contract: { bricks: [{ brick: 'evm-read', config: { mode: 'call', function: 'totalSupply() returns (uint256)' } }] },
     // A finalized block can be a quarter of an hour old, which would delay every upkeep.
@@ -62,6 +61,9 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
     above: { bricks: [{ brick: 'condition', config: { operator: 'gt', right: '1000' } }], offered: isNumber },
     // A chain has its own trigger for crossings, and no schedule that limits its runs.
     crossed: { bricks: [{ brick: 'hysteresis' }], offered: (value) => isNumber(value) && value.source === 'other' },
+    field: { icon: 'filter', source: { purpose: 'condition' }, offered: ({ canWait }) => canWait },
+    steady: { bricks: [{ brick: 'jump-limit' }], offered: (value) => isNumber(value) && value.canJump && value.source === 'other' },
+    once: { bricks: [{ brick: 'once' }], offered: (value) => !isUpkeep(value) },
     fresh: { bricks: [{ brick: 'dedupe' }] },
     rare: { bricks: [{ brick: 'rate-limit' }], offered: ({ source }) => source !== 'other' },
   },

@@ -2,7 +2,10 @@ import type { Brick } from '@/bricks/kit'
 import type { GraphNode } from '@/engine/core'
 import { editorTexts } from '../texts'
 
-/** One answer to a question of the guide: the bricks that it adds, in order. An answer without bricks skips the question. */
+/** Why the guide has a source confirmed: for its value, for a result that is written once, or for a field that must equal a text. */
+export type SourcePurpose = 'value' | 'result' | 'condition'
+
+/** One answer to a question of the guide: the bricks that it adds, in order. An answer without bricks or a source skips the question. */
 export interface GuideChoice {
   id: string
   title: string
@@ -11,6 +14,8 @@ export interface GuideChoice {
   bricks: readonly { brick: string; config?: GraphNode['config'] }[]
   /** The slug of the template that the answer opens instead. */
   template?: string
+  /** Set if the answer opens the dialog that confirms a source. `example` is a URL of the demo market. */
+  source?: { purpose: SourcePurpose; example?: string }
 }
 
 /** The chain triggers, which the empty canvas lists under one entry. They are named here because no definition has loaded by then. */

@@ -19,7 +19,7 @@ export function useGuideMemory(): void {
 }
 
 /** Answers the guide’s question in one undo step, and shows the next question. */
-export function useGuide(): (choice: GuideChoice, apply: Apply) => void {
+export function useGuide(): (choice: Pick<GuideChoice, 'bricks'>, apply: Apply) => void {
   const store = useEditorStore()
   return useCallback(
     (choice, apply) =>

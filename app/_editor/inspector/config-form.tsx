@@ -13,6 +13,7 @@ import { commitSetting } from '../parameters/commit-setting'
 import { Promotable } from '../parameters/promotable'
 import { proposeParameter } from '../parameters/propose-parameter'
 import { useEditorStore } from '../state/context'
+import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { ExampleCallView } from './example-call'
 import { FixButtons } from './fix-buttons'
@@ -20,6 +21,7 @@ import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
 import { defaultOf, defaultsOf, type FormField, formFields, isFieldRelevant, isWide } from './schema-fields'
 import { WidgetField } from './widgets'
+import { ConfirmOffer, READER_BRICKS } from './widgets/source'
 import { nameOf, type WidgetProps } from './widgets/widget'
 
 const TokenOffer = lazyComponent(() => import('./token/token-offer').then((module) => module.TokenOffer), { rare: true })
@@ -33,9 +35,12 @@ const FeedTargets = lazyComponent(() => import('./feed-targets').then((module) =
 export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Diagnostic[] }) {
   const store = useEditorStore()
   // A field with a diagnostic is always shown, even if other settings make it irrelevant.
-  const fields = formFields(brick).filter(
+  const shown = formFields(brick).filter(
     ({ name }) => isFieldRelevant(brick, node.config, name) || diagnostics.some(({ path }) => isWithin(path, name)),
   )
+  // A source’s confirmation replaces the other settings, so it comes first.
+  const fields = shown.toSorted((a, b) => Number(b.widget === 'source') - Number(a.widget === 'source'))
+  const isEarlierReader = READER_BRICKS.includes(brick.id) && fields[0]?.widget !== 'source'
   const basic = fields.filter(({ schema }) => !schema.advanced)
   const advanced = fields.filter(({ schema }) => schema.advanced)
   const isAdvancedInUse = advanced.some(
@@ -59,6 +64,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   if (fields.length === 0) return <p className="text-ink-3 text-xs">{editorTexts.inspector.noSettings}</p>
   return (
     <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={() => store.getState().endUndoStep()}>
+      {isEarlierReader && <ConfirmOffer onOpen={sourceOpener(store, node.id)} />}
       <Fields fields={basic} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />
       {advanced.length > 0 && !readOnly && (
         <Button
@@ -124,6 +130,7 @@ function Fields({
                 {...problemsOf(diagnostics, field.name)}
                 onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
                 onChangeSettings={changeSettings}
+                onConfirmSource={sourceOpener(store, node.id)}
               />
             )}
           </Promotable>
@@ -133,6 +140,10 @@ function Fields({
     </div>
   )
 }
+
+/** Returns the function that opens the step “Confirm a source” for a reader, unless the graph is read-only. */
+const sourceOpener = (store: EditorStore, node: string) =>
+  store.getState().readOnly ? undefined : () => store.getState().set({ overlay: { kind: 'source', node } })
 
 /** Returns the diagnostics of a field and of the values inside it, the most severe first, with their fixes. */
 function problemsOf(diagnostics: readonly Diagnostic[], name: string): Pick<WidgetProps, 'error' | 'warning' | 'below'> {

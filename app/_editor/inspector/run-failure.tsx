@@ -6,6 +6,7 @@ import { outcomeOf } from '../canvas/nodes/brick-outcome'
 import { repeatDryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
 import { staleReason } from '../dry-run/view'
+import { CompareButtons } from '../source/compare-buttons'
 import { useEditor } from '../state/context'
 import { dataTexts as texts } from '../texts/data'
 import { FixButtons } from './fix-buttons'
@@ -48,6 +49,7 @@ export function RunFailure({ node }: { node: string }) {
       <p className="wrap-anywhere">{message.split('\n')[0]}</p>
       <p className="mt-1 text-ink-2 wrap-anywhere">{remedy}</p>
       {!stale && <FixButtons fixes={fault.fixes ?? []} className="mt-1.5" />}
+      {!stale && <CompareButtons node={node} className="mt-1.5" />}
     </section>
   )
 }

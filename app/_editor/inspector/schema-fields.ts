@@ -122,6 +122,7 @@ const WIDE = new Set<Widget>([
   'substrate-amounts',
   'headers',
   'secret',
+  'source',
   'toggle',
   'list',
   'map',

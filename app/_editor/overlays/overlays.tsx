@@ -22,6 +22,7 @@ const CompareWindow = lazyComponent(() => import('../versions/compare/compare-wi
   rare: true,
 })
 const KeepSecret = lazyComponent(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
+const SourceOverlay = lazyComponent(() => import('../source/source-overlay').then(({ SourceOverlay }) => SourceOverlay), { rare: true })
 const Deploy = lazyComponent(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
 const StressWindow = lazyComponent(() => import('./stress-window').then(({ StressWindow }) => StressWindow), { rare: true })
 const Backtest = lazyComponent(() => import('./backtest').then(({ Backtest }) => Backtest), { rare: true })
@@ -59,6 +60,7 @@ export function Overlays() {
       {overlay?.kind === 'stress' && <StressWindow />}
       {overlay?.kind === 'backtest' && <Backtest />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
+      {overlay?.kind === 'source' && <SourceOverlay node={overlay.node} refused={overlay.refused} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}
       <CustomBrickOverlay />

@@ -20,6 +20,7 @@ export type Overlay =
   | { kind: 'stress' }
   | { kind: 'backtest' }
   | { kind: 'keep-secret'; fix: KeepSecretFix }
+  | { kind: 'source'; node: string; refused?: true }
   | { kind: 'custom-inside'; node: string; inner?: string }
   | { kind: 'custom-update'; brick: string }
   | { kind: 'custom-save' }

@@ -13,6 +13,14 @@ const choices: Readonly<Record<string, string>> = {
 export const inspectorTexts = {
   inspector: {
     label: 'Settings',
+    source: {
+      confirm: 'Confirm the source',
+      offer: 'See the real response and click the value. Runs then read exactly that, and fail if the response changes its shape.',
+      unconfirmed: 'Until then, the settings below apply.',
+      change: 'Confirm again',
+      remove: 'Remove confirmation',
+      compare: 'Compare responses',
+    },
     nothing: 'Select a brick to see its settings.',
     workflow: 'Workflow',
     bricks: (n: number) => (n === 1 ? '1 brick' : `${n} bricks`),

@@ -73,3 +73,8 @@ test('undeployed changes link to the upgrade, except for a viewer', () => {
   expect(show({ workflow })).toContain('deploy=1')
   expect(show({ workflow, role: 'viewer' })).not.toContain('deploy=1')
 })
+
+test('a hold whose value is withheld gets the general health notice', () => {
+  const problem = { cause: 'value_held', message: 'A value is held.', sinceMs: 0 }
+  expect(show({ health: { ...deploymentWith({}).health, state: 'failing', problem } })).toContain('A value is held.')
+})

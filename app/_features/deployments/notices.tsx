@@ -20,6 +20,7 @@ const ThrottledNotice = lazyComponent(() => import('./messages/throttled-notice'
   rare: true,
 })
 const QueueNotice = lazyComponent(() => import('./notices/queue-notice').then(({ QueueNotice }) => QueueNotice), { rare: true })
+const HoldNotice = lazyComponent(() => import('./notices/hold-notice').then(({ HoldNotice }) => HoldNotice), { rare: true })
 
 const texts = deploymentTexts.notices
 const HEADLINES: Readonly<Record<string, string>> = {
@@ -41,6 +42,7 @@ const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set([
   'trigger_behind',
   'queue_delayed',
   'open_items',
+  'value_held',
 ])
 
 interface Props {
@@ -62,6 +64,9 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
   return (
     <>
       <HealthNotice deployment={deployment} />
+      {deployment.health.heldValues?.map((held) => (
+        <HoldNotice key={held.node} deployment={deployment} held={held} workflowId={editableWorkflowId} />
+      ))}
       {deployment.health.queue && <QueueNotice deployment={deployment} />}
       {deployment.hook && status === 'running' && !isThrottlingShown && <ThrottledNotice id={deployment.id} />}
       {lastFailure && status !== 'closed' && (
@@ -132,6 +137,7 @@ function HealthNotice({ deployment: { health, lastFailure, watch, notices } }: {
   const { cause, message, sinceMs } = health.problem
   const isExplained =
     cause === 'open_items' ||
+    (cause === 'value_held' && health.heldValues !== undefined) ||
     cause === 'queue_delayed' ||
     (cause === 'runs_failing' && (lastFailure !== undefined || notices.some(({ subject }) => subject === ''))) ||
     (cause === 'write_overdue' && notices.some(({ code }) => code === 'feed_stopped')) ||

@@ -2,7 +2,7 @@ import type { WorkerMark, WorkerState } from '@/app/_graph/marks/workers'
 import type { Tone } from '@/app/_ui/display/badge'
 import { formatClock, formatCount } from '@/app/_ui/format'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import type { MemberView, RunView, StageId, StageView } from '@/engine/core'
+import type { GraphNode, MemberView, RunView, StageId, StageView } from '@/engine/core'
 import { endedByUpload } from './cards/held-reports'
 import { formatFixedPercent } from './figures'
 import { labelOfStatus, statusLabels } from './status-labels'
@@ -128,6 +128,13 @@ export function faultsOf({ sight }: Pick<RunView['members'][number], 'sight'>): 
   if (!('observation' in sight) || !sight.observation || Object.keys(sight.observation.values).length > 0) return undefined
   const codes = [...new Set(Object.values(sight.observation.faults))]
   return codes.length === 0 ? undefined : codes.join(', ')
+}
+
+/** Whether a confirmed reader refused its response at any member. Other sources may still have given the run a value. */
+export function hasRefusedSource({ members }: RunView, graph: unknown): boolean {
+  const failed = new Set(members.flatMap(({ sight }) => ('observation' in sight ? Object.keys(sight.observation?.faults ?? {}) : [])))
+  const nodes: readonly GraphNode[] = Object(graph).nodes ?? []
+  return nodes.some(({ id, config }) => failed.has(id) && config.confirmed !== undefined)
 }
 
 /** Returns the state of a member’s square: in the agreed set, outlier, late, not taking part, responded or waiting. */

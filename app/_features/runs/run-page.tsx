@@ -1,5 +1,5 @@
 'use client'
-import { Download, RotateCcw, Workflow } from 'lucide-react'
+import { Columns2, Download, RotateCcw, Workflow } from 'lucide-react'
 import { routes } from '@/app/_client/api'
 import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
@@ -39,7 +39,7 @@ import { MissingNotice } from './missing-notice'
 import { operatorTexts } from './operator-texts'
 import { PinButton } from './pin-button'
 import { formatOf, isRunByOperators, limitOf, readBundleParts } from './read-run'
-import { endedWithoutCommittee, labelOfRun, mainBrick } from './run-labels'
+import { endedWithoutCommittee, hasRefusedSource, labelOfRun, mainBrick } from './run-labels'
 import { RunSkeleton } from './run-skeleton'
 import { StageStrip } from './stage-strip'
 import { labelOfSummary } from './status-labels'
@@ -220,6 +220,12 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
             </Button>
           )}
           {ended && mayEdit && <PinButton run={run} />}
+          {hasEvidence && mayEdit && !isGuest && hasRefusedSource(view, run.graph) && (
+            <ButtonLink href={`/w/new?run=${run.id}&compare=1`} variant="primary">
+              <Columns2 size={14} aria-hidden="true" />
+              {runTexts.compare}
+            </ButtonLink>
+          )}
           {hasEvidence && !isGuest && (
             <ButtonLink href={`/w/new?run=${run.id}`} variant="ghost">
               <Workflow size={14} aria-hidden="true" />

@@ -34,6 +34,7 @@ export const runTexts = {
   failed: 'The run did not load',
   verifyAgain: 'Verify again',
   evidence: 'Evidence',
+  compare: 'Compare responses',
   onCanvas: 'Open on the canvas',
   control: {
     cancel: 'Cancel run',

@@ -13,7 +13,8 @@ export const compileRoutes = {
   makeDraft: defineRoute('POST', 'drafts', {
     tag: 'Compile',
     summary: 'Drafts a graph from a sentence or from another product’s job, with what is open and what was left out; nothing is stored.',
-    description: 'To answer its `questions`, send the text again with `answers`, keyed by question id. The text is not logged.',
+    description:
+      'To answer its `questions`, send the text again with `answers`, keyed by question id. It sends no request to its `sources`: fetch them and pass `responses` to get guarded sources. The text is not logged.',
     body: draftRequestSchema,
     reply: draftResponseSchema,
     problems: ['not_a_job', 'bad_job'],

@@ -1,9 +1,9 @@
-import { type Deployment, type OperationName, operations, type RouteReply, type routes } from '@/app/_schemas'
+import { type Deployment, type Graph, type OperationName, operations, type Role, type RouteReply, type routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { callerOf } from './caller'
 import { hiddenDeployments } from './hidden'
 import { withoutNodeHosts } from './node-hosts'
-import { type RequestWithHeaders, roleOn, workflowRoles } from './roles'
+import { hasAtLeastRole, type RequestWithHeaders, roleOn, workflowRoles } from './roles'
 import {
   findWithheldDeployments,
   isWithheld,
@@ -44,6 +44,12 @@ function withoutNodeMessages({ watch, notices, ...deployment }: Deployment): Dep
   return { ...deployment, watch: watch && { ...watch, problem }, notices: notices.filter(({ code }) => code !== 'chain_not_followed') }
 }
 
+/** Removes the responses on which sources were confirmed, unless the role may edit. They may have been fetched with a secret. */
+function graphFor(role: Role | null, graph: Graph): Graph {
+  const { samples: _, ...meta } = graph.meta
+  return hasAtLeastRole(role, 'editor') ? graph : { ...graph, meta }
+}
+
 const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof routes)[Name]>> } = {
   async listWorkflows(reply, request) {
     const roles = await workflowRoles(await callerOf(request), reply.workflows.map(idOf))
@@ -51,8 +57,10 @@ const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof r
   },
   async getWorkflow(reply, request) {
     const role = await roleOn(request, `workflow:${reply.id}`)
-    return role ? { ...reply, role } : { ...reply, role: 'viewer', deployments: [] }
+    const visible = { ...reply, graph: graphFor(role, reply.graph) }
+    return role ? { ...visible, role } : { ...visible, role: 'viewer', deployments: [] }
   },
+  getRevision: async (reply, request, subject) => ({ ...reply, graph: graphFor(await roleOn(request, subject), reply.graph) }),
   async listDeployments(reply, request) {
     const withheld = await findWithheldDeployments(request, reply.deployments.map(idOf))
     return { ...reply, deployments: reply.deployments.map((one) => (withheld.has(one.id) ? withholdDeployment(one) : one)) }

@@ -320,6 +320,14 @@ describe('replies behind a secret', () => {
     expect(seen.sources.list).toEqual([{ ...source, distancePercent: null }])
   })
 
+  test('are not shown as a held value', async () => {
+    const deployment = await ada.does('getDeployment', about('getDeployment', keyed))
+    const held = { ...deployment, health: { ...deployment.health, heldValues: [{ node: 'limit', value: '7777.125' }] } }
+    const guest = { headers: new Headers() }
+    const seen = [await redactReply('getDeployment', held, guest), await redactReply('listDeployments', { deployments: [held] }, guest)]
+    expect(JSON.stringify(seen)).not.toContain('7777.125')
+  })
+
   test('are withheld in the same way from a large reply, which a job process builds', async () => {
     const input = about('getRun', keyed)
     const [whole, withheld] = [await ada.does('getRun', input), await ed.does('getRun', input)]
@@ -395,6 +403,20 @@ describe('a read-only link', () => {
     expect(await passed(guest, names, hidden)).toEqual([...always, ...opened].sort())
     expect(await passed(guest, reading, open)).toEqual(always)
     expect([await guest.visits('/metrics'), await guest.visits('/team')]).toEqual([401, '/login?next=%2Fteam'])
+  })
+
+  test('shows no stored response of a source, and neither does the viewer role', async () => {
+    const plain = feedGraph(team.source.origin)
+    const graph = { ...plain, meta: { ...plain.meta, samples: { select: 'balance of Mrs Smith' } } }
+    const { id } = await ada.does('createWorkflow', { body: { graph } })
+    const samplesFor = async (visitor: Visitor) => [
+      (await visitor.does('getWorkflow', { params: { id } })).graph.meta.samples,
+      (await visitor.does('getRevision', { params: { id, n: 1 } })).graph.meta.samples,
+    ]
+    expect(await samplesFor(ed)).toEqual([graph.meta.samples, graph.meta.samples])
+    expect(await samplesFor(vic)).toEqual([undefined, undefined])
+    const guest = await guestOf(`workflow:${id}`)
+    expect((await guest.does('getWorkflow', { params: { id } })).graph).toEqual(plain)
   })
 
   test('shows no reply behind a secret, whoever made it', async () => {

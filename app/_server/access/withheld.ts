@@ -59,6 +59,7 @@ export const withholdSummary = <Summary extends RunSummary>(run: Summary): Summa
 /** Redacts the messages and values of a deployment’s runs. What it wrote to a chain is public. */
 export const withholdDeployment = <Summary extends DeploymentSummary>(deployment: Summary): Summary => ({
   ...deployment,
+  health: { ...deployment.health, heldValues: undefined },
   lastRun: deployment.lastRun && withholdSummary(deployment.lastRun),
   failing: deployment.failing && { ...deployment.failing, reason: WITHHELD, remedy: '' },
 })

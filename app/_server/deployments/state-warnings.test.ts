@@ -40,3 +40,25 @@ it('counts a Feed write as a call only if its target is no feed', () => {
   expect(renaming({ chain: 'eip155:1', contract: address, feed: true })).toEqual([])
   expect(renaming({ chain: 'eip155:1', contract: address })).toEqual(['state_discarded'])
 })
+
+it('warns before a feed loses its Jump limit’s state, but not about an acceptance', () => {
+  const limited = (id: string, config = {}) => {
+    const wires = `agree.value>${id}.value ${id}.value>pay.value`
+    const graph = payoutGraph({ id, nodes: { [id]: ['jump-limit', config], pay: ['feed-write'] }, wires })
+    return version(graph, { targets: { pay: [{ chain: 'eip155:1', contract: 'feed' }] } })
+  }
+  expect(stateWarnings(limited('guard'), limited('limit'))).toMatchObject([
+    { message: expect.stringContaining('A value that it would hold may then reach “pay”.'), needsConfirmation: true },
+  ])
+  expect(codesOf(limited('limit', { acceptedValue: '40', acceptedHold: '2026-11-20T12:00:00.000Z' }), limited('limit'))).toEqual([])
+})
+
+it.each(['feed-write', 'notify'])('warns before Only once is rearmed in front of a %s', (write) => {
+  const once = (id: string) => {
+    const pay: [string, Record<string, string>] = [write, write === 'notify' ? { url: 'https://own.test/hook' } : {}]
+    const graph = payoutGraph({ id, nodes: { [id]: ['once'], pay }, wires: `agree.value>${id}.value ${id}.value>pay.value` })
+    return version(graph, { targets: write === 'notify' ? {} : { pay: [{ chain: 'eip155:1', contract: 'feed' }] } })
+  }
+  expect(stateWarnings(once('again'), once('once'))).toMatchObject([{ code: 'state_discarded', needsConfirmation: true }])
+  expect(codesOf(once('once'), once('once'))).toEqual([])
+})

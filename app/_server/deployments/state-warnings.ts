@@ -10,8 +10,8 @@ interface StatefulVersion {
 }
 
 /**
- * Warns about each brick whose state an upgrade discards, if that may repeat a call. An owner who signs `stateFrom` has accepted that for
- * the workflow’s state, which does not include a trigger’s message keys.
+ * Warns about each brick whose state an upgrade discards, if that may repeat a call or release a held value. An owner who signs
+ * `stateFrom` has accepted that for the workflow’s state, which does not include a trigger’s message keys.
  */
 export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): DeploymentWarning[] {
   if (!running) return []
@@ -34,20 +34,24 @@ const titleOf = ({ brick, version }: DiscardedState['step']): string => findBric
 
 function warningOf(discarded: DiscardedState): DeploymentWarning {
   const { step, calls } = discarded
-  const [change, remedy] = explain(discarded)
+  const canHold = findBrick(catalogue, step.brick, step.version)?.hold !== undefined
+  const [change, remedy] = explain(discarded, canHold ? CHECK_VALUE : CHECK_WORK)
+  const writes = calls.map((id) => `“${id}”`).join(', ')
+  const risk = canHold ? `A value that it would hold may then reach ${writes}.` : `Earlier calls of ${writes} may be repeated.`
   const isTrigger = step.kind === 'trigger'
   return {
     code: isTrigger ? 'deduplication_changed' : 'state_discarded',
-    message: `The ${titleOf(step)} brick “${step.id}” ${change}. Earlier calls of ${calls.map((id) => `“${id}”`).join(', ')} may be repeated.`,
+    message: `The ${titleOf(step)} brick “${step.id}” ${change}. ${risk}`,
     remedy,
     needsConfirmation: true,
     ...(discarded.cause === 'renamed' && { renamed: { id: discarded.newId, formerId: step.id } }),
   }
 }
 
-const CHECK_SOURCE = 'make sure that the source no longer offers work that is already done'
+const CHECK_WORK = 'make sure that the source no longer offers work that is already done'
+const CHECK_VALUE = 'make sure that the source’s current value is right'
 
-function explain(discarded: DiscardedState): [change: string, remedy: string] {
+function explain(discarded: DiscardedState, checkSource: string): [change: string, remedy: string] {
   switch (discarded.cause) {
     case 'renamed':
       return [
@@ -57,24 +61,24 @@ function explain(discarded: DiscardedState): [change: string, remedy: string] {
     case 'removed':
       return [
         'is removed, and its state with it',
-        `Keep the brick, or ${CHECK_SOURCE}. If it was only renamed, deploy it with --carry-state NEW=${discarded.step.id}.`,
+        `Keep the brick, or ${checkSource}. If it was only renamed, deploy it with --carry-state NEW=${discarded.step.id}.`,
       ]
     case 'replaced':
-      return [`is replaced by ${titleOf(discarded.by)}, which cannot use its state`, `Keep the brick, or ${CHECK_SOURCE}.`]
+      return [`is replaced by ${titleOf(discarded.by)}, which cannot use its state`, `Keep the brick, or ${checkSource}.`]
     case 'changeover':
       return [
         'loses its state in the change to operators',
-        `Operators cannot verify the state of simulated workers, so first ${CHECK_SOURCE}.`,
+        `Operators cannot verify the state of simulated workers, so first ${checkSource}.`,
       ]
     case 'keys':
-      return ['identifies values in another way, so its stored keys no longer match', `Keep its settings and version, or ${CHECK_SOURCE}.`]
+      return ['identifies values in another way, so its stored keys no longer match', `Keep its settings and version, or ${checkSource}.`]
     case 'input':
       return [
         'gets another input, so its stored keys may no longer match',
-        `Check that the same data still gives the same value, or ${CHECK_SOURCE}.`,
+        `Check that the same data still gives the same value, or ${checkSource}.`,
       ]
     case 'capacity':
-      return ['stores fewer values, so it forgets the oldest', `Keep its size, or ${CHECK_SOURCE}.`]
+      return ['stores fewer values, so it forgets the oldest', `Keep its size, or ${checkSource}.`]
     case 'deduplication':
       return [
         'detects duplicates in another way, so a retry of an earlier message starts a new run, and messages that are still queued become open items',

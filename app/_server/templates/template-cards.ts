@@ -22,6 +22,7 @@ const CARDS: Record<Group, Record<string, [reads: string, action: string]>> = {
     'interest-rate': ['The New York Fed’s overnight rate', 'Writes it to a feed each day'],
     'gas-price': ['Three public RPC nodes', 'Updates a feed on a 20 % move'],
     'nft-floor': ['The cheapest listing on Magic Eden', 'Writes its six-hour average'],
+    'uniswap-v3': ['A Uniswap v3 pool on Ethereum', 'Writes its 30-minute average price'],
     'dot-usd-pool': ['Asset Hub’s DOT/USDC pool', 'Writes the price if exchanges confirm it'],
   },
   data: {

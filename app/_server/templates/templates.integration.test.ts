@@ -35,6 +35,7 @@ test('few need anything, and they say what', () => {
   const assetHub = 'an RPC node for Polkadot Asset Hub'
   const alert = ['an RPC node for Ethereum', 'a message destination']
   expect(Object.fromEntries(templates.flatMap(({ slug, needs }) => (needs.length > 0 ? [[slug, needs]] : [])))).toEqual({
+    'uniswap-v3': ['an RPC node for Ethereum'],
     'dot-usd-pool': [assetHub],
     'staking-yield': [assetHub],
     'local-issuance': ['the local Asset Hub started'],
@@ -88,6 +89,7 @@ test.each(
     'stable-coin peg': 'stablecoin-peg',
     'NFT floor': 'nft-floor',
     TWAP: 'twap-feed',
+    'uniswap twap': 'uniswap-v3',
     'bitcoin price': 'btc-usd-feed',
     keeper: 'upkeep',
     upkeep: 'upkeep',

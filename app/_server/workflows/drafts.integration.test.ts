@@ -22,6 +22,17 @@ it('drafts a sentence with its answers', async () => {
   expect(body.graph?.nodes.map(({ brick }) => brick)).toContain('price-oracle')
 })
 
+it('guards a source whose response it is given, and reports the status of another', async () => {
+  const [a, b] = ['https://a.example.com/p', 'https://b.example.com/p']
+  const responses = { [a]: { body: '{"price":100}' }, [b]: { status: 401, body: '{"price":0}' } }
+  const { body } = await draft({ text: `write $.price from ${a} and ${b} hourly`, responses })
+  expect(body).toMatchObject({
+    sources: [{ state: 'proposed' }, { state: 'unconfirmed' }],
+    questions: [{ problem: expect.stringContaining('401') }],
+  })
+  expect(body.graph?.nodes.filter(({ brick }) => brick === 'bound')).toMatchObject([{ config: { min: '20', max: '500' } }])
+})
+
 it('offers the nearest templates when no shape fits', async () => {
   const { body } = await draft({ text: 'who won the soccer game' })
   expect(body).toMatchObject({ graph: null, templates: [{ slug: 'sports-result' }, {}, {}] })

@@ -15,14 +15,31 @@ import { installation } from '../installation'
 import { readTemplateFiles } from '../templates/template-files'
 
 /** Drafts a graph from a sentence or a job. Nothing of the text is stored or logged: it may hold keys. */
-export async function makeDraft({ body: { text, fileName, answers } }: Call<'makeDraft'>): Reply<'makeDraft'> {
+export async function makeDraft({ body: { text, fileName, answers, ...sources } }: Call<'makeDraft'>): Reply<'makeDraft'> {
   try {
     const { filled, ...modelError } = isSentence(text, fileName) && wantsModel(text) ? await askModel(text) : {}
-    const draft = draftText(text, { catalogue, answers, fileName, filled, sampleReceiver: findSampleReceiver() })
+    const draft = draftText(text, {
+      catalogue,
+      answers,
+      fileName,
+      filled,
+      sampleReceiver: findSampleReceiver(),
+      known: knownSources(sources),
+    })
     if (draft.from !== 'sentence' || draft.graph) return { ...draft, ...modelError }
     return { ...withNearestTemplates(draft, text, await readTemplateFiles()), ...modelError }
   } catch (error) {
     throw withoutUserText(error)
+  }
+}
+
+function knownSources({ responses = {}, confirmed = {} }: Pick<Call<'makeDraft'>['body'], 'responses' | 'confirmed'>) {
+  const read = ({ status, body }: { status: number; body: string }) =>
+    status >= 200 && status < 300 ? { body } : { problem: `The source answered HTTP ${status}. Check its URL and its key.` }
+  return {
+    responses: new Map(Object.entries(responses).map(([url, response]) => [url, read(response)])),
+    confirmed: new Map(Object.entries(confirmed)),
+    nowMs: Date.now(),
   }
 }
 

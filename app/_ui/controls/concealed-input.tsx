@@ -14,12 +14,12 @@ export const noAutofillProps = {
  * A masked field for another service’s key. It avoids `type="password"`, which browsers would offer to save as this site’s login and would
  * autofill. Use it only in dialogs: it calls `CSS.supports` while rendering, which the server cannot.
  */
-export function ConcealedInput(props: Omit<TextInputProps, 'type' | 'className'>) {
+export function ConcealedInput({ revealed = false, ...props }: Omit<TextInputProps, 'type' | 'className'> & { revealed?: boolean }) {
   return (
     <TextInput
       {...noAutofillProps}
-      type={globalThis.CSS?.supports('-webkit-text-security', 'disc') ? 'text' : 'password'}
-      className="[&_input:not(:placeholder-shown)]:[-webkit-text-security:disc]"
+      type={revealed || globalThis.CSS?.supports('-webkit-text-security', 'disc') ? 'text' : 'password'}
+      className={revealed ? '' : '[&_input:not(:placeholder-shown)]:[-webkit-text-security:disc]'}
       autoCapitalize="off"
       autoCorrect="off"
       {...props}

@@ -12,12 +12,15 @@ export function Window({
   title,
   text,
   wide = false,
+  full = false,
   onClose,
   children,
 }: {
   title: ReactNode
   text?: ReactNode
   wide?: boolean
+  /** Fills most of the screen, for content that scrolls in panes of its own. */
+  full?: boolean
   onClose?: () => void
   children: ReactNode
 }) {
@@ -31,7 +34,7 @@ export function Window({
           {...(text === undefined ? { 'aria-describedby': undefined } : {})}
           className={cx(
             'fixed top-1/2 left-1/2 z-sheet flex max-h-[calc(100dvh-2rem)] max-w-[calc(100vw-1.5rem)] -translate-x-1/2 -translate-y-1/2 animate-fade-in flex-col gap-4 overflow-y-auto rounded-4 border border-line bg-raised p-5 shadow-3',
-            wide ? 'w-180' : 'w-130',
+            full ? 'h-225 w-320 max-sm:p-3' : wide ? 'w-180' : 'w-130',
           )}
         >
           <header className="flex items-start gap-3">

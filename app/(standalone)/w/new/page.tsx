@@ -7,11 +7,11 @@ export const metadata: Metadata = { title: 'New workflow' }
 export default async function NewWorkflowPage({
   searchParams,
 }: {
-  searchParams: Promise<{ template?: string | string[]; form?: string | string[]; run?: string | string[] }>
+  searchParams: Promise<{ template?: string | string[]; form?: string | string[]; run?: string | string[]; compare?: string | string[] }>
 }) {
-  const { template, form, run } = await searchParams
+  const { template, form, run, compare } = await searchParams
   const brickMetadata = (await loadPageData()).listSketches()
-  if (typeof run === 'string') return <OpenEditor brickMetadata={brickMetadata} run={run} />
+  if (typeof run === 'string') return <OpenEditor brickMetadata={brickMetadata} run={run} compares={compare !== undefined} />
   if (typeof template !== 'string') return <OpenEditor brickMetadata={brickMetadata} />
   return <OpenEditor brickMetadata={brickMetadata} template={template} filled={typeof form === 'string' ? form : undefined} />
 }

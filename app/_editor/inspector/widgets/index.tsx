@@ -11,6 +11,7 @@ import { ListWidget } from './list'
 import { DurationWidget, NumberWidget } from './number'
 import { PairWidget } from './pair'
 import { SecretWidget } from './secret'
+import { SourceWidget } from './source'
 import { SUBSTRATE_WIDGETS } from './substrate'
 import { HeadersWidget, MapWidget } from './table'
 import { TextWidget, UrlWidget } from './text'
@@ -36,6 +37,7 @@ const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {
   number: NumberWidget,
   list: (props) => <ListWidget {...props} Inner={WidgetField} />,
   map: MapWidget,
+  source: SourceWidget,
   ...SUBSTRATE_WIDGETS,
 }
 

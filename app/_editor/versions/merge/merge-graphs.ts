@@ -1,5 +1,6 @@
 import { Fault } from '@/bricks/kit'
 import { type Graph, MAX_NODES, MAX_PARAMETERS, withReusables } from '@/engine/core'
+import { mergeSamples } from '../../source/samples'
 import { same } from '../same'
 import { map, mergeBricks, mergePins, mergeTargets, mergeWires } from './merge-bricks'
 import { type Choices, ConflictCollector, type MergeConflict } from './merge-conflict'
@@ -71,7 +72,7 @@ function mergeEdits(edits: ThreeWay<Graph>, collector: ConflictCollector): Graph
   }
   const parameters = mergeParameters(withDefaults, graph.nodes, collector)
   const definitions = mergeDefinitions(edits, graph.nodes, collector)
-  return syncParametersWithSettings(withReusables(graph, { parameters, definitions }), edits)
+  return mergeSamples(syncParametersWithSettings(withReusables(graph, { parameters, definitions }), edits), [edits.mine, edits.theirs])
 }
 
 const isWithinLimits = ({ nodes, wires, meta: { notes = [], groups = [], parameters = [], definitions = [] } }: Graph): boolean =>

@@ -38,7 +38,7 @@ function renameParts(base: Graph, mine: Graph, theirs: Graph): Graph {
   }))
   const rekey = <T>(record: Readonly<Record<string, T>>): Record<string, T> =>
     Object.fromEntries(Object.entries(record).map(([id, value]) => [brick(id), value]))
-  const { notes: mineNotes, groups: mineGroups, pins, ...meta } = mine.meta
+  const { notes: mineNotes, groups: mineGroups, pins, samples, ...meta } = mine.meta
   const graph = {
     ...mine,
     nodes,
@@ -51,6 +51,7 @@ function renameParts(base: Graph, mine: Graph, theirs: Graph): Graph {
       ...meta,
       targets: rekey(meta.targets),
       ...(pins === undefined ? {} : { pins: rekey(pins) }),
+      ...(samples === undefined ? {} : { samples: rekey(samples) }),
       ...(mineNotes === undefined ? {} : { notes: mineNotes.map((note) => ({ ...note, id: notes.get(note.id) ?? note.id })) }),
       ...(mineGroups === undefined
         ? {}

@@ -232,7 +232,7 @@ export const ownerCodes: CodeGroup = {
     state_discarded: {
       title: 'The upgrade discards state that guards a call',
       cause:
-        'State is stored under its brick’s id. It is lost if the brick is renamed, removed or replaced, if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made.',
+        'State is stored under its brick’s id. It is lost if the brick is renamed, removed or replaced, if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made, or write a value that a Jump limit would hold.',
       remedy:
         'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or confirm it in the sheet or with --discard-state.',
     },

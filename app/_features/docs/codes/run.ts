@@ -18,6 +18,12 @@ export const runCodes: CodeGroup = {
       cause: 'The feed has not been updated for longer than the workflow’s schedule and heartbeat allow.',
       remedy: 'Check the latest runs. The engine may be stopped, the chain unreachable, or the relayer out of funds.',
     },
+    value_held: {
+      title: 'A value is held',
+      cause: 'The agreed value is further from the last written one than a Jump limit allows, so it is not written.',
+      remedy:
+        'Check the source. If the value is right, choose Accept value on the deployment’s page. A value within the limit ends the hold.',
+    },
     committee_degraded: {
       title: 'The committee has no member to spare',
       cause:

@@ -68,9 +68,27 @@ export const valueCodes: CodeGroup = {
         'The value of a number such as 1,234 depends on the decimal mark, and no other number in the CSV or XML text shows which mark is used.',
       remedy: 'Set “Decimal mark” to the one that the source uses.',
     },
+    source_changed: {
+      title: 'The response differs from the confirmed one',
+      cause:
+        'A field or column is missing, has another type or date format, or the rows are not those that you confirmed. The message names the difference.',
+      remedy:
+        'Open the run in the editor to see the response beside the confirmed one, or run “phat confirm” on the workflow file. If the change is intended, confirm the source again and deploy a new version.',
+    },
+    total_mismatch: {
+      title: 'The rows do not add up to their total',
+      cause: 'The sum of the rows differs from the total that you named, by more than rounding can explain.',
+      remedy: 'Check the source, because a row may be missing or wrong. If the total covers other rows, confirm the source again.',
+    },
+    bad_confirmation: {
+      title: 'The confirmed source is inconsistent',
+      cause: 'The parts of the setting “confirmed” contradict each other, or the brick has another setting that it replaces.',
+      remedy: 'Confirm the source again, or correct the part that the message names.',
+    },
     value_empty: {
       title: 'Empty cell or element',
-      cause: 'A CSV cell or XML element is empty, is absent from its item, or contains a placeholder such as N/A. It is never read as 0.',
+      cause:
+        'A field, CSV cell or XML element is empty, is absent from its item, or contains a placeholder such as N/A. It is never read as 0.',
       remedy: 'Check the source. If gaps are expected, set “If a value is empty” to skip.',
     },
     doubtful_input: {

@@ -1,0 +1,46 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { describe, expect, it } from 'vitest'
+import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
+import { ConfirmStep } from './confirm-step'
+import type { StepOptions } from './use-step'
+
+const render = (text: string, options: StepOptions = {}) =>
+  renderToStaticMarkup(
+    <TooltipProvider>
+      <ConfirmStep {...options} text={text} blockedReason={undefined} onConfirm={() => {}} onClose={() => {}} />
+    </TooltipProvider>,
+  )
+const isBlocked = (html: string) => /<button[^>]*aria-disabled="true"[^>]*>Confirm</.test(html)
+const marked = (html: string, mark: string) =>
+  [...html.matchAll(new RegExp(`data-cell="${mark}"[^>]*?aria-label="([^"]*)"`, 'g'))].map(([, name]) => name)
+
+describe('the step that confirms a source', () => {
+  it('highlights the proposed value and time, and names the guards', () => {
+    const html = render(`{"data":{"price":"3412.570000000000000001","updated_at":"${new Date().toISOString()}"}}`)
+    expect(marked(html, 'value')).toEqual(['price: 3412.570000000000000001'])
+    expect(marked(html, 'time')).toHaveLength(1)
+    expect(html).toMatch(/An age guard refuses .* A range guard refuses/)
+    expect(isBlocked(html)).toBe(false)
+  })
+
+  it('highlights the text of an XML element that has attributes', () => {
+    expect(marked(render('<r><price unit="USD">12.5</price></r>'), 'value')).toEqual(['#text: 12.5'])
+  })
+
+  it('cannot be confirmed while a question is open, or the condition is missing', () => {
+    const dated = 'Date,Price\n03/04/2026,12\n'
+    expect([isBlocked(render(dated)), isBlocked(render(dated, { choices: { dateOrder: 'dmy' } }))]).toEqual([true, false])
+    expect(isBlocked(render('{"status":"FT","score":2}', { asksCondition: true }))).toBe(true)
+  })
+
+  it('renders a window of a long table, which includes the row that is read', () => {
+    const rows = Array.from({ length: 500 }, (_, at) => `coin-${at},${at}.5`)
+    const html = render(`Name,Price\n${rows.join('\n')}\n`, { choices: { value: '$[250].Price' } })
+    expect(marked(html, 'value')).toEqual(['Price, row 251: 250.5'])
+    expect(html.match(/<tr/g)?.length).toBeLessThan(40)
+  })
+
+  it('shows markup in a response as text', () => {
+    expect(render('{"<img src=x>":"<script>1</script>","price":1}')).not.toMatch(/<img|<script/)
+  })
+})

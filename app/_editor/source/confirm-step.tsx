@@ -1,0 +1,96 @@
+'use client'
+import { Plus } from 'lucide-react'
+import { useMemo } from 'react'
+import { Button } from '@/app/_ui/controls/button'
+import { Segmented } from '@/app/_ui/controls/segmented'
+import type { ConfirmedSource } from '@/engine/workflow/source'
+import { compareResponses, type Earlier } from './compare/compare-responses'
+import { Departure, EarlierPane } from './compare/earlier-pane'
+import type { PickMode } from './pick'
+import { marksOf, withLeading } from './response/marks'
+import { ResponsePane } from './response/response-pane'
+import { SettingsColumn } from './settings/settings-column'
+import { sourceTexts as texts } from './texts'
+import { type StepOptions, useStep } from './use-step'
+
+const MODES = (['value', 'time', 'when'] as const).map((value) => ({ value, label: texts.response.modes[value] }))
+
+/** What is confirmed about a response, apart from its request. */
+export type ConfirmedResponse = Omit<ConfirmedSource, 'request'>
+
+interface Props extends StepOptions {
+  text: string
+  /** An earlier confirmation, which is shown beside the response. */
+  earlier?: Earlier | undefined
+  blockedReason: string | undefined
+  /** Returns why the source cannot be used, if it cannot. */
+  check?: ((source: ConfirmedResponse) => string | undefined) | undefined
+  offersAnother?: boolean | undefined
+  onConfirm: (source: ConfirmedResponse, next: 'done' | 'another') => void
+  onClose: () => void
+}
+
+/** A response, what is read from it, and the buttons that confirm that. */
+export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother, onConfirm, onClose, ...options }: Props) {
+  const step = useStep(text, options)
+  const { response, proposal, shown, mode } = step
+  const comparison = useMemo(() => earlier && compareResponses(earlier, text, response?.source), [earlier, text, response])
+  const view = useMemo(() => {
+    const changes = comparison?.changes
+    return response && { source: response.source, changes, marks: withLeading(marksOf(response.source, shown), changes?.keys() ?? []) }
+  }, [response, shown, comparison])
+  const { confirmed, result } = proposal
+  const combine = confirmed?.rows?.take === 'all' ? step.combine : undefined
+  const source = response &&
+    confirmed &&
+    result && { format: response.format, confirmed, ...(combine && { combine }), guards: step.guardForm.guards }
+  const objection = source && check?.(source)
+  const disabledReason = blockedReason ?? step.blockedReason ?? objection
+  const confirm = (next: 'done' | 'another') => source && onConfirm(source, next)
+  const picker = (
+    <>
+      <Segmented<PickMode>
+        label={texts.response.picks}
+        className="whitespace-nowrap"
+        value={mode}
+        options={MODES}
+        onValueChange={step.startPicking}
+      />
+      <p aria-live="polite" className="min-w-48 flex-1 font-medium text-xs">
+        {mode === 'value' && step.confirmed?.rows ? texts.response.columnPrompt : texts.response.prompts[mode]}
+      </p>
+    </>
+  )
+  return (
+    <>
+      {comparison && <Departure fault={comparison.departure} />}
+      <div className="flex min-h-0 flex-1 gap-4 max-lg:flex-none max-lg:flex-col">
+        <div className="flex min-h-0 min-w-0 flex-1 flex-col gap-2 max-lg:flex-none">
+          {view && <div className="flex flex-wrap items-center gap-x-3 gap-y-2">{picker}</div>}
+          <div className="flex min-h-0 flex-1 gap-3 max-lg:flex-none max-lg:flex-col-reverse">
+            {earlier && comparison && <EarlierPane earlier={earlier} view={comparison.earlierView} />}
+            <ResponsePane
+              title={earlier ? texts.compare.after : texts.response.title}
+              text={text}
+              view={view && { ...view, onPick: step.pick, onPickColumn: step.pickColumn, onRole: step.setRole }}
+            />
+          </div>
+        </div>
+        <SettingsColumn step={step} objection={objection} isConfirmedBefore={earlier !== undefined} />
+      </div>
+      <footer className="sticky -bottom-5 -mx-5 mt-auto -mb-5 flex shrink-0 justify-end gap-2 border-line border-t bg-raised px-5 py-3 max-sm:-bottom-3 max-sm:-mx-3 max-sm:-mb-3 max-sm:px-3">
+        <Button variant="ghost" className="max-sm:hidden" onClick={onClose}>
+          {texts.cancel}
+        </Button>
+        {offersAnother && (
+          <Button icon={<Plus size={14} aria-hidden="true" />} disabledReason={disabledReason} onClick={() => confirm('another')}>
+            {texts.another}
+          </Button>
+        )}
+        <Button variant="primary" disabledReason={disabledReason} onClick={() => confirm('done')}>
+          {texts.confirm}
+        </Button>
+      </footer>
+    </>
+  )
+}

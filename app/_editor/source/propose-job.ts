@@ -1,0 +1,17 @@
+import { type Combination, proposeSource, type SourceChoices, type SourceProposal } from '@/engine/workflow/source'
+
+/** A response, and what the user has decided about it. */
+export interface ProposeJob {
+  text: string
+  choices: SourceChoices
+  combine: Combination
+}
+
+/** A proposal without the parsed response, which cannot be sent between threads. */
+export type Proposal = Omit<SourceProposal, 'response'>
+
+/** Proposes how to read a response. */
+export function runProposeJob({ text, choices, combine }: ProposeJob): Proposal {
+  const { response: _, ...proposal } = proposeSource(text, choices, { nowMs: Date.now(), combine })
+  return proposal
+}

@@ -1,0 +1,64 @@
+'use client'
+import { Button } from '@/app/_ui/controls/button'
+import type { FaultData } from '@/bricks/kit'
+import { Notice } from '../notice'
+import { sourceTexts } from '../texts'
+import { findKeyInUrl, type SourceRequestState } from './use-source-request'
+
+const texts = sourceTexts.request
+
+/** Fixes for the faults whose remedies name a setting of HTTP fetch that this step has no field for. */
+const FIXES: Readonly<Record<string, FaultData['fixes']>> = {
+  http_error_body: [{ title: texts.acceptError, settings: { errorBody: 'accept' } }],
+  http_timeout: [{ title: texts.waitLonger, settings: { timeoutMs: 30_000, retries: 0 } }],
+}
+
+/** Says why there is no response, and what to do about it. */
+export function RequestStatus({ state }: { state: SourceRequestState }) {
+  const { fetched, busy, keyProblem, load, signInAndLoad } = state
+  if (busy)
+    return (
+      <p role="status" className="text-ink-3 text-xs">
+        {texts.loading}
+      </p>
+    )
+  if (keyProblem)
+    return (
+      <Notice tone="bad" title={texts.keyNotStored}>
+        {keyProblem.detail} {keyProblem.remedy}
+      </Notice>
+    )
+  if (!fetched) return null
+  const url = String(fetched.request.url)
+  const action = (title: string, onClick: () => void) => (
+    <Button key={title} size="sm" onClick={onClick}>
+      {title}
+    </Button>
+  )
+  if (fetched.ok)
+    return findKeyInUrl(url) ? (
+      <Notice tone="warn" actions={action(texts.moveKey, () => load())}>
+        {texts.keyInUrl}
+      </Notice>
+    ) : null
+  const { code, message, remedy } = fetched.fault
+  const fixes = [...(fetched.fault.fixes ?? []), ...(FIXES[code] ?? [])]
+  return (
+    <Notice
+      tone="bad"
+      title={texts.failed}
+      actions={[
+        ...fixes.map(({ title, settings }) => action(title, () => load(settings))),
+        code === 'secret_missing' && action(texts.signIn, signInAndLoad),
+      ]}
+    >
+      <p>{message}</p>
+      {fixes.length === 0 && <p className="text-ink-2">{code === 'http_refused_address' ? texts.allowHost(hostAndPortOf(url)) : remedy}</p>}
+    </Notice>
+  )
+}
+
+function hostAndPortOf(url: string): string {
+  const { hostname, port, protocol } = new URL(url)
+  return `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`
+}

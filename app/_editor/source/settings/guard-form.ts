@@ -1,0 +1,45 @@
+import { compareDecimals, readDecimal } from '@/bricks/kit'
+import type { Guards } from '@/engine/workflow/source'
+import { bestUnit, DURATION_UNITS, type DurationUnit, msOf } from '../../inspector/widgets/numbers'
+import { sourceTexts } from '../texts'
+
+const texts = sourceTexts.guards
+const MAX_AGE_MS = 3650 * DURATION_UNITS.d
+
+/** What the user has changed of the proposed guards, as typed. */
+export interface GuardEdits {
+  hasAge?: boolean
+  age?: { text: string; unit: DurationUnit }
+  hasRange?: boolean
+  range?: { min: string; max: string }
+}
+
+const isDecimal = (text: string): boolean => /^-?\d{1,60}(?:\.\d{1,36})?$/.test(text)
+const compare = (a: string, b: string): number => compareDecimals(readDecimal(a), readDecimal(b))
+
+/** Applies the user’s edits to the proposed guards. Returns the fields to show, their problems, and the guards to add. */
+export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknown) {
+  const unit = bestUnit(proposed.maxAgeMs)
+  const age = proposed.maxAgeMs === undefined ? undefined : (edits.age ?? { text: String(proposed.maxAgeMs / DURATION_UNITS[unit]), unit })
+  const range = proposed.range && (edits.range ?? proposed.range)
+  const { hasAge = true, hasRange = true } = edits
+  const ms = age && hasAge ? msOf(age.text, age.unit) : undefined
+  const maxAgeMs = typeof ms === 'number' && ms >= 1000 && ms <= MAX_AGE_MS ? ms : undefined
+  const limits = range && hasRange ? { min: range.min.trim(), max: range.max.trim() } : undefined
+  const valid = limits && isDecimal(limits.min) && isDecimal(limits.max) && compare(limits.min, limits.max) <= 0 ? limits : undefined
+  const isOutside =
+    valid && typeof value === 'string' && isDecimal(value) && (compare(value, valid.min) < 0 || compare(value, valid.max) > 0)
+  const guards: Guards = { ...(maxAgeMs !== undefined && { maxAgeMs }), ...(valid && { range: valid }) }
+  return {
+    age,
+    range,
+    hasAge,
+    hasRange,
+    guards,
+    ageError: ms !== undefined && maxAgeMs === undefined ? texts.badAge : undefined,
+    rangeError: limits && !valid ? texts.badRange : undefined,
+    rangeWarning: isOutside ? texts.outside : undefined,
+  }
+}
+
+export type GuardForm = ReturnType<typeof readGuardForm>
