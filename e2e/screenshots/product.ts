@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { type Browser, chromium, type Page, type PageScreenshotOptions } from '@playwright/test'
+import { type Browser, chromium, type Locator, type Page, type PageScreenshotOptions } from '@playwright/test'
 import { startInstance } from '../instance'
 import { resolveBrowser } from '../resolve-browser'
 
@@ -33,4 +33,5 @@ export async function waitUntilIdle(page: Page): Promise<void> {
   await page.waitForLoadState('networkidle', { timeout: IDLE_TIMEOUT_MS }).catch(() => {})
 }
 
-export const capture = (page: Page, options: PageScreenshotOptions) => page.screenshot({ style: HIDE_DEV_OVERLAY, ...options })
+export const capture = (subject: Page | Locator, options: PageScreenshotOptions) =>
+  subject.screenshot({ style: HIDE_DEV_OVERLAY, ...options })

@@ -1,0 +1,7 @@
+import { dryRun, type Example } from '../reader'
+
+export const follow: Example = async (reader) => {
+  await reader.page.goto('/w/new?template=eth-usd-demo')
+  await dryRun(reader)
+  await reader.save('docs/editor.png')
+}
