@@ -8,6 +8,7 @@ export const uiTexts = {
   copy: 'Copy',
   copied: 'Copied',
   copyFailed: 'The browser blocked copying. Select the text and copy it manually.',
+  exact: { label: 'Exact value', show: 'Show the exact value', hide: 'Hide the exact value', copy: 'Copy the exact value' },
   loading: 'Loading',
   retry: 'Try again',
   reload: 'Reload',
