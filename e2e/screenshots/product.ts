@@ -8,17 +8,17 @@ const IDLE_TIMEOUT_MS = 3_000
 const HIDE_DEV_OVERLAY = 'nextjs-portal { display: none }'
 const log = path.resolve(import.meta.dirname, '../../test-results/instance.log')
 
-/** Runs `work` with a browser and the URL of a new installation, or of the running one that PHAT_E2E_URL names. */
-export async function withProduct<T>(work: (browser: Browser, base: string) => Promise<T>): Promise<T> {
+/** Runs `work` with a browser and the URL of a new installation, or of the running one that PHAT_E2E_URL names. `env` applies to a new one. */
+export async function withProduct<T>(work: (browser: Browser, base: string) => Promise<T>, env: Record<string, string> = {}): Promise<T> {
   const given = process.env.PHAT_E2E_URL
-  const instance = given === undefined ? await startInstance({ log }) : undefined
+  const instance = given === undefined ? await startInstance({ log, env }) : undefined
   let browser: Browser | undefined
   try {
-    const { executablePath, args, env } = resolveBrowser()
+    const { executablePath, args, env: browserEnv } = resolveBrowser()
     browser = await chromium.launch({
       args,
       ...(executablePath === undefined ? {} : { executablePath }),
-      ...(env === undefined ? {} : { env: { ...process.env, ...env } }),
+      ...(browserEnv === undefined ? {} : { env: { ...process.env, ...browserEnv } }),
     })
     return await work(browser, (given ?? instance?.url ?? '').replace(/\/$/, ''))
   } finally {

@@ -1,4 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
+import type { PageServer } from './page-servers'
+import { waitUntilIdle } from './product'
 
 /** A reader of one page of the manual, who performs its example in a new browser context. */
 export interface Reader {
@@ -7,6 +9,10 @@ export interface Reader {
   label(name: string): string
   /** The first button with a label that the page quotes. */
   button(name: string): Locator
+  /** The page’s Markdown. */
+  markdown: string
+  /** Starts the page’s `node -e` command that contains a text. It is stopped at the end of the example. */
+  serve(text: string): Promise<PageServer>
   /** Saves a picture of the window, or of one part of it. `file` is relative to the repository. */
   save(file: string, part?: Locator): Promise<void>
 }
@@ -22,4 +28,15 @@ export async function dryRun({ page, label }: Reader): Promise<void> {
     .first()
     .click()
   await page.getByText('Agreed on').first().waitFor()
+}
+
+/** Drafts the page’s sentence that starts with a text, and returns the draft’s dialog. */
+export async function draftSentence({ page, label, button, markdown }: Reader, start: string): Promise<Locator> {
+  const sentence = markdown.split('\n').find((line) => line.startsWith(start))
+  if (sentence === undefined) throw new Error(`No line of the page starts with “${start}”.`)
+  await page.goto('/workflows')
+  await waitUntilIdle(page)
+  await page.getByRole('textbox', { name: label('Say what you want') }).fill(sentence)
+  await button('Draft').click()
+  return page.getByRole('dialog', { name: /^Draft from/ })
 }
