@@ -17,6 +17,8 @@ const aggregator = parseAbi([
   'function decimals() view returns (uint8)',
 ])
 
+const BUNDLE_ID = /bafkrei[a-z2-7]{52}/
+
 /** The bundle id that the editor’s status line names. */
 const bundleIdOf = async (page: Page): Promise<string> => (await page.getByTestId('bundle-id').getAttribute('title')) ?? ''
 
@@ -41,67 +43,40 @@ test('the README’s tour works word for word, from a template to verified evide
       .click()
     await page.waitForURL(/\/templates/)
     await page.getByRole('link', { name: label('ETH/USD demo feed'), exact: true }).click()
-    await button('Open in editor').click()
-    await page.waitForURL(/\/w\//)
-    await expect(page.getByText('Compiles')).toBeVisible()
-  })
-
-  const before = await bundleIdOf(page)
-  await test.step('2. change the pair', async () => {
-    await brick(page, label('Price oracle')).click()
-    await page
-      .getByRole('combobox', { name: `${label('Pair')}, base asset` })
-      .first()
-      .fill('BTC')
-    await expect.poll(() => bundleIdOf(page)).not.toBe(before)
-    await expect(page.getByText(SAVED)).toBeVisible()
-  })
-  const bundleId = await bundleIdOf(page)
-  const workflowPath = new URL(page.url()).pathname
-
-  await test.step('3. dry run with a committee', async () => {
-    await page.getByRole('button', { name: new RegExp(`^${label('Dry run')}`) }).click()
-    await expect(page.getByText('Agreed on').first()).toBeVisible()
-  })
-
-  await test.step('4. two faulty workers are tolerated, and three are not', async () => {
-    const slider = page.getByRole('slider', { name: label('Wrong value'), exact: true })
-    await slider.press('ArrowRight')
-    await slider.press('ArrowRight')
-    await expect(page.getByRole('row').filter({ hasText: 'Outlier' })).toHaveCount(2)
-    await expect(page.getByText('Agreed on').first()).toBeVisible()
-    await slider.press('ArrowRight')
-    await expect(text('Refused')).toBeVisible()
-    await button('Reset').click()
-    await expect(page.getByText('Agreed on').first()).toBeVisible()
+    await page.waitForURL(/\/templates\/eth-usd-demo/)
   })
 
   const sheet = page.getByRole('dialog')
   const deploymentLink = sheet.getByRole('link', { name: label('Open the deployment'), exact: true })
-  await test.step('5. deploy with one signature', async () => {
+  const signedText = await test.step('2. deploy with one signature', async () => {
+    // The button is disabled until the form has checked its values.
+    await expect(button('Deploy')).toBeEnabled()
     await button('Deploy').click()
     await expect(sheet.getByText('market.demo.invalid').first()).toBeVisible()
     // wallet.spec.ts deploys with a throwaway key.
     await expect(sheet.locator(button('Use a throwaway key'))).toBeVisible()
     await sheet.locator(button('Connect wallet')).click()
-    await expect(sheet.getByRole('region', { name: 'Text to sign' })).toContainText(bundleId)
+    const textToSign = sheet.getByRole('region', { name: 'Text to sign' })
+    await expect(textToSign).toContainText(BUNDLE_ID)
+    const inSheet = await textToSign.textContent()
     await sheet.locator(button('Sign and deploy')).click()
     await expect(deploymentLink).toBeVisible()
     // What the wallet’s window showed, up to where a user would have to scroll.
     const [shown = ''] = await shownByWallet(page)
     expect(shown.split('\n').slice(0, 7)).toEqual([
       'Phat Bricks: deploy a workflow',
-      expect.stringMatching(/^Workflow: "BTC\/USD demo feed( \d+)?"$/),
+      expect.stringMatching(/^Workflow: "ETH\/USD demo feed( \d+)?"$/),
       'To: eip155:31337, a feed of its own',
       'Run by: simulated workers',
       expect.stringMatching(/^Good until: \d{4}-\d\d-\d\d \d\d:\d\d UTC$/),
       'Account: 5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY',
       '',
     ])
-    expect(shown).toContain(`\nContracts: second generation\nBundle:\n${bundleId}\n`)
+    expect(shown).toContain(`\nContracts: second generation\nBundle:\n${BUNDLE_ID.exec(inSheet ?? '')?.[0]}\n`)
+    return shown
   })
 
-  await test.step('6. a run writes the feed', async () => {
+  await test.step('3. a run writes the feed', async () => {
     await deploymentLink.click()
     await page.waitForURL(/\/deployments\/0x/)
     await button('Run now').first().click()
@@ -111,7 +86,7 @@ test('the README’s tour works word for word, from a template to verified evide
     await page.getByRole('tab', { name: 'Runs' }).click()
   })
 
-  await test.step('7. the browser verifies the run', async () => {
+  await test.step('4. the browser verifies the run', async () => {
     await page
       .getByRole('link', { name: /^Run 1\b|^1$/ })
       .first()
@@ -137,7 +112,7 @@ test('the README’s tour works word for word, from a template to verified evide
     expect(await chain.readContract({ ...feed, functionName: 'latestAnswer' })).toBe(answer)
   })
 
-  await test.step('8. the evidence verifies on the command line, and a changed byte is named', async () => {
+  await test.step('5. the evidence verifies on the command line, and a changed byte is named', async () => {
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('link', { name: new RegExp(`^${label('Evidence')}`) }).click(),
@@ -156,11 +131,43 @@ test('the README’s tour works word for word, from a template to verified evide
     expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('DIFF') })
   })
 
+  await test.step('6. dry run the deployed workflow', async () => {
+    await page.goBack()
+    await page.getByRole('link', { name: label('Edit workflow'), exact: true }).click()
+    await page.waitForURL(/\/w\//)
+    await expect(page.getByText('Compiles')).toBeVisible()
+    expect(signedText).toContain(`\nBundle:\n${await bundleIdOf(page)}\n`)
+    await page.getByRole('button', { name: new RegExp(`^${label('Dry run')}`) }).click()
+    await expect(page.getByText('Agreed on').first()).toBeVisible()
+  })
+
+  await test.step('7. two faulty workers are tolerated, and three are not', async () => {
+    const slider = page.getByRole('slider', { name: label('Wrong value'), exact: true })
+    await slider.press('ArrowRight')
+    await slider.press('ArrowRight')
+    await expect(page.getByRole('row').filter({ hasText: 'Outlier' })).toHaveCount(2)
+    await expect(page.getByText('Agreed on').first()).toBeVisible()
+    await slider.press('ArrowRight')
+    await expect(text('Refused')).toBeVisible()
+    await page.getByRole('button', { name: 'Reset', exact: true }).click()
+    await expect(page.getByText('Agreed on').first()).toBeVisible()
+  })
+
   expect(unusedLabels(), 'bold labels of the tour that no step looked for').toEqual([])
+
+  const before = await bundleIdOf(page)
+  await test.step('another pair gives another bundle', async () => {
+    await brick(page, 'Price oracle').click()
+    await page.getByRole('combobox', { name: 'Pair, base asset' }).first().fill('BTC')
+    await expect.poll(() => bundleIdOf(page)).not.toBe(before)
+    await expect(page.getByText(SAVED)).toBeVisible()
+  })
+  const bundleId = await bundleIdOf(page)
+  const workflowPath = new URL(page.url()).pathname
 
   await test.step('a share link opened elsewhere gives the same bundle', async () => {
     // The list is shared with other tests: the search keeps this workflow on its first page, and the address identifies it.
-    await searchWorkflows(page, 'BTC/USD demo feed')
+    await searchWorkflows(page, 'demo feed')
     await page.locator(`a[href="${workflowPath}"]`).first().click()
     await page.getByRole('button', { name: 'Share' }).click()
     const link = await page.getByRole('textbox', { name: 'Link' }).inputValue()
