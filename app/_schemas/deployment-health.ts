@@ -61,6 +61,9 @@ const sourceStatisticsSchema = z.object({
   name: z.string(),
   /** The market’s symbol, for a source inside a brick that has several. */
   symbol: z.string().nullable(),
+  title: z.string().optional().meta({ description: 'The title of the brick that requests the source.' }),
+  path: z.string().optional().meta({ description: 'The path of the source’s URL, without its query and with keys masked.' }),
+  usesDemoData: z.literal(true).optional().meta({ description: 'Present if the source’s data is generated.' }),
   /** Each worker’s attempt in each run counts once, with its retries. */
   attempts: z.int(),
   successes: z.int(),

@@ -167,6 +167,7 @@ export const deploymentSummarySchema = z.object({
   /** Present only for a deployment with a chain trigger. */
   wokenBy: wokenBySchema.optional(),
   scheduledOnly: z.literal(true).optional().meta({ description: 'Present if it draws from drand, and therefore refuses manual runs.' }),
+  usesDemoData: z.literal(true).optional().meta({ description: 'Present if the newest version reads generated data from any source.' }),
   runs: z.int(),
   lastRun: runSummarySchema.nullable(),
   /**

@@ -40,6 +40,7 @@ export const runSummarySchema = z.object({
     .literal(true)
     .optional()
     .meta({ description: 'Present if all of the run’s deliveries are messages to another chain. Their arrival is not checked.' }),
+  usesDemoData: z.literal(true).optional().meta({ description: 'Present if the version that ran reads generated data from any source.' }),
   lastSeq: z.int(),
 })
 export type RunSummary = z.output<typeof runSummarySchema>

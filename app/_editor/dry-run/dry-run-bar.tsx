@@ -15,6 +15,7 @@ import { useEditor, useEditorStore } from '../state/context'
 import type { Pause } from '../state/dry-run'
 import { editorTexts } from '../texts'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
+import { DemoDataLabel } from './demo-data-label'
 import { PastButton } from './past/past-button'
 import { useRerunOnFaults } from './use-rerun-on-faults'
 import { marksOf } from './view'
@@ -74,17 +75,18 @@ function Toolbar() {
     <div
       role="toolbar"
       aria-label={texts.seenBy}
-      className="pointer-events-auto flex max-w-full items-center gap-1 overflow-x-auto rounded-3 border border-line bg-raised py-1 pr-1 pl-3 text-xs shadow-2"
+      className="pointer-events-auto flex max-w-full items-center gap-1 overflow-x-auto rounded-3 border border-line bg-raised py-1 pr-1 pl-2 text-xs shadow-2"
     >
       {run.state !== 'failed' && (
         <>
-          <span className="mr-1 shrink-0 text-ink-3">{texts.seenBy}</span>
+          <DemoDataLabel />
+          <span className="mx-1 shrink-0 text-ink-3">{texts.seenBy}</span>
           <WorkerToggle chosen={seenBy === undefined} onChoose={() => choose(undefined)}>
             {texts.all(result?.committee.n ?? n)}
           </WorkerToggle>
         </>
       )}
-      {run.state === 'failed' && <span className="shrink-0 pr-1 text-ink-2">{texts.failed}</span>}
+      {run.state === 'failed' && <span className="shrink-0 px-1 text-ink-2">{texts.failed}</span>}
       {result &&
         run.state === 'done' &&
         marksOf(result).map((mark) => (

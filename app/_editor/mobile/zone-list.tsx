@@ -11,6 +11,7 @@ import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { outcomeOf } from '../canvas/nodes/brick-outcome'
 import { CustomMark } from '../canvas/nodes/custom-mark'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
+import { DemoDataLabel } from '../dry-run/demo-data-label'
 import { agreedValue, isOutdated, marksOf, outcomeSentence } from '../dry-run/view'
 import { summariseGraph } from '../edit/summary'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
@@ -48,6 +49,9 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
     <div className="flex flex-col gap-3 p-4">
       {result && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
+          <span className="float-right ml-2">
+            <DemoDataLabel />
+          </span>
           {(agreed || !result.ok) && (
             <p className="text-ink-3 text-xs">
               {agreed ? dryRunPanelTexts.agreedValue : dryRunPanelTexts[result.report ? 'errorAnswer' : 'refused']}

@@ -9,6 +9,7 @@ import { HealthBadge } from '@/app/_features/health/health-badge'
 import { NoAlertChannel } from '@/app/_features/settings/no-alert-channel'
 import { PublishingNotice } from '@/app/_features/settings/publishing/lazy'
 import { AccessButton } from '@/app/_features/team/access-button'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { Deployment } from '@/app/_schemas'
 import { ButtonLink } from '@/app/_ui/controls/button-link'
 import { PageSkeleton } from '@/app/_ui/display/skeleton'
@@ -59,7 +60,12 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       <PageHeader
         crumbs={[{ label: texts.title, href: '/deployments' }, { label: texts.version(deployment.version) }]}
         title={deployment.name}
-        badge={<HealthBadge health={deployment.health} />}
+        badge={
+          <>
+            <HealthBadge health={deployment.health} />
+            {deployment.usesDemoData && <DemoDataBadge />}
+          </>
+        }
         text={deployment.watch && <WatchSummary watch={deployment.watch} chains={[...evmChains, ...substrateChains]} />}
         actions={
           deployment.role !== 'viewer' && (

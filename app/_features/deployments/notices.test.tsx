@@ -11,7 +11,7 @@ const lastFailure = { runs: 1, sinceMs: 0, code: 'agreement_shortfall', reason: 
 const wire = (from: string, to: string) => ({ from: { node: from }, to: { node: to } })
 const graph = { wires: [wire('fetch', 'select'), wire('select', 'median'), wire('other', 'median')] }
 const sources = [
-  { node: 'fetch', name: 'rain.example' },
+  { node: 'fetch', name: 'rain.example', path: '/today' },
   { node: 'other', name: 'sun.example' },
 ] as DeploymentStatistics['sources']['list']
 const show = (part: Parameters<typeof deploymentWith>[0]) =>
@@ -19,22 +19,11 @@ const show = (part: Parameters<typeof deploymentWith>[0]) =>
 
 test('one failed run is explained with its source, its cause, the next step and a link', () => {
   const html = show({ lastFailure })
-  expect(html).toMatch(new RegExp(`The last run failed.*rain.example.*Nothing matches.*Compare the path.*/runs/${lastRunId}`))
+  expect(html).toMatch(new RegExp(`The last run failed.*rain.example/today.*Nothing matches.*Compare the path.*/runs/${lastRunId}`))
   expect(html).not.toContain('sun.example')
   expect(show({ lastFailure: { ...lastFailure, runs: 1_440 } })).toContain('The last 1,440 runs failed')
   expect(show({})).toBe('')
   expect(show({ status: 'closed', lastFailure })).not.toContain('run failed')
-})
-
-test.each([
-  ['https://me:pw@rain.example/v1/daily_rainfall_totals.json?key=abc#top', 'rain.example/v1/daily_rainfall_totals.json'],
-  ['https://rain.example/{secret:KEY}/today', 'rain.example/…/today'],
-  ['https://rain.example/v2/9f8e7d6c-5b4a-4c3d-8e2f-1a0b9c8d7e6f/today;key=abc', 'rain.example/v2/…/…'],
-  ['https://rain.example/?key=abc', 'rain.example'],
-  ['not a URL', 'rain.example'],
-])('the source %s is named %s', (url, name) => {
-  const nodes = [{ id: 'fetch', config: { url } }, { id: 'select', config: { path: 'mm' } }, { id: 'median' }]
-  expect(show({ lastFailure, graph: { ...graph, nodes } })).toContain(`>${name}</dd>`)
 })
 
 test('no source is named for a failure that names no brick, and each is named for several bricks', () => {

@@ -1,4 +1,5 @@
 import { formatShare } from '@/app/_format/format-share'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { DeploymentStatistics } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { type Column, Table } from '@/app/_ui/display/table'
@@ -21,7 +22,11 @@ const distanceOf = ({ distancePercent: distance }: Source) => distance && `${per
 export function SourcesCard({ sources: { window, list }, chains }: Pick<DeploymentStatistics, 'sources'> & { chains: LabelledChains }) {
   if (list.length === 0) return null
   const columns: Column<Source>[] = [
-    { id: 'name', head: texts.columns.name, cell: (source) => <Name source={source} chains={chains} /> },
+    {
+      id: 'name',
+      head: texts.columns.name,
+      cell: (source) => <Name source={source} chains={chains} isAmbiguous={list.some((other) => looksSame(source, other))} />,
+    },
     { id: 'success', head: texts.columns.success, numeric: true, cell: (source) => <Success source={source} /> },
     { id: 'latency', head: texts.columns.latency, numeric: true, wideOnly: true, cell: (source) => latencyOf(source) ?? none },
     { id: 'distance', head: texts.columns.distance, numeric: true, wideOnly: true, cell: (source) => distanceOf(source) ?? none },
@@ -36,15 +41,26 @@ export function SourcesCard({ sources: { window, list }, chains }: Pick<Deployme
   )
 }
 
-function Name({ source, chains }: { source: Source; chains: LabelledChains }) {
+/** Two bricks may request URLs that differ only in their hidden query. Only their ids then tell them apart. */
+const looksSame = (a: Source, b: Source) => a.node !== b.node && a.name === b.name && a.path === b.path && a.symbol === b.symbol
+
+function Name({ source, chains, isAmbiguous }: { source: Source; chains: LabelledChains; isAmbiguous: boolean }) {
   const details = [
     [texts.columns.latency, latencyOf(source)],
     [texts.columns.distance, distanceOf(source)],
   ].filter(([, value]) => value)
   return (
     <span className="wrap-anywhere">
-      <span className="font-medium">{chainName(source.name, chains)}</span>{' '}
-      <span className="text-2xs text-ink-3">{source.symbol ?? source.node}</span>
+      <span className="font-medium">{chainName(source.name, chains) + (source.path ?? '')}</span>{' '}
+      <span className="mr-1 text-2xs text-ink-3">
+        {source.symbol ?? source.title}
+        {isAmbiguous && ` (${source.node})`}
+      </span>{' '}
+      {source.usesDemoData && (
+        <span className="inline-flex align-middle">
+          <DemoDataBadge />
+        </span>
+      )}
       {details.map(([name, value]) => (
         <span key={name} className="block text-2xs text-ink-3 sm:hidden">
           {name}: <span className="whitespace-nowrap text-ink-2">{value}</span>

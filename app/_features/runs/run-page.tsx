@@ -8,6 +8,7 @@ import { RunPublications } from '@/app/_features/settings/publishing/lazy'
 import { AccessButton } from '@/app/_features/team/access-button'
 import type { NamedChains } from '@/app/_format/chain-names'
 import { RunGraphCard } from '@/app/_graph/deployed/graph-card'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { ChainInfo, Run, SubstrateChainInfo } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { buttonClass } from '@/app/_ui/controls/button-class'
@@ -208,7 +209,12 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
         { label: formatUtc(run.dueMs) },
       ]}
       title={runTexts.run(formatCount(run.number))}
-      badge={<Badge tone={tone}>{text}</Badge>}
+      badge={
+        <>
+          <Badge tone={tone}>{text}</Badge>
+          {run.usesDemoData && <DemoDataBadge />}
+        </>
+      }
       text={run.retryOf && <TextLink href={`/runs/${run.retryOf.id}`}>{runTexts.retryOf(run.retryOf.number)}</TextLink>}
       actions={
         <>

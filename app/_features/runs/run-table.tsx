@@ -1,4 +1,5 @@
 import { padDecimals } from '@/app/_format/pad-decimals'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { RunSummary } from '@/app/_schemas'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
 import { Badge } from '@/app/_ui/display/badge'
@@ -50,9 +51,10 @@ export function RunTable({ runs, showDeployment = false, owner }: RunTableProps)
           </span>
         </div>
         <Reason run={run} />
-        <div className="figures flex justify-between gap-3 text-2xs">
-          <TimeAgo atMs={run.dueMs} className="text-ink-3" />
-          <span className="wrap-anywhere">{amountOf(run)}</span>
+        <div className="flex items-center gap-2 text-2xs">
+          <TimeAgo atMs={run.dueMs} className="figures mr-auto shrink-0 text-ink-3" />
+          {run.usesDemoData && <DemoDataBadge />}
+          <span className="figures wrap-anywhere">{amountOf(run)}</span>
         </div>
       </div>
     ),
@@ -60,7 +62,16 @@ export function RunTable({ runs, showDeployment = false, owner }: RunTableProps)
   const columns: Column<RunSummary>[] = [
     { id: 'run', head: texts.run, cell: (run) => <RunLink run={run} /> },
     ...(showDeployment ? [{ id: 'deployment', head: texts.deployment, cell: (run: RunSummary) => <DeploymentLink run={run} /> }] : []),
-    { id: 'state', head: texts.state, cell: (run) => <State run={run} /> },
+    {
+      id: 'state',
+      head: texts.state,
+      cell: (run) => (
+        <span className="flex gap-1.5">
+          <State run={run} />
+          {run.usesDemoData && <DemoDataBadge />}
+        </span>
+      ),
+    },
     { id: 'why', head: texts.why, className: 'min-w-52', cell: (run) => <Reason run={run} /> },
     { id: 'value', head: texts.value, numeric: true, cell: (run) => amountOf(run) ?? <span className="text-ink-3">–</span> },
     { id: 'due', head: texts.due, numeric: true, cell: ({ dueMs }) => <TimeAgo atMs={dueMs} /> },

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Uptime } from '@/app/_features/deployments/overview-card'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { PublicStatus } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
-import { SimulatedBadge } from '@/app/_ui/display/badge'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { Card } from '@/app/_ui/layout/card'
 import { PageBody } from '@/app/_ui/layout/page-body'
@@ -33,7 +33,7 @@ export function StatusView({ slug, status, nowMs, isUnreachable, children }: Pro
     <PageBody>
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
         <h1 className="wrap-anywhere font-strong text-xl leading-tight tracking-[-0.02em]">{status.name}</h1>
-        {status.usesDemoData && <SimulatedBadge title={texts.demoDataTitle}>{texts.demoData}</SimulatedBadge>}
+        {status.usesDemoData && <DemoDataBadge />}
         <p className="ml-auto flex gap-3 text-ink-3 text-xs max-sm:w-full">
           <span className="mr-auto">
             {texts.checked} <TimeAgo atMs={Math.min(status.asOfMs, nowMs)} />

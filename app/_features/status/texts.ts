@@ -28,8 +28,6 @@ export const statusTexts = {
   unreachable: 'The server does not respond. The values below may be out of date.',
   expired: 'This information is out of date, or this device’s clock is wrong.',
   checked: 'Checked',
-  demoData: 'Demo market',
-  demoDataTitle: 'This workflow reads simulated prices.',
   feed: {
     on: (chain: string) => `on ${chain}`,
     written: 'Written',

@@ -1,5 +1,5 @@
 import type { Brick } from '@/bricks/kit'
-import { type BundleContent, findBrick, readBundle, secretNeeds } from '@/engine/core'
+import { type BundleContent, findBrick, readBundle, secretNeeds, usesDemoData } from '@/engine/core'
 import { type Trigger, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
@@ -26,6 +26,7 @@ export interface BundleFacts {
   /** Whether it refuses manual runs. */
   scheduledOnly: boolean
   usesSecrets: boolean
+  usesDemoData: boolean
   /** Whether webhook messages start its runs. */
   takesMessages: boolean
   /** The names of its secrets, and the hosts that it may send requests to. */
@@ -55,6 +56,7 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
       chainTrigger: brick && trigger?.watch ? { brick, config: step.config, watch: trigger.watch } : undefined,
       scheduledOnly: Boolean(trigger?.scheduledOnly),
       usesSecrets: secrets.length > 0,
+      usesDemoData: usesDemoData(content, catalogue),
       takesMessages: Boolean(trigger?.delivery),
       secrets,
       hosts: content.permissions.hosts,

@@ -5,6 +5,7 @@ import { createLruCache, type SourceSample, samplesOf, sourceStatisticsOf, sourc
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 import { loadDigests } from './observation-digests'
+import { labelSources } from './source-labels'
 
 export const MAX_RUNS = 100
 /** Only this many of the newest runs are searched for observations, which skipped and pruned runs lack. */
@@ -43,8 +44,9 @@ export async function findSourceStatistics(
     samples.push(...(await cache.once(run.id, () => load(run.id))))
     times.push(run.atMs)
   }
+  const labels = labelSources(content, sources)
   return {
     window: times.length === 0 ? null : { runs: times.length, fromMs: Math.min(...times), toMs: Math.max(...times) },
-    list: sourceStatisticsOf(sources, samples),
+    list: sourceStatisticsOf(sources, samples).map((source, index) => ({ ...source, ...labels[index] })),
   }
 }

@@ -92,6 +92,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
       nextDueMs: isDue(row) && !facts.get(bundleId)?.isPolling ? Number(row.cursor?.nextMs) : null,
       wokenBy: watch && triggerKindOf(watch),
       ...(facts.get(bundleId)?.scheduledOnly && { scheduledOnly: true }),
+      ...(facts.get(bundleId)?.usesDemoData && { usesDemoData: true }),
       runs: lastRun?.number ?? 0,
       lastRun,
       feedValue: feedValues.get(row.id) ?? null,

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { type RunStatus, runStatusSchema } from '@/app/_schemas'
 import { Prisma } from '@/prisma/client/client'
 import type { Database } from '../database'
+import { findDemoRuns } from './demo-runs'
 import { findMessageOnly } from './message-only'
 import { findRetriedCalls } from './retried-calls'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
@@ -51,9 +52,14 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
 
 /** Builds the summaries of several runs, with each one’s agreed number and the chain activity that triggered it. */
 export async function toRunSummaries(db: Database, rows: readonly RunRow[]): Promise<RunSummaryRow[]> {
-  const [messageOnly, retried] = await Promise.all([findMessageOnly(db, rows), findRetriedCalls(db, rows)])
+  const [messageOnly, retried, demo] = await Promise.all([findMessageOnly(db, rows), findRetriedCalls(db, rows), findDemoRuns(db, rows)])
   const summaries = rows.map(
-    (row): RunSummaryRow => ({ ...toRunSummary(row), retryOf: retried.get(row.id), ...(messageOnly.has(row.id) && { messageOnly: true }) }),
+    (row): RunSummaryRow => ({
+      ...toRunSummary(row),
+      retryOf: retried.get(row.id),
+      ...(messageOnly.has(row.id) && { messageOnly: true }),
+      ...(demo.has(row.id) && { usesDemoData: true }),
+    }),
   )
   return withSightings(db, await withAmounts(db, summaries))
 }

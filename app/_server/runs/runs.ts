@@ -20,6 +20,7 @@ import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { findVersionGraph } from '../deployments/version-graphs'
 import { pageOf, readCursor } from '../http/pagination'
+import { findDemoRuns } from '../queries/demo-runs'
 import { withTerms } from '../queries/deployment-rows'
 import { SLOTS_PER_STEP } from '../queries/feed-write'
 import { areAllMessages } from '../queries/message-only'
@@ -116,6 +117,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     ...toRunSummary(run),
     ...(sighting?.protocol && { offChain: undefined }),
     ...(areAllMessages(run.settlements) && { messageOnly: true }),
+    ...((await findDemoRuns(db, [run])).has(id) && { usesDemoData: true }),
     sighting,
     retryOf: (await findRetriedCalls(db, [run])).get(id),
     owner: run.deployment.ownerKey,

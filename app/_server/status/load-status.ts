@@ -1,12 +1,12 @@
 import { worstState } from '@/app/_features/status/state'
 import { deploymentSchema, hex32, type PublicStatus, publicStatusSchema } from '@/app/_schemas'
 import { readBundle } from '@/engine/core'
-import { DEMO_HOST } from '@/engine/server'
 import { database } from '../database'
 import { getDeployment } from '../deployments/deployments'
 import { findDays } from '../deployments/statistics'
 import { findAccounts } from '../deployments/substrate-views'
 import { waitForChains } from '../installation'
+import { findDemoRuns } from '../queries/demo-runs'
 import type { PublishedPage } from './find-page'
 import { findPrivateReason } from './private-reason'
 import { committeeOf, signersByVersion } from './public-committee'
@@ -47,6 +47,11 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
   const writes = await findRecentWrites(db, id, receivers)
   const shownWrites = listed.map((feed) => findShownWrite(writes, feed))
   const proofs = await Promise.all(shownWrites.map((write) => write && loadProof(db, write)))
+  // After an upgrade to real sources, a feed keeps its generated value until the next write.
+  const demoWrites = await findDemoRuns(
+    db,
+    shownWrites.flatMap((write) => (write ? [{ id: write.run }] : [])),
+  )
   const newest = writes.find((write) => shownWrites.includes(write))
   const allowed = privateReason ? [] : writes.filter(({ version }) => version === evidenceVersion)
   const publicRuns = [...new Set(allowed.map(({ run }) => run))].slice(0, MAX_PUBLIC_RUNS)
@@ -62,7 +67,7 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     state: worstState(listed.length === 0 ? [state, 'unwritten'] : listed.map(({ feed }) => feed.state)),
     problem: health.problem?.message ?? null,
     lastOutcome: health.lastOutcome,
-    usesDemoData: deployment.permissions.hosts.includes(DEMO_HOST),
+    usesDemoData: deployment.usesDemoData === true || demoWrites.size > 0,
     feeds: listed.map(({ feed }, index) => ({ ...feed, proof: proofs[index] ?? null })),
     committee: committeeOf({ ...deployment, accounts, signers: signersByVersion(deployment.versions) }),
     days: days.map(({ startMs, upMs, downMs }) => ({ startMs, upMs, downMs })),

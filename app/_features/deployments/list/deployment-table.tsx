@@ -3,6 +3,7 @@ import { HealthBadge } from '@/app/_features/health/health-badge'
 import { capitaliseReason } from '@/app/_features/runs/reason-text'
 import { labelOfSummary } from '@/app/_features/runs/status-labels'
 import { runTexts } from '@/app/_features/runs/texts'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { DeploymentSummary } from '@/app/_schemas'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
 import { Badge } from '@/app/_ui/display/badge'
@@ -76,7 +77,12 @@ function Name({ deployment, chains }: RowWithChains) {
     <>
       <HoverPrefetchLink href={`/deployments/${id}`} className="wrap-anywhere rounded-1 font-medium hover:text-accent hover:underline">
         {name}
-      </HoverPrefetchLink>
+      </HoverPrefetchLink>{' '}
+      {deployment.usesDemoData && (
+        <span className="ml-1 inline-flex align-middle">
+          <DemoDataBadge />
+        </span>
+      )}
       <span className="block text-2xs text-ink-3">
         {[texts.version(version), ...targetChainsOf(deployment).map((chain) => chainName(chain, chains))].join(' · ')}
         <span title={address} className="whitespace-nowrap max-sm:hidden">

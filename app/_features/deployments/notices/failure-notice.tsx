@@ -9,7 +9,7 @@ import { formatCount } from '@/app/_ui/format'
 import { uiTexts } from '@/app/_ui/texts'
 import { chainName, type LabelledChains } from '../gas-amount'
 import { deploymentTexts } from '../texts'
-import { earlierFailure, sourcePath, sourcesBehind, wiringSchema } from './explain-failure'
+import { earlierFailure, sourcesBehind, wiringSchema } from './explain-failure'
 
 const texts = deploymentTexts.failure
 
@@ -28,9 +28,8 @@ export function FailureNotice({ deployment: { id, version, graph }, failure, sou
   const earlier = earlierFailure(runs, failure)
   // The graph and the sources are those of the newest version, and say nothing about an older one’s run.
   const isOutdated = runs.some((run) => run.id === failure.lastRunId && run.version < version)
-  const wiring = wiringSchema.parse(graph)
-  const behind = isOutdated ? [] : sourcesBehind(failure.reason, wiring, sources)
-  const names = [...new Set(behind.map((source) => chainName(source.name, chains) + sourcePath(source, wiring)))]
+  const behind = isOutdated ? [] : sourcesBehind(failure.reason, wiringSchema.parse(graph), sources)
+  const names = [...new Set(behind.map((source) => chainName(source.name, chains) + (source.path ?? '')))]
   const remedy = isOutdated ? texts.upgraded(version) : failure.remedy
   return (
     <section role="status" className="flex flex-col gap-2 rounded-3 bg-bad-soft px-4 py-3 text-xs">
