@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { MAX_COUNTED } from '@/engine/core'
-import { healthStateSchema, lastOutcomeSchema } from '@/engine/protocol/record/statuses'
+import { healthStateSchema, lastOutcomeSchema, runStatusSchema } from '@/engine/protocol/record/statuses'
 import { chainId, hex32, timeMs, weiText } from './ids'
 
 const outstandingSchema = z.object({ count: z.int().meta({ description: `Counting stops at ${MAX_COUNTED}.` }), oldestMs: timeMs })
@@ -16,6 +16,15 @@ const heldValueSchema = z.object({
 })
 export type HeldValue = z.output<typeof heldValueSchema>
 
+/** The statuses of runs that did not succeed. */
+export const failureStatusSchema = runStatusSchema.extract(['failed', 'refused', 'partly_settled'])
+export type FailureStatus = z.output<typeof failureStatusSchema>
+
+export const failureStatusesSchema = z
+  .array(failureStatusSchema)
+  .optional()
+  .meta({ description: 'The statuses of the runs since the last success, each once, newest first. Present if `lastOutcome` is `failed`.' })
+
 /** Whether a deployment does its job. `status` only tells whether it is allowed to run. */
 export const deploymentHealthSchema = z.object({
   state: healthStateSchema,
@@ -30,6 +39,7 @@ export const deploymentHealthSchema = z.object({
   lastOutcome: lastOutcomeSchema
     .optional()
     .meta({ description: 'How the last run ended. `state` can be `healthy` before the first run, and after one failed run.' }),
+  failureStatuses: failureStatusesSchema,
   isUpgradeUntested: z.boolean().optional().meta({ description: 'True from an upgrade until a run of the new version succeeds.' }),
   /** When the last write was mined that its receiver accepted. */
   lastWriteMs: timeMs.nullable(),

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { lastOutcomeSchema } from '@/engine/protocol/record/statuses'
+import { failureStatusesSchema } from './deployment-health'
 import { feedAddressSchema } from './feeds'
 import { chainId, evmAddress, hex32, hexBytes, timeMs } from './ids'
 
@@ -121,6 +122,7 @@ export const publicStatusSchema = z.object({
   state: publicStateSchema.meta({ description: 'The worst state of the feeds at `asOfMs`.' }),
   problem: z.string().nullable().meta({ description: 'Why the deployment is late or failing. It quotes no source, contract or node.' }),
   lastOutcome: lastOutcomeSchema.optional().meta({ description: 'How the last run ended. One failed run need not change `state`.' }),
+  failureStatuses: failureStatusesSchema,
   usesDemoData: z.boolean(),
   feeds: z.array(publicFeedSchema),
   committee: z.discriminatedUnion('kind', [

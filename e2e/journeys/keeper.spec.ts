@@ -92,7 +92,7 @@ test('a keeper whose call starts to revert turns red, alerts its owner, spends n
     await expect
       .poll(async () => (await alerts()).map((text) => text.split('\n').slice(0, 2).join(' ')).sort())
       .toEqual([
-        expect.stringMatching(/^Alert: Vault keeper \d runs in a row failed.*reverted: “vault is locked”/),
+        expect.stringMatching(/^Alert: Vault keeper \d runs in a row did not succeed.*reverted: “vault is locked”/),
         expect.stringMatching(/^Alert: Vault keeper Accepted work was not carried out.*reverted: “vault is locked”/),
       ])
     expect((await alerts())[0].split('\n').at(-1)).toBe(url)

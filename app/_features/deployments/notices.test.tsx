@@ -19,11 +19,13 @@ const show = (part: Parameters<typeof deploymentWith>[0]) =>
 
 test('one failed run is explained with its source, its cause, the next step and a link', () => {
   const html = show({ lastFailure })
-  expect(html).toMatch(new RegExp(`The last run failed.*rain.example/today.*Nothing matches.*Compare the path.*/runs/${lastRunId}`))
+  expect(html).toMatch(
+    new RegExp(`The last run did not succeed.*rain.example/today.*Nothing matches.*Compare the path.*/runs/${lastRunId}`),
+  )
   expect(html).not.toContain('sun.example')
-  expect(show({ lastFailure: { ...lastFailure, runs: 1_440 } })).toContain('The last 1,440 runs failed')
+  expect(show({ lastFailure: { ...lastFailure, runs: 1_440 } })).toContain('The last 1,440 runs did not succeed')
   expect(show({})).toBe('')
-  expect(show({ status: 'closed', lastFailure })).not.toContain('run failed')
+  expect(show({ status: 'closed', lastFailure })).not.toContain('The last run')
 })
 
 test('no source is named for a failure that names no brick, and each is named for several bricks', () => {

@@ -1,4 +1,5 @@
 import { BellOff, CircleAlert, CircleSlash, Fuel, PencilLine, TriangleAlert, Unplug } from 'lucide-react'
+import { HEALTH_LABELS } from '@/app/_features/health/health-labels'
 import type { ChainInfo, Deployment, DeploymentNotice, DeploymentStatistics, SubstrateChainInfo } from '@/app/_schemas'
 import { ButtonLink } from '@/app/_ui/controls/button-link'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
@@ -147,7 +148,7 @@ function HealthNotice({ deployment: { health, lastFailure, watch, notices } }: {
   return (
     <Notice
       icon={<CircleAlert size={14} />}
-      lead={texts.healthLead[health.state === 'late' ? 'late' : 'failing']}
+      lead={`${HEALTH_LABELS[health.state].label}.`}
       action={sinceMs !== null && <TimeAgo atMs={sinceMs} className="text-ink-2" />}
     >
       {message} {healthRemedies[cause]}

@@ -35,6 +35,6 @@ export const statisticsTexts = {
     hint: (count: number) => (count < 50 ? 'problems serious enough for an alert' : 'the newest 50'),
     columns: { started: 'Started', cause: 'Cause', duration: 'Duration' },
     ongoing: 'Ongoing',
-    runs: (count: number) => `${formatCount(count)} failed ${count === 1 ? 'run' : 'runs'}`,
+    runs: (count: number) => `${formatCount(count)} ${count === 1 ? 'run' : 'runs'} did not succeed`,
   },
 } as const

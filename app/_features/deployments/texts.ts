@@ -27,13 +27,11 @@ export const deploymentTexts = {
   version: (n: number) => `version ${n}`,
   tabs: { label: 'Deployment', names: { runs: 'Runs', sources: 'Sources', integration: 'Integration', settings: 'Settings' } },
   failure: {
-    one: 'The last run failed',
-    several: (runs: string) => `The last ${runs} runs failed`,
     source: (count: number) => (count === 1 ? 'Source' : 'Sources'),
     cause: 'Cause',
     earlier: 'Before that',
     upgraded: (version: number) => `Version ${version} was deployed since. Its first run will show whether the problem is solved.`,
-    run: 'View the failed run',
+    run: 'View the run',
   },
   queue: {
     lead: (length: string, isDelayed: boolean) => `${length} in the queue${isDelayed ? ', delayed' : ''}.`,
@@ -46,7 +44,7 @@ export const deploymentTexts = {
       deployed === null
         ? `The workflow has edits that are not deployed (revision ${edited}).`
         : `The workflow is at revision ${edited}; revision ${deployed} is deployed.`,
-    failingLead: 'Runs are failing.',
+    failingLead: 'Runs do not succeed.',
     handoverLead: 'The operators are not on chain yet.',
     handover: {
       pending: 'The previous committee must keep running until it has handed over.',
@@ -65,7 +63,6 @@ export const deploymentTexts = {
       'To upgrade them, download the workflow file in the Settings tab, open it in the editor, apply the fixes and deploy it.',
     outdatedBrick: (title: string, version: number, node: string) => `${title}, version ${version} (${node}):`,
     upgrade: 'Upgrade bricks',
-    healthLead: { failing: 'Failing.', late: 'Late.' },
     aheadLead: 'Undeployed changes.',
     deployChanges: 'Upgrade',
     toEditor: 'Open in the editor',

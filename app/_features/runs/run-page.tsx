@@ -43,7 +43,7 @@ import { formatOf, isRunByOperators, limitOf, readBundleParts } from './read-run
 import { endedWithoutCommittee, hasRefusedSource, labelOfRun, mainBrick } from './run-labels'
 import { RunSkeleton } from './run-skeleton'
 import { StageStrip } from './stage-strip'
-import { labelOfSummary } from './status-labels'
+import { isFailureStatus, labelOfSummary } from './status-labels'
 import { runTexts } from './texts'
 import { isRunFinal, type LiveRun, useRun } from './use-run'
 import { WaitNotice } from './wait-notice'
@@ -165,7 +165,7 @@ export function RunBody({
       <section
         className={cx(
           'grid overflow-hidden rounded-3 border border-line bg-panel xl:grid-cols-[15.5rem_minmax(0,1fr)]',
-          !['failed', 'refused', 'partly_settled'].includes(run.status) && 'max-md:-order-1',
+          !isFailureStatus(run.status) && 'max-md:-order-1',
         )}
       >
         <div>

@@ -1,4 +1,4 @@
-import type { RunSummary } from '@/app/_schemas'
+import type { FailureStatus, RunSummary } from '@/app/_schemas'
 import type { Tone } from '@/app/_ui/display/badge'
 
 /** The label and tone of each run status. */
@@ -17,6 +17,25 @@ export const statusLabels = {
   failed: { text: 'Failed', tone: 'bad' },
   cancelled: { text: 'Cancelled', tone: 'idle' },
 } as const
+
+/** Whether a run ended without doing all that it should have. */
+export const isFailureStatus = (status: string): status is FailureStatus => ['failed', 'refused', 'partly_settled'].includes(status)
+
+/** A run’s status as it is written inside a sentence. */
+export const wordOfStatus = (status: RunSummary['status']): string => statusLabels[status].text.toLowerCase()
+
+/**
+ * Says how one or several runs ended, in the words of their statuses. Without statuses, it uses a phrase that is no status’s word.
+ * @example describeEnding(['refused', 'failed'], 3) // 'were refused or failed'
+ */
+export function describeEnding(statuses: readonly FailureStatus[] | undefined, runs: number): string {
+  const phrases = statuses?.map((status) => `${status === 'failed' ? '' : runs === 1 ? 'was ' : 'were '}${wordOfStatus(status)}`)
+  return phrases?.join(' or ') || 'did not succeed'
+}
+
+/** Describes the runs that did not succeed since the last one that did: “The last 3 runs were refused”. */
+export const describeStreak = (statuses: readonly FailureStatus[] | undefined, runs: number): string =>
+  `The last ${runs === 1 ? 'run' : `${runs.toLocaleString('en-US')} runs`} ${describeEnding(statuses, runs)}`
 
 /** The states that differ for a run that delivers only messages to another chain. Their arrival is not checked, so it never “settles”. */
 const messageStatusLabels: Partial<Record<RunSummary['status'], { text: string; tone: Tone }>> = {

@@ -17,7 +17,8 @@ export const alertChannelTexts = {
   sent: 'The test message was delivered',
   notSent: (problem: string) => `The test message could not be sent: ${problem}`,
   threshold: 'Alert threshold',
-  alertAfter: (failures: number) => (failures === 1 ? 'Alert after 1 failed run' : `Alert after ${failures} failed runs in a row`),
+  alertAfter: (failures: number) =>
+    failures === 1 ? 'Alert after 1 unsuccessful run' : `Alert after ${failures} unsuccessful runs in a row`,
   forAll: 'Alert channel for all your deployments',
   forOne: 'Alert channel for this deployment',
   text: 'A test message is sent when you save. What you enter is encrypted and cannot be shown again; {secret:NAME} inserts one of your secrets.',

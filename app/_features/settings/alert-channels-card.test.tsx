@@ -17,7 +17,7 @@ const render = (places: NoticePlace[]) =>
 test('an owner sees where messages go, and why one could not be sent', () => {
   expect(render([])).toContain(alertChannelTexts.add)
   expect(render([place])).toContain('hooks.example.com')
-  expect(render([place])).toContain('selected="">Alert after 7 failed runs in a row')
+  expect(render([place])).toContain('selected="">Alert after 7 unsuccessful runs in a row')
   expect(render([place])).not.toContain(alertChannelTexts.add)
   expect(render([{ ...place, sentMs: null, problem: 'It answered 404.' }])).toContain(alertChannelTexts.notSent('It answered 404.'))
   expect(render([{ ...place, sentMs: null }])).toContain(alertChannelTexts.waits)

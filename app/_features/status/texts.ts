@@ -2,6 +2,8 @@ import type { PublicIncident } from '@/app/_schemas'
 import { formatCount } from '@/app/_ui/format'
 import type { ShownState } from './state'
 
+const TRIES_AGAIN = 'The next run will try again.'
+
 /** The texts of the public status page. */
 export const statusTexts = {
   title: 'Feed status',
@@ -14,7 +16,9 @@ export const statusTexts = {
     healthy: 'Every feed is up to date.',
     on_demand: 'The deployment is running, but a feed has no heartbeat. Check that its value is recent enough for you.',
     waiting: 'No run of this deployment has succeeded yet.',
-    last_run_failed: 'The next run will try again.',
+    last_run_failed: TRIES_AGAIN,
+    last_run_refused: TRIES_AGAIN,
+    last_run_partly_settled: TRIES_AGAIN,
     degraded: 'An incident is ongoing.',
     unwritten: 'A feed has not been written yet.',
     late: 'The deployment is behind its schedule.',
@@ -52,9 +56,9 @@ export const statusTexts = {
     title: 'Incidents',
     none: 'No incident has been recorded.',
     ongoing: 'Ongoing',
-    failedRuns: (count: number) => (count === 1 ? 'A run failed' : `${formatCount(count)} runs in a row failed`),
+    failedRuns: (count: number) => `${count === 1 ? 'A run' : `${formatCount(count)} runs in a row`} did not succeed`,
     kinds: {
-      runs_failed: 'Runs failed',
+      runs_failed: 'Runs did not succeed',
       feed_stale: 'A feed was not written in time',
       chain: 'A chain produced no blocks',
       gas_budget: 'The gas budget was used up',

@@ -2,6 +2,7 @@ import type { DeploymentHealth } from '@/app/_schemas'
 import { type Database, database } from '../database'
 import { installation } from '../installation'
 import { toSummaries } from '../queries/deployment-rows'
+import { findFailureStreaks, withFailureStreak } from './failure-streaks'
 import { findForeignFeeds, withForeignFeed } from './foreign-feeds'
 import { findGasSpent, splitSpending } from './gas-spent'
 import { withOutdatedBricks } from './outdated-bricks'
@@ -9,8 +10,12 @@ import { withOutdatedBricks } from './outdated-bricks'
 /** Returns the health of deployments by id. An empty list needs no installation. */
 export async function findHealth(ids: readonly string[]): Promise<ReadonlyMap<string, DeploymentHealth>> {
   if (ids.length === 0) return new Map()
-  const [assessed, foreign] = await Promise.all([installation().deploymentHealth(ids), findForeignFeeds(database(), ids)])
-  return new Map([...assessed].map(([id, health]) => [id, withForeignFeed(health, foreign.get(id))]))
+  const [assessed, foreign, streaks] = await Promise.all([
+    installation().deploymentHealth(ids),
+    findForeignFeeds(database(), ids),
+    findFailureStreaks(database(), ids),
+  ])
+  return new Map([...assessed].map(([id, health]) => [id, withForeignFeed(withFailureStreak(health, streaks.get(id)), foreign.get(id))]))
 }
 
 /** Builds the summaries of deployments, in the order given. Pass `knownHealth` if their health has already been assessed. */

@@ -67,6 +67,7 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     state: worstState(listed.length === 0 ? [state, 'unwritten'] : listed.map(({ feed }) => feed.state)),
     problem: health.problem?.message ?? null,
     lastOutcome: health.lastOutcome,
+    failureStatuses: health.failureStatuses,
     usesDemoData: deployment.usesDemoData === true || demoWrites.size > 0,
     feeds: listed.map(({ feed }, index) => ({ ...feed, proof: proofs[index] ?? null })),
     committee: committeeOf({ ...deployment, accounts, signers: signersByVersion(deployment.versions) }),

@@ -115,7 +115,7 @@ test('nothing from behind a secret reaches the JSON, the badge or the verificati
   expect(verification).toMatchObject({ verdict: 'signed', notChecked: expect.arrayContaining([expect.stringContaining('uses a secret')]) })
   expect(await read(page)).toMatchObject({
     state: 'failing',
-    problem: 'The last 3 runs failed.',
+    problem: 'The last 3 runs did not succeed.',
     incidents: [{ kind: 'other' }, { kind: 'runs_failed', failedRuns: 3 }],
   })
 })

@@ -135,7 +135,7 @@ function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
   // A single failure is tolerated if the schedule retries within minutes.
   const isRetriedSoon = runs === 1 && trigger === 'schedule' && (nextDue(sinceMs) ?? Number.POSITIVE_INFINITY) - sinceMs <= MAX_WAIT_MS
   if (isRetriedSoon && nowMs - sinceMs <= MAX_WAIT_MS + GRACE_MS) return null
-  return { cause: 'runs_failing', message: runs === 1 ? 'The last run failed.' : `The last ${runs} runs failed.`, sinceMs }
+  return { cause: 'runs_failing', message: `The last ${runs === 1 ? 'run' : `${runs} runs`} did not succeed.`, sinceMs }
 }
 
 function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding | null {

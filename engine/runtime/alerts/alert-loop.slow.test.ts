@@ -149,7 +149,7 @@ test('an owner is told once that runs keep failing, and once that it is over, by
   for (let minute = 0; minute < 3; minute++) await look()
   expect(told).toHaveLength(2)
   expect(told[1]?.message).toBe(
-    `Alert: ETH/USD feed\n5 runs in a row failed. 2 of 7 agree. Look at the sources.\nhttps://oracle.example/phat/deployments/${id}`,
+    `Alert: ETH/USD feed\n5 runs in a row did not succeed. 2 of 7 agree. Look at the sources.\nhttps://oracle.example/phat/deployments/${id}`,
   )
   await end('settled')
   for (let minute = 0; minute < 3; minute++) await look()
@@ -181,7 +181,7 @@ test('the owner’s threshold counts failures of any kind, and only a newer run 
   expect([await poll(), await poll()]).toEqual([true, false])
   expect(messages()).toEqual([
     expect.stringMatching(
-      /^Alert: .*\n3 runs in a row failed\. Base cannot be reached at \[hidden\]: x.{1,1500}\nhttps:\/\/public\.example\/deployments/,
+      /^Alert: .*\n3 runs in a row did not succeed\. Base cannot be reached at \[hidden\]: x.{1,1500}\nhttps:\/\/public\.example\/deployments/,
     ),
   ])
 

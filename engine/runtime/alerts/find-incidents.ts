@@ -48,7 +48,7 @@ export function openItemsIncidentOf(
 
 function failingRuns(failing: NonNullable<WatchedDeployment['failing']>): Problem {
   const { runs, code, reason, remedy, sinceMs, lastRunId } = failing
-  const text = `${runs === 1 ? 'A run' : `${runs} runs in a row`} failed. ${asSentence(reason)}`
+  const text = `${runs === 1 ? 'A run' : `${runs} runs in a row`} did not succeed. ${asSentence(reason)}`
   return { code, text, remedy, overText: 'Runs succeed again.', sinceMs, streak: { runs, lastRunId } }
 }
 

@@ -1,4 +1,4 @@
-import { HEALTH_LABELS } from '@/app/_features/health/health-badge'
+import { HEALTH_FILTERS } from '@/app/_features/health/health-labels'
 import type { DeploymentListQuery, HealthState } from '@/app/_schemas'
 import { CHAIN_ID } from '@/bricks/kit/chains/chain-id'
 import { listTexts } from './list-texts'
@@ -30,7 +30,7 @@ export function readFilter(params: Pick<URLSearchParams, 'get'>): ListFilter {
   const sort = oneOf('sort', keysOf(listTexts.sorts)) ?? 'health'
   return {
     search: cleanSearch(params.get('search') ?? ''),
-    health: oneOf('health', keysOf(HEALTH_LABELS)),
+    health: oneOf('health', HEALTH_FILTERS),
     chain: CHAIN_ID.exec(params.get('chain') ?? '')?.[0],
     sort,
     order: oneOf('order', ['asc', 'desc']) ?? defaultOrder(sort),

@@ -1,5 +1,5 @@
 import { ArrowDownWideNarrow, ArrowUpNarrowWide, Search } from 'lucide-react'
-import { HEALTH_LABELS } from '@/app/_features/health/health-badge'
+import { HEALTH_FILTERS, HEALTH_LABELS } from '@/app/_features/health/health-labels'
 import type { HealthState } from '@/app/_schemas'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Segmented } from '@/app/_ui/controls/segmented'
@@ -32,7 +32,7 @@ export function ListToolbar({ filter: { search, health, chain, sort, order }, on
   })
   const states = [
     option(ALL, texts.all, counts && Object.values(counts).reduce((sum, count) => sum + count, 0)),
-    ...keysOf(HEALTH_LABELS).map((state) => option(state, HEALTH_LABELS[state], counts?.[state])),
+    ...HEALTH_FILTERS.map((state) => option(state, HEALTH_LABELS[state].label, counts?.[state])),
   ]
   const chooseHealth = (value: HealthState | typeof ALL) => onChange({ health: value === ALL ? undefined : value })
   const chainIds = [...new Set([...chains.map(({ id }) => id), ...(chain ? [chain] : [])])]

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { isFailureStatus } from '@/app/_features/runs/status-labels'
 import type { RunSummary } from '@/app/_schemas'
 
 const end = z.object({ node: z.string() })
@@ -18,12 +19,11 @@ export function sourcesBehind<Source extends { node: string }>(reason: string, {
   return sources.filter(({ node }) => reached.has(node))
 }
 
-const FAILED: readonly RunSummary['status'][] = ['failed', 'refused', 'partly_settled']
 const withoutCounts = (reason: string) => reason.replace(/ \(\d+ of \d+ workers\)/g, '')
 
 /** Returns the newest run of a failure streak that failed for another reason than its last. `runs` are newest first. */
 export function earlierFailure(runs: readonly RunSummary[], streak: { runs: number; lastRunId: string }): RunSummary | undefined {
-  const failed = runs.filter(({ status }) => FAILED.includes(status))
+  const failed = runs.filter(({ status }) => isFailureStatus(status))
   const index = failed.findIndex(({ id }) => id === streak.lastRunId)
   const [last, ...earlier] = index < 0 ? [] : failed.slice(index, index + streak.runs)
   return last && earlier.find(({ reason }) => withoutCounts(reason) !== withoutCounts(last.reason))

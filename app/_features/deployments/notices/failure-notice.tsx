@@ -2,10 +2,10 @@
 import { CircleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { capitaliseReason } from '@/app/_features/runs/reason-text'
+import { describeStreak } from '@/app/_features/runs/status-labels'
 import { useRuns } from '@/app/_features/runs/use-runs'
 import type { Deployment, DeploymentStatistics } from '@/app/_schemas'
 import { ButtonLink } from '@/app/_ui/controls/button-link'
-import { formatCount } from '@/app/_ui/format'
 import { uiTexts } from '@/app/_ui/texts'
 import { chainName, type LabelledChains } from '../gas-amount'
 import { deploymentTexts } from '../texts'
@@ -14,7 +14,7 @@ import { earlierFailure, sourcesBehind, wiringSchema } from './explain-failure'
 const texts = deploymentTexts.failure
 
 interface Props {
-  deployment: Pick<Deployment, 'id' | 'version' | 'graph'>
+  deployment: Pick<Deployment, 'id' | 'version' | 'graph' | 'health'>
   failure: NonNullable<Deployment['lastFailure']>
   sources: DeploymentStatistics['sources']['list']
   chains: LabelledChains
@@ -23,7 +23,7 @@ interface Props {
 }
 
 /** Why the last run failed, which source is behind it, what failed before, and what to do. */
-export function FailureNotice({ deployment: { id, version, graph }, failure, sources, chains, workflowId }: Props) {
+export function FailureNotice({ deployment: { id, version, graph, health }, failure, sources, chains, workflowId }: Props) {
   const { items: runs } = useRuns({ deployment: id, limit: 50 })
   const earlier = earlierFailure(runs, failure)
   // The graph and the sources are those of the newest version, and say nothing about an older one’s run.
@@ -35,7 +35,7 @@ export function FailureNotice({ deployment: { id, version, graph }, failure, sou
     <section role="status" className="flex flex-col gap-2 rounded-3 bg-bad-soft px-4 py-3 text-xs">
       <h2 className="flex items-center gap-2 font-strong text-bad text-sm">
         <CircleAlert size={14} aria-hidden="true" />
-        {failure.runs === 1 ? texts.one : texts.several(formatCount(failure.runs))}
+        {describeStreak(health.failureStatuses, failure.runs)}
       </h2>
       <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-1">
         {names.length > 0 && <Row name={texts.source(names.length)}>{names.join(', ')}</Row>}
