@@ -3,7 +3,7 @@ import { committeePolicySchema, ownerKeySchema, signedActSchema } from '@/engine
 import { deploymentStatusSchema, healthStateSchema, operatorStopSchema } from '@/engine/protocol/record/statuses'
 import { permissionsSchema } from './compile'
 import { deploymentHealthSchema, gasSpentSchema } from './deployment-health'
-import { feedControlSchema, feedStateSchema, seenValueSchema, substrateFeedStateSchema } from './feeds'
+import { abandonedFeedsSchema, feedControlSchema, feedStateSchema, seenValueSchema, substrateFeedStateSchema } from './feeds'
 import { chainId, contentId, evmAddress, evmChainId, hex32, substrateChainId, timeMs, weiText, workflowId } from './ids'
 import { noticeSchema } from './notices'
 import { usageScopeQuery } from './operator'
@@ -219,6 +219,7 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   /** The targets on EVM chains. */
   targets: z.array(deploymentTargetSchema),
   substrateTargets: z.array(substrateTargetSchema),
+  abandonedFeeds: abandonedFeedsSchema,
   /** One entry for each Substrate target chain, and for each earlier one on which the deployment has an account. */
   substrateAccounts: z.array(substrateAccountSchema),
   /** With named operators nothing is drawn: `n` is their number, and `minConfidence` is 5, which excludes nobody. */

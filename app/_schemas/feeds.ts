@@ -23,6 +23,21 @@ export const substrateFeedStateSchema = z.discriminatedUnion('state', [
 /** A feed’s address, or on a Substrate chain its 32-byte attribute key. */
 export const feedAddressSchema = z.union([evmAddress, hex32])
 
+const namedFeedSchema = z.object({ address: feedAddressSchema, description: z.string(), decimals: z.int() })
+
+const abandonedFeedSchema = namedFeedSchema.extend({
+  chain: chainId,
+  chainName: z.string(),
+  sinceVersion: z.int().meta({ description: 'The version after the last one that wrote the feed.' }),
+  sinceMs: timeMs.meta({ description: 'When that version was deployed.' }),
+  replacement: namedFeedSchema.nullable().meta({ description: 'The feed that the newest version writes instead, on the same chain.' }),
+})
+export type AbandonedFeed = z.output<typeof abandonedFeedSchema>
+
+export const abandonedFeedsSchema = z.array(abandonedFeedSchema).optional().meta({
+  description: 'The feeds that only earlier versions wrote, newest first, except those moved to another writer. Absent if there are none.',
+})
+
 /**
  * A proposed move: a timelocked transfer of a feed to a new writer and controller. Anyone can complete it between `fromMs` and `untilMs`,
  * by the chain’s clock.

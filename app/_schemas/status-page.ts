@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { lastOutcomeSchema } from '@/engine/protocol/record/statuses'
 import { failureStatusesSchema } from './deployment-health'
-import { feedAddressSchema } from './feeds'
+import { abandonedFeedsSchema, feedAddressSchema } from './feeds'
 import { chainId, evmAddress, hex32, hexBytes, timeMs } from './ids'
 
 export const statusSlugSchema = z.string().regex(/^[0-9a-f]{32}$/)
@@ -125,6 +125,7 @@ export const publicStatusSchema = z.object({
   failureStatuses: failureStatusesSchema,
   usesDemoData: z.boolean(),
   feeds: z.array(publicFeedSchema),
+  abandonedFeeds: abandonedFeedsSchema,
   committee: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('simulated'), ...quorum }),
     z.object({

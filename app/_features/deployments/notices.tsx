@@ -22,6 +22,9 @@ const ThrottledNotice = lazyComponent(() => import('./messages/throttled-notice'
 })
 const QueueNotice = lazyComponent(() => import('./notices/queue-notice').then(({ QueueNotice }) => QueueNotice), { rare: true })
 const HoldNotice = lazyComponent(() => import('./notices/hold-notice').then(({ HoldNotice }) => HoldNotice), { rare: true })
+const AbandonedNotice = lazyComponent(() => import('./notices/abandoned-notice').then(({ AbandonedNotice }) => AbandonedNotice), {
+  rare: true,
+})
 
 const texts = deploymentTexts.notices
 const HEADLINES: Readonly<Record<string, string>> = {
@@ -79,6 +82,7 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
           workflowId={editableWorkflowId}
         />
       )}
+      {deployment.abandonedFeeds && status !== 'closed' && <AbandonedNotice feeds={deployment.abandonedFeeds} />}
       {problem && (
         <Notice
           icon={<Unplug size={14} />}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { AbandonedNotice } from '@/app/_features/deployments/notices/abandoned-notice'
 import { Uptime } from '@/app/_features/deployments/overview-card'
 import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { PublicStatus } from '@/app/_schemas'
@@ -45,6 +46,7 @@ export function StatusView({ slug, status, nowMs, isUnreachable, children }: Pro
         <StateBadge state={state} className="-ml-1.5 bg-transparent! font-strong text-sm!" />
         {isUnreachable ? texts.unreachable : summarize(status, nowMs)}
       </p>
+      {status.abandonedFeeds && <AbandonedNotice feeds={status.abandonedFeeds} />}
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_22rem]">
         <div className="flex min-w-0 flex-col gap-4">
           {status.feeds.map((feed) => (

@@ -13,7 +13,7 @@ export const statusTexts = {
   },
   failed: { title: 'The status is unknown', text: 'The status could not be loaded. This page tries again every few seconds.' },
   summary: {
-    healthy: 'Every feed is up to date.',
+    healthy: 'Every current feed is up to date.',
     on_demand: 'The deployment is running, but a feed has no heartbeat. Check that its value is recent enough for you.',
     waiting: 'No run of this deployment has succeeded yet.',
     last_run_failed: TRIES_AGAIN,

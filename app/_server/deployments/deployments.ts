@@ -11,6 +11,7 @@ import { deploymentUnknown, type VersionTerms, withTerms } from '../queries/depl
 import { findFailing } from '../queries/failing'
 import { findFirstQueuedRun } from '../queries/run-rows'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
+import { findAbandonedFeeds } from './abandoned-feeds'
 import { viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
 import { findAccounts, viewSubstrateAccounts, viewSubstrateTargets } from './substrate-views'
@@ -41,10 +42,10 @@ export async function getDeployment({
     createdMs: Number(createdMs),
     signed: signedActSchema.parse(signedAct),
   }))
-  const signedTerms = versions.flatMap(({ n, signed: { act } }) => ('terms' in act ? { ...act.terms, n } : []))
+  const signedTerms = versions.flatMap(({ n, createdMs, signed: { act } }) => ('terms' in act ? { ...act.terms, n, createdMs } : []))
   const signedChains = signedTerms.flatMap((signed) => Object.keys(signed.chains ?? {}))
   const accounts = signedChains.some((chain) => familyOf(chain) === 'substrate') ? await findAccounts(db, id) : []
-  const [targets, substrateTargets, substrateAccounts, operators, handovers] = await Promise.all([
+  const [targets, substrateTargets, substrateAccounts, operators, handovers, abandonedFeeds] = await Promise.all([
     viewTargetsOn(content, terms, id, chains),
     viewSubstrateTargets(content, terms, accounts, substrateChains),
     viewSubstrateAccounts(signedTerms, accounts, row.status === 'closed', substrateChains),
@@ -54,12 +55,14 @@ export async function getDeployment({
       terms,
       [...new Set(signedChains)].flatMap((chain) => chains.get(chain) ?? []),
     ),
+    findAbandonedFeeds(db, id, signedTerms),
   ])
   return {
     ...summary,
     instance,
     targets,
     substrateTargets,
+    ...(abandonedFeeds.length > 0 && { abandonedFeeds }),
     substrateAccounts,
     policy: policyViewOf(terms),
     generation: generationOf(terms),

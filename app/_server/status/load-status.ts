@@ -70,6 +70,7 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     failureStatuses: health.failureStatuses,
     usesDemoData: deployment.usesDemoData === true || demoWrites.size > 0,
     feeds: listed.map(({ feed }, index) => ({ ...feed, proof: proofs[index] ?? null })),
+    abandonedFeeds: deployment.abandonedFeeds,
     committee: committeeOf({ ...deployment, accounts, signers: signersByVersion(deployment.versions) }),
     days: days.map(({ startMs, upMs, downMs }) => ({ startMs, upMs, downMs })),
     incidents,

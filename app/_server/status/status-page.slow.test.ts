@@ -84,6 +84,25 @@ test('published evidence replays, covers only its version, and is withdrawn at o
   expect(await ada.tries('publishStatusPage', { params: { id }, body: { evidenceVersion: 1 } })).toBe('evidence_private')
 })
 
+test('a feed that an upgrade stops writing is named until a version writes it again, unless it was never created', async () => {
+  const graph = feedGraph(team.source.origin)
+  const id = await deployGraph(team, graph, 4)
+  await run(id)
+  async function upgradeTo(decimals: number) {
+    const bundle = bundleOf(withConfig(graph, 'write', { decimals }))
+    await team.engine.deploy({ signed: team.owner.upgrade(id, termsOf(bundle, 4)), bundleText: bundle.text, name: 'A feed' })
+    return ada.does('getDeployment', { params: { id } })
+  }
+  const [first] = (await ada.does('getDeployment', { params: { id } })).targets
+  await upgradeTo(4)
+  const { targets, abandonedFeeds } = await upgradeTo(2)
+  expect(abandonedFeeds).toMatchObject([
+    { address: first?.address, sinceVersion: 2, replacement: { address: targets[0]?.address, decimals: 2 } },
+  ])
+  expect(await read(await publish(id))).toMatchObject({ abandonedFeeds, feeds: [{ address: targets[0]?.address }] })
+  expect((await upgradeTo(8)).abandonedFeeds).toBeUndefined()
+})
+
 test('nothing from behind a secret reaches the JSON, the badge or the verification', async () => {
   await ada.does('putSecret', { params: { name: 'CANARY_NAME' }, body: { value: 'canary-value-4f9a7c21', hosts: [team.source.host] } })
   const config = { url: `${team.source.origin}/price?canary-url`, headers: { 'x-canary-header': '{secret:CANARY_NAME}' } }

@@ -45,7 +45,7 @@ type Resolver = (target: DeploymentTerms['targets'][string][number], context: Ta
  * @throws {Fault} `chain_unknown`, `target_missing`, `target_no_feed`, `target_unfit`.
  */
 export function resolveTargets(
-  { settlements }: BundleContent,
+  { settlements }: Pick<BundleContent, 'settlements'>,
   terms: Pick<DeploymentTerms, 'targets' | 'chains'>,
   deployment: Hex,
   chains: ReadonlyMap<ChainId, Pick<Chain, 'settings'>>,

@@ -1,0 +1,87 @@
+import { type Hex, isAddressEqual } from 'viem'
+import type { AbandonedFeed } from '@/app/_schemas'
+import { familyOf } from '@/bricks/kit/chains/chain-id'
+import type { BundleContent, DeploymentTerms } from '@/engine/core'
+import { feedAttributeKey, forwarderAddress, resolveTargets } from '@/engine/server'
+import { bundleFacts } from '../bundles/bundles'
+import type { Database } from '../database'
+import { installation } from '../installation'
+import { readFeed } from '../queries/feed-state'
+import { readWriter } from './feed-view'
+
+type Version = Pick<DeploymentTerms, 'bundleId' | 'targets' | 'chains'> & { n: number; createdMs: number }
+
+/** A feed that one version writes. A feed on a Substrate chain has no anchor contract. */
+type Feed = Pick<AbandonedFeed, 'chain' | 'address' | 'description' | 'decimals'> & { node: string; anchor?: Hex }
+
+const keyOf = ({ chain, address }: Feed) => `${chain} ${address.toLowerCase()}`
+
+/** Finds the feeds that only a deployment’s earlier versions wrote, and that nobody writes now. `versions` are newest first. */
+export async function findAbandonedFeeds(db: Database, deployment: Hex, versions: readonly Version[]): Promise<AbandonedFeed[]> {
+  if (versions.length < 2) return []
+  const { chains, substrateChains } = installation()
+  const facts = await bundleFacts(
+    db,
+    versions.map(({ bundleId }) => bundleId),
+  )
+  const history = versions.map((version) => ({
+    ...version,
+    feeds: feedsOf(facts.get(version.bundleId)?.settlements ?? [], version, deployment),
+  }))
+  const dropped = listDroppedFeeds(history)
+  const areFrozen = await Promise.all(dropped.map((feed) => isFrozen(feed, deployment)))
+  return dropped
+    .filter((_, index) => areFrozen[index])
+    .map(({ node: _, anchor: __, ...feed }) => ({
+      ...feed,
+      chainName: (chains.get(feed.chain) ?? substrateChains.get(feed.chain))?.settings.name ?? feed.chain,
+    }))
+}
+
+/** Lists the feeds that the newest version does not write, each with the upgrade that last dropped it. `history` is newest first. */
+export function listDroppedFeeds(history: readonly { n: number; createdMs: number; feeds: readonly Feed[] }[]) {
+  const current = history[0]?.feeds ?? []
+  const seen = new Set(current.map(keyOf))
+  return history.flatMap(({ feeds }, index) => {
+    const next = history[index - 1]
+    if (!next) return []
+    // A feed that was written alongside the dropped one does not replace it.
+    const added = current.filter((feed) => !feeds.some((old) => keyOf(old) === keyOf(feed)))
+    return feeds.flatMap((feed) => {
+      if (seen.has(keyOf(feed))) return []
+      seen.add(keyOf(feed))
+      return [{ ...feed, sinceVersion: next.n, sinceMs: next.createdMs, replacement: replacementOf(feed, added) }]
+    })
+  })
+}
+
+/** A feed is replaced by the one that the same brick writes now, or else by one with the same description. */
+function replacementOf(old: Feed, added: readonly Feed[]): AbandonedFeed['replacement'] {
+  const onChain = added.filter(({ chain }) => chain === old.chain)
+  const found = onChain.find(({ node }) => node === old.node) ?? onChain.find(({ description }) => description === old.description)
+  return found ? { address: found.address, description: found.description, decimals: found.decimals } : null
+}
+
+/** Lists a version’s feeds. Those on an EVM chain that was removed from the installation are left out, because their address is unknown. */
+function feedsOf(settlements: BundleContent['settlements'], { targets, ...terms }: Version, deployment: Hex): Feed[] {
+  const { chains } = installation()
+  return settlements.flatMap((point) => {
+    const { node, feed } = point
+    if (!feed || !Object.hasOwn(targets, node)) return []
+    return (targets[node] ?? []).flatMap((target): Feed[] => {
+      const named = { node, chain: target.chain, description: feed.description, decimals: feed.decimals }
+      if (familyOf(target.chain) === 'substrate') return [{ ...named, address: feedAttributeKey(node, feed) }]
+      if (!chains.has(target.chain)) return []
+      const [found] = resolveTargets({ settlements: [point] }, { ...terms, targets: { [node]: [target] } }, deployment, chains)[node] ?? []
+      return found?.feed ? [{ ...named, address: found.receiver, anchor: found.anchor }] : []
+    })
+  })
+}
+
+/** A dropped feed is frozen unless its chain shows that it was never created, or that it has another writer. */
+async function isFrozen({ chain: id, address, decimals, anchor }: Feed, deployment: Hex): Promise<boolean> {
+  const chain = installation().chains.get(id)
+  if (!chain || !anchor) return true
+  const [{ state }, writer] = await Promise.all([readFeed(chain, address, decimals), readWriter(chain, address)])
+  return state !== 'absent' && (!writer || isAddressEqual(writer, forwarderAddress({ anchor, deployment })))
+}
