@@ -46,10 +46,12 @@ interface EditorProps {
   still?: ReactNode
   /** The workflow had a deployment when it was opened. */
   wasDeployed?: boolean
+  /** The bar that explains the failed run with which the editor was opened. */
+  failureBar?: ReactNode
 }
 
 /** The editor of one workflow. */
-export function Editor({ store, saver, still, wasDeployed = false }: EditorProps) {
+export function Editor({ store, saver, still, wasDeployed = false, failureBar }: EditorProps) {
   const search = useRef<HTMLInputElement>(null)
   const inspector = useRef<HTMLElement>(null)
   const isNarrow = useMediaQuery('(width < 48rem)')
@@ -62,12 +64,13 @@ export function Editor({ store, saver, still, wasDeployed = false }: EditorProps
             <div className="relative flex h-dvh flex-col overflow-hidden">
               <EditorBar />
               <DeploymentStatus wasDeployed={wasDeployed} />
+              {failureBar}
               <div className="flex min-h-0 flex-1">
                 <Palette searchRef={search} />
                 <main id={MAIN_ID} tabIndex={-1} className="relative flex min-w-0 flex-1 flex-col outline-none">
                   <CanvasFrame still={still} />
                   <BottomPanel />
-                  {isNarrow && <MobileDock />}
+                  {isNarrow && <MobileDock showsFailure={failureBar !== undefined} />}
                 </main>
                 <Column frameRef={inspector} />
               </div>

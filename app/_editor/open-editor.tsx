@@ -16,7 +16,7 @@ import { loadCode, showLoadError } from '../_ui/load-code'
 import { preloadCanvas } from './canvas/canvas-frame'
 import type { BrickMetadata } from './catalogue/brick-metadata'
 import { loadBricksForGraph, loadBricksOnDemand } from './catalogue/load-bricks'
-import { startDryRun } from './dry-run/lazy-run-dry'
+import type { PastFailure } from './dry-run/open-run'
 import { Editor } from './editor'
 import { EditorSkeleton } from './editor-skeleton'
 import { apiBackend } from './save/api-backend'
@@ -24,7 +24,6 @@ import type { RemoteEdit } from './save/save-state'
 import { Saver } from './save/saver'
 import { openTabChannel } from './save/tab-channel'
 import { lockTabName } from './save/tab-name'
-import { initialDryRunState } from './state/dry-run'
 import { makeStore } from './state/make-store'
 import type { EditorStore } from './state/store'
 import { editorTexts } from './texts'
@@ -37,6 +36,10 @@ type LoadState =
 
 // Only users with the viewer role see the preview, so it is lazy-loaded.
 const Preview = lazyComponent(() => import('./share/preview').then(({ Preview }) => Preview), { rare: true, fallback: <EditorSkeleton /> })
+
+const PastFailureBar = lazyComponent(() => import('./dry-run/past-failure-bar').then(({ PastFailureBar }) => PastFailureBar), {
+  rare: true,
+})
 
 const consumedPrefetches = new WeakSet<Promise<string | undefined>>()
 
@@ -66,6 +69,7 @@ export function OpenEditor({
   filled,
   run,
   compares = false,
+  inDraft = false,
   sheet,
 }: {
   /** The metadata of all built-in bricks. */
@@ -81,10 +85,13 @@ export function OpenEditor({
   run?: string
   /** Opens the response that `run` refused beside the confirmed one. */
   compares?: boolean
+  /** Replays `run` in the workflow as it is now, even if that was edited since. */
+  inDraft?: boolean
   /** The sheet to open over the workflow. */
   sheet?: 'deploy' | 'backtest' | undefined
 }) {
   const [loadState, setLoadState] = useState<LoadState>({ state: 'loading' })
+  const [failure, setFailure] = useState<PastFailure>()
   const [tries, setTries] = useState(0)
   const isNewToViewer = useSession()?.role === 'viewer' && id === undefined
 
@@ -143,16 +150,20 @@ export function OpenEditor({
             : (await importOnDemand(() => import('./template-form/open-filled'))).graphFromFormQuery(found, filled)
         await open(graph, undefined, true)
       } else if (run !== undefined) {
-        const { openRun } = await import('./dry-run/open-run')
-        const { graph, workflow, played } = await openRun(run, controller.signal)
-        if (workflow) history.replaceState(null, '', withBasePath(`/w/${workflow.id}`))
+        const { openRun, showRun } = await import('./dry-run/open-run')
+        const opened = await openRun(run, inDraft, controller.signal)
+        const { graph, workflow, deploymentId } = opened
+        const refusals = compares ? await importOnDemand(() => import('./source/refusals')) : undefined
+        if (workflow) history.replaceState(null, '', withBasePath(`/w/${workflow.id}?upgrade=${deploymentId}`))
         const store = await open(graph, workflow)
-        store?.getState().set({ dry: { ...initialDryRunState(), n: played.members?.length ?? 7, recording: played } })
-        if (store && compares) (await importOnDemand(() => import('./source/refusals'))).compareAfterDryRun(store)
-        if (store) startDryRun(store)
+        if (!store) return
+        setFailure(opened.failure)
+        showRun(store, opened)
+        refusals?.compareAfterDryRun(store)
       } else await open(emptyGraph(editorTexts.untitled))
     }
     setLoadState({ state: 'loading' })
+    setFailure(undefined)
     load().catch((error: unknown) => {
       if (isMounted && !controller.signal.aborted) setLoadState({ state: 'failed', problem: toProblem(error) })
     })
@@ -161,12 +172,20 @@ export function OpenEditor({
       controller.abort()
       saver?.close()
     }
-  }, [id, template, filled, run, tries, isNewToViewer])
+  }, [id, template, filled, run, inDraft, tries, isNewToViewer])
 
   if (loadState.state === 'loading') return <EditorSkeleton>{still}</EditorSkeleton>
+  const failureBar = failure && <PastFailureBar failure={failure} />
   if (loadState.state === 'open')
-    return <Editor store={loadState.store} saver={loadState.saver} still={still} wasDeployed={loadState.wasDeployed} />
-  if (loadState.state === 'viewed') return <Preview store={loadState.store} text={editorTexts.preview.viewed} />
+    return (
+      <Editor store={loadState.store} saver={loadState.saver} still={still} wasDeployed={loadState.wasDeployed} failureBar={failureBar} />
+    )
+  if (loadState.state === 'viewed')
+    return (
+      <Preview store={loadState.store} text={editorTexts.preview.viewed}>
+        {failureBar}
+      </Preview>
+    )
   const { problem } = loadState
   const missing = problem.status === 404 || problem.status === 410
   return (

@@ -71,6 +71,7 @@ test('a source is confirmed, changes, is refused, and is compared and confirmed 
   await dialog.getByRole('button', { name: 'Sign and deploy' }).click()
   await dialog.getByRole('link', { name: 'Open the deployment' }).click()
   await page.waitForURL(/\/deployments\/0x/)
+  const deploymentUrl = page.url()
   const lastRun = async () => (await callApi(page.request, `deployments/${page.url().split('/').at(-1)}`)).lastRun
   await page.locator('main').getByRole('button', { name: 'Run now' }).first().click()
   await expect.poll(lastRun).toMatchObject({ status: expect.stringMatching(/failed|refused/) })
@@ -79,4 +80,19 @@ test('a source is confirmed, changes, is refused, and is compared and confirmed 
   await page.getByRole('link', { name: 'Compare responses' }).click()
   await expect(result).toContainText('The rows must add up to “Total”.')
   await expect(newResponse).not.toContainText('Later')
+
+  // The deployment’s banner leads to the failing brick, on a phone too.
+  const failure = page.getByRole('region', { name: 'Failed in the dry run' })
+  await page.goto(deploymentUrl)
+  await page.getByRole('link', { name: 'Open in the editor' }).click()
+  await expect(failure).toContainText('Total')
+  await expect(failure.getByRole('button', { name: 'Compare responses' })).toBeVisible()
+  expect(page.url()).toContain(`/w/${workflow.id}`)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto(deploymentUrl)
+  await page.getByRole('link', { name: 'Open in the editor' }).click()
+  await expect(dialog.getByRole('button', { name: 'Compare responses' })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('button', { name: /^JSON select.*Failed in the dry run/ })).toBeVisible()
+  expect(await findSeriousViolations(page)).toEqual([])
 })

@@ -18,11 +18,10 @@ import { isReady } from './is-ready'
 const FaultPanel = lazyComponent(() => import('../dry-run/fault-panel').then(({ FaultPanel }) => FaultPanel))
 const ZoneList = lazyComponent(() => import('./zone-list').then(({ ZoneList }) => ZoneList))
 
-/** The phone layout: the workflow as a list over the canvas, with the action buttons below. */
-export function MobileDock() {
+/** The phone layout: the workflow as a list over the canvas, with the action buttons below. `showsFailure` opens the selected brick. */
+export function MobileDock({ showsFailure }: { showsFailure: boolean }) {
   const texts = editorTexts.mobile
   const run = useRun()
-  const [sheet, setSheet] = useState<'add' | 'brick' | undefined>(undefined)
   const search = useRef<HTMLInputElement>(null)
   const selected = useEditor((state) => state.selection.size === 1)
   const dry = useEditor((state) => state.dry.run.state)
@@ -30,6 +29,10 @@ export function MobileDock() {
   // After a successful dry run, its button shrinks to an icon to make room for Deploy.
   const passed = useEditor(isReady)
   const store = useEditorStore()
+  // This component loads lazily, so the replay of a failed run may have ended before it is mounted.
+  const [sheet, setSheet] = useState<'add' | 'brick' | undefined>(() =>
+    showsFailure && selected && dry === 'done' && !store.getState().overlay ? 'brick' : undefined,
+  )
   const isPanelCollapsed = useEditor((state) => state.panel === undefined)
   const empty = useEditor((state) => state.history.present.nodes.length === 0)
   // An existing graph is too small to read on a phone, so it opens as a list. A new one starts on the canvas.
@@ -38,9 +41,10 @@ export function MobileDock() {
   // A failed dry run opens its brick, unless sources failed: the sheet would cover their notice, which offers sample data.
   useEffect(
     () =>
-      store.subscribe(({ dry: { run }, catalogue, selection }, before) => {
+      store.subscribe(({ dry: { run, recording }, catalogue, selection, overlay }, before) => {
         const { run: previous } = before.dry
-        if (run.state !== 'done' || previous.state !== 'running' || run === previous.before || run.result.sourceErrors) return
+        if (run.state !== 'done' || previous.state !== 'running' || run === previous.before || overlay) return
+        if (run.result.sourceErrors && !recording) return
         const failed = failingBrick(run, catalogue)
         if (failed !== undefined && selection.has(failed)) setSheet('brick')
       }),

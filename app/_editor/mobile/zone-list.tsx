@@ -12,13 +12,15 @@ import { outcomeOf } from '../canvas/nodes/brick-outcome'
 import { CustomMark } from '../canvas/nodes/custom-mark'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { DemoDataLabel } from '../dry-run/demo-data-label'
-import { agreedValue, isOutdated, marksOf, outcomeSentence } from '../dry-run/view'
+import { failingBrick } from '../dry-run/failing-brick'
+import { agreedValue, isOutdated, marksOf, outcomeSentence, staleReason } from '../dry-run/view'
 import { summariseGraph } from '../edit/summary'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
 import { useFormatAgreed } from '../show/use-format-agreed'
 import { formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { cardTexts } from '../texts/cards'
+import { dataTexts } from '../texts/data'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 const ZONE_STYLES = {
@@ -36,12 +38,14 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
   const brickLayouts = useBrickLayouts()
   const catalogue = useEditor((state) => state.catalogue)
   const compiled = useEditor((state) => state.compiled)
+  const selection = useEditor((state) => state.selection)
   const sentences = summariseGraph(graph, catalogue, compiled, n, useChainName())
   const prefix = useSs58Prefix()
   const formatAgreed = useFormatAgreed()
   const { q } = quorumOf(n)
   const result = run.state === 'done' ? run.result : undefined
   const agreed = result && agreedValue(result)
+  const blamed = run.state === 'done' ? failingBrick(run, catalogue) : undefined
   // A trigger is drawn above the brick that it starts, and often a little to its right.
   const rank = (id: string) => (brickLayouts.get(id)?.kind === 'trigger' ? 0 : 1)
   const rows = [...graph.nodes].sort((a, b) => rank(a.id) - rank(b.id) || a.position.x - b.position.x || a.position.y - b.position.y)
@@ -89,13 +93,23 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
               const trace = run.state === 'done' ? outcomeOf(run, catalogue, id, seenBy).trace : undefined
               const port = mainPort(brickLayout)
               const value = port && trace?.outputs[port.id]
-              const problem = compiled.result.diagnostics.find(({ node }) => node === id)
+              const fault = trace?.fault?.message ?? (id === blamed ? result?.reason?.message : undefined)
+              const hasFailed = run.state === 'done' && fault !== undefined && !staleReason(run.graph, graph, id)
+              const diagnostics = compiled.result.diagnostics.filter(({ node }) => node === id)
+              const problem = hasFailed
+                ? { severity: 'error', message: `${dataTexts.failure}: ${fault.split('\n')[0]}` }
+                : (diagnostics.find(({ severity }) => severity === 'error') ?? diagnostics[0])
               const Mark = problem?.severity === 'warning' ? TriangleAlert : CircleAlert
               return (
                 <button
                   key={id}
                   type="button"
-                  className="flex w-full items-center gap-3 px-3.5 py-2 text-left active:bg-press"
+                  aria-current={selection.has(id)}
+                  className={cx(
+                    'flex w-full items-center gap-3 px-3.5 py-2 text-left last:rounded-b-3 active:bg-press',
+                    selection.has(id) && 'ring-1 ring-accent ring-inset',
+                    hasFailed && 'bg-bad-soft',
+                  )}
                   onClick={() => {
                     store.getState().set({ aside: 'brick' })
                     store.getState().select([id])
@@ -111,7 +125,7 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
                     {problem ? (
                       <span className={cx('flex gap-1 text-xs', problem.severity === 'warning' ? 'text-warn' : 'text-bad')}>
                         <Mark size={13} aria-hidden="true" className="mt-0.5 shrink-0" />
-                        {problem.message}
+                        <span className="wrap-anywhere">{problem.message}</span>
                       </span>
                     ) : (
                       <span className="block truncate text-ink-3 text-xs">{brickLayout.subtitle}</span>

@@ -98,8 +98,7 @@ export const dryRunPanelTexts = {
     fromEvidence: 'Replay its evidence on the run’s page, or with phat verify.',
   },
   recording: (number: string) => `Run ${number}, replayed from its evidence. Edit and run again.`,
-  recordingOfCopy: (number: string) =>
-    `Run ${number}, replayed from its evidence. This is an unsaved copy of the version that ran, because the workflow has changed since.`,
+  recordingOfCopy: (number: string) => `Run ${number}, replayed from its evidence. This is an unsaved copy of the version that ran.`,
   elapsed: (seconds: string) => `${seconds}\u00a0s`,
   pausedBefore: (brick: string) => `Paused before ${brick}`,
   stepShort: 'Step',

@@ -1,4 +1,5 @@
 'use client'
+import { PencilLine } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { routes } from '@/app/_client/api'
 import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
@@ -16,6 +17,7 @@ import { PageSkeleton } from '@/app/_ui/display/skeleton'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { PageHeader } from '@/app/_ui/layout/page-header'
 import { lazyComponent } from '@/app/_ui/lazy-component'
+import { editorHrefOf } from './editor-href'
 import { Lead } from './lead/lead'
 import { Notices } from './notices'
 import { DeploymentTabs } from './tabs/deployment-tabs'
@@ -55,6 +57,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
   const statistics = useQuery(routes.getDeploymentStatistics, { params: { id: deployment.id } }, { refreshMs: STATISTICS_MS })
   const sources = statistics.state === 'ready' ? statistics.data.sources.list : []
   const isGuest = useSession()?.kind === 'guest'
+  const editorHref = editorHrefOf(deployment)
   return (
     <PageBody>
       <PageHeader
@@ -71,6 +74,12 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
           deployment.role !== 'viewer' && (
             <>
               <AccessButton subject={`deployment:${deployment.id}`} workflow={deployment.workflowId} name={deployment.name} />
+              {editorHref !== undefined && (
+                <ButtonLink href={editorHref}>
+                  <PencilLine size={14} aria-hidden="true" />
+                  {texts.edit}
+                </ButtonLink>
+              )}
               <DeploymentActions deployment={deployment} onDone={reload} />
             </>
           )

@@ -74,13 +74,7 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
       {deployment.health.queue && <QueueNotice deployment={deployment} />}
       {deployment.hook && status === 'running' && !isThrottlingShown && <ThrottledNotice id={deployment.id} />}
       {lastFailure && status !== 'closed' && (
-        <FailureNotice
-          deployment={deployment}
-          failure={lastFailure}
-          sources={sources}
-          chains={[...chains, ...substrateChains]}
-          workflowId={editableWorkflowId}
-        />
+        <FailureNotice deployment={deployment} failure={lastFailure} sources={sources} chains={[...chains, ...substrateChains]} />
       )}
       {deployment.abandonedFeeds && status !== 'closed' && <AbandonedNotice feeds={deployment.abandonedFeeds} />}
       {problem && (

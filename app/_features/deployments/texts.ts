@@ -16,6 +16,7 @@ export const deploymentTexts = {
     { icon: 'blocks', title: 'The result goes on chain', text: 'exactly once per run' },
   ],
   outdated: (count: number) => (count === 1 ? '1 outdated brick' : `${count} outdated bricks`),
+  edit: 'Edit workflow',
   noRun: 'No runs yet',
   next: {
     none: 'when triggered',

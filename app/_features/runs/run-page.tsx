@@ -199,6 +199,7 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
   const isGuest = useSession()?.kind === 'guest'
   const ended = view.status.kind === 'ended'
   const hasEvidence = ended && hasDetails(run) && !endedWithoutCommittee(view)
+  const isFailure = view.status.kind === 'ended' && isFailureStatus(view.status.end)
   const bytes = verified.state === 'done' ? verified.verdict.bytes : undefined
   return (
     <PageHeader
@@ -232,10 +233,10 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
               {runTexts.compare}
             </ButtonLink>
           )}
-          {hasEvidence && !isGuest && (
-            <ButtonLink href={`/w/new?run=${run.id}`} variant="ghost">
+          {(hasEvidence || isFailure) && !isGuest && (
+            <ButtonLink href={`/w/new?run=${run.id}`} variant={isFailure ? 'secondary' : 'ghost'}>
               <Workflow size={14} aria-hidden="true" />
-              {runTexts.onCanvas}
+              {runTexts.toEditor}
             </ButtonLink>
           )}
           {hasEvidence ? (

@@ -35,7 +35,7 @@ export const runTexts = {
   verifyAgain: 'Verify again',
   evidence: 'Evidence',
   compare: 'Compare responses',
-  onCanvas: 'Open on the canvas',
+  toEditor: 'Open in the editor',
   control: {
     cancel: 'Cancel run',
     cancelled: 'The run is cancelled',

@@ -80,6 +80,7 @@ function toPublicEvents(event: RunEvent): RunEvent[] {
 export const withholdRun = (run: Run): Run => ({
   ...withholdSummary(run),
   withheld: true,
+  failedStep: undefined,
   triggerKey: '',
   input: null,
   events: run.events.flatMap(toPublicEvents),

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { isFailureStatus } from '@/app/_features/runs/status-labels'
 import {
   effectStatusSchema,
   evmAddress,
@@ -28,6 +29,7 @@ import { findRetriedCalls } from '../queries/retried-calls'
 import { findRuns, summaryColumns, toRunSummaries, toRunSummary } from '../queries/run-rows'
 import { viewSighting } from '../queries/run-sightings'
 import { findChainTrigger } from '../queries/version-trigger'
+import { failedStepOf } from './failed-step'
 import { withoutOvertaken } from './overtaken-reports'
 import { hasLargeEvidence } from './run-size'
 
@@ -113,8 +115,16 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
   )
   const trigger = await findChainTrigger(db, version)
   const sighting = await viewSighting(trigger, run)
+  const summary = toRunSummary(run)
+  const effects = run.effects.map(toRunEffect)
+  const failedDeliveries = foldFailedDeliveries(events)
+  const slots = [...failedDeliveries, ...run.settlements.filter(({ delivered }) => !delivered)].map(({ slot }) => slot)
+  const failedStep = isFailureStatus(summary.status)
+    ? failedStepOf(readBundle(version.bundle.text, version.bundleCid).content, { reason: run.reason, slots, effects })
+    : undefined
   return {
-    ...toRunSummary(run),
+    ...summary,
+    failedStep,
     ...(sighting?.protocol && { offChain: undefined }),
     ...(areAllMessages(run.settlements) && { messageOnly: true }),
     ...((await findDemoRuns(db, [run])).has(id) && { usesDemoData: true }),
@@ -122,7 +132,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     retryOf: (await findRetriedCalls(db, [run])).get(id),
     owner: run.deployment.ownerKey,
     missing: await withoutOvertaken(db, missingReports(events, withTerms(act, run.deploymentId).terms.validityMs), run.settlements),
-    failedDeliveries: foldFailedDeliveries(events),
+    failedDeliveries,
     triggerKey: run.triggerKey,
     input: z.json().parse(run.input),
     epoch: run.epoch,
@@ -165,6 +175,6 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
       superseded: row.superseded,
       validUntilMs: Number(row.validUntilMs),
     })),
-    effects: run.effects.map(toRunEffect),
+    effects,
   }
 }

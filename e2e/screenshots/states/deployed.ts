@@ -1,5 +1,5 @@
 import { expect, open, openChanged, withReply } from '../shared-steps'
-import type { State } from '../state'
+import type { Stage, State } from '../state'
 
 const deploymentApi = 'deployments/0x[0-9a-f]{64}'
 const runApi = 'runs/0x[0-9a-f]{64}'
@@ -34,6 +34,24 @@ const lastFailure = {
   lastRunId: someId,
 }
 
+const abandonedFeed = {
+  ...{ chain: 'eip155:31337', chainName: 'Local chain', address: `0x${'3f9a'.repeat(10)}`, description: 'ETH / USD', decimals: 2 },
+  ...{ sinceVersion: 2, sinceMs: Date.now() - 3_600_000 },
+  replacement: { address: `0x${'b42c'.repeat(10)}`, description: 'ETH / USD', decimals: 8 },
+}
+
+/** Opens the deployment whose runs are refused. */
+async function openRefusing({ page, fixtures }: Stage): Promise<void> {
+  const { deploymentId } = await (await page.request.get(`/api/v1/runs/${fixtures.refused}`)).json()
+  await open(page, `/deployments/${deploymentId}`)
+}
+
+async function openFailureInEditor(stage: Stage): Promise<void> {
+  await openRefusing(stage)
+  await stage.page.getByRole('link', { name: 'Open in the editor' }).click()
+  await expect(stage.page.getByRole('region', { name: 'Failed in the dry run' })).toBeVisible()
+}
+
 /** The pages of a deployment and of a run. */
 export const deployedStates: readonly State[] = [
   {
@@ -65,9 +83,35 @@ export const deployedStates: readonly State[] = [
     steps: ({ page, fixtures }) =>
       openChanged(page, `/deployments/${fixtures.deployment}`, deploymentApi, (reply) => ({
         ...reply,
-        health: { ...Object(reply.health), lastOutcome: 'failed' },
+        health: { ...Object(reply.health), lastOutcome: 'failed', failureStatuses: ['refused'] },
         lastFailure,
       })),
+  },
+  {
+    name: 'deployment-abandoned-feed',
+    as: 'owner',
+    steps: ({ page, fixtures }) =>
+      openChanged(page, `/deployments/${fixtures.deployment}`, deploymentApi, (reply) => ({ ...reply, abandonedFeeds: [abandonedFeed] })),
+  },
+  { name: 'failure-in-deployment', as: 'owner', steps: openRefusing },
+  { name: 'failure-in-editor', as: 'owner', steps: openFailureInEditor },
+  {
+    name: 'failure-in-brick-list',
+    as: 'owner',
+    only: 'phone',
+    steps: async (stage) => {
+      await openFailureInEditor(stage)
+      await stage.page.keyboard.press('Escape')
+    },
+  },
+  {
+    name: 'failure-pruned-in-editor',
+    as: 'owner',
+    steps: async ({ page, fixtures }) => {
+      await page.route(/\/evidence$/, (route) => route.fulfill({ status: 410 }))
+      await openChanged(page, `/w/new?run=${fixtures.refused}`, runApi, (reply) => ({ ...reply, clearedMs: Date.now() }))
+      await expect(page.getByText('it cannot be replayed')).toBeVisible()
+    },
   },
   { name: 'deployment-missing', steps: ({ page }) => open(page, `/deployments/${someId}`) },
   { name: 'deployment-loading', steps: withReply(`/deployments/${someId}`, deploymentApi, 'waits') },

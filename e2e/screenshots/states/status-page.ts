@@ -28,6 +28,9 @@ function withIncident(reply: Record<string, unknown>) {
       { ...feed, state: 'failing' },
       { ...feed, state: 'failing', chain: 'eip155:8453', chainName: 'Base', value, staleAtMs: nowMs - 88 * MINUTE },
     ],
+    abandonedFeeds: [
+      { ...feed, address: `0x${'3f9a'.repeat(10)}`, decimals: 2, sinceVersion: 2, sinceMs: nowMs - 18 * DAY, replacement: feed },
+    ],
     committee: {
       ...{ kind: 'operators', n: 4, q: 3, isHandoverPending: false },
       operators: operators.map((name, n) => ({ name, address: `0x${`${n + 1}a7c`.repeat(10)}` })),

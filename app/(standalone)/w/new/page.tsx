@@ -7,11 +7,12 @@ export const metadata: Metadata = { title: 'New workflow' }
 export default async function NewWorkflowPage({
   searchParams,
 }: {
-  searchParams: Promise<{ template?: string | string[]; form?: string | string[]; run?: string | string[]; compare?: string | string[] }>
+  searchParams: Promise<Partial<Record<'template' | 'form' | 'run' | 'compare' | 'draft', string | string[]>>>
 }) {
-  const { template, form, run, compare } = await searchParams
+  const { template, form, run, compare, draft } = await searchParams
   const brickMetadata = (await loadPageData()).listSketches()
-  if (typeof run === 'string') return <OpenEditor brickMetadata={brickMetadata} run={run} compares={compare !== undefined} />
+  if (typeof run === 'string')
+    return <OpenEditor brickMetadata={brickMetadata} run={run} compares={compare !== undefined} inDraft={draft !== undefined} />
   if (typeof template !== 'string') return <OpenEditor brickMetadata={brickMetadata} />
   return <OpenEditor brickMetadata={brickMetadata} template={template} filled={typeof form === 'string' ? form : undefined} />
 }

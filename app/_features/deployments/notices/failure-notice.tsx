@@ -14,16 +14,14 @@ import { earlierFailure, sourcesBehind, wiringSchema } from './explain-failure'
 const texts = deploymentTexts.failure
 
 interface Props {
-  deployment: Pick<Deployment, 'id' | 'version' | 'graph' | 'health'>
+  deployment: Pick<Deployment, 'id' | 'version' | 'graph' | 'health' | 'role'>
   failure: NonNullable<Deployment['lastFailure']>
   sources: DeploymentStatistics['sources']['list']
   chains: LabelledChains
-  /** The workflow, if the user may edit it. */
-  workflowId: string | undefined
 }
 
 /** Why the last run failed, which source is behind it, what failed before, and what to do. */
-export function FailureNotice({ deployment: { id, version, graph, health }, failure, sources, chains, workflowId }: Props) {
+export function FailureNotice({ deployment: { id, version, graph, health, role }, failure, sources, chains }: Props) {
   const { items: runs } = useRuns({ deployment: id, limit: 50 })
   const earlier = earlierFailure(runs, failure)
   // The graph and the sources are those of the newest version, and say nothing about an older one’s run.
@@ -51,8 +49,8 @@ export function FailureNotice({ deployment: { id, version, graph, health }, fail
         <ButtonLink size="sm" href={`/runs/${failure.lastRunId}`}>
           {texts.run}
         </ButtonLink>
-        {workflowId !== undefined && (
-          <ButtonLink size="sm" href={`/w/${workflowId}`}>
+        {role !== 'viewer' && (
+          <ButtonLink size="sm" href={`/w/new?run=${failure.lastRunId}`}>
             {deploymentTexts.notices.toEditor}
           </ButtonLink>
         )}

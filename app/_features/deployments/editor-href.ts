@@ -1,0 +1,8 @@
+import type { Deployment } from '@/app/_schemas'
+
+/**
+ * Returns the link to a deployment’s workflow in the editor, where `upgrade` preselects this deployment among the workflow’s. It is
+ * undefined if the user cannot change the deployment that way.
+ */
+export const editorHrefOf = ({ id, status, role, workflow }: Deployment): string | undefined =>
+  !workflow || workflow.deleted || role === 'viewer' || status === 'closed' ? undefined : `/w/${workflow.id}?upgrade=${id}`
