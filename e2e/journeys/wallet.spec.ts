@@ -213,7 +213,7 @@ test('a new version for another pair says that the feed changes, with both addre
   await page.keyboard.press('Escape')
   await page.reload()
   const live = page.getByRole('region', { name: 'Deployment status' })
-  await expect(live).toContainText('Live: version 1')
+  await expect(live).toContainText('Running, version 1')
   await expect(live.getByRole('link', { name: 'View runs' })).toHaveAttribute('href', /\/deployments\/0x/)
   await expect(live).not.toContainText('Undeployed changes')
 

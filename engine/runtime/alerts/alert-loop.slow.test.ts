@@ -407,7 +407,7 @@ test('open items raise an alert of their own at once, which lasts through later 
   await store.dismissOpenItems(id, { openedUntilMs: nowMs, total: 1200 }, nowMs)
   expect([await poll(), await poll()]).toEqual([true, false])
   expect(messages().map((message) => message.split('\n')[1])).toEqual([
-    expect.stringContaining('5 runs in a row failed.'),
+    expect.stringContaining('5 runs in a row did not succeed.'),
     expect.stringContaining('1,000 or more items are open. Run 6: The call reverted.'),
     'Runs succeed again.',
     'No item is open any more.',
