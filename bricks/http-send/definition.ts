@@ -104,6 +104,10 @@ export const httpSendAt = <Schema extends typeof sendSettings>(
         })
         return [`Sent to ${hostOf(settings.url)}, which responded with ${reply.status}.`, caveat].filter(Boolean).join(' ')
       },
+      describe({ config: settings, inputs }) {
+        const { method, url, body = '' } = requestOf(settings, inputs, '')
+        return { action: `send a ${method} request to ${hostOf(url)}`, content: body }
+      },
       overwrites: ({ method }) => method === 'PUT',
     },
   })

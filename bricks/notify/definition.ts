@@ -75,7 +75,10 @@ export const defineNotify = (version: number, compose: Compose) =>
       context.explain(`To ${destinationHost(context.config)}, once it is agreed: ${compose(context).preview}`)
       return {}
     },
-    effect: { perform: (context) => send(context, compose(context), { waitsForDiscord: version >= 4, ignoresEmptyErrors: version >= 5 }) },
+    effect: {
+      perform: (context) => send(context, compose(context), { waitsForDiscord: version >= 4, ignoresEmptyErrors: version >= 5 }),
+      describe: (context) => ({ action: `send a message to ${destinationHost(context.config)}`, content: compose(context).preview }),
+    },
   })
 
 /** Returns the input names that the templates use. A message without placeholders is wired only through its `run` port. */

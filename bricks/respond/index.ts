@@ -48,6 +48,10 @@ export default defineBrick({
   },
   effect: {
     perform: async ({ config: { status } }) => `The ${status} response is ready for the caller.`,
+    describe({ config: settings, inputs }) {
+      const { status, body } = answerOf(settings, inputs)
+      return { action: `respond to the webhook’s caller with status ${status}`, content: body }
+    },
     answer: { withinMs: ({ withinMs }) => withinMs, of: answerOf },
   },
 })

@@ -71,6 +71,10 @@ const v2 = defineBrick({
       })
       return { line: `Stored as ${document.uri} through ${storeHost(config)}.`, document }
     },
+    describe: ({ config, inputs }) => ({
+      action: `upload a document to ${storeHost(config)}`,
+      content: contentOf(config, inputs.value ?? null),
+    }),
     overwrites: (config) => usesBucket(config) && isFixedAddress(config.url),
     precedesSettlement: ({ storeFirst }) => storeFirst,
   },

@@ -41,6 +41,10 @@ export default defineBrick({
   effect: {
     perform: async ({ config, inputs, host, ...placeholderValues }) =>
       putObject(host.http, { ...config, url: addressOf(config.url, placeholderValues) }, contentOf(config, inputs.value ?? null)),
+    describe: ({ config, inputs }) => ({
+      action: `upload a document to ${hostOf(config.url)}`,
+      content: contentOf(config, inputs.value ?? null),
+    }),
     overwrites: ({ url }) => isFixedAddress(url),
   },
 })

@@ -29,6 +29,8 @@ export interface EffectContext<Config, Needs extends Need> {
 export interface EffectSpec<Config, Needs extends Need> {
   /** Performs the effect, and resolves with a one-line summary for the user, such as “sent to hooks.example.com”. */
   perform(context: EffectContext<Config, Needs>): Promise<string | { line: string; document: StoredDocument }>
+  /** Says what `perform` would do, as a phrase such as “send a message to hooks.example.com”, and with which content. */
+  describe(context: Pick<EffectContext<Config, Needs>, 'config' | 'inputs' | 'inputTypes'>): { action: string; content: string }
   /** Whether the run’s reports are held back until this effect has succeeded. If it fails, they are never sent. */
   precedesSettlement?(config: Config): boolean
   /** Whether every run replaces the same resource. A retry is then dropped once a newer run is due, since it would restore old data. */

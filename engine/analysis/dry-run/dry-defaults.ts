@@ -9,7 +9,8 @@ import { expandGraph } from '../../workflow/graph/custom/expand'
 import type { Graph } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 
-const PLACEHOLDER_ADDRESS: Hex = '0x0000000000000000000000000000000000000001'
+/** Stands for a contract whose address is not known before a deployment. */
+export const PLACEHOLDER_ADDRESS: Hex = '0x0000000000000000000000000000000000000001'
 
 /** Returns a dry run’s default trigger input: the trigger’s sample, or its input for the current time. */
 export function triggerInput(bundle: Bundle, catalogue: Catalogue, nowMs: number): Value {

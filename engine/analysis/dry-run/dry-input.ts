@@ -1,6 +1,7 @@
 import type { HttpReply, HttpRequest, Value } from '../../../bricks/kit'
 import type { WallClock } from '../../interfaces/clock'
-import type { Outcome, ResolvedTarget } from '../../protocol/attest/attestation'
+import type { ResolvedTarget } from '../../protocol/attest/attestation'
+import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import type { WorkerCard } from '../../protocol/committee/committee'
 import type { SettledRead } from '../../protocol/observe/observation'
 import type { Hex } from '../../protocol/observe/witness'
@@ -44,5 +45,5 @@ export interface DryRunInput extends DryOptions {
   /** `<settle step>/<target index>` → the value that every member reads from that feed. */
   settled?: Record<string, SettledRead>
   /** Called with what the members would sign, if they agree. */
-  onOutcome?: (outcome: Outcome) => void
+  onOutcome?: (outcome: TailResult) => void
 }

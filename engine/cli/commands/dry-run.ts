@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
-import { splitReason } from '../../../bricks/kit/warning'
 import { withChainReads } from '../../adapters/evm'
 import { createHttp } from '../../adapters/http'
 import { dryCommittee } from '../../analysis/dry-run/dry-committee'
@@ -13,6 +12,7 @@ import { withPinsOf } from '../../analysis/dry-run/overrides'
 import { sampleData } from '../../analysis/dry-run/sample/sample-data'
 import { allowedAddresses, ssrfExemptionFor } from '../../host/start/allowed-addresses'
 import type { Http } from '../../interfaces/http'
+import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { replayExchanges } from '../../protocol/observe/exchanges'
 import { exchangeSchema } from '../../protocol/observe/observation'
 import { withSecrets } from '../../protocol/observe/secrets'
@@ -20,8 +20,9 @@ import type { DryRunResult } from '../../protocol/record/dry-run'
 import { pastSchema } from '../../protocol/record/looked-back'
 import { FAULT_KINDS, type FaultKind, type FaultPlan } from '../../simulator/faults'
 import { defaultRosterSize } from '../../simulator/roster'
-import type { BundleStep } from '../../workflow/bundle/bundle'
+import type { Bundle } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
+import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
 import { findReader } from '../../workflow/source/find-reader'
 import { chainNodes } from '../chain-nodes'
@@ -29,6 +30,7 @@ import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../comman
 import { compileGraph } from '../compile-graph'
 import { loadWorkflow } from '../deploying/load-workflow'
 import { secretsFromEnv } from '../env-secrets'
+import { agreementLines, type CompiledDryRun, outcomeLines, stepLines } from '../outcome/dry-run-lines'
 import { readPlain } from '../read-graph'
 import { quoteWord } from '../terminal/quote-word'
 import { oneLine } from '../terminal/safe-console'
@@ -94,16 +96,30 @@ Exit 0: the committee agreed, or the run stopped at --until. 1: the workflow doe
     }
     const { graph, warnings = [] } = parsed
     const given = values['no-pins'] ? {} : withPinsOf(graph)
-    if (given.pins && !values.json) console.log(`pinned     ${Object.keys(given.pins).join(', ')} (--no-pins runs them)`)
     const options = { sources: readSources(values.source, n), given, ...(values.until === undefined ? {} : { until: values.until }) }
-    const dryRunOutcome = await executeDryRun(graph, { n, seed: values.seed, faults, options, past, replayFile, sample })
+    const { compiled, catalogue } = await compileGraph(graph)
+    const bundle = compiled && makeBundle(compiled)
+    let tail: TailResult | undefined
+    const onOutcome = (reached: TailResult) => {
+      tail = reached
+    }
+    const request = { n, seed: values.seed, faults, options, past, replayFile, sample, bundle, catalogue, onOutcome }
+    const dryRunOutcome = await executeDryRun(graph, request)
     const result = { ...dryRunOutcome, diagnostics: [...warnings, ...dryRunOutcome.diagnostics] }
     if (values.json) console.log(JSON.stringify(result))
-    else {
-      printResult(result, (await compileGraph(graph)).compiled?.plan.steps ?? [])
+    else if (bundle) {
       const replay = replayFile === undefined ? [] : ['--http-replay', replayFile]
-      for (const id of readersToConfirm(graph, result))
-        console.log(`confirm    phat confirm ${[file, '--reader', id, ...replay].map(quoteWord).join(' ')}`)
+      printResult({ result, tail, bundle, catalogue }, [
+        ...(given.pins
+          ? [`These bricks used their pinned outputs: ${Object.keys(given.pins).join(', ')}. Add --no-pins to run them.`]
+          : []),
+        ...readersToConfirm(graph, result).map(
+          (id) => `Check the source with: phat confirm ${[file, '--reader', id, ...replay].map(quoteWord).join(' ')}`,
+        ),
+      ])
+    } else {
+      console.log('Not started: the workflow has errors. Fix them, then run again.')
+      printDiagnostics(result)
     }
     if (result.bundleId === undefined) return EXIT.different
     return result.ok || result.stoppedAt !== undefined ? EXIT.ok : EXIT.refused
@@ -118,12 +134,16 @@ interface DryRunRequest {
   past: LookBack['past'] | undefined
   replayFile: string | undefined
   sample: boolean
+  /** Undefined if the workflow does not compile. */
+  bundle: Bundle | undefined
+  catalogue: Catalogue
+  onOutcome(tail: TailResult): void
 }
 
-async function executeDryRun(graph: Graph, { n, seed, faults, options, past, replayFile, sample }: DryRunRequest): Promise<DryRunOutcome> {
-  const { compiled, catalogue } = await compileGraph(graph)
+async function executeDryRun(graph: Graph, request: DryRunRequest): Promise<DryRunOutcome> {
+  const { n, seed, faults, options, past, replayFile, sample, bundle, catalogue, onOutcome } = request
   const committee = { members: dryCommittee(seed, n), rosterSize: defaultRosterSize, seed, faults }
-  const input = { graph, catalogue, ...committee, ...options, allowedHosts: allowedAddresses(), tick: () => performance.now() }
+  const input = { graph, catalogue, ...committee, ...options, onOutcome, allowedHosts: allowedAddresses(), tick: () => performance.now() }
   if (sample) return dryRun({ ...input, ...sampleData })
   const recording = replayFile === undefined ? undefined : await readRecording(replayFile)
   const clock = { nowMs: () => recording?.nowMs ?? Date.now() }
@@ -133,11 +153,11 @@ async function executeDryRun(graph: Graph, { n, seed, faults, options, past, rep
         nodes: await chainNodes(),
         clock,
       })
-  const secrets = compiled ? secretsFromEnv(makeBundle(compiled).content, catalogue) : []
+  const secrets = bundle ? secretsFromEnv(bundle.content, catalogue) : []
   const httpOf = () => (live ? withSecrets(live, secrets, clock.nowMs) : replayExchanges(recording?.exchanges ?? []))
   return dryRun({
     ...input,
-    ...(past && compiled ? { given: await withPastTriggerInput(options.given ?? {}, { graph, catalogue, http: httpOf(), past }) } : {}),
+    ...(past && bundle ? { given: await withPastTriggerInput(options.given ?? {}, { graph, catalogue, http: httpOf(), past }) } : {}),
     httpOf,
     clock,
   })
@@ -185,36 +205,16 @@ export function readSources(texts: readonly string[], n: number): SourceFaults {
   return Object.fromEntries(read)
 }
 
-function printResult(result: DryRunOutcome, steps: readonly Pick<BundleStep, 'id' | 'kind'>[]): void {
-  for (const diagnostic of result.diagnostics) console.error(formatDiagnostic(diagnostic as Parameters<typeof formatDiagnostic>[0]))
-  const { n, f, q } = result.committee
-  if (result.bundleId !== undefined) {
-    console.log(`bundle     ${result.bundleId}`)
-    const { start, sample } = result
-    if (sample) console.log('sample     This run uses sample data. No source was contacted, and its values are made up.')
-    if (start)
-      console.log(
-        `trigger    ${oneLine(start.message)}${start.kind === 'sample' && !sample ? ' Add --past newest to use a real one.' : ''}`,
-      )
-    console.log(`committee  n ${n}, f ${f}, q ${q}; ${result.quorum.got} of ${result.quorum.needed} needed agree`)
-    for (const { city, judged, values, offPercent, tookMs } of result.observations) {
-      const observedValues = Object.values(values).flatMap((ports) => Object.values(ports).map((value) => JSON.stringify(value)))
-      const deviations = Object.values(offPercent).filter((percent) => percent !== null)
-      console.log(
-        `  ${city.padEnd(18)} ${judged.padEnd(9)} ${tookMs === null ? '' : `${tookMs} ms`.padStart(8)}  ${deviations.map((percent) => `${percent} %`).join(' ')}  ${observedValues.join(' ').slice(0, 100)}`,
-      )
-    }
-    for (const [node, values] of Object.entries(result.agreed)) console.log(`agreed     ${node}: ${JSON.stringify(values)}`)
-    for (const { slot, interface: signature, chain, digest } of result.report?.slots ?? [])
-      console.log(`report     slot ${slot}: ${signature} on ${chain}, digest ${digest}`)
-    printExplanations(result, steps)
-  }
-  const statusLabel = result.stoppedAt === undefined ? (result.ok ? 'skipped' : result.report ? 'error  ' : 'refused') : 'stopped'
-  if (result.reason) console.log(`${statusLabel}    ${oneLine(result.reason.message)}\n           ${result.reason.remedy}`)
-  const { sourceErrors } = result
-  if (!sourceErrors || (result.ok && !result.sample)) return
-  for (const { cause, sources } of sourceErrors.causes) console.log(`sources    ${cause}: ${oneLine(sources.join(', '))}`)
-  if (sourceErrors.hasSample && !result.sample) console.log('           Add --sample to run with sample data.')
+/** Prints the outcome first, then the diagnostics, the agreement and the steps. */
+function printResult(run: CompiledDryRun, notes: readonly string[]): void {
+  console.log([...outcomeLines(run), ...notes].map(oneLine).join('\n'))
+  printDiagnostics(run.result)
+  for (const lines of [agreementLines(run), stepLines(run), [`Bundle: ${run.bundle.id}`]])
+    if (lines.length > 0) console.log(['', ...lines].map(oneLine).join('\n'))
+}
+
+function printDiagnostics({ diagnostics }: DryRunResult): void {
+  for (const diagnostic of diagnostics) console.error(formatDiagnostic(diagnostic as Parameters<typeof formatDiagnostic>[0]))
 }
 
 /** Returns the readers that refused their response, or doubted it. A person has to look at that response. */
@@ -222,17 +222,4 @@ function readersToConfirm(graph: Graph, { steps, diagnostics }: DryRunResult): s
   const isDoubted = (id: string) => diagnostics.some(({ node, code }) => node === id && code === 'doubtful_input')
   const hasRefused = (id: string) => Object.hasOwn(steps, id) && steps[id]?.state === 'fault'
   return graph.nodes.flatMap(({ id }) => ((isDoubted(id) || hasRefused(id)) && findReader(graph, id) ? [id] : []))
-}
-
-/** Prints the notes of the bricks that read or transform a value, and the messages that would be sent. */
-function printExplanations(result: DryRunResult, steps: readonly Pick<BundleStep, 'id' | 'kind'>[]): void {
-  for (const { id, kind } of steps) {
-    const trace = result.steps[id]
-    if (trace?.state !== 'ok' || trace.reason === undefined) continue
-    // Warnings are printed with the diagnostics.
-    const { note } = splitReason(trace.reason)
-    if (note && (kind === 'observe' || kind === 'transform')) console.log(`note       ${id}: ${oneLine(note)}`)
-    // Further lines are indented, so that they cannot pass for lines of this report.
-    if (kind === 'effect' && result.ok) console.log(`message    ${id}: ${trace.reason.replace(/\r\n?|\n/g, '\n           ')}`)
-  }
 }

@@ -4,6 +4,8 @@ import type { Client } from '../../sdk/client'
 import { type Command, EXIT, UsageError, wholeNumber } from '../command'
 import { readId } from '../deploying/options'
 import { hasEnded, poll, type RunSummary, watchRuns } from '../follow-runs'
+import { formatAmount } from '../outcome/format-value'
+import { statusWord } from '../outcome/status-word'
 import { connect, REMOTE_OPTIONS } from '../remote'
 import { showRun } from '../show-run'
 import { oneLine } from '../terminal/safe-console'
@@ -75,8 +77,9 @@ async function follow(client: Client, { status, ...scope }: Filter, limit: numbe
   }
 }
 
-function formatRun({ id, createdMs, status, deploymentName, number, amount, reason }: RunSummary): string {
+function formatRun(run: RunSummary): string {
+  const { id, createdMs, status, deploymentName, number, amount, reason } = run
   const time = `${new Date(createdMs).toISOString().slice(0, 19)}Z`
-  const detail = [status === 'settled' && amount, reason].filter(Boolean).join(' · ')
-  return oneLine(`${id}  ${time}  ${status.padEnd(14)}  ${deploymentName} #${number}${detail && `: ${detail}`}`)
+  const detail = [status === 'settled' && amount && formatAmount(amount), reason].filter(Boolean).join(' · ')
+  return oneLine(`${id}  ${time}  ${statusWord(run).padEnd(14)}  ${deploymentName} #${number}${detail && `: ${detail}`}`)
 }

@@ -2,12 +2,14 @@ import { parseArgs } from 'node:util'
 import * as z from 'zod'
 import { Fault, hostOf } from '../../../bricks/kit'
 import { describeFailure } from '../../../bricks/kit/storage/read-failover'
+import type { Replay } from '../../analysis/dry-run/verify/replay'
 import type { SignerSummary } from '../../analysis/dry-run/verify/signers'
 import { replayEvidence, unreadableEvidence, type Verification } from '../../analysis/dry-run/verify-evidence'
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { isOffence } from '../../simulator/offences/offence-file'
 import { type OffenceVerdict, verifyOffence } from '../../simulator/offences/verify-offence'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
+import { actionLines, demoDataLines, describeActions } from '../outcome/describe-actions'
 import { parsePlain, readBytes } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
 import { type BundleSummary, bundleLines, isBundle, verifyBundle } from '../verify-bundle'
@@ -44,10 +46,11 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const input = onlyFile(positionals, 'evidence file')
     const { bytes, source } = await readInput(input, values)
-    const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade } = await verifyBytes(input, bytes)
+    const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade, outcome = [] } = await verifyBytes(input, bytes)
     if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, warnings, needsUpgrade }))
     else {
       const lines = [
+        ...outcome,
         ...(source ? sourceLines(source) : []),
         ...checks.map((check) => `${check.ok ? 'ok  ' : needsUpgrade ? 'STOP' : 'DIFF'}  ${check.title}: ${check.detail}`),
         ...(bundle ? bundleLines(bundle) : []),
@@ -58,7 +61,7 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
             ]
           : []),
         ...(warnings ?? []).map((warning) => `note  Warning of ${warning}`),
-        ...(failure ? [`note  The file states that the run ended as ${failure.end}: ${failure.reason}`] : []),
+        ...(failure ? [`note  The file states that the run ended as ${failure.end.replace('_', ' ')}: ${failure.reason}`] : []),
       ]
       for (const line of lines) console.log(oneLine(line))
     }
@@ -107,6 +110,8 @@ type Verdict = Pick<OffenceVerdict, 'ok' | 'checks'> &
   Omit<Verification, 'checks'> & {
     failure?: { end: string; reason: string }
     bundle?: BundleSummary
+    /** What the verified run writes or sends. */
+    outcome?: string[]
   }
 
 /** The error body of `runs/{id}/evidence`, which a download may have saved instead of the evidence. */
@@ -132,5 +137,13 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict> {
   if (isOffence(evidence)) return verifyOffence(evidence, loadBricksOf)
   const { replay, ...verification } = await replayEvidence(evidence, loadBricksOf)
   const { end, reason = '' } = replay?.evidence.run ?? {}
-  return end === 'failed' || end === 'partly_settled' ? { ...verification, failure: { end, reason } } : verification
+  const verdict = { ...verification, ...(replay && { outcome: outcomeLines(replay) }) }
+  return end === 'failed' || end === 'partly_settled' ? { ...verdict, failure: { end, reason } } : verdict
+}
+
+/** The evidence proves what was agreed, and not that it was delivered. */
+function outcomeLines({ tail, bundle, catalogue }: Replay): string[] {
+  const actions = tail ? describeActions(tail, bundle, catalogue).flatMap((action) => actionLines('The committee agreed to', action)) : []
+  const nothing = `The run had nothing to write or send.${tail ? ` ${tail.reason}` : ''}`
+  return [...(actions.length > 0 ? actions : [nothing]), ...demoDataLines(bundle.content), '']
 }

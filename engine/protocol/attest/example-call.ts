@@ -44,15 +44,17 @@ export function exampleCall(
 
 /** Describes the data of a settle brick’s call on one line, such as `result(1234)`. */
 export function describePayload(settle: NonNullable<Brick['settle']>, config: unknown, data: string): string {
-  const described = settle.describe?.(config, data)
-  return described ? formatCall(described) : formatCalldata(settle.interface(config), settle.inside?.(config), data)
+  const call = decodePayload(settle, config, data)
+  return call ? formatCall(call) : data
 }
 
-/** Formats a call. If its arguments are packed into bytes, they are shown decoded. */
-function formatCalldata(signature: string, types: string | undefined, data: string): string {
-  const whole = describeCall(signature, data)
-  if (!whole) return data
-  return formatCall((types === undefined ? undefined : unpacked(whole, types)) ?? whole)
+/** Decodes the data of a settle brick’s call. Arguments that are packed into bytes are decoded too. */
+export function decodePayload(settle: NonNullable<Brick['settle']>, config: unknown, data: string): DecodedCall | undefined {
+  const described = settle.describe?.(config, data)
+  if (described) return described
+  const whole = describeCall(settle.signature(config), data) ?? describeCall(settle.interface(config), data)
+  const types = settle.inside?.(config)
+  return (whole && types !== undefined ? unpacked(whole, types) : undefined) ?? whole
 }
 
 /** Decodes the bytes of the last argument as the arguments of a call with the same name. */

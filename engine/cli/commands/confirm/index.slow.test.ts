@@ -135,9 +135,9 @@ test('a score is confirmed from a saved response, and written only when the matc
   const url = serve('match', '{"status": "live", "home": 1, "away": 0}')
   const saved = save('finished.json', '{"status": "finished", "home": 2, "away": 0}')
   expect((await phat('confirm', url, '--response', saved, '--value', 'home', '--when', 'status=finished', '-o', out)).code).toBe(EXIT.ok)
-  expect((await phat('dry-run', out, '--committee', '1')).output).not.toContain('report ')
+  expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/^(?:Skipped|Refused): nothing would be written/)
   serve('match', '{"status": "finished", "home": 3, "away": 0}')
-  expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/agreed .*"3".*\nreport /)
+  expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/^Would write 3 to the feed/)
 })
 
 test('a live price with a condition is agreed by Median, and keeps its age guard', async () => {
@@ -145,9 +145,9 @@ test('a live price with a condition is agreed by Median, and keeps its age guard
   const market = (status: string) => serve('market', JSON.stringify({ status, price: 3000.5, time: new Date().toISOString() }))
   expect((await phat('confirm', market('CLOSED'), '--value', 'price', '--when', 'status=OPEN', '-o', out)).code).toBe(EXIT.ok)
   expect(readFileSync(out, 'utf8')).toMatch(/"brick": "max-age".*"brick": "median"/s)
-  expect((await phat('dry-run', out, '--committee', '1')).output).not.toContain('report ')
+  expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/^(?:Skipped|Refused): nothing would be written/)
   market('OPEN')
-  expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/"3000.5".*\nreport /s)
+  expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/^Would write 3,000.5 to the feed/)
 })
 
 test('rows without a total are added up only on request', async () => {
