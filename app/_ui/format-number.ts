@@ -6,7 +6,8 @@ const PRECISION = {
 
 const MINUS = '\u2212'
 
-interface NumberFormat {
+/** The options of {@link formatNumber}. */
+export interface NumberFormat {
   /** Shows fewer digits, for wires, bricks and chart axes. */
   short?: boolean | undefined
   /** The name of the port or field. The digits of an id, a year or a timestamp are neither grouped nor shortened. */
@@ -38,6 +39,8 @@ function trimZeros(digits: string): string {
 /** Whether a text is a decimal number. One with a leading zero, such as a postcode, is not. */
 export const isNumberText = (value: string): boolean => parseDigits(value) !== undefined
 
+const mayBeYear = (value: string): boolean => /^(19|20)\d\d$/.test(value)
+
 const IDENTIFIER_NAME =
   /(^|_)(ids?|year|date|time|timestamp|ts|at|expiry|deadline|block|round|nonce|epoch|code|zip|phone)(_(number|ms|s|seconds|unix))?$/
 
@@ -52,7 +55,7 @@ const isIdentifier = (value: string, name = ''): boolean =>
 
 /**
  * Formats a decimal string for reading: with thousands separators, and without trailing zeros. It never rounds, and “…” stands for digits
- * that are left out. A four-digit integer has no separator, because it may be a year. Any other text is returned unchanged.
+ * that are left out. An integer that may be a year has no separator. Any other text is returned unchanged.
  *
  * @example
  * formatNumber('106014.90500000') // '106,014.905'
@@ -60,7 +63,7 @@ const isIdentifier = (value: string, name = ''): boolean =>
  */
 export function formatNumber(value: string, { short, name, among = [] }: NumberFormat = {}): string {
   const digits = parseDigits(value)
-  if (!digits || isIdentifier(value, name)) return value
+  if (!digits || isIdentifier(value, name) || [value, ...among].every(mayBeYear)) return value
   const precision = PRECISION[short ? 'short' : 'normal']
   const all = [digits, ...among.flatMap((other) => parseDigits(other) ?? [])]
   const distinct = new Set(all.map(({ sign, whole, fraction }) => `${sign}${whole}.${fraction}`)).size
@@ -89,7 +92,7 @@ function exponentOf(digits: Digits, { maxWholeDigits, maxLeadingZeros }: Precisi
 }
 
 function writePlain({ sign, whole, fraction }: Digits, decimals: number): string {
-  const grouped = decimals === 0 && whole.length === 4 ? whole : whole.replace(/\B(?=(\d{3})+$)/g, ',')
+  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',')
   const shown = decimals === 0 ? '' : `.${fraction.slice(0, decimals).padEnd(decimals, '0')}`
   return `${sign}${grouped}${shown}${fraction.length > decimals ? '…' : ''}`
 }

@@ -56,13 +56,13 @@ test('the median of three differently shaped APIs, one with a key, takes at most
   const { guide, dialog, result, click, load, finish } = await openCounting(page)
   await click(guide, /^A number behind a URL/)
   await load(await serveSource({ symbol: 'ETHUSD', price: '2999.75', time: Date.now() }))
-  await expect(result).toContainText('2999.75')
+  await expect(result).toContainText('2,999.75')
   await click(dialog, 'Add another source')
   await load(await serveSource({ data: pairs }))
   await click(dialog, 'last, row 2: 3003.25')
   await click(dialog, 'Add another source')
   await load(await serveSource({ ethereum: { usd: 3001.5, last_updated_at: Math.floor(Date.now() / 1000) } }, key), key)
-  await expect(result).toContainText('3001.5')
+  await expect(result).toContainText('3,001.5')
   await click(dialog, 'Confirm')
   await expect(guide.getByRole('list', { name: 'Sources' }).getByRole('listitem')).toHaveText(
     Array(3).fill(/Added a max age .* and a range/),

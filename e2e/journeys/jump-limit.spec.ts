@@ -51,6 +51,6 @@ test('a stock split is held until the owner accepts it', async ({ page, context 
   await expect(notice).toContainText('The owner has accepted it')
 
   await runNow(3, 'settled')
-  await expect(main.locator('[data-feed-value]')).toHaveText('40.00000000')
+  await expect(main.locator('[data-feed-value]')).toHaveText('40')
   await expect(notice).toBeHidden()
 })

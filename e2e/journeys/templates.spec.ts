@@ -76,7 +76,7 @@ test('offline, a template says so once and runs with sample data', async ({ page
   await expect(inspector.getByRole('region', { name: 'Failed in the dry run' })).toContainText('Connect to the internet')
 
   await page.getByRole('note').getByRole('button', { name: 'Run with sample data' }).click()
-  await expect(page.getByTestId('agreed-value')).toContainText('3001.5')
+  await expect(page.getByTestId('agreed-value')).toContainText('3,001.5')
   await expect(page.getByText('Sample data. 7 of 7 agree')).toBeVisible()
   await expect(page.getByRole('note')).toContainText('does not count as a dry run for deploying')
 

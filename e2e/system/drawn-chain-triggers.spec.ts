@@ -103,7 +103,7 @@ test('an event of a sample contract starts a run that writes back within two blo
     await expect(page.getByText('Started with a sample event')).toBeVisible()
     const past = page.getByRole('dialog', { name: 'Try a past event' })
     await answer(page, 'Try a past event')
-    await expect(past.getByRole('listitem')).toHaveText([/value 4321/])
+    await expect(past.getByRole('listitem')).toHaveText([/value 4,321/])
     expect(await findSeriousViolations(page)).toEqual([])
     await past.getByRole('textbox').fill(`https://explorer.example/tx/${small.transactionHash}`)
     await past.getByRole('button', { name: /value 12.*does not pass/ }).click()

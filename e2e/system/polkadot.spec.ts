@@ -65,7 +65,7 @@ async function verifyRun(page: Page, id: string): Promise<{ agreed: string; evmA
   const { receiver } = settlements.find(({ chain }: { chain: string }) => chain.startsWith('eip155:'))
   const client = createPublicClient({ transport: http(instance.chainRpcUrl) })
   const [, evmAnswer] = await client.readContract({ address: receiver, abi: aggregator, functionName: 'latestRoundData' })
-  return { agreed: (await page.locator('[data-agreed]').first().innerText()).replace(/[,\s]/g, ''), evmAnswer }
+  return { agreed: String(await page.locator('[data-agreed] button').first().getAttribute('data-exact')), evmAnswer }
 }
 
 test('the local Asset Hub starts with one click, is read into an EVM feed, and gets a feed of its own', async ({ page, context }) => {
@@ -112,7 +112,7 @@ test('the local Asset Hub starts with one click, is read into an EVM feed, and g
         .getByRole('button', { name: /^Dry run/ })
         .first()
         .click()
-      await expect(page.getByTestId('agreed-value')).toContainText('1234.5', { timeout: 30_000 })
+      await expect(page.getByTestId('agreed-value')).toContainText('1,234.5', { timeout: 30_000 })
     }).toPass()
   })
 

@@ -1,5 +1,5 @@
 import { type Column, Table } from '@/app/_ui/display/table'
-import { formatDecimal } from '@/app/_ui/format'
+import { formatNumber } from '@/app/_ui/format-number'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { type BacktestEvent, type BacktestResult, formatMoment } from '@/engine/core'
 import { backtestTexts as texts } from './texts'
@@ -10,7 +10,7 @@ const MAX_ROWS = 200
 const COLUMNS: Column<BacktestEvent>[] = [
   { id: 'time', head: texts.events.time, className: 'figures whitespace-nowrap', cell: ({ timeMs }) => formatMoment(timeMs) },
   { id: 'brick', head: texts.events.brick, className: '[overflow-wrap:anywhere]', cell: ({ node }) => node },
-  { id: 'value', head: texts.events.value, numeric: true, cell: ({ value }) => formatDecimal(value) },
+  { id: 'value', head: texts.events.value, numeric: true, cell: ({ value }) => formatNumber(value) },
 ]
 
 /** Charts the market price, with a marker for each alert. */

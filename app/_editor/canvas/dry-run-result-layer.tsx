@@ -6,7 +6,8 @@ import { useRun } from '../commands/use-run'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { agreedValue, isOutdated, outcomeSentence } from '../dry-run/view'
 import { FixButtons } from '../inspector/fix-buttons'
-import { useFormatAgreed } from '../show/use-format-agreed'
+import { LargePortValue } from '../show/port-value'
+import { useAgreedFormat } from '../show/use-agreed-format'
 import { CompareButtons } from '../source/compare-buttons'
 import { refusedReaders } from '../source/refusals'
 import { useEditor } from '../state/context'
@@ -24,7 +25,7 @@ export function DryRunResultLayer() {
   const brickLayouts = useBrickLayouts()
   const zoneOutlines = useZoneOutlines()
   const perform = useRun()
-  const formatAgreed = useFormatAgreed()
+  const format = useAgreedFormat()
   if (run.state !== 'done' && run.state !== 'failed') return null
   const agreed = run.state === 'done' ? agreedValue(run.result) : undefined
   // The run paused before the agreement. The dry run’s bar shows where.
@@ -49,8 +50,8 @@ export function DryRunResultLayer() {
         ) : agreed ? (
           <div className="pl-3">
             <p className="text-ink-3 text-xs">{texts.agreedValue}</p>
-            <p data-testid="agreed-value" className="pixel text-2xl leading-tight">
-              {formatAgreed(agreed.value)}
+            <p data-testid="agreed-value">
+              <LargePortValue value={agreed.value} {...format} />
             </p>
             <p className="text-xs">{outcomeSentence(run.result)}</p>
             {[...new Set(doubts.map(({ message }) => message))].map((message) => (

@@ -86,6 +86,6 @@ function labelOf(
       ? wire.from.port
       : trace?.items
         ? cardTexts.items(trace.items.length)
-        : formatPortValue(value, type, { short: true, prefix })
+        : formatPortValue(value, type, { short: true, prefix, name: port })
   return [{ wire: id, points, reach: perWorker ? WIRE_HALF_WIDTH.ribbon : WIRE_HALF_WIDTH.wire, texts: [text] }]
 }

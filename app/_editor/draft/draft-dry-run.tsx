@@ -1,13 +1,14 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
+import type { Outline } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import type { DryRunResult } from '@/engine/core'
 import { summarizeDryRun } from '../deploy/checks/summarize-dry-run'
 import { agreedValue, marksOf, outcomeSentence } from '../dry-run/view'
-import { formatAlignedNumber } from '../show/values'
+import { LargePortValue } from '../show/port-value'
 import { rememberDraftRun } from './last-draft-run'
 import type { LaidOutDraft } from './lay-out-draft'
 import { draftTexts } from './texts'
@@ -30,7 +31,7 @@ export function DraftDryRun({ laidOut, onDemo }: { laidOut: LaidOutDraft | undef
   )
 }
 
-function Run({ laidOut: { graph, held }, onDemo }: { laidOut: LaidOutDraft; onDemo: (() => void) | undefined }) {
+function Run({ laidOut: { graph, held, outline }, onDemo }: { laidOut: LaidOutDraft; onDemo: (() => void) | undefined }) {
   const [body, setBody] = useState(held.length === 0 ? { graph } : undefined)
   const outcome = useDryRun(body)
   const running = body !== undefined && !outcome
@@ -54,7 +55,7 @@ function Run({ laidOut: { graph, held }, onDemo }: { laidOut: LaidOutDraft; onDe
             <Skeleton className="h-5 w-full" />
           </>
         )}
-        {result && <Result result={result} hasDemo={onDemo !== undefined} />}
+        {result && <Result result={result} wires={outline.wires} hasDemo={onDemo !== undefined} />}
         {problem && <ToneText tone="bad">{`${problem.detail} ${problem.remedy}`}</ToneText>}
       </div>
       <div className="flex flex-wrap gap-2">
@@ -71,16 +72,18 @@ function Run({ laidOut: { graph, held }, onDemo }: { laidOut: LaidOutDraft; onDe
   )
 }
 
-function Result({ result, hasDemo }: { result: DryRunResult; hasDemo: boolean }) {
+function Result({ result, wires, hasDemo }: { result: DryRunResult; wires: Outline['wires']; hasDemo: boolean }) {
   const { ok, report, reason, quorum, start } = result
   const agreed = agreedValue(result)
-  const value = agreed && formatAlignedNumber(agreed.value)
+  const type = wires.find(({ from }) => from.node === agreed?.node && from.port === agreed.port)?.type
   return (
     <>
-      {value !== undefined && (
+      {agreed && (
         <div>
           <p className="text-ink-3">{texts.agreed}</p>
-          <p className={value.length <= 16 ? 'pixel text-2xl leading-tight' : 'figures line-clamp-6'}>{value}</p>
+          <p className="line-clamp-6">
+            <LargePortValue value={agreed.value} type={type} name={agreed.port} />
+          </p>
         </div>
       )}
       <WorkerSquares workers={marksOf(result)} q={quorum.needed} label={outcomeSentence(result)} />

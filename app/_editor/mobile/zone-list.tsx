@@ -15,8 +15,9 @@ import { DemoDataLabel } from '../dry-run/demo-data-label'
 import { failingBrick } from '../dry-run/failing-brick'
 import { agreedValue, isOutdated, marksOf, outcomeSentence, staleReason } from '../dry-run/view'
 import { summariseGraph } from '../edit/summary'
+import { LargePortValue } from '../show/port-value'
+import { useAgreedFormat } from '../show/use-agreed-format'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
-import { useFormatAgreed } from '../show/use-format-agreed'
 import { formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { cardTexts } from '../texts/cards'
@@ -41,7 +42,7 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
   const selection = useEditor((state) => state.selection)
   const sentences = summariseGraph(graph, catalogue, compiled, n, useChainName())
   const prefix = useSs58Prefix()
-  const formatAgreed = useFormatAgreed()
+  const format = useAgreedFormat()
   const { q } = quorumOf(n)
   const result = run.state === 'done' ? run.result : undefined
   const agreed = result && agreedValue(result)
@@ -64,7 +65,11 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
           {run.state === 'done' && (settingsChanged || isOutdated(run.graph, graph)) && (
             <p className="text-warn text-xs italic">{dryRunPanelTexts.outdated}</p>
           )}
-          {agreed && <p className="pixel text-2xl leading-tight">{formatAgreed(agreed.value)}</p>}
+          {agreed && (
+            <p>
+              <LargePortValue value={agreed.value} {...format} />
+            </p>
+          )}
           <p className="mb-2 text-xs">{result.ok ? outcomeSentence(result) : result.reason?.message}</p>
           <WorkerSquares workers={marksOf(result)} q={result.committee.q} label={outcomeSentence(result)} />
         </section>
@@ -133,7 +138,9 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
                   </span>
                   {value !== undefined && (
                     <span className="figures text-xs">
-                      {trace?.items ? cardTexts.items(trace.items.length) : formatPortValue(value, port?.type, { short: true, prefix })}
+                      {trace?.items
+                        ? cardTexts.items(trace.items.length)
+                        : formatPortValue(value, port?.type, { short: true, prefix, name: port?.id })}
                     </span>
                   )}
                   {port && <TypeGlyph type={port.type} size={12} />}

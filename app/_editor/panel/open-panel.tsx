@@ -5,7 +5,8 @@ import { Tabs } from '@/app/_ui/controls/tabs'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { agreedValue, isOutdated } from '../dry-run/view'
 import { useStepName } from '../show/step-names'
-import { useFormatAgreed } from '../show/use-format-agreed'
+import { useAgreedFormat } from '../show/use-agreed-format'
+import { formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import type { CompletedDryRun } from '../state/dry-run'
 import type { PanelTab } from '../state/store'
@@ -65,7 +66,7 @@ function Outcome() {
   const outdated = useEditor(
     ({ dry, history }) => dry.run.state === 'done' && (isOutdated(dry.run.graph, history.present) || haveSettingsChanged(dry)),
   )
-  const formatAgreed = useFormatAgreed()
+  const format = useAgreedFormat()
   const texts = dryRunPanelTexts
   if (run.state !== 'done') return <CompileStatus />
   if (outdated && !run.pause) return <span className="truncate text-warn italic">{texts.outdated}</span>
@@ -86,7 +87,8 @@ function Outcome() {
       <CircleCheck size={14} aria-hidden="true" className="shrink-0 text-ok" />
       {value && (
         <span>
-          {run.sample ? texts.sampleValue : texts.agreedOn} <span className="figures">{formatAgreed(value.value)}</span>
+          {run.sample ? texts.sampleValue : texts.agreedOn}{' '}
+          <span className="figures">{formatPortValue(value.value, format.type, format)}</span>
         </span>
       )}
       {report ? (

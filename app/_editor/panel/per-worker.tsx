@@ -1,5 +1,6 @@
 'use client'
 import { WorkerSquare } from '@/app/_graph/marks/worker-squares'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { TruncatedText } from '@/app/_ui/layout/truncated-text'
 import { type DryRunResult, isOperator } from '@/engine/core'
@@ -8,8 +9,8 @@ import { formatSignedPercent } from '../../_ui/format'
 import { marksSoFar } from '../dry-run/progress'
 import type { WorkerAnswer } from '../dry-run/run-here'
 import { deviationOf, judgementLabel, marksOf, observedOf, shorten, wasJudged } from '../dry-run/view'
-import { useFormatAgreed } from '../show/use-format-agreed'
-import { formatAlignedNumber, formatElapsed } from '../show/values'
+import { useAgreedFormat } from '../show/use-agreed-format'
+import { exactNumberOf, formatElapsed, formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
@@ -56,7 +57,12 @@ export function PerWorker() {
         </button>
       ),
     },
-    { id: 'observed', head: texts.columns.observed, numeric: true, cell: (one) => (wasJudged(result) ? <ObservedValue one={one} /> : '—') },
+    {
+      id: 'observed',
+      head: texts.columns.observed,
+      numeric: true,
+      cell: (one) => (wasJudged(result) ? <ObservedValue one={one} all={result.observations} /> : '—'),
+    },
     {
       id: 'off',
       head: texts.columns.off,
@@ -119,7 +125,13 @@ function IncomingAnswers({ answers }: { answers: ReadonlyMap<string, WorkerAnswe
           numeric: true,
           cell: ({ id }) => {
             const answer = answers.get(id)
-            return !answer ? '' : answer.value === undefined ? texts.nothingObserved : formatAlignedNumber(answer.value)
+            return !answer ? (
+              ''
+            ) : answer.value === undefined ? (
+              texts.nothingObserved
+            ) : (
+              <WorkerValue value={answer.value} all={[...answers.values()].map(({ value }) => value)} />
+            )
           },
         },
         { id: 'judged', head: texts.columns.judged, className: 'w-1/3', cell: ({ id }) => (answers.has(id) ? texts.notJudged : '') },
@@ -128,15 +140,18 @@ function IncomingAnswers({ answers }: { answers: ReadonlyMap<string, WorkerAnswe
   )
 }
 
-function ObservedValue({ one }: { one: Observation }) {
-  const formatAgreed = useFormatAgreed()
+function ObservedValue({ one, all }: { one: Observation; all: readonly Observation[] }) {
   const value = observedOf(one)
-  if (value === undefined && one.judged === 'inlier') return '—'
-  return value === undefined ? (
-    <span className="text-ink-3">{dryRunPanelTexts.nothingObserved}</span>
-  ) : (
-    <TruncatedText text={formatAgreed(value)} />
-  )
+  if (value !== undefined) return <WorkerValue value={value} all={all.map(observedOf)} />
+  return one.judged === 'inlier' ? '—' : <span className="text-ink-3">{dryRunPanelTexts.nothingObserved}</span>
+}
+
+/** One worker’s value. A number has enough digits to tell it from the other values in `all`. */
+function WorkerValue({ value, all }: { value: unknown; all: readonly unknown[] }) {
+  const { type, name, prefix } = useAgreedFormat()
+  const number = exactNumberOf(value, type)
+  if (number === undefined) return <TruncatedText text={formatPortValue(value, type, { prefix })} />
+  return <NumberValue value={number} name={name} among={all.flatMap((other) => exactNumberOf(other, type) ?? [])} />
 }
 
 function formatDeviation(one: Observation): string {

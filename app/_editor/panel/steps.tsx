@@ -114,5 +114,5 @@ function formatMainOutput(
   prefix: number | undefined,
 ): string {
   const [port, value] = Object.entries(outputs).find(([, one]) => one !== true) ?? Object.entries(outputs)[0] ?? []
-  return port === undefined ? '' : formatPortValue(value, types?.[port], { prefix })
+  return port === undefined ? '' : formatPortValue(value, types?.[port], { prefix, name: port })
 }

@@ -1,13 +1,15 @@
 import { expect, it } from 'vitest'
-import { formatAlignedNumber } from './values'
+import { formatPortValue } from './values'
 
 it.each([
-  ['12', '12.00000000'],
-  ['3482.24', '3482.24000000'],
-  ['1.024390243902439024387745389649018441', '1.02439024…'],
-  ['0.000000000000000049951268292682926829', '0.000000000000000049951…'],
-  ['-0.5', '-0.50000000'],
-  ['v1.4.0', 'v1.4.0'],
-])('shows %s as %s, so that figures stand under each other and fit', (value, shown) => {
-  expect(formatAlignedNumber(value)).toBe(shown)
+  [{ amount: '3482.24', base: 'ETH', quote: 'USD', timeMs: 1, sources: [] }, undefined, '3,482.24'],
+  ['1234567.123456789', 'decimal', '1,234,567.12345678…'],
+  ['1234567.50', 'text', '1234567.50'],
+  [1234567, 'json', '1234567'],
+])('shows %j of type %s as %s, so that only numbers are grouped', (value, type, shown) => {
+  expect(formatPortValue(value, type)).toBe(shown)
+})
+
+it('marks the digits that a wire leaves out', () => {
+  expect(formatPortValue('106014.905', 'decimal', { short: true })).toBe('106,014.90…')
 })

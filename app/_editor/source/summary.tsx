@@ -2,6 +2,7 @@
 import { useRef } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { formatDuration } from '@/bricks/kit'
 import type { Combination, Guards, SourceChoices } from '@/engine/workflow/source'
 import { describeConfirmed } from './describe-confirmed'
@@ -53,8 +54,16 @@ export function Summary({
         className="rounded-3 border border-line bg-panel px-3 py-2.5"
       >
         <p className="text-ink-3 text-xs">{texts.now}</p>
-        <p className={cx('wrap-anywhere', hasValue ? 'figures font-strong text-xl' : 'font-medium text-md')}>
-          {isPending ? texts.reading : hasValue ? String(result.value).slice(0, 200) : result ? texts.waiting : texts.none}
+        <p className={cx('wrap-anywhere', hasValue ? 'font-strong text-xl' : 'font-medium text-md')}>
+          {isPending ? (
+            texts.reading
+          ) : hasValue ? (
+            <ReadValue value={String(result.value)} isNumber={confirmed?.value.as === 'decimal' || combine === 'count'} />
+          ) : result ? (
+            texts.waiting
+          ) : (
+            texts.none
+          )}
           {hasValue && unit && <span className="font-normal text-ink-2 text-sm"> {unit}</span>}
         </p>
         {result?.time && <p className="text-ink-2 text-xs">{texts.at(result.time)}</p>}
@@ -95,3 +104,6 @@ export function Summary({
     </>
   )
 }
+
+const ReadValue = ({ value, isNumber }: { value: string; isNumber: boolean }) =>
+  isNumber ? <NumberValue value={value} /> : value.slice(0, 200)

@@ -1,10 +1,10 @@
 import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import type { Tone } from '@/app/_ui/display/badge'
+import { largeValueClass, NumberValue } from '@/app/_ui/display/number-value'
 import { ToneText } from '@/app/_ui/display/tone-text'
-import { isPrice } from '@/bricks/kit'
 import type { DryRunOutcome, Step, TraceView } from '@/engine/core'
 import { agreedValue, marksOf, outcomeSentence } from '../dry-run/view'
-import { formatAlignedNumber, formatPortValue } from '../show/values'
+import { exactNumberOf, formatPortValue } from '../show/values'
 import type { Runnable } from './check-form'
 import { formTexts } from './texts'
 import { timestampTexts } from './timestamp-texts'
@@ -70,7 +70,10 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
       )}
       {ok && !hasOutput && agreed && (
         <p>
-          <span className="text-ink-3">{texts.agreed}</span> <span className="figures">{formatAlignedNumber(agreed.value)}</span>
+          <span className="text-ink-3">{texts.agreed}</span>{' '}
+          <span className="figures">
+            <WrittenValue name={agreed.port} value={agreed.value} type={runnable.compiled.types[`${agreed.node}.${agreed.port}`]} />
+          </span>
         </p>
       )}
       {sourceErrors && (
@@ -84,9 +87,23 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
   )
 }
 
-/** Records and lists are shown in full, where the editor’s wires only count their entries. */
-const formatWritten = (value: unknown, type: string | undefined): string =>
-  typeof value === 'object' && value !== null && !isPrice(value) ? JSON.stringify(value) : formatPortValue(value, type)
+/** Records and lists are shown in full, where the editor’s wires only count their entries. A short value that is alone is set large. */
+function WrittenValue({
+  name,
+  value,
+  type,
+  isAlone = false,
+}: {
+  name: string
+  value: unknown
+  type: string | undefined
+  isAlone?: boolean
+}) {
+  const number = exactNumberOf(value, type)
+  if (number !== undefined) return <NumberValue value={number} name={name} large={isAlone} />
+  const text = typeof value === 'object' && value !== null ? JSON.stringify(value) : formatPortValue(value, type)
+  return <span className={isAlone && text.length <= 24 ? largeValueClass(text) : undefined}>{text}</span>
+}
 
 interface OutputProps {
   title: string
@@ -106,7 +123,7 @@ function Output({ title, step, trace, compiled, shownReason }: OutputProps) {
     point?.answer && Object.keys(step.inputs).some((port) => port !== 'run' && port !== 'request') ? ['run', 'request'] : ['run']
   const values = Object.entries(step.inputs).flatMap(([port, from]) =>
     isWrite && !hidden.includes(port) && Object.hasOwn(trace.inputs, port)
-      ? [{ port, text: formatWritten(trace.inputs[port], compiled.types[`${from.node}.${from.port}`]) }]
+      ? [{ name: port, value: trace.inputs[port], type: compiled.types[`${from.node}.${from.port}`] }]
       : [],
   )
   return (
@@ -115,10 +132,10 @@ function Output({ title, step, trace, compiled, shownReason }: OutputProps) {
         {trace.state !== 'ok' ? texts.skipped : isWrite ? texts.writes : texts.sends} · {title}
         {target && ` · ${target}`}
       </p>
-      {values.map(({ port, text }) => (
-        <p key={port} className={values.length === 1 && text.length <= 24 ? 'figures text-xl leading-tight' : 'figures line-clamp-6'}>
-          {values.length > 1 && <span className="text-ink-3">{port}: </span>}
-          {text}
+      {values.map((one) => (
+        <p key={one.name} className="figures line-clamp-6">
+          {values.length > 1 && <span className="text-ink-3">{one.name}: </span>}
+          <WrittenValue {...one} isAlone={values.length === 1} />
         </p>
       ))}
       {trace.reason !== undefined && trace.reason !== shownReason && <p className="whitespace-pre-line text-sm">{trace.reason}</p>}

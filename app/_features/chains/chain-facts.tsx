@@ -4,7 +4,8 @@ import { KeyValue } from '@/app/_ui/display/key-value'
 import { MonoId } from '@/app/_ui/display/mono'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
-import { formatCount, formatDecimal, formatSpan } from '@/app/_ui/format'
+import { formatCount, formatSpan } from '@/app/_ui/format'
+import { formatNumber } from '@/app/_ui/format-number'
 import { FactsSection } from '@/app/_ui/layout/page-body'
 import { formatGwei, truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
 import { explorerOf } from './explorers'
@@ -117,7 +118,7 @@ function Feeds({ feeds }: { feeds: ChainContent['feeds'] | undefined }) {
                 {description || deployment.name}
               </TextLink>
               {now.state === 'live' ? (
-                <span className="figures shrink-0">{formatDecimal(now.amount)}</span>
+                <span className="figures shrink-0">{formatNumber(now.amount)}</span>
               ) : (
                 <span className="shrink-0 text-ink-3">{texts.states[now.state]}</span>
               )}

@@ -4,6 +4,7 @@ import { Badge, SimulatedBadge } from '@/app/_ui/display/badge'
 import { CodeBlock } from '@/app/_ui/display/code-block'
 import { KeyValue } from '@/app/_ui/display/key-value'
 import { Mono, MonoId } from '@/app/_ui/display/mono'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ToneText } from '@/app/_ui/display/tone-text'
@@ -136,7 +137,9 @@ export function GalleryData() {
             />
           </Card>
           <Card title="Agreed value">
-            <p className="pixel text-2xl leading-tight tracking-tight">3482.24000000</p>
+            <p>
+              <NumberValue large value="3482.24000000" />
+            </p>
           </Card>
           <CodeBlock
             title="viem"

@@ -1,16 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { padDecimals } from '@/app/_format/pad-decimals'
 import { formatGwei, truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
 import { amountFieldName, costWei, firstAmount, formatFixedPercent, formatPorts, formatRunSeconds, priceUnit } from './figures'
 
 const price = { amount: '3482.24', base: 'ETH', quote: 'USD', timeMs: 1, sources: ['kraken'] }
 
 describe('figures', () => {
-  it('shows all eight decimals of a judged value and drops none', () => {
-    expect(padDecimals('3482.24', 8)).toBe('3482.24000000')
-    expect(padDecimals('0.1234567891', 8)).toBe('0.1234567891')
-    expect(padDecimals('-7', 2)).toBe('\u22127.00')
-    expect(padDecimals('12', 0)).toBe('12')
+  it('groups the digits of a number, but not those of a text or an id', () => {
+    expect(formatPorts({ value: price }, {})).toBe('3,482.24')
+    expect(formatPorts({ value: '12345678' }, { textPorts: ['value'] })).toBe('12345678')
+    expect(formatPorts({ matchId: '12345678' }, {})).toBe('12345678')
   })
   it('finds the number in a price or a decimal, and the pair of a price', () => {
     expect(firstAmount({ value: price })).toBe('3482.24')
@@ -19,13 +17,13 @@ describe('figures', () => {
     expect(priceUnit({ value: '4.2' })).toBeUndefined()
   })
   it('shows what is no number as it is', () => {
-    expect(formatPorts({ winner: 'home' }, { decimals: 8 })).toBe('home')
-    expect(formatPorts({ done: true }, { decimals: 8 })).toBe('true')
+    expect(formatPorts({ winner: 'home' }, {})).toBe('home')
+    expect(formatPorts({ done: true }, {})).toBe('true')
     const alice = '0xd43593c715fdd31c61141abd04a99fd6822c8558854ccde39a5684e7a56da27d'
-    const format = { decimals: 8, accounts: { ports: ['winner'], prefix: 0 } }
+    const format = { accounts: { ports: ['winner'], prefix: 0 } }
     expect(formatPorts({ winner: alice }, format)).toBe('15oF4uVJwmo4TdGW7VfQxNLavjCXviqxT9S1MgbjMNHr6Sp5')
     expect(formatPorts({ hash: alice }, format)).toBe(alice)
-    expect(formatPorts({}, { decimals: 8 })).toBeUndefined()
+    expect(formatPorts({}, {})).toBeUndefined()
   })
   it('rounds percentages to four digits and shows their sign', () => {
     expect(formatFixedPercent('14.2')).toBe('+14.2000\u00a0%')

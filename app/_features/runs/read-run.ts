@@ -90,17 +90,20 @@ export function limitOf(bundle: BundleParts | undefined, brick: string | undefin
   return typeof limit === 'string' && /^\d+(\.\d+)?$/.test(limit) ? limit : undefined
 }
 
-/** How a brick’s values are shown: with the feed’s decimals or else eight, and with the SS58 prefix that the workflow’s chains share. */
+/** How a brick’s values are shown: text as it is, and accounts with the SS58 prefix that the workflow’s chains share. */
 export function formatOf(
   bundle: BundleParts | undefined,
   brick: string | undefined,
   chains: readonly Pick<SubstrateChainInfo, 'id' | 'ss58Prefix'>[],
 ): PortFormat {
-  const decimals = bundle?.settlements.find(({ feed }) => feed)?.feed?.decimals ?? 8
-  const ports = Object.entries(bundle?.types ?? {}).flatMap(([key, type]) =>
-    key.startsWith(`${brick}.`) && type.startsWith('address(substrate)') ? key.slice(`${brick}.`.length) : [],
-  )
+  const portsOf = (kind: string) =>
+    Object.entries(bundle?.types ?? {}).flatMap(([key, type]) =>
+      key.startsWith(`${brick}.`) && type.startsWith(kind) ? key.slice(`${brick}.`.length) : [],
+    )
   const used = chains.filter(({ id }) => bundle?.plan.steps.some(({ config }) => config.chain === id))
   const [prefix, ...others] = new Set(used.map(({ ss58Prefix }) => ss58Prefix))
-  return { decimals, accounts: { ports, prefix: others.length === 0 ? prefix : undefined } }
+  return {
+    textPorts: portsOf('text'),
+    accounts: { ports: portsOf('address(substrate)'), prefix: others.length === 0 ? prefix : undefined },
+  }
 }

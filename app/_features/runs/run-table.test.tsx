@@ -11,12 +11,12 @@ const run = (number: number, amount: string): RunSummary => ({
 
 it('gives the values of a deployment equal decimals', () => {
   const html = renderToStaticMarkup(<RunTable runs={[run(1, '3441.31'), run(2, '3438.046'), run(3, '3440')]} />)
-  expect(html.match(/34\d\d[.\d]*/g)).toEqual(['3441.310', '3438.046', '3440.000'])
+  expect(html.match(/3,4\d\d[.\d]*/g)).toEqual(['3,441.310', '3,438.046', '3,440.000'])
 })
 
 it('has one column on a phone, with the deployment, state, reason and value', () => {
   vi.spyOn(media, 'useIsPhone').mockReturnValue(true)
   const html = renderToStaticMarkup(<RunTable showDeployment runs={[{ ...run(1, '3441.31'), reason: 'the heartbeat was due' }]} />)
   expect(html.match(/<td/g)).toHaveLength(1)
-  expect(html).toMatch(/Feed.*Settled.*The heartbeat was due.*3441\.31/)
+  expect(html).toMatch(/Feed.*Settled.*The heartbeat was due.*3,441\.31/)
 })

@@ -1,4 +1,3 @@
-import { padDecimals } from '@/app/_format/pad-decimals'
 import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { RunSummary } from '@/app/_schemas'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
@@ -6,6 +5,7 @@ import { Badge } from '@/app/_ui/display/badge'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatCount } from '@/app/_ui/format'
+import { formatNumber } from '@/app/_ui/format-number'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { useIsPhone } from '@/app/_ui/use-media-query'
 import { CANCELLABLE, type OwnerKey } from '@/engine/core'
@@ -32,8 +32,8 @@ type Row = { run: RunSummary }
 /** Runs with why each settled or not. On a phone, one column holds all details. */
 export function RunTable({ runs, showDeployment = false, owner }: RunTableProps) {
   const isPhone = useIsPhone()
-  const decimals = decimalsOf(runs)
-  const amountOf = ({ amount, deploymentId }: RunSummary) => amount && padDecimals(amount, decimals.get(deploymentId) ?? 0)
+  const amountsOf = (id: string) => runs.flatMap(({ amount, deploymentId }) => (deploymentId === id && amount ? amount : []))
+  const amountOf = ({ amount, deploymentId }: RunSummary) => amount && formatNumber(amount, { among: amountsOf(deploymentId) })
   const cancelButton = ({ id, status }: RunSummary) => owner && CANCELLABLE.includes(status) && <CancelIconButton run={{ id, owner }} />
   const stacked: Column<RunSummary> = {
     id: 'run',
@@ -116,11 +116,3 @@ const Reason = ({ run: { status, reason, sighting, retryOf, queued } }: Row) => 
     )}
   </div>
 )
-
-/** Returns the largest number of decimals among each deployment’s values, so that its numbers line up. */
-function decimalsOf(runs: readonly RunSummary[]): ReadonlyMap<string, number> {
-  const maxDecimals = new Map<string, number>()
-  for (const { deploymentId, amount = '' } of runs)
-    maxDecimals.set(deploymentId, Math.max(maxDecimals.get(deploymentId) ?? 0, amount.split('.')[1]?.length ?? 0))
-  return maxDecimals
-}

@@ -1,11 +1,11 @@
 'use client'
 import { useState } from 'react'
 import { formatHeartbeat } from '@/app/_features/deployments/write-age'
-import { padDecimals } from '@/app/_format/pad-decimals'
 import type { PublicFeed } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { MonoId } from '@/app/_ui/display/mono'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatUtc } from '@/app/_ui/format'
@@ -58,12 +58,12 @@ function breakEndOf({ value, heartbeatMs, resumesAtMs }: PublicFeed, nowMs: numb
   return nowMs > value.updatedAtMs + heartbeatMs && nowMs < resumesAtMs ? resumesAtMs : null
 }
 
-function Value({ feed: { value, decimals, substrate, isRead }, isStale }: { feed: PublicFeed; isStale: boolean }) {
+function Value({ feed: { value, substrate, isRead }, isStale }: { feed: PublicFeed; isStale: boolean }) {
   if (!value) return <p className="text-ink-2 text-sm">{isRead ? texts.unwritten : texts.unread}</p>
   return (
     <>
-      <p className="pixel break-all text-xl leading-tight" data-feed-value="">
-        {padDecimals(value.amount, decimals)}
+      <p data-feed-value="">
+        <NumberValue large value={value.amount} />
       </p>
       <p className={cx('mt-0.5 text-xs', isStale ? 'text-bad' : 'text-ink-2')}>
         {substrate ? texts.observed : texts.written} <TimeAgo atMs={value.updatedAtMs} />

@@ -3,10 +3,10 @@ import { routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
 import { valueLine } from '@/app/_features/deployments/value-scale'
 import { labelOfSummary } from '@/app/_features/runs/status-labels'
-import { padDecimals } from '@/app/_format/pad-decimals'
 import type { FeedLine, RunSummary } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import type { Tone } from '@/app/_ui/display/badge'
+import { formatNumber } from '@/app/_ui/format-number'
 import { workflowTexts } from './texts'
 
 const texts = workflowTexts.running
@@ -45,11 +45,13 @@ export function RunningView({
   const last = line?.values.at(-1)
   const chart = line && valueLine(line.values, { untilMs })
   // Without a feed, what the last run wrote.
-  const amount = last ? padDecimals(last.amount, line?.decimals ?? 0) : runs.find(({ status }) => status === 'settled')?.amount
+  const amount = last?.amount ?? runs.find(({ status }) => status === 'settled')?.amount
   return (
     <section aria-label={texts.label(name)} className="mt-1 flex min-h-11 flex-col gap-1.5">
       <div className="flex h-6 items-center justify-between gap-3">
-        <span className={cx('truncate', amount === undefined ? 'text-ink-3 text-xs' : 'figures text-sm')}>{amount ?? texts.nothing}</span>
+        <span className={cx('truncate', amount === undefined ? 'text-ink-3 text-xs' : 'figures text-sm')}>
+          {amount === undefined ? texts.nothing : formatNumber(amount)}
+        </span>
         {chart && (
           <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" className="h-6 w-24 shrink-0">
             <path d={chart.area} fillOpacity={0.09} className="fill-accent" />

@@ -2,10 +2,10 @@
 import { useState } from 'react'
 import { CopyButton } from '../controls/copy-button'
 import { cx } from '../cx'
-import { formatNumber, isNumberText } from '../format-number'
+import { formatNumber, isNumberText, type NumberFormat } from '../format-number'
 import { uiTexts } from '../texts'
 
-type Props = NonNullable<Parameters<typeof formatNumber>[1]> & {
+interface Props extends NumberFormat {
   /** The exact decimal string. Any other text is shown as it is. */
   value: string
   /** Sets the number as the figure that a card is about. */
@@ -16,8 +16,8 @@ type Props = NonNullable<Parameters<typeof formatNumber>[1]> & {
 export function NumberValue({ value, large = false, ...format }: Props) {
   const [isOpen, setOpen] = useState(false)
   const text = formatNumber(value, format)
-  const font = large && cx('font-sans font-strong leading-tight tracking-tight', fontSizeClass(text))
-  if (!isNumberText(value)) return <span className={cx('wrap-anywhere', font)}>{value}</span>
+  const font = large && largeValueClass(text)
+  if (!isNumberText(value)) return <span className={font || undefined}>{value}</span>
   return (
     <>
       <button
@@ -27,14 +27,14 @@ export function NumberValue({ value, large = false, ...format }: Props) {
         data-exact={value}
         onClick={() => setOpen(!isOpen)}
         className={cx(
-          'wrap-anywhere pointer-events-auto min-h-6 min-w-6 cursor-pointer select-text rounded-1 tabular-nums decoration-1 decoration-ink-3 decoration-dotted underline-offset-4 [text-align:inherit] hover:underline',
+          'min-h-6 min-w-6 cursor-pointer select-text rounded-1 tabular-nums decoration-1 decoration-ink-3 decoration-dotted underline-offset-4 [text-align:inherit] hover:underline',
           font,
         )}
       >
         {text}
       </button>
       {isOpen && (
-        <span className="pointer-events-auto block whitespace-normal font-normal font-sans text-ink-3 text-xs">
+        <span className="block whitespace-normal font-normal font-sans text-ink-3 text-xs">
           {uiTexts.exact.label} <span className="figures select-all break-all text-ink">{value}</span>{' '}
           <CopyButton text={value} label={uiTexts.exact.copy} className="align-middle" />
         </span>
@@ -43,5 +43,6 @@ export function NumberValue({ value, large = false, ...format }: Props) {
   )
 }
 
-/** A long number gets a smaller font, so that it stays on one line. */
-const fontSizeClass = ({ length }: string): string => (length <= 12 ? 'text-2xl' : length <= 20 ? 'text-xl' : 'text-md')
+/** Returns the classes of the value that a card is about. A long one gets a smaller font, so that it stays on one line. */
+export const largeValueClass = ({ length }: string): string =>
+  cx('wrap-anywhere font-sans font-strong leading-tight tracking-tight', length <= 12 ? 'text-2xl' : length <= 20 ? 'text-xl' : 'text-md')

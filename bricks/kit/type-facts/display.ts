@@ -40,19 +40,19 @@ export function titleOf(type: WireType, many = false): string {
 
 /**
  * Formats a value on one line for display: a price as its amount, a time as the UTC time of day, and a list or record as its size. `short`
- * truncates it for narrow spaces. If `type` is unknown or does not match, the value is formatted by its own JSON type.
+ * truncates a text for narrow spaces. If `type` is unknown or does not match, the value is formatted by its own JSON type.
  */
 export function formatValue(type: WireType | undefined, value: unknown, { short = false }: { short?: boolean } = {}): string {
   if (type?.kind === 'optional') return formatValue(type.of, value, { short })
   if (value === undefined) return '—'
-  if (isPrice(value)) return short ? shortAmount(value.amount) : value.amount
+  if (isPrice(value)) return value.amount
   if (typeof value === 'boolean') return type?.kind === 'signal' ? 'run' : String(value)
   if (type?.kind === 'time' && Number.isSafeInteger(value)) return formatTimeOfDay(Number(value))
   if (value === null) return 'null'
   if (typeof value === 'number') return String(value)
   if (isLosslessNumber(value)) return value.toString()
   if (typeof value === 'string') {
-    if (type?.kind === 'decimal') return short ? shortAmount(value) : value
+    if (type?.kind === 'decimal') return value
     if (/^0x[0-9a-f]{20,}$/i.test(value)) return `${value.slice(0, 8)}…${value.slice(-4)}`
     return short && value.length > 16 ? `${truncate(value, 15)}…` : value
   }
@@ -66,14 +66,4 @@ const pluralize = (count: number, what: string): string => `${count} ${what}${co
 function formatTimeOfDay(ms: number): string {
   const date = new Date(ms)
   return Number.isNaN(date.getTime()) ? String(ms) : date.toISOString().slice(-13, -5)
-}
-
-/** Truncates an amount for display, never rounding up: to six significant digits but at least two decimals, or four digits if below 1. */
-function shortAmount(amount: string): string {
-  const [whole = '0', fraction = ''] = amount.split('.')
-  if (fraction === '') return whole
-  const digits = whole.replace('-', '')
-  if (digits !== '0') return `${whole}.${fraction.slice(0, Math.max(2, 6 - digits.length))}`
-  const leading = fraction.length - fraction.replace(/^0+/, '').length
-  return `${whole}.${fraction.slice(0, leading + 4)}`
 }

@@ -162,7 +162,7 @@ describe('for people', () => {
       }),
     ))
   it.each<[string, Value | undefined, string, string]>([
-    ['decimal(USD)', '1234.5678901', '1234.5678901', '1234.56'],
+    ['decimal(USD)', '1234.5678901', '1234.5678901', '1234.5678901'],
     ['price(ETH/USD)', price, '3482.24', '3482.24'],
     ['time', 1_795_357_920_214, '14:32:00', '14:32:00'],
     ['time?', null, 'null', 'null'],

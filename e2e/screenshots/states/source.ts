@@ -37,7 +37,7 @@ export const sourceStates: readonly State[] = [
       await openChangedSource(page)
       await page.getByRole('button', { name: 'Dry run', exact: true }).click()
       await page.getByRole('region', { name: 'Failed in the dry run' }).getByRole('button', { name: 'Compare responses' }).click()
-      await expect(page.getByRole('status', { name: 'Result' })).toContainText('9900')
+      await expect(page.getByRole('status', { name: 'Result' })).toContainText('9,900')
     },
   },
 ]

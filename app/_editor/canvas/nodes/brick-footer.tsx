@@ -8,7 +8,7 @@ import { traitsOf } from '@/bricks/kit/chains/chain-id'
 import { isBrickFinished } from '../../dry-run/progress'
 import { staleReason } from '../../dry-run/view'
 import { useSs58Prefix } from '../../show/use-chains'
-import { formatElapsed, formatPortValue } from '../../show/values'
+import { exactNumberOf, formatElapsed, formatPortValue } from '../../show/values'
 import { useEditor } from '../../state/context'
 import type { CompletedDryRun, DryRun } from '../../state/dry-run'
 import { cardTexts } from '../../texts/cards'
@@ -30,7 +30,7 @@ function Progress({ brickLayout, id }: { brickLayout: BrickLayout; id: string })
   const outputs = useEditor(useShallow(({ dry: { run } }) => (run.state === 'running' ? outputsSoFar(run, brickLayout, id) : {})))
   const prefix = useSs58Prefix()
   const texts = dryRunPanelTexts
-  const [value, type] = mainValue(brickLayout, outputs)
+  const [value, type, name] = mainValue(brickLayout, outputs)
   const startedSteps = steps.filter((step) => step !== undefined)
   const hasStarted = startedSteps.length > 0
   const isFinished = hasStarted && steps.every((step) => step !== undefined && isBrickFinished(step, n))
@@ -49,7 +49,7 @@ function Progress({ brickLayout, id }: { brickLayout: BrickLayout; id: string })
             ? isFinished
               ? cardTexts.done
               : texts.running
-            : formatPortValue(value, type, { prefix })}
+            : formatPortValue(value, type, { prefix, name, short: exactNumberOf(value, type) !== undefined })}
       </span>
       {counts.length > 0 && <span className="figures text-2xs text-ink-3">{texts.endedOf(Math.min(...counts), n)}</span>}
     </footer>
@@ -127,16 +127,18 @@ function formatOutcome(brickLayout: BrickLayout, { trace, slots, isPartial }: Br
   if (trace.state === 'skipped') return isPartial ? cardTexts.partlySkipped : cardTexts.skipped
   if (hasWrites) return cardTexts.ready
   if (trace.items) return cardTexts.items(trace.items.length)
-  const [value, type] = mainValue(brickLayout, trace.outputs)
-  return value === undefined ? cardTexts.done : formatPortValue(value, type, { prefix })
+  const [value, type, name] = mainValue(brickLayout, trace.outputs)
+  return value === undefined
+    ? cardTexts.done
+    : formatPortValue(value, type, { prefix, name, short: exactNumberOf(value, type) !== undefined })
 }
 
-/** Returns a brick’s main output value and its type. */
+/** Returns a brick’s main output value with its type and its port’s name. */
 function mainValue(
   brickLayout: BrickLayout,
   outputs: PortValues | CompletedDryRun['result']['agreed'][string],
-): [value: unknown, type: string | undefined] {
+): [value: unknown, type: string | undefined, name: string | undefined] {
   const [port, value] =
     Object.entries(outputs).find(([name]) => brickLayout.ports.some((one) => one.id === name && one.type !== 'signal')) ?? []
-  return [value, brickLayout.ports.find((one) => one.id === port && one.side === 'right')?.type]
+  return [value, brickLayout.ports.find((one) => one.id === port && one.side === 'right')?.type, port]
 }

@@ -8,7 +8,8 @@ import { TextInput } from '@/app/_ui/controls/text-input'
 import { Mono } from '@/app/_ui/display/mono'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
-import { formatDecimal, shortenId } from '@/app/_ui/format'
+import { shortenId } from '@/app/_ui/format'
+import { formatNumber } from '@/app/_ui/format-number'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { familyOf, splitByFamily } from '@/bricks/kit/chains/chain-id'
@@ -251,7 +252,7 @@ function CurrentFeedState({ now }: { now: FeedState | NonNullable<SubstrateTarge
     case 'empty':
       return <ToneText tone="ok">{deployTexts.feedEmpty}</ToneText>
     case 'live':
-      return <ToneText tone="ok">{deployTexts.feedLive(formatDecimal(now.amount))}</ToneText>
+      return <ToneText tone="ok">{deployTexts.feedLive(formatNumber(now.amount))}</ToneText>
     case 'unknown':
       return <ToneText tone="warn">{deployTexts.feedUnknown}</ToneText>
   }

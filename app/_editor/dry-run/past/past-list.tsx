@@ -94,7 +94,7 @@ function Row({ input, values, wakes, verdict, node, onChoose }: LookedBack['foun
           .filter(([port]) => !EVENT_LOCATION_PORTS.includes(port))
           .map(([port, value]) => (
             <span key={port} className="max-w-full truncate">
-              {port} <span className="figures text-ink">{formatPortValue(value, types?.[port], { prefix })}</span>
+              {port} <span className="figures text-ink">{formatPortValue(value, types?.[port], { prefix, name: port })}</span>
             </span>
           ))}
       </span>

@@ -95,7 +95,9 @@ function Row({
             title={ss58Of(value, type, prefix) ?? (typeof value === 'string' ? value.slice(0, 400) : undefined)}
             className={cx('figures ml-auto min-w-0 truncate pl-3', size > 0 ? 'text-2xs text-ink-3' : 'max-w-40 text-ink-2')}
           >
-            {depth === 0 && size > 0 ? type : formatPortValue(shorten(value), type, { prefix })}
+            {depth === 0 && size > 0
+              ? type
+              : formatPortValue(shorten(value), type, { prefix, name: String(valueLocation.path.at(-1) ?? valueLocation.port) })}
           </span>
         </button>
       </div>

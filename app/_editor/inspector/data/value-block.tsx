@@ -119,7 +119,10 @@ function DataTable({
                     >
                       {cell === undefined
                         ? '—'
-                        : formatPortValue(typeof cell === 'string' ? cell.slice(0, 200) : cell, cellType, { prefix })}
+                        : formatPortValue(typeof cell === 'string' ? cell.slice(0, 200) : cell, cellType, {
+                            prefix,
+                            name: String(path.at(-1) ?? valueLocation.port),
+                          })}
                     </button>
                   </td>
                 )

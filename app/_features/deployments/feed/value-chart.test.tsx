@@ -19,7 +19,7 @@ it('draws a line for each pair, the newest first, each named and with figures of
   const markup = show(line('BTC/USD', 1, '102000.00', '102641.08'), line('ETH/USD', 2, '3400.00', '3410.00'))
   expect(markup.match(/<svg/g)).toHaveLength(2)
   expect(markup.replace(/<[^>]+>/g, ' ')).toMatch(
-    /Since version 2:\s+ETH \/ USD, 2 decimals.*3410\.00.*From version 1:\s+BTC \/ USD, 2 decimals.*102641\.08/s,
+    /Since version 2:\s+ETH \/ USD, 2 decimals.*3,410 .*From version 1:\s+BTC \/ USD, 2 decimals.*102,641\.08/s,
   )
 })
 
@@ -31,6 +31,6 @@ it('draws what is held after one write', () => {
 it('marks skipped runs, and says why they were', () => {
   const held = { ...line('ETH/USD', 1, '3400.00', '3420.00'), band: '0.5' }
   const html = renderToStaticMarkup(<ValueCharts lines={[held]} skipped={[{ runId: `0x${'9'.repeat(64)}`, atMs: 1, amount: '3421.5' }]} />)
-  expect(html).toContain('title="Skipped at 00:00: 3421.5"')
+  expect(html).toContain('title="Skipped at 00:00: 3,421.5"')
   expect(html).toContain('less than 0.5\u00a0% from the on-chain value')
 })

@@ -1,7 +1,7 @@
 'use client'
-import { padDecimals } from '@/app/_format/pad-decimals'
 import type { FeedLine, SeenValue } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
+import { formatNumber } from '@/app/_ui/format-number'
 import { useNow } from '@/app/_ui/use-now'
 import { deploymentTexts } from '../texts'
 import { valueLine } from '../value-scale'
@@ -46,13 +46,13 @@ interface ChartProps {
   untilMs: number
 }
 
-function ValueChart({ line: { values, decimals, description, band }, skipped, isOld, untilMs }: ChartProps) {
+function ValueChart({ line: { values, description, band }, skipped, isOld, untilMs }: ChartProps) {
   const chart = valueLine(values, { untilMs, band, skipped: isOld ? [] : skipped })
   if (!chart) return null
-  // Only the decimals that distinguish the labels are shown. With all 8, zeros would take a third of a phone’s width.
-  const digits = Math.min(decimals, Math.max(2, ...chart.marks.map(({ amount }) => trimZeros(amount).split('.')[1]?.length ?? 0)))
+  const among = chart.marks.map(({ amount }) => amount)
+  const labelOf = (amount: string) => formatNumber(amount, { short: true, among })
   const [from, to] = [chart.times[0]?.atMs ?? 0, chart.times.at(-1)?.atMs ?? 0]
-  const labelLength = Math.max(...chart.marks.map(({ amount }) => padDecimals(trimZeros(amount), digits).length))
+  const labelLength = Math.max(...among.map((amount) => labelOf(amount).length))
   return (
     <figure className="figures mt-3 mb-1 text-2xs" style={{ marginLeft: `calc(${labelLength}ch + 0.75rem)` }}>
       <div className={cx('relative', isOld ? 'h-20' : 'h-28 sm:h-40')}>
@@ -71,13 +71,13 @@ function ValueChart({ line: { values, decimals, description, band }, skipped, is
         </svg>
         {chart.marks.map(({ y, amount }) => (
           <span key={y} className="figures absolute right-full mr-3 -translate-y-1/2 text-2xs text-ink-3" style={{ top: `${y}%` }}>
-            {padDecimals(trimZeros(amount), digits)}
+            {labelOf(amount)}
           </span>
         ))}
         {chart.skipped.map(({ x, y, value }) => (
           <span
             key={value.runId}
-            title={texts.skipped(formatChartTime(value.atMs, 0), value.amount)}
+            title={texts.skipped(formatChartTime(value.atMs, 0), formatNumber(value.amount))}
             className="absolute size-1.5 -translate-x-1/2 -translate-y-1/2 rounded-full border border-accent bg-panel"
             style={{ left: `${x}%`, top: `${y}%` }}
           />
@@ -102,8 +102,6 @@ function ValueChart({ line: { values, decimals, description, band }, skipped, is
     </figure>
   )
 }
-
-const trimZeros = (amount: string): string => (amount.includes('.') ? amount.replace(/\.?0+$/, '') : amount)
 
 /** Formats a time as `14:32` in UTC, with the date if the chart spans more than a day. */
 function formatChartTime(atMs: number, spanMs: number): string {

@@ -1,7 +1,7 @@
-import { padDecimals } from '@/app/_format/pad-decimals'
 import type { Deployment, DeploymentTarget, FeedLine, SeenValue, SubstrateTarget } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { MonoId } from '@/app/_ui/display/mono'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ToneText } from '@/app/_ui/display/tone-text'
@@ -28,10 +28,9 @@ interface Props {
 /** A feed’s current value with its age, its address and its chart. */
 export function FeedLead({ deployment, target, lines, skipped }: Props) {
   if (!target.feed) return null
-  const { now, decimals, description } = target.feed
+  const { now, description } = target.feed
   const evm = 'address' in target ? target : undefined
   const control = evm?.feed?.control
-  const amount = now.state === 'live' ? padDecimals(now.amount, decimals) : ''
   const hasChart = lines ? lines.length > 0 : now.state === 'live'
   return (
     <Card title={description} hint={target.chainName} className="@container">
@@ -39,8 +38,8 @@ export function FeedLead({ deployment, target, lines, skipped }: Props) {
         <div className="flex min-w-0 flex-col gap-2 text-xs">
           {now.state === 'live' && (
             <div>
-              <p className={cx('pixel break-all leading-tight', amount.length > 15 ? 'text-xl' : 'text-2xl')} data-feed-value="">
-                {amount}
+              <p data-feed-value="">
+                <NumberValue large value={now.amount} />
               </p>
               <p className="mt-0.5 text-ink-2">
                 {evm ? texts.updated : texts.observed} <TimeAgo atMs={now.updatedAtMs} />

@@ -6,6 +6,7 @@ import { capitaliseReason } from '@/app/_features/runs/reason-text'
 import type { Deployment, RunSummary } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { Mono, MonoId } from '@/app/_ui/display/mono'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatCount } from '@/app/_ui/format'
@@ -39,10 +40,13 @@ export function Result({ deployment, run }: { deployment: Deployment; run: RunSu
       {run ? (
         <div className="flex min-w-0 flex-col gap-1">
           <h2 className="font-strong text-sm">{texts.last[kind]}</h2>
-          <TimeAgo atMs={run.endedMs ?? run.dueMs} className="pixel text-xl leading-tight" />
+          <TimeAgo atMs={run.endedMs ?? run.dueMs} className="font-strong text-xl leading-tight tracking-tight" />
           {run.amount !== undefined && (
             <p className="wrap-anywhere text-ink-2">
-              {texts.agreed} <Mono className="text-ink">{run.amount}</Mono>
+              {texts.agreed}{' '}
+              <Mono className="text-ink">
+                <NumberValue value={run.amount} />
+              </Mono>
             </p>
           )}
           <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.reason)}</p>

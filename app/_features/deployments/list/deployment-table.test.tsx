@@ -29,9 +29,9 @@ const show = (change: object) => renderToStaticMarkup(<DeploymentTable deploymen
 
 it('shows what the feed reads, and not what a skipped run saw', () => {
   const html = show({ feedValue: { runId: hash('b'), atMs: 1, amount: '3441.31000000' } })
-  expect(html).toContain('3441.31000000')
-  expect(html).not.toContain('3438.04')
-  expect(show({})).not.toContain('3438.04')
+  expect(html).toContain('>3,441.31<')
+  expect(html).not.toContain('3,438.04')
+  expect(show({})).not.toContain('3,438.04')
 })
 
 it('marks a deployment that runs outdated bricks, with the warning', () => {
@@ -41,7 +41,7 @@ it('marks a deployment that runs outdated bricks, with the warning', () => {
 })
 
 it('shows what the last run wrote where there is no feed', () => {
-  expect(show({ lastRun: { ...run, status: 'settled' } })).toContain('3438.04')
+  expect(show({ lastRun: { ...run, status: 'settled' } })).toContain('3,438.04')
 })
 
 it('shows a running deployment’s health with its problem, heartbeat and gas', () => {

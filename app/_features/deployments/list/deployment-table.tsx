@@ -11,6 +11,7 @@ import { type Column, Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
+import { formatNumber } from '@/app/_ui/format-number'
 import { useIsPhone } from '@/app/_ui/use-media-query'
 import { DueIn } from '../due-in'
 import { chainName, formatGas, type LabelledChains, targetChainsOf } from '../gas-amount'
@@ -67,8 +68,10 @@ export function DeploymentTable({ deployments, chains, selection, empty }: Props
 }
 
 /** The feed’s value or, without a feed, what the last run wrote. A value that a run saw but did not write is not shown. */
-const lastValue = ({ feedValue, lastRun }: DeploymentSummary): string | undefined =>
-  feedValue?.amount ?? (lastRun?.status === 'settled' ? lastRun.amount : undefined)
+function lastValue({ feedValue, lastRun }: DeploymentSummary): string | undefined {
+  const amount = feedValue?.amount ?? (lastRun?.status === 'settled' ? lastRun.amount : undefined)
+  return amount && formatNumber(amount)
+}
 
 function Name({ deployment, chains }: RowWithChains) {
   const { id, name, version, owner, outdatedBricks } = deployment

@@ -4,7 +4,8 @@ import { useState } from 'react'
 import type { Deployment, HeldValue } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
-import { formatDecimal, formatUtc } from '@/app/_ui/format'
+import { formatUtc } from '@/app/_ui/format'
+import { formatNumber } from '@/app/_ui/format-number'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { holdTexts as texts } from './hold-texts'
 import { Notice } from './notice'
@@ -39,7 +40,7 @@ export function HoldNotice({ deployment, held, workflowId }: Props) {
           </>
         }
       >
-        {texts.jump(formatDecimal(value), formatDecimal(reference))}{' '}
+        {texts.jump(formatNumber(value, { among: [reference] }), formatNumber(reference, { among: [value] }))}{' '}
         {isAccepted ? texts.accepted : releaseMs === null ? texts.untilAccepted : texts.untilReleased(formatUtc(releaseMs))}
       </Notice>
       {isAccepting && <AcceptSheet {...{ deployment, held, workflowId }} onOpenChange={setAccepting} />}

@@ -78,7 +78,9 @@ function Newest({ request }: { request: ConsumerRequest }) {
     <div className="flex min-w-0 flex-col gap-1">
       <h2 className="font-strong text-sm">{texts.last}</h2>
       <p className="flex flex-wrap items-center gap-3">
-        <span className="pixel text-xl leading-tight">{timeMs === null ? texts.block(formatCount(block)) : <TimeAgo atMs={timeMs} />}</span>
+        <span className="font-strong text-xl leading-tight tracking-tight">
+          {timeMs === null ? texts.block(formatCount(block)) : <TimeAgo atMs={timeMs} />}
+        </span>
         <Badge tone={reasonTexts[reason].tone}>{reasonTexts[reason].label}</Badge>
       </p>
       <p className="wrap-anywhere text-ink-2">

@@ -1,8 +1,9 @@
 import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import { ZoneMark } from '@/app/_graph/marks/zone-mark'
 import { cx } from '@/app/_ui/cx'
+import { largeValueClass, NumberValue } from '@/app/_ui/display/number-value'
 import type { RunView } from '@/engine/core'
-import { amountFieldName, formatPorts, type PortFormat, priceUnit } from '../figures'
+import { amountFieldName, firstNumber, formatPorts, type PortFormat, priceUnit } from '../figures'
 import { operatorTexts } from '../operator-texts'
 import { capitaliseReason } from '../reason-text'
 import { memberMarkers } from '../run-labels'
@@ -23,7 +24,8 @@ export function AgreedCard({
   const { agreement, refusal, committee, status } = view
   const ports = brick === undefined ? undefined : agreement?.values[brick]
   const valueText = formatPorts(ports, format)
-  const unit = priceUnit(ports) ?? amountFieldName(ports)
+  const number = firstNumber(ports, format)
+  const unit = priceUnit(ports) ?? amountFieldName(ports, format)
   const reason = status.kind === 'ended' || status.kind === 'gapped' ? status.reason : undefined
   const isExplainedAbove = status.kind === 'ended' && status.end === 'refused'
   return (
@@ -37,8 +39,8 @@ export function AgreedCard({
         {valueText === undefined ? (
           <p className={cx('font-strong text-lg', refusal ? 'text-bad' : 'text-ink-3')}>{noValueReason(view, hasOperators)}</p>
         ) : (
-          <p className={cx('pixel break-all leading-tight', fontSizeClass(valueText))} data-agreed="">
-            {valueText}
+          <p data-agreed="">
+            {number ? <NumberValue large {...number} /> : <span className={largeValueClass(valueText)}>{valueText}</span>}
           </p>
         )}
         {!isExplainedAbove && (
@@ -70,10 +72,6 @@ function noValueReason({ agreement, refusal, committee, status }: RunView, hasOp
   if (agreement) return runTexts.agreed.trigger
   return status.kind === 'ended' && !committee ? (hasOperators ? operatorTexts : runTexts.agreed).unasked : runTexts.agreed.waiting
 }
-
-/** A long number gets a smaller font, so that it stays on one line. */
-const fontSizeClass = (valueText: string): string =>
-  valueText.length <= 10 ? 'text-2xl' : valueText.length <= 14 ? 'text-[1.6rem]' : valueText.length <= 20 ? 'text-xl' : 'text-md'
 
 const countInAgreedSet = ({ members }: RunView): number => members.filter(({ sight }) => sight.state === 'in').length
 const countResponses = ({ members }: RunView): number =>

@@ -3,13 +3,14 @@ import { workerPath } from '@/app/_features/simulator/people/paths'
 import { markTexts } from '@/app/_graph/marks/texts'
 import { WorkerSquare } from '@/app/_graph/marks/worker-squares'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
+import { NumberValue } from '@/app/_ui/display/number-value'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { formatClock, formatCount, shortenId } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
 import type { MemberView, RunView } from '@/engine/core'
 import { attestationKey } from '../evidence/attestation-key'
 import type { Check, RunChecks } from '../evidence/check-run'
-import { formatFixedPercent, formatPorts, type PortFormat, priceUnit } from '../figures'
+import { firstNumber, formatFixedPercent, formatPorts, type PortFormat, priceUnit } from '../figures'
 import { MemberName } from '../member-name'
 import { operatorTexts } from '../operator-texts'
 import { endedWithoutCommittee, faultsOf, memberState, orderMembers } from '../run-labels'
@@ -55,10 +56,12 @@ export function CommitteeCard({
 }
 
 const unitOf = ({ agreement, members }: RunView, brick: string | undefined) =>
-  priceUnit(brick === undefined ? undefined : (agreement?.values[brick] ?? firstObservedValues(members, brick)))
+  priceUnit(
+    brick === undefined ? undefined : (agreement?.values[brick] ?? members.map((member) => observedValues(member, brick)).find(Boolean)),
+  )
 
-const firstObservedValues = (members: readonly MemberView[], brick: string) =>
-  members.map(({ sight }) => ('observation' in sight ? sight.observation?.values[brick] : undefined)).find(Boolean)
+const observedValues = ({ sight }: MemberView, brick: string | undefined) =>
+  brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
 
 function CheckCount({ checks }: { checks: RunChecks | undefined }) {
   if (!checks || checks.valid + checks.invalid === 0) return null
@@ -113,12 +116,13 @@ function columnsOf(
   checks: RunChecks | undefined,
 ): Column<MemberView>[] {
   const isRunning = view.status.kind === 'running'
+  const among = view.members.flatMap((member) => firstNumber(observedValues(member, brick), format)?.value ?? [])
   return [
     {
       id: 'observed',
       head: texts.observed(unit),
       numeric: true,
-      cell: (member) => <Observed member={member} brick={brick} format={format} />,
+      cell: (member) => <Observed member={member} brick={brick} format={format} among={among} />,
     },
     { id: 'off', head: texts.off, numeric: true, cell: (member) => <Deviation member={member} brick={brick} /> },
     { id: 'stake', head: texts.stake, numeric: true, wideOnly: true, cell: ({ stakePha }) => formatCount(stakePha) },
@@ -151,9 +155,19 @@ function columnsOf(
   ]
 }
 
-function Observed({ member, brick, format }: { member: MemberView; brick: string | undefined; format: PortFormat }) {
+interface ObservedProps {
+  member: MemberView
+  brick: string | undefined
+  format: PortFormat
+  /** The numbers that the committee observed. */
+  among: readonly string[]
+}
+
+function Observed({ member, brick, format, among }: ObservedProps) {
   const { sight } = member
-  const values = brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
+  const values = observedValues(member, brick)
+  const number = firstNumber(values, format)
+  if (number) return <NumberValue {...number} among={among} />
   const shown = formatPorts(values, format)
   // JSON objects and lists are truncated, because they would push the other columns out of the card.
   if (shown !== undefined && /^[[{]/.test(shown))
