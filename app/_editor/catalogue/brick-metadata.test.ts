@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { bricks } from '@/bricks'
 import { bricksBetween } from '../edit/splice'
 import { portsOf } from '../palette/ports-of'
-import { mainType, sectionsOf } from '../palette/sections'
+import { sectionsOf } from '../palette/sections'
 import { brickMetadataOf, isPlaceholderBrick, placeholderBrick } from './brick-metadata'
 
 const stood = bricks.map((brick) => placeholderBrick(JSON.parse(JSON.stringify(brickMetadataOf(brick)))))
@@ -10,7 +10,6 @@ const stood = bricks.map((brick) => placeholderBrick(JSON.parse(JSON.stringify(b
 test('stand-ins are listed as the bricks themselves are', () => {
   const listed = (sections: ReturnType<typeof sectionsOf>) => sections.map(({ id, bricks: list }) => [id, list.map(({ title }) => title)])
   expect(listed(sectionsOf(stood, 'price'))).toEqual(listed(sectionsOf(bricks, 'price')))
-  expect(stood.map(mainType)).toEqual(bricks.map(mainType))
   expect(stood.map(portsOf)).toEqual(bricks.map(portsOf))
   expect(stood.every(isPlaceholderBrick)).toBe(true)
   expect(bricks.some(isPlaceholderBrick)).toBe(false)

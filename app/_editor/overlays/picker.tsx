@@ -4,7 +4,6 @@ import { useMemo, useRef } from 'react'
 import { brickLayoutOf } from '@/app/_graph/brick-layout'
 import type { Point } from '@/app/_graph/geometry'
 import { BrickIcon } from '@/app/_graph/marks/brick-icon'
-import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
 import type { Brick } from '@/bricks/kit'
 import type { Graph, GraphNode, PortRef } from '@/engine/core'
 import { presetSettings, rankWithPresets } from '../catalogue/presets'
@@ -16,7 +15,7 @@ import { bricksBefore } from '../edit/compatible'
 import { addNode, connect, type Edit, samePort, spliceNode } from '../edit/nodes'
 import { bricksBetween } from '../edit/splice'
 import { rememberBrick } from '../palette/recent-bricks'
-import { mainType, sectionsOf } from '../palette/sections'
+import { sectionsOf } from '../palette/sections'
 import { useEditor, useEditorStore } from '../state/context'
 import type { Overlay } from '../state/store'
 import { editorTexts } from '../texts'
@@ -89,11 +88,7 @@ export function BrickPicker({ overlay }: { overlay: PickerOverlay }) {
                 note: offer.brick.summary,
                 rank: () => rankWithPresets(offer.brick, search),
                 icon: <BrickIcon name={offer.brick.icon} />,
-                end: offer.isCustom ? (
-                  <span className="shrink-0 text-2xs text-ink-3">{libraryTexts.title}</span>
-                ) : (
-                  <TypeGlyph type={mainType(offer.brick)} size={11} />
-                ),
+                end: offer.isCustom && <span className="shrink-0 text-2xs text-ink-3">{libraryTexts.title}</span>,
                 choose: () => choose(offer),
               }))
             }

@@ -1,17 +1,18 @@
 'use client'
 import { BrickIcon } from '@/app/_graph/marks/brick-icon'
-import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
 import type { Brick } from '@/bricks/kit'
 import { useEditorStore } from '../state/context'
 import { BrickCard } from './brick-card'
 import { BRICK_MIME } from './brick-mime'
-import { mainType } from './sections'
 
 /** The CSS classes of a palette row, which the rows of custom bricks share. */
 export const BRICK_ROW_CLASS =
   'flex h-[27px] w-full items-center gap-2.5 rounded-2 px-2.5 text-left text-sm transition-colors duration-hover hover:bg-hover active:bg-press pointer-coarse:h-11'
 
-/** A brick in the list: a click adds it, a drag carries it to the canvas. */
+/**
+ * A brick in the list: a click adds it, a drag carries it to the canvas. Its types are named on its card, because a bare triangle, ring or
+ * square at the end of a row looks like a dropdown, a radio button or a checkbox.
+ */
 export function BrickRow({ brick, onChoose }: { brick: Brick; onChoose: () => void }) {
   const store = useEditorStore()
   return (
@@ -32,7 +33,6 @@ export function BrickRow({ brick, onChoose }: { brick: Brick; onChoose: () => vo
           <BrickIcon name={brick.icon} />
         </span>
         <span className="min-w-0 flex-1 truncate">{brick.title}</span>
-        <TypeGlyph type={mainType(brick)} size={11} className="shrink-0" />
       </button>
     </BrickCard>
   )

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { bricks } from '@/bricks'
-import { bestMatch, mainType, recentSection, sectionsOf, sortByBestMatch } from './sections'
+import { bestMatch, recentSection, sectionsOf, sortByBestMatch } from './sections'
 
 describe('the list of bricks', () => {
   it('shows every brick once, in the order in which a workflow uses them', () => {
@@ -72,16 +72,5 @@ describe('the list of bricks', () => {
     expect(ids()).toEqual(['median', 'cron'])
     expect(ids('m')).toEqual([])
     expect(recentSection(bricks, [])).toEqual([])
-  })
-
-  it('marks each brick by what it hands on', () => {
-    const type = (id: string) => {
-      const brick = bricks.find((one) => one.id === id)
-      return brick && mainType(brick)
-    }
-    expect(type('price-oracle')).toBe('price(ETH/USD)')
-    expect(type('http-fetch')).toBe('json')
-    expect(type('cron')).toBe('signal')
-    expect(type('feed-write')).toBe('signal')
   })
 })

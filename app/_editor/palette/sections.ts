@@ -58,16 +58,3 @@ function newestOf(bricks: readonly Brick[]): Brick[] {
   for (const brick of bricks) if ((newest.get(brick.id)?.version ?? 0) < brick.version) newest.set(brick.id, brick)
   return [...newest.values()]
 }
-
-/** The type of a brick’s first output, for its glyph in the list. */
-export function mainType(brick: Brick): string {
-  if (brick.kind === 'settle' || brick.kind === 'effect') return 'signal'
-  try {
-    const outputs = typeof brick.outputs === 'function' ? brick.outputs({ config: brick.config.parse({}), inputs: {} }) : brick.outputs
-    const types = Object.values(outputs)
-    return brick.kind === 'trigger' ? 'signal' : (types.find((type) => type !== 'signal') ?? 'signal')
-  } catch {
-    // A brick that needs settings or wires before it has a type is shown as JSON, the most general type.
-    return 'json'
-  }
-}
