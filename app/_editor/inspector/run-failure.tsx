@@ -2,6 +2,7 @@
 import { CircleAlert, History, RotateCw } from 'lucide-react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
+import type { Graph } from '@/engine/core'
 import { outcomeOf } from '../canvas/nodes/brick-outcome'
 import { repeatDryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
@@ -9,6 +10,7 @@ import { staleReason } from '../dry-run/view'
 import { CompareButtons } from '../source/compare-buttons'
 import { useEditor } from '../state/context'
 import { dataTexts as texts } from '../texts/data'
+import { same } from '../versions/same'
 import { FixButtons } from './fix-buttons'
 
 const UNREACHABLE_CODES: readonly string[] = ['http_unreachable', 'too_few_sources']
@@ -25,6 +27,9 @@ export function RunFailure({ node }: { node: string }) {
   // An agree brick also falls short when a brick before it failed, and that brick has the fixes.
   const fault = trace?.fault ?? (shortfall && last.result.reason ? { ...last.result.reason, fixes: [] } : undefined)
   if (!fault) return null
+  // A refusal is settled once its source has been confirmed again.
+  const confirmedIn = ({ nodes }: Graph) => nodes.find(({ id }) => id === node)?.config.confirmed
+  if (!same(confirmedIn(last.graph), confirmedIn(graph))) return null
   const stale = staleReason(last.graph, graph, node)
   // Offline, each request has its own DNS error, whose remedy blames the host name.
   const isOffline = last.result.sourceErrors?.offline && UNREACHABLE_CODES.includes(fault.code)
@@ -34,7 +39,7 @@ export function RunFailure({ node }: { node: string }) {
     <section aria-label={texts.failure} className={cx('mx-4 mb-3 rounded-2 px-2.5 pt-1 pb-2 text-xs', stale ? 'bg-hover' : 'bg-bad-soft')}>
       <div className="flex items-center gap-1.5">
         <Icon size={13} aria-hidden="true" className={cx('shrink-0', !stale && 'text-bad')} />
-        <h3 className="min-w-0 flex-1 truncate font-strong">{stale ?? texts.failure}</h3>
+        <h3 className="min-w-0 flex-1 font-strong leading-tight">{stale ?? texts.failure}</h3>
         <Button
           size="sm"
           variant="ghost"

@@ -34,7 +34,14 @@ export function Timeline({ result }: { result: DryRunResult }) {
     <div className="px-4 text-xs max-md:hidden" aria-hidden="true">
       <div className="relative ml-28 h-7 text-2xs text-ink-3">
         {ticks.map((tick) => (
-          <span key={tick} className="figures absolute top-1.5 first:translate-x-0 -translate-x-1/2" style={{ left: at(tick) }}>
+          <span
+            key={tick}
+            className={cx(
+              'figures absolute top-1.5 whitespace-nowrap',
+              tick > endMs * 0.9 ? '-translate-x-full' : tick > 0 && '-translate-x-1/2',
+            )}
+            style={{ left: at(tick) }}
+          >
             {tick === 0 ? '0' : formatElapsed(tick).replace('.00', '')}
           </span>
         ))}

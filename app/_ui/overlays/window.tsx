@@ -33,7 +33,7 @@ export function Window({
           onCloseAutoFocus={restoreFocus}
           {...(text === undefined ? { 'aria-describedby': undefined } : {})}
           className={cx(
-            'fixed top-1/2 left-1/2 z-sheet flex max-h-[calc(100dvh-2rem)] max-w-[calc(100vw-1.5rem)] -translate-x-1/2 -translate-y-1/2 animate-fade-in flex-col gap-4 overflow-y-auto rounded-4 border border-line bg-raised p-5 shadow-3',
+            'fixed top-1/2 left-1/2 z-sheet flex max-h-[calc(100dvh-2rem)] max-w-[calc(100vw-1.5rem)] -translate-x-1/2 -translate-y-1/2 animate-fade-in flex-col gap-4 overflow-y-auto rounded-4 border border-line bg-raised p-5 shadow-3 outline-none',
             full ? 'h-225 w-320 max-sm:p-3' : wide ? 'w-180' : 'w-130',
           )}
         >

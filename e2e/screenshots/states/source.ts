@@ -29,15 +29,29 @@ async function openChangedSource(page: Page): Promise<void> {
   await open(page, `/w/${(await callApi(page.request, 'workflows', { graph })).id}`)
 }
 
+async function compareResponses(page: Page): Promise<void> {
+  await openChangedSource(page)
+  await page.getByRole('button', { name: 'Dry run', exact: true }).click()
+  await page.getByRole('region', { name: 'Failed in the dry run' }).getByRole('button', { name: 'Compare responses' }).click()
+  await expect(page.getByRole('status', { name: 'Result' })).toContainText('9,900')
+}
+
 /** The step in which a source is confirmed. */
 export const sourceStates: readonly State[] = [
   {
     name: 'source-compare',
+    steps: ({ page }) => compareResponses(page),
+  },
+  {
+    name: 'source-confirmed-again',
     steps: async ({ page }) => {
-      await openChangedSource(page)
-      await page.getByRole('button', { name: 'Dry run', exact: true }).click()
-      await page.getByRole('region', { name: 'Failed in the dry run' }).getByRole('button', { name: 'Compare responses' }).click()
-      await expect(page.getByRole('status', { name: 'Result' })).toContainText('9,900')
+      await compareResponses(page)
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: /^Confirm/ })
+        .click()
+      await expect(page.getByText('Source confirmed').first()).toBeVisible()
+      await expect(page.getByRole('region', { name: 'Failed in the dry run' })).toHaveCount(0)
     },
   },
 ]
