@@ -1,5 +1,6 @@
 import * as z from 'zod'
-import { autoWirePorts, type Brick, type BrickKind, formatDuration, type InputPort, inputPorts, truncate } from '@/bricks/kit'
+import { formatSetting, type SettingSchema } from '@/app/_format/format-setting'
+import { autoWirePorts, type Brick, type BrickKind, type InputPort, inputPorts, truncate } from '@/bricks/kit'
 import {
   type BrickDefinition,
   type Catalogue,
@@ -78,12 +79,9 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
 
 const shorten = (text: string, maxLength: number): string => (text.length > maxLength ? `${truncate(text, maxLength - 1)}…` : text)
 
-/** Formats a parameter’s value for display. The settings of built-in bricks whose names end in `Ms` are durations. */
-export function formatParameter(parameter: Parameter, value: unknown): string {
-  if (Array.isArray(value)) return value.map((item) => formatParameter(parameter, item)).join(', ')
-  if (typeof value === 'number' && String(parameter.settings[0]?.path.at(-1)).endsWith('Ms')) return formatDuration(value)
-  return typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
-}
+/** Formats a parameter’s value like the first setting that it fills entirely. */
+export const formatParameter = ({ settings }: Pick<Parameter, 'settings'>, value: unknown, schema?: SettingSchema): string =>
+  formatSetting(value, { schema, path: settings.find(({ text }) => text === undefined)?.path })
 
 /** Replaces the custom bricks in a catalogue with those of a graph, in place. */
 export function setCustomBricks(catalogue: Map<string, Brick>, { meta: { definitions = [] } }: Graph): void {

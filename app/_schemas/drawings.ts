@@ -17,5 +17,10 @@ export const drawingSchema = z.object({
   titles: z
     .record(z.string(), z.string())
     .meta({ description: 'The title of each brick by its id, including the bricks inside custom bricks.' }),
+  settings: z
+    .record(z.string(), z.array(z.object({ name: z.string(), title: z.string(), text: z.string() })))
+    .meta({ description: 'The settings of each brick by its id, formatted for display.' }),
 })
 export type Drawing = z.output<typeof drawingSchema>
+/** What a read-only view needs besides the graph itself. */
+export type GraphDescription = Pick<Drawing, 'outline' | 'titles' | 'settings'>

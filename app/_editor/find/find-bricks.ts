@@ -1,3 +1,4 @@
+import { excerptName } from '@/app/_format/format-setting'
 import { brickLayoutOf, zoneOf } from '@/app/_graph/brick-layout'
 import { hasKind } from '@/app/_graph/custom-bricks'
 import { bricksInside } from '@/app/_graph/instances'
@@ -5,7 +6,6 @@ import { type Catalogue, findBrick, type Graph, type GraphNode } from '@/engine/
 import { staleReason } from '../dry-run/view'
 import type { Json } from '../edit/config'
 import type { Compiled } from '../state/compiled'
-import { excerptName } from '../versions/same'
 import { type FindTerm, parseQuery } from './query'
 
 /** The graph to search, and the other data that a search uses. */

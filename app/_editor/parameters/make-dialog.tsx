@@ -1,5 +1,6 @@
 'use client'
 import { useState } from 'react'
+import { formatParameter } from '@/app/_graph/custom-bricks'
 import { Field } from '@/app/_ui/controls/field'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { Select } from '@/app/_ui/controls/select'
@@ -116,7 +117,7 @@ export function MakeDialog({ setting, proposed, selected, onClose }: MakeDialogP
               ...compatibleParameters.map((one) => ({
                 value: one.name,
                 label: one.label || one.name,
-                note: truncate(textOf(one.default), 24),
+                note: truncate(formatParameter(one, one.default), 24),
               })),
             ]}
           />

@@ -1,18 +1,21 @@
 'use client'
 import { ArrowDown, ArrowUp, Pencil, X } from 'lucide-react'
 import { useId, useRef, useState } from 'react'
+import { formatParameter } from '@/app/_graph/custom-bricks'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { type Parameter, removeParameter, withReusables } from '@/engine/core'
 import { moveItem } from '../inspector/widgets/move-item'
-import { textOf } from '../inspector/widgets/widget'
 import { useEditor, useEditorStore } from '../state/context'
 import { EditDialog } from './dialogs'
+import { resolveField } from './fields/resolve-field'
 import { parameterTexts as texts } from './texts'
 
 /** A workflow’s parameters in the order of its form, to edit, reorder and remove. */
 export function ParameterList() {
   const store = useEditorStore()
-  const parameters = useEditor((state) => state.history.present.meta.parameters) ?? []
+  const shown = useEditor((state) => state.history.present)
+  const catalogue = useEditor((state) => state.catalogue)
+  const { parameters = [] } = shown.meta
   const readOnly = useEditor((state) => state.readOnly)
   const id = useId()
   const heading = useRef<HTMLHeadingElement>(null)
@@ -42,6 +45,7 @@ export function ParameterList() {
       <ul className="rounded-2 border border-line">
         {parameters.map((parameter, at) => {
           const { name, label, settings } = parameter
+          const value = formatParameter(parameter, parameter.default, resolveField(shown, catalogue, parameter).field.schema)
           const shared = { size: 'sm', 'aria-describedby': `${id}${name}` } as const
           return (
             <li key={name} className="flex items-center border-line border-t py-1 pr-1 pl-2 first:border-t-0">
@@ -49,8 +53,8 @@ export function ParameterList() {
                 <p id={`${id}${name}`} className="truncate text-xs">
                   {label || name}
                 </p>
-                <p className="truncate text-2xs text-ink-3">
-                  {[texts.fills(settings.length), textOf(parameter.default)].filter(Boolean).join(' · ')}
+                <p className="wrap-anywhere line-clamp-3 text-2xs text-ink-3">
+                  {[texts.fills(settings.length), value].filter(Boolean).join(' · ')}
                 </p>
               </div>
               {!readOnly && (

@@ -1,8 +1,8 @@
 import * as z from 'zod'
+import { formatSetting } from '@/app/_format/format-setting'
 import { conflictTexts } from '../texts/conflict'
 import type { NameOf } from '../versions/diff/diff-words'
 import type { MergeConflict, Side } from '../versions/merge/merge-conflict'
-import { excerptName } from '../versions/same'
 
 const texts = conflictTexts
 const endSchema = z.array(z.object({ node: z.string(), port: z.string() }))
@@ -14,7 +14,7 @@ export function conflictTitle({ kind, id = '', path = [] }: MergeConflict, nameO
   return texts.what[kind](nameOf(id), path.join(' › '))
 }
 
-/** Formats one side’s value in a merge conflict, in a few words or as JSON. */
+/** Formats one side’s value in a merge conflict, in a few words or in full. */
 export function conflictValue({ kind, ...clash }: MergeConflict, side: Side, nameOf: NameOf): string {
   const value = clash[side]
   if (kind === 'removed') return value === undefined ? texts.removed : texts.kept
@@ -31,5 +31,5 @@ export function conflictValue({ kind, ...clash }: MergeConflict, side: Side, nam
   if (kind === 'note') return textSchema.safeParse(value).data?.text || texts.nothing
   if (kind === 'group' || kind === 'whole') return namedSchema.safeParse(value).data?.name || texts.nothing
   if (typeof value === 'string') return value === '' ? texts.nothing : value
-  return excerptName(z.json().safeParse(value).data) ?? JSON.stringify(value, (_, part) => excerptName(part) ?? part, 1)
+  return formatSetting(value, { path: clash.path, multiline: true })
 }

@@ -1,7 +1,9 @@
+import type { GraphDescription } from '@/app/_schemas'
 import { type Catalogue, type Compiled, compile, type Diagnostic, expandGraph, findBrick, type Graph } from '@/engine/core'
 import { brickTitle } from '../deploy/brick-title'
 import { requestsNeedingConsent } from '../draft/requests-needing-consent'
 import { type ResolvedField, resolveField } from '../parameters/fields/resolve-field'
+import { describeGraph } from '../show/describe-graph'
 import { formTexts } from './texts'
 import { timestampTexts } from './timestamp-texts'
 
@@ -24,6 +26,7 @@ export interface FormCheck {
   fields: ResolvedField[]
   /** The bricks’ titles, by expanded id. */
   titles: Record<string, string>
+  description: GraphDescription
   diagnostics: Diagnostic[]
   runnable?: Omit<Runnable, 'graph' | 'titles'>
 }
@@ -50,7 +53,8 @@ export function checkForm(graph: Graph, template: Graph, catalogue: Catalogue, i
   const fields = (template.meta.parameters ?? []).map((parameter) => resolveField(graph, catalogue, parameter))
   const ids = [...expansion.instances.keys(), ...nodes.map(({ id }) => id)]
   const titles = Object.fromEntries(ids.map((id) => [id, brickTitle(graph, catalogue, id) ?? id]))
-  if (!compiled) return { fields, titles, diagnostics: diagnostics.map(inFormWords) }
+  const description = describeGraph(graph, catalogue)
+  if (!compiled) return { fields, titles, description, diagnostics: diagnostics.map(inFormWords) }
 
   const { plan, permissions, settlements, types } = compiled
   const [first] = plan.steps
@@ -63,5 +67,5 @@ export function checkForm(graph: Graph, template: Graph, catalogue: Catalogue, i
     addedReach: reachOf(compiled).filter((one) => !templateReach.includes(one)),
     held: requestsNeedingConsent({ ...expanded, nodes: nodes.filter((node) => !shipped.has(JSON.stringify(node))) }, catalogue),
   }
-  return { fields, titles, diagnostics, runnable }
+  return { fields, titles, description, diagnostics, runnable }
 }

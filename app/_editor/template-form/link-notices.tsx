@@ -1,3 +1,4 @@
+import { formatParameter } from '@/app/_graph/custom-bricks'
 import { Button } from '@/app/_ui/controls/button'
 import { truncate } from '@/bricks/kit'
 import type { Json, Parameter, ParameterValues } from '@/engine/core'
@@ -6,11 +7,8 @@ import { formTexts } from './texts'
 const texts = formTexts.link
 
 /** Formats a parameter’s value for reading. */
-export function formatParameterValue(value: Json | undefined): string {
-  if (value === undefined || value === '') return texts.empty
-  if (Array.isArray(value) && value.length > 0 && value.every((item) => typeof item === 'string')) return value.join(', ')
-  return typeof value === 'string' ? value : JSON.stringify(value)
-}
+export const formatParameterValue = (parameter: Parameter, value: Json | undefined): string =>
+  formatParameter(parameter, value) || texts.empty
 
 /** The values that came from the link and are still in the form, each with the template’s default. */
 export function LinkChanges({
@@ -32,10 +30,10 @@ export function LinkChanges({
         <strong className="font-strong">{texts.changed}.</strong> {texts.changedHint}
       </p>
       <ul className="flex flex-col gap-1">
-        {changed.map(({ name, label, default: defaultValue }) => (
-          <li key={name}>
-            {label}: <span className="figures">{formatParameterValue(linked[name])}</span>{' '}
-            <span className="text-ink-2">{texts.instead(truncate(formatParameterValue(defaultValue), 80))}</span>
+        {changed.map((parameter) => (
+          <li key={parameter.name}>
+            {parameter.label}: <span className="figures">{formatParameterValue(parameter, linked[parameter.name])}</span>{' '}
+            <span className="text-ink-2">{texts.instead(truncate(formatParameterValue(parameter, parameter.default), 80))}</span>
           </li>
         ))}
       </ul>

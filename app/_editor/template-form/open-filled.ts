@@ -15,7 +15,7 @@ export function graphFromFormQuery(source: TemplateSource, query: string): Graph
   if (problems.length > 0) toast.warn(formTexts.link.rejected, { text: problems.join(' '), durationMs: 30_000 })
   // Anyone can send a link to this page, so its values must not pass for the template’s own.
   const changed = (template.meta.parameters ?? []).filter((parameter) => filled.ok && Object.hasOwn(values, parameter.name))
-  const list = changed.map((parameter) => `${parameter.label}: ${truncate(formatParameterValue(values[parameter.name]), 200)}`)
+  const list = changed.map((parameter) => `${parameter.label}: ${truncate(formatParameterValue(parameter, values[parameter.name]), 200)}`)
   if (list.length > 0) toast.warn(formTexts.link.differs, { text: list.join(' · '), durationMs: 15_000 })
   const graph = filled.ok ? filled.graph : template
   return { ...graph, name: name ?? graph.name }

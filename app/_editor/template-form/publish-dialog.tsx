@@ -126,7 +126,8 @@ function PublishForm({ graph, onClose, onPublished }: PublishDialogProps & { onP
           <ul>
             {parameters.map((parameter) => (
               <li key={parameter.name} className="grid grid-cols-2 gap-x-3">
-                {parameter.label} <span className="figures text-ink-3">{truncate(formatParameterValue(parameter.default), 60)}</span>
+                {parameter.label}{' '}
+                <span className="figures text-ink-3">{truncate(formatParameterValue(parameter, parameter.default), 60)}</span>
               </li>
             ))}
           </ul>

@@ -5,12 +5,14 @@ import { ProblemState } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
 import { useHasRole } from '@/app/_client/use-session'
 import { useWithoutAllowedHosts } from '@/app/_client/use-without-allowed-hosts'
+import { NamedGraph } from '@/app/_graph/deployed/named-graph'
 import type { TemplateSummary } from '@/app/_schemas'
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
+import { Card } from '@/app/_ui/layout/card'
 import type { Diagnostic } from '@/engine/core'
 import { ParameterFields } from '../parameters/fields/parameter-fields'
 import { isAboutParameter, withoutKey } from '../parameters/fields/parameter-problems'
@@ -26,7 +28,7 @@ import { type InitialCheck, useFormCheck } from './use-form-check'
 import { useFormInput } from './use-form-input'
 import { useFormRun } from './use-form-run'
 
-/** A template’s fields, beside the dry run of their current values. */
+/** A template’s graph, and below it its fields beside the dry run of their current values. */
 export function TemplateForm({ source, initial }: { source: TemplateSummary & TemplateSource; initial: InitialCheck | undefined }) {
   const { slug, isPublished } = source
   const template = useMemo(() => graphOfTemplate(source), [source])
@@ -35,7 +37,7 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
   const { values, link } = input
   const filled = useMemo(() => fillTemplate(template, values), [template, values])
   const graph = filled.ok ? filled.graph : undefined
-  const { check, fields, problem, retry } = useFormCheck({ template, isPublished, graph, initial })
+  const { check, fields, description, problem, retry } = useFormCheck({ template, isPublished, graph, initial })
   const runnable = graph && check?.runnable && { ...check.runnable, graph, titles: check.titles }
   const compilerDiagnostics = useWithoutAllowedHosts(graph, check?.diagnostics)
   const chains = useQuery(routes.listChains, {})
@@ -67,6 +69,13 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
 
   return (
     <div className="flex flex-col gap-x-6 gap-y-4 max-md:**:scroll-mb-20 md:grid md:grid-cols-2 md:items-start">
+      <Card flush title={texts.graph.title} hint={texts.graph.hint} className="min-w-0 md:col-span-2">
+        {description ? (
+          <NamedGraph graph={graph ?? template} description={description} label={texts.graph.bricks} />
+        ) : (
+          <Skeleton className="m-4 h-32" />
+        )}
+      </Card>
       <section aria-label={texts.settings} className="flex min-w-0 flex-col gap-3 md:rounded-3 md:border md:border-line md:bg-panel md:p-4">
         {hasRejections && <LinkRejections rejected={link.rejected} onDismiss={() => setDismissed(true)} />}
         <LinkChanges parameters={parameters} linked={link.values} values={values} onReset={input.resetLinkValues} />

@@ -18,6 +18,7 @@ export const formTexts = {
     hundredRuns: (dollars: string) => `${dollars} for 100 runs`,
     basis: 'with the template’s values',
   },
+  graph: { title: 'Workflow', hint: 'Select a brick to see its settings.', bricks: 'Bricks of the template' },
   notes: 'Notes',
   notesHint: 'Other settings are in the editor.',
   settings: 'Settings',

@@ -23,7 +23,7 @@ interface FormCheckOptions {
 
 /**
  * Checks a form’s values. The server has checked the defaults, so the compiler and the bricks load only at the first interaction or for
- * other values. `check` is undefined until `graph` has been checked, while `fields` are available as early as possible.
+ * other values. `check` is undefined until `graph` has been checked, while `fields` and `description` are available as early as possible.
  */
 export function useFormCheck({ template, isPublished, graph, initial }: FormCheckOptions) {
   // A published template may have been replaced since the server checked it.
@@ -57,5 +57,6 @@ export function useFormCheck({ template, isPublished, graph, initial }: FormChec
 
   const run = current?.run
   const own = useMemo(() => precomputed ?? run?.(graph ?? template), [precomputed, run, graph, template])
-  return { check: graph && own, fields: (own ?? defaultsCheck)?.fields, problem: current?.problem, retry: () => setLoaded(undefined) }
+  const { fields, description } = own ?? defaultsCheck ?? {}
+  return { check: graph && own, fields, description, problem: current?.problem, retry: () => setLoaded(undefined) }
 }

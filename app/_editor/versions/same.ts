@@ -19,9 +19,5 @@ export const isRecord = (value: Json | undefined): value is { [key: string]: Jso
 /** Returns a unique key for a port. A port’s name may contain any character, but a brick’s id contains no space. */
 export const portKey = ({ node, port }: { node: string; port: string }): string => `${node} ${port}`
 
-/** Returns `Pallet.name` if a setting is an excerpt of a Substrate chain’s metadata. An excerpt is compared, merged and shown as one value. */
-export const excerptName = (value: Json | undefined): string | undefined =>
-  isRecord(value) && Array.isArray(value.types) && typeof value.pallet === 'string' ? `${value.pallet}.${value.name}` : undefined
-
 /** One version of a custom brick as a key. */
 export const definitionKey = ({ id, version }: { id: string; version: number }): string => `${id}@${version}`

@@ -2,35 +2,28 @@
 import { routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
 import { withChainNames } from '@/app/_format/chain-names'
-import type { Drawing } from '@/app/_schemas'
-import { expandGraph, findDefinition, type Graph, type GraphNode, ID_PREFIX, isCustom } from '@/engine/core'
+import type { GraphDescription } from '@/app/_schemas'
+import { expandGraph, type Graph, isCustom } from '@/engine/core'
 import { bricksInside } from '../instances'
 import { deployedGraphTexts as texts } from './texts'
 
-/** The title of a brick in a deployed graph. */
-export function titleOf({ graph, titles }: Drawing, id: string): string {
-  const node = graph.nodes.find((one) => one.id === id)
-  return (node && findDefinition(graph.meta.definitions, node)?.name) ?? titles[id] ?? id
-}
-
-/** The settings and wires of one brick of a deployed graph. A custom brick also lists the bricks inside it, as they run. */
-export function DeployedBrickSettings({ deployed, id }: { deployed: Drawing; id: string | undefined }) {
-  const { graph } = deployed
+/** The settings and wires of one brick of a read-only graph. A custom brick also lists the bricks inside it, as they run. */
+export function BrickSettings({ graph, description, id }: { graph: Graph; description: GraphDescription; id: string | undefined }) {
   const node = graph.nodes.find((one) => one.id === id)
   if (!node) return null
-  const title = texts.settings(titleOf(deployed, node.id))
+  const title = texts.settings(description.titles[node.id] ?? node.id)
   const inside = bricksInside(graph, node.id).filter((one) => !isCustom(one))
   return (
     <section aria-label={title} className="border-line border-t px-4 py-3 text-xs">
       <h3 className="mb-1 font-medium">{title}</h3>
-      <SettingsList graph={graph} node={node} />
+      <SettingsList graph={graph} id={node.id} settings={description.settings[node.id]} />
       {inside.length > 0 && (
         <details className="mt-2">
           <summary className="cursor-pointer font-medium">{texts.inside(inside.length)}</summary>
           {inside.map((one) => (
             <div key={one.id} className="mt-2">
               <h4 className="figures break-words text-ink-2">{`${one.id} (${one.disabled ? `${one.brick}, ${texts.disabled}` : one.brick})`}</h4>
-              <SettingsList graph={expandGraph(graph).graph} node={one} />
+              <SettingsList graph={expandGraph(graph).graph} id={one.id} settings={description.settings[one.id]} />
             </div>
           ))}
         </details>
@@ -39,22 +32,26 @@ export function DeployedBrickSettings({ deployed, id }: { deployed: Drawing; id:
   )
 }
 
-function SettingsList({ graph, node }: { graph: Graph; node: GraphNode }) {
+function SettingsList({
+  graph,
+  id,
+  settings = [],
+}: {
+  graph: Graph
+  id: string
+  settings: GraphDescription['settings'][string] | undefined
+}) {
   const query = useQuery(routes.listChains, {})
   const chains = query.state === 'ready' ? query.data.chains : []
-  const { [ID_PREFIX]: _, ...config } = node.config
-  const settings = Object.entries(config).map(([name, value]) => [
-    name,
-    typeof value === 'string' ? withChainNames(value, chains) : JSON.stringify(value),
-  ])
-  const inputs = graph.wires.filter(({ to }) => to.node === node.id).map(({ from, to }) => [to.port, texts.wired(from.node, from.port)])
+  const rows = settings.map(({ title, text }) => [title, withChainNames(text, chains) || texts.empty])
+  const inputs = graph.wires.filter(({ to }) => to.node === id).map(({ from, to }) => [to.port, texts.wired(from.node, from.port)])
   return (
     <>
       {settings.length === 0 && <p className="text-ink-3">{texts.defaults}</p>}
       <dl>
-        {[...settings, ...inputs].map(([name, value]) => (
+        {[...rows, ...inputs].map(([name, value]) => (
           <div key={`${name} ${value}`} className="flex gap-3 py-0.5">
-            <dt className="w-28 shrink-0 break-words text-ink-3">{name}</dt>
+            <dt className="w-28 shrink-0 sm:w-44 break-words text-ink-3">{name}</dt>
             <dd className="figures min-w-0 whitespace-pre-wrap break-words">{value}</dd>
           </div>
         ))}

@@ -12,6 +12,7 @@ export const deployedGraphTexts = {
   settings: (title: string) => `Settings of ${title}`,
   defaults: 'All settings are the brick’s defaults.',
   inside: (count: number) => `Bricks inside (${count})`,
+  empty: 'empty',
   disabled: 'disabled',
   wired: (node: string, port: string) => `← ${node}.${port}`,
   notes: 'Notes',

@@ -1,10 +1,8 @@
-import { outlineOf } from '@/app/_graph/previews/outline'
-import type { Drawing, RouteCall, routes } from '@/app/_schemas'
+import { describeGraph } from '@/app/_editor/show/describe-graph'
+import type { Drawing, GraphDescription, RouteCall, routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import {
   compile,
-  expandGraph,
-  findBrick,
   type Graph,
   graphOfBundle,
   graphSchema,
@@ -19,7 +17,7 @@ import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
 
-type VersionGraph = Omit<Drawing, 'outline' | 'titles'>
+type VersionGraph = Omit<Drawing, keyof GraphDescription>
 
 /** Returns the graph of a deployment’s version. @throws {Fault} `deployment_unknown`, `address_unknown`. */
 export async function getVersionDrawing({ params: { id, n } }: RouteCall<typeof routes.getVersionDrawing>): Promise<Drawing> {
@@ -39,20 +37,7 @@ export async function getRunDrawing({ params: { id } }: RouteCall<typeof routes.
   return present(await findVersionGraph(db, run.deploymentId, run.version))
 }
 
-const present = (found: VersionGraph): Drawing => ({
-  ...found,
-  outline: outlineOf(found.graph, catalogue),
-  titles: titlesOf(found.graph),
-})
-
-/** The titles of the bricks on the canvas, and of those inside custom bricks by their ids in the bundle. */
-function titlesOf(packed: Graph): Drawing['titles'] {
-  const { graph, instances } = expandGraph(packed)
-  return Object.fromEntries([
-    ...graph.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)?.title ?? brick]),
-    ...[...instances].map(([id, { definition }]) => [id, definition.name]),
-  ])
-}
+const present = (found: VersionGraph): Drawing => ({ ...found, ...describeGraph(found.graph, catalogue) })
 
 /** The graph that the bundle of a version came from. */
 export async function findVersionGraph(db: Database, deploymentId: string, n: number): Promise<VersionGraph> {

@@ -1,5 +1,6 @@
 'use client'
 import type { ReactNode } from 'react'
+import { formatSetting } from '@/app/_format/format-setting'
 import { formatParameter } from '@/app/_graph/custom-bricks'
 import { BrickIcon } from '@/app/_graph/marks/brick-icon'
 import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
@@ -77,7 +78,7 @@ export function BrickFacts({ file, definition }: { file: Graph; definition: Bric
                     {Object.entries(node.config).map(([key, value]) => (
                       <div key={key} className="flex gap-2">
                         <dt className="shrink-0 text-ink-3">{truncate(key, 30)}</dt>
-                        <dd className="min-w-0 whitespace-pre-wrap">{formatValue(value)}</dd>
+                        <dd className="min-w-0 whitespace-pre-wrap">{formatSetting(value, { path: [key], multiline: true })}</dd>
                       </div>
                     ))}
                     {Object.keys(node.config).length === 0 && (
@@ -96,8 +97,6 @@ export function BrickFacts({ file, definition }: { file: Graph; definition: Bric
     </div>
   )
 }
-
-const formatValue = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
 
 function Part({ title, children }: { title: string; children: ReactNode }) {
   return (

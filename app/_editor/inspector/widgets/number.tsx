@@ -1,9 +1,10 @@
 'use client'
 import { useState } from 'react'
+import { bestUnit, DURATION_UNITS, type DurationUnit } from '@/app/_format/duration-units'
 import { NumberInput } from '@/app/_ui/controls/number-input'
 import { Select } from '@/app/_ui/controls/select'
 import { WidgetFrame } from './frame'
-import { bestUnit, DURATION_UNITS, type DurationUnit, msOf, readNumber } from './numbers'
+import { msOf, readNumber } from './numbers'
 import { nameOf, shownValue, textOf, type WidgetProps } from './widget'
 
 /**

@@ -1,6 +1,7 @@
+import { bestUnit, DURATION_UNITS, type DurationUnit } from '@/app/_format/duration-units'
 import { compareDecimals, readDecimal } from '@/bricks/kit'
 import type { Guards } from '@/engine/workflow/source'
-import { bestUnit, DURATION_UNITS, type DurationUnit, msOf } from '../../inspector/widgets/numbers'
+import { msOf } from '../../inspector/widgets/numbers'
 import { sourceTexts } from '../texts'
 
 const texts = sourceTexts.guards

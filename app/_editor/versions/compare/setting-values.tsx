@@ -1,19 +1,20 @@
 'use client'
+import { excerptName, formatSetting } from '@/app/_format/format-setting'
 import { cx } from '../../../_ui/cx'
 import type { Json } from '../../edit/config'
 import { versionPanelTexts } from '../../texts/version-panel'
 import { type DiffSpan, diffLines, diffWords } from '../diff/diff-lines'
 import type { SettingChange } from '../diff/diff-settings'
-import { excerptName } from '../same'
+import { same } from '../same'
 
 const texts = versionPanelTexts
 /** The number of context lines that are shown around a change. */
 const CONTEXT_LINES = 2
 
 /** A setting before and after: side by side, or line by line where it is a long text. */
-export function SettingValues({ change: { path, before, after } }: { change: SettingChange }) {
-  const beforeText = formatValue(before)
-  const afterText = beforeText === excerptName(after) ? texts.otherTypes(beforeText) : formatValue(after)
+export function SettingValues({ change }: { change: SettingChange }) {
+  const { path, before, after } = change
+  const [beforeText, afterText] = formatSides(change)
   const long = beforeText.includes('\n') || afterText.includes('\n')
   return (
     <div className="min-w-0">
@@ -101,9 +102,11 @@ function collapseUnchanged(spans: readonly DiffSpan[]): (DiffSpan | number)[] {
   return lines
 }
 
-const formatValue = (value: Json | undefined): string =>
-  value === undefined
-    ? ''
-    : typeof value === 'string'
-      ? value
-      : (excerptName(value) ?? JSON.stringify(value, null, typeof value === 'object' ? 2 : undefined))
+/** Formats both sides. Values that would read the same, such as `5` and `"5"`, are shown as JSON. */
+function formatSides({ path, before, after }: SettingChange): [before: string, after: string] {
+  const format = (value: Json | undefined) => formatSetting(value, { path, multiline: true })
+  const [beforeText, afterText] = [format(before), format(after)]
+  if (beforeText !== afterText || before === undefined || after === undefined || same(before, after)) return [beforeText, afterText]
+  if (beforeText === excerptName(after)) return [beforeText, texts.otherTypes(beforeText)]
+  return [JSON.stringify(before), JSON.stringify(after)]
+}

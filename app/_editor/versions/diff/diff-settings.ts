@@ -1,5 +1,6 @@
+import { excerptName } from '@/app/_format/format-setting'
 import type { Json } from '../../edit/config'
-import { excerptName, isRecord, same } from '../same'
+import { isRecord, same } from '../same'
 
 /** One setting that differs; undefined where a side does not have it. */
 export interface SettingChange {

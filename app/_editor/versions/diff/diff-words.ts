@@ -1,3 +1,4 @@
+import { formatParameter } from '@/app/_graph/custom-bricks'
 import { type Catalogue, findBrick, findDefinition, type Graph, type Json, type PortRef } from '@/engine/core'
 import { changeTexts as texts } from '../../texts/version-panel'
 import { definitionKey } from '../same'
@@ -73,6 +74,7 @@ export function listChanges(diff: GraphDiff, nameOf: NameOf): Change[] {
       bricks: ({ settings }) => settings.map(({ node }) => node),
       fields: ({ settings, ...fields }) => ({
         ...fields,
+        ...(typeof fields.default === 'number' && { default: formatParameter({ settings }, fields.default) }),
         settings: settings.map(({ node, path, text }) => `${nameOf(node)} › ${path.join(' › ')}${text ? `: ${text}` : ''}`).join('\n'),
       }),
     }),

@@ -1,5 +1,6 @@
+import { excerptName } from '@/app/_format/format-setting'
 import type { Json } from '../../edit/config'
-import { excerptName, isRecord, same } from '../same'
+import { isRecord, same } from '../same'
 import type { Side } from './merge-conflict'
 
 /** The three versions of a value in a three-way merge. */

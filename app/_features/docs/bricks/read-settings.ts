@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { excerptName } from '@/app/_editor/versions/same'
+import { formatSetting } from '@/app/_format/format-setting'
 
 const property = z.looseObject({
   title: z.string().optional(),
@@ -39,18 +39,18 @@ export function readSettings(config: unknown): Setting[] {
           ? exampleDefault || parsed.data.required.includes(name)
             ? undefined
             : '–'
-          : `${show(preset)}${unit === undefined ? '' : `\u00a0${unit}`}`,
-      choices: (choices ?? []).map(show),
+          : `${show(preset, [name])}${unit === undefined ? '' : `\u00a0${unit}`}`,
+      choices: (choices ?? []).map((choice) => show(choice)),
       // An unbounded integer has the safe-integer limits in its JSON Schema. Those are not shown.
       range: minimum !== undefined && maximum !== undefined && maximum < Number.MAX_SAFE_INTEGER ? `${minimum}–${maximum}` : undefined,
     }),
   )
 }
 
-function show(value: unknown): string {
-  if (Array.isArray(value)) return value.length === 0 ? '–' : value.map(show).join(', ')
-  if (value === '' || value === null) return '–'
-  const entry = excerptName(z.json().safeParse(value).data)
-  if (entry !== undefined) return entry
-  return typeof value === 'string' ? value : JSON.stringify(value)
+function show(value: unknown, path: readonly string[] = []): string {
+  if (value === '' || value === null || (typeof value === 'object' && Object.keys(value).length === 0)) return '–'
+  // The table is also the reference for workflow files, which write a switch as `true` and a duration in milliseconds.
+  if (typeof value === 'boolean') return String(value)
+  const text = formatSetting(value, { path })
+  return typeof value === 'number' && text !== String(value) ? `${value} (${text})` : text
 }
