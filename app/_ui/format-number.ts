@@ -12,7 +12,7 @@ export interface NumberFormat {
   short?: boolean | undefined
   /** The name of the port or field. The digits of an id, a year or a timestamp are neither grouped nor shortened. */
   name?: string | undefined
-  /** The values that are shown beside this one. They all get the same number of decimals, and enough to tell them apart. */
+  /** The values that are shown beside this one; see {@link formatNumbers}. */
   among?: readonly string[] | undefined
 }
 
@@ -61,11 +61,15 @@ const isIdentifier = (value: string, name = ''): boolean =>
  * formatNumber('106014.90500000') // '106,014.905'
  * formatNumber('0.333333333333333333') // '0.33333333…'
  */
-export function formatNumber(value: string, { short, name, among = [] }: NumberFormat = {}): string {
-  const digits = parseDigits(value)
-  if (!digits || isIdentifier(value, name) || [value, ...among].every(mayBeYear)) return value
+export const formatNumber = (value: string, { among = [], ...format }: NumberFormat = {}): string =>
+  formatNumbers([value, ...among], format)[0] ?? value
+
+/** Formats values that are shown together, such as a table’s column. They get the same decimals, and enough to tell them apart. */
+export function formatNumbers(values: readonly string[], { short, name }: Omit<NumberFormat, 'among'> = {}): string[] {
+  if (values.every(mayBeYear)) return [...values]
   const precision = PRECISION[short ? 'short' : 'normal']
-  const all = [digits, ...among.flatMap((other) => parseDigits(other) ?? [])]
+  const parsed = values.map((value) => (isIdentifier(value, name) ? undefined : parseDigits(value)))
+  const all = parsed.filter((digits) => digits !== undefined)
   const distinct = new Set(all.map(({ sign, whole, fraction }) => `${sign}${whole}.${fraction}`)).size
   const plain = all.filter((one) => exponentOf(one, precision) === undefined)
   const longest = Math.max(0, ...plain.map(({ fraction }) => fraction.length))
@@ -77,7 +81,8 @@ export function formatNumber(value: string, { short, name, among = [] }: NumberF
       return exponent === undefined ? writePlain(one, decimals) : writeScientific(one, exponent, precision.significant + extra)
     }
     // Two values must differ in a digit, because an ellipsis alone is easy to overlook.
-    if (new Set(all.map((one) => write(one).replace('…', ''))).size === distinct) return write(digits)
+    if (new Set(all.map((one) => write(one).replace('…', ''))).size < distinct) continue
+    return values.map((value, at) => (parsed[at] ? write(parsed[at]) : value))
   }
 }
 

@@ -24,7 +24,7 @@ export function SettingFacts({ point, unit }: { point: PricedPoint; unit: CostUn
   return (
     <SheetSection title={setting ? texts.selected : texts.result}>
       <p className="mb-3 flex flex-wrap items-baseline gap-x-2">
-        <span className="font-pixel text-xl">{formatCost(cost, unit)}</span>
+        <span className="font-strong text-xl tabular-nums">{formatCost(cost, unit)}</span>
         <span className="text-xs">{texts.perMonth[unit]}</span>
       </p>
       {count === 0 && (

@@ -129,7 +129,7 @@ export function GalleryOverlays() {
           <>
             <SheetSection title="Cost" hint="you pay the chains, not the workers">
               <p className="flex items-baseline gap-2 text-xs">
-                <span className="pixel text-xl">$0.10</span> a day at recent prices, $2.45 at most
+                <span className="font-strong text-xl tabular-nums">$0.10</span> a day at recent prices, $2.45 at most
               </p>
             </SheetSection>
             <SheetSection title="You sign this text">

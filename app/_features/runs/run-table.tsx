@@ -5,7 +5,7 @@ import { Badge } from '@/app/_ui/display/badge'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatCount } from '@/app/_ui/format'
-import { formatNumber } from '@/app/_ui/format-number'
+import { formatNumbers } from '@/app/_ui/format-number'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { useIsPhone } from '@/app/_ui/use-media-query'
 import { CANCELLABLE, type OwnerKey } from '@/engine/core'
@@ -32,8 +32,8 @@ type Row = { run: RunSummary }
 /** Runs with why each settled or not. On a phone, one column holds all details. */
 export function RunTable({ runs, showDeployment = false, owner }: RunTableProps) {
   const isPhone = useIsPhone()
-  const amountsOf = (id: string) => runs.flatMap(({ amount, deploymentId }) => (deploymentId === id && amount ? amount : []))
-  const amountOf = ({ amount, deploymentId }: RunSummary) => amount && formatNumber(amount, { among: amountsOf(deploymentId) })
+  const amounts = formatAmounts(runs)
+  const amountOf = ({ id }: RunSummary) => amounts.get(id)
   const cancelButton = ({ id, status }: RunSummary) => owner && CANCELLABLE.includes(status) && <CancelIconButton run={{ id, owner }} />
   const stacked: Column<RunSummary> = {
     id: 'run',
@@ -116,3 +116,14 @@ const Reason = ({ run: { status, reason, sighting, retryOf, queued } }: Row) => 
     )}
   </div>
 )
+
+/** Returns each run’s value by the run’s id. The values of a deployment are formatted together, so that they line up. */
+function formatAmounts(runs: readonly RunSummary[]): ReadonlyMap<string, string | undefined> {
+  return new Map(
+    [...new Set(runs.map(({ deploymentId }) => deploymentId))].flatMap((deployment) => {
+      const own = runs.filter(({ deploymentId, amount }) => deploymentId === deployment && amount !== undefined)
+      const formatted = formatNumbers(own.flatMap(({ amount }) => amount ?? []))
+      return own.map(({ id }, at) => [id, formatted[at]] as const)
+    }),
+  )
+}

@@ -17,7 +17,7 @@ export function Headline({ view: { frame, figures } }: { view: SimulationView })
       <dl className="flex flex-wrap items-end gap-x-7 gap-y-3 max-sm:w-full max-sm:justify-between max-sm:gap-x-2">
         <div>
           <dt className="text-ink-3 text-xs">{texts.block}</dt>
-          <dd className="min-w-18 font-pixel text-xl leading-tight">{formatCount(frame?.block ?? 0)}</dd>
+          <dd className="min-w-18 font-strong text-xl tabular-nums leading-tight">{formatCount(frame?.block ?? 0)}</dd>
         </div>
         {facts.map(({ id, name, value }) => (
           <div key={id}>

@@ -69,7 +69,7 @@ function MonthlyCost({ costs }: { costs: readonly ChainCost[] }) {
   if (!inDollars && months.some(({ symbol }) => symbol !== first.symbol)) return null
   return (
     <p className="mb-3 flex min-h-8 flex-wrap items-baseline gap-x-2">
-      <span className="font-pixel text-xl">
+      <span className="font-strong text-xl tabular-nums">
         {inDollars
           ? formatCents(cents.reduce((sum, one) => sum + one, 0n))
           : `${formatWei(sumWei(months.map(({ wei }) => wei)))} ${first.symbol}`}
