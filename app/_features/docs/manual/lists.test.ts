@@ -39,12 +39,12 @@ const sources = ['engine', 'app', 'bricks']
 const found = (pattern: RegExp, within = /./) =>
   sources.filter(({ file }) => within.test(file)).flatMap(({ text }) => [...text.matchAll(pattern)].flatMap(([, name]) => name ?? []))
 
-test('every page is in the app and in the manual’s index, under its own title', () => {
+test('every page is in the app and in the manual’s index, under its own title and with the same description', () => {
   const files = readdirSync(path.join(root, 'docs')).filter((file) => file.endsWith('.md') && !['errors.md', 'README.md'].includes(file))
   expect(files.sort()).toEqual(manualPages.map(({ id }) => `${id}.md`).sort())
-  for (const { id, title } of manualPages) {
+  for (const { id, title, text } of manualPages) {
     expect(pageOf(id).startsWith(`# ${title}\n`), id).toBe(true)
-    expect(read('docs/README.md')).toContain(`](${id}.md)`)
+    expect(read('docs/README.md')).toContain(`- [${title}](${id}.md): ${text}\n`)
   }
 })
 

@@ -1,6 +1,6 @@
 /** The pages of the manual in reading order. Each is a file in `docs/`, whose first heading must equal its title. */
 export const manualPages = [
-  { id: 'install', group: 'start', title: 'Installation', icon: 'box', text: 'With npm, Docker or systemd.' },
+  { id: 'install', group: 'start', title: 'Installation', icon: 'box', text: 'Install with npm, Docker or systemd.' },
   { id: 'getting-started', group: 'start', title: 'Getting started', icon: 'hand', text: 'Build, test and deploy your first workflow.' },
   { id: 'troubleshooting', group: 'start', title: 'Troubleshooting', icon: 'filter', text: 'Common problems and their solutions.' },
 
@@ -22,14 +22,14 @@ export const manualPages = [
     group: 'guides',
     title: 'Migrate from Chainlink',
     icon: 'timer',
-    text: 'Automation, Functions, Any API, VRF or CRE.',
+    text: 'Replace Automation, Functions, Any API, VRF or CRE.',
   },
   {
     id: 'messages',
     group: 'guides',
     title: 'Messages and storage',
     icon: 'send',
-    text: 'Retries, IPFS, Filecoin, Arweave and archives.',
+    text: 'Send messages, store documents and archive evidence.',
   },
   {
     id: 'deployment-health',
@@ -51,12 +51,18 @@ export const manualPages = [
   },
   { id: 'backup', group: 'operate', title: 'Backup', icon: 'database', text: 'Back up to one encrypted file, and restore it.' },
   { id: 'upgrading', group: 'operate', title: 'Upgrading', icon: 'history', text: 'Upgrade steps, rollback and release notes.' },
-  { id: 'scaling', group: 'operate', title: 'Scaling', icon: 'split', text: 'Add workers and engines; failover and Temporal.' },
+  { id: 'scaling', group: 'operate', title: 'Scaling', icon: 'split', text: 'Add threads and engines, fail over, and use Temporal.' },
   { id: 'kubernetes', group: 'operate', title: 'Kubernetes', icon: 'box', text: 'The Helm chart, autoscaling and upgrades.' },
   { id: 'nodes', group: 'operate', title: 'Run a node', icon: 'radio', text: 'Become an operator, or choose and replace operators.' },
 
   { id: 'concepts', group: 'concepts', title: 'Concepts', icon: 'layers', text: 'A glossary of the product’s terms.' },
-  { id: 'trust', group: 'concepts', title: 'Security', icon: 'shield-check', text: 'What each party can and cannot do.' },
+  {
+    id: 'trust',
+    group: 'concepts',
+    title: 'Security',
+    icon: 'shield-check',
+    text: 'Whom you trust, and what each party can and cannot do.',
+  },
   { id: 'network', group: 'concepts', title: 'Simulator', icon: 'waypoints', text: 'How the simulated worker network works.' },
 
   { id: 'command-line', group: 'reference', title: 'Command line', icon: 'code', text: 'Every phat command and its options.' },
