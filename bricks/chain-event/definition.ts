@@ -71,7 +71,7 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
       base_units: {
         title: 'Base units and whole tokens are mixed',
         cause:
-          'A contract’s amount is read without decimals, and is then compared, shown or written as if it were in whole tokens, or whole tokens are compared with a limit in base units.',
+          'The workflow mixes whole tokens with base units, such as ETH with wei. For example, it reads a contract’s amount without decimals, and then treats it as whole tokens.',
         remedy: 'Set Decimals to the result of the contract’s decimals(), or to 0 if you mean base units.',
       },
       decimals_shared: {

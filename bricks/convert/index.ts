@@ -49,7 +49,8 @@ export default defineBrick({
   codes: {
     rate_does_not_meet: {
       title: 'The rate does not match the value',
-      cause: 'The rate’s pair shares neither or both of the value’s currencies, or one of the two pairs is unknown.',
+      cause:
+        'The rate must have exactly one currency in common with the value. Here it has none or both, or one of the two pairs is unknown.',
       remedy: 'Wire a rate that shares one currency with the value: USDT/USD turns USDT into USD.',
     },
     convert_unit: {

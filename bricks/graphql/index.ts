@@ -75,7 +75,7 @@ const firstVersion = defineBrick({
     graphql_partial_list: {
       title: 'The response contains only part of a list',
       cause:
-        'The response has hasNextPage: true, or a list is exactly as long as its limit, which is 100 in a subgraph unless the query sets one. When all pages are read: an item is on two pages, or totalCount differs from the number of items.',
+        'The list may be incomplete. The response has hasNextPage: true, or the list is exactly as long as its limit. A subgraph’s default limit is 100. If the brick reads all pages, this error means that an item is on two pages, or that totalCount differs from the number of items.',
       remedy: 'Choose “Read all pages” after a dry run, or “Use the first page only” if that is all you need.',
     },
     graphql_not_a_query: {

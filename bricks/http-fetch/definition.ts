@@ -113,7 +113,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       list_incomplete: {
         title: 'The number of items is wrong',
         cause:
-          'The source’s total or page count differs from what was received or changed between pages, the source counts its pages from 0, or a page before the last had fewer items than “Offset step”.',
+          'Some items may be missing. The source’s total or page count changed between pages, or differs from what was received. This also happens if the source counts its pages from 0, or if a page before the last had fewer items than “Offset step”.',
         remedy:
           'Compare the pagination settings with the source’s documentation. If the list changed while it was read, the next run may succeed.',
       },

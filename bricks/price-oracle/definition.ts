@@ -91,7 +91,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       },
       way_and_inverse: {
         title: '“Invert pair” has no effect',
-        cause: 'A cross rate requests both of its pairs as the markets list them, so nothing is inverted.',
+        cause: '“Invert pair” cannot be combined with a cross rate, which requests both of its pairs as the markets list them.',
         remedy: 'Turn off “Invert pair”.',
       },
     },

@@ -24,12 +24,12 @@ export const codes: Record<string, CodeEntry> = {
   },
   request_malformed: {
     title: 'A request is malformed',
-    cause: 'Its CBOR is invalid, repeats a key, is nested too deeply, or has text with a NUL character or invalid UTF-8.',
+    cause: 'The request’s CBOR data is invalid, repeats a key, is nested too deeply, or has text with a NUL character or invalid UTF-8.',
     remedy: 'Build the request with Chainlink’s Solidity libraries, and send binary data as bytes, not as a string.',
   },
   request_too_large: {
     title: 'A request is too large',
-    cause: 'Its CBOR, including any source code, has more than 32,768 bytes.',
+    cause: 'The request’s CBOR data, including any source code, has more than 32,768 bytes.',
     remedy: 'Send shorter arguments. The source code is never run, so a short placeholder can replace it.',
   },
   bad_sample: {

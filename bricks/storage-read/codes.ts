@@ -8,7 +8,7 @@ export const codes = {
   content_unproven: {
     title: 'The content cannot be verified',
     cause:
-      'The gateway did not send a CAR, and no standard chunking of its response produces the CID. Versions 1 to 4 of the brick never request a CAR.',
+      'The content could not be checked against its CID. The gateway sent a plain file instead of a verifiable archive (CAR), and no standard way of hashing that file gives the CID. Versions 1 to 4 of the brick never request a CAR.',
     remedy: 'Upgrade the brick to the newest version, and use a gateway that serves CARs, such as your own IPFS node.',
   },
   content_malformed: {

@@ -20,13 +20,13 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
   id_unused: {
     title: 'The message ID is not used for deduplication',
     cause:
-      '“Message ID” is set, but “Deduplicate by” is not ID. By time and body, a retry with a new timestamp starts a second run. By body, two messages with the same body start only one.',
+      '“Message ID” is set, but “Deduplicate by” is not ID. If you deduplicate by time and body, a retry with a new timestamp starts a second run. If you deduplicate by body, two messages with the same body start only one run.',
     remedy: 'Set “Deduplicate by” to ID. An ID in a header should be part of “Signed content”.',
   },
   read_before_call: {
     title: 'A read may not see the previous call',
     cause:
-      'A call depends on a read of its own chain at the message’s time. Messages that arrive together all read a block from before the first call.',
+      'The workflow reads a chain at the message’s time, and then calls the same chain. Messages that arrive together therefore all read a block from before the first call.',
     remedy:
       'If the calls change what is read, such as a balance to top up, set “At block” to finalized. Each message then waits for the previous call.',
   },

@@ -19,7 +19,8 @@ export const chainCodes: CodeGroup = {
     },
     local_chain_failed: {
       title: 'The local Asset Hub did not start',
-      cause: 'Its runtime is not installed, its files are damaged, or the web app and the engine were not started together.',
+      cause:
+        'The local Asset Hub could not be used. Its runtime is not installed, its files are damaged, or the web app and the engine were not started together.',
       remedy: 'Follow the message. The chain’s log is logs/substrate.log in the data folder.',
     },
     transaction_unknown: {
@@ -102,7 +103,7 @@ export const chainCodes: CodeGroup = {
     },
     chain_check_incomplete: {
       title: 'The chain check did not run to its end',
-      cause: 'It was interrupted, lost its connection to the database, or had to wait for another transaction of the deployer.',
+      cause: 'The check was interrupted, lost its connection to the database, or had to wait for another transaction of the deployer.',
       remedy: 'Run the check again.',
     },
     chain_check_declined: {
@@ -134,7 +135,7 @@ export const chainCodes: CodeGroup = {
     setup_stopped: {
       title: 'The chain’s setup has stopped',
       cause:
-        'The chain cannot run the contracts, or the setup has paid three times for the same transaction, would exceed its fee limit, or cannot write to a feed with any gas limit. It sends nothing more, even after a restart.',
+        'The chain’s setup has given up, and sends nothing more, even after a restart. It gives up if the chain cannot run the contracts or write to a feed. It also gives up after paying three times for one transaction, and before exceeding its fee limit.',
       remedy:
         'Read the reason on the Chains page, fix it, and choose “Retry setup” or “Deploy second generation”. Contracts that were deployed are reused.',
     },

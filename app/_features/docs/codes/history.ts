@@ -8,7 +8,8 @@ export const historyCodes: CodeGroup = {
   codes: {
     backtest_unsupported: {
       title: 'The workflow cannot be backtested',
-      cause: 'A history of one number cannot drive its trigger, or none of its writes and messages depends on exactly one agreed number.',
+      cause:
+        'A backtest replays the history of one number. This workflow has a trigger that such a history cannot fire, or none of its writes and messages depends on exactly one agreed number.',
       remedy: 'Use a Cron, Interval, Price move or State threshold trigger, and combine the values before one Agree brick.',
     },
     backtest_no_data: {
@@ -43,7 +44,8 @@ export const historyCodes: CodeGroup = {
     },
     history_csv_ambiguous: {
       title: 'The CSV file can be read in more than one way',
-      cause: 'The file does not decide a column, the order of day and month, the decimal mark or another format.',
+      cause:
+        'The file can be read in more than one way. For example, it is unclear which column has the values, or whether the day or the month comes first.',
       remedy: 'Run the command again with one of the options that the message lists.',
     },
   },

@@ -104,7 +104,7 @@ export const installationCodes: CodeGroup = {
       title: 'Another copy of this installation has run',
       cause:
         'Both the installation and a copy restored from its backup have run, and the other one has registered a committee on the chain.',
-      remedy: 'Stop both. Restore a new backup of the other copy, or restore again the backup that the copy was made from.',
+      remedy: 'Stop both. Then restore a new backup of the other copy. Alternatively, restore the original backup once more.',
     },
     instance_replaced: {
       title: 'The keys belong to another installation',

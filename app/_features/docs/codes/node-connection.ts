@@ -11,7 +11,7 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   operators_not_ready: {
     title: 'Too few operators can run the deployment',
     cause:
-      'More operators than the committee tolerates are unknown to this installation, have never connected, or lack a secret, a brick version, an RPC URL, an allowed host, a high enough request limit or the owner in their policy. The message lists them.',
+      'Too many operators cannot run this workflow, and the message says why for each. An operator may be unknown here, or may never have connected. Its node may lack a secret, a brick version or an RPC URL, or its policy may refuse the owner, a host or this many requests.',
     remedy:
       'Ask those operators to add what their nodes lack, or name others. An admin adds an operator on the Operators page or with phat operators add.',
   },
@@ -45,7 +45,8 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   },
   node_protocol_unsupported: {
     title: 'The node’s protocol version is not supported',
-    cause: 'An installation speaks its own version of the node protocol and the one before.',
+    cause:
+      'The versions of the node and the installation are too far apart. An installation supports its own version of the node protocol and the one before.',
     remedy: 'Upgrade the older of the two. Upgrade an installation before its nodes.',
   },
   node_request_invalid: {
@@ -56,7 +57,7 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   node_message_too_large: {
     title: 'A message to or from a node is too large',
     cause:
-      'A poll may have 256 kB and a task 16 MB. An answer may have 2 MB plus eight times the bundle’s limit for responses, and 24 MB at most. A proxy may have a lower limit.',
+      'A message between the installation and a node is too large. A node’s poll is limited to 256 kB, and a task for it to 16 MB. Its answer is limited to 2 MB plus eight times the workflow’s limit for responses, and never exceeds 24 MB. A proxy may have a lower limit.',
     remedy: 'Request less data from the workflow’s sources, or raise the proxy’s limit for request bodies.',
   },
   node_rate_limited: {
@@ -72,7 +73,7 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   node_cannot_recover: {
     title: 'A node cannot recover deployments',
     cause:
-      'Its version keeps no copy of its deployments. A deployment survives the loss of its installation only if a quorum of its nodes has one.',
+      'The node’s version is too old to keep a copy of its deployments. A deployment survives the loss of its installation only if a quorum of its nodes has one.',
     remedy: 'Ask the operator to upgrade. The node gets its deployments when it reconnects.',
   },
   copy_incomplete: {

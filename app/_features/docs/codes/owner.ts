@@ -219,7 +219,7 @@ export const ownerCodes: CodeGroup = {
     first_generation: {
       title: 'The deployment uses the first generation of contracts',
       cause:
-        'A target chain lacks the second generation, usually because it has no CREATE2 proxy, or the terms have no chains. First-generation feeds have no controller and no latestAnswer(), and a deployment never changes its generation.',
+        'The deployment uses the first generation of contracts. Either a target chain lacks the second, usually because it has no CREATE2 proxy, or the signed terms have no field “chains”. First-generation feeds have no controller and no latestAnswer(), and a deployment never changes its generation.',
       remedy:
         'Have an admin deploy the second generation on the Chains page, then create a new deployment. Otherwise make consumers call latestRoundData().',
     },
@@ -239,7 +239,7 @@ export const ownerCodes: CodeGroup = {
     deduplication_changed: {
       title: 'The upgrade changes how duplicate messages are detected',
       cause:
-        'The Webhook of the new version gives messages other keys. A retry of a message that has already run starts a second run, and may repeat its calls.',
+        'The new version’s Webhook recognises duplicate messages in another way. A retry of a message that has already run starts a second run, and may repeat its calls.',
       remedy:
         'Keep the Webhook’s settings, or upgrade once the queue is empty and the sender has stopped retrying. Confirm it in the deploy sheet or with --discard-state.',
     },

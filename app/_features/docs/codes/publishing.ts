@@ -18,7 +18,7 @@ export const publishingCodes: CodeGroup = {
     },
     publication_too_large: {
       title: 'The evidence is too large to archive',
-      cause: 'Evidence contains every response that each worker received, and this run’s exceeds the size limit.',
+      cause: 'This run’s evidence exceeds the size limit. Evidence contains every response that each worker received.',
       remedy: 'Download the evidence instead. For later runs, request smaller responses or use a smaller committee.',
     },
     publication_backlog: {

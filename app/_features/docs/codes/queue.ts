@@ -24,7 +24,7 @@ export const queueCodes: CodeGroup = {
     message_late: {
       title: 'The message arrived after a newer one',
       cause:
-        'One feed shows the newest message, and another accumulates all of them. A late message cannot be written to only one of the two. Nodes of earlier releases cannot have any feed ignore it.',
+        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message. That is not possible if the workflow also adds every message to a total in another feed, or if it runs on nodes of earlier releases.',
       remedy:
         'Have it sent as a new message, or dismiss its open item. To accept late messages, write the two feeds in separate workflows.',
     },
@@ -35,7 +35,7 @@ export const queueCodes: CodeGroup = {
     },
     open_items_changed: {
       title: 'The open items have changed',
-      cause: 'The request to dismiss all items covers more of them than its list counted, so none was dismissed.',
+      cause: 'There are more open items than the list showed when you chose to dismiss them all, so none was dismissed.',
       remedy: 'Read the list again, and then dismiss them.',
     },
     open_item_unknown: {

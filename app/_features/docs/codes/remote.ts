@@ -38,7 +38,7 @@ export const remoteCodes: CodeGroup = {
     },
     project_exists: {
       title: 'The folder already has a project',
-      cause: '“phat init” overwrites nothing, and one of its files exists.',
+      cause: 'The folder already has a file that “phat init” would create, and the command never overwrites files.',
       remedy: 'Name another folder.',
     },
     module_failed: {

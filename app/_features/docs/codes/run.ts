@@ -9,7 +9,7 @@ export const runCodes: CodeGroup = {
     agreement_shortfall: {
       title: 'Consensus not reached',
       cause:
-        'Fewer workers than the quorum q observed values within the tolerance before the deadline. If more than f workers failed in the same way, the reason names the brick and its error.',
+        'Too few workers got matching values before the deadline. If many of them failed in the same way, the reason names the brick and its error.',
       remedy:
         'If a brick failed, follow the solution for its error. If the values differ, the run’s page shows each deviation: wait for the next run, raise the Agree brick’s tolerance, add sources, or use a larger committee.',
     },
@@ -27,7 +27,7 @@ export const runCodes: CodeGroup = {
     committee_degraded: {
       title: 'The committee has no member to spare',
       cause:
-        'So many operators are missing that at most a quorum is left. An operator is missing if its node is offline, or if it refused, did not answer in time or had no value in the last three runs.',
+        'So many operators are missing that the deployment has stopped, or would stop if one more failed. An operator is missing if its node is offline, or if it refused, did not answer in time or had no value in the last three runs.',
       remedy:
         'A run’s page shows each operator’s error. Ask the missing operators to check “phat node status”. If one has left, replace it while a quorum still runs.',
     },
@@ -76,7 +76,7 @@ export const runCodes: CodeGroup = {
     },
     attestation_shortfall: {
       title: 'Too few signatures',
-      cause: 'The workers agreed, but fewer than q of them signed the report before it would have expired.',
+      cause: 'The workers agreed, but fewer than a quorum of them signed the report before it would have expired.',
       remedy: 'Wait for the next run. If this keeps happening, allow more time or a longer validity.',
     },
     budget_spent: {

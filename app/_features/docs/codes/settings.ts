@@ -40,7 +40,7 @@ export const settingsCodes: CodeGroup = {
     wakes_itself: {
       title: 'The workflow may trigger itself',
       cause:
-        'The trigger watches a contract that the workflow’s write passes through, or blocks that its writes create. Runs caused by its own write are skipped.',
+        'The workflow’s own write could fire its trigger, because the write causes the event or block that the trigger watches. Such runs are skipped.',
       remedy:
         'No action is needed if the write does not emit that event. Otherwise, filter the event out, or increase the number of blocks between runs.',
     },
@@ -58,7 +58,7 @@ export const settingsCodes: CodeGroup = {
     known_draw: {
       title: 'Random numbers are predictable',
       cause:
-        'All workers must get the same numbers from Math.random, so it is seeded with the run’s scheduled time and the code. Both are public.',
+        'Anyone can predict Math.random in a script. All workers must get the same numbers, so it is seeded with the run’s scheduled time and the script’s code.',
       remedy: 'Draw with the Random brick, whose numbers come from a beacon round that is published after the scheduled time.',
     },
     demo_beacon: {
@@ -70,7 +70,7 @@ export const settingsCodes: CodeGroup = {
     scaled_twice: {
       title: 'The value is scaled twice',
       cause:
-        'The brick that writes scales the number to an integer: with 8 decimals, 1.5 becomes 150000000. An earlier brick has already multiplied it by the same factor, as jobs for other oracles must.',
+        'The brick that writes scales the number to an integer: with 8 decimals, 1.5 becomes 150000000. An earlier brick has already multiplied it by the same factor. This is common in jobs that were written for other oracles.',
       remedy: 'Remove the multiplication, and pass the unscaled number.',
     },
     bad_formula: {
@@ -134,15 +134,15 @@ export const settingsCodes: CodeGroup = {
     bytes32_suspect: {
       title: 'A bytes32 value that is probably mistyped',
       cause:
-        'A bytes32 takes 0x and 64 hexadecimal digits, or a text of up to 32 bytes. This value is a truncated or mistyped hash, a number that would be encoded as characters, or too long.',
-      remedy: 'Enter 0x and 64 hexadecimal digits. The message has the hex form of a number, and of its characters.',
+        'A bytes32 takes 0x and 64 hexadecimal digits, or a text of up to 32 bytes. This value is too long, looks like a mistyped hash, or is a number that would be encoded as text.',
+      remedy: 'Enter 0x and 64 hexadecimal digits. For a number, the message shows what to enter to send it as a number or as text.',
     },
     inner_host: {
       title: 'Private or local host',
       cause:
         'The URL points to the worker’s own machine or network, such as localhost or 192.168.0.4. Workers connect only to public addresses and to hosts that an admin has allowed.',
       remedy:
-        'Use a public URL, or ask an admin (for nodes, their operators) to add the host and port to the environment variable PHAT_ALLOW_HOSTS, as in PHAT_ALLOW_HOSTS=127.0.0.1:8080, and restart. The warning is not shown for a host that the installation allows.',
+        'Use a public URL, or ask an admin to restart with the host allowed, as in PHAT_ALLOW_HOSTS=127.0.0.1:8080. If operators run the workflow, each must allow the host on their node. The warning is not shown for a host that the installation allows.',
     },
     insecure_url: {
       title: 'Unencrypted HTTP',

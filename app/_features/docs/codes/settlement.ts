@@ -21,7 +21,7 @@ export const settlementCodes: CodeGroup = {
     delivery_out_of_gas: {
       title: 'The call ran out of gas',
       cause:
-        'The receiver needs more gas than the brick’s gas limit times the chain’s “Gas multiplier”, or in the second generation times the deliveryMultiplier of the terms. The error also occurs if that product is more than a transaction can provide, in which case it must be lowered.',
+        'The receiver needs more gas than the call provides. A call gets the brick’s gas limit times the chain’s “Gas multiplier”. A second-generation deployment uses the multiplier that its owner signed. The error also occurs if that amount is more than a transaction can hold, and you must then lower it.',
       remedy:
         'Raise “Gas limit” in Contract write, or ask an admin to raise “Gas multiplier”. A second-generation deployment needs a new version for either. A report’s gas limit is signed, so the change applies only to new runs. In the second generation, “Send again” gives more gas to a call that was mined.',
     },
@@ -45,7 +45,7 @@ export const settlementCodes: CodeGroup = {
     set_expired: {
       title: 'The report’s committee has been replaced',
       cause:
-        'The second anchor accepts a replaced committee for one more validity period. That period ended before the report was delivered, so no transaction was sent.',
+        'A second-generation anchor contract accepts a replaced committee for one more validity period. That period ended before the report was delivered, so no transaction was sent.',
       remedy: 'Start a new run, which the current committee signs. “Send again” cannot deliver this report.',
     },
     receiver_missing: {
@@ -139,7 +139,7 @@ export const settlementCodes: CodeGroup = {
     fee_above_node_cap: {
       title: 'The fee is above the RPC node’s cap',
       cause:
-        'The node limits a transaction’s gas limit times its max fee, by default to one coin. This one does not fit even without headroom.',
+        'The RPC node rejects a transaction whose gas limit times its max fee exceeds a cap, by default one coin. This transaction exceeds the cap even at the current gas price.',
       remedy: 'Wait until gas is cheaper, or add an RPC node with a higher cap. Geth and its forks set it with --rpc.txfeecap.',
     },
     fee_kind_unsupported: {

@@ -82,7 +82,7 @@ export const sourceCodes: CodeGroup = {
     http_rate_limited: {
       title: 'Rate limited by the source (429)',
       cause:
-        'The workers throttled their requests, but the source did not accept this one in time, accepts none at all, or requires a longer wait than the run allows.',
+        'The source answered 429, too many requests. The workers slowed down, but the source did not accept the request before the run’s deadline.',
       remedy: 'Run less often, use fewer workers, raise “Timeout”, or add an API key with a higher quota.',
     },
     http_rate_limited_locally: {
@@ -130,7 +130,8 @@ export const sourceCodes: CodeGroup = {
       title: 'Private address blocked (SSRF protection)',
       cause:
         'The URL resolves to a private, local or reserved IP address. Workers connect only to public addresses and to hosts that an admin has allowed.',
-      remedy: 'Use a public URL, or ask an admin (for nodes, their operators) to add the host and port to PHAT_ALLOW_HOSTS and restart.',
+      remedy:
+        'Use a public URL, or ask an admin to add the host and port to PHAT_ALLOW_HOSTS and restart. If operators run the workflow, each must do that on their node.',
     },
     http_scheme: {
       title: 'Invalid URL or scheme',

@@ -21,7 +21,8 @@ export const substrateWriteCodes: CodeGroup = {
     },
     account_opening: {
       title: 'The deployment’s account is not open yet',
-      cause: 'Opening takes three multisig calls, each of which must become final. A run waits for one validity period and ten minutes.',
+      cause:
+        'The deployment’s account on the Substrate chain is not open yet. Opening it takes three multisig calls, each of which must become final. A run waits for one validity period and ten minutes.',
       remedy: 'The deployment’s page shows what the opening waits for. Usually the relayer needs funds.',
     },
     account_lost: {
@@ -42,7 +43,8 @@ export const substrateWriteCodes: CodeGroup = {
     },
     member_unfunded: {
       title: 'An operator cannot pay its fees',
-      cause: 'The relayer stops topping up an operator that has received four top-ups more in a day than it has paid in fees.',
+      cause:
+        'The relayer has stopped funding an operator’s account. It does so when the day’s top-ups exceed the fees that the operator paid by the size of four top-ups.',
       remedy: 'Ask the operator to fund the account in the message, or wait a day.',
     },
     extrinsic_failed: {
@@ -53,7 +55,8 @@ export const substrateWriteCodes: CodeGroup = {
     },
     proxy_missing: {
       title: 'The deployment’s account is not your proxy',
-      cause: 'A call for your account needs the proxy. Without it the chain would undo all of the run’s writes there, so none is sent.',
+      cause:
+        'The workflow makes a call on behalf of your account, but the deployment is not your account’s proxy. The chain would undo all of the run’s writes, so none is sent.',
       remedy: 'Add the deployment’s account as your proxy, without a delay. Until the report expires, “Send again” then delivers it.',
     },
     xcm_fee_unfunded: {
@@ -63,8 +66,7 @@ export const substrateWriteCodes: CodeGroup = {
     },
     proxy_call_failed: {
       title: 'The call for your account failed',
-      cause:
-        'The call failed, or the proxy type does not allow it. The run’s other writes took effect, and the chain will not carry it again.',
+      cause: 'The call failed, or the proxy type does not allow it. The run’s other writes took effect, and the call cannot be sent again.',
       remedy: 'Check the arguments, your account’s balance and the proxy type, and start a new run.',
     },
     delivery_overtaken: {
@@ -74,7 +76,8 @@ export const substrateWriteCodes: CodeGroup = {
     },
     call_not_repeated: {
       title: 'The call was not sent again',
-      cause: 'The chain has already carried this run, or its trigger is older than a restore from a backup, so that it may have.',
+      cause:
+        'The chain has already executed this run’s calls, or may have executed them before the installation was restored from a backup.',
       remedy: 'Look the deployment’s account up in a block explorer. If the call is missing, start a new run.',
     },
   },

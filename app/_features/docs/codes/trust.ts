@@ -46,13 +46,13 @@ export const trustCodes: CodeGroup = {
     write_not_tracked: {
       title: 'An unrelated write can count as the tracked one',
       cause:
-        'A write does not depend on a Jump limit or Only once of the same workflow. A run’s state is stored as a whole, so the delivery of that write makes the brick count its value as written, even if its own write fails.',
+        'The workflow has a Jump limit or Only once brick, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
       remedy: 'Move the write to a workflow of its own, or wire it after the brick.',
     },
     stopped_value_stored: {
       title: 'A stopped value becomes the next reference',
       cause:
-        'A Stop depends on a comparison with Previous, which also stores the value of a stopped run. A wrong value is therefore stopped only once, and the right value after it is stopped too.',
+        'The workflow stops a run whose value differs from the one in the Previous brick. But Previous also remembers the value of a stopped run. A wrong value is therefore stopped only once, and the right value after it is stopped too.',
       remedy: 'Put a Jump limit before the write, set its Max jump, and delete the old guard. A check for an unchanged value can stay.',
     },
     stop_before_agree: {

@@ -54,7 +54,8 @@ export const valueCodes: CodeGroup = {
     },
     path_too_costly: {
       title: 'The path is too expensive',
-      cause: 'A query inside a filter, several recursive descents (..) or several selectors visit the same values repeatedly.',
+      cause:
+        'The JSONPath expression would visit the same values too many times. This happens with a query inside a filter, with several selectors, or with “..” used more than once.',
       remedy: 'Use a narrower path, with at most one descent and no “..” or “*” query inside a filter.',
     },
     not_a_number: {
@@ -82,7 +83,7 @@ export const valueCodes: CodeGroup = {
     },
     bad_confirmation: {
       title: 'The confirmed source is inconsistent',
-      cause: 'The parts of the setting “confirmed” contradict each other, or the brick has another setting that it replaces.',
+      cause: 'The description of the confirmed source contradicts itself, or the brick also has a setting that this description replaces.',
       remedy: 'Confirm the source again, or correct the part that the message names.',
     },
     value_empty: {
@@ -104,7 +105,7 @@ export const valueCodes: CodeGroup = {
     total_row: {
       title: 'A row may be a total',
       cause:
-        'A CSV row or XML item looks like a total of others, or is not part of the table’s total. A sum that includes it may be wrong.',
+        'A CSV row or XML item looks like the total of other rows, or the table’s own total leaves it out. A sum that includes this row may be wrong.',
       remedy: 'Look at the row that the message names, and set “Total rows”.',
     },
     time_of_other_row: {

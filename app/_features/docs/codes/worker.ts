@@ -135,7 +135,8 @@ export const workerCodes: CodeGroup = {
     },
     deployment_moved: {
       title: 'The deployment belongs to another installation',
-      cause: 'A node serves a deployment only for the installation that its owner last transferred it to, and only with that transfer.',
+      cause:
+        'The owner has transferred the deployment to another installation, or this installation did not present the latest transfer. Nodes serve only the installation of the latest transfer.',
       remedy:
         'Operators should point their nodes at the new installation with “phat node start --at URL”. Only if the deployment should run on this installation instead, its owner runs “phat recover” here.',
     },
@@ -167,7 +168,7 @@ export const workerCodes: CodeGroup = {
     draw_unproven: {
       title: 'The committee selection cannot be verified',
       cause:
-        'The listed workers are not in the roster that the gatekeepers signed, or that roster would have produced a different committee.',
+        'The committee was not drawn correctly. Its workers are not on the list that the registrars signed, or a draw from that list gives other workers.',
       remedy: 'Download the run’s evidence again. If the error remains, whoever selected this committee is dishonest.',
     },
     network_damaged: {

@@ -45,12 +45,14 @@ export const workflowCodes: CodeGroup = {
     },
     parameter_mismatch: {
       title: 'A setting differs from its parameter',
-      cause: 'A workflow runs with its settings, but its form writes the parameters’ values, so the two would deploy different bundles.',
+      cause:
+        'A setting is linked to a parameter, but has a different value. Deploying from the editor would use the setting, and deploying from the template’s form would use the parameter.',
       remedy: 'Give the setting and the parameter the same value, or detach the setting from the parameter.',
     },
     parameter_unchanged: {
       title: 'A default may no longer fit',
-      cause: 'You changed a parameter, such as a source, and kept a default that belongs to its old value, such as the feed’s description.',
+      cause:
+        'You changed one parameter but not a related one. For example, the source is new, and the feed’s description still describes the old source.',
       remedy: 'Change that value too, or keep it if it still fits.',
     },
     bad_definition: {
