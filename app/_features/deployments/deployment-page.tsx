@@ -75,9 +75,9 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
             <>
               <AccessButton subject={`deployment:${deployment.id}`} workflow={deployment.workflowId} name={deployment.name} />
               {editorHref !== undefined && (
-                <ButtonLink href={editorHref}>
+                <ButtonLink href={editorHref} title={texts.edit}>
                   <PencilLine size={14} aria-hidden="true" />
-                  {texts.edit}
+                  <span className="max-sm:sr-only">{texts.edit}</span>
                 </ButtonLink>
               )}
               <DeploymentActions deployment={deployment} onDone={reload} />
