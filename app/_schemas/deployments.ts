@@ -257,6 +257,8 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   notices: z.array(noticeSchema),
   /** Whether the owner has an alert channel for this deployment, or a default channel. */
   hasAlertChannel: z.boolean(),
+  /** Whether a history of values can be replayed through the running version. */
+  canBacktest: z.boolean(),
   /** Canonical text of the newest version’s bundle. */
   bundle: z.string(),
   /** The graph that the newest version’s bundle came from. */

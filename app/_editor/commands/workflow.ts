@@ -1,3 +1,4 @@
+import { explainNoBacktest } from '@/engine/core'
 import { graphFile } from '../../_client/graph-file'
 import { loadCode } from '../../_ui/load-code'
 import { editorTexts } from '../texts'
@@ -21,6 +22,12 @@ export function deployDisabledReason(context: Pick<CommandContext, 'graph' | 'st
   return context.state.compiled.result.diagnostics.some(({ code }) => code === 'no_settle') ? editorTexts.refusals.addWrite : undefined
 }
 
+/** Why the workflow cannot be backtested, or undefined if it can. */
+export function backtestDisabledReason(context: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
+  const { compiled } = context.state.compiled.result
+  return deployDisabledReason(context) ?? (compiled && explainNoBacktest(compiled, context.state.catalogue))
+}
+
 export const stressTest = defineCommand({
   id: 'workflow.stress-test',
   title: texts.stressTest,
@@ -33,7 +40,7 @@ export const backtest = defineCommand({
   id: 'workflow.backtest',
   title: texts.backtest,
   group: 'Workflow',
-  when: (context) => deployDisabledReason(context) ?? true,
+  when: (context) => backtestDisabledReason(context) ?? true,
   run: ({ state }) => state.set({ overlay: { kind: 'backtest' } }),
 })
 

@@ -1,5 +1,5 @@
 import { toast } from '@/app/_ui/overlays/toast'
-import { deployDisabledReason } from '../commands/workflow'
+import { backtestDisabledReason, deployDisabledReason } from '../commands/workflow'
 import type { EditorStore } from '../state/store'
 
 const texts = {
@@ -10,7 +10,8 @@ const texts = {
 /** Opens the sheet for `/w/<id>?deploy=1` or `?backtest=1`, or says why not. The flag is removed, so that a reload shows the editor. */
 export function openLinkedSheet(store: EditorStore, kind: 'deploy' | 'backtest'): void {
   const state = store.getState()
-  const refusal = state.readOnly ? texts.readOnly : deployDisabledReason({ graph: state.history.present, state })
+  const disabledReason = kind === 'deploy' ? deployDisabledReason : backtestDisabledReason
+  const refusal = state.readOnly ? texts.readOnly : disabledReason({ graph: state.history.present, state })
   if (refusal === undefined) state.set({ overlay: { kind } })
   else toast.warn(texts.refused[kind], { text: refusal, durationMs: 20_000 })
   const url = new URL(location.href)

@@ -6,7 +6,7 @@ import { cx } from '@/app/_ui/cx'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { dryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
-import { backtest, deployDisabledReason, dryRunDisabledReason, stressTest } from '../commands/workflow'
+import { backtest, backtestDisabledReason, deployDisabledReason, dryRunDisabledReason, stressTest } from '../commands/workflow'
 import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
 
@@ -21,7 +21,8 @@ export function DryRunButton({ size = 'md', isIconOnly = false }: { size?: 'md' 
   const run = useRun()
   const isRunning = useEditor((state) => state.dry.run.state === 'running')
   const dryRunRefusal = useEditor((state) => dryRunDisabledReason({ graph: state.history.present, state }))
-  const moreTestsRefusal = useEditor((state) => deployDisabledReason({ graph: state.history.present, state }))
+  const stressRefusal = useEditor((state) => deployDisabledReason({ graph: state.history.present, state }))
+  const backtestRefusal = useEditor((state) => backtestDisabledReason({ graph: state.history.present, state }))
   return (
     <span className={cx('flex', !isIconOnly && 'grow')}>
       <Button
@@ -54,7 +55,7 @@ export function DryRunButton({ size = 'md', isIconOnly = false }: { size?: 'md' 
           label: command.title,
           icon: <Icon size={14} aria-hidden="true" />,
           note,
-          disabledReason: moreTestsRefusal,
+          disabledReason: command === backtest ? backtestRefusal : stressRefusal,
           onSelect: () => run(command),
         }))}
       />

@@ -2,7 +2,7 @@ import type { Deployment, RouteCall, RouteResult, routes } from '@/app/_schemas'
 import { withBasePath } from '@/app/_ui/base-path'
 import type { DeliverySpec } from '@/bricks/kit'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
-import { type BundleContent, findBrick, generationOf, ownerKeySchema, readBundle, signedActSchema } from '@/engine/core'
+import { type BundleContent, explainNoBacktest, findBrick, generationOf, ownerKeySchema, readBundle, signedActSchema } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { installation } from '../installation'
@@ -86,6 +86,7 @@ export async function getDeployment({
       code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
     ),
     hasAlertChannel: await installation().hasDestination(ownerKeySchema.parse(row.ownerKey), id),
+    canBacktest: explainNoBacktest(content, catalogue) === undefined,
     bundle: text,
     graph: (await findVersionGraph(db, id, newest.n)).graph,
   }

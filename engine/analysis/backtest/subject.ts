@@ -1,4 +1,4 @@
-import { type Brick, Fault, formatType, type WireType, withoutOption } from '../../../bricks/kit'
+import { type Brick, Fault, type WireType } from '../../../bricks/kit'
 import { tailProgram } from '../../protocol/evaluate/bundle-programs'
 import { type Program, prepare } from '../../protocol/evaluate/program'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
@@ -12,6 +12,7 @@ import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import type { Graph, PortRef } from '../../workflow/graph/graph'
 import { ancestorsOf } from '../dry-run/dry-stage'
 import { type Guards, guardsOf } from './guards'
+import { findReplayable, portName as nameOf } from './replayable'
 
 /** A plan’s step, with its brick’s definition. */
 export interface StepWithBrick {
@@ -41,9 +42,6 @@ export interface Subject {
   gate: StepWithBrick | undefined
 }
 
-const unsupported = (message: string, remedy: string): Fault => new Fault('backtest_unsupported', message, { remedy })
-const nameOf = ({ node, port }: PortRef): string => `${node}.${port}`
-
 /** Finds where a history enters a workflow, and what it drives. @throws {Fault} `does_not_compile`, `backtest_unsupported`. */
 export function backtestSubjectOf(graph: Graph, catalogue: Catalogue): Subject {
   const { compiled, diagnostics } = compile(graph, catalogue)
@@ -54,43 +52,18 @@ export function backtestSubjectOf(graph: Graph, catalogue: Catalogue): Subject {
   const bundle = makeBundle(compiled)
   const { plan, types } = bundle.content
   const tail = tailProgram(bundle.content, catalogue).flatMap(({ step, brick }) => (brick ? [{ step, brick }] : []))
-  const trigger = replayableTrigger(bundle, catalogue)
-  const watchedType = trigger.brick.trigger?.backtest?.type(trigger.step.config)
-
-  // The agreed values that each step needs, directly or through other steps.
-  const agreed = new Set(plan.steps.filter(({ part }) => part === 'frontier').map(({ id }) => id))
-  const needs = new Map<string, Map<string, PortRef>>()
-  for (const { step } of tail) {
-    const refs = Object.values(step.inputs).flatMap((ref) => (agreed.has(ref.node) ? [ref] : [...(needs.get(ref.node)?.values() ?? [])]))
-    needs.set(step.id, new Map(refs.map((ref) => [nameOf(ref), ref])))
-  }
-  const sourcesOf = ({ id }: BundleStep) => [...(needs.get(id)?.values() ?? [])]
-  const typeAt = (ref: PortRef) => withoutOption(typeOf(types[nameOf(ref)] ?? 'json')) ?? typeOf('json')
+  const replayable = findReplayable(compiled, catalogue)
+  if (replayable instanceof Fault) throw replayable
+  const { outputIds, watchedType, sourcesOf, typeAt } = replayable
   const gateOf = ({ id }: BundleStep) => {
     const before = ancestorsOf(plan.steps, id)
     return tail.findLast(({ step, brick }) => brick.gate && before.has(step.id) && step.loop === undefined)
   }
 
-  const unsupportedFaultOf = (output: BundleStep): Fault | undefined => {
-    const [source, ...others] = sourcesOf(output)
-    if (!source) return watchedType ? undefined : unsupported(`${output.id} does not depend on an agreed number.`, USE_A_NUMBER)
-    if (others.length > 0) {
-      const names = [source, ...others].map(nameOf).join(', ')
-      return unsupported(`${output.id} needs several agreed values (${names}), and a history has one.`, COMBINE_FIRST)
-    }
-    const type = typeAt(source)
-    if (type.kind !== 'decimal' && type.kind !== 'price')
-      return unsupported(`${nameOf(source)} is of type ${formatType(type)}, and a history has numbers.`, USE_A_NUMBER)
-    if (watchedType !== undefined && (type.kind !== 'price' || formatType(type) !== watchedType))
-      return unsupported(`The trigger and ${source.node} may read different values, and a history has one.`, USE_A_SCHEDULE)
-    return undefined
-  }
   const rankOf = (step: BundleStep) => (step.kind === 'effect' ? 2 : gateOf(step) ? 0 : 1)
-  const outputs = tail.flatMap(({ step }) => (step.kind === 'settle' || step.kind === 'effect' ? [step] : []))
-  outputs.sort((a, b) => rankOf(a) - rankOf(b))
-  const output = outputs.find((step) => !unsupportedFaultOf(step))
-  if (!output)
-    throw (outputs[0] && unsupportedFaultOf(outputs[0])) ?? unsupported('The workflow neither writes nor sends anything.', ADD_OUTPUT)
+  const [output] = plan.steps.filter(({ id }) => outputIds.includes(id)).sort((a, b) => rankOf(a) - rankOf(b))
+  const trigger = scheduleOf(bundle, catalogue)
+  if (!output || !trigger) throw new Error('A replayable workflow has a trigger and an output.')
 
   const [source] = sourcesOf(output)
   const isReplayable = (step: BundleStep) => sourcesOf(step).every((ref) => source && nameOf(ref) === nameOf(source))
@@ -112,21 +85,11 @@ export function backtestSubjectOf(graph: Graph, catalogue: Catalogue): Subject {
   }
 }
 
-const USE_A_NUMBER = 'Backtest a workflow whose Agree brick outputs a decimal or a price.'
-const COMBINE_FIRST = 'Combine the values before one Agree brick, and backtest with a history of the result.'
-const USE_A_SCHEDULE = 'Use the same pair in both, or backtest a copy with a Cron or Interval trigger.'
-const ADD_OUTPUT = 'Add a Feed write or a Notify brick.'
-
-function replayableTrigger({ content }: Bundle, catalogue: Catalogue): Subject['trigger'] {
+function scheduleOf({ content }: Bundle, catalogue: Catalogue): Subject['trigger'] | undefined {
   const step = content.plan.steps.find(({ part }) => part === 'trigger')
   const brick = step && findBrick(catalogue, step.brick, step.version)
   const trigger = triggerOf(content, catalogue)
-  const isScheduled = trigger !== null && trigger.next(0) !== null && !trigger.wake
-  if (step && brick && trigger && (isScheduled || brick.trigger?.backtest)) return { step, brick, next: trigger.next, input: trigger.input }
-  throw unsupported(
-    `A history of values does not tell when the ${brick?.title} trigger would have started a run.`,
-    'Use a Cron, Interval, Price move or State threshold trigger.',
-  )
+  return step && brick && trigger ? { step, brick, next: trigger.next, input: trigger.input } : undefined
 }
 
 /**

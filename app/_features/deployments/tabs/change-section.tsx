@@ -12,16 +12,13 @@ const texts = {
 
 /** Links to the editor’s backtest and deploy sheet. */
 export function ChangeSection({ deployment }: { deployment: Deployment }) {
-  const { hook, wokenBy } = deployment
   const editorHref = editorHrefOf(deployment)
   if (editorHref === undefined) return null
-  // A history of values does not tell when a message, an event or a request would have arrived.
-  const isReplayable = !hook && (!wokenBy || wokenBy.kind === 'state')
   return (
     <FactsSection title={texts.title}>
       <p className="mb-2 text-ink-3 text-xs">{texts.text}</p>
       <div className="flex flex-wrap gap-2">
-        {isReplayable && (
+        {deployment.canBacktest && (
           <ButtonLink size="sm" href={`${editorHref}&backtest=1`}>
             {texts.backtest}
           </ButtonLink>
