@@ -83,3 +83,19 @@ test('a chain with a unit of gas of its own is priced in that unit', () => {
   const [cost] = costsOf({ ...writing, gasRatios, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '2')])
   expect(cost).toMatchObject({ gasPerWrite: 500_000, weiPerWrite: '1000000', gasPerFirstWrite: 4 * 898_000 })
 })
+
+test('a write behind Only once costs at most its first write', () => {
+  const graph = every(30)
+  const isToWrite = ({ to }: Graph['wires'][number]) => to.node === 'write' && to.port === 'value'
+  const { content } = bundleOf({
+    ...graph,
+    nodes: [...graph.nodes, { id: 'once', brick: 'once', version: 1, config: {}, position: { x: 0, y: 0 } }],
+    wires: [
+      ...graph.wires.map((wire) => (isToWrite(wire) ? { ...wire, to: { node: 'once', port: 'value' } } : wire)),
+      { from: { node: 'once', port: 'value' }, to: { node: 'write', port: 'value' } },
+    ],
+  })
+  const [cost] = costsOf({ ...writing, content, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '1')])
+  expect(BigInt(cost?.weiPerFirstWrite ?? 0)).toBeGreaterThan(0n)
+  expect(cost?.weiPerMonthAtMost).toBe(cost?.weiPerFirstWrite)
+})

@@ -12,6 +12,7 @@ import {
   workOf,
   worksOf,
   writeGapOf,
+  writeTrackersOf,
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { ANSWER_WORK, CREATION_WORK } from './answer-work'
@@ -74,7 +75,10 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     return { gasPerWrite: write.gas, weiPerWrite: weiOf(write) }
   }
   const first = sumWork([signerSet, ...works.flatMap(({ target, ...ofTarget }) => firstWrite(target, ofTarget, metering, inputs))])
-  const maxWritesPerDay = runsPerDay === null ? null : runsPerDay * targets.length
+  // A write behind Only once is paid for once, however many runs there are.
+  const once = writeTrackersOf(inputs.content.plan.steps, catalogue).flatMap(({ writesOnce, outputs }) => (writesOnce ? outputs : []))
+  const repeated = targets.filter(({ node }) => !once.includes(node)).length
+  const atMost = (work: Work) => weiOf(repeated === 0 ? first : sumWork([work, repeatWork(targets.length - repeated, value)]))
   const minWritesPerDay = minWritesPerDayOf(inputs)
   return {
     chain: id,
@@ -85,9 +89,9 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     gasPerFirstWrite: first.gas,
     weiPerFirstWrite: weiOf(first),
     ...(!inputs.hasOperators && { rotation: { gas: signerSet.gas, wei: weiOf(signerSet) } }),
-    weiPerDayAtMost: mostRunsPerDay === null ? null : weiOf(repeatWork(Math.ceil(mostRunsPerDay * targets.length), value)),
+    weiPerDayAtMost: mostRunsPerDay === null ? null : atMost(repeatWork(Math.ceil(mostRunsPerDay * repeated), value)),
     weiPerMonthAtLeast: minWritesPerDay === null ? null : weiOf(month(minWritesPerDay)),
-    weiPerMonthAtMost: maxWritesPerDay === null ? null : weiOf(month(maxWritesPerDay)),
+    weiPerMonthAtMost: runsPerDay === null ? null : atMost(month(runsPerDay * repeated)),
     ...(inputs.chains && { history: { last16: priceOf(false), full: priceOf(true) } }),
   }
 }
