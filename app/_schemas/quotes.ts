@@ -84,6 +84,8 @@ export const deploymentWarningSchema = warningSchema.extend({
   chain: chainId.exactOptional(),
   /** The deploy sheet lets the owner sign only after confirming this warning. Other clients should show it prominently. */
   needsConfirmation: z.literal(true).exactOptional(),
+  /** For `state_discarded` and `deduplication_changed`: the running version’s brick whose state is lost. */
+  node: z.string().exactOptional(),
   /** For `state_discarded`: the brick `id` would keep its state if it were deployed under `formerId`. */
   renamed: z.object({ id: z.string(), formerId: z.string() }).exactOptional(),
 })

@@ -118,9 +118,8 @@ test('the stress test finds a wrong number, and its guard is added and undone wi
   await expect(bound).toBeVisible()
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
-  await expect(page.getByRole('region', { name: 'Checks' })).toContainText(
-    /Stress test: bad data gets through.*reach the chain.*one source/,
-  )
+  await expect(page.getByRole('region', { name: 'Checks' })).toContainText('Stress test: bad data gets through')
+  await expect(page.getByRole('list', { name: 'Risks bad data' })).toContainText(/reach the chain.*one source/)
 })
 
 test('everything that was drawn is undone to an empty canvas and done again', async ({ page }) => {

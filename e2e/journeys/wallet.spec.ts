@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test'
+import { findSeriousViolations } from '../accessibility'
 import { approvePending, changeWallet, installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
 import { SAVED, templateText } from './editor.fixture'
 import { test } from './test.fixture'
@@ -189,7 +190,7 @@ test('a text that expired while it was read is renewed by the server’s clock, 
   await sheet.getByRole('button', { name: 'Connect wallet' }).click()
   const expiryOf = (text: string) => Date.parse(/^Good until: (.*) UTC$/m.exec(text)?.[1]?.replace(' ', 'T').concat('Z') ?? '')
   const shown = sheet.getByRole('region', { name: 'Text to sign' })
-  await expect(shown).toBeVisible()
+  await shown.getByText('Exact text to sign').click()
   expect(expiryOf(await shown.innerText())).toBeLessThan(Date.now())
   await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
   await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
@@ -198,12 +199,16 @@ test('a text that expired while it was read is renewed by the server’s clock, 
   await wrongClock.dispose()
 })
 
-test('a new version for another pair says that the feed changes, with both addresses', async ({ page, context }) => {
+test('a new version for another pair can be signed only once the abandoned feed is accepted', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Mover'] })
   const sheet = await openSheet(page)
   await sheet.getByRole('button', { name: 'Connect wallet' }).click()
   await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
   await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
+  const href = await sheet.getByRole('link', { name: 'Open the deployment' }).getAttribute('href')
+  const address: string = (await (await page.request.get(`/api/v1${href}`)).json()).targets[0].address
+  await expect(sheet.getByRole('list', { name: /^Targets/ }).getByTitle(address)).toBeVisible()
+  await expect(sheet.getByRole('region', { name: 'Before you sign' })).toHaveCount(0)
   await page.keyboard.press('Escape')
 
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
@@ -225,7 +230,19 @@ test('a new version for another pair says that the feed changes, with both addre
   await expect(page.getByText(SAVED)).toBeVisible()
   await live.getByRole('button', { name: 'Undeployed changes' }).click()
   await expect(sheet.getByRole('list', { name: 'Changed bricks, settings and wires' })).toContainText(/Pair.*ETH.*BTC/s)
-  await expect(feeds).toContainText(/ETH \/ USD.*No longer updated.*BTC \/ USD/s)
+  await expect(feeds).toContainText(/Old.*ETH \/ USD.*New.*BTC \/ USD/s)
   await expect(sheet.getByText('address changes', { exact: true })).toBeVisible()
   await expect(sheet.getByText('same feed', { exact: true })).toHaveCount(0)
+
+  const first = sheet.getByRole('listitem').first()
+  await expect(first).toContainText(`Contracts that read the feed ${address.slice(0, 8)}`)
+  await expect(first).toBeInViewport({ ratio: 1 })
+  expect(await findSeriousViolations(page)).toEqual([])
+  const sign = sheet.getByRole('button', { name: 'Sign the new version' })
+  await expect(sign).toHaveAccessibleDescription(/^This version breaks consumers/)
+  await sign.press('Enter')
+  await first.getByRole('checkbox', { name: 'I accept this' }).check()
+  expect(await shownByWallet(page)).toEqual([])
+  await sign.click()
+  await expect(sheet.getByText('New version deployed')).toBeVisible()
 })

@@ -63,6 +63,7 @@ test('each known sender can be chosen, and its messages start runs of a workflow
       await choose(page, sender)
       await page.getByRole('button', { name: 'Deploy', exact: true }).click()
       const sheet = page.getByRole('dialog')
+      if (index > 0) await sheet.getByRole('checkbox', { name: /^I accept this.*current sender/ }).check()
       await sheet.getByRole('button', { name: index === 0 ? 'Sign and deploy' : 'Sign the new version' }).click()
       await sheet.getByRole('link', { name: 'Open the deployment' }).click()
       await page.waitForURL(/\/deployments\/0x/)

@@ -4,6 +4,7 @@ import { backtestStates } from './states/backtest'
 import { chainStates } from './states/chain'
 import { chainTriggerStates } from './states/chain-triggers'
 import { deployStates } from './states/deploy'
+import { deployHarmStates } from './states/deploy-harm'
 import { deployedStates } from './states/deployed'
 import { docsStates } from './states/docs'
 import { draftStates } from './states/draft'
@@ -44,4 +45,5 @@ export const states: readonly State[] = [
   ...docsStates,
   ...accountStates,
   ...teamStates,
+  ...deployHarmStates,
 ]

@@ -49,7 +49,7 @@ export interface DeployForm extends SubstrateForm {
   regions: readonly string[]
   stake: string
   validityMinutes: number
-  /** The messages of the warnings that the owner has confirmed. A warning that names another chain or source must be confirmed again. */
+  /** The keys of the consequences that the owner has accepted. A consequence whose words change must be accepted again. */
   confirmed: readonly string[]
 }
 

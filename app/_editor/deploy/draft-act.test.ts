@@ -54,19 +54,6 @@ it('keeps a feed’s short history in an upgrade, and gives the first feed on a 
   expect(termsOf(draft({ targets: runningTerms.targets }, { running }))).toEqual(fullHistory)
 })
 
-it('signs only once each warning that needs it is confirmed, also in an upgrade', () => {
-  const warnings: Quote['warnings'] = [
-    { code: 'demo_data', message: 'Demo data.', remedy: '', needsConfirmation: true },
-    { code: 'no_controller', message: 'No controller.', remedy: '', needsConfirmation: true, chain: LOCAL },
-    { code: 'short_history', message: 'Short history.', remedy: '', chain: LOCAL },
-  ]
-  for (const options of [{ quote: { warnings } }, { quote: { warnings }, running: runningTerms }]) {
-    expect(draft({ confirmed: ['Demo data on another chain.'] }, options)).toMatch(/^The workflow uses demo data/)
-    expect(draft({ confirmed: ['Demo data.'] }, options)).toMatch(/^Enter a controller on Local chain/)
-    expect(draft({ confirmed: ['Demo data.', 'No controller.'] }, options)).toHaveProperty('terms')
-  }
-})
-
 it('signs the first generation where a chain lacks the second, unless that would drop operators or a takeover', () => {
   const options = { chains: firstOnly, quote: { generation: 1 as const, founders: null, deployment: idOf() } }
   const act = draft({}, options)
@@ -135,11 +122,4 @@ it('names no stateFrom in a changeover', () => {
     ...runningTerms,
     committee: { operators },
   })
-})
-
-it('signs an upgrade that may repeat calls only once its warning is confirmed', () => {
-  const warning = { code: 'state_discarded', message: 'Calls may be repeated.', remedy: '', needsConfirmation: true as const }
-  const options = { running: runningTerms, quote: { warnings: [warning] } }
-  expect(draft({}, options)).toMatch(/may repeat calls/)
-  expect(draft({ confirmed: [warning.message] }, options)).toMatchObject({ action: 'upgrade' })
 })

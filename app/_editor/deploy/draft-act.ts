@@ -4,7 +4,6 @@ import { walletTexts } from '@/app/_features/wallet/texts'
 import type { Quote } from '@/app/_schemas'
 import type { Hex } from '@/bricks/kit'
 import {
-  actMessage,
   addressOf,
   type DeploymentTerms,
   deployedName,
@@ -12,15 +11,13 @@ import {
   type Graph,
   generationOf,
   type Operator,
-  type OwnerAct,
   operatorsOf,
   quorumOf,
+  type TermsAct,
 } from '@/engine/core'
 import type { OfferedChain } from './chain-terms'
 import { availableStake, type DeployForm, readTerms } from './deploy-form'
-import { feedTexts } from './feed-texts'
 import { operatorTexts } from './operator-texts'
-import { mayRepeatCalls } from './state-warnings'
 import { deployTexts } from './texts'
 
 interface ActInput {
@@ -38,9 +35,9 @@ interface ActInput {
   renewedMs: number
 }
 
-type ActDraft = { ok: true; act: OwnerAct; message: string } | { ok: false; missing: string }
+type ActDraft = { ok: true; act: TermsAct } | { ok: false; missing: string }
 
-/** Builds the act that the sheet signs and its text, or says what is still missing. */
+/** Builds the act that the sheet signs, or says what is still missing. */
 export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, isGone, upgrade, renewedMs }: ActInput): ActDraft {
   if (!account) return { ok: false, missing: deployTexts.chooseAccount }
   if (isGone) return { ok: false, missing: walletTexts.accountGone(account.name) }
@@ -60,12 +57,6 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
   const operators = operatorsOf(terms)
   const unready = operators && explainUnreadyOperators(operators, quote)
   if (unready) return { ok: false, missing: unready }
-  const unconfirmedWarning = quote.warnings.find(({ needsConfirmation, message }) => needsConfirmation && !form.confirmed.includes(message))
-  if (unconfirmedWarning) {
-    const chain = chains.find(({ id }) => id === unconfirmedWarning.chain)
-    const general = mayRepeatCalls(unconfirmedWarning) ? deployTexts.repeatsUnconfirmed : deployTexts.demoUnconfirmed
-    return { ok: false, missing: chain ? feedTexts.undecided(chain.name) : general }
-  }
   const common = {
     text: { version: generation === 2 ? (3 as const) : (2 as const), name: deployedName(graph), address: account.address },
     instance: quote.instance,
@@ -74,16 +65,14 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
     expiryMs: Math.max(expiryFrom(owner.nowMs), renewedMs),
     terms,
   }
-  if (upgrade) return withMessage({ action: 'upgrade', ...common, deployment: upgrade.id })
+  if (upgrade) return { ok: true, act: { action: 'upgrade', ...common, deployment: upgrade.id } }
   // The founders (the deployment’s initial signers) can open a chain with any keys. Named operators are therefore their own founders,
   // whatever the installation replies.
   const founders = operators?.map(({ address }) => address) ?? quote.founders
   const act = { action: 'deploy' as const, ...common, ...(founders ? { founders } : {}) }
   const isQuoted = deploymentIdOf(act) === quote.deployment && (operators || !quote.operators.some(({ isNamed }) => isNamed))
-  return isQuoted ? withMessage(act) : { ok: false, missing: deployTexts.quoting }
+  return isQuoted ? { ok: true, act } : { ok: false, missing: deployTexts.quoting }
 }
-
-const withMessage = (act: OwnerAct): ActDraft => ({ ok: true, act, message: actMessage(act) })
 
 /** Returns why the operators could not reach a quorum: more of them have unmet requirements than the committee tolerates. */
 export function explainUnreadyOperators(operators: readonly Operator[], quote: Pick<Quote, 'operators'>): string | undefined {

@@ -19,8 +19,6 @@ export const feedTexts = {
   price: (gas: string, amount: string | undefined) => `${gas} gas${amount === undefined ? '' : `, ${amount}`}`,
   historyHelp: 'Prices are per write. Consumers that read old rounds, as for a TWAP, need the full history.',
   multiplier: (chain: string) => `Gas multiplier on ${chain}`,
-  addressChanges:
-    'Point consumers to the new address. To keep the old address, keep the feed’s decimals, description, brick, controller and history.',
   afterForm: 'Complete the form to see the address',
   takeOverTitle: 'Existing feed',
   takeOverHint: 'Its address is entered under Targets',

@@ -2,7 +2,6 @@
 import { useMemo, useState } from 'react'
 import type { Problem } from '@/app/_client/api'
 import { THROWAWAY } from '@/app/_features/wallet'
-import { Badge } from '@/app/_ui/display/badge'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
@@ -15,9 +14,14 @@ import { splitChainSettings } from './advanced/fold'
 import type { OfferedChain } from './chain-terms'
 import { ChecksLine } from './checks/checks-line'
 import type { DryRunControl, LastDryRun } from './checks/dry-run-check'
+import { useStressCheck } from './checks/stress-check'
+import { ConsequenceCount, ConsequencesSection } from './consequences/consequences-section'
+import { explainUnconfirmed, listConsequences } from './consequences/list-consequences'
+import { contentOf } from './consequences/version'
 import type { DeployForm } from './deploy-form'
 import { operatorTexts } from './operator-texts'
 import { LazyRehearsalLine } from './rehearsal/lazy-rehearsal-line'
+import { useRehearsal } from './rehearsal/use-rehearsal'
 import { ChangeSection } from './sections/change-section'
 import { Costs } from './sections/costs'
 import { FeedSettingsSection } from './sections/feed-settings-section'
@@ -28,7 +32,6 @@ import { PurposeSection } from './sections/purpose-section'
 import { RunBySection } from './sections/run-by-section'
 import { DeployAction, SignSection } from './sections/sign-section'
 import { TargetsSection } from './sections/targets-section'
-import { listedWarnings, WarningsSection } from './sections/warnings-section'
 import { WatchSection } from './sections/watch-section'
 import { SubstrateSection } from './substrate/substrate-section'
 import { listTermChanges } from './term-changes'
@@ -105,7 +108,18 @@ export function FormSheet(props: FormSheetProps) {
   )
   const { form, change, quote, quoteProblem, compiled, settlements, stage, generation, isQuoted } = deploying
   const diagnostics = useWarnings(graph)
-  const warningCount = diagnostics.length + listedWarnings(quote).length
+  const stress = useStressCheck(graph)
+  const rehearsal = useRehearsal(upgrade?.id, deploying.rehearsedTerms && { graph, ...deploying.rehearsedTerms })
+  const content = useMemo(() => contentOf(graph), [graph])
+  const runningContent = useMemo(() => runningGraph && contentOf(runningGraph), [runningGraph])
+  const consequences = listConsequences({
+    ...{ graph, content, form, quote, diagnostics },
+    chains: offered,
+    running: upgrade && { terms: upgrade.terms, content: runningContent },
+    dryRun: keepsTerms ? undefined : lastDryRun.state,
+    stress: stress.test?.state === 'done' ? stress.test.result : undefined,
+    rehearsal: rehearsal.status.state === 'done' ? rehearsal.status.rehearsal : undefined,
+  })
   const policy = { form, change, quote }
   const isLocked = stage.phase === 'signing' || stage.phase === 'sending' || stage.phase === 'done'
   const { forward } = splitChainSettings(form, context)
@@ -116,19 +130,19 @@ export function FormSheet(props: FormSheetProps) {
   // In one column, the aside comes last, where the cost would need a scroll.
   const isOneColumn = useMediaQuery('(width < 48rem)')
   const isTall = useMediaQuery('(height >= 40rem)')
-  const costs = <Costs {...deploying} onValidity={(validityMinutes) => isLocked || change({ validityMinutes })} />
+  const costs = <Costs {...deploying} />
   return (
     <Sheet
       open
       onOpenChange={props.onOpenChange}
       title={<span className="whitespace-normal break-words">{props.title}</span>}
-      badge={warningCount > 0 ? <Badge tone="warn">{deployTexts.warnings(warningCount)}</Badge> : undefined}
+      badge={<ConsequenceCount consequences={consequences} />}
       facts={
         <fieldset disabled={isLocked} className="contents">
           {quoteProblem && <DeployError problem={quoteProblem} onRetry={deploying.refresh} />}
+          <ConsequencesSection {...{ consequences, form, change, graph }} onEdit={props.onEdit} />
           <PurposeSection purpose={purpose} feeds={quote?.change?.feeds} />
           {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}
-          <WarningsSection {...policy} graph={graph} diagnostics={diagnostics} onEdit={props.onEdit} />
           {isReplacing && (
             <SheetSection title={operatorTexts.replace}>
               <p className="text-ink-2 text-xs">{operatorTexts.replaceHow}</p>
@@ -144,11 +158,12 @@ export function FormSheet(props: FormSheetProps) {
             graph={graph}
             lastDryRun={keepsTerms ? undefined : lastDryRun}
             dryRun={props.dryRun}
+            stress={stress}
             onOpenStressTest={props.onOpenStressTest}
             onBacktest={onBacktest && (() => onBacktest(deploying.quoteRequest))}
           />
           {isOneColumn && costs}
-          {upgrade && <LazyRehearsalLine deployment={upgrade.id} graph={graph} terms={deploying.rehearsedTerms} />}
+          {upgrade && <LazyRehearsalLine {...rehearsal} />}
           {quote?.change && (
             <ChangeSection
               change={quote.change}
@@ -156,7 +171,7 @@ export function FormSheet(props: FormSheetProps) {
               chains={chains}
             />
           )}
-          {quote?.change && <FeedsSection feeds={quote.change.feeds} generation={generation} />}
+          {quote?.change && <FeedsSection feeds={quote.change.feeds} />}
           {compiled && <PermissionsSection compiled={compiled} quote={quote} chains={chains} />}
           {settlements.length > 0 && (
             <TargetsSection {...policy} settlements={settlements} chains={chains} isQuoted={isQuoted} problem={quoteProblem} />
@@ -171,11 +186,19 @@ export function FormSheet(props: FormSheetProps) {
       aside={
         <>
           {!isOneColumn && costs}
-          <SignSection deploying={deploying} name={name} />
+          <SignSection deploying={deploying} chains={chains} />
         </>
       }
       pinsAction={isOneColumn && isTall}
-      action={<DeployAction deploying={deploying} upgrade={upgrade !== undefined} isTrial={isTrial} isPending={purpose.waiting} />}
+      action={
+        <DeployAction
+          deploying={deploying}
+          upgrade={upgrade !== undefined}
+          isTrial={isTrial}
+          isPending={purpose.waiting}
+          unconfirmed={explainUnconfirmed(consequences, form.confirmed)}
+        />
+      }
     />
   )
 }

@@ -10,8 +10,6 @@ export const operatorTexts = {
     'This deployment uses the first generation of contracts, and keeps it. For operators or movable feeds, create a new deployment.',
   needsSecond: 'Operators and existing feeds need the second generation of contracts on every target chain.',
   noWayBack: 'A deployment cannot go back from operators to simulated workers.',
-  changeover:
-    'Changing to operators cannot be undone, and empties the workflow’s state: a Counter restarts, and Dedupe and Rate limit forget earlier runs.',
   list: 'Operators',
   loading: 'Loading operators…',
   failed: 'The operators did not load',
@@ -30,7 +28,6 @@ export const operatorTexts = {
     n === 1
       ? 'This one operator could forge any value, or stop the deployment.'
       : `${q === n ? 'All' : `Any ${q} of these`} ${operators(n)} together could forge any value. ${n === q ? 'Any one' : `Any ${n - q + 1} together`} could stop the deployment.`,
-  few: 'A committee of fewer than four operators tolerates no faulty member.',
   tooManyLack: (lacking: number, n: number, f: number) =>
     `${lacking} of ${operators(n)} cannot run this workflow, but the committee tolerates ${f === 0 ? 'none' : `only ${f}`}. Ask them to add what they lack, or choose others.`,
   tooManyOffline: (online: number, q: number) =>
@@ -68,7 +65,6 @@ export const operatorTexts = {
     newest: (version: number) => `Yes, to version ${version}, the newest here`,
     empty: 'Yes, to the empty state',
     when: 'Members refuse a state that is older than one that they have seen. Let it go back only if runs are refused after a restore from a backup.',
-    risk: 'Actions since that state may be repeated, including payouts that Dedupe or Rate limit guard. This applies once, to this version.',
     changes: { newest: 'State: may go back to this installation’s newest version', empty: 'State: starts again from empty' },
   },
 } as const

@@ -14,7 +14,6 @@ import { type DeployForm, generationFor, initialForm, mayRewindState, readCommit
 import { draftAct } from './draft-act'
 import { startFirstRun, startsFirstRun, waitsForSchedule } from './first-run'
 import { operatorTexts } from './operator-texts'
-import { withoutStateWarnings } from './state-warnings'
 import { withPlaceholderController } from './substrate/substrate-terms'
 import { deployTexts } from './texts'
 import { useOperators } from './use-operators'
@@ -92,9 +91,8 @@ export function useDeploy(
       : undefined
   // Once the signature is sent, a new quote would show the feed addresses of the owner’s next deployment.
   const isSent = stage.phase === 'sending' || stage.phase === 'done'
-  const { quote: quoted, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, directory.fingerprint)
+  const { quote, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, directory.fingerprint)
   const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
-  const quote = quoted && rewindsState ? withoutStateWarnings(quoted) : quoted
   const named = { ...graph, name }
   // A workflow that draws from a real beacon refuses manual runs.
   const isScheduledOnly = compiled?.plan.steps.some(
@@ -187,7 +185,7 @@ export function useDeploy(
     quoteProblem: problem,
     refresh,
     missing: draft.ok ? undefined : draft.missing,
-    message: draft.ok ? draft.message : undefined,
+    act: draft.ok ? draft.act : undefined,
     stage,
     sign,
     cancel: walletRequest.cancel,

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { formatDuration, readSettings } from '@/bricks/kit'
-import { type Catalogue, emptyGraph, expandGraph, findBrick, type Graph, type GraphNode } from '@/engine/core'
+import { type BundleStep, type Catalogue, emptyGraph, expandGraph, findBrick, type Graph, type GraphNode } from '@/engine/core'
 import { diffGraphs } from '../versions/diff/diff-graphs'
 import { type Change, createBrickNamer, listChanges } from '../versions/diff/diff-words'
 
@@ -47,7 +47,17 @@ function withUnit(value: Change['settings'][number]['before'], { widget, unit }:
   return unit && value !== '' && (typeof value === 'string' || typeof value === 'number') ? `${value}\u00a0${unit}` : value
 }
 
-function settingFields(node: GraphNode, catalogue: Catalogue) {
+const MAX_VALUE_CHARS = 60
+
+/** Returns a setting’s label, and its value in words. The value is undefined if it is too long for a sentence. */
+export function formatSetting(step: BundleStep, key: string, catalogue: Catalogue): { label: string; value: string | undefined } {
+  const field = settingFields(step, catalogue)[key]
+  const value = withUnit(step.config[key], field) ?? ''
+  const text = typeof value === 'boolean' ? (value ? 'on' : 'off') : typeof value === 'object' ? undefined : String(value) || 'none'
+  return { label: field?.title ?? key, value: text !== undefined && text.length <= MAX_VALUE_CHARS ? text : undefined }
+}
+
+function settingFields(node: Pick<GraphNode, 'brick' | 'version'>, catalogue: Catalogue) {
   const brick = findBrick(catalogue, node.brick, node.version)
   const schema = brick && z.toJSONSchema(brick.config, { io: 'input', unrepresentable: 'any', reused: 'inline' })
   return fieldsSchema.safeParse(schema).data?.properties ?? {}

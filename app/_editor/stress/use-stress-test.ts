@@ -12,12 +12,12 @@ const NO_OVERRIDES: DryRunOverrides = {}
 /** The last result, so that the editor and the deploy sheet show the same outcome for a graph without requesting its sources twice. */
 let lastResult: { graph: Graph; result: StressResult } | undefined
 
-/** Runs the stress test of a graph, again whenever the graph changes, and stops it on unmount. `given` must keep its identity. */
-export function useStressTest(graph: Graph, given = NO_OVERRIDES): { test: StressState; runAgain: () => void } {
+/** Runs the stress test of a graph, again whenever the graph changes, and stops it on unmount. `given` must keep its identity. The test waits until `isEnabled`. */
+export function useStressTest(graph: Graph, given = NO_OVERRIDES, isEnabled = true): { test: StressState; runAgain: () => void } {
   const [finished, setFinished] = useState<{ graph: Graph; test: StressState }>()
   const cached: StressState | undefined = lastResult?.graph === graph ? { state: 'done', result: lastResult.result } : undefined
   const test = finished?.graph === graph ? finished.test : cached
-  const isPending = test === undefined
+  const isPending = isEnabled && test === undefined
 
   useEffect(() => {
     if (!isPending) return

@@ -44,6 +44,7 @@ function warningOf(discarded: DiscardedState): DeploymentWarning {
     message: `The ${titleOf(step)} brick “${step.id}” ${change}. ${risk}`,
     remedy,
     needsConfirmation: true,
+    node: step.id,
     ...(discarded.cause === 'renamed' && { renamed: { id: discarded.newId, formerId: step.id } }),
   }
 }

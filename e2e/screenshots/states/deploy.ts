@@ -56,7 +56,7 @@ export const deployStates: readonly State[] = [
       await expect(
         page
           .getByRole('dialog')
-          .getByText(/has no RPC node for .* No run starts/)
+          .getByText(/has no RPC node for /)
           .first(),
       ).toBeVisible()
     },
@@ -89,16 +89,12 @@ export const deployStates: readonly State[] = [
     },
   },
   {
-    name: 'deploy-other-feed',
-    only: 'wide',
+    name: 'deploy-exact-text',
     as: 'owner',
     steps: async ({ page, fixtures }) => {
-      // Requests the quote with another pair, so that the saved workflow stays unchanged.
-      await page.route('**/api/v1/quotes', (route) =>
-        route.continue({ postData: (route.request().postData() ?? '').replaceAll('ETH/USD', 'BTC/USD') }),
-      )
       const sheet = await openSheet(page, fixtures.workflow)
-      await expect(sheet.getByRole('list', { name: 'Feeds' })).toContainText('No longer updated')
+      await sheet.getByText('Exact text to sign').click()
+      await sheet.getByText(/^Act number/).scrollIntoViewIfNeeded()
     },
   },
   {
@@ -130,7 +126,7 @@ export const deployStates: readonly State[] = [
       await page.goto(`/w/${fixtures.webhookWorkflow}`)
       await openWorkflowMenu(page)
       await page.getByRole('menuitem', { name: /^Deploy/ }).click()
-      await page.getByText('webhook_limit_capped').scrollIntoViewIfNeeded()
+      await page.getByText(/^The webhook allows 60000 messages/).scrollIntoViewIfNeeded()
     },
   },
   {

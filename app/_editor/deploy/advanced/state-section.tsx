@@ -17,7 +17,7 @@ export function StateSection({ form, change, quote }: PolicyProps) {
   ]
   return (
     <SheetSection title={texts.title} hint={texts.hint}>
-      <Field label={texts.label} help={texts.when} warning={form.state === 'keep' ? undefined : texts.risk}>
+      <Field label={texts.label} help={texts.when}>
         <Select label={texts.label} value={form.state} options={options} onValueChange={(state) => change({ state })} />
       </Field>
     </SheetSection>

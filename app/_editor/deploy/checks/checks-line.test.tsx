@@ -3,19 +3,23 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { type Graph, graphSchema, type StressResult } from '@/engine/core'
 import { ChecksLine } from './checks-line'
-import { describeStress } from './stress-check'
+import { describeStress, useStressCheck } from './stress-check'
 
 const act = () => {}
-const render = (graph: Graph) =>
-  renderToStaticMarkup(
+const render = (graph: Graph) => renderToStaticMarkup(<Checks graph={graph} />)
+
+function Checks({ graph }: { graph: Graph }) {
+  return (
     <ChecksLine
       graph={graph}
       lastDryRun={{ state: 'none' }}
       dryRun={{ isRunning: false, start: act, show: act }}
+      stress={useStressCheck(graph)}
       onOpenStressTest={act}
       onBacktest={act}
-    />,
+    />
   )
+}
 
 function fetching(method: string): Graph {
   const node = { id: 'fetch', brick: 'http-fetch', version: 1, config: { url: 'https://a.example', method }, position: { x: 0, y: 0 } }
@@ -47,6 +51,6 @@ it('says “passed” only of a complete stress test that nothing got through, a
   })
   expect(statusOf({ verdict: 'reached', summary: '2 of 9 corrupted responses reach the chain.' })).toMatchObject({
     status: 'bad data gets through',
-    note: '2 of 9 corrupted responses reach the chain. Open the stress test to add a guard.',
+    sentence: '2 of 9 corrupted responses reach the chain.',
   })
 })

@@ -5,7 +5,7 @@ import { findSubject } from '../../backtest/backtest-subject'
 import { backtestTexts } from '../../backtest/texts'
 import { Check } from './check'
 import { DryRunCheck, type DryRunControl, type LastDryRun } from './dry-run-check'
-import { StressCheck } from './stress-check'
+import { StressCheck, type StressControl } from './stress-check'
 import { checkTexts as texts } from './texts'
 
 interface ChecksLineProps {
@@ -13,12 +13,13 @@ interface ChecksLineProps {
   /** Undefined if the graph is already deployed, so that a dry run has nothing to add. */
   lastDryRun: LastDryRun | undefined
   dryRun: DryRunControl | undefined
+  stress: StressControl
   onOpenStressTest: (() => void) | undefined
   onBacktest: (() => void) | undefined
 }
 
 /** The dry run, the stress test and the backtest in one line. They inform, and never prevent a deployment. */
-export function ChecksLine({ graph, lastDryRun, dryRun, onOpenStressTest, onBacktest }: ChecksLineProps) {
+export function ChecksLine({ graph, lastDryRun, dryRun, stress, onOpenStressTest, onBacktest }: ChecksLineProps) {
   const { subject } = useMemo(() => findSubject(graph), [graph])
   const { offer } = backtestTexts
   return (
@@ -29,7 +30,7 @@ export function ChecksLine({ graph, lastDryRun, dryRun, onOpenStressTest, onBack
     >
       <h3 className="mr-1 font-strong text-sm max-sm:basis-full">{texts.title}</h3>
       {lastDryRun && <DryRunCheck last={lastDryRun} control={dryRun} />}
-      <StressCheck graph={graph} onOpen={onOpenStressTest} />
+      <StressCheck stress={stress} onOpen={onOpenStressTest} />
       {subject && onBacktest && (
         <Check
           tone="neutral"

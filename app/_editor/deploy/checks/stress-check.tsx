@@ -1,48 +1,36 @@
 'use client'
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import type { Tone } from '@/app/_ui/display/badge'
-import { bricks } from '@/bricks'
-import { catalogueOf, compile, dependsOnOneSource, type Graph } from '@/engine/core'
+import type { Graph } from '@/engine/core'
 import { stressTexts } from '../../stress/texts'
 import { type StressState, useStressTest } from '../../stress/use-stress-test'
 import { Check, CheckNote } from './check'
 import { checkTexts as texts } from './texts'
 import { unsafeMethodOf } from './unsafe-method'
 
-const catalogue = catalogueOf(bricks)
-
 const TONES = { safe: 'ok', reached: 'warn', inconclusive: 'warn', incomplete: 'neutral', 'no-sources': 'neutral' } as const
 
-interface StressCheckProps {
-  graph: Graph
-  onOpen: (() => void) | undefined
-}
+/** The sheet’s stress test. `test` is undefined while it waits for `start`, because the workflow uses `unsafeMethod`. */
+export type StressControl = { test: StressState } | { test?: undefined; unsafeMethod: string; start: () => void }
 
 /** The stress test runs when the sheet opens, unless its clean run would send a request that may have side effects. It then waits for a click. */
-export function StressCheck({ graph, onOpen }: StressCheckProps) {
+export function useStressCheck(graph: Graph): StressControl {
   const [requested, setRequested] = useState<Graph>()
   const unsafeMethod = requested === graph ? undefined : unsafeMethodOf(graph)
-  const hasOneSource = useMemo(() => {
-    const { compiled } = compile(graph, catalogue)
-    return compiled !== undefined && dependsOnOneSource(compiled, catalogue)
-  }, [graph])
-  return (
-    <>
-      {unsafeMethod === undefined ? (
-        <RunningCheck graph={graph} onOpen={onOpen} />
-      ) : (
-        <>
-          <Check tone="neutral" label={stressTexts.run} onClick={() => setRequested(graph)} />
-          <CheckNote>{texts.stressWaits(unsafeMethod)}</CheckNote>
-        </>
-      )}
-      {hasOneSource && <CheckNote>{stressTexts.oneSourceRisk}</CheckNote>}
-    </>
-  )
+  const { test } = useStressTest(graph, undefined, unsafeMethod === undefined)
+  return unsafeMethod === undefined ? { test } : { unsafeMethod, start: () => setRequested(graph) }
 }
 
-function RunningCheck({ graph, onOpen }: StressCheckProps) {
-  const { tone, status, sentence, note } = describeStress(useStressTest(graph).test, onOpen !== undefined)
+/** The state of the stress test. What gets through is in the list of consequences. */
+export function StressCheck({ stress, onOpen }: { stress: StressControl; onOpen: (() => void) | undefined }) {
+  if (!stress.test)
+    return (
+      <>
+        <Check tone="neutral" label={stressTexts.run} onClick={stress.start} />
+        <CheckNote>{texts.stressWaits(stress.unsafeMethod)}</CheckNote>
+      </>
+    )
+  const { tone, status, sentence, note } = describeStress(stress.test, onOpen !== undefined)
   return (
     <>
       <Check tone={tone} label={texts.stress(status)} title={sentence} onClick={onOpen} />
@@ -55,7 +43,7 @@ interface StressStatus {
   tone: Tone
   status: string
   sentence?: string
-  /** What was found or left out. A missing result has a note only if its reason cannot be opened. */
+  /** What was left out. A missing result has a note only if its reason cannot be opened. */
   note?: string | undefined
 }
 
@@ -69,7 +57,6 @@ export function describeStress(test: StressState, canOpen: boolean): StressStatu
   const { verdict, incomplete, summary, untested } = test.result
   const outcome = verdict === 'safe' && incomplete ? 'incomplete' : verdict
   const notes: Partial<Record<typeof outcome, string | undefined>> = {
-    reached: canOpen ? `${summary} ${texts.addGuard}` : summary,
     incomplete: untested && texts.untested(untested),
     inconclusive: canOpen ? undefined : summary,
   }

@@ -30,5 +30,4 @@ export const checkTexts = {
     incomplete: 'no findings',
   },
   untested: (subjects: readonly string[]) => `The stress test did not cover ${subjects.join(', or ')}.`,
-  addGuard: 'Open the stress test to add a guard.',
 } as const

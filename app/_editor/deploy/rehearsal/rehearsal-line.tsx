@@ -1,25 +1,14 @@
 'use client'
 import { useState } from 'react'
-import type { RehearsalRequest } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Badge } from '@/app/_ui/display/badge'
-import type { Hex } from '@/bricks/kit'
-import type { Graph } from '@/engine/core'
 import { RehearsalReport } from './rehearsal-report'
 import { RehearsalVerdict } from './rehearsal-verdict'
 import { rehearsalTexts as texts } from './texts'
-import { useRehearsal } from './use-rehearsal'
-
-interface RehearsalLineProps {
-  deployment: Hex
-  graph: Graph
-  /** Undefined while the form is incomplete. */
-  terms: Omit<RehearsalRequest, 'graph'> | undefined
-}
+import type { RehearsalState } from './use-rehearsal'
 
 /** How the new version would have ended the deployment’s last runs. It informs, and does not prevent signing. */
-export function RehearsalLine({ deployment, graph, terms }: RehearsalLineProps) {
-  const { status, retry } = useRehearsal(deployment, terms && { graph, ...terms })
+export function RehearsalLine({ status, retry }: { status: RehearsalState; retry: () => void }) {
   const [isOpen, setOpen] = useState(false)
   const rehearsal = status.state === 'done' ? status.rehearsal : undefined
   const hasDetails = rehearsal !== undefined && (rehearsal.counts.same < rehearsal.counts.total || rehearsal.notes.length > 0)

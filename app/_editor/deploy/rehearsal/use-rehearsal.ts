@@ -14,11 +14,11 @@ export type RehearsalState =
   | { state: 'done'; rehearsal: Rehearsal }
   | { state: 'failed'; problem: Problem }
 
-/** Rehearses an upgrade, and again whenever the request changes. The result of an earlier request is never returned. */
-export function useRehearsal(id: Hex, request: RehearsalRequest | undefined): { status: RehearsalState; retry: () => void } {
+/** Rehearses an upgrade, and again whenever the request changes. The result of an earlier request is never returned. Without `id`, nothing is requested. */
+export function useRehearsal(id: Hex | undefined, request: RehearsalRequest | undefined): { status: RehearsalState; retry: () => void } {
   const [finished, setFinished] = useState<{ key: string; status: RehearsalState }>()
   const [attempt, setAttempt] = useState(0)
-  const key = request ? JSON.stringify({ id, request, attempt }) : ''
+  const key = id && request ? JSON.stringify({ id, request, attempt }) : ''
   useEffect(() => {
     if (key === '') return
     const controller = new AbortController()

@@ -3,18 +3,16 @@ import type { ChainCost, Quote } from '@/app/_schemas'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { MonoId } from '@/app/_ui/display/mono'
 import { type Column, Table } from '@/app/_ui/display/table'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { answerTexts } from '../answer-texts'
 import { operatorTexts } from '../operator-texts'
 import { deployTexts as texts } from '../texts'
 
-/** The gas cost of a month, of the first write and of each later one, and whatever keeps the relayer from paying it. */
-export function CostSection({ quote: { costs, warnings, operators, substrateCosts, settlements } }: { quote: Quote }) {
+/** The gas cost of a month, of the first write and of each later one, and the address of a relayer that needs funds. */
+export function CostSection({ quote: { costs, operators, substrateCosts, settlements } }: { quote: Quote }) {
   const isAnswer = settlements.map(({ answer }) => answer !== undefined)
   const labels = isAnswer.includes(false) ? { first: texts.firstWrite, next: texts.nextWrite } : answerTexts.cost
   const [only] = costs
-  const shownElsewhere = substrateCosts.flatMap((cost) => cost.warnings.map(({ message }) => message))
   const { costHint } = operators.some(({ isNamed }) => isNamed) ? operatorTexts : texts
   return (
     <SheetSection
@@ -31,29 +29,15 @@ export function CostSection({ quote: { costs, warnings, operators, substrateCost
       )}
       {/* A consumer chooses its callback’s gas, so the estimate gives no maximum for answers. */}
       {isAnswer.includes(true) ? <p className="mt-2 text-2xs text-ink-3">{answerTexts.cost.callback}</p> : <MaxDailyCost costs={costs} />}
-      {warnings
-        .filter(({ code, message }) => (code.startsWith('budget_') || code === 'relayer_low') && !shownElsewhere.includes(message))
-        .map(({ message, remedy }) => (
-          <p key={message} className="mt-3 text-xs">
-            <ToneText tone="warn">{message}</ToneText> <span className="text-ink-2">{remedy}</span>
-          </p>
-        ))}
-      {costs.map(({ chain, name, relayer }) =>
-        relayer ? (
-          relayer.low && (
+      {costs.map(
+        ({ chain, name, relayer }) =>
+          relayer?.low && (
             <KeyValue
               key={chain}
               dense
               facts={[{ id: chain, name: `${texts.relayer}, ${name}`, value: <MonoId id={relayer.address} head={8} tail={6} /> }]}
             />
-          )
-        ) : (
-          <p key={chain} className="mt-3 text-xs">
-            <ToneText tone="bad">
-              {name}: {texts.noRelayer}
-            </ToneText>
-          </p>
-        ),
+          ),
       )}
     </SheetSection>
   )

@@ -5,10 +5,10 @@ import type { Deploying } from '../use-deploy'
 import { CostSection } from './cost-section'
 import { CostPlaceholder } from './placeholders'
 
-type CostsProps = Pick<Deploying, 'form' | 'quote' | 'isQuoted' | 'costMissing' | 'settlements'> & { onValidity: (minutes: number) => void }
+type CostsProps = Pick<Deploying, 'form' | 'quote' | 'isQuoted' | 'costMissing' | 'settlements'>
 
 /** The cost on each chain family. The section is always there: until it has figures, it holds a placeholder or says what is missing. */
-export function Costs({ form, quote, isQuoted, costMissing, settlements, onValidity }: CostsProps) {
+export function Costs({ form, quote, isQuoted, costMissing, settlements }: CostsProps) {
   if (settlements.length === 0)
     return (
       <SheetSection title={texts.cost}>
@@ -21,7 +21,7 @@ export function Costs({ form, quote, isQuoted, costMissing, settlements, onValid
     <>
       {quote.targets.length > 0 && <CostSection quote={quote} />}
       {quote.substrateCosts.map((cost) => (
-        <SubstrateCostSection key={cost.chain} cost={cost} onValidity={onValidity} />
+        <SubstrateCostSection key={cost.chain} cost={cost} />
       ))}
     </>
   )

@@ -1,11 +1,10 @@
 import { zeroAddress } from 'viem'
 import { centsOf, formatCents, formatWei } from '@/app/_format/gas'
-import type { ChainCost, DeploymentWarning } from '@/app/_schemas'
+import type { ChainCost } from '@/app/_schemas'
 import { Field } from '@/app/_ui/controls/field'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { KeyValue } from '@/app/_ui/display/key-value'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
@@ -14,7 +13,6 @@ import { type ChainDraft, DEFAULT_CHAIN, hasRouterOn, readAccount } from '../cha
 import type { FormContext } from '../deploy-form'
 import { feedTexts as texts } from '../feed-texts'
 import type { PolicyProps } from './policy-sections'
-import { Confirmation } from './warnings-section'
 
 const KINDS = ['last16', 'full'] as const
 
@@ -40,8 +38,6 @@ export function FeedSettingsSection({ form, change, quote, context: { chains, ru
           <ChainSettings
             key={id}
             {...chain}
-            {...{ form, change }}
-            warnings={quote?.warnings.filter(({ chain }) => chain === id) ?? []}
             isLocked={chain.hasRouter && hasRouterOn(id, running?.targets)}
             draft={form.chains[id] ?? DEFAULT_CHAIN}
             cost={quote?.costs.find(({ chain }) => chain === id)}
@@ -55,7 +51,7 @@ export function FeedSettingsSection({ form, change, quote, context: { chains, ru
   )
 }
 
-interface ChainSettingsProps extends Omit<PolicyProps, 'quote'> {
+interface ChainSettingsProps {
   name: string
   hasFeed: boolean
   hasRouter: boolean
@@ -63,13 +59,10 @@ interface ChainSettingsProps extends Omit<PolicyProps, 'quote'> {
   isLocked: boolean
   draft: ChainDraft
   cost: ChainCost | undefined
-  warnings: readonly DeploymentWarning[]
   onChange: (draft: ChainDraft) => void
 }
 
-function ChainSettings({ name, hasFeed, hasRouter, isLocked, draft, cost, warnings, onChange, ...editing }: ChainSettingsProps) {
-  const noController = warnings.find(({ code }) => code === 'no_controller')
-  const shortHistory = warnings.find(({ code }) => code === 'short_history')
+function ChainSettings({ name, hasFeed, hasRouter, isLocked, draft, cost, onChange }: ChainSettingsProps) {
   const controller = readAccount(draft.controller)
   const history = cost?.history
   const help = [...(hasRouter ? [answerTexts.router] : []), ...(hasFeed ? [texts] : [])]
@@ -77,23 +70,19 @@ function ChainSettings({ name, hasFeed, hasRouter, isLocked, draft, cost, warnin
     .join(' ')
   return (
     <div className="flex flex-col gap-3">
-      <div>
-        <Field
-          label={texts.controller(name)}
-          warning={noController?.message}
-          error={controller === undefined ? texts.notAnAccount : undefined}
-          help={isLocked ? answerTexts.router.locked : help}
-        >
-          <TextInput
-            mono
-            disabled={isLocked}
-            placeholder={noController?.needsConfirmation ? '0x…' : texts.nobody}
-            value={draft.controller}
-            onChange={(event) => onChange({ ...draft, controller: event.target.value })}
-          />
-        </Field>
-        <Confirmation {...editing} warning={noController} label={texts.confirmNone(name)} />
-      </div>
+      <Field
+        label={texts.controller(name)}
+        error={controller === undefined ? texts.notAnAccount : undefined}
+        help={isLocked ? answerTexts.router.locked : help}
+      >
+        <TextInput
+          mono
+          disabled={isLocked}
+          placeholder={texts.nobody}
+          value={draft.controller}
+          onChange={(event) => onChange({ ...draft, controller: event.target.value })}
+        />
+      </Field>
       {hasFeed && (
         <div className="flex flex-col gap-2">
           <p aria-hidden="true" className="font-medium text-xs">
@@ -105,11 +94,6 @@ function ChainSettings({ name, hasFeed, hasRouter, isLocked, draft, cost, warnin
             options={KINDS.map((value) => ({ value, label: texts.kinds[value] }))}
             onValueChange={(kind) => onChange({ ...draft, keepsAll: kind === 'full' })}
           />
-          {shortHistory && (
-            <ToneText tone="warn" className="text-xs">
-              {shortHistory.message}
-            </ToneText>
-          )}
           {history && (
             <KeyValue
               dense

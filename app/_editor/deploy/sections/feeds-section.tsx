@@ -1,25 +1,19 @@
 import type { FeedChange } from '@/app/_schemas'
 import { MonoId } from '@/app/_ui/display/mono'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
-import type { Generation } from '@/engine/core'
-import { feedTexts } from '../feed-texts'
 import { deployTexts as texts } from '../texts'
 
 type Feed = NonNullable<FeedChange['now']>
 
-/** Shows how an upgrade affects the feeds: which are kept, and what readers of the others will see. */
-export function FeedsSection({ feeds, generation }: { feeds: readonly FeedChange[]; generation: Generation }) {
+/** Shows the feeds’ addresses before and after an upgrade. What that means for their readers is in the list of consequences. */
+export function FeedsSection({ feeds }: { feeds: readonly FeedChange[] }) {
   if (feeds.length === 0) return null
   return (
     <SheetSection title={texts.feeds} hint={summarizeFeedChanges(feeds)}>
       <ul aria-label={texts.feeds} className="overflow-hidden rounded-3 border border-line-strong text-xs">
         {feeds.map((change) => (
-          <li
-            key={`${change.chain} ${change.node}`}
-            className={`flex flex-col gap-2 border-line px-3 py-2.5 not-first:border-t ${isKept(change) ? '' : 'bg-warn-soft'}`}
-          >
-            <Change {...change} generation={generation} />
+          <li key={`${change.chain} ${change.node}`} className="flex flex-col gap-2 border-line px-3 py-2.5 not-first:border-t">
+            <Change {...change} />
           </li>
         ))}
       </ul>
@@ -41,24 +35,12 @@ export function summarizeFeedChanges(feeds: readonly FeedChange[]): string | und
       : undefined
 }
 
-function Change({ chainName, was, now, generation }: FeedChange & { generation: Generation }) {
-  if (was && now && was.address === now.address)
-    return (
-      <>
-        <Row feed={now} chain={chainName} />
-        {was.values !== now.values && <ToneText tone="bad">{texts.otherValues(was.values, now.values)}</ToneText>}
-      </>
-    )
+function Change({ chainName, was, now }: FeedChange) {
+  if (was && now && was.address === now.address) return <Row feed={now} chain={chainName} />
   return (
     <>
-      {was && (
-        <>
-          <Row label={texts.oldFeed} feed={was} chain={chainName} />
-          <ToneText tone="warn">{texts.feedStops}</ToneText>
-        </>
-      )}
+      {was && <Row label={texts.oldFeed} feed={was} chain={chainName} />}
       {now && <Row label={texts.nextFeed} feed={now} chain={chainName} />}
-      {was && now && <span className="text-ink-2">{generation === 1 ? texts.feedMoves : feedTexts.addressChanges}</span>}
     </>
   )
 }

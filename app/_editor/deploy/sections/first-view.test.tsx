@@ -9,7 +9,6 @@ import { formOf, LOCAL } from '../sheet.fixture'
 import { Costs } from './costs'
 import { isUntitled } from './name-section'
 import { PermissionsSection } from './permissions-section'
-import { listedWarnings } from './warnings-section'
 
 const graph = graphSchema.parse(JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8')))
 const { compiled } = compile(graph, catalogueOf(bricks))
@@ -19,14 +18,7 @@ const textOf = (node: ReactNode) =>
     .replaceAll(/<[^>]+>/g, ' ')
     .replaceAll(/\s+/g, ' ')
 const costs = (quote?: object, costMissing?: string) => (
-  <Costs
-    form={formOf()}
-    quote={quote as Quote}
-    isQuoted
-    costMissing={costMissing}
-    settlements={compiled.settlements}
-    onValidity={() => {}}
-  />
+  <Costs form={formOf()} quote={quote as Quote} isQuoted costMissing={costMissing} settlements={compiled.settlements} />
 )
 
 function quoteOn(change: object) {
@@ -57,9 +49,4 @@ it('shows test funds on the local chain, and dollars elsewhere', () => {
   expect(local).toContain('free test funds')
   expect(local).not.toContain('$')
   expect(textOf(costs(quoteOn({ local: false, coinUsd: '3000' })))).toContain('$3,000')
-})
-
-it('keeps an exceeded rate limit and a missing relayer in view', () => {
-  expect(listedWarnings({ warnings: [{ code: 'over_limit' }] } as Quote)).toHaveLength(1)
-  expect(textOf(costs(quoteOn({ coinUsd: null, relayer: null })))).toContain('No relayer key is set')
 })

@@ -1,8 +1,6 @@
 import { type NamedChains, withChainNames } from '@/app/_format/chain-names'
 import type { Quote } from '@/app/_schemas'
-import { TextLink } from '@/app/_ui/controls/text-link'
 import { cx } from '@/app/_ui/cx'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { bricks } from '@/bricks'
 import { type Compiled, catalogueOf, findBrick } from '@/engine/core'
@@ -22,7 +20,7 @@ interface PermissionsSectionProps {
  * details. Writes to feeds and answers are not repeated here, because Targets shows them.
  */
 export function PermissionsSection({ compiled: { permissions, settlements, plan }, quote, chains }: PermissionsSectionProps) {
-  const { hosts, chainsRead, gatewayTrust, secrets = [] } = permissions
+  const { hosts, chainsRead, secrets = [] } = permissions
   const reads = [...hosts, ...chainsRead.map((id) => withChainNames(id, chains))]
   const calls = settlements.flatMap((point) => (point.feed || point.answer || point.call ? [] : point.interface))
   const extrinsics = settlements.flatMap(({ call }) => (call ? `${call.name} on ${withChainNames(call.chain, chains)}` : []))
@@ -38,23 +36,6 @@ export function PermissionsSection({ compiled: { permissions, settlements, plan 
         <Row name={texts.effects} items={quote?.effects ?? effects} />
         <Row name={texts.secrets} items={quote?.secrets.map(({ name, hosts }) => texts.secretTo(name, hosts)) ?? secrets} mono />
       </dl>
-      {quote?.secrets.map(
-        ({ name, state, isOperatorsOwn }) =>
-          state !== 'ready' &&
-          !isOperatorsOwn && (
-            <p key={name} className="mt-3 text-xs">
-              <ToneText tone={state === 'unknown' ? 'warn' : 'bad'}>{texts.secretIs[state](name)}</ToneText>{' '}
-              <TextLink href="/settings" target="_blank">
-                {texts.toSettings}
-              </TextLink>
-            </p>
-          ),
-      )}
-      {gatewayTrust && (
-        <p className="mt-3 text-xs">
-          <ToneText tone="warn">{texts.gateway}</ToneText>
-        </p>
-      )}
     </SheetSection>
   )
 }

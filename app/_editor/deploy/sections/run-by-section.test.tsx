@@ -52,8 +52,6 @@ it('shows full addresses, presence and what is lacking, and who could forge or s
   expect(text).toMatch(
     /2 of 4 operators cannot run this workflow.*Runs need 3 operators.*not for messages.*shared secret.*their own secrets/,
   )
-  expect(text).not.toMatch(/fewer than four|cannot be undone/)
-  expect(show({ runBy: 'operators', operators: operators.slice(0, 3) })).toContain('fewer than four')
 })
 
 it('points to the Operators page when there are none, but keeps a signed operator that was removed', () => {
@@ -62,10 +60,6 @@ it('points to the Operators page when there are none, but keeps a signed operato
   const text = show({}, { list, running: { ...runningTerms, committee: { operators } } })
   expect(text).toContain('A Not added to this installation')
   expect(text).not.toContain('Simulated workers')
-})
-
-it('warns that a changeover empties the state and is permanent', () => {
-  expect(show({ runBy: 'operators' }, { running: runningTerms })).toMatch(/cannot be undone, and empties the workflow’s state/)
 })
 
 it('draws only from bonded operators that are online, and says what a bond does not prove', () => {

@@ -5,7 +5,7 @@ import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { type Operator, operatorsOf, quorumOf } from '@/engine/core'
-import { type DeployForm, type FormContext, generationFor, isChangeover } from '../deploy-form'
+import { type DeployForm, type FormContext, generationFor } from '../deploy-form'
 import { explainUnreadyOperators } from '../draft-act'
 import { OperatorRows, toOperator, withPresence } from '../operator-rows'
 import { operatorTexts as texts } from '../operator-texts'
@@ -45,7 +45,6 @@ export function RunBySection({ context, directory, ...policy }: PolicyProps & { 
         {!hasWorkers && generation === 1 && <ToneText tone="bad">{texts.needsSecond}</ToneText>}
         {!hasWorkers && generation === 2 && (
           <>
-            {isChangeover(form, context.running) && <ToneText tone="warn">{texts.changeover}</ToneText>}
             {problem && (
               <ErrorState
                 title={texts.failed}
@@ -98,14 +97,13 @@ function NamedOperators({
 
 /** What the chosen operators could do together, whether enough of them are ready, and what they do not protect. */
 function TrustSummary({ form: { operators }, quote, list }: PolicyProps & { list: NodeOperatorList }) {
-  const { n, f, q } = quorumOf(operators.length)
+  const { n, q } = quorumOf(operators.length)
   const unready = quote && explainUnreadyOperators(operators, quote)
   const online = operators.filter((operator) => withPresence(operator, list).isOnline).length
   return (
     <>
       <div role="status" className="flex flex-col gap-1.5">
         <p className="font-medium">{texts.trust(n, q)}</p>
-        {f === 0 && <ToneText tone="warn">{texts.few}</ToneText>}
         {unready && <ToneText tone="bad">{unready}</ToneText>}
         {online < q && <ToneText tone="warn">{texts.tooManyOffline(online, q)}</ToneText>}
       </div>

@@ -2,32 +2,25 @@ import { ChevronsUpDown, KeyRound, PenLine, Wallet as WalletIcon } from 'lucide-
 import { AccountDots, entriesOf, THROWAWAY, useLocalMode, useWallet, WalletWait, walletTitle } from '@/app/_features/wallet'
 import { walletTexts } from '@/app/_features/wallet/texts'
 import { Button } from '@/app/_ui/controls/button'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
-import { SignedText } from '../signed-text'
+import type { OfferedChain } from '../chain-terms'
+import { SignedText } from '../signing/signed-text'
+import { signTexts } from '../signing/texts'
 import { deployTexts } from '../texts'
 import type { Deploying } from '../use-deploy'
 import { Done } from './done'
 
-/** The text exactly as it will be signed, or what it still needs. Renders nothing until an account is chosen. */
-export function SignSection({ deploying: { account, message, missing, willStartRun }, name }: { deploying: Deploying; name: string }) {
+/** What will be signed, or what it still needs. Renders nothing until an account is chosen. */
+export function SignSection({ deploying, chains }: { deploying: Deploying; chains: readonly OfferedChain[] }) {
+  const { account, act, missing, willStartRun } = deploying
   if (!account) return null
+  const note = willStartRun ? `${deployTexts.signNote} ${deployTexts.signFirstRun}` : deployTexts.signNote
   return (
-    <SheetSection title={deployTexts.sign}>
-      {message === undefined ? (
-        <p className="text-ink-3 text-xs">{missing}</p>
-      ) : (
-        <>
-          <p className="mb-2 text-ink-3 text-xs">
-            {deployTexts.signNote} {willStartRun && deployTexts.signFirstRun}{' '}
-            {/^[\x20-\x7e]*$/.test(name) ? null : deployTexts.signCodes(name)}
-          </p>
-          <SignedText text={message} />
-        </>
-      )}
+    <SheetSection title={signTexts.title}>
+      {act ? <SignedText act={act} chains={chains} note={note} /> : <p className="text-ink-3 text-xs">{missing}</p>}
     </SheetSection>
   )
 }
@@ -39,10 +32,12 @@ interface DeployActionProps {
   isTrial: boolean
   /** The account’s deployments are still loading, so it is not known whether the signature is for an upgrade. */
   isPending: boolean
+  /** Which consequence the owner has yet to accept. */
+  unconfirmed: string | undefined
 }
 
 /** The signing account and the sign button, with any error above them. */
-export function DeployAction({ deploying, upgrade, isTrial, isPending }: DeployActionProps) {
+export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirmed }: DeployActionProps) {
   const { account, stage, missing, isQuoteLoading, settlements, sign, cancel } = deploying
   const wallet = useWallet()
   const local = useLocalMode()
@@ -57,11 +52,6 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending }: DeployA
       )}
       {problem && !revokedAccount && (
         <ErrorState title={deployTexts.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />
-      )}
-      {deploying.quote?.targets.some(({ check }) => check?.state === 'failed') && (
-        <ToneText tone="bad" className="text-xs">
-          {deployTexts.targetFailed}
-        </ToneText>
       )}
       {!account && wallet.fault && <ErrorState title={wallet.fault.message} what={wallet.fault.remedy} code={wallet.fault.code} />}
       {account ? (
@@ -95,7 +85,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending }: DeployA
             className="w-full"
             icon={<PenLine size={16} aria-hidden="true" />}
             busy={busy}
-            disabledReason={missing ?? ((isQuoteLoading || isPending) && !busy ? deployTexts.quoting : undefined)}
+            disabledReason={missing ?? ((isQuoteLoading || isPending) && !busy ? deployTexts.quoting : unconfirmed)}
             onClick={() => void sign()}
           >
             {stage.phase === 'signing'

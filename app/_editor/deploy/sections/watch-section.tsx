@@ -1,18 +1,15 @@
 import type { Quote } from '@/app/_schemas'
-import { TextLink } from '@/app/_ui/controls/text-link'
 import { KeyValue } from '@/app/_ui/display/key-value'
-import { ToneText } from '@/app/_ui/display/tone-text'
-import { docsHref } from '@/app/_ui/docs-href'
 import { formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { deployTexts } from '../texts'
 
 const texts = deployTexts.watch
 
-/** Describes a chain trigger: what starts a run, how often, and any warnings. Renders nothing for other triggers. */
+/** Describes a chain trigger: what starts a run, and how often. Renders nothing for other triggers. */
 export function WatchSection({ quote: { watch, schedule, change } }: { quote: Pick<Quote, 'watch' | 'schedule' | 'change'> }) {
   if (!watch) return null
-  const { chain, chainName, finality, mostRunsPerDay: maxRunsPerDay, isBeyond, warnings } = watch
+  const { chain, chainName, finality, mostRunsPerDay: maxRunsPerDay, isBeyond } = watch
   const runs = maxRunsPerDay < 10 ? String(Number(maxRunsPerDay.toPrecision(2))) : formatCount(Math.round(maxRunsPerDay))
   return (
     <SheetSection title={texts.title} hint={texts.hint}>
@@ -26,14 +23,6 @@ export function WatchSection({ quote: { watch, schedule, change } }: { quote: Pi
           { id: 'runs', name: texts.aDay, value: schedule.runsPerDay === null ? texts.atMost(runs) : texts.about(runs) },
         ]}
       />
-      {warnings.map(({ code, message, remedy }) => (
-        <p key={`${code} ${message}`} className="mt-3 break-words text-xs">
-          <ToneText tone="warn">{message}</ToneText> <span className="text-ink-2">{remedy}</span>{' '}
-          <TextLink href={docsHref(code)} target="_blank" className="figures font-normal text-2xs">
-            {code}
-          </TextLink>
-        </p>
-      ))}
     </SheetSection>
   )
 }

@@ -1,30 +1,17 @@
 import { formatPlanck } from '@/app/_format/planck'
 import type { SubstrateCost } from '@/app/_schemas'
-import { Button } from '@/app/_ui/controls/button'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { MonoId } from '@/app/_ui/display/mono'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatSpan } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { substrateTexts } from './substrate-texts'
 
 const texts = substrateTexts.cost
 
-/** A deployment’s costs on one Substrate chain: its fees, deposits and time, and what could make its runs fail. */
-export function SubstrateCostSection({ cost, onValidity }: { cost: SubstrateCost; onValidity: (minutes: number) => void }) {
-  const minutes = Math.ceil(cost.proposedValidityMs / 60_000)
+/** A deployment’s costs on one Substrate chain: its fees, deposits and time. */
+export function SubstrateCostSection({ cost }: { cost: SubstrateCost }) {
   return (
     <SheetSection title={texts.title(cost.name)} hint={texts.hint}>
-      {cost.warnings.map(({ code, message, remedy }) => (
-        <div key={code} role="status" className="mb-3 text-xs [overflow-wrap:anywhere]">
-          <ToneText tone="warn">{message}</ToneText> <span className="text-ink-2">{remedy}</span>
-          {code === 'validity_short' && (
-            <Button size="sm" className="mt-1.5 flex" onClick={() => onValidity(minutes)}>
-              {substrateTexts.setValidity(minutes)}
-            </Button>
-          )}
-        </div>
-      ))}
       <KeyValue dense facts={factsOf(cost)} />
       {cost.relayer && cost.warnings.length > 0 && (
         <KeyValue dense facts={[{ id: 'relayer', name: texts.relayer, value: <MonoId id={cost.relayer.address} head={8} tail={6} /> }]} />

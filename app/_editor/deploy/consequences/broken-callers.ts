@@ -1,0 +1,92 @@
+import { type NamedChains, withChainNames } from '@/app/_format/chain-names'
+import type { Quote } from '@/app/_schemas'
+import { shortenId } from '@/app/_ui/format'
+import { canonicalJson } from '@/bricks/kit'
+import type { BundleContent, BundleStep } from '@/engine/core'
+import type { TargetDraft } from '../deploy-form'
+import type { Consequence, ConsequenceText } from './consequence'
+import { consequenceTexts } from './texts'
+import { brickOf, changedSettings, describeSetting, titleOf, type Versions } from './version'
+
+const texts = consequenceTexts.callers
+
+type Targets = Readonly<Record<string, readonly TargetDraft[]>>
+
+/** The settings of a trigger that its senders must match, by brick. */
+export const SENDER_SETTINGS: Readonly<Record<string, readonly string[]>> = {
+  webhook: [
+    ...['sender', 'auth', 'publicKey', 'secret', 'secretForm', 'signed', 'payload', 'fields'],
+    ...['signatureHeader', 'timestampHeader', 'signatureMark', 'timeMark'],
+  ],
+  request: ['source', 'jobId', 'minPayment'],
+}
+
+/** What an upgrade takes from everybody but the readers of feeds: called contracts, requesters, webhook senders and recipients. */
+export function listBrokenCallers(
+  versions: Versions,
+  targets: Record<'was' | 'now', Targets>,
+  { permissions }: Pick<NonNullable<Quote['change']>, 'permissions'>,
+  chains: NamedChains,
+): Consequence[] {
+  const consumers = permissions.filter(({ kind, state }) => kind === 'consumer' && state !== 'added')
+  return [
+    ...listLostCalls(versions, targets, chains),
+    ...consumers.filter(({ state }) => state === 'removed').map(({ what }) => texts.consumerRemoved(shortenId(what))),
+    ...listRejectedSenders(versions, consumers.length > 0),
+    ...listLostEffects(versions),
+  ].map((text) => ({ harm: 'consumers', ...text }))
+}
+
+/** Lists what a version sends to anything but a feed. Brick ids do not count, because a contract does not see them. */
+function callsOf({ settlements, plan }: BundleContent, targets: Targets) {
+  return settlements.flatMap(({ node, feed, call, answer, interface: signature }) => {
+    const step = plan.steps.find(({ id }) => id === node)
+    // An extrinsic’s signature includes the account that it is made for.
+    const name = (call && step && brickOf(step)?.settle?.signature(step.config)) || signature
+    return (targets[node] ?? [])
+      .filter((target) => target.contract !== 'feed' && !target.feed)
+      .map(({ chain, contract }) => ({
+        ...{ chain, contract: contract.toLowerCase(), isAnswer: answer !== undefined, isExtrinsic: call !== undefined },
+        name: feed ? texts.withDecimals(name, feed.decimals) : name,
+      }))
+  })
+}
+
+function listLostCalls({ was, now }: Versions, targets: Record<'was' | 'now', Targets>, chains: NamedChains): ConsequenceText[] {
+  const next = callsOf(now, targets.now)
+  return callsOf(was, targets.was).flatMap(({ chain, contract, name, isAnswer, isExtrinsic }) => {
+    const toSame = next.filter((call) => call.chain === chain && call.contract === contract)
+    if (toSame.some((call) => call.name === name)) return []
+    const chainName = withChainNames(chain, chains)
+    if (isAnswer) return texts.unanswered(chainName)
+    const receiver = isExtrinsic ? chainName : texts.contract(shortenId(contract), chainName)
+    return texts.callLost(receiver, name, toSame[0]?.name)
+  })
+}
+
+function listRejectedSenders({ was, now }: Versions, hasConsumers: boolean): ConsequenceText[] {
+  const [old, next] = [was, now].map(({ plan }) => plan.steps.find(({ kind }) => kind === 'trigger'))
+  if (!old || !next) return []
+  const isWebhook = brickOf(old)?.trigger?.delivery !== undefined
+  if (old.brick !== next.brick) return isWebhook ? [texts.webhookGone(titleOf(next))] : []
+  const keys = changedSettings(old, next).filter((key) => SENDER_SETTINGS[old.brick]?.includes(key))
+  if (keys.length === 0 || !(isWebhook || hasConsumers)) return []
+  const cause = consequenceTexts.firstOf(keys.map((key) => describeSetting(old, next, key)))
+  return [{ ...(isWebhook ? texts.webhookChanges : texts.requestsChange), cause }]
+}
+
+function listLostEffects({ was, now }: Versions): ConsequenceText[] {
+  const effectsOf = ({ plan }: BundleContent) => plan.steps.filter(({ kind }) => kind === 'effect')
+  const reachOf = (step: BundleStep) => brickOf(step)?.permissions?.(step.config)
+  const recipientOf = (step: BundleStep) => canonicalJson([step.brick, step.config.url ?? null, [...(reachOf(step)?.hosts ?? [])]])
+  const kept = new Set(effectsOf(now).map(recipientOf))
+  return effectsOf(was)
+    .filter((step) => !kept.has(recipientOf(step)))
+    .map((step) =>
+      texts.effectLost(
+        titleOf(step),
+        reachOf(step)?.hosts?.[0],
+        effectsOf(now).some(({ id, brick }) => id === step.id && brick === step.brick),
+      ),
+    )
+}

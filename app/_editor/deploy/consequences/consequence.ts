@@ -1,0 +1,32 @@
+import type { BrickRename } from '@/engine/core'
+
+/** The kinds of harm, worst first. */
+export const HARMS = ['consumers', 'state', 'data', 'other'] as const
+export type Harm = (typeof HARMS)[number]
+
+/** The words of a consequence, in the order in which they are shown. */
+export interface ConsequenceText {
+  /** What will happen, in one sentence. */
+  result: string
+  cause?: string | undefined
+  remedy?: string | undefined
+}
+
+/** One thing that signing would bring about, and that the owner should know first. */
+export interface Consequence extends ConsequenceText {
+  harm: Harm
+  /** A code that the manual explains. */
+  code?: string
+  /** The checkbox of a warning that must be confirmed although its harm is a lesser one, and what the sign button says until then. */
+  confirmation?: { label: string; missing: string }
+  fix?: { kind: 'carry-state'; rename: BrickRename } | { kind: 'validity'; minutes: number } | { kind: 'secrets' }
+}
+
+/** Identifies a consequence by its words, so that an acknowledgement lapses when any of them changes. */
+export const consequenceKey = ({ result, cause = '', remedy = '' }: ConsequenceText): string => `${result}\n${cause}\n${remedy}`
+
+/** Splits a message into its first sentence and the rest. */
+export function splitFirstSentence(message: string): [first: string, rest: string | undefined] {
+  const [first = message, ...rest] = message.split(/(?<=\.) (?=[A-Z“])/)
+  return [first, rest.join(' ') || undefined]
+}

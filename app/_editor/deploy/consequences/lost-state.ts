@@ -1,0 +1,54 @@
+import type { DeploymentWarning } from '@/app/_schemas'
+import type { DeploymentTerms } from '@/engine/core'
+import { type DeployForm, isChangeover, mayRewindState } from '../deploy-form'
+import { type Consequence, splitFirstSentence } from './consequence'
+import { consequenceTexts } from './texts'
+import { brickOf, matchSteps, titleOf, type Versions } from './version'
+import { isGuard } from './weakened-guards'
+
+const texts = consequenceTexts.state
+
+/** The codes of the quote’s warnings that {@link listLostState} covers. */
+export const STATE_CODES = ['state_discarded', 'deduplication_changed', 'changeover_final']
+
+/** The state that an upgrade discards. A reset of the whole state stands for every brick, but not for a trigger’s message keys. */
+export function listLostState(
+  warnings: readonly DeploymentWarning[],
+  form: DeployForm,
+  running: DeploymentTerms,
+  versions: Versions | undefined,
+): Consequence[] {
+  const isRewound = form.state !== 'keep' && mayRewindState(form, running)
+  const reset = isChangeover(form, running) ? texts.changeover : isRewound ? texts.rewound(form.state === 'empty') : undefined
+  const quoted = warnings.filter(({ code }) => code === 'deduplication_changed' || (code === 'state_discarded' && !reset))
+  const lost = quoted.map(({ code, message, remedy, renamed, node }): Consequence => {
+    const step = versions?.was.plan.steps.find(({ id }) => id === node)
+    const result = step && brickOf(step)?.hold ? texts.releases : code === 'deduplication_changed' ? texts.replays : texts.repeats
+    return {
+      ...{ harm: 'state', code, result, cause: splitFirstSentence(message)[0], remedy: splitFirstSentence(remedy)[0] },
+      ...(renamed && { fix: { kind: 'carry-state', rename: renamed } }),
+    }
+  })
+  if (reset) return [{ harm: 'state', ...reset }, ...lost]
+  return [...lost, ...(versions ? listForgotten(versions, quoted) : [])]
+}
+
+/** The quote warns only of state that guards a call. This adds the rest, such as a counter or the window of an average. */
+function listForgotten({ was, now }: Versions, quoted: readonly DeploymentWarning[]): Consequence[] {
+  // A gate compares with the value on chain, so it loses nothing that matters.
+  const stateful = was.plan.steps.filter((step) => brickOf(step)?.stateful && !brickOf(step)?.gate)
+  const { pairs, removed } = matchSteps(stateful, now.plan.steps)
+  const isUnreported = ({ id }: { id: string }) => !quoted.some(({ node }) => node === id)
+  return [
+    ...pairs
+      .filter(([old, next]) => old.id !== next.id && isUnreported(old))
+      .map(
+        ([old, next]): Consequence => ({
+          harm: 'state',
+          ...texts.renamed(titleOf(old), old.id, next.id),
+          fix: { kind: 'carry-state', rename: { id: next.id, formerId: old.id } },
+        }),
+      ),
+    ...removed.filter(isUnreported).map((step): Consequence => ({ harm: 'state', ...texts.removed(titleOf(step), isGuard(step)) })),
+  ]
+}

@@ -1,0 +1,64 @@
+import type { DeploymentWarning, Quote } from '@/app/_schemas'
+import type { Diagnostic, Graph } from '@/engine/core'
+import { brickTitle } from '../brick-title'
+import { feedTexts } from '../feed-texts'
+import { deployTexts } from '../texts'
+import { type Consequence, splitFirstSentence } from './consequence'
+import { STATE_CODES } from './lost-state'
+import { consequenceTexts as texts } from './texts'
+import { catalogue } from './version'
+
+/** The quote’s warnings that another part of the list words better, because it knows their cause. */
+const REWORDED_CODES = ['feed_left', 'few_operators', ...STATE_CODES]
+
+/** Warnings of the compiler and the quote that mean that a wrong value can be written. */
+const DATA_CODES = [
+  ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs', 'insecure_url'],
+  ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
+]
+
+function fromMessage(code: string, message: string): Consequence {
+  const [result, cause] = splitFirstSentence(message)
+  return { harm: DATA_CODES.includes(code) ? 'data' : 'other', code, result, cause }
+}
+
+/** The compiler’s warnings, each with the brick that it is about. */
+export const listDiagnostics = (graph: Graph, diagnostics: readonly Diagnostic[]): Consequence[] =>
+  diagnostics.map(({ node, inside, code, message }) => {
+    const consequence = fromMessage(code, message)
+    const title = brickTitle(graph, catalogue, inside?.node ?? node)
+    return title === undefined ? consequence : { ...consequence, result: `${title}: ${consequence.result}` }
+  })
+
+/** Every warning of the quote, whatever its code, and the problems that the quote reports in other fields. */
+export function listQuotedWarnings(quote: Pick<Quote, 'warnings' | 'secrets' | 'costs' | 'substrateCosts'>): Consequence[] {
+  return [
+    ...quote.warnings.filter(({ code }) => !REWORDED_CODES.includes(code)).map((warning) => fromWarning(warning, quote)),
+    ...quote.secrets.flatMap(({ name, state, isOperatorsOwn }): Consequence[] =>
+      state === 'ready' || isOperatorsOwn ? [] : [{ harm: 'other', result: deployTexts.secretIs[state](name), fix: { kind: 'secrets' } }],
+    ),
+    ...quote.costs.flatMap(({ name, relayer }): Consequence[] => (relayer ? [] : [{ harm: 'other', ...texts.noRelayer(name) }])),
+  ]
+}
+
+function fromWarning(warning: DeploymentWarning, { costs, substrateCosts }: Pick<Quote, 'costs' | 'substrateCosts'>): Consequence {
+  const { code, message, remedy, chain, needsConfirmation } = warning
+  const consequence = { ...fromMessage(code, message), remedy }
+  // The remedies of these two name the CLI’s flags.
+  if (code === 'no_controller' || code === 'short_history') {
+    const name = costs.find((cost) => cost.chain === chain)?.name ?? chain ?? ''
+    return {
+      ...consequence,
+      remedy: texts.remedies[code],
+      ...(needsConfirmation && { confirmation: { label: feedTexts.confirmNone(name), missing: feedTexts.undecided(name) } }),
+    }
+  }
+  const slow =
+    code === 'validity_short' ? substrateCosts.find(({ warnings }) => warnings.some((one) => one.message === message)) : undefined
+  return {
+    ...consequence,
+    ...(code === 'demo_data' && { result: texts.demoData, cause: consequence.result }),
+    ...(needsConfirmation && { confirmation: code === 'demo_data' ? texts.confirmDemo : texts.confirmRisk }),
+    ...(slow && { fix: { kind: 'validity', minutes: Math.ceil(slow.proposedValidityMs / 60_000) } }),
+  }
+}

@@ -1,0 +1,233 @@
+import { formatDuration, type QuorumPolicy } from '@/bricks/kit'
+
+const ACCEPT = 'I accept this'
+const accept = (what: string) => ({ label: ACCEPT, missing: `${what} Select “${ACCEPT}” under “Before you sign”, or undo the change.` })
+const listFormat = new Intl.ListFormat('en-GB')
+const UNDO = 'Undo the change, or deploy this as a new deployment.'
+
+const risks = {
+  range: 'Values outside the range that is allowed today can be written.',
+  replaced: 'A value that is out of range will be replaced and written, instead of stopping the run.',
+  stale: 'Older data than is allowed today can be written as if it were current.',
+  jump: 'A sudden jump that is held back today can be written.',
+  condition: 'The workflow can act in cases in which it does nothing today.',
+  repeat: 'The same call or message can go out repeatedly.',
+  drift: 'The value can move further before it is updated.',
+  workers: 'A value can be written although the workers disagree more about it.',
+  agreement: 'The workers may accept a value that they refuse today.',
+  sources: 'Fewer sources will be enough to decide the value, so a wrong one weighs more.',
+  spread: 'A price can be written although its sources disagree more about it.',
+  demo: 'Generated demo prices will be written instead of real ones.',
+}
+
+/** Texts of the deploy sheet’s list of consequences. Each consequence has a result, its cause, and what to do instead. */
+export const consequenceTexts = {
+  title: 'Before you sign',
+  harms: { consumers: 'Breaks consumers', state: 'Discards state', data: 'Risks bad data', other: 'Other warnings' },
+  notBlocking: 'None of these blocks signing',
+  confirm: { consumers: accept('This version breaks consumers.'), state: accept('This version discards state.') },
+  confirmRisk: accept('A warning needs your confirmation.'),
+  confirmDemo: {
+    label: 'Deploy with demo data anyway',
+    missing: 'The workflow uses demo data. Use real sources, or confirm that under “Before you sign”.',
+  },
+  settingChanges: (brick: string, label: string, was: string | undefined, now: string | undefined) =>
+    `In ${brick}, ${label} changes${was === undefined || now === undefined ? '' : ` from ${was} to ${now}`}.`,
+  brickRemoved: (brick: string) => `${brick} is removed.`,
+  brickAdded: (brick: string) => `${brick} is added.`,
+  firstOf: (causes: readonly string[]) =>
+    [...causes.slice(0, 2), ...(causes.length > 2 ? ['“What changes” lists the rest.'] : [])].join(' '),
+  notCompared: {
+    result: 'This version may break consumers in ways that are not listed here.',
+    cause: 'The running workflow no longer compiles, so the two cannot be compared.',
+    remedy: 'Read “What changes” below.',
+  },
+  feed: {
+    name: (address: string, chain: string) => `${address} on ${chain}`,
+    abandoned: (feed: string) => `Contracts that read the feed ${feed} will keep its last value forever.`,
+    moves: (address: string, causes: readonly string[]) => ({
+      cause: `New values go to another address, ${address}, because ${listFormat.format(causes)}.`,
+      remedy: 'Undo that change, or point every consumer to the new address.',
+    }),
+    causes: {
+      decimals: (was: number, now: number) => `the decimals change from ${was} to ${now}`,
+      description: (was: string, now: string) => `the description changes from “${was}” to “${now}”`,
+      brick: 'the Feed write brick is renamed or replaced',
+      history: 'the history setting changes',
+      controller: 'the controller changes',
+      target: 'the target changes',
+    },
+    targetRemoved: (chain: string) => ({
+      cause: `The feed on ${chain} is no longer a target.`,
+      remedy: 'Keep it under Targets, or move its consumers to another feed first.',
+    }),
+    writeRemoved: { cause: 'Its Feed write brick is removed.', remedy: 'Keep the brick, or move its consumers to another feed first.' },
+    noUnit: 'numbers without a unit',
+    otherMeaning: (feed: string, was: string, now: string) => ({
+      result: `Contracts that read the feed ${feed} will get ${now} and take them for ${was}.`,
+      cause: 'The address stays the same, but the pair or unit changes.',
+      remedy: UNDO,
+    }),
+    rescaled: (feed: string) => ({
+      result: `Contracts that read the feed ${feed} may get values that are off by a power of ten.`,
+      remedy: UNDO,
+    }),
+    otherValues: (feed: string) => ({
+      result: `Contracts that read the feed ${feed} will get a value that is fetched or computed differently.`,
+      remedy: 'Check that it still means what they expect.',
+    }),
+    slower: (feed: string, wasMs: number, nowMs: number | null) => ({
+      result: `Contracts may reject the feed ${feed} as stale: it can go ${nowMs === null ? 'any length of time' : formatDuration(nowMs)} without an update, instead of ${formatDuration(wasMs)}.`,
+      remedy: 'Undo that change, or first raise the max age that consumers accept.',
+    }),
+  },
+  callers: {
+    contract: (address: string, chain: string) => `The contract ${address} on ${chain}`,
+    withDecimals: (call: string, decimals: number) => `${call} with ${decimals} decimals`,
+    callLost: (receiver: string, call: string, instead: string | undefined) => ({
+      result: `${receiver} will no longer get the call ${call}.`,
+      cause: instead === undefined ? 'Its brick or its target is removed or replaced.' : `It gets ${instead} instead.`,
+      remedy: 'Undo that change, or make sure that nothing depends on the call.',
+    }),
+    unanswered: (chain: string) => ({
+      result: `Requests to the current contract on ${chain} will never be answered.`,
+      cause: 'The new version watches another contract, chain or protocol, or answers no requests.',
+      remedy: UNDO,
+    }),
+    consumerRemoved: (address: string) => ({
+      result: `Requests from the contract ${address} will no longer be answered.`,
+      cause: 'It is no longer one of the trigger’s consumers.',
+      remedy: 'Add it again if it still sends requests.',
+    }),
+    webhookGone: (trigger: string) => ({
+      result: 'Messages to the webhook’s URL will be rejected.',
+      cause: `The trigger changes to ${trigger}.`,
+      remedy: UNDO,
+    }),
+    webhookChanges: {
+      result: 'Messages from the webhook’s current sender may be rejected.',
+      remedy: 'Undo that change, or update the sender at the same time.',
+    },
+    requestsChange: {
+      result: 'Requests that consumers send today may no longer be answered.',
+      remedy: 'Undo that change, or update the consumers at the same time.',
+    },
+    effectLost: (brick: string, host: string | undefined, isRedirected: boolean) => ({
+      result: `The current recipient${host === undefined ? '' : ` at ${host}`} will get nothing more from ${brick}.`,
+      cause: isRedirected ? 'The brick sends to another destination.' : 'The brick is removed.',
+      remedy: 'Undo that change, or tell the recipient first.',
+    }),
+  },
+  state: {
+    repeats: 'Calls or messages that already went out, such as payments, may go out again.',
+    replays: 'A webhook message that was already handled may be handled again.',
+    releases: 'A sudden jump that would be held back today can be written.',
+    changeover: {
+      result: 'The workflow forgets all earlier runs, so counters restart and calls or payments may be repeated.',
+      cause: 'Changing to operators empties the state, and cannot be undone.',
+      remedy: 'Check that the workflow is safe with an empty state.',
+    },
+    rewound: (isEmpty: boolean) => ({
+      result: `The workflow ${isEmpty ? 'forgets all earlier runs, so counters restart' : 'may forget its latest runs, so counters may go back'} and calls or payments may be repeated.`,
+      cause: '“Let the state go back” is set under Advanced.',
+      remedy: 'Keep the state, unless runs are refused after a restore.',
+    }),
+    renamed: (brick: string, was: string, now: string) => ({
+      result: `${brick} forgets all earlier runs and starts again from nothing.`,
+      cause: `State is stored under a brick’s id, which changes from “${was}” to “${now}”.`,
+    }),
+    removed: (brick: string, isGuard: boolean) => ({
+      result: isGuard ? risks.repeat : `What ${brick} has stored from earlier runs is lost.`,
+      cause: `${brick} is removed, and its state with it.`,
+      remedy: 'Keep the brick if you still need it.',
+    }),
+  },
+  guards: {
+    risks,
+    removed: (risk: keyof typeof risks, brick: string, isDeleted: boolean) => ({
+      result: risks[risk],
+      cause: isDeleted ? `${brick} is removed.` : `The wires now bypass ${brick}.`,
+      remedy: 'Put it back, unless another brick makes the same check.',
+    }),
+    loosened: (risk: keyof typeof risks, cause: string) => ({
+      result: risks[risk],
+      cause,
+      remedy: 'Undo that change, unless you intend this.',
+    }),
+    agreement: (was: string, now: string | undefined) => ({
+      result: risks.agreement,
+      cause: now === undefined ? `${was} is removed.` : `${was} is replaced by ${now}.`,
+      remedy: 'Try a dry run with a lying worker.',
+    }),
+    fewerSources: (was: number, now: number, removed: readonly string[]) => ({
+      result: `A wrong source will be harder to detect: the workflow reads ${now} instead of ${was}.`,
+      cause: `It no longer reads ${listFormat.format(removed)}.`,
+      remedy: 'Keep them, or add others.',
+    }),
+  },
+  data: {
+    smallerCommittee: (was: QuorumPolicy, now: QuorumPolicy) => ({
+      result: `${now.q === 1 ? 'A single member' : `Any ${now.q} members together`} could forge a value, where it takes ${was.q} today.`,
+      cause: `The committee shrinks from ${was.n} to ${now.n}.`,
+      remedy: 'Keep its size.',
+    }),
+    tinyCommittee: (n: number) => ({
+      result: `One faulty member can ${n === 1 ? 'forge any value' : 'stop the deployment'}.`,
+      cause: 'A committee of fewer than four tolerates no faulty member.',
+      remedy: 'Choose at least four.',
+    }),
+    lowerConfidence: (was: number, now: number) => ({
+      result: 'Workers with less secure enclaves can join the committee.',
+      cause: `The worst accepted confidence level changes from ${was} to ${now}.`,
+      remedy: 'Keep the level under Advanced.',
+    }),
+    longerValidity: (wasMs: number, nowMs: number) => ({
+      result: `A delayed value can still be written when it is ${formatDuration(nowMs)} old, instead of ${formatDuration(wasMs)}.`,
+      cause: '“Report valid for” is raised under Advanced.',
+    }),
+    dryRunRefused: {
+      result: 'Runs may write nothing.',
+      cause: 'The last dry run was refused.',
+      remedy: 'Open it under Checks to see why.',
+    },
+    stress: (summary: string) => ({
+      result: 'If a source sends bad data, a wrong value can get through.',
+      cause: `Stress test: ${summary}`,
+      remedy: 'Open the stress test in the editor to add a guard.',
+    }),
+    runsOf: (count: number, total: number) => (total === 1 ? 'The last run' : `${count} of the last ${total} runs`),
+    rehearsed: {
+      stopped: (runs: string) => `${runs} would have failed or been refused with this version.`,
+      unstopped: (runs: string) => `${runs} would have acted on data that was rejected.`,
+      otherValues: (runs: string) => `${runs} would have written or sent another value.`,
+      different: (runs: string) => `${runs} would have had another outcome with this version.`,
+    },
+    otherOutput: (run: number, was: string, now: string) => `Run #${run} would give ${clip(now)} instead of ${clip(was)}.`,
+    runReason: (run: number, reason: string) => `Run #${run}: ${clip(reason).replace(/\.$/, '')}.`,
+    compareRuns: 'Compare the runs under Rehearsal.',
+    gateway: {
+      result: 'Whoever controls this installation could make up a message that starts a run.',
+      cause: 'The workflow trusts the gateway: only one machine sees its trigger, so workers cannot verify it.',
+      remedy: 'Use a sender that signs with a public key, if there is one.',
+    },
+    oneSource: {
+      result: 'A wrong but plausible number would be written unnoticed.',
+      cause: 'A written value depends on one source.',
+      remedy: 'Add a second source.',
+    },
+  },
+  demoData: 'Consumers will take simulated values for real ones.',
+  noRelayer: (chain: string) => ({
+    result: `Nothing can be written to ${chain}.`,
+    cause: 'No relayer key is set for this chain.',
+    remedy: 'Ask an admin to set one.',
+  }),
+  remedies: {
+    no_controller: 'Enter a controller below. Adding one later changes the address.',
+    short_history: 'Choose Full history below. Changing that later changes the address.',
+  },
+} as const
+
+function clip(text: string): string {
+  return text.length > 120 ? `${text.slice(0, 119)}…` : text
+}
