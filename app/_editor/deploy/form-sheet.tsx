@@ -2,12 +2,13 @@
 import { useMemo, useState } from 'react'
 import type { Problem } from '@/app/_client/api'
 import { THROWAWAY } from '@/app/_features/wallet'
+import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
 import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { bricks } from '@/bricks'
-import { catalogueOf, type Graph, graphSchema } from '@/engine/core'
+import { catalogueOf, type Graph, graphSchema, usesDemoData } from '@/engine/core'
 import type { ApplySettings } from '../backtest/backtest-sheet'
 import { AdvancedSection } from './advanced/advanced-section'
 import { splitChainSettings } from './advanced/fold'
@@ -136,6 +137,7 @@ export function FormSheet(props: FormSheetProps) {
       open
       onOpenChange={props.onOpenChange}
       title={<span className="whitespace-normal break-words">{props.title}</span>}
+      meta={content && usesDemoData(content, catalogue) ? <DemoDataBadge /> : undefined}
       badge={<ConsequenceCount consequences={consequences} />}
       facts={
         <fieldset disabled={isLocked} className="contents">

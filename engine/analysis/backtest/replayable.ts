@@ -1,4 +1,5 @@
 import { Fault, formatType, withoutOption } from '../../../bricks/kit'
+import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Compiled, Step } from '../../workflow/compile/plan'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
 import type { PortRef } from '../../workflow/graph/graph'
@@ -15,7 +16,7 @@ export const portName = ({ node, port }: PortRef): string => `${node}.${port}`
  * Decides whether a workflow can be backtested. It returns the ids of the writes and effects that one history can drive, or the fault that
  * says why there is none. Every place that offers a backtest asks this, so it imports nothing that runs a workflow.
  */
-export function findReplayable({ plan: { steps }, types }: Pick<Compiled, 'plan' | 'types'>, catalogue: Catalogue) {
+export function findReplayable({ plan: { steps }, types }: Pick<BundleContent | Compiled, 'plan' | 'types'>, catalogue: Catalogue) {
   const trigger = steps.find(({ part }) => part === 'trigger')
   const brick = trigger && findBrick(catalogue, trigger.brick, trigger.version)
   const spec = brick?.trigger
@@ -36,7 +37,7 @@ export function findReplayable({ plan: { steps }, types }: Pick<Compiled, 'plan'
   }
   const typeAt = (ref: PortRef) => withoutOption(typeOf(types[portName(ref)] ?? 'json')) ?? typeOf('json')
 
-  function faultOf(output: Step): Fault | undefined {
+  function faultOf(output: Pick<Step, 'id'>): Fault | undefined {
     const [source, ...others] = sourcesOf(output)
     if (!source) return watchedType ? undefined : unsupported(`${output.id} does not depend on an agreed number.`, USE_A_NUMBER)
     if (others.length > 0) {
@@ -60,7 +61,7 @@ export function findReplayable({ plan: { steps }, types }: Pick<Compiled, 'plan'
 }
 
 /** Says why a workflow cannot be backtested, or returns undefined if it can. */
-export function explainNoBacktest(compiled: Pick<Compiled, 'plan' | 'types'>, catalogue: Catalogue): string | undefined {
+export function explainNoBacktest(compiled: Pick<BundleContent | Compiled, 'plan' | 'types'>, catalogue: Catalogue): string | undefined {
   const found = findReplayable(compiled, catalogue)
   return found instanceof Fault ? found.message : undefined
 }

@@ -1,4 +1,5 @@
 import { hostOf } from '../../../bricks/kit'
+import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Compiled } from '../../workflow/compile/plan'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { sourceNames } from './source-faults'
@@ -15,7 +16,7 @@ export interface Source {
 }
 
 /** Returns every source that a compiled graph requests before its agreement, sorted by name. */
-export function sourcesOf({ plan }: Pick<Compiled, 'plan'>, catalogue: Catalogue): Source[] {
+export function sourcesOf({ plan }: Pick<BundleContent | Compiled, 'plan'>, catalogue: Catalogue): Source[] {
   const sources = new Map<string, Source>()
   const add = (name: string, kind: Source['kind'], node: string, label = name) => {
     const known = sources.get(name)

@@ -1,3 +1,4 @@
+import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Compiled } from '../../workflow/compile/plan'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { sourcesOf } from '../dry-run/sources-of'
@@ -10,7 +11,7 @@ import { sourcesOf } from '../dry-run/sources-of'
  * const { compiled } = compile(graph, catalogue)
  * compiled && dependsOnOneSource(compiled, catalogue) // => true for HTTP fetch → JSON select → Median → Feed write
  */
-export function dependsOnOneSource({ plan }: Pick<Compiled, 'plan'>, catalogue: Catalogue): boolean {
+export function dependsOnOneSource({ plan }: Pick<BundleContent | Compiled, 'plan'>, catalogue: Catalogue): boolean {
   const sources = sourcesOf({ plan }, catalogue)
   const upstream = new Map<string, Set<string>>()
   for (const { id, inputs } of plan.steps) {
