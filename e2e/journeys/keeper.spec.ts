@@ -55,7 +55,7 @@ test('a keeper whose call starts to revert turns red, alerts its owner, spends n
     const sheet = page.getByRole('dialog')
     const contract = sheet.getByPlaceholder('0x…')
     await contract.fill(NO_CONTRACT)
-    await expect(sheet.getByText(/There is no contract at 0xa0ee/)).toBeVisible()
+    await expect(sheet.getByRole('list', { name: /^Targets/ }).getByText(/There is no contract at 0xa0ee/)).toBeVisible()
     await contract.fill(vault.address)
     await expect(sheet.getByText(/A simulated call of rebalance\(uint256\).* succeeds/)).toBeVisible()
     await sheet.getByRole('button', { name: 'Sign and deploy' }).click()

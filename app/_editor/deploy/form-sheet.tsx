@@ -113,8 +113,9 @@ export function FormSheet(props: FormSheetProps) {
   const rehearsal = useRehearsal(upgrade?.id, deploying.rehearsedTerms && { graph, ...deploying.rehearsedTerms })
   const content = useMemo(() => contentOf(graph), [graph])
   const runningContent = useMemo(() => runningGraph && contentOf(runningGraph), [runningGraph])
+  const isThrowaway = deploying.account?.source === THROWAWAY
   const consequences = listConsequences({
-    ...{ graph, content, form, quote, diagnostics },
+    ...{ graph, content, form, quote, diagnostics, isThrowaway },
     chains: offered,
     running: upgrade && { terms: upgrade.terms, content: runningContent },
     dryRun: keepsTerms ? undefined : lastDryRun.state,
@@ -180,7 +181,7 @@ export function FormSheet(props: FormSheetProps) {
           )}
           {!isReplacing && runBy}
           {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />}
-          <SubstrateSection {...policy} chains={forward} isThrowaway={deploying.account?.source === THROWAWAY} />
+          <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />
           {quote && <WatchSection quote={quote} />}
           <AdvancedSection {...policy} context={context} settlements={settlements} revision={revision} />
         </fieldset>

@@ -49,8 +49,9 @@ function listOf({ graph = demo, was = demo, running = terms, form, feeds = feedB
   return listConsequences({
     ...{ graph, content, chains: [localChain], diagnostics: [], dryRun: 'passed', stress: undefined, rehearsal: undefined, ...checks },
     form: formOf({ targets: running.targets, ...form }, running),
+    isThrowaway: false,
     running: { terms: running, content: runningContent },
-    quote: { warnings, secrets: [], costs: [], substrateCosts: [], change },
+    quote: { warnings, secrets: [], costs: [], substrateCosts: [], targets: [], change },
   })
 }
 

@@ -15,7 +15,7 @@ import { listBrokenCallers } from './broken-callers'
 import { listBrokenFeeds } from './broken-feeds'
 import { type Consequence, type ConsequenceText, consequenceKey, HARMS } from './consequence'
 import { listLostState } from './lost-state'
-import { listDiagnostics, listQuotedWarnings } from './other-warnings'
+import { listDiagnostics, listQuotedWarnings, listThrowawayControllers } from './other-warnings'
 import { listRehearsedDifference, listWeakCommittee } from './risky-data'
 import { consequenceTexts as texts } from './texts'
 import { catalogue } from './version'
@@ -27,6 +27,8 @@ export interface ConsequenceFacts {
   content: BundleContent | undefined
   form: DeployForm
   chains: readonly OfferedChain[]
+  /** The signing account is a throwaway key. */
+  isThrowaway: boolean
   /** The version that an upgrade replaces. Its content is undefined if this release cannot compile it. */
   running: { terms: DeploymentTerms; content: BundleContent | undefined } | undefined
   quote: (Parameters<typeof listQuotedWarnings>[0] & Pick<Quote, 'change'>) | undefined
@@ -51,6 +53,7 @@ export function listConsequences(facts: ConsequenceFacts): Consequence[] {
     ...listUpgradeConsequences(facts),
     ...risks.map((text): Consequence => ({ harm: 'data', ...text })),
     ...(quote ? listQuotedWarnings(quote) : []),
+    ...(facts.isThrowaway ? listThrowawayControllers(form, facts.chains) : []),
     ...listDiagnostics(graph, diagnostics),
   ]
   const distinct = [...new Map(all.map((consequence) => [consequenceKey(consequence), consequence])).values()]

@@ -1,7 +1,11 @@
 import type { DeploymentWarning, Quote } from '@/app/_schemas'
+import { splitByFamily } from '@/bricks/kit/chains/chain-id'
 import type { Diagnostic, Graph } from '@/engine/core'
 import { brickTitle } from '../brick-title'
+import type { OfferedChain } from '../chain-terms'
+import type { DeployForm } from '../deploy-form'
 import { feedTexts } from '../feed-texts'
+import { controllerText, readController } from '../substrate/substrate-terms'
 import { deployTexts } from '../texts'
 import { type Consequence, splitFirstSentence } from './consequence'
 import { STATE_CODES } from './lost-state'
@@ -31,14 +35,35 @@ export const listDiagnostics = (graph: Graph, diagnostics: readonly Diagnostic[]
   })
 
 /** Every warning of the quote, whatever its code, and the problems that the quote reports in other fields. */
-export function listQuotedWarnings(quote: Pick<Quote, 'warnings' | 'secrets' | 'costs' | 'substrateCosts'>): Consequence[] {
+export function listQuotedWarnings(quote: Pick<Quote, 'warnings' | 'secrets' | 'costs' | 'substrateCosts' | 'targets'>): Consequence[] {
+  const failed = quote.targets.flatMap(({ check }) => (check?.state === 'failed' ? check : []))
+  const isListed = ({ code, message }: DeploymentWarning) =>
+    !REWORDED_CODES.includes(code) && !failed.some((check) => check.message === message)
   return [
-    ...quote.warnings.filter(({ code }) => !REWORDED_CODES.includes(code)).map((warning) => fromWarning(warning, quote)),
+    ...failed.map(
+      ({ code, message, remedy }): Consequence => ({
+        harm: 'other',
+        ...(code && { code }),
+        result: texts.targetFailed,
+        cause: message,
+        remedy,
+      }),
+    ),
+    ...quote.warnings.filter(isListed).map((warning) => fromWarning(warning, quote)),
     ...quote.secrets.flatMap(({ name, state, isOperatorsOwn }): Consequence[] =>
       state === 'ready' || isOperatorsOwn ? [] : [{ harm: 'other', result: deployTexts.secretIs[state](name), fix: { kind: 'secrets' } }],
     ),
     ...quote.costs.flatMap(({ name, relayer }): Consequence[] => (relayer ? [] : [{ harm: 'other', ...texts.noRelayer(name) }])),
   ]
+}
+
+/** A throwaway key is soon lost, so it must not be the only way to recover a real account. */
+export function listThrowawayControllers(form: DeployForm, chains: readonly OfferedChain[]): Consequence[] {
+  const targets = Object.values(form.targets).flat()
+  return splitByFamily(chains)
+    .substrate.filter(({ id, local }) => !local && targets.some(({ chain }) => chain === id))
+    .filter((chain) => form.signer !== undefined && readController(controllerText(form, chain)) === form.signer)
+    .map(({ name }) => ({ harm: 'other', ...texts.throwawayController(name) }))
 }
 
 function fromWarning(warning: DeploymentWarning, { costs, substrateCosts }: Pick<Quote, 'costs' | 'substrateCosts'>): Consequence {

@@ -217,6 +217,12 @@ export const consequenceTexts = {
     },
   },
   demoData: 'Consumers will take simulated values for real ones.',
+  targetFailed: 'Runs will fail until a target contract is fixed.',
+  throwawayController: (chain: string) => ({
+    result: `If this browser’s data is lost, nobody can recover the deployment’s account on ${chain}.`,
+    cause: 'Its controller is your throwaway key.',
+    remedy: 'Enter a controller whose key you keep safe.',
+  }),
   noRelayer: (chain: string) => ({
     result: `Nothing can be written to ${chain}.`,
     cause: 'No relayer key is set for this chain.',
