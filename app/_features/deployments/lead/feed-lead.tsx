@@ -31,7 +31,10 @@ export function FeedLead({ deployment, target, lines, skipped }: Props) {
   const { now, description } = target.feed
   const evm = 'address' in target ? target : undefined
   const control = evm?.feed?.control
-  const hasChart = lines ? lines.length > 0 : now.state === 'live'
+  // The history also has the addresses that earlier versions abandoned, whose values this feed never held.
+  const address = ('address' in target ? target.address : target.feed.key).toLowerCase()
+  const ownLines = lines?.filter((line) => line.address.toLowerCase() === address)
+  const hasChart = ownLines ? ownLines.length > 0 : now.state === 'live'
   return (
     <Card title={description} hint={target.chainName} className="@container">
       <div className={cx('grid grid-cols-1 gap-x-6', hasChart && '@4xl:grid-cols-[22rem_minmax(0,1fr)]')}>
@@ -55,7 +58,9 @@ export function FeedLead({ deployment, target, lines, skipped }: Props) {
             <TabLink tab="integration">{texts.use}</TabLink>
           </div>
         </div>
-        {hasChart && <div>{lines ? <ValueCharts lines={lines} skipped={skipped} /> : <Skeleton className="mt-3 h-34 sm:h-46" />}</div>}
+        {hasChart && (
+          <div>{ownLines ? <ValueCharts lines={ownLines} skipped={skipped} /> : <Skeleton className="mt-3 h-34 sm:h-46" />}</div>
+        )}
       </div>
     </Card>
   )

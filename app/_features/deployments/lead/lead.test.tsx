@@ -8,14 +8,18 @@ type Part = Parameters<typeof deploymentWith>[0]
 
 const address = `0x${'a'.repeat(40)}`
 const live = { state: 'live', amount: '4.25', updatedAtMs: 0 }
-const line = { decimals: 2, description: '', unit: null, band: null, values: [{ atMs: 0, amount: '4.25' }] } as FeedLine
+const line = { address, decimals: 2, description: '', unit: null, band: null, values: [{ atMs: 0, amount: '4.25' }] } as FeedLine
 const feed = (now: object, change: object = {}) => ({ description: 'ETH / USD', decimals: 2, now, ...change })
 const lead = (target: object, part: Part = {}, lines: FeedLine[] = []) =>
   render(<FeedLead deployment={deploymentWith(part)} target={target as DeploymentTarget | SubstrateTarget} lines={lines} skipped={[]} />)
 
 test('a feed leads with its value, its age and its chart, on either family of chains', () => {
   expect(lead({ address, feed: feed(live) }, {}, [line])).toMatch(/ETH \/ USD.*4\.25.*Updated.*tab=integration.*Settled values/)
-  expect(lead({ feed: feed(live) })).toMatch(/4\.25.*Observed/)
+  expect(lead({ feed: feed(live, { key: '0x1' }) })).toMatch(/4\.25.*Observed/)
+})
+
+test('the values at an abandoned address are not charted as the feed’s', () => {
+  expect(lead({ address: `0x${'b'.repeat(40)}`, feed: feed(live) }, {}, [line])).not.toContain('Settled values')
 })
 
 test('a value of another writer is marked', () => {
