@@ -28,34 +28,62 @@ export const requestLimits: LimitTables = {
   'API limits': [
     ['request body', bytes(body.MAX_BODY_BYTES), '413 `too_large`'],
     ['request body of a dry run in the browser', bytes(outside.MAX_OUTSIDE_BYTES), '413 `too_large`'],
-    ['source requests in one such request body', count(outside.MAX_OUTSIDE_REQUESTS), '400 `bad_request`'],
+    [
+      'requests to sources that a dry run in the browser sends to the server at once',
+      count(outside.MAX_OUTSIDE_REQUESTS),
+      '400 `bad_request`',
+    ],
     ['concurrent dry runs per web process', count(dryRunsLimits.MAX_CONCURRENCY), '429 `dry_runs_busy`'],
     [
-      'duration of a dry run or another [job](scaling.md#job-processes), including queue time',
+      'duration of a dry run or another [background job](scaling.md#job-processes), including its time in the queue',
       duration(runJob.JOB_TIMEOUT_MS),
       '504 `time_exceeded`',
     ],
-    ['heap size of a job', count(processes.MAX_HEAP_MB, 'MiB'), '422 `job_too_large`. The web app’s own heap limit applies if it is lower'],
-    ['concurrent jobs per queue, except dry runs and status pages', count(lanes.CONCURRENCY.download), 'further jobs wait'],
-    ['waiting jobs per queue', count(lanes.MAX_QUEUED), '503 `server_busy`'],
-    ['temporary files for large responses', bytes(replySpool.MAX_DISK_BYTES), '503 `server_busy`'],
-    ['idle time while downloading a large response', duration(replySpool.STALL_TIMEOUT_MS), 'the download is aborted'],
-    ['concurrent read-backs of stored documents per web process', count(documentContent.MAX_CONCURRENT_READS), '503 `server_busy`'],
-    ['timeout of a read-back’s request to a gateway', duration(documentContent.TIMEOUT_MS), 'the document is shown as not read back'],
     [
-      'writes of a stored document that are checked on chain',
+      'heap size of a background job',
+      count(processes.MAX_HEAP_MB, 'MiB'),
+      '422 `job_too_large`. The web app’s own heap limit applies if it is lower',
+    ],
+    [
+      'background jobs of one kind that run at once, other than dry runs and status pages',
+      count(lanes.CONCURRENCY.download),
+      'further jobs wait',
+    ],
+    ['background jobs of one kind that can wait', count(lanes.MAX_QUEUED), '503 `server_busy`'],
+    ['total size of the temporary files that hold large API responses', bytes(replySpool.MAX_DISK_BYTES), '503 `server_busy`'],
+    [
+      'time that a client may pause while it downloads a large API response',
+      duration(replySpool.STALL_TIMEOUT_MS),
+      'the download is aborted',
+    ],
+    [
+      '[stored documents](messages.md#store-a-document) that one web process downloads at once to check them',
+      count(documentContent.MAX_CONCURRENT_READS),
+      '503 `server_busy`',
+    ],
+    [
+      'time for a gateway to return a stored document for that check',
+      duration(documentContent.TIMEOUT_MS),
+      'the document is shown as not read back',
+    ],
+    [
+      'writes to a chain that the app checks for one stored document',
       count(documentWrites.MAX_CHECKED_WRITES),
       'further writes are shown as not checked',
     ],
-    ['lifetime of a signed action', duration(verifyAct.MAX_ACT_LIFE_MS), '403 `act_expired`'],
-    ['lifetime of an owner session', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
-    ['read-only links in one browser', count(caller.MAX_LINKS), 'the oldest is removed'],
+    [
+      'time for which an owner’s signed action, such as a deploy or a pause, can be valid',
+      duration(verifyAct.MAX_ACT_LIFE_MS),
+      '403 `act_expired`',
+    ],
+    ['time for which an owner can stay signed in with a wallet', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
+    ['read-only links that one browser remembers', count(caller.MAX_LINKS), 'the oldest is removed'],
     ['length of a secret', `${range(secrets.secretValueSchema)} characters`, '400 `bad_request`'],
   ],
   'Command-line limits': [
     ['input file or standard input, such as evidence', bytes(readGraph.MAX_FILE_BYTES), '`file_too_large`, exit code 3'],
     ['file that `phat verify` fetches from IPFS or Arweave', bytes(fetchStored.MAX_FETCHED_BYTES), '`http_too_large`, exit code 3'],
-    ['a value in a dry run of `phat mcp`', count(toolResult.MAX_VALUE_CHARS, 'characters'), 'truncated'],
+    ['length of a value that `phat mcp` returns from a dry run', count(toolResult.MAX_VALUE_CHARS, 'characters'), 'truncated'],
   ],
   'Trigger and webhook limits': [
     [
@@ -79,7 +107,7 @@ export const requestLimits: LimitTables = {
       '429 `too_many_runs`',
     ],
     [
-      '[waiting runs](api.md#backlog-limit) at which webhooks and manual runs are rejected',
+      '[runs that can wait](api.md#backlog-limit) before new webhooks and manual runs are rejected',
       `\`PHAT_MAX_BACKLOG\`, ${count(startSettings.ENGINE_DEFAULTS.maxBacklog)} by default`,
       '429 `backlog_full`',
     ],
@@ -92,14 +120,22 @@ export const requestLimits: LimitTables = {
     ['missed runs that a schedule catches up on', count(turn.MAX_CATCH_UP_RUNS), 'older ones are skipped'],
   ],
   'Limits of contract requests': [
-    ['consumers of a trigger', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],
+    ['consumer contracts that one trigger accepts requests from', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],
     [
-      'data that a router accepts in a request',
+      'size of the data in a request to a router contract',
       bytes(constantIn('engine/contracts/src/Requests.sol', 'MAX_REQUEST_BYTES')),
       'the request reverts',
     ],
-    ['CBOR that a workflow reads from a request', bytes(cbor.MAX_REQUEST_BYTES), 'Functions gets an error, and Any API no answer'],
-    ['size of a response', bytes(response.MAX_RESPONSE_BYTES), 'Functions gets an error, and Any API no answer'],
+    [
+      'size of the CBOR data that a workflow decodes from a request',
+      bytes(cbor.MAX_REQUEST_BYTES),
+      'a Functions consumer receives an error, and an Any API consumer receives no answer',
+    ],
+    [
+      'size of a response',
+      bytes(response.MAX_RESPONSE_BYTES),
+      'a Functions consumer receives an error, and an Any API consumer receives no answer',
+    ],
     [
       'callback gas of a Functions or VRF request',
       count(constantIn('engine/contracts/src/Requests.sol', 'MAX_CALLBACK_GAS')),

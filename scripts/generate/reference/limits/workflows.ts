@@ -21,34 +21,33 @@ import * as graph from '@/engine/workflow/graph/graph'
 import * as share from '@/engine/workflow/graph/share'
 import { bytes, count, duration, type LimitTables, maxOf } from '../values'
 
+const parameter = graph.parameterSchema.shape
+
 /** The limits of building and testing a workflow. */
 export const workflowLimits: LimitTables = {
   'Workflow size limits': [
     ['size of a workflow file', bytes(graph.MAX_GRAPH_BYTES), '`too_large`'],
     ['bricks in a workflow', count(graph.MAX_NODES), '`too_many_nodes`'],
     ['nesting of [custom bricks](reuse.md#custom-bricks)', count(definitions.MAX_CUSTOM_DEPTH, 'levels'), '`custom_too_deep`'],
-    [
-      'a workflow with its custom bricks expanded',
-      `${count(graph.MAX_NODES)} bricks, ${count(maxOf(graph.graphSchema.shape.wires))} wires and ${bytes(graph.MAX_GRAPH_BYTES)} of settings; ${bytes(inline.MAX_COPIED_BYTES)} of copies at each level of nesting`,
-      '`expansion_too_large`',
-    ],
+    ['bricks in a workflow, including those inside custom bricks', count(graph.MAX_NODES), '`expansion_too_large`'],
+    ['wires in a workflow, including those inside custom bricks', count(maxOf(graph.graphSchema.shape.wires)), '`expansion_too_large`'],
+    ['size of all settings, including those inside custom bricks', bytes(graph.MAX_GRAPH_BYTES), '`expansion_too_large`'],
+    ['total size of all copies of custom bricks at one level of nesting', bytes(inline.MAX_COPIED_BYTES), '`expansion_too_large`'],
     ['custom bricks embedded in a workflow', count(maxOf(graph.graphSchema.shape.meta.shape.definitions)), '`bad_graph`'],
     ['parameters of a workflow or a custom brick', count(graph.MAX_PARAMETERS), '`bad_parameter`, or `bad_graph` for a file'],
-    [
-      'the team’s library',
-      `${count(customBricks.MAX_BRICKS)} custom bricks of ${bytes(checkBrickFile.MAX_FILE_BYTES)} each, and ${bytes(customBricks.MAX_LIBRARY_BYTES)} in total`,
-      '`library_full`, or `too_large` for one brick',
-    ],
-    [
-      'templates that users added',
-      `${count(publishTemplate.MAX_TEMPLATES)}, each with ${bytes(publishTemplate.MAX_PARAMETER_BYTES)} of parameters`,
-      '`library_full`, or `too_large` for one template',
-    ],
-    [
-      'notes in a workflow, and groups in a workflow',
-      `${count(maxOf(graph.graphSchema.shape.meta.shape.notes))} notes and ${count(maxOf(graph.graphSchema.shape.meta.shape.groups))} groups`,
-      '`bad_graph`',
-    ],
+    ['settings that one parameter fills', count(maxOf(parameter.settings)), '`bad_graph`'],
+    ['length of a text that contains a parameter', count(maxOf(parameter.settings.element.shape.text), 'characters'), '`bad_graph`'],
+    ['length of a parameter’s label', count(maxOf(parameter.label), 'characters'), '`bad_graph`'],
+    ['length of a parameter’s help text', count(maxOf(parameter.help), 'characters'), '`bad_graph`'],
+    ['choices of a parameter', count(maxOf(parameter.choices)), '`bad_graph`'],
+    ['length of one choice', count(maxOf(parameter.choices.unwrap().element), 'characters'), '`bad_graph`'],
+    ['custom bricks in the team’s library', count(customBricks.MAX_BRICKS), '`library_full`'],
+    ['size of one custom brick in the library', bytes(checkBrickFile.MAX_FILE_BYTES), '`too_large`'],
+    ['total size of the library', bytes(customBricks.MAX_LIBRARY_BYTES), '`library_full`'],
+    ['templates that users added', count(publishTemplate.MAX_TEMPLATES), '`library_full`'],
+    ['size of the parameters of a template that a user adds', bytes(publishTemplate.MAX_PARAMETER_BYTES), '`too_large`'],
+    ['notes in a workflow', count(maxOf(graph.graphSchema.shape.meta.shape.notes)), '`bad_graph`'],
+    ['groups in a workflow', count(maxOf(graph.graphSchema.shape.meta.shape.groups)), '`bad_graph`'],
     [
       'workflow embedded in a share link',
       count(share.MAX_SHARE_CHARS, 'characters'),
@@ -57,26 +56,25 @@ export const workflowLimits: LimitTables = {
     [
       'cases of a [stress test](testing.md#stress-test)',
       count(planCases.MAX_CASES),
-      'the result is `limited`. Above 20 kB of responses, the limit shrinks proportionally, down to 60',
+      'further cases are left out. If the responses exceed 20 kB, the test tries fewer cases, but at least 60',
     ],
     ['runs of a [rehearsal](testing.md#rehearse-an-upgrade)', count(rehearse.REHEARSED_RUNS), 'older runs are left out'],
     ['recorded responses of one rehearsed run', bytes(rehearse.MAX_RECORDING_BYTES), 'the run’s verdict is `cannot_tell`'],
     [
-      'time in which a rehearsal starts further runs',
+      'time after which a rehearsal replays no more runs',
       duration(rehearse.REHEARSAL_BUDGET_MS),
       'the verdict of the remaining runs is `cannot_tell`',
     ],
-    ['settings that one parameter fills', count(maxOf(graph.parameterSchema.shape.settings)), '`bad_graph`'],
   ],
   'Backtest limits': [
-    ['due times of the trigger in a [backtest](testing.md#backtest)', count(runs.MAX_BACKTEST_RUNS), '`backtest_too_large`'],
-    ['settings in one backtest', count(grid.MAX_SETTINGS), '`backtest_too_large`'],
+    ['runs that a [backtest](testing.md#backtest) replays', count(runs.MAX_BACKTEST_RUNS), '`backtest_too_large`'],
+    ['combinations of threshold and heartbeat in one backtest', count(grid.MAX_SETTINGS), '`backtest_too_large`'],
     ['days of [history](testing.md#choose-a-history)', count(history.MAX_HISTORY_DAYS), '`history_too_large`'],
     ['rows of history', count(history.MAX_HISTORY_ROWS), '`history_too_large`'],
     ['size of a CSV file with history', bytes(decode.MAX_CSV_BYTES), '`history_too_large`, before the file is read'],
-    ['pages of candles for one history', count(candleHistory.MAX_CANDLE_REQUESTS), 'longer candles are used'],
-    ['wait for an exchange’s `Retry-After`', duration(fetchPage.MAX_WAIT_MS), '`history_source_failed`'],
-    ['runs in one page of agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '`bad_request`'],
+    ['requests to an exchange for one history', count(candleHistory.MAX_CANDLE_REQUESTS), 'longer candles are used'],
+    ['time that a backtest waits when an exchange sends `Retry-After`', duration(fetchPage.MAX_WAIT_MS), '`history_source_failed`'],
+    ['runs in one API response with a deployment’s agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '`bad_request`'],
   ],
   'Import limits': [
     ['size of an imported file', bytes(job.MAX_CHARACTERS), 'the import is rejected'],
@@ -85,6 +83,6 @@ export const workflowLimits: LimitTables = {
     ['variables of a job', count(readTasks.MAX_VARIABLES), 'the import is rejected'],
     ['nodes of a flow', count(draftFlow.MAX_NODES), 'the import is rejected'],
     ['wires of a flow', count(draftFlow.MAX_WIRES), 'the import is rejected'],
-    ['settings of a flow', bytes(draftFlow.MAX_SETTINGS_CHARACTERS), 'further nodes are not converted'],
+    ['total size of the settings of a flow’s nodes', bytes(draftFlow.MAX_SETTINGS_CHARACTERS), 'further nodes are not converted'],
   ],
 }
