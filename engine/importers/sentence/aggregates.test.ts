@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { dryCommittee } from '../../analysis/dry-run/dry-committee'
 import { dryRun } from '../../analysis/dry-run/dry-run'
+import { draftSentence } from '.'
 import { NOW } from './firing.fixture'
 import { ADDRESS, catalogue, draft, graphOf } from './sentence.fixture'
+import { AGGREGATES } from './words/aggregates'
 
 const URL = 'https://example.com/rain'
 const BODY = JSON.stringify({ days: [{ mm: 10 }, { mm: 20 }, { mm: 21 }], all: [1, 2, 6], byCity: { a: 1, b: 2 }, none: [], supply: 7 })
@@ -115,4 +117,39 @@ it.each(['rain_mm', 'amount', 'the field rain_mm'])('says where the path of “%
 
 it('needs no lookup for a complete path', () => {
   expect(draft(`write the sum of $.days[*].mm from ${URL} hourly`).chips.filter(({ lookup }) => lookup)).toEqual([])
+})
+
+const draftOn = (phrase, body) =>
+  draftSentence(`write ${phrase} from ${URL} hourly`, { catalogue, known: { responses: new Map([[URL, { body }]]), nowMs: NOW } })
+const operationsOf = ({ graph }) => graph.nodes.flatMap(({ brick, config }) => (brick === 'list' ? config.operation : []))
+const WALLETS = 'Wallet,Balance\nA,10\nB,25\nC,17\n'
+
+it.each([
+  ['the total Balance', 'sum'],
+  ['the Balance total', 'sum'],
+  ['the total of the column Balance', 'sum'],
+  ['the median Balance', 'median'],
+  ['the largest Balance', 'max'],
+])('applies the aggregate in “%s” to a column', (phrase, operation) => {
+  const drafted = draftOn(phrase, WALLETS)
+  expect([operationsOf(drafted), drafted.notConverted]).toEqual([[operation], []])
+})
+
+it.each([
+  ['the total supply', 'Day,Supply\n2026-11-20,10\n2026-11-21,25\n2026-11-22,17\n'],
+  ['the total', 'Day,Total\n2026-11-20,10\n2026-11-21,25\n2026-11-22,17\n'],
+  ['the total staked', '{"totalStaked": 7}', '$.totalStaked'],
+  ['the total value locked', '{"total_value_locked": 7}', '$.total_value_locked'],
+])('reads “%s” as the name of one number', (phrase, body, path = '') => {
+  const known = { responses: new Map([[URL, { body }]]), nowMs: NOW }
+  const drafted = draftSentence(`write ${phrase} from ${URL} hourly`, { catalogue, known, answers: { destination: 'feed', path } })
+  expect(operationsOf(drafted)).toEqual([])
+  expect(drafted.questions.map(({ id }) => id)).not.toContain('aggregate')
+})
+
+it.each([...AGGREGATES.keys(), 'aggregated'].filter((word) => !word.includes(' ')))('never drops “%s” silently', (word) => {
+  for (const path of ['$.days[*].mm', '$.days[0].mm']) {
+    const drafted = draft(`write the ${word} amount from ${URL} hourly`, { path, destination: 'feed' })
+    expect(drafted.questions.length + drafted.notConverted.length > 0 || operationsOf(drafted).length > 0).toBe(true)
+  }
 })

@@ -61,3 +61,13 @@ export function readPath(text: string): string | undefined {
     throw error
   }
 }
+
+/** Returns the sentence’s word for an aggregate if it may instead be part of a field’s name, as “total” may. */
+export const doubtfulAggregate = ({ reading }: Drafting): string | undefined =>
+  reading.all('aggregate').find(({ mayNameField }) => mayNameField)?.text
+
+/** Whether the sentence’s aggregate is only part of the name in a path, as “total” is in `$.totalStaked`. */
+export function isAggregateInName(drafting: Drafting, path = ''): boolean {
+  const word = doubtfulAggregate(drafting)
+  return word !== undefined && path.toLowerCase().includes(word.toLowerCase())
+}

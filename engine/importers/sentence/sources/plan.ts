@@ -76,7 +76,8 @@ function findFieldWords({ reading, sentence }: Drafting, path: Token | undefined
     tokens: reading.tokens.filter(({ from, to }) => from >= index && to <= index + text.length),
   }))
   const named = words.filter(({ tokens }) => path && tokens.includes(path))
-  const mayName = (token: Token) => is(token, 'unknown', 'other', 'price', 'measure', 'balance') && reading.slotOf.get(token) !== 'across'
+  const mayName = (token: Token) =>
+    (token.mayNameField || is(token, 'unknown', 'other', 'price', 'measure', 'balance')) && reading.slotOf.get(token) !== 'across'
   return named.length > 0 ? named : words.filter(({ tokens }) => tokens.some(mayName))
 }
 

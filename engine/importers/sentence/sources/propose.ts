@@ -9,7 +9,7 @@ import { looksLikeTime } from '../../../workflow/source/propose-time'
 import type { Topic } from '../ask/interview'
 import type { Drafting } from '../shapes/drafting'
 import { mayBeOneNumber } from '../tokens/aggregates'
-import { aggregateTopic, combinationOf, givenPath, pathTopic, readPath } from './path'
+import { aggregateTopic, combinationOf, doubtfulAggregate, givenPath, isAggregateInName, pathTopic, readPath } from './path'
 import type { PlannedSource } from './plan'
 import { readWhen, whenTopic } from './wait'
 
@@ -35,13 +35,15 @@ export function startingChoices(drafting: Drafting, planned: PlannedSource): Sou
 /** Proposes how to read a response, and asks what it leaves open. */
 export function proposeFromResponse(drafting: Drafting, planned: PlannedSource, body: string, nowMs: number): Proposed {
   const { interview } = drafting
-  const { when: _, ...start } = startingChoices(drafting, planned)
   const propose = (choices: SourceChoices) => proposeSource(body, choices, { nowMs, combine: combinationOf(interview.peek('aggregate')) })
   const { response, suggestions, fault } = propose({ words: planned.words.map(({ text }) => text) })
   if (!response) return { problem: `${fault?.message} ${fault?.remedy}`, offers: [] }
+  const [named, ...alsoNamed] = suggestions.filter(({ isNamed }) => isNamed)
+  const isInName = isAggregateInName(drafting, givenPath(drafting, planned) ?? (alsoNamed.length === 0 ? named?.path : undefined))
+  if (isInName) interview.imply('aggregate', 'one')
+  const { when: _, ...start } = startingChoices(drafting, planned)
   const pathOf = (path: string) => (start.take ? path.replace(/\[\d+\](?!.*\[\d+\])/, '[*]') : path)
   const offers = suggestions.slice(0, MAX_OFFERS).map(({ path }) => pathOf(path))
-  const [named, ...alsoNamed] = suggestions.filter(({ isNamed }) => isNamed)
   const id = planned.id('path')
   if (!start.value && named && alsoNamed.length === 0) interview.imply(id, pathOf(named.path))
   const path = interview.settle(pathTopic(planned, offers), start.value)
@@ -68,6 +70,7 @@ export function proposeFromResponse(drafting: Drafting, planned: PlannedSource, 
     interview.imply('aggregate', 'one')
     interview.settle(aggregateTopic)
   }
+  if (doubtfulAggregate(drafting) && !isInName) interview.confirm('aggregate', aggregateTopic.text)
   return { source: { request: { url: planned.url }, format: response.format, confirmed, combine, guards }, doubts }
 }
 

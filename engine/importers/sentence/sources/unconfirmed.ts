@@ -7,7 +7,7 @@ import { questionOf, Unanswered } from '../ask/interview'
 import { hasSeveralPaths } from '../read/sources'
 import type { Drafting } from '../shapes/drafting'
 import { isListPath, mayBeOneNumber } from '../tokens/aggregates'
-import { aggregateTopic, pathTopic, readPath, SAMPLE } from './path'
+import { aggregateTopic, doubtfulAggregate, isAggregateInName, pathTopic, readPath, SAMPLE } from './path'
 import type { PlannedSource } from './plan'
 import { whenTopic } from './wait'
 
@@ -56,9 +56,12 @@ export function settleUnconfirmed(
   }
   if (failure) interview.later.push({ ...questionOf(failure.offers.length > 0 ? topic : urlTopic), problem: failure.problem })
   if (waits) return { url, path, operation: 'one', when: interview.settle(whenTopic(drafting)) }
+  const isInName = isAggregateInName(drafting, path)
+  if (isInName || (doubtfulAggregate(drafting) && !isListPath(path))) interview.imply('aggregate', 'one')
   const operation = interview.peek('aggregate') || path.includes('*') ? interview.settle(aggregateTopic, 'one') : 'one'
   // The path may come from an answer, and only then show that the sentence’s “sum” is of a list.
-  if (operation === 'one' || mayBeOneNumber(operation, path)) interview.confirm('aggregate', aggregateTopic.text)
+  if (operation === 'one' ? !isInName || isListPath(path) : mayBeOneNumber(operation, path))
+    interview.confirm('aggregate', aggregateTopic.text)
   return { url, path, operation, when: undefined }
 }
 

@@ -32,7 +32,22 @@ export function markAggregates(tokens: readonly Token[]): readonly Token[] {
     const isAggregate = value && hasList && !hasOtherMeaning(tokens, at, next)
     marked.push(isAggregate ? { kind: 'aggregate', value, text, from: token.from, to: last.to } : token)
   }
-  return marked
+  return marked.some((token) => is(token, 'aggregate')) ? marked : marked.map((token, at) => markDoubtful(token, at, marked))
+}
+
+/** “Total supply” and “total value locked” are names of single numbers. */
+const NAME_AFTER_TOTAL = /^(?:supply|value)\b/i
+
+/**
+ * Marks a word such as “total” in “the total Balance from URL”. It is an aggregate if the value turns out to be in a list, and otherwise part
+ * of the field’s name. A filler that cannot be applied, such as “aggregated”, becomes an unknown word, so that it is reported.
+ */
+function markDoubtful(token: Token, at: number, all: readonly Token[]): Token {
+  if (all.filter((other) => is(other, 'url')).length !== 1 || all.some((other) => is(other, 'path'))) return token
+  const value = AGGREGATES.get(fold(token.text))
+  if (/^aggregated$/i.test(token.text)) return { ...token, kind: 'unknown' }
+  const isName = !value || value === 'count' || !is(token, 'unknown', 'filler') || NAME_AFTER_TOTAL.test(all[at + 1]?.text ?? '')
+  return isName ? token : { ...token, kind: 'aggregate', value, mayNameField: true }
 }
 
 /** Whether the word is a unit (“5 min”), a half (“media hora”), a bound (“maximum 50”) or an average over time (“the average over 1 h”). */

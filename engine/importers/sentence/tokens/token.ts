@@ -10,6 +10,8 @@ export interface Token extends Meaning {
   correctedTo?: string
   /** Whether it is an unknown word whose position shows that it can be ignored. */
   isAside?: true
+  /** Set for an aggregate that may instead be part of a field’s name, as “total” is in `totalStaked`. */
+  mayNameField?: true
   /** Whether a comparison also holds for an equal value, as “≥” and “at or above” do. */
   isInclusive?: true
   /** Both readings of a number such as 1.500, and whether the sentence’s language favours thousands. */

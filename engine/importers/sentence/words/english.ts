@@ -9,7 +9,7 @@ export const english: Words = {
     via into as get gets getting got go goes going went gone make create build set set_up setup just also then so some
     simple new current currently latest live spot token coin crypto time local_time median channel chat group server bot
     app way looking how_to how_do_i how_can_i automatically immediately right_now now level mark threshold trading
-    trades either either_way either_direction any starts start speed itself value field path json api address function
+    trades either either_way either_direction any starts start speed itself value field column path json api address function
     take only ever becomes workflow interval across keep fresh up_to_date range out let let's kindly cheers thx ty
     thanks_a_lot very_much possible which about quick sharp good_morning pair data based_on aggregated yo needs runs
     protocol lending_protocol dapp project defi different separate independent several worried concerned interested
