@@ -87,7 +87,11 @@ export function findColumn(header: Header, name: string): number {
       'column_missing',
       `There is no column “${name}”. The header has ${quoteList(columns)}.${describeNearest(name, columns)}`,
       {
-        remedy: 'Correct the name, or check whether the source changed its columns or responded with an error.',
+        // The message is released, so only the remedy can say that there is no header at all.
+        remedy:
+          columns.length === 0
+            ? 'The file is empty, or its header row is. Open the source’s URL in a browser, and check “Header row”.'
+            : 'Correct the name, or check whether the source changed its columns or responded with an error.',
       },
     )
   if (matches.length > 1)

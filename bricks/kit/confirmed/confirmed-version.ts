@@ -1,6 +1,7 @@
 import type * as z from 'zod'
 import type { Brick, VersionDifference } from '../brick'
 import type { ConfigIssue } from '../definition/config-issue'
+import { Fault } from '../fault'
 import { canonicalJson } from '../json/canonical'
 import { asOptionalAs } from '../optional'
 import { UNSET } from '../settings'
@@ -68,13 +69,20 @@ export function withConfirmedSource(released: Brick, reader: Reader): Brick {
     rows: (config: Config) => (config.confirmed ? cardRows(config.confirmed) : (last.rows?.(config) ?? [])),
     execute(context): PortValues | Promise<PortValues> {
       const { confirmed }: Config = context.config
-      if (!confirmed) return execute?.(context) ?? {}
       const input = context.inputs[reader.port]
-      // A missing text stays missing, whereas null in JSON is a response.
-      const { value, time, notes } =
-        input === null && last.parses ? { value: null, time: null, notes: [] } : readConfirmed(reader.open(input, confirmed), confirmed)
-      for (const note of notes) context.explain(note)
-      return { value, ...(confirmed.time && { time }) }
+      try {
+        if (!confirmed) return execute?.(context) ?? {}
+        // A missing text stays missing, whereas null in JSON is a response.
+        const { value, time, notes } =
+          input === null && last.parses ? { value: null, time: null, notes: [] } : readConfirmed(reader.open(input, confirmed), confirmed)
+        for (const note of notes) context.explain(note)
+        return { value, ...(confirmed.time && { time }) }
+      } catch (error) {
+        // A reader would name the first column or field that it misses, which hides the cause.
+        if (!(error instanceof Fault) || typeof input !== 'string' || input.trim() !== '') throw error
+        const remedy = 'Open the source’s URL in a browser, and check whether it needs an API key or other parameters.'
+        throw new Fault(error.code, 'The response is empty.', { remedy, retry: error.retry, cause: error })
+      }
     },
   }
 }

@@ -76,9 +76,17 @@ export function proposeSource(
   return proposal
 }
 
+const NO_ROWS = 'The response has no rows with data.'
+
+/** Whether a response is an empty list, or a CSV file with only a header. */
+const hasNoRows = ({ tree }: OpenResponse['source']): boolean => Array.isArray(tree) && tree.length === 0
+
 /** Proposes the most likely number, or its whole column if a row is labelled as the total. */
 function proposeValue({ source }: OpenResponse, [first]: readonly ValueSuggestion[], { take, where, words }: SourceChoices): Step[] {
-  if (!first) throw new Fault('path_missing', 'The response has no number.', { remedy: 'Choose the text to read, or check the URL.' })
+  if (!first)
+    throw new Fault('path_missing', hasNoRows(source) ? NO_ROWS : 'The response has no number.', {
+      remedy: hasNoRows(source) ? 'Check the URL, or try again when the source has data.' : 'Choose the text to read, or check the URL.',
+    })
   const steps = stepsOf(first.path)
   const at = steps.findLastIndex((step) => typeof step === 'number')
   if (at < 0 || take || (words && !where)) return steps
@@ -89,11 +97,12 @@ function proposeValue({ source }: OpenResponse, [first]: readonly ValueSuggestio
 }
 
 function readValueChoice(text: string, { source }: OpenResponse): Step[] {
+  if (hasNoRows(source)) throw sourceChanged(NO_ROWS)
   const [first] = Array.isArray(source.tree) ? source.tree : []
   const steps = !text.startsWith('$') && isJsonObject(first) ? ([ROW, text] as const) : readPath(text)
   const rows = steps.includes(ROW) ? rowsAt(source, steps) : [undefined]
   const row = rows.find((each) => contentOf(source, find(source, steps, each).value) !== undefined) ?? rows[0]
-  if (rows.length === 0) throw sourceChanged('The response has no rows with data.')
+  if (rows.length === 0) throw sourceChanged(NO_ROWS)
   requireText(source, steps, row)
   return steps.filter((step) => !(source.isXml && step === '#text'))
 }

@@ -46,6 +46,8 @@ function noTable(text: string) {
   const lines = text.slice(0, SAMPLE.characters).split('\n')
   const at = lines.findIndex((line) => /\d/.test(line))
   const example = at < 0 ? '' : ` Row ${at + 1} is ${quoteCell(lines[at] ?? '')}.`
+  const isOnlyHeader = at < 0 && /^[^\n<[{]+[,;\t][^\n]+$/.test(text.trim())
+  if (isOnlyHeader) return invalidCsv('The file has a header, but no rows below it.', 'Export it again, for a period that has data.')
   return invalidCsv(
     text.trim() ? `None of the first ${SAMPLE.rows} rows has both a complete date and a value.${example}` : 'The file is empty.',
     'Use one column for times with their year, such as 2026-11-22 14:32, and one for values. Write a time zone as an offset.',
