@@ -23,6 +23,7 @@ import { defaultRosterSize } from '../../simulator/roster'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
+import { describeFileIssue } from '../../workflow/graph/describe-file-issue'
 import type { Graph } from '../../workflow/graph/graph'
 import { findReader } from '../../workflow/source/find-reader'
 import { chainNodes } from '../chain-nodes'
@@ -36,34 +37,38 @@ import { quoteWord } from '../terminal/quote-word'
 import { oneLine } from '../terminal/safe-console'
 import { formatDiagnostic } from './compile'
 
-const recordingSchema = z.union([
-  z.array(exchangeSchema).transform((exchanges) => ({ exchanges, nowMs: undefined })),
-  z.looseObject({ nowMs: z.int().optional(), exchanges: z.array(exchangeSchema) }),
-])
+const exchangeListSchema = z.array(exchangeSchema).transform((exchanges) => ({ exchanges, nowMs: undefined }))
+const recordingSchema = z.looseObject({ nowMs: z.int().optional(), exchanges: z.array(exchangeSchema) })
 
 /** `phat dry-run`: runs a graph on a committee without writing anything. */
 export const command: Command = {
-  help: `phat dry-run FILE [--committee N] [--seed S] [--fault lie=1,crash=1] [--source HOST=429] [--until NODE]
-             [--past newest|HASH] [--no-pins] [--sample] [--http-replay FILE] [--json]
+  help: `phat dry-run FILE [--committee N] [--seed S] [--fault lie=1,crash=1] [--source HOST=429]
+             [--until NODE] [--past newest|HASH] [--no-pins] [--sample] [--http-replay FILE]
+             [--json]
 
-Runs the workflow in FILE with a committee of N (1 to 31, default 7) simulated workers. Each makes its own requests, and nothing is written.
-Chains are read at CHAIN_RPC_URL (or the local chains of “phat start”), and at the RPC nodes in chains.json and nodes.json in PHAT_DIR.
+Runs the workflow in FILE on simulated workers, and prints what it would write or send. Each worker makes its own requests. Nothing is written or sent.
+Chains are read through CHAIN_RPC_URL, or else through the local chains of “phat start”. The files chains.json and nodes.json in PHAT_DIR add more RPC nodes.
 To read a chain that was added in the app, list it in nodes.json.
+The environment variable PHAT_SECRET_NAME gives the value of {secret:NAME}.
+
+--committee    the number of workers, from 1 to 31 (default: 7)
 --seed         select the workers and their wrong values; the same seed gives the same selection
---fault        inject worker faults: crash, lag, lie, collude or equivocate, each with a number of workers
---source       make a host, a chain (eip155:1) or a demo market (market.demo.invalid/kraken) fail with 429, 451, html, slow or stale.
+--fault        make a number of workers misbehave: crash, lag, lie, collude or equivocate
+--source       make a source fail with 429, 451, html, slow or stale. A source is a host, a chain such as eip155:1, or a demo market such as market.demo.invalid/kraken.
                HOST=451:2 affects only two workers. Repeat the option for each source.
 --until        stop after this brick, and run only the bricks that it depends on
---past         start a chain trigger with real data instead of a sample. “newest” takes the latest event that passes the filter,
-               the current value or the latest block. A transaction hash takes that transaction’s event, however old it is,
-               and even if it would not trigger a deployment.
-               The search for the newest event covers about 25,000 blocks, or 200 if the RPC node allows 10 blocks per request.
+--past         start a chain trigger with real data instead of a sample.
+               “newest” takes the latest matching event, the current value or the latest block.
+               A transaction hash takes that transaction’s event, even if the event is old or would not start a run.
+               “newest” searches about 25,000 blocks. It searches 200 if the RPC node allows only 10 blocks per request.
 --no-pins      ignore pinned outputs, and run those bricks too
 --sample       use model-written sample responses instead of the network. They cover every template, and need no secrets.
 --http-replay  use recorded responses: a JSON array of {request, reply|fault}, or {nowMs, exchanges}
---json         print each worker’s values, the agreement and the report; sourceErrors groups the failed requests by cause
-The environment variable PHAT_SECRET_NAME is the value of {secret:NAME}.
-Exit 0: the committee agreed, or the run stopped at --until. 1: the workflow does not compile. 3: the run was refused.`,
+--json         print each worker’s values, the agreement and the report. The field sourceErrors groups the failed requests by cause.
+
+Exit 0: the workers agreed, or the run stopped at --until.
+Exit 1: the workflow does not compile.
+Exit 3: the run was refused, or it failed.`,
   async run(args) {
     const { values, positionals } = parseArgs({
       args,
@@ -172,9 +177,11 @@ export async function readRecording(file: string) {
     const { code, message, remedy } = Fault.from(error)
     throw code === 'no_file' ? error : new UsageError(`${message} ${remedy}`)
   }
-  const { data, error } = recordingSchema.safeParse(value)
+  const schema = Array.isArray(value) ? exchangeListSchema : recordingSchema
+  const { data, error } = schema.safeParse(value)
   if (data) return data
-  throw new UsageError(`${file} is not a valid recording: ${error.message.slice(0, 200)}`)
+  const [issue] = error.issues
+  throw new UsageError(`${file} is not a valid recording. ${issue ? describeFileIssue(issue, schema, value, 'the file') : ''}`)
 }
 
 export function readPast(text: string | undefined): DryRunRequest['past'] {

@@ -124,6 +124,11 @@ it('explains input that is no workflow, and tools that need an installation', as
     code: 'bad_graph',
     message: expect.stringContaining('settings'),
   })
+  const misplaced = { ...DEMO_FEED, nodes: [{ id: 'a', brick: 'manual', position: { x: '1', y: 0 } }] }
+  expect(await call('compile', { workflow: misplaced })).toMatchObject({
+    code: 'bad_graph',
+    message: 'The field “position.x” of the brick “a” is text. Enter a number.',
+  })
   expect(await call('get_brick', { id: 'mediam' })).toMatchObject({ isError: true, code: 'brick_unknown' })
   expect(await call('save_workflow', { workflow: DEMO_FEED })).toMatchObject({ isError: true, code: 'no_installation' })
 })

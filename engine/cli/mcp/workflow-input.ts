@@ -5,15 +5,18 @@ import { layOutInColumns } from '../../workflow/bundle/graph-of-bundle'
 import { defaultBrick } from '../../workflow/compile/brick-ref'
 import { adoptDefinitions } from '../../workflow/graph/custom/adopt'
 import { isCustom } from '../../workflow/graph/custom/definitions'
+import { describeFileIssue } from '../../workflow/graph/describe-file-issue'
 import { GRAPH_FORMAT, type Graph } from '../../workflow/graph/graph'
 import { parseGraph, parseGraphText } from '../../workflow/graph/parse-graph'
 import type { Installation } from './installation'
+
+const CORRECT_IT = 'Correct it, and call the tool again.'
 
 const portRefSchema = z.object({ node: z.string(), port: z.string() })
 const anyObject = z.record(z.string(), z.unknown())
 
 /** A graph file in which everything that has an obvious default may be left out. Unknown keys reach the graph parser, which names them. */
-export const workflowInput = z
+const workflowSchema = z
   .looseObject({
     name: z.string(),
     nodes: z.array(
@@ -30,8 +33,21 @@ export const workflowInput = z
   })
   .describe('A workflow, as get_template and get_workflow return it.')
 
+const { $schema: _, ...workflowJsonSchema } = z.toJSONSchema(workflowSchema, { io: 'input' })
+
+/** Shows an assistant the workflow’s schema, but accepts any object, because the MCP library would report a mistake in zod’s words. */
+export const workflowInput = z.looseObject({}, 'Pass a workflow: an object with “name”, “nodes” and “wires”.').meta(workflowJsonSchema)
+
+function readInput(value: unknown): z.output<typeof workflowSchema> {
+  const { data, error } = workflowSchema.safeParse(value)
+  if (data) return data
+  const messages = error.issues.slice(0, 20).map((issue) => describeFileIssue(issue, workflowSchema, value, 'the workflow'))
+  throw new Fault('bad_graph', messages.join(' '), { remedy: CORRECT_IT })
+}
+
 /** Fills in versions, positions and the definitions of library bricks. @throws {Fault} with the graph parser’s code. */
-export async function completeWorkflow(input: z.output<typeof workflowInput>, installation: Installation | undefined): Promise<Graph> {
+export async function completeWorkflow(value: unknown, installation: Installation | undefined): Promise<Graph> {
+  const input = readInput(value)
   const catalogue = await loadCatalogue(input.nodes.map(({ brick }) => brick))
   const given = readGraph({
     format: GRAPH_FORMAT,
@@ -74,6 +90,6 @@ export function unwrap(parsed: ReturnType<typeof parseGraph>): Graph {
   if (parsed.ok) return parsed.graph
   const { diagnostics } = parsed
   throw new Fault(diagnostics[0]?.code ?? 'bad_graph', diagnostics.map(({ message }) => message).join(' '), {
-    remedy: 'Correct it, and call the tool again.',
+    remedy: CORRECT_IT,
   })
 }

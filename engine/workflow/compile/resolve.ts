@@ -12,12 +12,12 @@ import {
   outputTypes,
   readSettings,
 } from '../../../bricks/kit'
+import { describeSchemaIssue } from '../graph/describe-schema-issue'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import type { GraphNode, PortRef, Wire } from '../graph/graph'
 import { pathIn, valueAt } from '../graph/settings-path'
 import type { Catalogue } from './catalogue'
 import { describeAccepted } from './describe-accepted'
-import { describeSchemaIssue } from './describe-schema-issue'
 import { appendToMessage, withSettingFix } from './fix-setting'
 import { insertFix, misfitAtPort, typeOf } from './port-fit'
 import { checkNames } from './unknown-settings'

@@ -1,4 +1,5 @@
 import { Fault, readPlainJson, TextFault, type TextPosition, textOfBytes } from '../../../bricks/kit'
+import { describeFileIssue } from './describe-file-issue'
 import type { Diagnostic } from './diagnostic'
 import { GRAPH_FORMAT, GRAPH_FORMAT_2, type Graph, graphSchema, MAX_GRAPH_BYTES, MAX_NODES, withReusables } from './graph'
 import { looksLikeJob } from './looks-like-job'
@@ -83,7 +84,7 @@ export function parseGraph(value: unknown): ParsedGraph {
         severity: 'error',
         code: 'bad_graph',
         path: issue.path.join('.'),
-        message: `${issue.path.join('.') || 'The file'}: ${issue.message}`,
+        message: describeFileIssue(issue, graphSchema, value, 'the file'),
       })),
     }
   const seen = new Set<string>()

@@ -1,4 +1,5 @@
 import { Fault } from '../../../../bricks/kit'
+import { describeFileIssue } from '../describe-file-issue'
 import { type BrickDefinition, definitionSchema, type Graph, type GraphNode, type Parameter, type PortRef, withReusables } from '../graph'
 import { ownEntryOf } from '../of-node'
 import { checkBindings, diagnosticOf } from '../parameters/apply-parameters'
@@ -166,5 +167,6 @@ export function parseDefinition(definition: BrickDefinition): BrickDefinition {
   const parsed = definitionSchema.safeParse(definition)
   if (parsed.success) return parsed.data
   const [issue] = parsed.error.issues
-  throw badDefinition(`The custom brick’s ${issue?.path.join('.')} is not valid.`, issue?.message ?? '')
+  const message = issue ? describeFileIssue(issue, definitionSchema, definition, 'the custom brick') : 'The custom brick is not valid.'
+  throw badDefinition(message, 'Correct it, and save the brick again.')
 }

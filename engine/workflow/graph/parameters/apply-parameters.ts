@@ -21,11 +21,12 @@ const MAX_REPORTED = 20
 /** Reports the first values that name no parameter or have the wrong type, with the name as `path`. Code: `bad_parameter`. */
 export function checkValues(parameters: readonly Parameter[], values: ParameterValues): Diagnostic[] {
   const names = parameters.map((one) => one.name)
+  const known = names.length === 0 ? 'There are no parameters, so remove it.' : `The parameters are: ${names.join(', ')}.`
   const diagnostics: Diagnostic[] = []
   for (const [name, value] of Object.entries(values)) {
     const parameter = parameters.find((one) => one.name === name)
     const message = !parameter
-      ? `There is no parameter “${truncate(name, 60)}”.${describeNearest(name, names) || ' Remove it.'}`
+      ? `There is no parameter “${truncate(name, 60)}”.${describeNearest(name, names)} ${known}`
       : !sameJson(value, parameter.default) && explainMisfit(parameter, value)
     if (message && diagnostics.push({ severity: 'error', code: 'bad_parameter', path: name, message }) === MAX_REPORTED) break
   }

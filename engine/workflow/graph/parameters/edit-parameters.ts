@@ -1,4 +1,5 @@
 import { Fault } from '../../../../bricks/kit'
+import { describeFileIssue } from '../describe-file-issue'
 import { type Binding, type Graph, MAX_PARAMETERS, type Parameter, parameterSchema } from '../graph'
 import { updateParameters } from './update-parameters'
 import { boundValue, isInText, isSameSetting, PLACEHOLDER } from './write-parameters'
@@ -54,7 +55,8 @@ export function putParameter(graph: Graph, parameter: Parameter, replaces?: stri
   const { parameters = [] } = graph.meta
   const refuse = (message: string, remedy: string) => new Fault('bad_parameter', message, { remedy })
   const [issue] = parameterSchema.safeParse(parameter).error?.issues ?? []
-  if (issue) throw refuse(`The parameter’s ${issue.path.join('.')} is not valid.`, issue.message)
+  if (issue)
+    throw refuse(describeFileIssue(issue, parameterSchema, parameter, 'the parameter'), 'Correct it, and save the parameter again.')
   if (parameters.some(({ name }) => name === parameter.name && name !== replaces))
     throw refuse(`There is already a parameter named “${parameter.name}”.`, 'Choose another name, or add the setting to that parameter.')
   const old = parameters.find(({ name }) => name === replaces)
