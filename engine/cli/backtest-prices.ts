@@ -13,7 +13,7 @@ export const PRICE_OPTIONS = { committee: stringOption, 'gas-price': stringOptio
 
 export const PRICE_HELP = `  --committee N        the number of workers, which affects gas (default: 7)
   --gas-price GWEI     the gas price to assume (default: today’s on each target chain, with --url or PHAT_URL)
-  --coin-usd USD       the price of the chain’s coin to assume (default: today’s, likewise)`
+  --coin-usd USD       the price of the chain’s coin to assume (default: today’s, with --url or PHAT_URL)`
 
 const DEFAULT_COMMITTEE = 7
 

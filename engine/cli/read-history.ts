@@ -56,7 +56,7 @@ export const HISTORY_HELP = `  --history SOURCE     demo, a CSV file, runs:DEPLO
 With runs:DEPLOYMENT_ID:
 ${REMOTE_HELP}
 
-With a CSV file, for what the file does not decide:
+With a CSV file that can be read in several ways:
   --time-column C      the column of the times, by number or header
   --clock-column C     a separate column with the time of day, or none
   --value-column C     the column of the values
@@ -65,7 +65,7 @@ With a CSV file, for what the file does not decide:
   --decimal MARK       point or comma
   --percent AS         fraction (5% is 0.05) or number (5% is 5)
   --duplicates WHICH   first or last: the value that counts where rows share a time
-  --candle-time WHICH  start or end: what a row’s time is to its candle`
+  --candle-time WHICH  start or end: whether a row’s time is when its candle opens or closes`
 
 type Values = { [Name in keyof typeof HISTORY_OPTIONS]?: string | undefined }
 

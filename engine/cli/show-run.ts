@@ -29,7 +29,7 @@ async function describe(run: ReplyOf<'getRun'>): Promise<string[]> {
   const { settlements, failedDeliveries, effects, missing } = run
   // A bundle of a newer release may not parse. Its writes are then listed without their values.
   const { data: content } = bundleSchema.safeParse(JSON.parse(run.bundle))
-  const catalogue = await loadCatalogue(content?.plan.steps.flatMap(({ kind, brick }) => (kind === 'settle' ? brick : [])) ?? [])
+  const catalogue = await loadCatalogue(content?.plan.steps.map(({ brick }) => brick) ?? [])
   return [
     `Run ${run.number} of “${run.deploymentName}”, version ${run.version}: ${statusWord(run)}`,
     ...settlements.flatMap((settlement) => {
@@ -49,7 +49,7 @@ async function describe(run: ReplyOf<'getRun'>): Promise<string[]> {
     ...effects.map(({ step, status, detail, remedy }) => `Effect ${step}: ${status}. ${detail} ${remedy}`.trim()),
     ...(run.messageOnly ? ['The arrival of its messages on the other chain is not checked.'] : []),
     ...(missing ? [describeResend(missing.untilMs)] : []),
-    ...(content ? demoDataLines(content) : []),
+    ...(content ? demoDataLines(content, catalogue) : []),
   ]
 }
 

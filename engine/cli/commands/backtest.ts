@@ -19,8 +19,7 @@ const OPTIONS = { ...HISTORY_OPTIONS, ...PRICE_OPTIONS, deviation: list, heartbe
 export const command: Command = {
   help: `phat backtest FILE --history SOURCE [--days N] [options]
 
-Replays a history through the workflow in FILE. For a feed, it prints the writes, the cost and the distance from the market for each
-deviation threshold and heartbeat. For an alert, it prints when it would have fired. Nothing is written or sent.
+Replays a history through the workflow in FILE. For a feed, it compares deviation thresholds and heartbeats. It prints how often each setting writes, what it costs, and how far the feed gets from the market. For an alert, it prints when it would have fired. Nothing is written or sent.
 The workflow’s own setting is always included. Without an installation or assumed prices, the cost is given only in gas.
 
   --deviation LIST     thresholds in percent, such as 0.1,0.5,1 (default: 10 around the workflow’s own)

@@ -7,8 +7,8 @@ export const command: Command = {
   help: `Usage: phat backup FILE [--passphrase-file FILE] [--replace] [--incomplete]
 
 Writes the database, the keys and the local chain to one file, encrypted with a passphrase. The installation can keep running.
-Use the same data folder (PHAT_DIR) as for “phat start”. Settings are those of its last start. Keys, DATABASE_URL and CHAIN_RPC_URL
-are not stored there, so set those that it was started with; the command fails if one is missing.
+Use the same data folder (PHAT_DIR) as for “phat start”. The backup holds the settings of the installation’s last start.
+If you started it with keys, DATABASE_URL or CHAIN_RPC_URL in the environment, set the same variables now. The data folder does not store them, and the command fails if one is missing.
 
   --passphrase-file FILE  read the passphrase from its first line (default: PHAT_PASSPHRASE, or a prompt)
   --replace               replace an existing backup of that name, once the new one is complete

@@ -11,7 +11,7 @@ export const command: Command = {
   help: `phat compile FILE [-o OUT] [--json]
 
 Compiles the workflow in FILE and prints its bundle id, which is the same on every machine.
-A host in PHAT_ALLOW_HOSTS gets no inner_host warning.
+A private host causes the warning inner_host, unless this machine’s PHAT_ALLOW_HOSTS lists it.
 -o, --out  write the bundle’s canonical bytes to OUT; the bundle id is their hash
 --json     print {ok, bundleId, diagnostics}
 Exit 0: the workflow compiles, even with warnings. 1: it has errors, which the diagnostics describe.`,

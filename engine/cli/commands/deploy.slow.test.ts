@@ -132,6 +132,23 @@ test('recover fails if no node answers, and reports each deployment that it coul
   expect(await recover(`0x${'22'.repeat(32)}`, id)).toMatchObject({ code: 3, ok: false, results })
 })
 
+test('a private host is judged by the installation’s allowlist, and not by this machine’s', async () => {
+  const codes = async () => (await deploy('--dry-run')).diagnostics.map(({ code }: { code: string }) => code)
+  const { host } = new URL(installation.source.origin)
+  // The installation runs in this process, so the variable has its value only while a request is served.
+  const allow = (there: string, here: string) => {
+    vi.stubEnv('PHAT_ALLOW_HOSTS', here)
+    intercept = async (_, reply) => {
+      vi.stubEnv('PHAT_ALLOW_HOSTS', there)
+      return reply().finally(() => vi.stubEnv('PHAT_ALLOW_HOSTS', here))
+    }
+  }
+  allow(host, '')
+  expect(await codes()).not.toContain('inner_host')
+  allow('', host)
+  expect(await codes()).toContain('inner_host')
+})
+
 test('--set fills parameters, and --name gives one file a second deployment', async () => {
   const parameter = { name: 'decimals', label: 'Decimals', type: 'number', default: 8 } as const
   graph = withReusables(graph, { parameters: [{ ...parameter, settings: [{ node: 'write', path: ['decimals'] }] }] })

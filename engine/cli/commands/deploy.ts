@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util'
-import { allowedAddresses } from '../../host/start/allowed-addresses'
 import { loadWholeCatalogue } from '../../host/start/load-catalogue'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import { addressOf } from '../../protocol/deploy/owner-key'
+import { operatorsOf } from '../../protocol/deploy/terms'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
@@ -10,6 +10,7 @@ import { withoutPins } from '../../workflow/graph/graph'
 import { type BrickRename, carryState } from '../../workflow/upgrade/carry-state'
 import { type Command, EXIT, onlyFile, UsageError } from '../command'
 import { deployWorkflow } from '../deploying/deploy-workflow'
+import { withRemoteHostWarnings } from '../deploying/host-warnings'
 import { loadWorkflow, setParameters } from '../deploying/load-workflow'
 import { readId, readOwner, readTermsOverrides, TERMS_OPTIONS } from '../deploying/options'
 import { printOutcome, printPlan } from '../deploying/print-outcome'
@@ -40,7 +41,8 @@ const OPTIONS = {
 export const command: Command = {
   help: `phat deploy FILE --url URL --key-file KEY [options]
 
-Deploys the workflow in FILE, or upgrades this key’s deployment of the same name. Prints what changes, and does nothing if nothing does.
+Deploys the workflow in FILE. If this key already has a deployment of the same name, the command upgrades it.
+It prints the changes first. If there are none, it signs nothing.
 FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a workflow.
 
   --url URL                      the installation (default: PHAT_URL)
@@ -49,34 +51,35 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --key-type TYPE                sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE           the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --dry-run                      print the changes, rehearse an upgrade over the last 100 runs, and change nothing
-  --owner ADDRESS                with --dry-run, instead of a key
+  --owner ADDRESS                the owner’s address; a dry run can use it instead of --key-file
   --json                         print {ok, action, dryRun, name, owner, bundleId, deployment, changes, warnings, diagnostics}
-  --set NAME=VALUE               set a parameter, with JSON for numbers, booleans, lists and objects; repeatable
+  --set NAME=VALUE               set a parameter of the workflow or of a shipped template; repeatable
+                                 Write numbers, booleans, lists and objects as JSON
   --name NAME                    deploy under this name instead of the workflow’s
   --deployment ID                upgrade this deployment, whatever its name
   --recreate                     deploy again if the deployment of this name was closed
   --abandon-feeds                allow an upgrade that stops writing a feed
   --carry-state NEW=OLD          deploy the renamed brick NEW under its former id OLD, so that it keeps its state; repeatable
-  --discard-state                allow an upgrade that discards the state before a call; earlier calls may be repeated
+  --discard-state                allow an upgrade that forgets which calls were made; the workflow may then repeat them
 
-Terms. An upgrade keeps those that you leave out:
+These options set the deployment’s terms. An upgrade keeps the terms that you leave out.
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
                                  CHAIN/feed:ADDRESS moves an existing feed to this deployment
   --committee N                  the number of simulated workers, up to 31 (default: 7)
-  --confidence LEVEL             the worst confidence level to admit, 1 to 5 (default: 3)
+  --confidence LEVEL             the worst confidence level that a worker may have, from 1 (best) to 5 (default: 3)
   --region REGION                where workers may be; repeatable (default: any)
   --operator NAME=ADDRESS        a named operator, instead of simulated workers; repeat it for the whole committee
   --stake PHA                    the stake in test PHA (default: 1000)
   --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
                                  (default: none on an EVM chain, the owner on a Substrate chain)
-  --history CHAIN=full|last16    the rounds that feeds store (default: last16, with a warning)
-  --state-from stored|empty|N    let the state go back once, as a last resort; the workflow may repeat what it has done
+  --history CHAIN=full|last16    whether feeds store all their values or the last 16 (default: last16, with a warning)
+  --state-from stored|empty|N    continue from an older or empty state, as a last resort; the workflow may repeat what it has done
                                  It signs a new version even if nothing else changes, so keep it out of CI
 
-The installation’s warnings are printed before signing. Only an abandoned feed or discarded state stops the command. An explicit
---controller, --history or --state-from removes the warning about that setting.
-Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.`,
+Warnings are printed before signing, the most harmful first. Only an abandoned feed or discarded state stops the command.
+If you pass --controller, --history or --state-from, you get no warning about that setting.
+Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const { json, 'dry-run': isDryRun } = values
@@ -94,12 +97,14 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
     const signer = values.owner === undefined ? await readKey(values) : undefined
     const account = signer ?? accountOf(values.owner ?? '')
 
-    const { graph, bundle, diagnostics } = await compileFile(file, values.set ?? [], values.name, renames)
-    if (!json) for (const diagnostic of diagnostics) console.error(oneLine(formatDiagnostic(diagnostic)))
+    const { graph, bundle, diagnostics: found } = await compileFile(file, values.set ?? [], values.name, renames)
     if (!graph || !bundle) {
+      const diagnostics = graph ? await withRemoteHostWarnings(found, remote.client, graph) : found
       if (json) console.log(JSON.stringify({ ok: false, diagnostics }))
+      else for (const diagnostic of diagnostics) console.error(oneLine(formatDiagnostic(diagnostic)))
       return EXIT.different
     }
+    let diagnostics = found
     const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
     const result = await deployWorkflow(
       remote.client,
@@ -108,7 +113,10 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
         signer: isDryRun ? undefined : signer,
         mayAbandonFeeds: values['abandon-feeds'],
         mayDiscardState: values['discard-state'],
-        onPlan: (plan) => printPlan(plan, subject, json),
+        async onPlan(plan) {
+          diagnostics = await withRemoteHostWarnings(found, remote.client, graph, operatorsOf(plan.terms))
+          printPlan(plan, diagnostics, subject, json)
+        },
       },
     )
     const rehearsal = isDryRun ? await rehearsePlan(remote.client, graph, result.plan) : null
@@ -125,11 +133,11 @@ function accountOf(address: string) {
 
 async function compileFile(file: string, settings: readonly string[], name: string | undefined, renames: readonly BrickRename[]) {
   const loaded = await loadWorkflow(file)
-  const filled = loaded.ok ? setParameters(loaded.graph, settings) : loaded
+  const filled = loaded.ok ? await setParameters(loaded.graph, file, settings) : loaded
   if (!filled.ok) return { diagnostics: filled.diagnostics }
   // Pinned values may have been fetched with a secret, so they never leave this machine.
   const graph = withoutPins({ ...renames.reduce(carryState, filled.graph), name: name?.trim() ?? filled.graph.name })
-  const result = compile(graph, await loadWholeCatalogue(), { deploying: true, allowedHosts: allowedAddresses() })
+  const result = compile(graph, await loadWholeCatalogue(), { deploying: true })
   const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...(filled.warnings ?? []), ...result.diagnostics]
   return { graph, bundle: result.compiled && makeBundle(result.compiled), diagnostics }
 }

@@ -37,11 +37,13 @@ phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
 
-Lists an installation’s deployments, or acts on one. A workflow FILE stands for this key’s deployment of the same name.
-Nothing is signed if the deployment is in that state already. Closing is permanent: its feeds stop, and its stake is returned.
+Lists an installation’s deployments, or acts on one. If you give a workflow FILE, the command acts on this key’s deployment of the same name.
+pause, resume and close sign nothing if the deployment is already in that state. Closing is permanent: the deployment’s feeds stop, and its stake is returned.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
-If the reply to run is lost, the command fails instead of starting a second run.
-items prints the queue and the open items: work that was accepted but not carried out. retry has an expired call signed again. dismiss closes items permanently without carrying them out, and does not revoke a report that is still valid.
+run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
+items prints the queue and the open items. An open item is work that was accepted but not carried out.
+retry asks the committee to sign an expired call again.
+dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
@@ -51,7 +53,7 @@ items prints the queue and the open items: work that was accepted but not carrie
   --name NAME           select the deployment of this name instead of the workflow’s
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that opened until this time, which items prints
-  --follow              wait for the run’s end, and print it and exit as phat runs show does
+  --follow              wait until the run ends; the output and the exit code are those of phat runs show
   --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, and otherwise {ok, id, status, changed}`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })

@@ -25,7 +25,7 @@ export const command: Command = {
 
 Drafts a workflow and prints it. Give a sentence, or a FILE with a Chainlink or Switchboard job or an n8n or Node-RED flow.
 If a sentence matches no known kind of workflow, the three nearest templates are listed.
-It is rule-based, and sends no requests without --fetch. Assumptions, omissions and open questions go to standard error.
+Drafting follows fixed rules, and sends no requests without --fetch. Assumptions, omissions and open questions go to standard error.
 --answer   answer a question, or change an assumption; repeatable
 --fetch    request each URL that a sentence reads from, and propose its value, age guard and range from the response.
            Without it, such a source is unconfirmed and has no guards. {secret:NAME} is the variable PHAT_SECRET_NAME.

@@ -13,7 +13,7 @@ const help = `Usage: phat migrate [--connections N]
 Applies pending migrations to the database, and exits. “phat start” does this itself.
 If a migration is pending, it first stops every “phat web” and every engine that follows migrations, and waits until they have drained.
 It changes nothing while another engine is running. If no migration is pending, nothing is stopped.
-It fails without a change if one of them has not exited after five minutes.
+If a process that it stops has not exited after five minutes, the command fails and changes nothing.
 
 Options:
   --connections N       first check that Postgres allows this many connections

@@ -18,7 +18,7 @@ export const command: Command = {
        phat operators remove ADDRESS [--json]
 
 Manages the operators whose nodes may connect to this installation. It may be running or stopped.
-Adding an operator puts it in no committee: owners name it in their deployments.
+Adding an operator does not put it in a committee. An owner does that by naming the operator in a deployment.
 
   add     lets the node with this address connect, or renames its operator; “phat node init” prints the address
   list    shows each operator, when its node was last seen, its version, and whether it needs an upgrade

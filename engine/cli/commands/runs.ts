@@ -26,14 +26,14 @@ export const command: Command = {
   help: `phat runs [list] [--deployment ID] [--status STATUS] [--limit N] [--follow]
 phat runs show ID [--follow]
 
-Lists an installation’s newest runs (default: 20), or shows one. With --follow, list prints each run as it ends, and show waits for the end.
-A followed list starts with the ended runs among the newest 200. Following outlasts an outage of about five minutes.
+Lists an installation’s newest runs (default: 20), or shows one. With --follow, list prints each run as it ends, and show waits until its run ends.
+list --follow starts with those of the newest 200 runs that have already ended. If the installation becomes unreachable, --follow keeps trying for about five minutes.
 
   --url URL          the installation (default: PHAT_URL)
   --token-file FILE  an API token (default: the token in PHAT_TOKEN)
   --json             print {ok, runs}, or {ok, run} for show; list --follow prints one run on each line
 
-Exit of show, 0: settled or skipped. 1: still in progress. 3: failed, refused, cancelled or only partly settled.`,
+The exit code of show says how the run ended. 0: it settled or was skipped. 1: it is still in progress. 3: it failed, was refused or cancelled, or settled only partly.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [action = 'list', ...rest] = positionals

@@ -24,7 +24,7 @@ phat secrets remove NAME --key-file KEY [--force]
 phat secrets rotate [--json]
 
 An owner sets, lists and removes the secrets that workflows use as {secret:NAME}. The value is read from standard input or a prompt.
-It cannot be read back. A secret without a host can only verify webhooks.
+A stored value cannot be read back. A secret without a host is never sent anywhere, and can only verify webhooks.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
@@ -32,7 +32,7 @@ It cannot be read back. A secret without a host can only verify webhooks.
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --host HOST           a host that may receive the secret; repeatable (default: the hosts that it has already)
-  --force               remove a secret although a deployment uses it, whose runs are then refused
+  --force               remove a secret even if a deployment uses it; that deployment’s runs are then refused
   --json                print {ok, secret}, {ok, secrets}, {ok, name} for remove, or {ok, resealed, newKey} for rotate
 
 An admin runs rotate on the installation’s machine.

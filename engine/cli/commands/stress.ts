@@ -23,18 +23,19 @@ import { readPast, readRecording } from './dry-run'
 export const command: Command = {
   help: `phat stress FILE [--http-replay FILE] [--past newest|HASH] [--no-pins] [--json]
 
-Runs the workflow in FILE once, then corrupts the responses of that run, one source at a time and with another source down: field missing,
-null, empty list, item dropped, zero, negative, × 1000, ÷ 1000, weeks old, error body with 200, HTML. Tables, XML and pages also get: stopped
+Runs the workflow in FILE once. It then repeats that run many times, each time with one source’s response corrupted. It also tries these cases while another source is down.
+The corruptions are: field missing,
+null, empty list, item dropped, zero, negative, × 1000, ÷ 1000, weeks old, error body with 200, HTML.
+Tables, XML and paged responses get these too: stopped
 series, fill value, decimal mark, wrong row width, total row, item on two pages, page skipped, count below total, truncated.
-Each case gives the same result, is refused, or reaches the chain. The first line of the output also says what was not tested.
+Each case has one of three outcomes: the result stays the same, the run is refused, or a wrong value reaches the chain. The first line of the output also says what was not tested.
 Only the first run uses the network. Nothing is written, and no message is sent.
 --http-replay  take the first run’s responses from recorded exchanges, as in “phat dry-run”
 --past         start a chain trigger with a real event instead of a sample, as in “phat dry-run”
 --no-pins      ignore the values pinned to the trigger; those of other bricks are always ignored
 --json         print {verdict, summary, incomplete, tried, same, refused, reached: [{source, corruption, value, …}], …}
 PHAT_SECRET_NAME in the environment is the value of {secret:NAME}.
-Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow does not compile. 3: no result, because the clean run
-fails, writes nothing or reads no field, or a response’s date cannot be read.`,
+Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow does not compile. 3: the test has no result. Either the first run failed, wrote nothing or read no field, or the date in a response cannot be read.`,
   async run(args) {
     const { values, positionals } = parseArgs({
       args,

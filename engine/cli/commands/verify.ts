@@ -24,13 +24,13 @@ export const command: Command = {
   help: `phat verify EVIDENCE [--json]
 phat verify ipfs://CID[/PATH] | ar://ID [--gateway URL]… [--timeout SECONDS] [--json]
 
-Replays a run from its evidence file, without a server or network. It also accepts
-the proof of a worker’s offence, and prints whether it would be upheld, or a bundle,
-and prints its id and permissions.
+Replays a run from its evidence file, without a server or network. It prints what the committee agreed to write or send, and then each check.
+The file can also be the proof of a worker’s offence. The command then prints whether the proof would be upheld.
+For a bundle, it prints the bundle’s id and permissions.
 For a run of named operators, it lists who signed and who is missing.
-It names a past release whose rules the run needs, and asks for an upgrade if the file has a brick version or field that it lacks.
-It contacts no chain, so it does not prove that a report was delivered. For a Substrate target, it checks that the account derives
-from its founders’ keys, and that the feed’s key or the call matches the bundle and the signed terms.
+If the run followed the rules of a past release, the output names that release. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
+It contacts no chain, so it does not prove that a report was delivered.
+For a Substrate target, it checks that the deployment’s account derives from the keys that founded it. It also checks the feed’s key or the call against the bundle and the signed terms.
 A bundle has no signature, so compare its id with that of a deployment or a run.
 
 An ipfs:// or ar:// address is fetched first, and its content is verified against the address.
@@ -145,5 +145,5 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict> {
 function outcomeLines({ tail, bundle, catalogue }: Replay): string[] {
   const actions = tail ? describeActions(tail, bundle, catalogue).flatMap((action) => actionLines('The committee agreed to', action)) : []
   const nothing = `The run had nothing to write or send.${tail ? ` ${tail.reason}` : ''}`
-  return [...(actions.length > 0 ? actions : [nothing]), ...demoDataLines(bundle.content), '']
+  return [...(actions.length > 0 ? actions : [nothing]), ...demoDataLines(bundle.content, catalogue), '']
 }

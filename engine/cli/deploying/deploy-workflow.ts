@@ -16,7 +16,7 @@ export interface DeployOptions {
   /** Whether an upgrade may discard state that guards a call. */
   mayDiscardState: boolean
   /** Called with each plan before it is applied. */
-  onPlan(plan: Plan): void
+  onPlan(plan: Plan): Promise<void>
 }
 
 /** Plans a deployment and applies the plan. Returns the plan that took effect, and the deployment afterwards. */
@@ -36,7 +36,7 @@ export async function deployWorkflow(
     // An earlier attempt took effect, and only its reply was lost.
     const applied = sent.get(plan.signature ?? '')
     if (applied) return applied
-    onPlan(plan)
+    await onPlan(plan)
     const abandonedFeedWarning = plan.warnings.find(({ code }) => code === 'feed_left')
     if (abandonedFeedWarning && !mayAbandonFeeds)
       throw new Fault('feed_left', `The upgrade was refused, because it would abandon a feed. ${abandonedFeedWarning.message}`, {

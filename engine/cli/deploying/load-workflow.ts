@@ -7,6 +7,7 @@ import { type ParsedGraph, parseGraphFile } from '../../workflow/graph/parse-gra
 import { UsageError } from '../command'
 import { readBytes, readGraph } from '../read-graph'
 import { splitPair } from './options'
+import { withTemplateParameters } from './template-parameters'
 import { registerTypeScript } from './typescript-hooks'
 
 /** Reads a graph file, or runs a module and takes its default export. @throws {Fault} `no_file`, `module_failed`. */
@@ -40,9 +41,10 @@ async function evaluate(file: string): Promise<string> {
   }
 }
 
-/** Fills in parameters from `--set NAME=VALUE` options. @throws {UsageError} */
-export function setParameters(graph: Graph, settings: readonly string[]): ParsedGraph {
-  if (settings.length === 0) return { ok: true, graph }
+/** Fills in the parameters of the workflow that was loaded from `file`, from `--set NAME=VALUE` options. @throws {UsageError} */
+export async function setParameters(loaded: Graph, file: string, settings: readonly string[]): Promise<ParsedGraph> {
+  if (settings.length === 0) return { ok: true, graph: loaded }
+  const graph = await withTemplateParameters(loaded, file)
   const values = new Map<string, Graph['nodes'][number]['config'][string]>()
   for (const setting of settings) {
     const [name, text] = splitPair(setting, '--set NAME=VALUE')

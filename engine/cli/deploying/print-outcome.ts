@@ -1,4 +1,6 @@
+import { HARMS, type Harm, harmOf } from '../../protocol/deploy/harm'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
+import { formatDiagnostic } from '../commands/compile'
 import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
 import { formatChange } from './list-changes'
@@ -24,18 +26,43 @@ interface Outcome extends Subject {
 }
 
 /** Prints what a plan changes, and its warnings. With `json` it prints only the prominent warnings, which a CI log would otherwise lack. */
-export function printPlan({ deployment, changes, warnings }: Plan, { name, owner, url }: Subject, json: boolean): void {
-  if (changes.length === 0) return
+export function printPlan(
+  plan: Pick<Plan, 'deployment' | 'changes' | 'warnings'>,
+  diagnostics: readonly Diagnostic[],
+  { name, owner, url }: Subject,
+  json: boolean,
+): void {
+  const { deployment, changes, warnings } = plan
   const action = deployment ? `Upgrade “${name}” from version ${deployment.version}` : `Deploy “${name}”`
-  if (!json)
+  if (!json && changes.length > 0)
     console.log([oneLine(`${action} on ${url}, as ${owner}:`), ...changes.map((change) => `  ${formatChange(change)}`), ''].join('\n'))
-  for (const { code, message, remedy } of json ? [] : warnings.filter((warning) => !isProminent(warning)))
-    console.error(oneLine(`warning ${code}: ${message} ${remedy}`))
-  for (const { code, message, remedy } of warnings.filter(isProminent))
-    console.error(`\n${oneLine(`WARNING ${code}: ${message}`)}\n  ${oneLine(remedy)}\n`)
+  const all = [
+    ...(json ? [] : diagnostics).map((diagnostic) => ({ harm: harmOf(diagnostic.code), text: oneLine(formatDiagnostic(diagnostic)) })),
+    ...(json ? warnings.filter(isProminent) : warnings).map((warning) => ({ harm: harmOf(warning.code), text: formatWarning(warning) })),
+  ]
+  if (!json && all.length > 0) console.error(countWarnings(all.map(({ harm }) => harm)))
+  for (const harm of HARMS) for (const warning of all) if (warning.harm === harm) console.error(warning.text)
 }
 
-const isProminent = ({ code, needsConfirmation }: Warning): boolean => needsConfirmation === true || code === 'first_generation'
+const isProminent = ({ code, needsConfirmation }: Warning): boolean =>
+  needsConfirmation === true || code === 'first_generation' || harmOf(code) === 'consumers'
+
+function formatWarning(warning: Warning): string {
+  const { code, message, remedy } = warning
+  return isProminent(warning)
+    ? `\n${oneLine(`WARNING ${code}: ${message}`)}\n  ${oneLine(remedy)}\n`
+    : oneLine(`warning ${code}: ${message} ${remedy}`)
+}
+
+const HARM_TOPICS = { consumers: 'broken consumers', state: 'discarded state', data: 'bad data' } as const
+
+function countWarnings(harms: readonly Harm[]): string {
+  const counts = Object.entries(HARM_TOPICS).flatMap(([harm, topic]) => {
+    const { length } = harms.filter((one) => one === harm)
+    return length === 0 ? [] : `${length} about ${topic}`
+  })
+  return `${harms.length} ${harms.length === 1 ? 'warning' : 'warnings'}${counts.length > 0 ? ` (${counts.join(', ')})` : ''}:`
+}
 
 /** Prints what happened, and where the deployment and its feeds are. */
 export function printOutcome({ plan, deployment, name, owner, url, diagnostics, isDryRun, rehearsal }: Outcome, json: boolean): void {

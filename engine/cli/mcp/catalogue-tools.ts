@@ -12,7 +12,8 @@ import { brickOfFile } from '../../workflow/graph/custom/brick-file'
 import { isCustom } from '../../workflow/graph/custom/definitions'
 import { type BrickDefinition, type Graph, parameterSchema } from '../../workflow/graph/graph'
 import { applyParameters, withParameters } from '../../workflow/graph/parameters/apply-parameters'
-import { parseGraph, parseGraphText } from '../../workflow/graph/parse-graph'
+import { parseGraph } from '../../workflow/graph/parse-graph'
+import { readShippedTemplate } from '../deploying/template-parameters'
 import { readTemplates, templateFolder } from '../draft-templates'
 import { type Installation, requireInstallation } from './installation'
 import { toolResult } from './tool-result'
@@ -133,10 +134,7 @@ async function remoteTemplate({ client }: Installation, slug: string): Promise<G
 }
 
 async function shippedTemplate(slug: string): Promise<Graph> {
-  const read = (folder: string) => readFile(path.resolve(shippedFolder(), '..', folder, `${slug}.json`), 'utf8').catch(() => undefined)
-  const [text, parameters] = await Promise.all([read('templates'), read('template-parameters')])
-  if (text === undefined)
-    throw new Fault('template_unknown', `There is no template “${slug}”.`, { remedy: 'Find its slug with search_templates.' })
-  const graph = unwrap(parseGraphText(text))
-  return parameters === undefined ? graph : withParameters(graph, parameterSchema.array().parse(JSON.parse(parameters)))
+  const graph = await readShippedTemplate(shippedFolder(), slug)
+  if (!graph) throw new Fault('template_unknown', `There is no template “${slug}”.`, { remedy: 'Find its slug with search_templates.' })
+  return graph.meta.parameters ? withParameters(graph, graph.meta.parameters) : graph
 }

@@ -4,6 +4,7 @@ import { withoutFixes } from '../../sdk/run/compile'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { compileGraph } from '../compile-graph'
+import { withRemoteHostWarnings } from '../deploying/host-warnings'
 import { deploymentWarnings } from './deployment-warnings'
 import { explainRun } from './explain-run'
 import { type Installation, requireInstallation } from './installation'
@@ -60,7 +61,13 @@ export function registerInstallationTools(server: McpServer, installation: Insta
           const next = compiled
             ? { warnings: await deploymentWarnings(client, id, graph, makeBundle(compiled)), deployUrl: `${url}/w/${id}?deploy=1` }
             : { warning: 'The workflow is saved, but it cannot be deployed until its errors are fixed.' }
-          return { id, revision, editorUrl: `${url}/w/${id}`, ...next, diagnostics: withoutFixes(diagnostics) }
+          return {
+            id,
+            revision,
+            editorUrl: `${url}/w/${id}`,
+            ...next,
+            diagnostics: withoutFixes(await withRemoteHostWarnings(diagnostics, client, graph)),
+          }
         },
         (result) => !('id' in result),
       ),

@@ -16,6 +16,8 @@ export interface Installation {
     | 'listChains'
     | 'getDeployment'
     | 'quote'
+    | 'compile'
+    | 'listNodeOperators'
   >
   /** Its URL without a trailing slash. */
   url: string

@@ -4,6 +4,7 @@ import type { RunOptions } from '../../sdk/options'
 import { compile, dryRun, stress } from '../../sdk/run'
 import type { Graph } from '../../workflow/graph/graph'
 import { compileGraph } from '../compile-graph'
+import { withRemoteHostWarnings } from '../deploying/host-warnings'
 import type { Installation } from './installation'
 import { refuseMisspeltSettings } from './misspelt-settings'
 import { shortenValues, toolResult } from './tool-result'
@@ -40,7 +41,9 @@ export function registerRunTools(server: McpServer, installation: Installation |
       toolResult(
         async () => {
           const graph = await completeWorkflow(workflow, installation)
-          return (await refuseMisspeltSettings(graph)) ?? compile(graph)
+          const result = (await refuseMisspeltSettings(graph)) ?? (await compile(graph))
+          if (!installation) return result
+          return { ...result, diagnostics: await withRemoteHostWarnings(result.diagnostics, installation.client, graph) }
         },
         ({ ok }) => !ok,
       ),

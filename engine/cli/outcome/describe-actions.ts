@@ -6,7 +6,7 @@ import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { decodePayload } from '../../protocol/attest/example-call'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { inputTypesOf } from '../../protocol/evaluate/program'
-import { DEMO_HOST } from '../../simulator/market/demo-host'
+import { isDemoHost, usesDemoData } from '../../simulator/market/demo-data'
 import type { Bundle, BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { ownEntryOf } from '../../workflow/graph/of-node'
@@ -78,6 +78,9 @@ export const actionLines = (lead: string, { action, details }: Action): string[]
   ...details.map((detail) => `  ${detail}`),
 ]
 
-/** Returns a line that says so if a workflow reads the demo market. */
-export const demoDataLines = ({ permissions: { hosts } }: BundleContent): string[] =>
-  hosts.includes(DEMO_HOST) ? [`This run uses generated demo data from ${DEMO_HOST}, which is not a real source.`] : []
+/** Returns a line that says so if any of a workflow’s data is generated. */
+export function demoDataLines(content: BundleContent, catalogue: Catalogue): string[] {
+  if (!usesDemoData(content, catalogue)) return []
+  const source = content.permissions.hosts.find(isDemoHost) ?? 'the demo beacon'
+  return [`This run uses generated demo data from ${source}, which is not a real source.`]
+}

@@ -35,7 +35,9 @@ export function outcomeLines(run: CompiledDryRun): string[] {
     ...actions.flatMap((action) => actionLines('Would', action)),
     ...reasonLines(run, actions.length > 0),
     ...sourceErrorLines(result),
-    ...(sample ? ['This run uses sample data. No source was contacted, and its values are made up.'] : demoDataLines(bundle.content)),
+    ...(sample
+      ? ['This run uses sample data. No source was contacted, and its values are made up.']
+      : demoDataLines(bundle.content, catalogue)),
     ...(start ? [`${start.message}${start.kind === 'sample' && !sample ? ' Add --past newest to use a real one.' : ''}`] : []),
   ]
 }

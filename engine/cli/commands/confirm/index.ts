@@ -24,10 +24,10 @@ export const command: Command = {
   help: `phat confirm URL|FILE [CHOICES] [URL [CHOICES]]… [-o OUT] [--every 1h] [--min-sources N]
 phat confirm WORKFLOW [--reader ID] [CHOICES] [--write | -o OUT]
 
-Shows a source’s response, and what a run would read from it. Whatever you do not choose is proposed or asked. FILE is a saved response.
+Shows a source’s response, and what a run would read from it. The command proposes the settings that you do not give, and asks where it is unsure. FILE is a saved response.
 For a WORKFLOW, it starts from the reader’s settings, and shows what has changed since the reader was confirmed.
 An option applies to the source before it, or to all sources if it comes first.
--o, --out      write a guarded feed to OUT: of one URL, or the median of several
+-o, --out      write a feed with guards to OUT. With several URLs, the feed takes their median
 --min-sources  how many sources must answer; by default, more than half
 --write        confirm the reader in the workflow file, and add the guards that it lacks; --range replaces its range
 --header       send "NAME: VALUE"; repeatable. The environment variable PHAT_SECRET_NAME is the value of {secret:NAME}.
@@ -46,7 +46,13 @@ In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options 
 --max-age 3h  --range MIN..MAX (write a negative one as --range=-5..5)
 --format json|csv|xml  --delimiter comma|semicolon|tab|pipe|spaces  --header-row N (0 for none)
 
-Exit 0: nothing is open. 1: a question is open, the sources do not match, the value is outside the workflow’s range, the source has changed and was not confirmed again, or the result does not compile. 3: the request failed, or the choices do not fit the response. A file is written only with exit code 0.`,
+Exit 0: no question is open. Only then does the command write a file.
+Exit 1 has one of these causes:
+- A question is open, or the sources do not match each other.
+- The value is outside the workflow’s range.
+- The source has changed, and you have not confirmed it again.
+- The resulting workflow does not compile.
+Exit 3: the request failed, or the choices do not fit the response.`,
   async run(args) {
     const { values, sources } = readArguments(args)
     const [first] = sources

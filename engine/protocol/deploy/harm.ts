@@ -1,0 +1,16 @@
+/** The kinds of harm that a deployment can do, worst first. */
+export const HARMS = ['consumers', 'state', 'data', 'other'] as const
+export type Harm = (typeof HARMS)[number]
+
+/** The codes of the compiler’s and the quote’s warnings, by their harm. */
+const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
+  consumers: ['feed_left', 'router_moved'],
+  state: ['state_discarded', 'deduplication_changed'],
+  data: [
+    ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs', 'insecure_url'],
+    ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
+  ],
+}
+
+/** Returns the harm that a warning announces: it strands consumers, discards state, lets a wrong value through, or something else. */
+export const harmOf = (code: string): Harm => HARMS.find((harm) => harm !== 'other' && CODES[harm].includes(code)) ?? 'other'
