@@ -29,6 +29,7 @@ export function NumberValue({ value, large = false, ...format }: Props) {
         className={cx(
           'min-h-6 min-w-6 cursor-pointer select-text rounded-1 tabular-nums decoration-1 decoration-ink-3 decoration-dotted underline-offset-4 [text-align:inherit] hover:underline',
           font,
+          large && 'underline',
         )}
       >
         {text}
@@ -45,4 +46,4 @@ export function NumberValue({ value, large = false, ...format }: Props) {
 
 /** Returns the classes of the value that a card is about. A long one gets a smaller font, so that it stays on one line. */
 export const largeValueClass = ({ length }: string): string =>
-  cx('wrap-anywhere font-sans font-strong leading-tight tracking-tight', length <= 12 ? 'text-2xl' : length <= 20 ? 'text-xl' : 'text-md')
+  cx('wrap-anywhere font-sans font-strong leading-tight tracking-tight', length <= 11 ? 'text-2xl' : length <= 18 ? 'text-xl' : 'text-md')
