@@ -1,5 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest'
+import * as z from 'zod'
 import { CURRENT_REVISION, callTool, connectAssistant, DEMO_FEED, wiresOf } from './mcp.fixture'
+import { workflowInput } from './workflow-input'
 
 const client = await connectAssistant()
 const call = (name, input) => callTool(client, name, input)
@@ -43,7 +45,7 @@ it.each([CURRENT_REVISION, '2025-11-25', '2025-06-18', '2025-03-26', '2024-11-05
 it.each([
   ['dry_run', { workflow: DEMO_FEED, fault: { lie: 2 } }, 'fault'],
   ['get_template', { slug: 'eth-usd-feed', pair: 'BTC/USD' }, 'pair'],
-  ['compile', { workflow: JSON.stringify(DEMO_FEED) }, 'expected object'],
+  ['compile', { workflow: JSON.stringify(DEMO_FEED) }, 'Pass a workflow: an object'],
 ])('refuses a misplaced argument of %s instead of ignoring it', async (tool, input, words) =>
   expect(await call(tool, input)).toMatchObject({ isError: true, message: expect.stringContaining(words) }),
 )
@@ -116,6 +118,12 @@ it('refuses a live run that would send a secret of this machine', async () => {
       isError: true,
       message: expect.stringContaining('cannot use secrets'),
     })
+})
+
+it('shows an assistant the fields of a workflow', () => {
+  expect(z.toJSONSchema(z.strictObject({ workflow: workflowInput }), { io: 'input' })).toMatchObject({
+    properties: { workflow: { required: ['name', 'nodes', 'wires'], properties: { nodes: { items: { required: ['id', 'brick'] } } } } },
+  })
 })
 
 it('explains input that is no workflow, and tools that need an installation', async () => {

@@ -89,11 +89,11 @@ function kindOf(value: unknown): string {
 
 /** Returns the fields of the object that a schema expects at a path, or undefined if it expects something else. */
 function fieldsAt(schema: z.core.$ZodType | undefined, path: readonly PropertyKey[]): z.core.$ZodShape | undefined {
-  if (schema instanceof z.core.$ZodOptional || schema instanceof z.core.$ZodDefault) return fieldsAt(schema._zod.def.innerType, path)
+  if (schema instanceof z.ZodOptional || schema instanceof z.ZodExactOptional || schema instanceof z.ZodDefault)
+    return fieldsAt(schema._zod.def.innerType, path)
   const [key, ...rest] = path
-  if (schema instanceof z.core.$ZodObject)
-    return key === undefined ? schema._zod.def.shape : fieldsAt(schema._zod.def.shape[String(key)], rest)
+  if (schema instanceof z.ZodObject) return key === undefined ? schema._zod.def.shape : fieldsAt(schema._zod.def.shape[String(key)], rest)
   if (key === undefined) return undefined
-  if (schema instanceof z.core.$ZodArray) return fieldsAt(schema._zod.def.element, rest)
-  return schema instanceof z.core.$ZodRecord ? fieldsAt(schema._zod.def.valueType, rest) : undefined
+  if (schema instanceof z.ZodArray) return fieldsAt(schema._zod.def.element, rest)
+  return schema instanceof z.ZodRecord ? fieldsAt(schema._zod.def.valueType, rest) : undefined
 }
