@@ -45,8 +45,8 @@ export const follow: Example = async (reader) => {
 
   await page.goBack()
   await page.getByText('Compiles', { exact: true }).waitFor()
-  await brick(page, 'Bound').click({ position: { x: 60, y: 12 } })
-  await page.getByLabel(label('Max'), { exact: true }).fill('1000')
+  await brick(page, 'JSON select').click({ position: { x: 60, y: 12 } })
+  await page.getByLabel(label('Path'), { exact: true }).fill('$.prices')
   await page.keyboard.press('Tab')
   await button('Deploy').click()
   await button('Compare').click()
