@@ -16,6 +16,7 @@ export function createProject(folder: string) {
   const write = (name: string, text: string) => writeFileSync(path.join(folder, name), text)
   write('package.json', '{ "type": "module" }')
   for (const [name, code] of examples) write(name, code)
+  const tests = [...examples.keys()].filter((name) => name.endsWith('.test.ts'))
   write('wrong-wire.ts', examples.get('feed.ts')?.replace('{ value: price.value }', '{ value: api.body }') ?? '')
   cpSync(path.join(root, 'public/custom-bricks/json-number.json'), path.join(folder, 'json-number.json'))
   cpSync(path.join(root, 'e2e/released/ea396256/evidence.json'), path.join(folder, 'evidence.json'))
@@ -32,16 +33,19 @@ export function createProject(folder: string) {
   return {
     write,
     node,
-    /** The examples that import only the package, and those that also import Vitest. */
+    /** The examples that import only the package, and the tests, which also import Node’s test runner. */
     sources: [...examples.keys()].filter((name) => !name.endsWith('.test.ts')),
-    tests: [...examples.keys()].filter((name) => name.endsWith('.test.ts')),
+    tests,
     /** Checks files with `tsc --strict`, including the package’s declarations, and without Node’s types. */
     tsc(files: string[], options: object = {}) {
       const strict = { strict: true, noEmit: true, skipLibCheck: false, types: [], resolveJsonModule: true }
       write('tsconfig.json', JSON.stringify({ files, compilerOptions: { ...strict, target: 'es2022', module: 'nodenext', ...options } }))
       return node(path.join(root, 'node_modules/typescript-native/bin/tsc'), '--pretty', 'false')
     },
-    vitest: (...files: string[]) =>
-      node(path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--maxWorkers=1', '--testTimeout=60000', ...files),
+    /** Runs copies of the tests that import `test` from Vitest, as the manual allows. */
+    vitest() {
+      for (const name of tests) write(`vitest-${name}`, examples.get(name)?.replace("'node:test'", "'vitest'") ?? '')
+      return node(path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--maxWorkers=1', '--testTimeout=60000', 'vitest-')
+    },
   }
 }

@@ -26,7 +26,7 @@ export async function startPageServer(markdown: string, text: string): Promise<P
   if (!isListening) throw new Error(`The command that contains “${text}” ended. Is its port in use?`)
   return {
     async printed(expected) {
-      await expect.poll(() => output, { timeout: 180_000 }).toContain(expected)
+      await expect.poll(() => output, { timeout: 120_000 }).toContain(expected)
       return output
     },
     async stop() {

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { readFile, writeFile } from 'node:fs/promises'
+import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
@@ -62,11 +62,9 @@ test.describe('installed from a tarball', () => {
       const project = createProject(folder)
       expect(project.tsc(project.sources)).toEqual({ status: 0, output: '' })
       expect(project.tsc(['wrong-wire.ts']).output).toContain(WRONG_WIRE_ERROR)
-      const { status, output } = project.vitest(...project.tests)
+      const { status, output } = project.vitest()
       expect(status, output).toBe(0)
-      // With the demo market as its host, the deployed workflow makes no network request.
-      project.write('local.ts', (await readFile(path.join(folder, 'feed.ts'), 'utf8')).replace('api.example.com', 'market.demo.invalid'))
-      const args = [phat, 'deploy', 'local.ts', '--name', 'Manual', '--url', url, '--key-file', 'owner.key', '--json']
+      const args = [phat, 'deploy', 'feed.ts', '--name', 'Manual', '--url', url, '--key-file', 'owner.key', '--json']
       const deploy = async () => JSON.parse((await promisify(execFile)(process.execPath, args, { cwd: folder })).stdout)
       const first = await deploy()
       expect(first).toMatchObject({ action: 'deploy', deployment: { version: 1 } })

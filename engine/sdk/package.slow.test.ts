@@ -47,9 +47,13 @@ test('under bundler resolution, a wrong wire is the only error, and reads as in 
   expect(output.match(/^\S.*/gm)?.map((line) => line.replace(/\(\d+,\d+\)/, ''))).toEqual([`wrong-wire.ts: ${WRONG_WIRE_ERROR}`])
 })
 
-test('the manual’s tests have no type error, and pass in Vitest', () => {
-  expect(project.tsc(project.tests, { skipLibCheck: true })).toEqual(PASSED)
-  const { status, output } = project.vitest(...project.tests)
+test('the manual’s tests have no type error, and pass in Node.js and in Vitest', () => {
+  const nodeTypes = { types: ['node'], typeRoots: [path.join(root, 'node_modules/@types')] }
+  expect(project.tsc(project.tests, { skipLibCheck: true, ...nodeTypes })).toEqual(PASSED)
+  const inNode = project.node('--import', 'phat-bricks/register', '--test', ...project.tests)
+  expect(inNode.status, inNode.output).toBe(0)
+  expect(inNode.output).toMatch(/pass 7$/m)
+  const { status, output } = project.vitest()
   expect(status, output).toBe(0)
   expect(output).toMatch(/Test Files +3 passed/)
 })
