@@ -9,7 +9,7 @@ export const runCodes: CodeGroup = {
     agreement_shortfall: {
       title: 'Consensus not reached',
       cause:
-        'Too few workers got matching values before the deadline. If many of them failed in the same way, the reason names the brick and its error.',
+        'Fewer workers than the quorum got values within the Agree brick’s tolerance before the deadline. If many of them failed in the same way, the reason names the brick and its error.',
       remedy:
         'If a brick failed, follow the solution for its error. If the values differ, the run’s page shows each deviation: wait for the next run, raise the Agree brick’s tolerance, add sources, or use a larger committee.',
     },
