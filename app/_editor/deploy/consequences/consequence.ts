@@ -1,8 +1,4 @@
-import type { BrickRename } from '@/engine/core'
-
-/** The kinds of harm, worst first. */
-export const HARMS = ['consumers', 'state', 'data', 'other'] as const
-export type Harm = (typeof HARMS)[number]
+import type { BrickRename, Harm } from '@/engine/core'
 
 /** The words of a consequence, in the order in which they are shown. */
 export interface ConsequenceText {

@@ -5,6 +5,7 @@ import {
   type Diagnostic,
   dependsOnOneSource,
   type Graph,
+  HARMS,
   type Rehearsal,
   type StressResult,
 } from '@/engine/core'
@@ -13,7 +14,7 @@ import type { LastDryRun } from '../checks/dry-run-check'
 import { type DeployForm, readDestinations } from '../deploy-form'
 import { listBrokenCallers } from './broken-callers'
 import { listBrokenFeeds } from './broken-feeds'
-import { type Consequence, type ConsequenceText, consequenceKey, HARMS } from './consequence'
+import { type Consequence, type ConsequenceText, consequenceKey } from './consequence'
 import { listLostState } from './lost-state'
 import { listDiagnostics, listQuotedWarnings, listThrowawayControllers } from './other-warnings'
 import { listRehearsedDifference, listWeakCommittee } from './risky-data'

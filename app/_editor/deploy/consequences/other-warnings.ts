@@ -1,6 +1,6 @@
 import type { DeploymentWarning, Quote } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
-import type { Diagnostic, Graph } from '@/engine/core'
+import { type Diagnostic, type Graph, harmOf } from '@/engine/core'
 import { brickTitle } from '../brick-title'
 import type { OfferedChain } from '../chain-terms'
 import type { DeployForm } from '../deploy-form'
@@ -15,15 +15,9 @@ import { catalogue } from './version'
 /** The quote’s warnings that another part of the list words better, because it knows their cause. */
 const REWORDED_CODES = ['feed_left', 'few_operators', ...STATE_CODES]
 
-/** Warnings of the compiler and the quote that mean that a wrong value can be written. */
-const DATA_CODES = [
-  ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs', 'insecure_url'],
-  ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
-]
-
 function fromMessage(code: string, message: string): Consequence {
   const [result, cause] = splitFirstSentence(message)
-  return { harm: DATA_CODES.includes(code) ? 'data' : 'other', code, result, cause }
+  return { harm: harmOf(code), code, result, cause }
 }
 
 /** The compiler’s warnings, each with the brick that it is about. */
