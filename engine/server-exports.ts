@@ -82,7 +82,7 @@ export { type AnswerPoint, answerOf, requestContractOf } from './protocol/settle
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
 export { costWei, type Metering, repeatWork, sumWork, type Write, workOf, worksOf } from './protocol/settle/write-cost'
 export { MIN_FAILING } from './runtime/alerts/find-incidents'
-export { createLruCache } from './runtime/async/lru-cache'
+export { createLruCache, createLruCachePerDeps } from './runtime/async/lru-cache'
 export { MAX_SAMPLE_GAP_MS } from './runtime/health/sample-uptime'
 export { measureFeedWrite } from './runtime/relayer/measure-feed-write'
 export { type Delivery, type DeliverySimulation, intrinsicGas, simulateDelivery } from './runtime/relayer/simulate-delivery'

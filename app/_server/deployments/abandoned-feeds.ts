@@ -2,7 +2,7 @@ import { type Hex, isAddressEqual } from 'viem'
 import type { AbandonedFeed } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import type { BundleContent, DeploymentTerms } from '@/engine/core'
-import { feedAttributeKey, forwarderAddress, resolveTargets } from '@/engine/server'
+import { createLruCachePerDeps, feedAttributeKey, forwarderAddress, resolveTargets } from '@/engine/server'
 import { bundleFacts } from '../bundles/bundles'
 import type { Database } from '../database'
 import { installation } from '../installation'
@@ -78,10 +78,23 @@ function feedsOf(settlements: BundleContent['settlements'], { targets, ...terms 
   })
 }
 
+/** A move takes two days, so a feed’s writer need not be read at every poll of the page. */
+const VERDICT_TTL_MS = 60_000
+const verdictsOf = createLruCachePerDeps<{ isFrozen: boolean; readAtMs: number }>(10_000)
+
 /** A dropped feed is frozen unless its chain shows that it was never created, or that it has another writer. */
 async function isFrozen({ chain: id, address, decimals, anchor }: Feed, deployment: Hex): Promise<boolean> {
   const chain = installation().chains.get(id)
   if (!chain || !anchor) return true
+  const [verdicts, key] = [verdictsOf(chain), `${deployment} ${address}`]
+  const known = verdicts.get(key)
+  if (known && Date.now() - known.readAtMs < VERDICT_TTL_MS) return known.isFrozen
   const [{ state }, writer] = await Promise.all([readFeed(chain, address, decimals), readWriter(chain, address)])
-  return state !== 'absent' && (!writer || isAddressEqual(writer, forwarderAddress({ anchor, deployment })))
+  // An unreachable chain proves nothing, so the last verdict holds.
+  if (state === 'unknown') return known?.isFrozen ?? true
+  // A run of the earlier version may still create the feed, so its absence is not cached.
+  if (state === 'absent') return false
+  const verdict = { isFrozen: !writer || isAddressEqual(writer, forwarderAddress({ anchor, deployment })), readAtMs: Date.now() }
+  verdicts.set(key, verdict)
+  return verdict.isFrozen
 }
