@@ -167,7 +167,10 @@ export const deploymentSummarySchema = z.object({
   /** Present only for a deployment with a chain trigger. */
   wokenBy: wokenBySchema.optional(),
   scheduledOnly: z.literal(true).optional().meta({ description: 'Present if it draws from drand, and therefore refuses manual runs.' }),
-  usesDemoData: z.literal(true).optional().meta({ description: 'Present if the newest version reads generated data from any source.' }),
+  usesDemoData: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'Present if the newest version reads generated data from any source, or `feedValue` came from such data.' }),
   runs: z.int(),
   lastRun: runSummarySchema.nullable(),
   /**

@@ -7,6 +7,7 @@ import type { Prisma } from '@/prisma/client/client'
 import { bundleFacts } from '../bundles/bundles'
 import type { Database } from '../database'
 import { findCurrentFeedValues } from './current-feed-values'
+import { findDemoRuns } from './demo-runs'
 import { findFailing } from './failing'
 import { newestRuns } from './run-rows'
 import { triggerKindOf } from './run-sightings'
@@ -64,6 +65,11 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
   const [versions, runs, failing] = await Promise.all([newestVersions(db, ids), newestRuns(db, ids), findFailing(db, ids)])
   const bundles = new Map([...versions].map(([id, { bundleId }]) => [id, bundleId]))
   const [facts, feedValues] = await Promise.all([bundleFacts(db, [...bundles.values()]), findCurrentFeedValues(db, bundles)])
+  // After an upgrade to real sources, a feed keeps its generated value until the next write.
+  const demoWrites = await findDemoRuns(
+    db,
+    [...feedValues.values()].map(({ runId }) => ({ id: runId })),
+  )
   const isDue = ({ status, cursor }: DeploymentRow) => status === 'running' && cursor !== null && cursor.nextMs !== null
   return rows.map((row) => {
     const version = versions.get(row.id)
@@ -92,7 +98,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
       nextDueMs: isDue(row) && !facts.get(bundleId)?.isPolling ? Number(row.cursor?.nextMs) : null,
       wokenBy: watch && triggerKindOf(watch),
       ...(facts.get(bundleId)?.scheduledOnly && { scheduledOnly: true }),
-      ...(facts.get(bundleId)?.usesDemoData && { usesDemoData: true }),
+      ...((facts.get(bundleId)?.usesDemoData || demoWrites.has(feedValues.get(row.id)?.runId ?? '')) && { usesDemoData: true }),
       runs: lastRun?.number ?? 0,
       lastRun,
       feedValue: feedValues.get(row.id) ?? null,
