@@ -77,7 +77,7 @@ export const consequenceTexts = {
       remedy: 'Check that it still means what they expect.',
     }),
     slower: (feed: string, wasMs: number, nowMs: number | null) => ({
-      result: `Contracts may reject the feed ${feed} as stale: it can go ${nowMs === null ? 'any length of time' : formatDuration(nowMs)} without an update, instead of ${formatDuration(wasMs)}.`,
+      result: `Contracts may reject the feed ${feed} as stale: it can go ${nowMs === null ? 'any length of time' : formatGap(nowMs)} without an update, instead of ${formatGap(wasMs)}.`,
       remedy: 'Undo that change, or first raise the max age that consumers accept.',
     }),
   },
@@ -236,4 +236,10 @@ export const consequenceTexts = {
 
 function clip(text: string): string {
   return text.length > 120 ? `${text.slice(0, 119)}…` : text
+}
+
+/** A gap is a heartbeat plus an interval, so it reads better in two units: “1 d 1 min” instead of “1441 min”. */
+function formatGap(ms: number): string {
+  const restMs = ms % 3_600_000
+  return restMs === 0 || restMs === ms ? formatDuration(ms) : `${formatDuration(ms - restMs)} ${formatDuration(restMs)}`
 }
