@@ -9,22 +9,22 @@ export const variableTables: Record<string, Record<string, [description: string,
     BASE_PATH: ['The [path prefix](proxy.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
     HOST: ['The address on which the web app listens. Any address other than loopback requires `PHAT_ACCESS_TOKEN`.', '127.0.0.1'],
     PHAT_PUBLIC_URL: [
-      'The URL at which users open the app. Links in [alerts](deployment-health.md#add-an-alert-channel) start with it. The engine reads this variable.',
+      'The URL at which users open the app. Links in [alerts](deployment-health.md#add-an-alert-channel) start with this URL. Set the variable for the engine.',
       'the URL at which the alert channel was saved',
     ],
     PHAT_ACCESS_TOKEN: [
       'A secret of at least 16 characters that grants admin access. When it is set, everybody must [sign in](team.md).',
-      'none, so only requests to a loopback host name are served',
+      'none. The app then serves only requests to a loopback host name, such as `localhost`',
     ],
   },
   'Database, data folder and keys': {
-    PHAT_DIR: ['The [data folder](#data-folder).', '`.phat` in the current directory; with `npm start`, in the clone'],
+    PHAT_DIR: ['The [data folder](#data-folder).', '`.phat` in the current directory. `npm start` uses `.phat` in the clone'],
     DATABASE_URL: [
       'The connection string of an [external Postgres](#use-an-external-postgres-database). The database is created if it does not exist. A connection pooler such as PgBouncer must be in session mode.',
       'an embedded Postgres',
     ],
     WORKERS_DATABASE_URL: [
-      'A second connection string for the same database, with the role that the workers use. Without it, Phat Bricks creates a role for them. If it may not create roles, the workers share its own role.',
+      'A second connection string for the same database, with the role that the workers use. Without this variable, Phat Bricks creates a role for the workers. If Phat Bricks lacks permission to create roles, the workers use the role in `DATABASE_URL`.',
       'the role `<database>_workers`',
     ],
     PHAT_SECRETS_KEY: [
@@ -47,9 +47,9 @@ export const variableTables: Record<string, Record<string, [description: string,
     ],
   },
   'Chains and engine': {
-    CHAIN_RPC_URL: ['The RPC URL of the first chain. See [Chains](chains.md).', 'a local chain'],
+    CHAIN_RPC_URL: ['The RPC URL of the installation’s first chain. You can add more chains later. See [Chains](chains.md).', 'a local chain'],
     PHAT_SUBSTRATE_RUNTIME: [
-      'The absolute path of an Asset Hub runtime’s `.wasm` file. A new [local Asset Hub](install.md#run-a-local-asset-hub) uses it, and so do the tests. An existing chain keeps its runtime.',
+      'The absolute path of an Asset Hub runtime’s `.wasm` file. A new [local Asset Hub](install.md#run-a-local-asset-hub) uses this runtime, and so do the tests. An existing chain keeps its runtime.',
       'the runtime of 2022',
     ],
     ENGINE: [
@@ -65,12 +65,12 @@ export const variableTables: Record<string, Record<string, [description: string,
       '127.0.0.1',
     ],
     PHAT_POOL: [
-      'The [open pool](nodes.md#join-the-open-pool) contract, as `eip155:CHAIN_ID:ADDRESS`, or `off`. Operators who have posted a bond there may connect. The installation must be connected to that chain. Set it for the web app, which reads the pool’s members at most every 5 seconds.',
+      'The [open pool](nodes.md#join-the-open-pool) contract, as `eip155:CHAIN_ID:ADDRESS`, or `off`. Operators who have paid a deposit into this contract may connect their nodes. The installation must be connected to that chain. Set the variable for the web app, which reads the pool’s members at most every 5 seconds.',
       'the local chain’s pool, or none if you set `CHAIN_RPC_URL`',
     ],
     PHAT_THREADS: ['The number of threads that the workers share.', String(ENGINE_DEFAULTS.threads)],
     PHAT_HOST_RATE: [
-      'The maximum number of requests per second that the whole installation sends to any one host. Give every engine and web process the same value. A short burst may be twice as large. A higher value shortens the [delay that spreads out scheduled runs](scaling.md#jitter). If a host has a lower [rate limit](scaling.md#rate-limited-sources) of its own, workers follow that.',
+      'The maximum number of requests per second that the whole installation sends to any one host. Give every engine and web process the same value. A short burst may reach twice this number. A higher value shortens the [delay that spreads out scheduled runs](scaling.md#jitter). If a host has a lower [rate limit](scaling.md#rate-limited-sources) of its own, workers follow that.',
       String(ENGINE_DEFAULTS.hostRate),
     ],
     PHAT_ALLOW_HOSTS: [
@@ -99,7 +99,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       String(ENGINE_DEFAULTS.maxBacklog),
     ],
     PHAT_RUNS_AT_ONCE: [
-      'The maximum number of concurrent [scheduled runs](scaling.md#scheduling-and-concurrency) across all engines. Further runs are queued. Runs that are settling do not count, and runs with other triggers are not held back.',
+      'The maximum number of concurrent [scheduled runs](scaling.md#scheduling-and-concurrency) across all engines. Further runs are queued. A run no longer counts once it is only sending its result. The limit never delays runs that other triggers start.',
       String(ENGINE_DEFAULTS.runsAtOnce),
     ],
     PHAT_NETWORK_BLOCK_MS: [
@@ -107,7 +107,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       String(DEFAULT_NETWORK_BLOCK_MS),
     ],
     PHAT_COIN_PRICES: [
-      'To show costs in US dollars, the web app fetches coin prices from five exchanges. It does so only while somebody views costs, and at most every ten minutes. `off` disables these requests. No prices are fetched for local chains and testnets.',
+      'To show costs in US dollars, the web app fetches coin prices from five exchanges. It fetches them only while somebody views costs, and at most every ten minutes. `off` disables these requests. No prices are fetched for local chains and testnets.',
       '`on`',
     ],
     PHAT_FAULTS: [
@@ -150,16 +150,16 @@ export const variableTables: Record<string, Record<string, [description: string,
     OTEL_RESOURCE_ATTRIBUTES: ['Additional resource attributes, as `name=value`.'],
     OTEL_TRACES_SAMPLER: ['The sampler, such as `parentbased_traceidratio`.', '`parentbased_always_on`'],
     OTEL_TRACES_SAMPLER_ARG: ['The sampling ratio, such as `0.1`.', '1'],
-    OTEL_TRACES_EXPORTER: ['`otlp` sends traces to this machine if no endpoint is set. `none` disables tracing.'],
+    OTEL_TRACES_EXPORTER: ['`otlp` turns tracing on even if no endpoint is set, and then sends traces to a collector on `localhost`. `none` disables tracing.'],
     OTEL_SDK_DISABLED: ['`true` disables tracing.'],
   },
   'Variables for CLI commands': {
     PHAT_SECRET_NAME: ['The value of `{secret:NAME}` in `phat dry-run` and `phat brick run`.'],
     PHAT_PASSPHRASE: [
-      'The passphrase that encrypts and decrypts a [backup](backup.md), or the file of `phat pack-engine`. Set it where nobody can type the passphrase.',
+      'The passphrase that encrypts and decrypts a [backup](backup.md), or the file of `phat pack-engine`. Set it for scripts and scheduled jobs, where nobody can type the passphrase at a prompt.',
     ],
     PHAT_URL: ['The installation that `phat deploy`, `deployments`, `recover`, `runs` and `mcp` call, if `--url` is not given.'],
-    PHAT_TOKEN: ['The API token that these commands send, if `--token-file` is not given.'],
+    PHAT_TOKEN: ['The API token that commands send to the installation, if `--token-file` is not given.'],
     PHAT_KEY_PASSWORD: ['The password of an encrypted [key file](command-line.md#key-files), if `--password-file` is not given.'],
     PHAT_NODE_DIR: ['The folder of an operator’s [node](nodes.md), for `phat node`.', '`.phat-node`'],
     PHAT_DEBUG: ['Set it to any value to print the stack trace when a command fails.'],

@@ -29,7 +29,7 @@ export const requestLimits: LimitTables = {
     ['request body', bytes(body.MAX_BODY_BYTES), '413 `too_large`'],
     ['request body of a dry run in the browser', bytes(outside.MAX_OUTSIDE_BYTES), '413 `too_large`'],
     [
-      'requests to sources that a dry run in the browser sends to the server at once',
+      'source requests that a dry run in the browser can ask the server to make in one batch',
       count(outside.MAX_OUTSIDE_REQUESTS),
       '400 `bad_request`',
     ],
@@ -45,7 +45,7 @@ export const requestLimits: LimitTables = {
       '422 `job_too_large`. The web app’s own heap limit applies if it is lower',
     ],
     [
-      'background jobs of one kind that run at once, other than dry runs and status pages',
+      'concurrent background jobs of one kind. Dry runs and status pages have their own limits',
       count(lanes.CONCURRENCY.download),
       'further jobs wait',
     ],
@@ -62,12 +62,12 @@ export const requestLimits: LimitTables = {
       '503 `server_busy`',
     ],
     [
-      'time for a gateway to return a stored document for that check',
+      'time that a gateway may take to return a stored document when the app checks it',
       duration(documentContent.TIMEOUT_MS),
-      'the document is shown as not read back',
+      'the app shows that it could not read the document back',
     ],
     [
-      'writes to a chain that the app checks for one stored document',
+      'on-chain writes that the app checks against one stored document',
       count(documentWrites.MAX_CHECKED_WRITES),
       'further writes are shown as not checked',
     ],
@@ -117,12 +117,12 @@ export const requestLimits: LimitTables = {
       `\`PHAT_RUNS_AT_ONCE\`, ${count(startSettings.ENGINE_DEFAULTS.runsAtOnce)} by default`,
       'further runs wait',
     ],
-    ['missed runs that a schedule catches up on', count(turn.MAX_CATCH_UP_RUNS), 'older ones are skipped'],
+    ['missed scheduled runs that are started late to catch up', count(turn.MAX_CATCH_UP_RUNS), 'older ones are skipped'],
   ],
   'Limits of contract requests': [
-    ['consumer contracts that one trigger accepts requests from', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],
+    ['consumer contracts whose requests one trigger accepts', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],
     [
-      'size of the data in a request to a router contract',
+      'size of the data in a request to a [router contract](concepts.md#on-the-chain)',
       bytes(constantIn('engine/contracts/src/Requests.sol', 'MAX_REQUEST_BYTES')),
       'the request reverts',
     ],
@@ -132,7 +132,7 @@ export const requestLimits: LimitTables = {
       'a Functions consumer receives an error, and an Any API consumer receives no answer',
     ],
     [
-      'size of a response',
+      'size of the response to a contract’s request',
       bytes(response.MAX_RESPONSE_BYTES),
       'a Functions consumer receives an error, and an Any API consumer receives no answer',
     ],

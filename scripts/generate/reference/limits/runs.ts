@@ -34,7 +34,7 @@ export const runLimits: LimitTables = {
     [
       'HTTP response size',
       bytes(createHttp.DEFAULT_LIMITS.maxBytes),
-      '`http_too_large`. An IPFS gateway’s response may be larger by one eighth plus 512 KiB, because it wraps the file in an archive',
+      '`http_too_large`. An IPFS gateway wraps the file in an archive, so its response may exceed the limit by one eighth plus 512 KiB',
     ],
     ['HTTP request timeout', duration(createHttp.DEFAULT_LIMITS.timeoutMs), '`http_timeout`'],
     ['redirects per HTTP request', count(createHttp.DEFAULT_LIMITS.maxRedirects), 'the request fails'],
@@ -54,7 +54,7 @@ export const runLimits: LimitTables = {
   'Data size limits in a run': [
     ['JSON nesting depth', count(jsonJson.MAX_DEPTH, 'levels'), 'the brick fails'],
     ['digits of a decimal', count(decimalText.MAX_DIGITS), 'the brick fails'],
-    ['size of the value that a worker submits for agreement', bytes(vote.MAX_VOTE_BYTES), 'the brick fails'],
+    ['size of the value that a worker submits for [agreement](concepts.md#how-a-run-works)', bytes(vote.MAX_VOTE_BYTES), 'the brick fails'],
     ['items of a Loop', count(loop.MAX_ITEMS), 'the brick fails'],
     ['items of a List', count(readItems.MAX_ITEMS), 'the brick fails'],
     ['rows of a CSV file', count(records.MAX_ROWS), 'the brick fails'],
@@ -85,7 +85,7 @@ export const runLimits: LimitTables = {
     ],
     ['time for which a message is retried after its first failure', duration(effectLimits.EFFECT_RETRY_WINDOW_MS), 'delivery is abandoned'],
     [
-      'messages of one deployment that are retried for that long',
+      'messages of one deployment that can get the full retry period at the same time',
       count(effectLimits.MAX_RETRYING_EFFECTS),
       'further ones are retried for 2 min',
     ],
@@ -95,7 +95,7 @@ export const runLimits: LimitTables = {
     ['gas of a transaction', count(gas.MAX_TRANSACTION_GAS), 'Ethereum rejects it (EIP-7825)'],
     ['length of a contract’s revert reason', count(revert.MAX_REASON_LENGTH, 'characters'), 'truncated'],
     [
-      'times that a [chain setup](chains.md#setup-spending-limits) pays to attempt the same transaction',
+      'times that a [chain setup](chains.md#setup-spending-limits) may pay gas for the same transaction',
       count(setupBudget.MAX_PAID_ATTEMPTS),
       'the setup stops',
     ],
@@ -106,7 +106,7 @@ export const runLimits: LimitTables = {
       'further runs wait. A run fails with `delivery_overtaken` if a newer run is written first',
     ],
     [
-      'top-ups that an operator’s Substrate account can receive without spending them on fees',
+      'top-ups that the relayer sends to an operator’s Substrate account, beyond what the account has spent on fees',
       count(funding.MAX_UNSPENT_TOP_UPS, 'a day'),
       '`member_unfunded`',
     ],

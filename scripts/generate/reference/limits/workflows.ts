@@ -59,9 +59,9 @@ export const workflowLimits: LimitTables = {
       'further cases are left out. If the responses exceed 20 kB, the test tries fewer cases, but at least 60',
     ],
     ['runs of a [rehearsal](testing.md#rehearse-an-upgrade)', count(rehearse.REHEARSED_RUNS), 'older runs are left out'],
-    ['recorded responses of one rehearsed run', bytes(rehearse.MAX_RECORDING_BYTES), 'the run’s verdict is `cannot_tell`'],
+    ['size of the recorded responses of one rehearsed run', bytes(rehearse.MAX_RECORDING_BYTES), 'the run’s verdict is `cannot_tell`'],
     [
-      'time after which a rehearsal replays no more runs',
+      'time that a rehearsal may spend replaying runs',
       duration(rehearse.REHEARSAL_BUDGET_MS),
       'the verdict of the remaining runs is `cannot_tell`',
     ],
@@ -72,9 +72,9 @@ export const workflowLimits: LimitTables = {
     ['days of [history](testing.md#choose-a-history)', count(history.MAX_HISTORY_DAYS), '`history_too_large`'],
     ['rows of history', count(history.MAX_HISTORY_ROWS), '`history_too_large`'],
     ['size of a CSV file with history', bytes(decode.MAX_CSV_BYTES), '`history_too_large`, before the file is read'],
-    ['requests to an exchange for one history', count(candleHistory.MAX_CANDLE_REQUESTS), 'longer candles are used'],
+    ['requests to an exchange for one history', count(candleHistory.MAX_CANDLE_REQUESTS), 'candles with a longer interval are used'],
     ['time that a backtest waits when an exchange sends `Retry-After`', duration(fetchPage.MAX_WAIT_MS), '`history_source_failed`'],
-    ['runs in one API response with a deployment’s agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '`bad_request`'],
+    ['runs per page when the API lists a deployment’s agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '`bad_request`'],
   ],
   'Import limits': [
     ['size of an imported file', bytes(job.MAX_CHARACTERS), 'the import is rejected'],
