@@ -55,7 +55,7 @@ test('a source is confirmed, changes, is refused, and is compared and confirmed 
 
   await addRow('Custody', '55')
   await page.getByRole('button', { name: 'Dry run', exact: true }).click()
-  await page.getByRole('region', { name: 'Failed in the dry run' }).getByRole('button', { name: 'Compare responses' }).click()
+  await page.getByRole('region', { name: 'Failed in this run' }).getByRole('button', { name: 'Compare responses' }).click()
   await expect(dialog).toContainText('The response has rows that were not confirmed: “Custody”.')
   await expect(dialog.getByRole('region', { name: 'Confirmed response' }).getByRole('row')).toHaveCount(3)
   await expect(newResponse.getByRole('row').filter({ has: page.getByText('new', { exact: true }) })).toContainText('Custody')
@@ -82,7 +82,7 @@ test('a source is confirmed, changes, is refused, and is compared and confirmed 
   await expect(newResponse).not.toContainText('Later')
 
   // The deployment’s banner leads to the failing brick, on a phone too.
-  const failure = page.getByRole('region', { name: 'Failed in the dry run' })
+  const failure = page.getByRole('region', { name: 'Failed in this run' })
   await page.goto(deploymentUrl)
   await page.getByRole('link', { name: 'Open in the editor' }).click()
   await expect(failure).toContainText('Total')
@@ -93,6 +93,6 @@ test('a source is confirmed, changes, is refused, and is compared and confirmed 
   await page.getByRole('link', { name: 'Open in the editor' }).click()
   await expect(dialog.getByRole('button', { name: 'Compare responses' })).toBeVisible()
   await page.keyboard.press('Escape')
-  await expect(page.getByRole('button', { name: /^JSON select.*Failed in the dry run/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^JSON select.*Failed in this run/ })).toBeVisible()
   expect(await findSeriousViolations(page)).toEqual([])
 })

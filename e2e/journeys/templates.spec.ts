@@ -72,8 +72,8 @@ test('offline, a template says so once and runs with sample data', async ({ page
   await expect(page.getByRole('tab', { name: /^Problems/ })).toBeInViewport({ ratio: 1 })
   const inspector = page.getByRole('complementary', { name: 'Settings' })
   await expect(inspector.getByRole('heading', { name: 'Price oracle' })).toBeVisible()
-  await expect(inspector.getByRole('region', { name: 'Failed in the dry run' })).toBeInViewport()
-  await expect(inspector.getByRole('region', { name: 'Failed in the dry run' })).toContainText('Connect to the internet')
+  await expect(inspector.getByRole('region', { name: 'Failed in this run' })).toBeInViewport()
+  await expect(inspector.getByRole('region', { name: 'Failed in this run' })).toContainText('Connect to the internet')
 
   await page.getByRole('note').getByRole('button', { name: 'Run with sample data' }).click()
   await expect(page.getByTestId('agreed-value')).toContainText('3,001.5')

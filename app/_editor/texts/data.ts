@@ -67,7 +67,7 @@ export const dataTexts = {
   unfold: (field: string) => `Expand ${field}`,
   wrongValue: (type: string) => `This is not a valid value of type ${type}.`,
   runFromHere: 'Run from here',
-  failure: 'Failed in the dry run',
+  failure: 'Failed in this run',
   offline: { message: 'This brick’s sources cannot be reached.', remedy: 'Connect to the internet, and run again.' },
   runAgain: 'Run again',
 } as const

@@ -49,7 +49,7 @@ async function openRefusing({ page, fixtures }: Stage): Promise<void> {
 async function openFailureInEditor(stage: Stage): Promise<void> {
   await openRefusing(stage)
   await stage.page.getByRole('link', { name: 'Open in the editor' }).click()
-  await expect(stage.page.getByRole('region', { name: 'Failed in the dry run' })).toBeVisible()
+  await expect(stage.page.getByRole('region', { name: 'Failed in this run' })).toBeVisible()
 }
 
 /** The pages of a deployment and of a run. */

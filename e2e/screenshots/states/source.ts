@@ -32,7 +32,7 @@ async function openChangedSource(page: Page): Promise<void> {
 async function compareResponses(page: Page): Promise<void> {
   await openChangedSource(page)
   await page.getByRole('button', { name: 'Dry run', exact: true }).click()
-  await page.getByRole('region', { name: 'Failed in the dry run' }).getByRole('button', { name: 'Compare responses' }).click()
+  await page.getByRole('region', { name: 'Failed in this run' }).getByRole('button', { name: 'Compare responses' }).click()
   await expect(page.getByRole('status', { name: 'Result' })).toContainText('9,900')
 }
 
@@ -51,7 +51,7 @@ export const sourceStates: readonly State[] = [
         .getByRole('button', { name: /^Confirm/ })
         .click()
       await expect(page.getByText('Source confirmed').first()).toBeVisible()
-      await expect(page.getByRole('region', { name: 'Failed in the dry run' })).toHaveCount(0)
+      await expect(page.getByRole('region', { name: 'Failed in this run' })).toHaveCount(0)
     },
   },
 ]
