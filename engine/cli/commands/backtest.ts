@@ -20,7 +20,7 @@ export const command: Command = {
   help: `phat backtest FILE --history SOURCE [--days N] [options]
 
 Replays a history through the workflow in FILE. For a feed, it compares deviation thresholds and heartbeats. It prints how often each setting writes, what it costs, and how far the feed gets from the market. For an alert, it prints when it would have fired. Nothing is written or sent.
-The workflow’s own setting is always included. Without an installation or assumed prices, the cost is given only in gas.
+The workflow’s own setting is always included. The cost is given only in gas, unless you pass prices or the URL of an installation.
 
   --deviation LIST     thresholds in percent, such as 0.1,0.5,1 (default: 10 around the workflow’s own)
   --heartbeat LIST     heartbeats, such as 90s,15m,1h,1d (default: 5 around the workflow’s own)

@@ -16,7 +16,7 @@ const MAX_TIMEOUT_SECONDS = 86_400
 
 const help = `Usage: phat check-chain CHAIN [--yes] [--max-cost AMOUNT] [--timeout SECONDS] [--json]
 
-Tests an EVM chain of the installation with real transactions: a feed, a call, a revert, an event, a replacement and finality. It states the cost and asks before it sends anything. The deployer pays. The report has no API key or private key, so you can paste it into a bug report.
+Tests an EVM chain of the installation with real transactions. It tests a feed, a contract call, a revert and an event. It also tests replacing a pending transaction, and waits for finality. It states the cost and asks before it sends anything. The deployer pays. The report has no API key or private key, so you can paste it into a bug report.
 The installation must be running, and its deployments are not affected. Ctrl-C stops the check once its pending transaction is mined or cancelled.
 
   CHAIN              the chain’s id, number or name
@@ -25,7 +25,7 @@ The installation must be running, and its deployments are not affected. Ctrl-C s
   --timeout SECONDS  how long to wait for finality (default: ${DEFAULT_TIMEOUT_SECONDS})
   --json             print {ok, version, chain, name, clients, settings, generation, account, limitWei, spentWei, steps}, and fault after a failure
 
-The exit code is 0 if every step passed, or if only the replacement could not be tested.
+The exit code is 0 if every step passed, or if the only step that could not be tested was replacing a pending transaction.
 
 Environment: the same as for the engine. The database and the chain of “phat start” are found through PHAT_DIR.`
 

@@ -60,9 +60,9 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --recreate                     deploy again if the deployment of this name was closed
   --abandon-feeds                allow an upgrade that stops writing a feed
   --carry-state NEW=OLD          deploy the renamed brick NEW under its former id OLD, so that it keeps its state; repeatable
-  --discard-state                allow an upgrade that forgets which calls were made; the workflow may then repeat them
+  --discard-state                allow an upgrade that forgets which contract calls were made; the workflow may then repeat them
 
-These options set the deployment’s terms. An upgrade keeps the terms that you leave out.
+These options set the deployment’s terms, which are the settings that the owner signs. If you leave one out, an upgrade keeps its current value.
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
                                  CHAIN/feed:ADDRESS moves an existing feed to this deployment
   --committee N                  the number of simulated workers, up to 31 (default: 7)
@@ -70,14 +70,14 @@ These options set the deployment’s terms. An upgrade keeps the terms that you 
   --region REGION                where workers may be; repeatable (default: any)
   --operator NAME=ADDRESS        a named operator, instead of simulated workers; repeat it for the whole committee
   --stake PHA                    the stake in test PHA (default: 1000)
-  --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers)
+  --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers to contracts’ requests)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
                                  (default: none on an EVM chain, the owner on a Substrate chain)
   --history CHAIN=full|last16    whether feeds store all their values or the last 16 (default: last16, with a warning)
   --state-from stored|empty|N    continue from an older or empty state, as a last resort; the workflow may repeat what it has done
                                  It signs a new version even if nothing else changes, so keep it out of CI
 
-Warnings are printed before signing, the most harmful first. Only an abandoned feed or discarded state stops the command.
+Warnings are printed before signing, the most harmful first. They stop the command only if an upgrade would stop writing a feed, or would discard state.
 If you pass --controller, --history or --state-from, you get no warning about that setting.
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused.`,
   async run(args) {

@@ -42,7 +42,7 @@ pause, resume and close sign nothing if the deployment is already in that state.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
-retry asks the committee to sign an expired call again.
+retry asks the committee to sign a contract call again, after its report expired undelivered.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 
   --url URL             the installation (default: PHAT_URL)
@@ -52,7 +52,7 @@ dismiss closes items permanently without carrying them out. It does not revoke a
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --name NAME           select the deployment of this name instead of the workflow’s
   --item ITEM           an open item as items prints it, such as 12 or 12/0
-  --until TIME          dismiss all items that opened until this time, which items prints
+  --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
   --follow              wait until the run ends; the output and the exit code are those of phat runs show
   --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, and otherwise {ok, id, status, changed}`,
   async run(args) {

@@ -27,7 +27,7 @@ Drafts a workflow and prints it. Give a sentence, or a FILE with a Chainlink or 
 If a sentence matches no known kind of workflow, the three nearest templates are listed.
 Drafting follows fixed rules, and sends no requests without --fetch. Assumptions, omissions and open questions go to standard error.
 --answer   answer a question, or change an assumption; repeatable
---fetch    request each URL that a sentence reads from, and propose its value, age guard and range from the response.
+--fetch    request each URL in the sentence. From the response, propose which value to read, its maximum age and its range.
            Without it, such a source is unconfirmed and has no guards. {secret:NAME} is the variable PHAT_SECRET_NAME.
 -o, --out  write the workflow to OUT, with open questions as notes
 --json     print {ok, from, graph, questions, chips, converted, notConverted, removed, sources, diagnostics}

@@ -52,7 +52,7 @@ To read a chain that was added in the app, list it in nodes.json.
 The environment variable PHAT_SECRET_NAME gives the value of {secret:NAME}.
 
 --committee    the number of workers, from 1 to 31 (default: 7)
---seed         select the workers and their wrong values; the same seed gives the same selection
+--seed         the random seed that selects the workers, and the wrong values that faulty workers report; the same seed repeats both
 --fault        make a number of workers misbehave: crash, lag, lie, collude or equivocate
 --source       make a source fail with 429, 451, html, slow or stale. A source is a host, a chain such as eip155:1, or a demo market such as market.demo.invalid/kraken.
                HOST=451:2 affects only two workers. Repeat the option for each source.

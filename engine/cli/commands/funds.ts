@@ -24,8 +24,8 @@ Lists the installation’s gas accounts and their balances on every chain, or wi
   --yes           send the transaction; without it, the command only prints what it would send
   --json          print {ok, accounts, substrateAccounts}, or {ok, chain, from, to, wei, hash}; planck replaces wei on Substrate
 
-“all” leaves enough for pending settlements. A withdrawal from the relayer is queued with the settlements, and the engine completes it
-even if you stop the command. If its fee must be raised and no other funds are left, the amount is reduced.
+“all” leaves enough to pay for pending writes. A withdrawal from the relayer is queued with those writes, and the engine completes it
+even if you stop the command. If the withdrawal’s fee must be raised and no other funds are left, the amount is reduced to pay it.
 On a Substrate chain the only account is the relayer, and it keeps the existential deposit.
 The web app cannot withdraw funds, so that access to it does not give access to the money.
 

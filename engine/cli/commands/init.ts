@@ -10,8 +10,8 @@ import { NEXT_STEPS } from '../project/steps'
 export const command: Command = {
   help: `phat init [FOLDER]
 
-Creates a project in FOLDER (default: this one): a typed workflow that needs an API key, its test, a consumer contract and a CI file.
-Prints the commands that test, deploy, run, upgrade and close it. It overwrites nothing, and adds its lines to an existing .gitignore.`,
+Creates a project in FOLDER, or in the current folder. The project has a TypeScript workflow that uses an API key. It also has a test, a consumer contract and a CI file.
+Prints the commands that test, deploy, run, upgrade and close the workflow. It overwrites nothing, and adds its lines to an existing .gitignore.`,
   async run(args) {
     const [folder = '.', ...surplus] = parseArgs({ args, allowPositionals: true }).positionals
     if (surplus.length > 0) throw new UsageError('Specify one folder at most.')

@@ -11,8 +11,8 @@ import { MIGRATIONS_DIR } from '../follow-migrations'
 const help = `Usage: phat migrate [--connections N]
 
 Applies pending migrations to the database, and exits. “phat start” does this itself.
-If a migration is pending, it first stops every “phat web” and every engine that follows migrations, and waits until they have drained.
-It changes nothing while another engine is running. If no migration is pending, nothing is stopped.
+If a migration is pending, it first stops every “phat web” and every engine started with --follow-migrations. It waits until they have finished their work.
+It changes nothing while an engine without that option is running. If no migration is pending, nothing is stopped.
 If a process that it stops has not exited after five minutes, the command fails and changes nothing.
 
 Options:

@@ -22,12 +22,12 @@ Simulates the worker network, with a block every 12 seconds: rewards, slashing, 
 --workers  the number of workers, up to 1,000,000 (default: 23000)
 --blocks   the number of blocks to simulate (default: 7200, one day)
 --seed     the random seed; the same seed gives the same network and state hash
---rule     how dead machines are detected: by challenges, as published (default), or also by our regional reports
+--rule     how dead machines are detected: by challenges, as published (default), or also by regional reports (ours)
 --faults   the faults to inject: a JSON array such as [{"kind":"outage","region":"Europe","at":100,"lasts":300}]
            They replace the defaults: 1 % of machines crash per day, and 2 % respond two blocks late.
 --json     print {stateHash, blocks, workers, online, totalV, paid, treasury, slashed, seconds, detectionBlocks: {mean, p99}},
            or {quote, asked, policy, verdict, …} for a worker. Amounts are in PHA, seconds is CPU time, and slashed is lost V.
-worker     prints the final state of worker N and its processor’s quote, and verifies the quote
+worker     prints the final state of worker N, and prints and verifies its processor’s remote attestation (quote)
 scenario   applies the published rules to the workers and events in FILE, and prints a row per event and then per worker
 Exit 0: success. 1: the file is invalid, or the worker has no valid quote.`,
   async run(args) {

@@ -28,17 +28,17 @@ Runs one committee member on your own machine, with your own key, RPC nodes and 
         [--monitor [HOST:]PORT|off]      serve /healthz, /readyz and /metrics, on 127.0.0.1 unless HOST is given; remembered
   status [--json] [--check]              show the connection, chains, deployments, answers and refusals
                                          with --check, exit with 1 if the node is stopped or not ready
-  allow OWNER [--terms HASH]             admit an owner’s deployments; with --terms, only the versions that you have pinned
+  allow OWNER [--terms HASH]             admit an owner’s deployments; with --terms, admit only the versions whose hash you give
   secret set NAME --owner OWNER --host HOST
                                          store an API key, read from standard input or a prompt
   secret list [--json]
   secret remove NAME --owner OWNER
-  tell FILE [--json]                     record an owner’s signed action that the installation hides, such as a pause
+  tell FILE [--json]                     give the node an owner’s signed action, such as a pause, that the installation withholds
 
 With --json, init prints {ok, address, dir}, secret list {ok, secrets}, tell {ok, acts}, and
 status {ok, address, isRunning, connection, chains, policy, deployments, answers, refusals, problems, …}.
 
-The open pool. Without --yes, a command only shows what it would send. Each takes --at, --rpc and --pool eip155:N:0x….
+These commands are for the open pool, a public list of operators. Without --yes, a command only shows what it would send. Each takes --at, --rpc and --pool eip155:N:0x….
 
   join-pool [--yes] [--faucet]           pay the bond and admit any owner; --faucet funds the account on a local chain
   leave-pool [--yes]                     leave the pool; the bond stays locked for 14 days

@@ -17,7 +17,7 @@ export const command: Command = {
   help: `phat recover [ID… | --all] --url URL --key-file KEY
 
 Recovers deployments from their operators’ nodes, onto a new installation or one that was restored from a backup.
-The deployments keep their addresses, terms and state, and the nodes stop serving the former installation.
+The deployments keep their addresses, signed settings and state, and the nodes stop serving the former installation.
 The output ends with a list of what you must set up again, such as alert channels and status pages.
 Without ids or --all, it only lists this key’s deployments that are missing or outdated on the installation.
 

@@ -33,7 +33,7 @@ list --follow starts with those of the newest 200 runs that have already ended. 
   --token-file FILE  an API token (default: the token in PHAT_TOKEN)
   --json             print {ok, runs}, or {ok, run} for show; list --follow prints one run on each line
 
-The exit code of show says how the run ended. 0: it settled or was skipped. 1: it is still in progress. 3: it failed, was refused or cancelled, or settled only partly.`,
+The exit code of show says how the run ended. 0: the run succeeded or was skipped. 1: it is still in progress. 3: it did not fully succeed, so its status is failed, refused, cancelled or partly settled.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [action = 'list', ...rest] = positionals

@@ -38,7 +38,7 @@ A stored value cannot be read back. A secret without a host is never sent anywhe
 An admin runs rotate on the installation’s machine.
 It generates a new key in keys.json, and re-encrypts every owner’s secrets with it. The installation can be running or stopped.
 The previous key stays in the file until the next rotation. If you set the keys with PHAT_SECRETS_KEY, put the new key first and the old
-one after a comma, restart everything, then run this command. It re-encrypts every secret with the first key.
+one after a comma. Then restart everything, and run this command. It re-encrypts every secret with the first key.
 
 Environment of rotate:
   DATABASE_URL      your own Postgres (default: the embedded one in PHAT_DIR)

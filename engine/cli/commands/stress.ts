@@ -32,7 +32,7 @@ Each case has one of three outcomes: the result stays the same, the run is refus
 Only the first run uses the network. Nothing is written, and no message is sent.
 --http-replay  take the first run’s responses from recorded exchanges, as in “phat dry-run”
 --past         start a chain trigger with a real event instead of a sample, as in “phat dry-run”
---no-pins      ignore the values pinned to the trigger; those of other bricks are always ignored
+--no-pins      ignore the trigger’s pinned outputs. Pinned outputs of other bricks are always ignored
 --json         print {verdict, summary, incomplete, tried, same, refused, reached: [{source, corruption, value, …}], …}
 PHAT_SECRET_NAME in the environment is the value of {secret:NAME}.
 Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow does not compile. 3: the test has no result. Either the first run failed, wrote nothing or read no field, or the date in a response cannot be read.`,

@@ -26,8 +26,8 @@ phat verify ipfs://CID[/PATH] | ar://ID [--gateway URL]… [--timeout SECONDS] [
 
 Replays a run from its evidence file, without a server or network. It prints what the committee agreed to write or send, and then each check.
 The file can also be the proof of a worker’s offence. The command then prints whether the proof would be upheld.
-For a bundle, it prints the bundle’s id and permissions.
-For a run of named operators, it lists who signed and who is missing.
+If the file is a bundle, which is a compiled workflow, the command prints its id and permissions.
+For a run on the nodes of named operators, it lists who signed and who is missing.
 If the run followed the rules of a past release, the output names that release. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
 It contacts no chain, so it does not prove that a report was delivered.
 For a Substrate target, it checks that the deployment’s account derives from the keys that founded it. It also checks the feed’s key or the call against the bundle and the signed terms.

@@ -18,11 +18,11 @@ ${PHAT} start
 (umask 077 && set -C && openssl rand -hex 32 > owner.key)
 # Store the demo market’s API key. For a real key, leave out the echo and type it at the prompt.
 echo ${DEMO_API_KEY} | ${PHAT} ${SET_SECRET} ${ACCESS}
-# Deploy. The history and the controller, who can move the feed, are permanent. On a real chain, name a controller’s address.
+# Deploy. You cannot change --history or --controller later. The controller can move the feed, so on a real chain, give an address.
 ${PHAT} ${DEPLOY} ${ACCESS}
 # Run it now.
 ${PHAT} deployments run feed.ts --follow ${ACCESS}
-# Change everyMs in feed.ts, then upgrade. The feed keeps its address and its terms.
+# Change everyMs in feed.ts, then upgrade. The feed keeps its address, and the deployment keeps its settings.
 ${PHAT} deploy feed.ts ${ACCESS}
 # Close the deployment permanently.
 ${PHAT} deployments close feed.ts ${ACCESS}`

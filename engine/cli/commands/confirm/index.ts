@@ -25,7 +25,7 @@ export const command: Command = {
 phat confirm WORKFLOW [--reader ID] [CHOICES] [--write | -o OUT]
 
 Shows a source’s response, and what a run would read from it. The command proposes the settings that you do not give, and asks where it is unsure. FILE is a saved response.
-For a WORKFLOW, it starts from the reader’s settings, and shows what has changed since the reader was confirmed.
+In a WORKFLOW, the reader is the brick that reads the response. The command starts from that brick’s settings, and shows how the source has changed since you confirmed it.
 An option applies to the source before it, or to all sources if it comes first.
 -o, --out      write a feed with guards to OUT. With several URLs, the feed takes their median
 --min-sources  how many sources must answer; by default, more than half
