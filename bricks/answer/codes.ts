@@ -5,12 +5,12 @@ export const codes: Record<string, CodeEntry> = {
   answer_missing: {
     title: 'Requests are not answered',
     cause: 'The workflow starts on a contract’s request, but has no Answer brick.',
-    remedy: 'Add an Answer, and wire the trigger’s “request” to it.',
+    remedy: 'Add an Answer brick, and wire the trigger’s “request” output to it.',
   },
   answer_without_request: {
     title: 'There is no request to answer',
     cause: 'The workflow has an Answer brick, but its trigger is neither Request nor Random request.',
-    remedy: 'Use one of those triggers, or replace Answer with a Contract write.',
+    remedy: 'Use the Request or Random request trigger, or replace Answer with a Contract write.',
   },
   several_answers: {
     title: 'A request has several answers',
@@ -19,7 +19,8 @@ export const codes: Record<string, CodeEntry> = {
   },
   answer_protocol: {
     title: 'Answer has another protocol than the trigger',
-    cause: 'Functions, Any API and VRF are answered with different calls.',
+    cause:
+      'The Answer brick and the trigger are set to different protocols. Functions, Any API and VRF requests each need their own kind of answer.',
     remedy: 'Set the protocol of Answer to that of the trigger.',
   },
   request_unwired: {
@@ -29,8 +30,10 @@ export const codes: Record<string, CodeEntry> = {
   },
   request_rejected: {
     title: 'A request was answered with an error',
-    cause: 'The Functions request was malformed, too large, or had source code that the workflow does not replace.',
-    remedy: 'If the message names a hash and the workflow replaces that code, enter the hash under the trigger’s “Source code”.',
+    cause:
+      'The Chainlink Functions request was malformed or too large, or its JavaScript is not the code that this workflow was built to replace.',
+    remedy:
+      'The message may give the hash of the request’s JavaScript. If the workflow does the same job as that code, enter the hash under the trigger’s “Source code”.',
   },
   no_response: {
     title: 'The workflow produced no response',

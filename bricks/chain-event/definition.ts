@@ -76,13 +76,15 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
       },
       decimals_shared: {
         title: 'Two tokens are read with the same decimals',
-        cause: 'The workflow uses the amounts of both tokens of a pool or swap, and Decimals applies to both. The tokens may differ.',
+        cause:
+          'The workflow uses the amounts of both tokens of a pool or swap, and one Decimals setting applies to both. The two tokens may have different numbers of decimals.',
         remedy: 'Set the decimals of at least one of the tokens under “Decimals by name”.',
       },
       bad_filter: {
         title: 'The event filter is invalid',
         cause: 'A filter of Chain event names a field that the event lacks, cannot be parsed, or matches no value.',
-        remedy: 'Use the field’s port name, and write a value, a comma-separated list, != a value, >= 1000 or 10..20.',
+        remedy:
+          'Name the field as its output port is named. As the filter, write one value, a comma-separated list, a comparison such as != 0 or >= 1000, or a range such as 10..20.',
       },
     },
     trigger: {

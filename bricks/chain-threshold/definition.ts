@@ -74,8 +74,9 @@ export const thresholdAt = (version: number, decode: ReturnDecoder) =>
     codes: {
       bad_threshold: {
         title: 'The threshold is invalid',
-        cause: 'State threshold has no result to watch, or the value can never cross the threshold and return.',
-        remedy: 'Set “Result” and “Decimals”, and put “Re-arm at” on the normal side of the threshold.',
+        cause:
+          'The State threshold trigger has no contract result to watch, or its settings make it impossible for the value to cross the threshold and come back.',
+        remedy: 'Set “Result” and “Decimals”, and put “Re-arm at” on the side of the threshold where the trigger does not fire.',
       },
     },
     trigger: {

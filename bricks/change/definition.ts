@@ -75,7 +75,7 @@ export const changeAt = (version: number, rules: Rules) =>
       window_short: {
         title: 'Runs are further apart than the window',
         cause:
-          'Change over time and Time-weighted average use the values of the runs within their window, and the window never contains two runs.',
+          'The Change over time and Time-weighted average bricks need at least two runs within their time window. This workflow’s runs are further apart than that window.',
         remedy: 'Run more often, or widen the window.',
       },
     },

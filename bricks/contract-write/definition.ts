@@ -44,7 +44,8 @@ export const shared = {
     },
     id_scaled: {
       title: 'An id with decimals',
-      cause: 'Decimals apply to an integer whose name suggests an id, a tick or a count, or whose type is too small for an amount.',
+      cause:
+        'The brick applies decimals to an integer that is probably not an amount. Either its name suggests an id, a tick or a count, or its type is too small for an amount.',
       remedy: 'Set its decimals to 0 under “Decimals by name”.',
     },
   },

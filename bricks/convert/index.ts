@@ -50,7 +50,7 @@ export default defineBrick({
     rate_does_not_meet: {
       title: 'The rate does not match the value',
       cause:
-        'The rate must have exactly one currency in common with the value. Here it has none or both, or one of the two pairs is unknown.',
+        'The rate must have exactly one currency in common with the value. This rate shares no currency or both currencies with the value, or the currencies of the rate or the value are unknown.',
       remedy: 'Wire a rate that shares one currency with the value: USDT/USD turns USDT into USD.',
     },
     convert_unit: {
@@ -70,7 +70,7 @@ export default defineBrick({
     },
     bad_rate: {
       title: 'The rate is zero or negative',
-      cause: 'A rate must be above zero, so its source is broken.',
+      cause: 'The exchange rate is zero or negative, which means that its source is broken.',
       remedy: 'Check the rate on the run’s page, and use another source.',
     },
   },

@@ -25,7 +25,7 @@ export default defineBrick({
     never_due: {
       title: 'The schedule never fires',
       cause: 'The schedule names a date that never occurs, such as 30 February, so no run would ever start.',
-      remedy: 'Apply the fix for the last day of the month, or choose another day.',
+      remedy: 'Apply the suggested fix to run on the last day of the month, or choose another day.',
     },
   },
   words: (config) => describeSchedule(config.expression),

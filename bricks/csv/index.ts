@@ -52,7 +52,8 @@ const csv = defineBrick({
   codes: {
     not_csv: {
       title: 'Not valid CSV',
-      cause: 'The text is a web page, XML or JSON, is truncated, or has a row whose cells do not fit the header’s columns.',
+      cause:
+        'The text is not CSV, but a web page, XML or JSON. The error also occurs if the text is truncated, or if a row’s cells do not fit the header’s columns.',
       remedy: 'Open the source in a browser. If the file is valid, set “Delimiter” and “Header row”.',
     },
     column_missing: {
@@ -62,8 +63,8 @@ const csv = defineBrick({
     },
     column_ambiguous: {
       title: 'Several columns have this name',
-      cause: 'The header repeats the name.',
-      remedy: 'Add the number of the occurrence, as in Price (2).',
+      cause: 'The CSV header has more than one column with the name that you entered.',
+      remedy: 'Add a number to the name to say which column you mean. For example, Price (2) is the second column that is named Price.',
     },
     row_missing: {
       title: 'No row matches',

@@ -106,7 +106,7 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
       abi_mismatch: {
         title: 'The result does not match the signature',
         cause: 'The contract’s result or event has different types, or more values, than the brick’s signature.',
-        remedy: 'Check the types against the contract’s source, and which parameters of an event are indexed.',
+        remedy: 'Check the types against the contract’s source code. For an event, also check which parameters are indexed.',
       },
       too_many_logs: {
         title: 'Too many events',

@@ -71,12 +71,15 @@ export const feedReadDefinition = defineBrick({
   codes: {
     feed_stale: {
       title: 'The feed is stale',
-      cause: 'The feed’s last update is older than “Max age”. Its publishers or the chain have stopped, or its heartbeat is longer.',
-      remedy: 'Look up the feed’s heartbeat. If it is longer, raise “Max age”. Otherwise, use another feed.',
+      cause:
+        'The feed’s last update is older than “Max age”. Either its publishers or the chain have stopped, or the feed normally updates less often than that.',
+      remedy:
+        'Look up the feed’s heartbeat, which is the longest time between its updates. If the heartbeat is longer than “Max age”, raise “Max age”. Otherwise, use another feed.',
     },
     feed_incomplete: {
       title: 'The feed has no valid answer',
-      cause: 'The round is incomplete, does not exist, has no price or has a future timestamp, or the contract is not this type of feed.',
+      cause:
+        'The feed’s round is missing or invalid. For example, it is incomplete, has no price or has a future timestamp. The error also occurs if the contract is not of the selected “Feed type”.',
       remedy: 'Check “Contract” and “Feed type”. The feed’s next round may fix it.',
     },
     feed_other_pair: {

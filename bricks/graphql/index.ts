@@ -80,7 +80,8 @@ const firstVersion = defineBrick({
     },
     graphql_not_a_query: {
       title: 'Not a query',
-      cause: 'The brick only reads. A mutation would run once per worker and retry, and a subscription never ends.',
+      cause:
+        'The GraphQL brick accepts only queries. A mutation would be executed by every worker, and again on every retry. A subscription would never end.',
       remedy: 'Write a query. To send a mutation, use HTTP send after the Agree brick.',
     },
   },

@@ -82,7 +82,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
         title: 'The response body reports an error',
         cause: 'The status is 2xx, but the body reports an error in a common error field or at “Error path”.',
         remedy:
-          'Look up the error in the source’s documentation. If it is ordinary data, correct the path or set “If the body reports an error”.',
+          'Look up the error in the source’s documentation. If the body is ordinary data and not an error, correct “Error path” or set “If the body reports an error”.',
       },
       more_pages: {
         title: 'The response is only the first page',
@@ -91,7 +91,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       },
       too_many_pages: {
         title: 'The list exceeds the page limit',
-        cause: 'The last allowed page still has a next page, so the list would be incomplete.',
+        cause: 'The brick has read as many pages as “Max pages” allows, but the source has more, so the list would be incomplete.',
         remedy: 'Raise “Max pages”, request larger pages, or set “At the page limit” to stop.',
       },
       page_without_items: {
@@ -126,7 +126,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       pages_by_offset: {
         title: 'Items would be read twice',
         cause: 'The page parameter is an item offset, but “Pagination” increases it by 1 per page.',
-        remedy: 'Paginate by offset, which increases it by the number of items received.',
+        remedy: 'Set “Pagination” to offset, which increases the parameter by the number of items received.',
       },
       page_elsewhere: {
         title: 'The next page is on another host',

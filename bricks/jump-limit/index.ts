@@ -25,7 +25,8 @@ export default defineBrick({
   codes: {
     jump_limit_wide: {
       title: 'The jump limit lets every fall through',
-      cause: 'A positive value cannot fall by more than 100 % without changing its sign, so a limit of 100 % or more holds only rises.',
+      cause:
+        'A positive value cannot fall by more than 100 % without changing its sign, so a limit of 100 % or more can block a rise but never a fall.',
       remedy: 'Use less than 100 %, or set a minimum with Bound.',
     },
   },

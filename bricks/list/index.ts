@@ -78,7 +78,8 @@ const list = defineBrick({
     },
     too_few_items: {
       title: 'Too few items',
-      cause: 'The list is empty or shorter than “Minimum items”, or it has only one item and a sample’s standard deviation needs two.',
+      cause:
+        'The list is empty or shorter than “Minimum items”. The error also occurs if you compute a sample’s standard deviation of a list with only one item.',
       remedy: 'Check the source’s response. If empty lists are normal, set “Value if empty”.',
     },
     list_too_long: {

@@ -46,13 +46,14 @@ export default defineBrick({
     },
     timestamp_missing: {
       title: 'There is no timestamp',
-      cause: 'Max age has no timestamp to check: none is configured, or the path or the Time input yields none.',
+      cause:
+        'The Max age brick has no timestamp to check. Either no timestamp is configured, or “Timestamp path” or the Time input gave no value.',
       remedy: 'Set “Timestamp path” to the timestamp in the source’s response, or wire the Time input.',
     },
     timestamp_unreadable: {
       title: 'The timestamp cannot be read',
       cause:
-        'The selected field is not a Unix time of this century, an ISO 8601 time, an HTTP date or a date, or it is a date such as 03/04/2026 whose order is not set.',
+        'The selected field is not in a supported format: Unix time of this century, ISO 8601, an HTTP date or a plain date. A date such as 03/04/2026 can be read only if “Date order” is set.',
       remedy: 'Correct “Timestamp path”, “Timestamp format” or “Date order”.',
     },
     timestamp_path_ignored: {

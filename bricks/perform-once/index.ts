@@ -27,7 +27,7 @@ export default defineBrick({
     upkeep_target_differs: {
       title: 'The keeper checks one contract and calls another',
       cause:
-        'The target of performUpkeep is not the contract whose checkUpkeep is read. It gets calls that are not due, and the checked contract may stay due.',
+        'The target of performUpkeep is not the contract whose checkUpkeep is read. The target gets calls that it does not need, and the checked contract may never get its upkeep.',
       remedy: 'Choose the checked contract as the only target, or correct Chain and Contract in EVM read. Use one workflow per contract.',
     },
   },

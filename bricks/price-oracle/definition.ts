@@ -91,7 +91,8 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       },
       way_and_inverse: {
         title: '“Invert pair” has no effect',
-        cause: '“Invert pair” cannot be combined with a cross rate, which requests both of its pairs as the markets list them.',
+        cause:
+          '“Invert pair” cannot be combined with a cross rate. For a cross rate, the brick always requests its two pairs in the direction in which the markets list them.',
         remedy: 'Turn off “Invert pair”.',
       },
     },

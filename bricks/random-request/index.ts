@@ -60,13 +60,16 @@ export default defineBrick({
   codes: {
     round_missing: {
       title: 'The request has no beacon signature',
-      cause: 'The run’s input is a request without the signature of its drand round. The engine adds it before it starts a run.',
+      cause:
+        'The run’s input is a request for random numbers that lacks the signature of the drand randomness beacon. In a deployment, the engine adds that signature before it starts the run.',
       remedy: 'In a dry run, start from the sample, or replay a run of the deployment.',
     },
     round_invalid: {
       title: 'The beacon signature is invalid',
-      cause: 'The signature in the run’s input is not the beacon’s signature of the request’s round, so the workers do not use it.',
-      remedy: 'In a dry run, check that the request is from the trigger’s chain. In a deployment, the coordinator is faulty or dishonest.',
+      cause:
+        'The signature in the run’s input is not the one that the randomness beacon published for this request, so the workers reject it.',
+      remedy:
+        'In a dry run, check that the request is from the trigger’s chain. In a deployment, this error means that the server that started the run is faulty or dishonest.',
     },
   },
   trigger: {

@@ -76,13 +76,13 @@ export default defineBrick({
     draw_needs_schedule: {
       title: 'Random needs a schedule',
       cause:
-        'Random uses the beacon round that follows the run’s time. Whoever chooses that time can choose a round that is already known.',
+        'The Random brick uses the first number that a public randomness beacon publishes after the run’s time. Without a schedule, whoever starts the run could pick a time whose number is already known.',
       remedy: 'Use Cron or Interval as the trigger. To draw when a contract requests it, use Random request.',
     },
     draw_in_loop: {
       title: 'Random cannot run in a loop',
-      cause: 'A Random brick has one seed in each run, so every item of the loop would get the same draw.',
-      remedy: 'Draw distinct integers before the loop, and loop over them.',
+      cause: 'A Random brick has one seed in each run, so every item of the loop would get the same random result.',
+      remedy: 'Put the Random brick before the loop, have it pick several distinct integers, and loop over those.',
     },
   },
   async execute({ config, inputs, host, trigger, ids, nowMs, explain }) {

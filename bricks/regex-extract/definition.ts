@@ -112,8 +112,9 @@ export const defineRegexExtract = (version: 1 | 2 | 3) =>
       },
       number_cut: {
         title: 'The pattern cuts a number',
-        cause: 'The pattern takes 3 out of 3,961.50, 9.4 out of 9.4e-8 or 2026 out of a date, or it misses the minus sign of -60.',
-        remedy: 'Use the CSV or XML brick for those formats. Otherwise extend the pattern as the message suggests.',
+        cause:
+          'The pattern matches only part of a number or date. For example, it takes 3 out of 3,961.50, or it misses the minus sign of -60.',
+        remedy: 'If the text is CSV or XML, use the CSV or XML brick. Otherwise extend the pattern as the message suggests.',
       },
       pattern_on_format: {
         title: 'The pattern reads CSV or XML',
@@ -122,7 +123,8 @@ export const defineRegexExtract = (version: 1 | 2 | 3) =>
       },
       regex_too_costly: {
         title: 'The pattern is too expensive for this text',
-        cause: 'The text length times the pattern size times the number of matches exceeds a worker’s limit for one run.',
+        cause:
+          'Matching this pattern would take more work than a worker allows in one run. The work is the text’s length, multiplied by the pattern’s size and by the number of matches.',
         remedy: 'Shorten the text or the pattern, or take only the first match.',
       },
     },

@@ -9,17 +9,20 @@ export const codes: Record<string, CodeEntry> = {
   },
   source_missing: {
     title: 'No source code is set',
-    cause: 'A Functions workflow answers only requests with the source code that it replaces. Without any, every request gets an error.',
+    cause:
+      'A Chainlink Functions request contains JavaScript, and the workflow answers only if that code is listed under “Source code”. That setting is empty, so every request gets an error.',
     remedy: 'Paste the JavaScript that your contract sends, or its keccak256 hash, under “Source code”.',
   },
   source_unknown: {
     title: 'A request has other source code',
-    cause: 'The JavaScript in a Functions request is not the code that the workflow replaces. The consumer gets an error with its hash.',
+    cause:
+      'The JavaScript in a Functions request is not listed under the trigger’s “Source code”. The contract that sent the request gets an error with the hash of that JavaScript.',
     remedy: 'If the workflow does what that code does, enter the hash under “Source code” and upgrade the deployment.',
   },
   job_id_missing: {
     title: 'No job id is set',
-    cause: 'An Operator can serve several jobs, so an Any API trigger needs the id of the one that it replaces.',
+    cause:
+      'A Chainlink Operator contract can serve several jobs, so an Any API trigger needs the id of the job whose requests it should answer.',
     remedy: 'Enter the job id that your contract sends. It is the externalJobID of the Chainlink job.',
   },
   request_malformed: {

@@ -19,7 +19,8 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
   },
   pin_replaced: {
     title: 'Each run unpins the previous content',
-    cause: 'A bucket pins only the content of its current objects, and all runs use the same object name.',
+    cause:
+      'A bucket pins only the content of its current objects, and all runs use the same object name. Each run therefore unpins the previous run’s upload.',
     remedy: 'Put {{run}} into the object’s name, so that every CID stays available.',
   },
   content_too_large: {

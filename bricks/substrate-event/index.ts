@@ -38,7 +38,8 @@ export default defineBrick({
     bad_event_filter: {
       title: 'The filter of a Substrate event is invalid',
       cause: 'A filter names a field that the event lacks, cannot be parsed, or matches no value.',
-      remedy: 'Write a value, a comma-separated list, != a value, >= 1000 or 10..20. Write an account as an SS58 address.',
+      remedy:
+        'Write one value, a comma-separated list, a comparison such as != 0 or >= 1000, or a range such as 10..20. Write an account as an SS58 address.',
     },
   },
   trigger: {

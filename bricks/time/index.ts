@@ -44,7 +44,8 @@ export default defineBrick({
   codes: {
     bad_time: {
       title: 'The time is invalid',
-      cause: 'The text does not match “Input format”, has a date that does not exist, or lacks an offset, or the result is out of range.',
+      cause:
+        'The text cannot be read as a time: it does not match “Input format”, has a date that does not exist, or lacks a UTC offset. The error also occurs if the resulting time is out of range.',
       remedy: 'Set “Input format” to the source’s format. If the source gives no offset, set “Offset or time zone”.',
     },
     local_time_ambiguous: {

@@ -85,7 +85,8 @@ export const defineUnits = (version: 1 | 2) =>
       },
       price_or_quantity: {
         title: 'A price is not a quantity',
-        cause: 'A price per unit converts in the opposite direction from a quantity, and the wire’s type does not match “Value type”.',
+        cause:
+          'The wired value does not match “Value type”: one is a price per unit, and the other is a quantity. The two convert in opposite directions.',
         remedy: 'Set “Value type” to a price per unit or to a quantity.',
       },
       too_cold: {

@@ -14,7 +14,7 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
   },
   id_place: {
     title: 'The location of the message ID is missing',
-    cause: 'The settings of a custom sender use a message ID, but do not say where to find it.',
+    cause: 'The Webhook trigger’s settings for a custom sender use a message ID, but do not say where in the message that ID is.',
     remedy: 'Set “Message ID” to a header, or to a body field such as body.id.',
   },
   id_unused: {
@@ -28,7 +28,7 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
     cause:
       'The workflow reads a chain at the message’s time, and then calls the same chain. Messages that arrive together therefore all read a block from before the first call.',
     remedy:
-      'If the calls change what is read, such as a balance to top up, set “At block” to finalized. Each message then waits for the previous call.',
+      'If the workflow’s calls change the value that it reads, such as a balance that it tops up, set “At block” to finalized. Each message then waits for the previous call.',
   },
   id_unsigned: {
     title: 'The message ID is not signed',
@@ -38,7 +38,8 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
   },
   webhook_unsigned: {
     title: 'The message is not signed',
-    cause: 'The timestamp, ID or signature header is missing, or the secret token is. Some senders sign only after you give them a secret.',
+    cause:
+      'The message lacks its secret token, or a required header: the timestamp, the ID or the signature. Some senders sign only after you give them a secret.',
     remedy:
       'Give the sender the secret, and choose the right “Sender” in the trigger’s settings. The deployment’s page shows a valid example.',
   },
@@ -59,7 +60,7 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
   },
   webhook_expired: {
     title: 'The message is too old, or from the future',
-    cause: 'The message’s timestamp differs from the gateway’s clock by more than “Timestamp tolerance”, so it may be a replay.',
+    cause: 'The message’s timestamp differs from the server’s clock by more than “Timestamp tolerance”, so it may be a replay.',
     remedy: 'Sign each message when it is sent, and check the sender’s clock.',
   },
   webhook_payload: {

@@ -14,13 +14,13 @@ export const chainTriggerCodes: CodeGroup = {
     run_needs_schedule: {
       title: 'A draw cannot be run manually',
       cause:
-        'The workflow draws from the drand round that follows a run’s time. With manual runs, the owner could draw until a result suits.',
+        'The workflow picks random numbers, which depend on the time of the run. If manual runs were allowed, the owner could keep starting runs until one gave the result that they want.',
       remedy: 'Wait for the next scheduled run, or test the workflow with a dry run.',
     },
     beacon_unavailable: {
       title: 'No relay returned the drand round',
       cause:
-        'Every relay of the beacon was unreachable, did not have the round yet, or returned an invalid signature. A request waits for its round; a scheduled draw fails.',
+        'No server (relay) of the drand randomness beacon returned the random value that the run needs. Each was unreachable, did not have the value yet, or returned an invalid signature. A run for a contract’s request waits for the value, but a scheduled run fails.',
       remedy: 'Check that the engine and the workers can reach the relays, and that their clocks are right.',
     },
     chain_behind: {
@@ -40,13 +40,13 @@ export const chainTriggerCodes: CodeGroup = {
     },
     chain_reset: {
       title: 'The watched chain was reset',
-      cause: 'A Substrate chain has started a new history, which lacks the last block that the trigger scanned.',
+      cause: 'The Substrate chain was reset, so the last block that the trigger scanned no longer exists.',
       remedy: 'Check that the chain’s nodes are the right ones. Then pause and resume the deployment to continue from the newest block.',
     },
     blocks_left_out: {
       title: 'Blocks were skipped',
       cause:
-        'No engine scanned the chain for longer than the trigger’s backfill window, or the RPC nodes have pruned these blocks or their logs.',
+        'The trigger did not scan some blocks. Either scanning had stopped for longer than the trigger’s “Backfill window”, or the RPC nodes have pruned these blocks or their logs.',
       remedy:
         'Check the blocks in an explorer. To prevent this, raise “Backfill window”, keep an engine running, and add an RPC node with more history.',
     },

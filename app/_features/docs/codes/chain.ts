@@ -40,12 +40,14 @@ export const chainCodes: CodeGroup = {
     },
     sample_router_missing: {
       title: 'The sample’s router does not exist',
-      cause: 'The address to which the sample should send its request has no contract. A router is created once its deployment is running.',
+      cause:
+        'The sample contract should send its request to a deployment’s router contract, but there is no contract at that address. The router is created once the deployment is running.',
       remedy: 'Check the address on the deployment’s page, wait a few seconds, and try again.',
     },
     sample_router_invalid: {
       title: 'The sample cannot use this contract',
-      cause: 'The contract does not accept requests of the sample’s protocol. The Any API sample uses only the sample operator.',
+      cause:
+        'The contract at this address does not accept the kind of request that the sample contract sends. The Any API sample works only with the sample Operator contract.',
       remedy: 'Use the address on the page of the deployment that should answer.',
     },
     sample_not_emitted: {
@@ -55,7 +57,7 @@ export const chainCodes: CodeGroup = {
     },
     chain_not_followed: {
       title: 'The trigger cannot scan the chain',
-      cause: 'The chain’s RPC nodes have not served the trigger’s requests for five minutes, so activity on that chain starts no runs.',
+      cause: 'The chain’s RPC nodes have been failing the trigger’s requests for five minutes, so activity on that chain starts no runs.',
       remedy: 'Read the node’s response on the deployment’s page. Then correct the trigger’s settings, or add another RPC node.',
     },
     chain_first: {
@@ -81,8 +83,8 @@ export const chainCodes: CodeGroup = {
     metadata_undecodable: {
       title: 'The chain’s metadata cannot be decoded',
       cause:
-        'The Substrate node returned metadata that is damaged or not of version 14, 15 or 16, or events that do not match it. Other chains are not affected.',
-      remedy: 'Use another node of the chain. If its runtime has a newer version of metadata only, upgrade Phat Bricks.',
+        'The Substrate node returned metadata that is damaged or has an unsupported version. Versions 14 to 16 are supported. The error also occurs if the chain’s events do not match the metadata. Other chains are not affected.',
+      remedy: 'Use another node of the chain. If the chain offers only a newer version of metadata, upgrade Phat Bricks.',
     },
     chain_without_node: {
       title: 'The last RPC URL cannot be removed',
@@ -93,37 +95,40 @@ export const chainCodes: CodeGroup = {
       title: 'The test report failed',
       cause: 'The contracts are deployed, but the chain did not accept a test report, or the feed does not have its value.',
       remedy:
-        'The setup retries until it has paid for three attempts. If it fails again, use another RPC URL, because this node may be lagging.',
+        'The chain’s setup retries automatically, and stops after it has paid gas for three attempts. If the test still fails, use another RPC URL, because this node may be lagging.',
     },
     chain_check_failed: {
       title: 'A step of the chain check failed',
       cause:
         'The chain or its RPC node did not do something that the engine relies on. The report names the step, and quotes the node’s error.',
-      remedy: 'If the cause is not clear from the report, paste the report into a bug report. It has no API key and no private key.',
+      remedy:
+        'If the cause is not clear from the report, paste the report into a bug report. The report contains no API key and no private key.',
     },
     chain_check_incomplete: {
       title: 'The chain check did not run to its end',
-      cause: 'The check was interrupted, lost its connection to the database, or had to wait for another transaction of the deployer.',
+      cause:
+        'The check was interrupted, lost its connection to the database, or had to wait for another transaction from the deployer account, which pays for the check.',
       remedy: 'Run the check again.',
     },
     chain_check_declined: {
       title: 'The chain check was not confirmed',
-      cause: 'The check costs gas, so it needs your consent. It can ask only in a terminal. Nothing was sent.',
+      cause: 'The check costs gas, so it needs your consent. The command can ask for it only in an interactive terminal. Nothing was sent.',
       remedy: 'Add --yes to run the check.',
     },
     chain_check_unfunded: {
       title: 'The deployer cannot pay for the chain check',
-      cause: 'The deployer’s balance is below the most that the check may cost. Nothing was sent.',
+      cause: 'The deployer account pays for the check, and its balance is below the check’s maximum cost. Nothing was sent.',
       remedy: 'Send funds to the address in the message, and run the check again.',
     },
     chain_check_too_expensive: {
       title: 'The chain check would exceed its cost limit',
-      cause: 'The next transaction could cost more than is left of the stated limit, so it was not sent.',
+      cause: 'The next transaction could take the check’s total cost above its limit, so it was not sent.',
       remedy: 'Run the check again with a higher --max-cost, or when gas is cheaper.',
     },
     chain_check_blocked: {
       title: 'The chain cannot be checked now',
-      cause: 'The chain’s setup is not complete, or another check of the chain is running. Both send from the deployer. Nothing was sent.',
+      cause:
+        'The chain’s setup is not complete, or another check of the chain is running. Setups and checks send transactions from the same account, so they cannot overlap. Nothing was sent.',
       remedy: 'Try again once that has ended. The Chains page shows a setup’s progress.',
     },
     chain_unsupported: {
@@ -135,7 +140,7 @@ export const chainCodes: CodeGroup = {
     setup_stopped: {
       title: 'The chain’s setup has stopped',
       cause:
-        'The chain’s setup has given up, and sends nothing more, even after a restart. It gives up if the chain cannot run the contracts or write to a feed. It also gives up after paying three times for one transaction, and before exceeding its fee limit.',
+        'The chain’s setup has given up, and sends nothing more, even after a restart. It gives up if the chain cannot run the contracts or write to a feed. It also gives up if it has paid for three attempts at one transaction, or if it would exceed its fee limit.',
       remedy:
         'Read the reason on the Chains page, fix it, and choose “Retry setup” or “Deploy second generation”. Contracts that were deployed are reused.',
     },
@@ -151,13 +156,13 @@ export const chainCodes: CodeGroup = {
     },
     chain_refused: {
       title: 'The RPC node rejected a request',
-      cause: 'The node is reachable, but does not support this kind of request or lacks the history for it.',
+      cause: 'The node is reachable, but does not support this kind of request or no longer has the blocks that the request needs.',
       remedy: 'Check that the RPC URL serves this chain with its recent history.',
     },
     chain_id_mismatch: {
       title: 'Chain ID mismatch',
       cause:
-        'The RPC node serves a different chain than the settings specify: its chain ID, or on a Substrate chain its genesis hash, differs. None of its responses are used or stored.',
+        'The RPC node serves a different chain than the settings specify: its chain ID, or on a Substrate chain its genesis hash, differs. None of that node’s responses are used or stored.',
       remedy: 'Set the RPC URL of the correct chain, and restart.',
     },
     chain_id_malformed: {
@@ -168,7 +173,7 @@ export const chainCodes: CodeGroup = {
     chain_replaced: {
       title: 'The chain was reset or replaced',
       cause:
-        'The chain’s genesis block differs from that of the chain on which this installation has settled. Usually a local chain was reset, or the RPC URL points to another network with the same chain ID.',
+        'The chain’s genesis block has changed since this installation wrote to the chain. Usually a local chain was reset, or the RPC URL points to another network with the same chain ID.',
       remedy: 'Restore the chain’s data or its original RPC URL, or start with a different database.',
     },
     unsupported_chain: {
@@ -203,20 +208,22 @@ export const chainCodes: CodeGroup = {
     },
     anchor_missing: {
       title: 'The anchor contract is missing',
-      cause: 'The chain has no anchor contract at the address in its settings, or it lacks the second generation of contracts.',
+      cause:
+        'The anchor contract, which verifies the workers’ signatures, is not at the address in the chain’s settings. The error also occurs if the chain lacks the newer (second-generation) Phat Bricks contracts.',
       remedy:
-        'For the second generation, ask an admin to choose “Deploy second generation” in the chain’s settings. Otherwise deploy the contracts to the chain, or correct its settings.',
+        'If the newer contracts are missing, ask an admin to choose “Deploy second generation” in the chain’s settings. Otherwise deploy the contracts to the chain, or correct its settings.',
     },
     deploy_failed: {
       title: 'Contract deployment failed',
       cause: 'The transaction that creates a contract reverted, or could not be sent, for example because of insufficient funds.',
       remedy:
-        'Follow the remedy in the message. After a revert, check that the chain has the Cancun upgrade. Contracts that were mined are found at the next start.',
+        'Follow the remedy in the message. After a revert, check that the chain has the Cancun upgrade. Contracts that were already created are reused the next time Phat Bricks starts.',
     },
     call_reverted: {
       title: 'Contract call reverted',
       cause: 'A call to the contract reverts. The message includes the revert reason, if the contract gave one.',
-      remedy: 'Check the contract’s address and arguments, and that it accepts calls from this deployment’s forwarder.',
+      remedy:
+        'Check the contract’s address and arguments, and that it accepts calls from this deployment’s forwarder, which is the contract that sends the deployment’s calls.',
     },
     anvil_missing: {
       title: 'The local chain (anvil) is not installed',

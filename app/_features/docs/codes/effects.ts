@@ -4,18 +4,18 @@ import type { CodeGroup } from './entry'
 export const effectCodes: CodeGroup = {
   id: 'effects',
   title: 'Messages and uploads',
-  text: 'One member sends a message or an upload after a quorum has signed it. If that fails, the next member tries.',
+  text: 'One worker sends a message or an upload after enough workers have signed it. If that fails, the next worker tries.',
   codes: {
     effect_failed: {
       title: 'A message or upload failed permanently',
       cause:
-        'The receiver rejected it permanently, or its retries ended, normally after 12 hours. The run’s reason includes the receiver’s last response.',
+        'The receiving service rejected the message or upload permanently, or all retries failed. Retries normally end after 12 hours. The run’s error message includes the receiver’s last response.',
       remedy: 'Fix the cause, then choose “Send again” on the run’s page.',
     },
     upload_failed: {
       title: 'The upload failed, so nothing was settled',
       cause:
-        'Storage write is set to “Store first, then settle”. Its upload could not start, was rejected, or did not succeed before the reports expired.',
+        'Storage write is set to “Store first, then settle”, so nothing is written to the chain until the upload succeeds. The upload could not start, was rejected, or did not succeed before the reports expired.',
       remedy:
         'Fix the cause. Choose “Send again” on the run’s page if the upload was rejected and the reports are still valid. Otherwise, start a new run.',
     },
@@ -41,7 +41,7 @@ export const effectCodes: CodeGroup = {
     },
     effect_expired: {
       title: 'The message is too old to send',
-      cause: 'To prevent replays, workers send a run’s messages only for 24 hours after its observations.',
+      cause: 'To prevent replays, workers send a run’s messages only for 24 hours after they fetched that run’s data.',
       remedy: 'Start a new run.',
     },
     effect_superseded: {
@@ -53,7 +53,7 @@ export const effectCodes: CodeGroup = {
       title: 'The receiver reported an error',
       cause: 'The response had a success status, but its body contained an error or was a web page.',
       remedy:
-        'Correct what the receiver’s response names, such as the URL or the content. If the receiver of HTTP send did accept the message, turn on “Ignore errors in the response body”, or for version 1 ask an admin to add the host to PHAT_IGNORE_BODY_ERRORS.',
+        'Correct what the receiver’s response names, such as the URL or the content. If the receiver of HTTP send did accept the message, turn on “Ignore errors in the response body”. For version 1 of that brick, ask an admin to add the host to PHAT_IGNORE_BODY_ERRORS instead.',
     },
     mail_refused: {
       title: 'The mail server rejected the email',

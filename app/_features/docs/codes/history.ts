@@ -9,7 +9,7 @@ export const historyCodes: CodeGroup = {
     backtest_unsupported: {
       title: 'The workflow cannot be backtested',
       cause:
-        'A backtest replays the history of one number. This workflow has a trigger that such a history cannot fire, or none of its writes and messages depends on exactly one agreed number.',
+        'A backtest replays the history of one number. Either this workflow’s trigger cannot be simulated from such a history, or nothing that the workflow writes or sends depends on exactly one number from an Agree brick.',
       remedy: 'Use a Cron, Interval, Price move or State threshold trigger, and combine the values before one Agree brick.',
     },
     backtest_no_data: {
@@ -19,7 +19,8 @@ export const historyCodes: CodeGroup = {
     },
     backtest_too_large: {
       title: 'The backtest is too large',
-      cause: 'The history has too many rows or days, the trigger is due too often in its period, or the grid has too many settings.',
+      cause:
+        'The history is too long, or the trigger would fire too often during it. The error also occurs if you compare too many combinations of settings.',
       remedy: 'Choose a shorter period, or fewer thresholds and heartbeats.',
     },
     history_too_large: {

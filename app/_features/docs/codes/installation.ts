@@ -36,12 +36,13 @@ export const installationCodes: CodeGroup = {
     },
     database_down: {
       title: 'The database is unavailable',
-      cause: 'The database is not responding, is starting or recovering, is read-only, has no free connection, or is not configured.',
+      cause:
+        'The database is not configured, or cannot take queries. For example, it is down, still starting or recovering, read-only, or out of connections.',
       remedy: 'Check the log of phat start, or the server in DATABASE_URL. No data was lost.',
     },
     engine_down: {
       title: 'The engine is not set up',
-      cause: 'The web app is running without the settings that the engine’s setup creates.',
+      cause: 'The web app is running without the settings that the engine creates when it first starts.',
       remedy: 'Run npx --no-install phat start, which sets up whatever is missing.',
     },
     temporal_sdk_missing: {
@@ -87,7 +88,8 @@ export const installationCodes: CodeGroup = {
     },
     backup_refused: {
       title: 'The backup or restore cannot proceed',
-      cause: 'The folder, file or database is missing, already exists, is in use or is full.',
+      cause:
+        'The command cannot use a folder, a file or the database. The message says why: for example, it is missing, already exists, is in use or is full.',
       remedy: 'Follow the instructions in the message, and run the command again. Existing data is unchanged.',
     },
     backup_unreadable: {
@@ -103,8 +105,9 @@ export const installationCodes: CodeGroup = {
     original_runs: {
       title: 'Another copy of this installation has run',
       cause:
-        'Both the installation and a copy restored from its backup have run, and the other one has registered a committee on the chain.',
-      remedy: 'Stop both. Then restore a new backup of the other copy. Alternatively, restore the original backup once more.',
+        'Two copies of this installation have run: the original, and one restored from its backup. The copy that you are not looking at has registered a committee on the chain.',
+      remedy:
+        'Stop both copies. Then make a new backup of the other copy, and restore it. Alternatively, restore the original backup once more.',
     },
     instance_replaced: {
       title: 'The keys belong to another installation',
@@ -128,7 +131,7 @@ export const installationCodes: CodeGroup = {
     },
     recovery_busy: {
       title: 'Too many searches for deployments on nodes',
-      cause: 'Each search asks every operator, so a web process allows only 30 in a minute.',
+      cause: 'Each search for deployments to recover queries every operator’s node, so a web process allows only 30 in a minute.',
       remedy: 'Try again in the next minute.',
     },
     dry_runs_busy: {
@@ -138,12 +141,14 @@ export const installationCodes: CodeGroup = {
     },
     server_busy: {
       title: 'The server is busy with large responses',
-      cause: 'Too many requests are waiting for a job process, or the temporary folder has no space for another large response.',
+      cause:
+        'Too many requests are waiting for one of the background processes that build large responses, or the temporary folder has no space for another large response.',
       remedy: 'Retry after the time in the Retry-After header. If the message names the temporary folder, free some space there.',
     },
     job_too_large: {
       title: 'The data is too large to process',
-      cause: 'A dry run, or a run’s response or evidence, needed more memory than a job process may use. Every worker holds its own copy.',
+      cause:
+        'A dry run, or a run’s response or evidence, needed more memory than the background process that handles it may use. Every worker holds its own copy of the data.',
       remedy: 'Request less data from the source, or use a smaller committee. GET runs/{id}?traces=false returns a run without its traces.',
     },
     job_crashed: {
@@ -206,7 +211,7 @@ export const installationCodes: CodeGroup = {
     operator_unknown: {
       title: 'Operator not found',
       cause:
-        'This installation has no operator with this address. Under Network, the code means that no simulated worker belongs to this provider.',
+        'This installation has no operator with this address. On the Network pages, this error means that no simulated worker belongs to the provider in the URL.',
       remedy: 'Look for it in the list of operators, or of providers.',
     },
     ...nodeConnectionCodes,
@@ -217,17 +222,18 @@ export const installationCodes: CodeGroup = {
     },
     document_unknown: {
       title: 'The run has stored no such document',
-      cause: 'The run does not exist, or the brick in the URL has not completed an upload to IPFS, Filecoin or Arweave in it.',
+      cause: 'The run does not exist, or the brick that the URL names has not uploaded anything to IPFS, Filecoin or Arweave in that run.',
       remedy: 'Check the ids of the run and the brick, or wait until the upload is done.',
     },
     no_evidence: {
       title: 'The run has no evidence yet',
       cause: 'No worker has started on the run, or it ended before it had a committee, so there is nothing to replay.',
-      remedy: 'Wait until the run has a committee. If it has ended, see its reason.',
+      remedy: 'Wait until the run has a committee. If the run has ended, its page says why.',
     },
     details_cleared: {
       title: 'The run’s details were pruned',
-      cause: 'The run is older than the retention period. Only its result, reason and settlements are still stored.',
+      cause:
+        'The run is older than the retention period. Only its result, the reason for that result and its transactions are still stored.',
       remedy:
         'Pruned details cannot be recovered. To preserve other runs, pin them, download their evidence, or extend the retention period under Settings.',
     },

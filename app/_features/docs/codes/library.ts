@@ -8,7 +8,8 @@ export const libraryCodes: CodeGroup = {
   codes: {
     not_a_brick_file: {
       title: 'Not a brick file',
-      cause: 'A brick file is a graph with exactly one custom brick, its definition, and no wires. This file is an ordinary workflow.',
+      cause:
+        'This file is an ordinary workflow, not a brick file. A brick file contains exactly one custom brick with its definition, and has no wires.',
       remedy: 'Open the workflow in the editor, select its bricks, and choose Save as brick.',
     },
     custom_brick_invalid: {
@@ -19,7 +20,8 @@ export const libraryCodes: CodeGroup = {
     custom_brick_conflict: {
       title: 'The library has this version or a newer one',
       cause: 'Someone saved the custom brick while you edited it, or your file or link holds an older version.',
-      remedy: 'Use the library’s version, save yours with a higher version to replace it, or save it as a new custom brick.',
+      remedy:
+        'Use the library’s version, or replace it by saving yours with a higher version number. To keep both, save yours as a new custom brick.',
     },
     custom_brick_shipped: {
       title: 'A shipped custom brick cannot be changed',
@@ -33,13 +35,13 @@ export const libraryCodes: CodeGroup = {
     },
     template_shipped: {
       title: 'A shipped template cannot be changed',
-      cause: 'The slug belongs to a template file of the installation.',
+      cause: 'The slug (the template’s name in URLs) is that of a template that comes with the installation, which cannot be changed.',
       remedy: 'Add your workflow as a new template, without a slug.',
     },
     library_full: {
       title: 'The library or gallery is full',
       cause: 'An installation holds at most 200 custom bricks of 5 MB in total, and 200 added templates.',
-      remedy: 'Remove those that are no longer needed. Existing workflows are not affected.',
+      remedy: 'Remove the custom bricks or templates that you no longer need. Existing workflows are not affected.',
     },
   },
 }

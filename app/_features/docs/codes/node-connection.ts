@@ -5,20 +5,21 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   operator_in_use: {
     title: 'A deployment still needs the operator',
     cause:
-      'A deployment that is not closed names the operator, or the operator is still in its current signer set on a chain. Without its node the deployment could lose its quorum.',
-    remedy: 'Have the owners replace the operator and wait for the handover, or close those deployments.',
+      'A deployment that is not closed still lists this operator, either in its settings or among its signers on a chain. Without the operator’s node, the deployment could have too few signers.',
+    remedy:
+      'Have the owners replace the operator and wait until the new operators are registered on chain. Alternatively, close those deployments.',
   },
   operators_not_ready: {
     title: 'Too few operators can run the deployment',
     cause:
-      'Too many operators cannot run this workflow, and the message says why for each. An operator may be unknown here, or may never have connected. Its node may lack a secret, a brick version or an RPC URL, or its policy may refuse the owner, a host or this many requests.',
+      'Too many operators cannot run this workflow, and the message says why for each. An operator may be unknown here, or may never have connected. Its node may lack a secret, a brick version or an RPC URL. The node’s policy may also refuse the owner, a host or the number of requests.',
     remedy:
       'Ask those operators to add what their nodes lack, or name others. An admin adds an operator on the Operators page or with phat operators add.',
   },
   node_unknown: {
     title: 'The node is not an operator here',
     cause:
-      'The address that signed the request was not added by an admin and has no active bond in the installation’s pool. A key that has left the pool may connect only while a deployment needs it.',
+      'The installation does not know the node’s address. No admin has added it, and it has no active deposit in the installation’s open pool. A key that has left the pool may connect only while a deployment needs it.',
     remedy: 'Send the address from phat node status to an admin, or join the pool with phat node join-pool. The node keeps trying.',
   },
   node_signature_invalid: {
@@ -34,13 +35,13 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   node_request_replayed: {
     title: 'The poll was already received',
     cause:
-      'Each poll must be signed with a later time than the one before. The request was repeated, the node’s clock was set back, or two nodes run with one key.',
+      'Each request in which a node asks for work must have a later timestamp than the one before. The request was repeated, the node’s clock was set back, or two nodes run with one key.',
     remedy:
-      'A node recovers from this by itself. If it repeats, stop the second node: two nodes with one key can sign conflicting reports.',
+      'A node recovers from this by itself. If the error repeats, check whether a second node uses the same key, and stop it. Two nodes with one key can sign conflicting reports.',
   },
   node_instance_mismatch: {
     title: 'The node serves another installation',
-    cause: 'The node’s URL now leads to a different installation.',
+    cause: 'The URL that the node connects to now leads to a different installation than before.',
     remedy: 'Check --at. A current node then connects as a guest, so that owners can recover their deployments. Upgrade an older node.',
   },
   node_protocol_unsupported: {
@@ -51,18 +52,18 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   },
   node_request_invalid: {
     title: 'The node’s request is malformed',
-    cause: 'A poll or an answer does not match the protocol’s schema.',
+    cause: 'The node’s request for work, or its answer to a task, does not have the format that the installation expects.',
     remedy: 'Run an unmodified node of the installation’s version.',
   },
   node_message_too_large: {
     title: 'A message to or from a node is too large',
     cause:
-      'A message between the installation and a node is too large. A node’s poll is limited to 256 kB, and a task for it to 16 MB. Its answer is limited to 2 MB plus eight times the workflow’s limit for responses, and never exceeds 24 MB. A proxy may have a lower limit.',
+      'A message between the installation and a node is too large. A node’s request for work may be up to 256 kB, and a task for the node may be up to 16 MB. The node’s answer is limited to 2 MB plus eight times the workflow’s limit for responses, and never exceeds 24 MB. A proxy may have a lower limit.',
     remedy: 'Request less data from the workflow’s sources, or raise the proxy’s limit for request bodies.',
   },
   node_rate_limited: {
     title: 'The node sends too much',
-    cause: 'One node may send 150 requests a second to a web process, and every 100 kB counts as one more.',
+    cause: 'One node may send 150 requests a second to a web process, and every 100 kB that it sends counts as one extra request.',
     remedy: 'The node retries with backoff. If this persists, give its operator fewer deployments.',
   },
   node_answer_invalid: {
@@ -73,18 +74,19 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   node_cannot_recover: {
     title: 'A node cannot recover deployments',
     cause:
-      'The node’s version is too old to keep a copy of its deployments. A deployment survives the loss of its installation only if a quorum of its nodes has one.',
+      'The node’s version is too old to keep a copy of its deployments. A deployment survives the loss of its installation only if enough of its nodes (a quorum) have such a copy.',
     remedy: 'Ask the operator to upgrade. The node gets its deployments when it reconnects.',
   },
   copy_incomplete: {
     title: 'A node’s copy of a deployment is incomplete',
-    cause: 'The node lacks the newest state or a Substrate account. Nodes before version 0.3.0 learn those only from runs.',
+    cause:
+      'The node keeps a copy of the deployment for recovery, but that copy lacks the workflow’s newest state or its Substrate account. Nodes before version 0.3.0 receive these only when the deployment runs.',
     remedy: 'Let the deployment run once, or ask the operator to upgrade.',
   },
   handover_pending: {
     title: 'The operators do not control the targets yet',
     cause:
-      'A chain still has the previous committee, or a Substrate account is still being opened. A recovery may not be able to finish that.',
+      'The new operators are not registered on every chain yet, or the deployment’s Substrate account is still being created. If the installation is lost now, a recovery on another one may not be able to complete that step.',
     remedy: 'Keep the installation, the operators and any former operators running until the handover is on chain.',
   },
   chain_not_recoverable: {

@@ -10,7 +10,7 @@ export const ownerCodes: CodeGroup = {
       title: 'No wallet found',
       cause: 'The browser has no Polkadot wallet extension that this page can use.',
       remedy:
-        'Install Polkadot{.js}, Talisman or SubWallet, and reload the page. On a local installation, you can also use a throwaway key.',
+        'Install Polkadot{.js}, Talisman or SubWallet, and reload the page. On a local installation, you can also sign with a temporary key that the browser creates.',
     },
     wallet_refused: {
       title: 'The wallet denied access',
@@ -57,7 +57,7 @@ export const ownerCodes: CodeGroup = {
     },
     act_expired: {
       title: 'The signature has expired',
-      cause: 'The signed action expired before it arrived, or its expiry time is more than an hour in the future.',
+      cause: 'The request that you signed expired before it arrived, or its expiry time is more than an hour in the future.',
       remedy: 'Sign again. If the error continues, correct this machine’s clock.',
     },
     act_foreign: {
@@ -67,8 +67,8 @@ export const ownerCodes: CodeGroup = {
     },
     act_replayed: {
       title: 'The signature’s nonce was already used',
-      cause: 'A signed action with this nonce has already been accepted from this owner.',
-      remedy: 'Open the sheet again, which uses the next nonce.',
+      cause: 'This owner has already signed a request with the same nonce, and it was accepted.',
+      remedy: 'Open the dialog again and sign. It then uses the next nonce.',
     },
     act_unfit: {
       title: 'The signature is for a different action',
@@ -82,13 +82,13 @@ export const ownerCodes: CodeGroup = {
     },
     bundle_differs: {
       title: 'A different bundle was signed',
-      cause: 'The submitted workflow compiles to a different bundle than the one in the signed text.',
+      cause: 'The submitted workflow differs from the one whose hash is in the text that you signed.',
       remedy: 'Reload the page to get the current state of the workflow and the installation, then sign again.',
     },
     bundle_altered: {
       title: 'The bundle does not match its id',
-      cause: 'The hash of the bundle’s bytes differs from its id.',
-      remedy: 'Compile the workflow again, or fetch the bundle from where its id was published.',
+      cause: 'A bundle is a compiled workflow, and its id is its hash. This bundle’s content does not match its id.',
+      remedy: 'Compile the workflow again, or download the bundle again from whoever gave you its id.',
     },
     does_not_compile: {
       title: 'The workflow does not compile',
@@ -124,7 +124,7 @@ export const ownerCodes: CodeGroup = {
     committee_too_small: {
       title: 'Too few eligible workers',
       cause: 'The number of workers that meet the committee’s requirements is less than the committee’s size.',
-      remedy: 'Allow more confidence levels or regions under “Advanced”, or choose a smaller committee.',
+      remedy: 'Under “Advanced”, allow more regions or more confidence levels (workers’ security ratings), or choose a smaller committee.',
     },
     stake_short: {
       title: 'Insufficient stake',
@@ -203,71 +203,74 @@ export const ownerCodes: CodeGroup = {
     no_controller: {
       title: 'The feed has no controller',
       cause:
-        'Only a controller can move a feed or a router to another deployment. Without one, it ends when the installation or the committee’s keys are lost.',
-      remedy: 'Name an account that you control on that chain, or choose none explicitly. Adding a controller later changes the address.',
+        'A controller is the account that can move a feed or a router to another deployment. Without one, the feed or router stops for good if the installation or the committee’s keys are lost.',
+      remedy:
+        'As the controller, enter an account of yours on that chain, or explicitly choose to have none. Adding a controller later changes the address of the feed or router.',
     },
     short_history: {
       title: 'The feed stores only 16 rounds',
-      cause: 'Reading an older round reverts. A TWAP that stops at the first missing round then returns a wrong average without an error.',
-      remedy: 'Choose the full history, unless every consumer reads only the latest value. Changing it later changes the address.',
+      cause: 'Reading any value but the last 16 reverts. A TWAP that stops at the first missing value silently returns a wrong average.',
+      remedy: 'Choose the full history, unless every consumer reads only the latest value. A later change gives the feed a new address.',
     },
     untested_chain: {
       title: 'The contracts have not been run on this chain',
-      cause: 'Polkadot Hub runs contracts with pallet-revive, whose gas and RPC nodes differ from Ethereum’s. Only its source was checked.',
+      cause: 'Polkadot Hub’s pallet-revive differs from Ethereum in gas and RPC nodes. Support for it was checked only against its source.',
       remedy: 'Try the workflow on Polkadot Hub TestNet first. The Polkadot page of the manual lists what cannot work.',
     },
     first_generation: {
       title: 'The deployment uses the first generation of contracts',
       cause:
-        'The deployment uses the first generation of contracts. Either a target chain lacks the second, usually because it has no CREATE2 proxy, or the signed terms have no field “chains”. First-generation feeds have no controller and no latestAnswer(), and a deployment never changes its generation.',
+        'The deployment uses the older (first-generation) Phat Bricks contracts, and can never switch to the newer ones. Usually a target chain lacks the newer contracts, because it has no CREATE2 proxy. The older contracts are also used if the settings that the owner signed have no “chains” field. Their feeds have no latestAnswer(), and cannot be moved to another deployment.',
       remedy:
-        'Have an admin deploy the second generation on the Chains page, then create a new deployment. Otherwise make consumers call latestRoundData().',
+        'Ask an admin to choose “Deploy second generation” on the Chains page, then create a new deployment. To stay on the older contracts, make your contracts call latestRoundData().',
     },
     feed_left: {
       title: 'The feed’s address will change',
       cause:
-        'A feed’s address is derived from its deployment, brick, decimals and description, and in the second generation also from its first controller and its history. The new version changes one of them, so it writes to a new feed, and the old feed keeps its last value.',
+        'The new version changes a setting that determines the feed’s address. It therefore writes to a new feed, and the old feed keeps its last value. The address depends on the deployment, the brick, the decimals and the description. On the newer (second-generation) contracts, it also depends on the feed’s first controller and its history setting.',
       remedy: 'Give the new address to the old feed’s consumers, or undo the change. For a different pair, create a new deployment.',
     },
     state_discarded: {
       title: 'The upgrade discards state that guards a call',
       cause:
-        'State is stored under its brick’s id. It is lost if the brick is renamed, removed or replaced, if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made, or write a value that a Jump limit would hold.',
+        'The new version loses what a brick remembers from earlier runs (its state). That happens if the brick is renamed, removed or replaced. It also happens if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made, or write a value that a Jump limit would have blocked.',
       remedy:
-        'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or confirm it in the sheet or with --discard-state.',
+        'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or accept the loss of state in the deploy sheet or with --discard-state.',
     },
     deduplication_changed: {
       title: 'The upgrade changes how duplicate messages are detected',
       cause:
         'The new version’s Webhook recognises duplicate messages in another way. A retry of a message that has already run starts a second run, and may repeat its calls.',
       remedy:
-        'Keep the Webhook’s settings, or upgrade once the queue is empty and the sender has stopped retrying. Confirm it in the deploy sheet or with --discard-state.',
+        'Keep the Webhook’s settings, or upgrade once the queue is empty and the sender has stopped retrying. To upgrade, accept the change in the deploy sheet or with --discard-state.',
     },
     carry_unfit: {
       title: 'The state cannot be carried over',
-      cause: 'One of the two ids is unknown, they belong to different bricks, or another brick of the workflow has the former id.',
-      remedy: 'Pass --carry-state NEW=OLD with the ids from the refusal. A brick inside a custom brick has its id in the bundle.',
+      cause:
+        'You asked to keep a renamed brick’s state, but its old and new ids do not fit. One id is unknown, or the two belong to different types of brick. The error also occurs if another brick now has the old id.',
+      remedy:
+        'Pass --carry-state NEW=OLD with the ids from the state_discarded error. For a brick inside a custom brick, use the id that it has in the compiled workflow.',
     },
     feed_not_moved: {
       title: 'The feed has another writer',
       cause:
-        'The deployment takes over an existing feed, or its own feed was moved away. A feed accepts values only from its writer, so every write of this deployment is rejected.',
+        'A feed accepts values from only one deployment, and this feed rejects every write from this one. Either the feed has not been moved to this deployment yet, or it was moved away.',
       remedy:
-        'Have the feed’s controller propose a move to this deployment’s forwarder, and complete the move two days later. Both are under Move feed on the deployment’s page. A feed without a controller cannot be moved.',
+        'From the account that controls the feed, propose a move to this deployment’s forwarder contract. Complete the move two days later. Both steps are under Move feed on the deployment’s page. A feed without a controller cannot be moved.',
     },
     feed_description_differs: {
       title: 'The existing feed has another description',
-      cause: 'The feed that the deployment takes over has another description than its brick, so it may be a feed for other values.',
+      cause: 'The deployment takes over a feed whose description differs from the brick’s, so that feed may be meant for other values.',
       remedy: 'Check the feed’s address, and that the workflow computes what its consumers expect. A move keeps the feed’s description.',
     },
     validity_short: {
       title: 'Reports may expire before they are written',
-      cause: 'An update takes about a minute on a live Substrate chain, and a committee’s handover before it takes as long again.',
+      cause: 'An update takes about a minute on a live Substrate chain, and another minute if a new committee must be registered first.',
       remedy: 'Make reports valid for at least 5 minutes. The deploy sheet proposes a validity for each chain.',
     },
     updates_too_frequent: {
       title: 'The schedule is faster than the chain’s finality',
-      cause: 'A Substrate chain takes one update of a deployment at a time, and the next one waits until it is final.',
+      cause: 'A Substrate chain accepts one update from a deployment at a time. Each update waits until the previous one is final.',
       remedy: 'Run less often, or write only when the value has changed enough.',
     },
     few_operators: {
@@ -278,13 +281,13 @@ export const ownerCodes: CodeGroup = {
     operator_not_ready: {
       title: 'An operator is not ready',
       cause:
-        'The operator’s node is offline, or it lacks something that the workflow needs: a brick version, a chain, a secret or a policy that admits the owner. It counts as one of the faulty members that the committee tolerates.',
+        'The operator’s node is offline, or it lacks something that the workflow needs: a brick version, a chain, a secret or a policy that admits the owner. The committee tolerates only a few faulty members, and this operator counts as one of them.',
       remedy: 'Ask the operator to start its node and add what it lacks, or name another operator.',
     },
     changeover_final: {
       title: 'The change to operators is permanent',
       cause:
-        'The new version replaces simulated workers with named operators. Operators cannot verify the state that simulated workers signed, so it starts empty. The deployment cannot return to simulated workers.',
+        'The new version replaces simulated workers with named operators. Operators cannot verify the state that simulated workers signed, so the workflow starts again with an empty state. The deployment cannot return to simulated workers.',
       remedy: 'Check that the workflow is safe with an empty state: a Counter restarts, and Dedupe and Rate limit forget earlier runs.',
     },
     over_limit: {

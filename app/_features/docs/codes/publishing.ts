@@ -4,16 +4,17 @@ import type { CodeGroup } from './entry'
 export const publishingCodes: CodeGroup = {
   id: 'publishing',
   title: 'Archive',
-  text: 'An owner can archive bundles and evidence publicly on IPFS, Filecoin or Arweave. A failed upload has the same codes as one of Storage write.',
+  text: 'An owner can archive bundles and evidence publicly on IPFS, Filecoin or Arweave. A failed upload has the same codes as the Storage write brick.',
   codes: {
     publishing_store_missing: {
       title: 'No store for the archive',
-      cause: 'The deployment’s owner has not added a store, or has removed it.',
+      cause: 'The deployment’s owner has not set up a storage service for the archive, or has removed it.',
       remedy: 'Sign in as the owner, and add a store under Settings → Archive.',
     },
     publishing_store_invalid: {
       title: 'A setting of the store is not valid',
-      cause: 'A setting that the service needs is empty, a key is too short, or a URL has credentials, a query or a placeholder.',
+      cause:
+        'A setting of the storage service is empty, or a key is too short. The error also occurs if a URL contains credentials, a query or a placeholder.',
       remedy: 'Correct the setting that the message names.',
     },
     publication_too_large: {
@@ -28,7 +29,7 @@ export const publishingCodes: CodeGroup = {
     },
     publication_interrupted: {
       title: 'The engine could not complete an upload',
-      cause: 'The engine stopped during its attempts, lost its database, or met an internal error.',
+      cause: 'While it was uploading, the engine stopped, lost its database connection, or had an internal error.',
       remedy: 'The upload is retried automatically. If the error persists, check the engine’s log.',
     },
   },

@@ -4,11 +4,12 @@ import type { CodeGroup } from './entry'
 export const queueCodes: CodeGroup = {
   id: 'queue',
   title: 'Queue and open items',
-  text: 'Messages and chain events wait in their deployment’s queue. Accepted work that is not carried out becomes an open item.',
+  text: 'Messages and chain events wait in their deployment’s queue. Work that is never done is listed for the owner as an open item.',
   codes: {
     queue_full: {
       title: 'The deployment’s queue is full',
-      cause: 'Messages arrive faster than the deployment runs them, or its first run cannot start. The message or action was not stored.',
+      cause:
+        'Messages arrive faster than the deployment runs them, or the run at the front of the queue cannot start. The message or action was not stored.',
       remedy: 'Send it again after the time in Retry-After. The deployment’s page shows what the queue is waiting for.',
     },
     queue_delayed: {
@@ -18,20 +19,22 @@ export const queueCodes: CodeGroup = {
     },
     queue_timeout: {
       title: 'The run has waited too long',
-      cause: 'A message or a chain event could not start for 7 days, after which workers no longer accept it. It is an open item.',
-      remedy: 'Fix what the run was waiting for, and have the sender send it as a new message.',
+      cause:
+        'The run for a message or a chain event could not start for 7 days, after which workers no longer accept it. The deployment’s page lists it as an open item, which the owner must resolve.',
+      remedy: 'Fix what the run was waiting for, and ask the sender to send the content again as a new message.',
     },
     message_late: {
       title: 'The message arrived after a newer one',
       cause:
-        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message. That is not possible if the workflow also adds every message to a total in another feed, or if it runs on nodes of earlier releases.',
+        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message. The message cannot be ignored if the workflow also adds every message to a total in another feed. Nodes that run an earlier release cannot ignore it either.',
       remedy:
-        'Have it sent as a new message, or dismiss its open item. To accept late messages, write the two feeds in separate workflows.',
+        'Ask the sender to send the content again as a new message, or dismiss the late message on the deployment’s page. To accept late messages, write the two feeds in separate workflows.',
     },
     open_items: {
       title: 'Accepted work was not carried out',
-      cause: 'The run of a message or an event did not succeed, or a signed write was not delivered. Later runs do not make up for it.',
-      remedy: 'Follow each item’s remedy on the deployment’s page, then choose Sign again or Dismiss.',
+      cause:
+        'The run of a message or an event did not succeed, or a signed write was not delivered. Later runs do not redo that work, so the deployment’s page lists it as an open item.',
+      remedy: 'Follow the advice beside each open item on the deployment’s page, then choose Sign again or Dismiss.',
     },
     open_items_changed: {
       title: 'The open items have changed',
@@ -45,13 +48,16 @@ export const queueCodes: CodeGroup = {
     },
     retry_too_early: {
       title: 'The old report can still be delivered',
-      cause: 'A call is signed again only when a final block shows that its report has expired. Otherwise it could be made twice.',
+      cause:
+        'A contract call can be signed again only when a final block shows that its first signed report has expired. Otherwise the call could be executed twice.',
       remedy: 'Try again when a block from after the report’s expiry is final. On Ethereum that takes about 15 minutes.',
     },
     retry_refused: {
       title: 'The call cannot be signed again',
-      cause: 'The item is not an open call, or signing it again could repeat the call. The message gives the reason.',
-      remedy: 'Follow the error’s remedy. If the call is no longer needed, or you have made it in another way, dismiss the item.',
+      cause:
+        'The item is not an undelivered contract call, or signing it again could execute the call twice. The message gives the reason.',
+      remedy:
+        'Follow the advice in the error message. If the call is no longer needed, or you have made it in another way, dismiss the item.',
     },
     already_handled: {
       title: 'The trigger was already handled',
@@ -67,8 +73,9 @@ export const queueCodes: CodeGroup = {
     state_recovered: {
       title: 'The state was taken from the nodes',
       cause:
-        'After a restore or a recovery, the nodes had a newer state. This installation lacks the runs in between, and their open items.',
-      remedy: 'Compare your senders’ records with the chain for that time, then dismiss the open item.',
+        'After a restore or a recovery, the operators’ nodes had a newer workflow state than this installation. The installation has no record of the runs that led to that state, or of any work that they left unfinished.',
+      remedy:
+        'For the period of the missing runs, compare the messages that your senders sent with what is on the chain. Then dismiss the open item on the deployment’s page.',
     },
   },
 }

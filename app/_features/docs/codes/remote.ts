@@ -24,12 +24,13 @@ export const remoteCodes: CodeGroup = {
     reply_unexpected: {
       title: 'The reply is not what the API returns',
       cause: 'A proxy or another server replied, or the description of a deployment does not match what its owner signed.',
-      remedy: 'Check the URL with its base path, and that the installation is running. Use the installation’s version of phat-bricks.',
+      remedy:
+        'Check the URL with its base path, and that the installation is running. Use the same version of the phat-bricks package as the installation.',
     },
     key_invalid: {
       title: 'The key file has no valid key',
       cause: 'The file is empty, has a mistyped mnemonic, or has something other than one key.',
-      remedy: 'Save a mnemonic, a secret URI, a 32-byte hex seed or the Polkadot.js JSON export of one account in it.',
+      remedy: 'Put exactly one key in the file. The key can be a mnemonic, a secret URI, a 32-byte hex seed or a Polkadot.js JSON export.',
     },
     key_password_wrong: {
       title: 'Missing or wrong password for the key file',

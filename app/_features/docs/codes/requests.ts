@@ -4,12 +4,12 @@ import type { CodeGroup } from './entry'
 export const requestCodes: CodeGroup = {
   id: 'requests',
   title: 'Answering requests',
-  text: 'A request takes one answer. A failed answer leaves it open, and holds up no later request.',
+  text: 'A contract’s request can be answered only once. If the answer fails, the request stays open, and later requests are not delayed.',
   codes: {
     request_contract_missing: {
       title: 'The contract for requests does not exist yet',
       cause:
-        'The relayer creates a deployment’s router, or the chain’s randomness contract, when the deployment starts. That has not succeeded.',
+        'When a deployment starts, Phat Bricks creates the contract that receives its requests: a router, or the chain’s randomness contract. Creating that contract has not succeeded yet.',
       remedy: 'The message names the cause. Usually the relayer needs funds, or a gas budget is spent.',
     },
     randomness_unsupported: {
@@ -19,12 +19,14 @@ export const requestCodes: CodeGroup = {
     },
     consumer_missing: {
       title: 'A listed consumer has no contract',
-      cause: 'An address under Consumers has no code on the trigger’s chain. Requests come from contracts, so it is probably a mistake.',
+      cause:
+        'An address under Consumers has no code on the trigger’s chain. Requests come from contracts, so the address is probably wrong.',
       remedy: 'List the address of the contract that sends the requests, not that of its owner. Ignore this if you deploy it later.',
     },
     forwarder_not_authorised: {
       title: 'The Operator has not authorised the forwarder',
-      cause: 'An Operator accepts answers only from its authorised senders, and this deployment’s forwarder is not among them.',
+      cause:
+        'A Chainlink Operator contract accepts answers only from its authorised senders. This deployment sends its answers through its forwarder contract, which is not one of those senders.',
       remedy:
         'Have the Operator’s owner call setAuthorizedSenders with a list that includes the forwarder. The list replaces the current one.',
     },
@@ -36,13 +38,16 @@ export const requestCodes: CodeGroup = {
     },
     callback_failed: {
       title: 'The consumer’s callback reverted',
-      cause: 'The consumer rejected the answer. Chainlink’s Functions example does so for every request but its newest.',
-      remedy: 'Fix the consumer’s state, then choose Send again while the report is valid. Anyone can deliver random words at any time.',
+      cause:
+        'The contract that sent the request reverted when it received the answer. Chainlink’s example contract for Functions does that for every request except its newest.',
+      remedy:
+        'Fix whatever makes the contract revert, then choose Send again before the answer expires. If the request was for random numbers, anyone can still deliver them at any time.',
     },
     callback_out_of_gas: {
       title: 'The consumer’s callback ran out of gas',
-      cause: 'The callback needs more than the gas limit of its request and the extra gas of Answer, or it never ends.',
-      remedy: 'Choose Send again, which gives a mined answer more gas. Raise either value for later requests.',
+      cause: 'The callback gets the request’s gas limit plus the Answer brick’s “Extra gas”. It needs more than that, or it never ends.',
+      remedy:
+        'If the answer’s transaction was mined, choose Send again to retry with more gas. For later requests, raise the request’s gas limit or the Answer brick’s “Extra gas”.',
     },
     request_closed: {
       title: 'The request is no longer open',
@@ -51,8 +56,10 @@ export const requestCodes: CodeGroup = {
     },
     router_moved: {
       title: 'The router belongs to another deployment',
-      cause: 'A router accepts answers from one forwarder, and its controller has named another or has not yet named this one.',
-      remedy: 'Have the controller call proposeMove with this deployment’s forwarder, and call move two days later.',
+      cause:
+        'A router contract accepts answers from only one deployment. The account that controls this router has assigned it to another deployment, or has not yet assigned it to this one.',
+      remedy:
+        'From the account that controls the router, call proposeMove with the address of this deployment’s forwarder contract. Call move two days later.',
     },
   },
 }

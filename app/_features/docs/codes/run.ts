@@ -9,9 +9,9 @@ export const runCodes: CodeGroup = {
     agreement_shortfall: {
       title: 'Consensus not reached',
       cause:
-        'Fewer workers than the quorum got values within the Agree brick’s tolerance before the deadline. If many of them failed in the same way, the reason names the brick and its error.',
+        'A run needs a minimum number of workers (the quorum) whose values lie within the Agree brick’s tolerance. Too few workers got such values before the deadline. If many workers failed in the same way, the run’s error message names the brick and its error.',
       remedy:
-        'If a brick failed, follow the solution for its error. If the values differ, the run’s page shows each deviation: wait for the next run, raise the Agree brick’s tolerance, add sources, or use a larger committee.',
+        'If a brick failed, follow the solution for its error. If the values differ, the run’s page shows by how much. You can wait for the next run, raise the Agree brick’s tolerance, add sources, or use a larger committee.',
     },
     feed_stopped: {
       title: 'The feed is stale',
@@ -20,21 +20,22 @@ export const runCodes: CodeGroup = {
     },
     value_held: {
       title: 'A value is held',
-      cause: 'The agreed value is further from the last written one than a Jump limit allows, so it is not written.',
+      cause: 'The new value differs from the last written value by more than the Jump limit brick allows, so it is not written.',
       remedy:
-        'Check the source. If the value is right, choose Accept value on the deployment’s page. A value within the limit ends the hold.',
+        'Check the source. If the value is right, choose Accept value on the deployment’s page. Writes also resume as soon as a run gets a value within the limit.',
     },
     committee_degraded: {
       title: 'The committee has no member to spare',
       cause:
-        'So many operators are missing that the deployment has stopped, or would stop if one more failed. An operator is missing if its node is offline, or if it refused, did not answer in time or had no value in the last three runs.',
+        'So many operators are missing that the deployment has stopped, or would stop if one more failed. An operator counts as missing if its node is offline. It also counts as missing if its node refused, answered too late or had no value in the last three runs.',
       remedy:
-        'A run’s page shows each operator’s error. Ask the missing operators to check “phat node status”. If one has left, replace it while a quorum still runs.',
+        'A run’s page shows each operator’s error. Ask the missing operators to check “phat node status”. If an operator has left for good, replace it while enough of the others are still running to sign the change.',
     },
     engine_outage: {
       title: 'No engine was running',
       cause: 'For more than 30 seconds, every engine was stopped, hung or unable to write to the database. No run started in that time.',
-      remedy: 'An admin finds the cause in engine.log. Run the installation as a service that restarts it, or run a second engine.',
+      remedy:
+        'An admin can look up the cause in engine.log. Run the installation as a service that restarts automatically, or run a second engine.',
     },
     trigger_behind: {
       title: 'The trigger has fallen behind',
@@ -54,35 +55,35 @@ export const runCodes: CodeGroup = {
     machine_slow: {
       title: 'The server was too slow',
       cause:
-        'This machine did not process enough workers’ responses before the deadline. The deadline is the next scheduled run, but at least five minutes and at most the report’s validity. The sources are not the cause.',
+        'This machine did not process enough workers’ responses before the deadline. A run normally has until the next scheduled run. It always gets at least five minutes, and never more than the time for which a report is valid. The sources are not the cause.',
       remedy: 'Run fewer workflows concurrently, run them less often, use smaller committees, or close other programs.',
     },
     run_interrupted: {
       title: 'The run expired during an outage',
       cause:
-        'After the workers had observed, the engine, its database or a chain was unavailable for longer than a report is valid. A worker observes each run only once, so the run cannot be repeated.',
+        'The workers had already fetched their data when the engine, its database or a chain became unavailable. The outage lasted longer than a signed report is valid. A worker fetches data only once for each run, so the run cannot be repeated.',
       remedy:
-        'Start a new run, send the message again, or wait for the next scheduled run. A longer validity lets runs survive longer outages.',
+        'Start a new run, send the message again, or wait for the next scheduled run. If you deploy with a longer validity period for reports, runs survive longer outages.',
     },
     run_unstorable: {
       title: 'The run could not be stored',
       cause: 'The database rejected the run’s result, and a retry would fail in the same way.',
-      remedy: 'Check what the run’s sources return. If it is plain text, report a bug and include the engine’s log.',
+      remedy: 'Check what the run’s sources return. If their responses are plain text, report a bug and include the engine’s log.',
     },
     run_overtaken: {
       title: 'The deployment changed before the run',
-      cause: 'The owner paused, closed or redeployed the deployment after the run was due, but before its workers observed.',
-      remedy: 'No action is needed. Runs follow the owner’s latest signed action.',
+      cause: 'The owner paused, closed or redeployed the deployment after the run was due, but before the workers had fetched their data.',
+      remedy: 'No action is needed. The owner’s latest change applies to all later runs.',
     },
     attestation_shortfall: {
       title: 'Too few signatures',
       cause: 'The workers agreed, but fewer than a quorum of them signed the report before it would have expired.',
-      remedy: 'Wait for the next run. If this keeps happening, allow more time or a longer validity.',
+      remedy: 'Wait for the next run. If this keeps happening, give runs more time, or deploy with a longer validity period for reports.',
     },
     budget_spent: {
       title: 'Daily gas budget exhausted',
       cause:
-        'The daily gas budget on this chain is used up, for the owner, the deployment or the whole installation. Runs that could write to the chain are skipped before any worker starts.',
+        'A daily gas budget on this chain is used up. It may be the budget of the owner, of the deployment or of the whole installation. Runs that could write to the chain are skipped before any worker starts.',
       remedy: 'Runs resume automatically at 00:00 UTC. An admin can raise the budget on the chain’s page.',
     },
     budget_none: {
@@ -98,7 +99,7 @@ export const runCodes: CodeGroup = {
     due_crowded: {
       title: 'Run skipped because of overload',
       cause:
-        'More runs were due than the installation can run concurrently. Worker time is then shared by stake, and this deployment’s next run was due before this one could start.',
+        'More runs were due than the installation can run concurrently. Deployments with a larger stake then get more of the workers’ time. This run was still waiting when the deployment’s next run became due, so it was skipped.',
       remedy: 'Increase the deployment’s stake for a larger share, run it less often, or ask an admin to add engines.',
     },
     due_too_old: {
@@ -113,7 +114,7 @@ export const runCodes: CodeGroup = {
     },
     bad_trigger: {
       title: 'The run does not match its trigger',
-      cause: 'The run lacks the time that its trigger outputs, because it was started in a different way.',
+      cause: 'The run was started in a way that does not match the workflow’s trigger, so the trigger has no time to output.',
       remedy: 'Let a Cron workflow start on its schedule, and start a Manual workflow with “Run now” or the API.',
     },
     settlement_expired: {
@@ -135,13 +136,13 @@ export const runCodes: CodeGroup = {
     },
     run_on_its_way: {
       title: 'Too late to cancel the run',
-      cause: 'The committee has already signed the run’s report or effects, and signatures cannot be revoked.',
+      cause: 'The committee has already signed what the run will write or send, and signatures cannot be revoked.',
       remedy: 'Wait for the run to end. To prevent further runs, pause the deployment.',
     },
     nothing_missing: {
       title: 'Nothing to resend',
       cause:
-        'Every report that the committee signed has been delivered or is being sent, or the specified message has not failed permanently.',
+        'Everything that the run should write to a chain has been delivered or is being sent. If you asked to resend a message, that message has not failed permanently.',
       remedy: 'Check the run’s page to see what was written. To write a new value, start a new run.',
     },
     stopped: {

@@ -30,7 +30,7 @@ export const scriptCodes: CodeGroup = {
     script_timeout: {
       title: 'Script timeout',
       cause: 'The worker’s machine was so slow that the script timed out before it reached its gas limit.',
-      remedy: 'The script needs no change. This worker abstains, and the other workers decide the result.',
+      remedy: 'The script needs no change. This worker contributes no value, and the other workers decide the result.',
     },
   },
 }

@@ -34,7 +34,7 @@ export const settingsCodes: CodeGroup = {
     few_confirmations: {
       title: 'Too few confirmations',
       cause:
-        'The trigger acts on the newest blocks of a public chain. If a reorg replaces one, whatever its run wrote or sent is not undone.',
+        'The trigger acts on the newest blocks of a public chain. If a reorg replaces such a block after it has started a run, that run’s writes and messages are not undone.',
       remedy: 'Wait for more confirmations, or for a finalized block.',
     },
     wakes_itself: {
@@ -59,12 +59,13 @@ export const settingsCodes: CodeGroup = {
       title: 'Random numbers are predictable',
       cause:
         'Anyone can predict Math.random in a script. All workers must get the same numbers, so it is seeded with the run’s scheduled time and the script’s code.',
-      remedy: 'Draw with the Random brick, whose numbers come from a beacon round that is published after the scheduled time.',
+      remedy:
+        'Use the Random brick instead. Its numbers come from a public randomness beacon, and are published only after the run’s scheduled time.',
     },
     demo_beacon: {
       title: 'The demo beacon is predictable',
       cause:
-        'Random uses the demo beacon, whose key is public, and its result leaves the local chains. The editor warns of this, and a deployment with a target on another chain is refused.',
+        'The Random brick uses the demo randomness beacon, whose numbers anyone can predict, and its result is used outside the local test chains. The editor shows a warning, and you cannot deploy the workflow to a chain that is not local.',
       remedy: 'Set “Beacon” to drand quicknet.',
     },
     scaled_twice: {
@@ -101,7 +102,7 @@ export const settingsCodes: CodeGroup = {
     plain_key: {
       title: 'API key in plain text',
       cause:
-        'The brick’s URL, a header or a field contains a key, and bundles are public. This is only a warning, because some keys are meant to be public. A wallet’s private key is an error.',
+        'The brick’s URL, a header or a field contains an API key, and a deployed workflow is public. This is only a warning, because some API keys are meant to be public. If the key is a wallet’s private key, you get an error instead.',
       remedy: 'Choose “Store it as a secret”, or store the key under Settings → Secrets and replace it with {secret:NAME}.',
     },
     bad_header: {
@@ -129,7 +130,7 @@ export const settingsCodes: CodeGroup = {
       title: 'An example is used for a missing setting',
       cause:
         'The setting is missing or undefined, and this version of the brick then uses an example, such as the demo market or the pair ETH/USD. The workflow may run without errors and write the wrong value.',
-      remedy: 'Enter your own value. If the example is what you want, enter it explicitly, which keeps the bundle id.',
+      remedy: 'Enter your own value. If the example is what you want, enter it explicitly. Doing so does not change the compiled workflow.',
     },
     bytes32_suspect: {
       title: 'A bytes32 value that is probably mistyped',
@@ -142,7 +143,7 @@ export const settingsCodes: CodeGroup = {
       cause:
         'The URL points to the worker’s own machine or network, such as localhost or 192.168.0.4. Workers connect only to public addresses and to hosts that an admin has allowed.',
       remedy:
-        'Use a public URL, or ask an admin to restart with the host allowed, as in PHAT_ALLOW_HOSTS=127.0.0.1:8080. If operators run the workflow, each must allow the host on their node. The warning is not shown for a host that the installation allows.',
+        'Use a public URL, or ask an admin to allow the host by restarting Phat Bricks with a setting such as PHAT_ALLOW_HOSTS=127.0.0.1:8080. If operators run the workflow, each must allow the host on their node. The warning is not shown for a host that the installation allows.',
     },
     insecure_url: {
       title: 'Unencrypted HTTP',
@@ -151,12 +152,12 @@ export const settingsCodes: CodeGroup = {
     },
     credentials_in_url: {
       title: 'Credentials in the URL',
-      cause: 'The URL contains a password. Bundles are public, including every URL in them.',
+      cause: 'The URL contains a password. A deployed workflow is public, including every URL in it.',
       remedy: 'Remove the password from the URL, and store it as a secret.',
     },
     pair_not_listed: {
       title: 'The market does not list the pair',
-      cause: 'The exchange does not trade this pair, so it is not used.',
+      cause: 'The exchange does not trade this pair, so the brick does not use this exchange.',
       remedy: 'Choose a market that lists the pair, or remove this one.',
     },
     quote_mismatch: {

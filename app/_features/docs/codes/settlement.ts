@@ -4,7 +4,7 @@ import type { CodeGroup } from './entry'
 export const settlementCodes: CodeGroup = {
   id: 'settlement',
   title: 'Transactions and gas',
-  text: 'A report is retried until it expires. Whatever fails in between, it is written at most once.',
+  text: 'The engine retries sending a signed report to the chain until the report expires. A report is never written twice.',
   codes: {
     simulation_reverted: {
       title: 'Transaction simulation reverted',
@@ -21,31 +21,33 @@ export const settlementCodes: CodeGroup = {
     delivery_out_of_gas: {
       title: 'The call ran out of gas',
       cause:
-        'The receiver needs more gas than the call provides. A call gets the brick’s gas limit times the chain’s “Gas multiplier”. A second-generation deployment uses the multiplier that its owner signed. The error also occurs if that amount is more than a transaction can hold, and you must then lower it.',
+        'Your contract needs more gas than the call provides. A call gets the brick’s gas limit times the chain’s “Gas multiplier”. On the newer (second-generation) contracts, the multiplier is fixed when the owner signs the deployment. The error also occurs if the call’s gas is more than a transaction can hold. In that case, lower the gas limit or the multiplier.',
       remedy:
-        'Raise “Gas limit” in Contract write, or ask an admin to raise “Gas multiplier”. A second-generation deployment needs a new version for either. A report’s gas limit is signed, so the change applies only to new runs. In the second generation, “Send again” gives more gas to a call that was mined.',
+        'Raise “Gas limit” in Contract write, or ask an admin to raise “Gas multiplier”. On the newer (second-generation) contracts, either change takes effect only after you deploy a new version. A report’s gas limit is signed, so the change applies only to new runs. If the failed call was mined on the newer contracts, “Send again” retries it with more gas.',
     },
     feed_move_pending: {
       title: 'The feed’s move is pending',
       cause:
-        'The feed’s controller has proposed this deployment as the writer, but nobody has completed the move. No transaction was sent.',
+        'The account that controls the feed has proposed moving it to this deployment, but nobody has completed the move. No transaction was sent.',
       remedy: 'Complete the move in the period that the message names, which starts two days after the proposal. Any account can do that.',
     },
     feed_moved: {
       title: 'The feed has another writer',
-      cause: 'The feed was moved to another deployment, or has not been moved to this one. A feed accepts writes from one forwarder only.',
-      remedy: 'Close this deployment if the feed has moved on. Otherwise ask the feed’s controller to propose a move to this deployment.',
+      cause:
+        'The feed was moved to another deployment, or has not been moved to this one. A feed accepts writes from only one deployment at a time.',
+      remedy:
+        'Close this deployment if another deployment has taken over the feed. Otherwise ask the account that controls the feed to propose a move to this deployment.',
     },
     feed_history_missing: {
       title: 'The feed’s history cannot be searched',
       cause:
-        'The run’s trigger is older than a restore from a backup, so the run may have written its feed already. No RPC node could search the events since then, so nothing was sent.',
-      remedy: 'No action is needed for later triggers. For this run, add an RPC node that keeps these events, and choose “Send again”.',
+        'The run was triggered before the installation was restored from a backup, so it may already have written to its feed. No RPC node could search the feed’s past events to check, so nothing was sent.',
+      remedy: 'No action is needed for later triggers. For this run, add an RPC node that keeps older events, and choose “Send again”.',
     },
     set_expired: {
       title: 'The report’s committee has been replaced',
       cause:
-        'A second-generation anchor contract accepts a replaced committee for one more validity period. That period ended before the report was delivered, so no transaction was sent.',
+        'The committee that signed this report has been replaced. The chain accepts an old committee’s signatures only for as long as a report is valid. That time ran out before the report was delivered, so no transaction was sent.',
       remedy: 'Start a new run, which the current committee signs. “Send again” cannot deliver this report.',
     },
     receiver_missing: {
@@ -57,7 +59,7 @@ export const settlementCodes: CodeGroup = {
     delivery_waiting: {
       title: 'The delivery is waiting for a block',
       cause:
-        'The call would revert now, but an earlier delivery of the deployment is still pending, or the newest block is older than the report.',
+        'The call would revert now, but might succeed in a later block. Either an earlier transaction of the deployment is still pending, or the newest block is older than the report.',
       remedy: 'No action is needed. The call is simulated again, and is then sent or fails with its reason.',
     },
     relayer_low: {
@@ -67,23 +69,26 @@ export const settlementCodes: CodeGroup = {
     },
     account_not_open: {
       title: 'The deployment’s account cannot be opened',
-      cause: 'Before its first write to a Substrate chain, a deployment needs an account there. A step of opening it keeps failing.',
-      remedy: 'The alert gives the reason. Check the relayer’s balance on that chain, and that a quorum of the founders’ nodes is running.',
+      cause:
+        'Before its first write to a Substrate chain, a deployment needs an account there. One of the transactions that create this account keeps failing.',
+      remedy:
+        'The alert gives the reason. Check the relayer’s balance on that chain. Also check that enough nodes of the deployment’s first operators are running to sign.',
     },
     relayer_empty: {
       title: 'The relayer has insufficient funds',
-      cause: 'The relayer’s balance is less than the gas cost of this settlement.',
-      remedy: 'Send funds to the address in the message. The settlement then resumes automatically.',
+      cause: 'The relayer, which is the account that pays for gas, cannot afford this transaction.',
+      remedy: 'Send funds to the address in the message. The transaction is then sent automatically.',
     },
     relayer_former: {
       title: 'A previous relayer’s transaction is stuck',
-      cause: 'The relayer was changed while an underpriced transaction was pending. Only the account that signed it can raise its fee.',
+      cause:
+        'The relayer account, which pays for gas, was replaced while an underpriced transaction was pending. Only the account that signed it can raise its fee.',
       remedy: 'Wait until gas is cheaper, or run the engine with the previous account until the transaction is mined.',
     },
     signer_unreachable: {
       title: 'The remote signer is unreachable',
       cause: 'The service in PHAT_RELAYER_SIGNER, which holds the relayer’s key, did not respond.',
-      remedy: 'Start the signer, or correct its URL. Settlements resume automatically if their reports have not expired.',
+      remedy: 'Start the signer, or correct its URL. Waiting reports are then sent automatically, unless they have expired.',
     },
     signer_refused: {
       title: 'The remote signer rejected the transaction',
@@ -102,7 +107,8 @@ export const settlementCodes: CodeGroup = {
     },
     withdrawal_behind: {
       title: 'Pending transactions block the withdrawal',
-      cause: 'The account has transactions that must be mined first, or sends so many that the withdrawal got no nonce. Nothing was sent.',
+      cause:
+        'The account has other transactions that must be mined first, or it is so busy that no nonce could be reserved for the withdrawal. Nothing was sent.',
       remedy: 'Try again later. To withdraw everything from a busy relayer, first pause the deployments that write to its chain.',
     },
     withdrawal_unsure: {
@@ -112,8 +118,9 @@ export const settlementCodes: CodeGroup = {
     },
     withdrawal_cancelled: {
       title: 'The withdrawal was cancelled',
-      cause: 'An admin cancelled the transaction, or the engine did because it blocked later ones. Only gas was paid.',
-      remedy: 'The chain’s page shows the reason. Withdraw again once it no longer applies.',
+      cause:
+        'An admin cancelled the transaction, or the engine cancelled it because it was blocking later transactions. Only gas was paid.',
+      remedy: 'The chain’s page shows the reason. Withdraw again once that problem is solved.',
     },
     withdrawal_refused: {
       title: 'The recipient rejects the transfer',
@@ -134,12 +141,12 @@ export const settlementCodes: CodeGroup = {
       title: 'Transaction underpriced',
       cause: 'The RPC node does not accept the transaction at the offered fee.',
       remedy:
-        'The transaction is signed again with the minimum that the node names. If the error continues, raise “Minimum tip” or “Max gas price” in the chain’s settings.',
+        'The transaction is automatically signed again, with the minimum fee that the RPC node asks for. If the error continues, raise “Minimum tip” or “Max gas price” in the chain’s settings.',
     },
     fee_above_node_cap: {
       title: 'The fee is above the RPC node’s cap',
       cause:
-        'The RPC node rejects a transaction whose gas limit times its max fee exceeds a cap, by default one coin. This transaction exceeds the cap even at the current gas price.',
+        'The RPC node rejects a transaction whose gas limit times its max fee exceeds a cap. The default cap is one native coin, such as 1 ETH. This transaction exceeds the cap even at the current gas price.',
       remedy: 'Wait until gas is cheaper, or add an RPC node with a higher cap. Geth and its forks set it with --rpc.txfeecap.',
     },
     fee_kind_unsupported: {
@@ -154,7 +161,8 @@ export const settlementCodes: CodeGroup = {
     },
     transaction_refused: {
       title: 'The RPC node rejected the transaction',
-      cause: 'No node accepted the transaction, and it could not be changed to fit. The message quotes a node’s error.',
+      cause:
+        'No RPC node accepted the transaction, and the engine could not solve the problem by adjusting the fee or the gas limit. The message quotes one node’s error.',
       remedy:
         'The transaction is retried automatically, and cancelled if it blocks others. The message has a remedy if the error is a known one.',
     },

@@ -4,7 +4,7 @@ import type { CodeGroup } from './entry'
 export const sourceCodes: CodeGroup = {
   id: 'source',
   title: 'Data sources',
-  text: 'A worker that cannot read its source abstains. The run continues as long as a quorum of workers can read it.',
+  text: 'A worker that cannot read its source contributes no value. The run continues if enough workers (a quorum) can read it.',
   codes: {
     http_timeout: {
       title: 'Request timeout',
@@ -18,12 +18,12 @@ export const sourceCodes: CodeGroup = {
     },
     chain_not_permitted: {
       title: 'The chain is not in the bundle’s permissions',
-      cause: 'A brick tried to read a chain that the bundle does not declare.',
+      cause: 'A brick tried to read a chain that is not among the chains that the deployed workflow declares.',
       remedy: 'Deploy a workflow that declares the chain, so that the owner’s signature covers it.',
     },
     chain_method_refused: {
       title: 'RPC method not allowed',
-      cause: 'A brick called an RPC method that changes the node’s state, is reserved for its owner, or is too expensive.',
+      cause: 'A brick called an RPC method that changes the node’s state, is reserved for the node’s administrator, or is too expensive.',
       remedy: 'Use read methods such as eth_call, eth_getBalance, eth_getLogs and eth_getBlockByNumber.',
     },
     no_contract: {
@@ -38,7 +38,8 @@ export const sourceCodes: CodeGroup = {
     },
     address_checksum: {
       title: 'Invalid address checksum',
-      cause: 'The upper- and lower-case letters of an address form a checksum, and it does not match.',
+      cause:
+        'The upper- and lower-case letters of an address form a checksum. This address has a wrong checksum, so it probably contains a typo.',
       remedy: 'Copy the address again from its source.',
     },
     block_not_given: {
@@ -48,7 +49,7 @@ export const sourceCodes: CodeGroup = {
     },
     block_search: {
       title: 'No block found for the time',
-      cause: 'The block for that time could not be found within the number of RPC requests that the bundle declares.',
+      cause: 'The brick searched for the block at the requested time, but reached the workflow’s limit of RPC requests before finding it.',
       remedy: 'Read at a more recent time.',
     },
     faster_than_finality: {
@@ -140,17 +141,18 @@ export const sourceCodes: CodeGroup = {
     },
     http_credentials: {
       title: 'The request URL contains credentials',
-      cause: 'The URL that the worker would call contains a user name or password, and bundles are public.',
+      cause: 'The URL that the worker would call contains a user name or password, and a deployed workflow is public.',
       remedy: 'Remove the credentials from the URL.',
     },
     http_redirect: {
       title: 'Redirect not followed',
-      cause: 'The redirect leads to another host or into a loop, or would turn a POST or PUT into a GET without its body.',
+      cause:
+        'The source sent a redirect that workers do not follow. It leads to another host or into a loop, or it would turn a POST or PUT into a GET without its body.',
       remedy: 'Enter the final URL in the brick.',
     },
     http_too_large: {
       title: 'The response is too large',
-      cause: 'The response exceeds the bundle’s size limit.',
+      cause: 'The response exceeds the workflow’s size limit for responses.',
       remedy: 'Request less data, for example with a narrower path, a single item or fewer fields.',
     },
     http_truncated: {
@@ -160,28 +162,29 @@ export const sourceCodes: CodeGroup = {
     },
     http_encoding: {
       title: 'The response cannot be decoded',
-      cause: 'The response uses an unsupported compression or encoding, does not use the one that it declares, or is not valid HTTP.',
+      cause:
+        'The response’s compression or encoding is unsupported, or differs from what its headers say. This error also occurs if the response is not valid HTTP.',
       remedy: 'Request plain UTF-8 JSON, or use another source.',
     },
     host_not_permitted: {
       title: 'The host is not in the allowed hosts',
-      cause: 'The bundle sent a request to a host that it does not declare, so the owner’s signature does not cover it.',
+      cause: 'The workflow tried to send a request to a host that is not on the list of hosts that its owner signed.',
       remedy: 'Deploy a workflow that declares the host.',
     },
     requests_exceeded: {
       title: 'Request limit exceeded',
-      cause: 'The run made more requests than the bundle declares.',
+      cause: 'The run made more requests than the limit that was signed when the workflow was deployed.',
       remedy: 'Use fewer sources, or redeploy so that the owner signs a higher limit.',
     },
     bytes_exceeded: {
       title: 'Download limit exceeded',
-      cause: 'The total size of the run’s responses is more than the bundle declares.',
+      cause: 'The total size of the run’s responses is above the limit that was signed when the workflow was deployed.',
       remedy: 'Request less data, or redeploy so that the owner signs a higher limit.',
     },
     time_exceeded: {
       title: 'Time limit exceeded',
       cause:
-        'The worker took much longer than the bundle declares. It submits no observation, because a partial result would depend on its timing.',
+        'The worker took much longer than the workflow’s time limit. That worker contributes no value to the run, because a partial result would depend on its timing.',
       remedy: 'Use a dry run to find the source that hangs, and lower its “Timeout”.',
     },
     reply_unstorable: {
@@ -197,7 +200,7 @@ export const sourceCodes: CodeGroup = {
     stale_price: {
       title: 'Stale price',
       cause:
-        'The price is older than its max age allows, or the market’s ticker is frozen: it has no volume, an empty order book, or a last trade outside the book.',
+        'The price is older than its max age allows, or the market’s ticker is frozen. A ticker counts as frozen if it has no volume, an empty order book, or a last trade outside the book.',
       remedy: 'Choose a more active market, or allow an older price.',
     },
     too_few_sources: {
@@ -212,7 +215,8 @@ export const sourceCodes: CodeGroup = {
     },
     not_recorded: {
       title: 'The request is not in the recording',
-      cause: 'A replay made a request that the original run did not make, or that got no response.',
+      cause:
+        'A replay made a request for which no response was recorded. The original run either did not make that request, or got no response to it.',
       remedy: 'Replay with a recording of the same workflow.',
     },
   },

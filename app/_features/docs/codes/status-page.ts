@@ -19,7 +19,7 @@ export const statusPageCodes: CodeGroup = {
     evidence_private: {
       title: 'The evidence is not public',
       cause:
-        'The workflow uses a secret or receives webhook messages, the owner has not made this version’s evidence public, or the run is not a recent one.',
+        'A status page shows a run’s evidence only for recent runs, and only if the owner has made this version’s evidence public. It never shows the evidence of a workflow that uses a secret or receives webhook messages.',
       remedy: 'Create the page without evidence. Visitors can still verify the committee’s signatures.',
     },
     status_unavailable: {

@@ -8,50 +8,55 @@ export const substrateEntryCodes: CodeGroup = {
   codes: {
     entry_not_chosen: {
       title: 'No entry is chosen',
-      cause: 'The brick has no ports until it has an entry.',
+      cause:
+        'The Substrate brick has no inputs or outputs until you choose an entry of the chain, such as a storage item, an event or a call.',
       remedy: 'Choose the chain, then a pallet and one of its entries.',
     },
     entry_missing: {
       title: 'The runtime has no such entry',
-      cause: 'The entry belongs to another chain, or a runtime upgrade removed it. Metadata before version 15 lists no runtime APIs.',
+      cause:
+        'The chosen storage item, event or other entry belongs to another chain, or a runtime upgrade removed it. Metadata before version 15 lists no runtime APIs.',
       remedy: 'Check the chain, and choose the entry again.',
     },
     entry_unsupported: {
       title: 'Bricks cannot use this entry',
-      cause: 'The entry contains other calls, a bit sequence or a character, or its types are larger than 48 kB.',
+      cause:
+        'The chosen entry uses a type that bricks do not support: a nested call, a bit sequence or a char. The error also occurs if the entry’s type definitions are larger than 48 kB.',
       remedy: 'Choose another entry. For events, use the Substrate event trigger instead of reading System.Events.',
     },
     bad_argument: {
       title: 'An argument does not fit its type',
-      cause: 'A value is missing, is out of range, has more decimals than its amount allows, or is an address with a wrong checksum.',
+      cause:
+        'An argument’s value is missing or invalid. For example, a number is out of range or has too many decimals, or an address has a wrong checksum.',
       remedy: 'Correct the value that the message names, under “Arguments” or at its input.',
     },
     balance_unscaled: {
       title: 'A balance has no decimals',
       cause:
-        'A 128-bit integer is usually a balance in the token’s smallest unit, so 1 DOT is 10000000000. Metadata does not say which are.',
+        'A 128-bit integer is usually a balance in the token’s smallest unit, so 1 DOT is 10000000000. The chain’s metadata does not say which integers are balances, so the brick cannot scale them automatically.',
       remedy: 'Set the token’s decimals under “Amounts”, or 0 to keep the integer.',
     },
     ratio_unscaled: {
       title: 'A ratio has no decimals',
       cause: 'A fixed-point type is stored as an integer, so a Perbill of 5 % is 50000000.',
-      remedy: 'Set the decimals that the warning names under “Amounts”, or 0 to keep the integer.',
+      remedy: 'Under “Amounts”, enter the number of decimals that the warning gives, or enter 0 to keep the integer.',
     },
     moved_to_asset_hub: {
       title: 'The entry’s data has moved to Asset Hub',
       cause:
-        'Balances, staking and governance of Polkadot, Kusama and Paseo are on their Asset Hubs. The relay chain still has the entries, and gives 0, stale values or no events without an error.',
-      remedy: 'Choose the Asset Hub as the brick’s chain, unless you mean what is left on the relay chain.',
+        'Balances, staking and governance of Polkadot, Kusama and Paseo are on their Asset Hubs. The relay chain still has the entries, but reading them gives 0, stale values or no events. No error tells you so.',
+      remedy: 'Choose the Asset Hub as the brick’s chain, unless you really want the data that remains on the relay chain.',
     },
     nodes_pruned: {
       title: 'The nodes keep less than the backfill window',
       cause:
-        'Events are part of a block’s state, which a default node keeps for 256 blocks. After a longer outage, the older events start no runs.',
+        'Events are part of a block’s state, which a default node keeps for 256 blocks. If an outage lasts longer than that, the trigger misses the events of the older blocks.',
       remedy: 'Add the URL of an archive node to the chain.',
     },
     runtime_changed: {
       title: 'A runtime upgrade changed the entry',
-      cause: 'The entry is gone, takes other arguments, or a field that the brick uses is gone or has another type.',
+      cause:
+        'A runtime upgrade removed the entry that the brick uses, or changed its arguments. The upgrade may also have removed a field that the brick uses, or changed its type.',
       remedy: 'Choose the entry again in the brick’s settings, check its wires, and deploy the workflow again.',
     },
     value_undecodable: {

@@ -28,7 +28,8 @@ export const teamCodes: CodeGroup = {
     },
     account_missing: {
       title: 'A member’s session is required',
-      cause: 'A member’s name, wallet and API tokens cannot be changed with a token.',
+      cause:
+        'A member’s name, wallet and API tokens can be changed only while that member is signed in, not with an API token or the access token.',
       remedy: 'Sign in with your wallet or a sign-in link.',
     },
     wallet_unknown: {
@@ -48,7 +49,8 @@ export const teamCodes: CodeGroup = {
     },
     link_over: {
       title: 'Invalid or expired link',
-      cause: 'The link has expired, was revoked or is truncated, or the member who created it was removed. An invitation works only once.',
+      cause:
+        'The link has expired, was revoked or is truncated. A link also stops working if the member who created it is removed. An invitation works only once.',
       remedy: 'Ask the sender for a new link.',
     },
     last_admin: {

@@ -14,13 +14,14 @@ export const trustCodes: CodeGroup = {
     gateway_untrusted: {
       title: 'Only the gateway verifies the webhook',
       cause:
-        'The value comes from a message that only the gateway can verify. All workers receive the same copy, so their agreement proves nothing.',
-      remedy: 'Have the trigger verify the sender’s public key, or turn on “Trust the gateway”. That choice becomes part of what you sign.',
+        'The value comes from a message that only the server that receives it (the gateway) can verify. All workers receive the same copy, so their agreement proves nothing.',
+      remedy:
+        'Have the trigger verify the sender’s public key, or turn on “Trust the gateway”. If you turn it on, you approve that setting when you sign the deployment.',
     },
     unguarded_wake: {
       title: 'The trigger’s condition is not verified',
       cause: 'A single machine decides that the trigger fires, and no brick between the trigger and the write checks the condition again.',
-      remedy: 'Add a Deviation or Condition brick before the write, so that the committee checks it too.',
+      remedy: 'Add a Deviation or Condition brick before the write, so that every worker checks the condition too.',
     },
     branch_before_agree: {
       title: 'Branch before consensus',
@@ -35,8 +36,9 @@ export const trustCodes: CodeGroup = {
     },
     agree_after_agree: {
       title: 'Chained Agree bricks',
-      cause: 'All Agree bricks evaluate the same set of observations, so one cannot depend on another.',
-      remedy: 'Connect both Agree bricks to values that the workers observed.',
+      cause:
+        'One Agree brick uses the result of another. That is not possible, because all Agree bricks work at the same time on the values that the workers fetched.',
+      remedy: 'Connect both Agree bricks to values that have not passed through another Agree brick.',
     },
     state_unagreed: {
       title: 'State stored without consensus',
@@ -47,18 +49,19 @@ export const trustCodes: CodeGroup = {
       title: 'An unrelated write can count as the tracked one',
       cause:
         'The workflow has a Jump limit or Only once brick, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
-      remedy: 'Move the write to a workflow of its own, or wire it after the brick.',
+      remedy: 'Move the second write to a workflow of its own, or wire it after the Jump limit or Only once brick.',
     },
     stopped_value_stored: {
       title: 'A stopped value becomes the next reference',
       cause:
         'The workflow stops a run whose value differs from the one in the Previous brick. But Previous also remembers the value of a stopped run. A wrong value is therefore stopped only once, and the right value after it is stopped too.',
-      remedy: 'Put a Jump limit before the write, set its Max jump, and delete the old guard. A check for an unchanged value can stay.',
+      remedy:
+        'Put a Jump limit before the write, set its Max jump, and delete the comparison with Previous. You can keep a comparison that only tests whether the value is unchanged.',
     },
     stop_before_agree: {
       title: 'Stop before consensus',
       cause:
-        'The Stop brick depends on each worker’s own data. A worker that stops abstains, and the run continues if enough other workers agree.',
+        'The Stop brick depends on each worker’s own data. A worker that reaches it contributes no value, and the run continues if enough other workers agree.',
       remedy:
         'No action is needed if you intend this. To stop the whole run, move the Condition that leads to the Stop brick after an Agree brick.',
     },

@@ -19,7 +19,7 @@ export const valueCodes: CodeGroup = {
     },
     repeated_name: {
       title: 'Duplicate JSON key',
-      cause: 'An object in the file has two fields with the same name and different values. A workflow uses the second.',
+      cause: 'An object in the file has two fields with the same name and different values. The workflow uses the second value.',
       remedy: 'Remove the field that you do not want.',
     },
     rounded_number: {
@@ -56,7 +56,7 @@ export const valueCodes: CodeGroup = {
       title: 'The path is too expensive',
       cause:
         'The JSONPath expression would visit the same values too many times. This happens with a query inside a filter, with several selectors, or with “..” used more than once.',
-      remedy: 'Use a narrower path, with at most one descent and no “..” or “*” query inside a filter.',
+      remedy: 'Use a narrower path, with “..” at most once. Do not use “..” or “*” inside a filter.',
     },
     not_a_number: {
       title: 'Not a number',
@@ -72,18 +72,20 @@ export const valueCodes: CodeGroup = {
     source_changed: {
       title: 'The response differs from the confirmed one',
       cause:
-        'A field or column is missing, has another type or date format, or the rows are not those that you confirmed. The message names the difference.',
+        'The source’s response no longer has the structure that you confirmed in the editor. For example, a field is missing, a type or date format has changed, or the rows are different. The message names the difference.',
       remedy:
         'Open the run in the editor to see the response beside the confirmed one, or run “phat confirm” on the workflow file. If the change is intended, confirm the source again and deploy a new version.',
     },
     total_mismatch: {
       title: 'The rows do not add up to their total',
-      cause: 'The sum of the rows differs from the total that you named, by more than rounding can explain.',
+      cause:
+        'The sum of the rows differs from the total that you selected when you confirmed the source, by more than rounding can explain.',
       remedy: 'Check the source, because a row may be missing or wrong. If the total covers other rows, confirm the source again.',
     },
     bad_confirmation: {
       title: 'The confirmed source is inconsistent',
-      cause: 'The description of the confirmed source contradicts itself, or the brick also has a setting that this description replaces.',
+      cause:
+        'When you confirm a source, the brick stores a description of its response. That description contradicts itself, or the brick still has a setting that the description replaces.',
       remedy: 'Confirm the source again, or correct the part that the message names.',
     },
     value_empty: {
@@ -94,23 +96,26 @@ export const valueCodes: CodeGroup = {
     },
     doubtful_input: {
       title: 'A brick doubts its input',
-      cause: 'The dry run succeeded, but the data may be misread. For example, newer rows exist, or nothing shows which page is the first.',
+      cause:
+        'The dry run succeeded, but the data may be misread. For example, the response has newer rows than the one that was read, or it is unclear which page of a list is the first.',
       remedy: 'Compare the result with the source, and choose the setting that the message names.',
     },
     fill_value: {
       title: 'A number is a fill value',
-      cause: 'A number such as -999 stands alone or lies far from the others. Sources send such numbers when they have no measurement.',
+      cause:
+        'The response has a number such as -999, either as its only value or far from its other values. Sources send such numbers when they have no measurement.',
       remedy: 'Check the source, or set “Fill values” to skip such numbers or to treat them as real.',
     },
     total_row: {
       title: 'A row may be a total',
       cause:
-        'A CSV row or XML item looks like the total of other rows, or the table’s own total leaves it out. A sum that includes this row may be wrong.',
+        'A CSV row or XML item looks like the total of other rows, or the total that the table itself gives does not include this row. A sum that includes this row may be wrong.',
       remedy: 'Look at the row that the message names, and set “Total rows”.',
     },
     time_of_other_row: {
       title: 'The time may belong to another row',
-      cause: 'A value and its time are read by two bricks that may pick different rows. An old value then passes under a recent date.',
+      cause:
+        'A value and its time are read by two bricks that may pick different rows. An old value could then get the recent date of another row.',
       remedy: 'Set “Time column” or “Time path” on the brick that reads the value, and wire its Time output.',
     },
     several_values: {
@@ -136,12 +141,12 @@ export const valueCodes: CodeGroup = {
     scale_unknown: {
       title: 'The decimals are not set',
       cause: 'The number must be written as an integer, but its number of decimals is unknown.',
-      remedy: 'Set the number of decimals, or add a Convert brick that sets it before this brick.',
+      remedy: 'Set the number of decimals, or put a Convert brick before this brick and set the decimals there.',
     },
     vote_too_large: {
       title: 'The value is too large for consensus',
       cause:
-        'A worker’s input to an Agree brick exceeds 64 KB. The size is limited because every member receives the values of all members.',
+        'A worker’s input to an Agree brick exceeds 64 KB. The size is limited because every worker receives the values of all the others.',
       remedy: 'Extract the data that you need with JSON select, or agree on a Hash of the value.',
     },
     input_missing: {
@@ -167,7 +172,7 @@ export const valueCodes: CodeGroup = {
     past_missing: {
       title: 'No past chain event to test with',
       cause:
-        'The dry run was set to start from past activity on a chain. The trigger does not watch a chain, found nothing, or could not read the chain.',
+        'The dry run was set to start from past activity on a chain. That failed, because the trigger does not watch a chain, found no such activity, or could not read the chain.',
       remedy: 'Check the trigger’s settings. To use an event that is older than the searched range, enter its transaction hash.',
     },
     bad_output: {
@@ -177,7 +182,7 @@ export const valueCodes: CodeGroup = {
     },
     not_lent: {
       title: 'Not available after consensus',
-      cause: 'The brick needs a capability, such as network access, that bricks do not have after the agreement.',
+      cause: 'The brick needs a capability, such as network access, that is not available to bricks that come after an Agree brick.',
       remedy: 'Move the brick before the Agree brick, where each worker runs it independently.',
     },
     formula_failed: {

@@ -13,19 +13,19 @@ export const workerCodes: CodeGroup = {
     },
     task_refused: {
       title: 'A worker rejected its task',
-      cause: 'The task from the coordinator is inconsistent with the chain, the owner’s signature or the protocol’s rules.',
-      remedy: 'Compare the coordinator’s database with the chain. A coordinator that sends such a task is faulty or malicious.',
+      cause: 'The task that the engine sent to the worker is inconsistent with the chain, the owner’s signature or the protocol’s rules.',
+      remedy: 'Compare the engine’s database with the chain. An engine that sends such a task is faulty or malicious.',
     },
     state_reserved: {
       title: 'An earlier run still holds the state',
       cause:
-        'The committee signed a call that has not been delivered. Anyone can deliver it until it expires, so the committee signs nothing that could repeat it.',
-      remedy: 'Fix the cause that the earlier run names, or wait until its report has expired and a later block is final.',
+        'An earlier run signed a contract call that has not reached the contract yet. Anyone can still submit that call until it expires, so the workers sign nothing that could repeat it.',
+      remedy: 'Fix the error that the earlier run’s page shows, or wait until that run’s call has expired and a later block is final.',
     },
     state_unavailable: {
       title: 'Too few operators have confirmed the state',
       cause:
-        'After a transfer or a restore, the newest state of a workflow is on its operators’ nodes. No run starts until a quorum of them has returned or signed it.',
+        'After a transfer or a restore, the newest state of a workflow is on its operators’ nodes. No run starts until enough of those nodes (a quorum) have sent that state back or signed it.',
       remedy: 'Ask the operators that the message names to check “phat node status”. The next run tries again.',
     },
     node_owner_refused: {
@@ -35,7 +35,8 @@ export const workerCodes: CodeGroup = {
     },
     node_terms_refused: {
       title: 'The node has pinned other terms',
-      cause: 'The operator serves only the versions of this owner’s deployments that they have reviewed.',
+      cause:
+        'The operator’s node runs only versions of this owner’s deployments that the operator has reviewed. This version is not among them.',
       remedy: 'Ask the operator to run “phat node allow” with --terms and the hash in the message.',
     },
     node_host_refused: {
@@ -50,12 +51,13 @@ export const workerCodes: CodeGroup = {
     },
     node_request_limit: {
       title: 'The node’s daily request limit is reached',
-      cause: 'The operator limits how many requests the node makes per day, for each owner and for all together.',
+      cause: 'The operator limits how many requests the node makes per day, both for each owner and in total.',
       remedy: 'Wait until 00:00 UTC, run the workflow less often, or ask the operator to raise the limit in policy.json.',
     },
     node_failed: {
       title: 'The node could not complete a task',
-      cause: 'Something failed on the operator’s machine, such as the node’s database. The details stay there.',
+      cause:
+        'Something failed on the operator’s machine, such as the node’s database. The node does not send the details to the installation.',
       remedy: 'Ask the operator to look at “phat node status”. The run continues as long as a quorum responds.',
     },
     node_missing: {
@@ -65,12 +67,12 @@ export const workerCodes: CodeGroup = {
     },
     node_exists: {
       title: 'The folder already holds a node',
-      cause: '“phat node init” never replaces a key.',
+      cause: 'The folder already has a node’s key, and “phat node init” never replaces a key.',
       remedy: 'Start the existing node, or choose another folder with --dir.',
     },
     node_running: {
       title: 'The node’s folder is in use',
-      cause: 'Only one process at a time may run a node’s journal.',
+      cause: 'Another process is using the node’s folder. Only one process at a time may use the node’s database.',
       remedy: 'Stop the process that the message names, or wait until it has finished.',
     },
     node_key_invalid: {
@@ -86,12 +88,13 @@ export const workerCodes: CodeGroup = {
     node_policy_invalid: {
       title: 'Invalid node policy',
       cause: 'policy.json has a mistake. A running node keeps its previous policy, and a stopped one does not start.',
-      remedy: 'Correct the place that the message names. No restart is needed.',
+      remedy: 'Correct the part of policy.json that the message names. No restart is needed.',
     },
     node_secret_invalid: {
       title: 'Invalid secret for a node',
       cause: 'The secret’s name, one of its hosts or its value has the wrong form.',
-      remedy: 'Use a name such as API_KEY, hosts without https:// and path, and one line of at least 8 characters.',
+      remedy:
+        'Use a name such as API_KEY. Write each host without https:// and without a path. The value must be one line of at least 8 characters.',
     },
     node_journal_down: {
       title: 'The node’s database is not running',
@@ -100,75 +103,83 @@ export const workerCodes: CodeGroup = {
     },
     node_journal_incomplete: {
       title: 'The node’s journal is younger than its key',
-      cause: 'The node was created from an existing key, or lost its journal. It could sign a run twice, and so lose a bond.',
-      remedy: 'Leave the pool with “phat node leave-pool”, and create a node with a new key. A key without a bond can serve listed owners.',
+      cause:
+        'The node has no complete record of what its key has signed, because it was created from an existing key or lost its database. It could sign two results for one run, and so lose its deposit in the open pool.',
+      remedy:
+        'Leave the pool with “phat node leave-pool”, and create a node with a new key. If the old key has no deposit, it can still run deployments for the owners that the node’s policy lists.',
     },
     node_pool_unknown: {
       title: 'No open pool was found',
-      cause: 'The installation names no pool, cannot be asked, or names an address that does not hold the Pool contract.',
-      remedy: 'Check --at, or ask the installation’s admin for the pool and name it with --pool.',
+      cause: 'The node could not get the address of the open pool from the installation, or there is no Pool contract at that address.',
+      remedy: 'Check the installation’s URL in --at, or ask its admin for the pool’s address and pass that with --pool.',
     },
     node_pool_refused: {
       title: 'The pool transaction was not completed',
-      cause: 'The account lacks coins, or the bond’s state does not allow the step.',
-      remedy: 'Follow the message. The same command without --yes shows the current state.',
+      cause: 'The account has too few coins, or the current status of the node’s deposit (its bond) does not allow this transaction.',
+      remedy: 'Follow the message. To see the deposit’s current status, run the same command without --yes.',
     },
     observation_unfit: {
       title: 'Invalid observation',
-      cause: 'A worker’s observation is malformed, is not signed by that worker, or belongs to a different run or trigger event.',
+      cause:
+        'A worker’s observation, which is its record of the values that it fetched, is invalid. It is malformed, is not signed by that worker, or belongs to a different run or trigger event.',
       remedy: 'No action is needed, because the observation is ignored. If the same worker repeats this, check the engine’s log.',
     },
     attestation_differs: {
       title: 'A worker signed a different report',
-      cause: 'The worker signed a result that does not follow from the agreed set of observations.',
+      cause: 'The worker signed a different result from the one that the workers’ agreed values produce.',
       remedy: 'No action is needed, because the signature is ignored. If the same worker repeats this, check the engine’s log.',
     },
     attestation_malformed: {
       title: 'Malformed attestation',
-      cause: 'The signer is not in the signer set or signed twice, or the signature is not 65 bytes long.',
+      cause: 'A signature on the report is not 65 bytes long, or its signer is not a committee member or has signed twice.',
       remedy: 'Omit this signature.',
     },
     bound_elsewhere: {
       title: 'The worker signed another observation set',
-      cause: 'A worker signs only one set of observations for each run, and this one has already signed a different set.',
-      remedy: 'Propose the set that was proposed first. The other workers may still form a quorum.',
+      cause:
+        'In each run, a worker signs a result for only one set of the workers’ values. This worker has already signed for a different set.',
+      remedy:
+        'Ask the worker to sign the set of values that it was given first. The other workers may still provide enough signatures without it.',
     },
     deployment_moved: {
       title: 'The deployment belongs to another installation',
       cause:
-        'The owner has transferred the deployment to another installation, or this installation did not present the latest transfer. Nodes serve only the installation of the latest transfer.',
+        'The owner has transferred the deployment to another installation, or this installation did not show the nodes the owner’s latest signed transfer. Nodes work only for the installation that the latest transfer names.',
       remedy:
         'Operators should point their nodes at the new installation with “phat node start --at URL”. Only if the deployment should run on this installation instead, its owner runs “phat recover” here.',
     },
     vouched_elsewhere: {
       title: 'The worker approved another committee',
-      cause: 'A worker approves only one signer set for each version, and this one has already approved a different set.',
-      remedy: 'Register the signer set that the worker approved.',
+      cause: 'A worker approves only one list of members as the next committee. This worker has already approved a different list.',
+      remedy: 'Register the list of members that the worker approved.',
     },
     set_unvouched: {
       title: 'The committee handover is not signed yet',
-      cause: 'Too few members of the outgoing committee have signed for the new committee so far.',
-      remedy: 'Check that the workers are running. The request is retried until the report expires.',
+      cause:
+        'The old committee must approve the new one that replaces it, and too few of the old members have signed that approval so far.',
+      remedy: 'Check that the workers are running. The engine keeps asking for their signatures until the run’s report expires.',
     },
     signer_set_malformed: {
       title: 'Invalid signer set',
-      cause: 'The signer set is empty, has more than 31 members, or contains a duplicate address.',
+      cause: 'The committee’s list of signers is empty, has more than 31 members, or contains a duplicate address.',
       remedy: 'Select the committee again, from workers with distinct keys.',
     },
     epoch_open: {
       title: 'The epoch’s block is not final yet',
       cause: 'A committee is selected using a block of the chain, and that block is not final.',
-      remedy: 'No action is needed, because the run waits for the block. If that takes long, check the installation’s first chain.',
+      remedy:
+        'No action is needed, because the run waits for the block. If that takes long, check the chain that the installation was first started with, because the block comes from that chain.',
     },
     epoch_over: {
       title: 'The committee was replaced',
-      cause: 'The committee’s epoch ended before it was registered on the chain, and a newer committee replaced it.',
+      cause:
+        'A committee of simulated workers serves for one day. This committee’s day ended before it was registered on the chain, and a newer committee replaced it.',
       remedy: 'No action is needed. The next run uses the newer committee.',
     },
     draw_unproven: {
       title: 'The committee selection cannot be verified',
       cause:
-        'The committee was not drawn correctly. Its workers are not on the list that the registrars signed, or a draw from that list gives other workers.',
+        'The committee was not selected correctly. Its workers are not on the installation’s signed list of workers, or repeating the random selection from that list gives other workers.',
       remedy: 'Download the run’s evidence again. If the error remains, whoever selected this committee is dishonest.',
     },
     network_damaged: {
@@ -183,7 +194,8 @@ export const workerCodes: CodeGroup = {
     },
     quote_malformed: {
       title: 'Malformed enclave quote',
-      cause: 'The worker’s remote attestation quote lacks a required field, or has an unknown one.',
+      cause:
+        'The worker’s quote, which is the signed remote attestation of its secure enclave, lacks a required field, or has an unknown one.',
       remedy: 'Send the quote exactly as its vendor produced it.',
     },
     quote_forged: {
@@ -228,7 +240,7 @@ export const workerCodes: CodeGroup = {
     },
     appeal_proof: {
       title: 'Wrong proof for the appeal',
-      cause: 'An appeal is decided on the proof that was used to accuse the worker, but a different proof was submitted.',
+      cause: 'An appeal against a penalty must use the same proof that the worker was accused with, but a different proof was submitted.',
       remedy: 'Submit the original proof, unmodified.',
     },
     appeal_closed: {

@@ -35,7 +35,7 @@ export const workflowCodes: CodeGroup = {
     },
     duplicate_node: {
       title: 'Duplicate brick id',
-      cause: 'Two bricks have the same id. Brick ids are part of the bundle, so each must be unique.',
+      cause: 'Two bricks have the same id. Brick ids are part of the compiled workflow, so each must be unique.',
       remedy: 'Change the id of one of the two bricks in the file.',
     },
     bad_parameter: {
@@ -53,11 +53,12 @@ export const workflowCodes: CodeGroup = {
       title: 'A default may no longer fit',
       cause:
         'You changed one parameter but not a related one. For example, the source is new, and the feed’s description still describes the old source.',
-      remedy: 'Change that value too, or keep it if it still fits.',
+      remedy: 'Change the related parameter too, or keep it if it still fits.',
     },
     bad_definition: {
       title: 'Invalid custom brick',
-      cause: 'The definition of a custom brick refers to a brick outside itself, repeats a name, or lacks a port for a wire.',
+      cause:
+        'The definition of a custom brick is inconsistent. For example, it refers to a brick outside itself, repeats a name, or has a wire to a missing port.',
       remedy: 'Save the brick again from the editor, or correct its definition in the file.',
     },
     custom_cycle: {
@@ -77,7 +78,8 @@ export const workflowCodes: CodeGroup = {
     },
     no_installation: {
       title: 'The MCP server has no installation',
-      cause: 'Saving a workflow, reading one and explaining a run need an installation, but `phat mcp` was started without one.',
+      cause:
+        '`phat mcp` was started without the URL of an installation. It needs that URL to save or read a workflow, and to explain a run.',
       remedy: 'Add `--url` to the command in the assistant’s configuration, or set `PHAT_URL`.',
     },
     newer_format: {
@@ -99,7 +101,7 @@ export const workflowCodes: CodeGroup = {
     call_refused: {
       title: 'Workflows cannot send this call',
       cause:
-        'The call holds other calls, or could change who controls the deployment’s account or its feeds. The editor checks this, and so does every member before it signs.',
+        'The Substrate call contains other calls, or could change who controls the deployment’s account or its feeds. The editor rejects such a call, and no worker signs one.',
       remedy: 'Choose another call. To make several calls in one run, add a Substrate call brick for each.',
     },
     bad_share: {
@@ -125,13 +127,13 @@ export const workflowCodes: CodeGroup = {
     unused_result: {
       title: 'Unused output',
       cause:
-        'No output of this brick is connected, so its result is never written or sent. A value that bypasses the brick is written unchanged.',
+        'No output of this brick is connected, so its result is never written or sent. If another wire bypasses the brick, the value on that wire is written without this brick’s changes.',
       remedy: 'Connect this brick’s output to the next brick, or remove the brick.',
     },
     unused_decision: {
       title: 'The signal output is not connected',
       cause:
-        'This brick outputs a signal when the run should continue, but no brick waits for it. Only the value is used, so every run continues.',
+        'This brick outputs a signal when the run should continue, but that signal is not connected. Only the brick’s value is used, so the brick never stops a run.',
       remedy: 'Connect the signal to the “Run” input of the brick that should wait, such as the one that writes.',
     },
     unknown_brick: {
@@ -168,7 +170,7 @@ export const workflowCodes: CodeGroup = {
     },
     type_mismatch: {
       title: 'Type mismatch',
-      cause: 'The wire’s value differs from what the port accepts in its type, unit, pair or number of decimals.',
+      cause: 'The input does not accept the value on this wire. The value has the wrong type, unit, currency pair or number of decimals.',
       remedy: 'Insert a brick that converts the value, or connect a different output.',
     },
     cycle: {
