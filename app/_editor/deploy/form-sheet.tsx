@@ -143,7 +143,12 @@ export function FormSheet(props: FormSheetProps) {
       facts={
         <fieldset disabled={isLocked} className="contents">
           {quoteProblem && <DeployError problem={quoteProblem} onRetry={deploying.refresh} />}
-          <ConsequencesSection {...{ consequences, form, change, graph }} onEdit={props.onEdit} />
+          <ConsequencesSection
+            {...{ consequences, form, change, graph }}
+            onEdit={props.onEdit}
+            isStressing={stress.test?.state === 'running'}
+            isRehearsing={upgrade !== undefined && rehearsal.status.state === 'running'}
+          />
           <PurposeSection purpose={purpose} feeds={quote?.change?.feeds} />
           {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}
           {isReplacing && (

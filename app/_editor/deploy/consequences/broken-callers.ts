@@ -6,10 +6,11 @@ import type { BundleContent, BundleStep } from '@/engine/core'
 import type { TargetDraft } from '../deploy-form'
 import type { Consequence, ConsequenceText } from './consequence'
 import { consequenceTexts } from './texts'
-import { brickOf, changedSettings, describeSetting, titleOf, type Versions } from './version'
+import { brickOf, changedSettings, describeSetting, isInUse, titleOf, type Versions } from './version'
 
 const texts = consequenceTexts.callers
 
+type LostText = ConsequenceText & Pick<Consequence, 'output'>
 type Targets = Readonly<Record<string, readonly TargetDraft[]>>
 
 /** The settings of a trigger that its senders must match, by brick. */
@@ -46,21 +47,21 @@ function callsOf({ settlements, plan }: BundleContent, targets: Targets) {
     return (targets[node] ?? [])
       .filter((target) => target.contract !== 'feed' && !target.feed)
       .map(({ chain, contract }) => ({
-        ...{ chain, contract: contract.toLowerCase(), isAnswer: answer !== undefined, isExtrinsic: call !== undefined },
+        ...{ node, chain, contract: contract.toLowerCase(), isAnswer: answer !== undefined, isExtrinsic: call !== undefined },
         name: feed ? texts.withDecimals(name, feed.decimals) : name,
       }))
   })
 }
 
-function listLostCalls({ was, now }: Versions, targets: Record<'was' | 'now', Targets>, chains: NamedChains): ConsequenceText[] {
+function listLostCalls({ was, now }: Versions, targets: Record<'was' | 'now', Targets>, chains: NamedChains): LostText[] {
   const next = callsOf(now, targets.now)
-  return callsOf(was, targets.was).flatMap(({ chain, contract, name, isAnswer, isExtrinsic }) => {
+  return callsOf(was, targets.was).flatMap(({ node, chain, contract, name, isAnswer, isExtrinsic }): LostText | LostText[] => {
     const toSame = next.filter((call) => call.chain === chain && call.contract === contract)
     if (toSame.some((call) => call.name === name)) return []
     const chainName = withChainNames(chain, chains)
     if (isAnswer) return texts.unanswered(chainName)
     const receiver = isExtrinsic ? chainName : texts.contract(shortenId(contract), chainName)
-    return texts.callLost(receiver, name, toSame[0]?.name)
+    return { ...texts.callLost(receiver, name, toSame[0]?.name), output: toSame[0] && node }
   })
 }
 
@@ -75,18 +76,22 @@ function listRejectedSenders({ was, now }: Versions, hasConsumers: boolean): Con
   return [{ ...(isWebhook ? texts.webhookChanges : texts.requestsChange), cause }]
 }
 
-function listLostEffects({ was, now }: Versions): ConsequenceText[] {
+const hostsOf = (step: BundleStep) => brickOf(step)?.permissions?.(step.config).hosts ?? []
+
+/** Identifies each recipient of an effect. A URL’s query does not count, because it carries keys and parameters. */
+function recipientsOf(step: BundleStep): string[] {
+  const [url, chat, to] = ['url', 'chat', 'to'].map((key) => (isInUse(step, key) ? step.config[key] : undefined))
+  const place = [step.brick, ...hostsOf(step), String(url ?? '').replace(/\?.*/s, ''), String(chat ?? '')]
+  return [to ?? ''].flat().map((address) => canonicalJson([...place, String(address)]))
+}
+
+function listLostEffects({ was, now }: Versions): LostText[] {
   const effectsOf = ({ plan }: BundleContent) => plan.steps.filter(({ kind }) => kind === 'effect')
-  const reachOf = (step: BundleStep) => brickOf(step)?.permissions?.(step.config)
-  const recipientOf = (step: BundleStep) => canonicalJson([step.brick, step.config.url ?? null, [...(reachOf(step)?.hosts ?? [])]])
-  const kept = new Set(effectsOf(now).map(recipientOf))
+  const kept = new Set(effectsOf(now).flatMap(recipientsOf))
   return effectsOf(was)
-    .filter((step) => !kept.has(recipientOf(step)))
-    .map((step) =>
-      texts.effectLost(
-        titleOf(step),
-        reachOf(step)?.hosts?.[0],
-        effectsOf(now).some(({ id, brick }) => id === step.id && brick === step.brick),
-      ),
-    )
+    .filter((step) => recipientsOf(step).some((recipient) => !kept.has(recipient)))
+    .map((step) => {
+      const isRedirected = effectsOf(now).some(({ id, brick }) => id === step.id && brick === step.brick)
+      return { ...texts.effectLost(titleOf(step), hostsOf(step)[0], isRedirected), output: step.id }
+    })
 }

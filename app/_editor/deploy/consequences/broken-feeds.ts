@@ -3,20 +3,34 @@ import { shortenId } from '@/app/_ui/format'
 import { type BundleContent, type BundleStep, type ChainTerms, writeGapOf } from '@/engine/core'
 import type { Consequence } from './consequence'
 import { consequenceTexts } from './texts'
-import { brickOf, catalogue, changedSettings, describeSetting, matchSteps, stepsBefore, titleOf, type Versions } from './version'
-import { isGuard, isGuardSetting } from './weakened-guards'
+import {
+  brickOf,
+  catalogue,
+  changedSettings,
+  describeSetting,
+  longestPauseOf,
+  matchSteps,
+  SCHEDULE_START_MS,
+  stepsBefore,
+  titleOf,
+  type Versions,
+} from './version'
 
 const texts = consequenceTexts.feed
 
 type Feed = NonNullable<FeedChange['now']>
 type ChainSettings = Readonly<Record<string, ChainTerms>> | undefined
 
-/** Schedules are compared from a fixed time, so that the words of a consequence, and its acknowledgement, do not depend on the clock. */
-const SCHEDULE_START_MS = Date.UTC(2026, 0, 1)
-/** Settings of a source that affect how it is fetched, but not which quantity it gives. */
-const FETCH_SETTINGS = ['timeoutMs', 'retries', 'maxBytes', 'headers', 'sources', 'custom', 'convention', 'pair', 'confirmed']
+/** Names the running feeds that an upgrade keeps, by the id of the step that will write to them. */
+export function nameKeptFeeds(feeds: readonly FeedChange[]): Map<string, string> {
+  const names = new Map<string, string>()
+  for (const { node, chain, chainName, now } of feeds)
+    if (now && !names.has(node) && feeds.some((other) => other.chain === chain && other.was?.address === now.address))
+      names.set(node, texts.name(shortenId(now.address), chainName))
+  return names
+}
 
-/** What an upgrade does to the readers of each running feed: it abandons the address, or changes what or how often is written to it. */
+/** What an upgrade does to the readers of each running feed: it abandons the address, or changes its unit or how often it is written. */
 export function listBrokenFeeds(
   feeds: readonly FeedChange[],
   versions: Versions | undefined,
@@ -38,8 +52,8 @@ export function listBrokenFeeds(
       return [{ harm: 'consumers', code: 'feed_left', result: texts.abandoned(name), ...words }]
     }
     if (was.values !== kept.now.values)
-      return [{ harm: 'consumers', ...texts.otherMeaning(name, plain(was.values), plain(kept.now.values)) }]
-    return versions ? [...compareValues(name, versions, node, kept.node), ...compareGaps(name, versions, node, kept.node)] : []
+      return [{ harm: 'consumers', output: node, ...texts.otherMeaning(name, plain(was.values), plain(kept.now.values)) }]
+    return versions ? compareGaps(name, versions, node, kept.node) : []
   })
 }
 
@@ -59,40 +73,11 @@ function listMoveCauses(was: Feed, now: Feed, isSameBrick: boolean, chain: strin
   return found.length > 0 ? found : [causes.target]
 }
 
-/** Compares the steps that compute a feed’s value. A rescaled value breaks consumers for certain, and any other change may. */
-function compareValues(name: string, { was, now }: Versions, wasNode: string, nowNode: string): Consequence[] {
-  const computes = (step: BundleStep) =>
-    ['observe', 'transform', 'state'].includes(step.kind) && !isGuard(step) && brickOf(step)?.gate === undefined
-  const [before, after] = [stepsBefore(was, wasNode).filter(computes), stepsBefore(now, nowNode).filter(computes)]
-  const { pairs, removed, added } = matchSteps(before, after)
-  const causes = [
-    ...pairs.flatMap(([old, next]) =>
-      changedSettings(old, next)
-        .filter((key) => !isGuardSetting(next, key) && !(next.kind === 'observe' && FETCH_SETTINGS.includes(key)))
-        .map((key) => describeSetting(old, next, key)),
-    ),
-    ...removed.map((step) => consequenceTexts.brickRemoved(titleOf(step))),
-    ...added.map((step) => consequenceTexts.brickAdded(titleOf(step))),
-  ]
-  if (causes.length === 0) return []
-  const cause = consequenceTexts.firstOf(causes)
-  const isRescaled = shiftOf(before) !== shiftOf(after) && before.filter(isSource).length === 1 && after.filter(isSource).length === 1
-  return [isRescaled ? { harm: 'consumers', ...texts.rescaled(name), cause } : { harm: 'data', ...texts.otherValues(name), cause }]
-}
-
-const isSource = ({ kind }: BundleStep): boolean => kind === 'observe'
-
-/** The number of places by which these steps move the decimal point. */
-const shiftOf = (steps: readonly BundleStep[]): number =>
-  steps.reduce((sum, step) => sum + ((step.kind === 'transform' && brickOf(step)?.shifts?.(step.config)?.places) || 0), 0)
-
-/** `writeGapOf` samples only the first due times, so a week is also probed for pauses of the schedule, such as nights and weekends. */
+/** `writeGapOf` samples only the first due times, so it misses later pauses of the schedule. */
 function longestGapOf(content: BundleContent, node: string): number | null {
   const gapMs = writeGapOf(content, catalogue, node, SCHEDULE_START_MS)
   const trigger = content.plan.steps.find(({ kind }) => kind === 'trigger')
-  if (gapMs === null || !trigger) return gapMs
-  const probes = Array.from({ length: 28 }, (_, index) => SCHEDULE_START_MS + index * 6 * 3_600_000)
-  return Math.max(gapMs, ...probes.map((atMs) => (brickOf(trigger)?.trigger?.next(trigger.config, atMs) ?? atMs) - atMs))
+  return gapMs === null || !trigger ? gapMs : Math.max(gapMs, longestPauseOf(trigger))
 }
 
 /** Compares the longest time between two writes, on which consumers base their staleness checks. */

@@ -11,6 +11,8 @@ export interface ConsequenceText {
 /** One thing that signing would bring about, and that the owner should know first. */
 export interface Consequence extends ConsequenceText {
   harm: Harm
+  /** The id of the running write or effect whose new values or settings this consequence explains. */
+  output?: string | undefined
   /** A code that the manual explains. */
   code?: string
   /** The checkbox of a warning that must be confirmed although its harm is a lesser one, and what the sign button says until then. */

@@ -30,14 +30,21 @@ interface Editing extends Omit<PolicyProps, 'quote'> {
   onEdit?: ((graph: Graph) => void) | undefined
 }
 
-/** The sheet’s first section: every consequence, grouped by its harm. Renders nothing if there are none. */
-export function ConsequencesSection({ consequences, ...editing }: Editing & { consequences: readonly Consequence[] }) {
-  if (consequences.length === 0) return null
+interface ConsequencesProps extends Editing {
+  consequences: readonly Consequence[]
+  isStressing?: boolean
+  isRehearsing?: boolean
+}
+
+/** The sheet’s first section: every consequence, grouped by its harm. Renders nothing if there are none and no check may add one. */
+export function ConsequencesSection({ consequences, isStressing = false, isRehearsing = false, ...editing }: ConsequencesProps) {
+  const isChecking = isStressing || isRehearsing
+  if (consequences.length === 0 && !isChecking) return null
   return (
     <section aria-label={texts.title} className="flex flex-col gap-2 px-4 py-3 text-xs [overflow-wrap:anywhere] md:px-6 md:py-5">
       <div className="flex items-baseline justify-between gap-4">
         <h3 className="font-strong text-sm">{texts.title}</h3>
-        {!consequences.some(confirmationOf) && <p className="text-right text-ink-3">{texts.notBlocking}</p>}
+        {consequences.length > 0 && !consequences.some(confirmationOf) && <p className="text-right text-ink-3">{texts.notBlocking}</p>}
       </div>
       {HARMS.map((harm) => {
         const items = consequences.filter((consequence) => consequence.harm === harm)
@@ -60,6 +67,7 @@ export function ConsequencesSection({ consequences, ...editing }: Editing & { co
           )
         )
       })}
+      {isChecking && <p className="text-ink-3">{texts.stillChecking(isStressing, isRehearsing)}</p>}
     </section>
   )
 }

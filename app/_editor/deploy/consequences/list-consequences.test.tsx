@@ -1,18 +1,21 @@
 import { readFileSync } from 'node:fs'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
+import * as z from 'zod'
 import type { FeedChange } from '@/app/_schemas'
-import { type DeploymentTerms, type Graph, type GraphNode, graphSchema, newestBrick } from '@/engine/core'
+import { bricks } from '@/bricks'
+import { type DeploymentTerms, emptyGraph, type Graph, type GraphNode, graphSchema, newestBrick } from '@/engine/core'
 import type { DeployForm } from '../deploy-form'
 import { addressOfByte, formOf, LOCAL, localChain, runningTerms, someOperators } from '../sheet.fixture'
 import { SENDER_SETTINGS } from './broken-callers'
 import { consequenceKey } from './consequence'
 import { ConsequenceCount, ConsequencesSection } from './consequences-section'
+import { BRICK_RULES, GUARDS, SHARED_RULES } from './known-changes'
 import { type ConsequenceFacts, explainUnconfirmed, listConsequences } from './list-consequences'
-import { catalogue, contentOf } from './version'
-import { GUARD_SETTINGS, GUARDS } from './weakened-guards'
+import { brickOf, catalogue, contentOf, isInUse } from './version'
 
-const demo = graphSchema.parse(JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8')))
+const templateOf = (name: string) => graphSchema.parse(JSON.parse(readFileSync(`public/templates/${name}.json`, 'utf8')))
+const demo = templateOf('eth-usd-demo')
 const terms: DeploymentTerms = { ...runningTerms, targets: { feed: [{ chain: LOCAL, contract: 'feed' }] } }
 const feed = { address: addressOfByte(0x12), decimals: 8, description: 'ETH / USD', values: 'price(ETH/USD)' }
 const moved = { ...feed, address: addressOfByte(0x34), decimals: 2 }
@@ -55,8 +58,67 @@ function listOf({ graph = demo, was = demo, running = terms, form, feeds = feedB
   })
 }
 
+/** Leaves out what the running version is warned of too, such as its single source. */
+function listAdded(upgrade: Upgrade) {
+  const { was = demo } = upgrade
+  const known = listOf({ was, graph: was }).map(consequenceKey)
+  return listOf(upgrade).filter((consequence) => !known.includes(consequenceKey(consequence)))
+}
+
 const calling = (byte: number) => ({ feed: [{ chain: LOCAL, contract: addressOfByte(byte) }] })
 const lostState = { code: 'state_discarded', message: 'The Dedupe brick “a” is removed. Calls may repeat.', remedy: 'Keep it.' }
+
+const nodeOf = (id: string, brick: string, config: GraphNode['config'] = {}): GraphNode => ({
+  ...{ id, brick, config, position: { x: 0, y: 0 } },
+  version: newestBrick(catalogue, brick)?.version ?? 1,
+})
+/** Wires are written as `agree.value>pay.amount`. */
+const graphOf = (nodes: GraphNode[], wires: string): Graph => ({
+  ...emptyGraph(),
+  nodes,
+  wires: wires.split(' ').map((wire) => {
+    const [from = '', output = '', to = '', input = ''] = wire.split(/[.>]/)
+    return { from: { node: from, port: output }, to: { node: to, port: input } }
+  }),
+})
+const payout = graphOf(
+  [
+    nodeOf('tick', 'interval', { everyMs: 60_000 }),
+    nodeOf('api', 'http-fetch', { url: 'https://shop.test/order' }),
+    nodeOf('pick', 'json-select', { path: '$.amount', as: 'decimal' }),
+    nodeOf('agree', 'identical'),
+    nodeOf('limit', 'rate-limit', { most: 2, windowMs: 86_400_000 }),
+    nodeOf('pay', 'contract-write', { signature: 'pay(uint256 amount)', decimalsOf: { amount: 6 } }),
+  ],
+  'tick.run>api.run api.body>pick.json pick.value>agree.value agree.value>limit.value limit.value>pay.amount',
+)
+const ratioOf = (a: string, b: string, [first, second] = ['one', 'two']) =>
+  graphOf(
+    [
+      nodeOf('tick', 'interval'),
+      nodeOf(first, 'price-oracle', { pair: 'ETH/USD' }),
+      nodeOf(second, 'price-oracle', { pair: 'BTC/USD' }),
+      nodeOf('ratio', 'formula', { expression: 'a / b', inputs: { a: 'decimal', b: 'decimal' } }),
+      nodeOf('agree', 'median'),
+      nodeOf('feed', 'feed-write'),
+    ],
+    `tick.run>${a}.run tick.run>${b}.run ${a}.price>ratio.a ${b}.price>ratio.b ratio.result>agree.value agree.value>feed.value`,
+  )
+const sending = (brick: string, config: GraphNode['config']) =>
+  graphOf([nodeOf('tick', 'interval'), nodeOf('send', brick, config)], 'tick.run>send.run')
+const telegram = sending('notify', { channel: 'telegram', chat: '@ops', message: 'Hello' })
+const mail = sending('notify', { channel: 'email', server: 'mail.test:587', from: 'a@mail.test', to: ['b@mail.test'], message: 'Hello' })
+const post = sending('http-send', { url: 'https://shop.test/hook?key=one&shop=1', headers: { 'x-api-key': 'one' } })
+const reporting = withSettings('pay', { mode: 'onReport', report: 'uint256 amount' }, payout)
+const alarm = templateOf('conditional-write')
+const withRateLimit = (graph: Graph): Graph => ({
+  ...graph,
+  nodes: [...graph.nodes, nodeOf('limit', 'rate-limit')],
+  wires: [...graph.wires.filter(({ from }) => from.node !== 'hot'), ...graphOf([], 'hot.true>limit.run limit.pass>alert.run').wires],
+})
+const custom = (url: string) => withSettings('oracle', { demo: false, custom: [{ name: 'own', url, path: '$.price' }] })
+const markets = (...sources: string[]) => withSettings('oracle', { sources })
+const editing = (was: Graph, id: string, config: GraphNode['config']): Upgrade => ({ was, graph: withSettings(id, config, was), feeds: [] })
 
 const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] = [
   ['other decimals', { feeds: feedBecomes(moved) }, 'consumers', /0x121212…1212 .* last value forever.*decimals change from 8 to 2/s],
@@ -65,6 +127,18 @@ const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] =
   ['a longer heartbeat', { graph: withSettings('deviation', { heartbeatMs: 86_400_000 }) }, 'consumers', /as stale.*Heartbeat changes/s],
   ['a pause at weekends', { graph: withSettings('trigger', { expression: '* * * * 1-5' }) }, 'consumers', /as stale/],
   ['another contract', { running: { ...terms, targets: calling(1) }, form: { targets: calling(2) }, feeds: [] }, 'consumers', /0x010101/],
+  ['other decimals in a call', editing(payout, 'pay', { decimalsOf: { amount: 18 } }), 'consumers', /pay\(uint256\).*from 6 to 18/s],
+  ['another report layout', editing(reporting, 'pay', { report: 'uint128 amount' }), 'consumers', /encoded differently.*uint128/s],
+  ['another chat', editing(telegram, 'send', { chat: '@other' }), 'consumers', /current recipient/],
+  ['another e-mail address', editing(mail, 'send', { to: ['c@mail.test'] }), 'consumers', /current recipient/],
+  ['another query', editing(post, 'send', { url: 'https://shop.test/hook?key=one&shop=2' }), 'data', /URL changes/],
+  ['a higher rate limit', editing(payout, 'limit', { most: 500, windowMs: 1000 }), 'data', /more often.*from 2 to 500.*Window/s],
+  ['an inverted condition', editing(alarm, 'hot', { operator: 'lt' }), 'data', /other cases/],
+  ['swapped wires', { was: ratioOf('one', 'two'), graph: ratioOf('two', 'one') }, 'data', /0x121212.*Formula, the input/s],
+  ['another custom source', { was: custom('https://a.test/'), graph: custom('https://b.test/') }, 'data', /Custom sources changes/],
+  ['swapped markets', { was: markets('coinbase', 'kraken', 'gemini'), graph: markets('coinbase', 'kraken', 'okx') }, 'data', /Markets/],
+  ['an added average', { graph: withBrick('ewma', {}) }, 'data', /is added/],
+  ['a bound that replaces values', { graph: withBrick('bound', { max: '9', outside: 'clamp' }) }, 'data', /Bound is added/],
   ['lost state of a call', { warnings: [lostState] }, 'state', /may go out again.*Dedupe/s],
   ['a renamed average', { was: withBrick('ewma', {}), graph: withBrick('ewma', {}, 'other') }, 'state', /forgets all earlier runs/],
   ['a reset', { form: { state: 'empty' }, warnings: [lostState] }, 'state', /forgets all earlier runs/],
@@ -82,20 +156,84 @@ const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] =
 ]
 
 it.each(HARMFUL)('lists %s once, and blocks signing if it breaks consumers or discards state', (_name, upgrade, harm, words) => {
-  const list = listOf(upgrade)
+  const list = listAdded(upgrade)
   expect(list.map((consequence) => consequence.harm)).toEqual([harm])
   expect(list.map(consequenceKey).join()).toMatch(words)
   expect(explainUnconfirmed(list, []) !== undefined).toBe(harm === 'consumers' || harm === 'state')
   expect(explainUnconfirmed(list, list.map(consequenceKey))).toBeUndefined()
 })
 
+it('lists nothing for an unchanged workflow', () => expect(listOf({})).toEqual([]))
+
 it.each<[string, Upgrade]>([
-  ['no change', {}],
   ['a shorter heartbeat', { graph: withSettings('deviation', { heartbeatMs: 120_000 }) }],
   ['a new guard', { graph: bounded }],
   ['a renamed guard', { was: bounded, graph: withBrick('bound', { min: '100', max: '9000' }, 'other') }],
+  ['a tighter guard', editing(bounded, 'extra', { max: '8000' })],
+  ['a new gate before a call', { was: alarm, graph: withRateLimit(alarm), feeds: [] }],
+  ['a faster schedule', editing(alarm, 'trigger', { expression: '* * * * *' })],
+  ['an added market', { was: markets('coinbase', 'kraken', 'gemini'), graph: markets('coinbase', 'kraken', 'gemini', 'okx') }],
+  ['renamed sources', { was: ratioOf('one', 'two'), graph: ratioOf('z', 'a', ['z', 'a']) }],
+  ['rotated keys', editing(post, 'send', { url: 'https://shop.test/hook?key=two&shop=1', headers: { 'x-api-key': 'two' } })],
   ['a larger committee', { form: { n: 10 } }],
-])('lists nothing for %s', (_name, upgrade) => expect(listOf(upgrade)).toEqual([]))
+])('lists nothing for %s', (_name, upgrade) => expect(listAdded(upgrade)).toEqual([]))
+
+it.each(['dedupe', 'jump-limit'])('says that a deleted %s is gone, also if the whole state is reset', (brick) => {
+  const list = listOf({ was: withBrick(brick, {}), form: { state: 'empty' } })
+  expect(list.map(({ cause }) => cause)).toEqual([expect.stringMatching(/state go back/), expect.stringMatching(/is removed/)])
+})
+
+/** Changes that tighten a guard, speed a workflow up or only affect how a request is made. `*` is any change of the setting. */
+const HARMLESS = [
+  ...['timeoutMs *', 'retries *', 'backoffMs *', 'maxBytes *', 'headers *', 'token *', 'password *', 'everyMs down', 'heartbeatMs down'],
+  ...['maxAgeMs down', 'maxDispersion down', 'maxDispersionAbs down', 'maxSpread down', 'percent down', 'most down', 'max down', 'min up'],
+  ...['windowMs up', 'minSources up', 'deliveryGas up', 'confirmations up', 'demo *'],
+]
+const optionsSchema = z.object({ properties: z.record(z.string(), z.object({ enum: z.array(z.json()).optional() })) })
+
+/** Other values for a setting, each with the direction of the change. */
+function variantsOf(value: GraphNode['config'][string], options: GraphNode['config'][string][] = []) {
+  const variants: [string, GraphNode['config'][string]][] = options.filter((one) => one !== value).map((one) => ['other', one])
+  if (options.length > 0) return variants
+  if (typeof value === 'boolean') variants.push(['other', !value])
+  else if (typeof value === 'number') variants.push(['up', value * 2 + 1], ['down', Math.floor(value / 2)])
+  else if (typeof value === 'string' && /^[\d.]+$/.test(value)) variants.push(['up', `1${value}`], ['down', String(Number(value) / 2)])
+  else if (typeof value === 'string') variants.push(['other', `${value}x`], ['other', `${value.slice(0, -1)}0`])
+  else if (Array.isArray(value)) variants.push(['other', value.slice(1)])
+  else if (value) for (const key of Object.keys(value)) variants.push(['other', { ...value, [key]: 1 }])
+  return variants.filter(([, other]) => JSON.stringify(other) !== JSON.stringify(value))
+}
+
+it.each(Object.entries({ demo, keeper: templateOf('upkeep'), alarm, payout, alert: templateOf('large-transfer'), mail }))(
+  'lists a change of any setting of %s, unless it is harmless',
+  (_name, was) => {
+    // The quote reports the settings of a feed.
+    const steps = contentOf(was)?.plan.steps.filter(({ brick }) => brick !== 'feed-write') ?? []
+    const results = steps.flatMap((step) => {
+      const { properties } = optionsSchema.parse(z.toJSONSchema(brickOf(step)?.config, { io: 'input', unrepresentable: 'any' }))
+      return Object.entries(z.record(z.string(), z.json()).parse(step.config)).flatMap(([key, value]) =>
+        variantsOf(value, properties[key]?.enum).flatMap(([direction, other]) => {
+          const graph = withSettings(step.id, { [key]: other }, was)
+          if (!isInUse(step, key) || !contentOf(graph)) return []
+          const count = listAdded({ was, graph, feeds: [] }).length
+          const isHarmless = HARMLESS.includes(`${key} *`) || HARMLESS.includes(`${key} ${direction}`)
+          return { change: `${step.id}: ${key} ${JSON.stringify(other)}`, count, expected: isHarmless ? 0 : 1 }
+        }),
+      )
+    })
+    expect(results.length).toBeGreaterThan(8)
+    expect(results.filter(({ count, expected }) => count !== expected)).toEqual([])
+  },
+)
+
+it('says that a running check may add warnings, even before there is one', () => {
+  const render = (isRehearsing: boolean) =>
+    renderToStaticMarkup(
+      <ConsequencesSection consequences={[]} isRehearsing={isRehearsing} graph={demo} form={formOf()} change={() => {}} />,
+    )
+  expect(render(true)).toContain('The rehearsal is still running')
+  expect(render(false)).toBe('')
+})
 
 it('counts and shows every consequence, worst first', () => {
   const consequences = listOf({
@@ -132,10 +270,8 @@ it('waits for each warning that the quote wants confirmed', () => {
 
 it('names only bricks and settings that exist', () => {
   for (const id of Object.keys(GUARDS)) expect(newestBrick(catalogue, id), id).toBeDefined()
-  const named = [
-    ...Object.entries(SENDER_SETTINGS),
-    ...Object.entries(GUARD_SETTINGS).map(([id, keys]) => [id, Object.keys(keys)] as const),
-  ]
+  expect([...bricks].flatMap(({ config }) => Object.keys(config.shape))).toEqual(expect.arrayContaining(Object.keys(SHARED_RULES)))
+  const named = [...Object.entries(SENDER_SETTINGS), ...Object.entries(BRICK_RULES).map(([id, keys]) => [id, Object.keys(keys)] as const)]
   for (const [id, keys] of named)
     expect(Object.keys(newestBrick(catalogue, id)?.config.shape), id).toEqual(expect.arrayContaining([...keys]))
 })

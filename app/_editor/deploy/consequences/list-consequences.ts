@@ -13,14 +13,14 @@ import type { OfferedChain } from '../chain-terms'
 import type { LastDryRun } from '../checks/dry-run-check'
 import { type DeployForm, readDestinations } from '../deploy-form'
 import { listBrokenCallers } from './broken-callers'
-import { listBrokenFeeds } from './broken-feeds'
+import { listBrokenFeeds, nameKeptFeeds } from './broken-feeds'
+import { listChangedOutputs } from './changed-outputs'
 import { type Consequence, type ConsequenceText, consequenceKey } from './consequence'
 import { listLostState } from './lost-state'
 import { listDiagnostics, listQuotedWarnings, listThrowawayControllers } from './other-warnings'
 import { listRehearsedDifference, listWeakCommittee } from './risky-data'
 import { consequenceTexts as texts } from './texts'
 import { catalogue } from './version'
-import { listWeakenedGuards } from './weakened-guards'
 
 /** Everything that the sheet knows about what would be signed. A check without a result yet is undefined. */
 export interface ConsequenceFacts {
@@ -68,13 +68,14 @@ function listUpgradeConsequences({ content, form, chains, running, quote }: Cons
   const versions = running.content && { was: running.content, now: content }
   const destinations = readDestinations(form, { chains, running: terms })
   const next = destinations.ok ? destinations.terms : terms
-  return [
+  const listed = [
     ...listBrokenFeeds(quote.change.feeds, versions, { was: terms.chains, now: next.chains }),
     ...(versions
-      ? [...listBrokenCallers(versions, { was: terms.targets, now: form.targets }, quote.change, chains), ...listWeakenedGuards(versions)]
+      ? listBrokenCallers(versions, { was: terms.targets, now: form.targets }, quote.change, chains)
       : [{ harm: 'consumers' as const, ...texts.notCompared }]),
     ...listLostState(quote.warnings, form, terms, versions),
   ]
+  return versions ? [...listed, ...listChangedOutputs(versions, listed, nameKeptFeeds(quote.change.feeds))] : listed
 }
 
 /** The checkbox that must be selected before signing, or undefined if the consequence only informs. */

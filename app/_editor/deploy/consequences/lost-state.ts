@@ -2,16 +2,19 @@ import type { DeploymentWarning } from '@/app/_schemas'
 import type { DeploymentTerms } from '@/engine/core'
 import { type DeployForm, isChangeover, mayRewindState } from '../deploy-form'
 import { type Consequence, splitFirstSentence } from './consequence'
+import { GUARDS, isGuard } from './known-changes'
 import { consequenceTexts } from './texts'
 import { brickOf, matchSteps, titleOf, type Versions } from './version'
-import { isGuard } from './weakened-guards'
 
 const texts = consequenceTexts.state
 
 /** The codes of the quote’s warnings that {@link listLostState} covers. */
 export const STATE_CODES = ['state_discarded', 'deduplication_changed', 'changeover_final']
 
-/** The state that an upgrade discards. A reset of the whole state stands for every brick, but not for a trigger’s message keys. */
+/**
+ * The state that an upgrade discards. A reset of the whole state stands for every brick, but not for a trigger’s message keys, nor for a
+ * deleted guard, which stays missing after the reset.
+ */
 export function listLostState(
   warnings: readonly DeploymentWarning[],
   form: DeployForm,
@@ -29,19 +32,19 @@ export function listLostState(
       ...(renamed && { fix: { kind: 'carry-state', rename: renamed } }),
     }
   })
-  if (reset) return [{ harm: 'state', ...reset }, ...lost]
-  return [...lost, ...(versions ? listForgotten(versions, quoted) : [])]
+  const forgotten = versions ? listForgotten(versions, quoted, reset !== undefined) : []
+  return [...(reset ? [{ harm: 'state' as const, ...reset }] : []), ...lost, ...forgotten]
 }
 
 /** The quote warns only of state that guards a call. This adds the rest, such as a counter or the window of an average. */
-function listForgotten({ was, now }: Versions, quoted: readonly DeploymentWarning[]): Consequence[] {
+function listForgotten({ was, now }: Versions, quoted: readonly DeploymentWarning[], isReset: boolean): Consequence[] {
   // A gate compares with the value on chain, so it loses nothing that matters.
   const stateful = was.plan.steps.filter((step) => brickOf(step)?.stateful && !brickOf(step)?.gate)
   const { pairs, removed } = matchSteps(stateful, now.plan.steps)
   const isUnreported = ({ id }: { id: string }) => !quoted.some(({ node }) => node === id)
   return [
     ...pairs
-      .filter(([old, next]) => old.id !== next.id && isUnreported(old))
+      .filter(([old, next]) => !isReset && old.id !== next.id && isUnreported(old))
       .map(
         ([old, next]): Consequence => ({
           harm: 'state',
@@ -49,6 +52,8 @@ function listForgotten({ was, now }: Versions, quoted: readonly DeploymentWarnin
           fix: { kind: 'carry-state', rename: { id: next.id, formerId: old.id } },
         }),
       ),
-    ...removed.filter(isUnreported).map((step): Consequence => ({ harm: 'state', ...texts.removed(titleOf(step), isGuard(step)) })),
+    ...removed
+      .filter((step) => isUnreported(step) && (!isReset || isGuard(step)))
+      .map((step): Consequence => ({ harm: 'state', ...texts.removed(titleOf(step), GUARDS[step.brick]) })),
   ]
 }

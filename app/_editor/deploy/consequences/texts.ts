@@ -12,6 +12,10 @@ const risks = {
   jump: 'A sudden jump that is held back today can be written.',
   condition: 'The workflow can act in cases in which it does nothing today.',
   repeat: 'The same call or message can go out repeatedly.',
+  cases: 'The workflow will act in other cases than it does today.',
+  rate: 'Writes, calls or messages can go out more often than is allowed today.',
+  slower: 'The workflow will act less often, so its results can come later.',
+  gas: 'A call that succeeds today can run out of gas.',
   drift: 'The value can move further before it is updated.',
   workers: 'A value can be written although the workers disagree more about it.',
   agreement: 'The workers may accept a value that they refuse today.',
@@ -25,6 +29,10 @@ export const consequenceTexts = {
   title: 'Before you sign',
   harms: { consumers: 'Breaks consumers', state: 'Discards state', data: 'Risks bad data', other: 'Other warnings' },
   notBlocking: 'None of these blocks signing',
+  stillChecking: (isStressing: boolean, isRehearsing: boolean) =>
+    isStressing && isRehearsing
+      ? 'The stress test and the rehearsal are still running, and may add warnings.'
+      : `The ${isStressing ? 'stress test' : 'rehearsal'} is still running, and may add warnings.`,
   confirm: { consumers: accept('This version breaks consumers.'), state: accept('This version discards state.') },
   confirmRisk: accept('A warning needs your confirmation.'),
   confirmDemo: {
@@ -35,6 +43,10 @@ export const consequenceTexts = {
     `In ${brick}, ${label} changes${was === undefined || now === undefined ? '' : ` from ${was} to ${now}`}.`,
   brickRemoved: (brick: string) => `${brick} is removed.`,
   brickAdded: (brick: string) => `${brick} is added.`,
+  brickBypassed: (brick: string) => `The wires now bypass ${brick}.`,
+  wireChanges: (brick: string, input: string) => `In ${brick}, the input “${input}” is wired differently.`,
+  versionChanges: (brick: string, was: number, now: number) => `${brick} changes from version ${was} to version ${now}.`,
+  entryOf: (label: string, entry: string) => `${label} of “${entry}”`,
   firstOf: (causes: readonly string[]) =>
     [...causes.slice(0, 2), ...(causes.length > 2 ? ['“What changes” lists the rest.'] : [])].join(' '),
   notCompared: {
@@ -79,6 +91,18 @@ export const consequenceTexts = {
     slower: (feed: string, wasMs: number, nowMs: number | null) => ({
       result: `Contracts may reject the feed ${feed} as stale: it can go ${nowMs === null ? 'any length of time' : formatGap(nowMs)} without an update, instead of ${formatGap(wasMs)}.`,
       remedy: 'Undo that change, or first raise the max age that consumers accept.',
+    }),
+  },
+  outputs: {
+    call: (signature: string) => `The call ${signature}`,
+    otherEncoding: (output: string) => ({
+      result: `${output} will be encoded differently, so its receiver may reject it or read wrong amounts.`,
+      remedy: 'Undo that change, unless the receiver expects it.',
+    }),
+    rescaled: (output: string) => ({ result: `${output} may send values that are off by a power of ten.`, remedy: UNDO }),
+    otherBehaviour: (output: string) => ({
+      result: `${output} may send other values than today, or send them at other times.`,
+      remedy: 'Check that its receiver expects this.',
     }),
   },
   callers: {
@@ -136,8 +160,8 @@ export const consequenceTexts = {
       result: `${brick} forgets all earlier runs and starts again from nothing.`,
       cause: `State is stored under a brick’s id, which changes from “${was}” to “${now}”.`,
     }),
-    removed: (brick: string, isGuard: boolean) => ({
-      result: isGuard ? risks.repeat : `What ${brick} has stored from earlier runs is lost.`,
+    removed: (brick: string, risk: keyof typeof risks | undefined) => ({
+      result: risk ? risks[risk] : `What ${brick} has stored from earlier runs is lost.`,
       cause: `${brick} is removed, and its state with it.`,
       remedy: 'Keep the brick if you still need it.',
     }),

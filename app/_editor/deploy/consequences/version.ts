@@ -1,5 +1,6 @@
+import * as z from 'zod'
 import { bricks } from '@/bricks'
-import { type Brick, canonicalJson } from '@/bricks/kit'
+import { type Brick, canonicalJson, settingApplies } from '@/bricks/kit'
 import { type BundleContent, type BundleStep, catalogueOf, compile, findBrick, type Graph, makeBundle } from '@/engine/core'
 import { formatSetting } from '../workflow-changes'
 import { consequenceTexts as texts } from './texts'
@@ -21,38 +22,63 @@ export function contentOf(graph: Graph): BundleContent | undefined {
 export const brickOf = ({ brick, version }: BundleStep): Brick | undefined => findBrick(catalogue, brick, version)
 export const titleOf = (step: BundleStep): string => brickOf(step)?.title ?? step.brick
 
-/** Returns the steps that a step depends on, in run order. A step that stops the run affects every write, so it is included. */
+/** Returns the steps that a step depends on, in run order. The trigger and a step that stops the run affect every write. */
 export function stepsBefore({ plan: { steps } }: BundleContent, id: string): BundleStep[] {
-  const needed = new Set([id, ...steps.filter((step) => brickOf(step)?.stops).map((step) => step.id)])
+  const needed = new Set([id, ...steps.filter((step) => step.kind === 'trigger' || brickOf(step)?.stops).map((step) => step.id)])
   for (const step of steps.toReversed()) if (needed.has(step.id)) for (const { node } of Object.values(step.inputs)) needed.add(node)
   return steps.filter((step) => step.id !== id && needed.has(step.id))
 }
 
-/** Pairs the steps of two versions that have the same brick: by id, and then in order, so that a renamed step finds its successor. */
+/** Pairs the steps of two versions that have the same brick: by id, then by settings, then in order. A renamed step thus finds its successor. */
 export function matchSteps(was: readonly BundleStep[], now: readonly BundleStep[]) {
-  const isSame = (a: BundleStep, b: BundleStep) => a.id === b.id && a.brick === b.brick
-  const added = now.filter((step) => !was.some((old) => isSame(old, step)))
-  const pairs: [was: BundleStep, now: BundleStep][] = []
-  const removed: BundleStep[] = []
-  for (const old of was) {
-    const next = now.find((step) => isSame(old, step)) ?? added.find(({ brick }) => brick === old.brick)
-    if (next && added.includes(next)) added.splice(added.indexOf(next), 1)
-    if (next) pairs.push([old, next])
-    else removed.push(old)
-  }
-  return { pairs, removed, added }
+  const successors = new Map<BundleStep, BundleStep>()
+  const added = new Set(now)
+  const tests: ((old: BundleStep, next: BundleStep) => boolean)[] = [
+    (old, next) => old.id === next.id,
+    (old, next) => changedSettings(old, next).length === 0,
+    () => true,
+  ]
+  for (const fits of tests)
+    for (const old of was.filter((step) => !successors.has(step))) {
+      const next = [...added].find((step) => step.brick === old.brick && fits(old, step))
+      if (!next) continue
+      successors.set(old, next)
+      added.delete(next)
+    }
+  return { pairs: [...successors], removed: was.filter((step) => !successors.has(step)), added: [...added] }
 }
 
-/** Returns the settings whose values differ. A setting that only one of two brick versions has is not a change by the owner. */
-export const changedSettings = (was: BundleStep, now: BundleStep): string[] =>
-  Object.keys({ ...was.config, ...now.config }).filter(
-    (key) =>
-      (was.version === now.version || (key in was.config && key in now.config)) &&
-      canonicalJson(was.config[key] ?? null) !== canonicalJson(now.config[key] ?? null),
-  )
+/** Whether a setting has an effect, given the step’s other settings. */
+export function isInUse(step: BundleStep, key: string): boolean {
+  const brick = brickOf(step)
+  return !brick || settingApplies(brick, step.config, key)
+}
 
-/** Says how a setting changes, with the label and the unit that the inspector shows. */
+/** Returns the settings in use whose values differ. A setting that only one of two brick versions has counts if it is not at its default. */
+export function changedSettings(was: BundleStep, now: BundleStep): string[] {
+  const read = (step: BundleStep, other: BundleStep, key: string) =>
+    canonicalJson(step.config[key] ?? brickOf(other)?.config.shape[key]?.safeParse(undefined).data ?? null)
+  return Object.keys({ ...was.config, ...now.config }).filter((key) => isInUse(now, key) && read(was, now, key) !== read(now, was, key))
+}
+
+const numbersSchema = z.record(z.string(), z.number())
+
+/** Says how a setting changes, with the label and the unit that the inspector shows. Of a map of numbers, it names one changed entry. */
 export function describeSetting(was: BundleStep, now: BundleStep, key: string): string {
   const [before, after] = [formatSetting(was, key, catalogue), formatSetting(now, key, catalogue)]
-  return texts.settingChanges(titleOf(now), after.label, before.value, after.value)
+  const [old, next] = [was, now].map(({ config }) => numbersSchema.safeParse(config[key]).data)
+  const entry = old && next && Object.keys({ ...old, ...next }).find((name) => old[name] !== next[name])
+  return entry
+    ? texts.settingChanges(titleOf(now), texts.entryOf(after.label, entry), String(old[entry] ?? 'none'), String(next[entry] ?? 'none'))
+    : texts.settingChanges(titleOf(now), after.label, before.value, after.value)
+}
+
+/** Schedules are compared from a fixed time, so that the words of a consequence, and its acknowledgement, do not depend on the clock. */
+export const SCHEDULE_START_MS = Date.UTC(2026, 0, 1)
+
+/** The longest wait for a trigger’s next run. A week is probed, to find pauses such as nights and weekends. */
+export function longestPauseOf(trigger: BundleStep): number {
+  const nextAfter = (atMs: number) => brickOf(trigger)?.trigger?.next(trigger.config, atMs) ?? atMs
+  const probes = Array.from({ length: 28 }, (_, index) => SCHEDULE_START_MS + index * 6 * 3_600_000)
+  return Math.max(...probes.flatMap((atMs) => [atMs, nextAfter(atMs)]).map((atMs) => nextAfter(atMs) - atMs))
 }

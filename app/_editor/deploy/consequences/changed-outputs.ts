@@ -1,0 +1,123 @@
+import { inputPorts } from '@/bricks/kit'
+import { type BundleContent, type BundleStep, sourcesOf } from '@/engine/core'
+import type { Consequence, ConsequenceText } from './consequence'
+import { GUARDS, isGuard, joinsSources, judgeSetting, onlyFilters } from './known-changes'
+import { consequenceTexts as texts } from './texts'
+import { brickOf, catalogue, changedSettings, describeSetting, matchSteps, stepsBefore, titleOf, type Versions } from './version'
+
+/** One difference on the way to an output. It has a result only if its harm is known. */
+type Change = Partial<ConsequenceText> & { cause: string; breaksConsumers?: boolean }
+type Match = ReturnType<typeof matchSteps>
+type Wire = BundleStep['inputs'][string]
+
+/**
+ * Lists one consequence for each write, call or message that both versions have, if a setting, wire or brick on the way to it changes. Only
+ * changes that are known to be harmless are left out, and those that `listed` already explains. `feedNames` are by the id of the new write.
+ */
+export function listChangedOutputs(
+  { was, now }: Versions,
+  listed: readonly Consequence[],
+  feedNames: ReadonlyMap<string, string>,
+): Consequence[] {
+  const outputsOf = ({ plan }: BundleContent) => plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect')
+  const { removed: deleted } = matchSteps(was.plan.steps, now.plan.steps)
+  return matchSteps(outputsOf(was), outputsOf(now)).pairs.flatMap(([old, next]): Consequence[] => {
+    const [before, after] = [stepsBefore(was, old.id), stepsBefore(now, next.id)]
+    const match = matchSteps(before, after)
+    match.pairs.push([old, next])
+    const isExplained = listed.some(({ output }) => output === old.id)
+    const changes = [
+      ...match.removed.flatMap((step) => describeRemoval(step, deleted.includes(step), match)),
+      ...match.pairs.flatMap(([from, to]) => [...compareSettings(from, to), ...compareWires(from, to, match)]),
+    ].filter(({ result, cause }) => !(isExplained && !result) && !listed.some((other) => other.cause?.includes(cause)))
+    if (changes.length === 0) return []
+    const rank = ({ breaksConsumers, result }: Change) => (breaksConsumers ? 0 : result ? 1 : 2)
+    const ranked = [...compareSources(before, after), ...changes].sort((a, b) => rank(a) - rank(b))
+    const cause = texts.firstOf([...new Set(ranked.map((change) => change.cause))])
+    const feed = feedNames.get(next.id)
+    const name = nameOf(next)
+    const [worst] = ranked
+    if (worst?.breaksConsumers) return [{ harm: 'consumers', ...texts.outputs.otherEncoding(name), cause }]
+    if (next.kind === 'settle' && isRescaled(before, after))
+      return [{ harm: 'consumers', ...(feed ? texts.feed.rescaled(feed) : texts.outputs.rescaled(name)), cause }]
+    if (worst?.result) return [{ harm: 'data', result: worst.result, cause, remedy: worst.remedy }]
+    return [{ harm: 'data', ...(feed ? texts.feed.otherValues(feed) : texts.outputs.otherBehaviour(name)), cause }]
+  })
+}
+
+function nameOf(output: BundleStep): string {
+  const settle = brickOf(output)?.settle
+  return settle && !settle.feed ? texts.outputs.call(settle.interface(output.config)) : titleOf(output)
+}
+
+/** A guard that is bypassed counts like one that is deleted. The deletion of a stateful guard is left to the list of lost state. */
+function describeRemoval(step: BundleStep, isDeleted: boolean, { added }: Match): Change[] {
+  const risk = GUARDS[step.brick]
+  if (risk) return isDeleted && brickOf(step)?.stateful ? [] : [texts.guards.removed(risk, titleOf(step), isDeleted)]
+  if (step.kind !== 'agree') return [{ cause: isDeleted ? texts.brickRemoved(titleOf(step)) : texts.brickBypassed(titleOf(step)) }]
+  const agreement = added.find(({ kind }) => kind === 'agree')
+  // Identical accepts nothing that another method would refuse.
+  return agreement?.brick === 'identical' ? [] : [texts.guards.agreement(titleOf(step), agreement && titleOf(agreement))]
+}
+
+function compareSettings(was: BundleStep, now: BundleStep): Change[] {
+  const changes = changedSettings(was, now).flatMap((key): Change[] => {
+    const { isHarmful, risk } = judgeSetting(was, now, key)
+    if (!isHarmful) return []
+    const cause = describeSetting(was, now, key)
+    // A write’s own settings determine the bytes that its receiver decodes.
+    return [risk ? texts.guards.loosened(risk, cause) : { cause, breaksConsumers: now.kind === 'settle' }]
+  })
+  const behavesDifferently =
+    now.version < was.version || (now.version > was.version && brickOf(was)?.replaced?.differs(was.config, was.config) !== undefined)
+  return behavesDifferently ? [...changes, { cause: texts.versionChanges(titleOf(now), was.version, now.version) }] : changes
+}
+
+/** An input must come from the same port of the same step as before, directly or through added guards. */
+function compareWires(was: BundleStep, now: BundleStep, { pairs, removed, added }: Match): Change[] {
+  const brick = brickOf(now)
+  const addedAt = ({ node }: Wire) => added.find(({ id }) => id === node)
+
+  /** A guard before a step that stops the run lets more through, so it is not skipped. */
+  function skipGuards(wire: Wire, isSignal: boolean): Wire[] {
+    const step = addedAt(wire)
+    if (!step || !onlyFilters(step) || brick?.stops) return [wire]
+    const through = isSignal ? Object.values(step.inputs) : [step.inputs[wire.port] ?? []].flat()
+    return through.length > 0 ? through.flatMap((input) => skipGuards(input, isSignal)) : [wire]
+  }
+
+  function isHarmless(port: string, from: Wire | undefined, to: Wire | undefined): boolean {
+    const pair = pairs.find(([old]) => old.id === from?.node)
+    const source = to && (addedAt(to) ?? pairs.find(([, next]) => next.id === to.node)?.[1])
+    if (port === 'run' && (!from || (pair?.[0].kind === 'trigger' && from.port === 'run')))
+      if (!source || (source.kind === 'trigger' && to?.port === 'run') || (onlyFilters(source) && !brick?.stops)) return true
+    if (!from) return port !== 'run' && joinsSources(now)
+    return to !== undefined && skipGuards(to, port === 'run').some((wire) => wire.node === pair?.[1].id && wire.port === from.port)
+  }
+
+  return Object.keys({ ...was.inputs, ...now.inputs }).flatMap((port): Change[] => {
+    const [from, to] = [was.inputs[port], now.inputs[port]]
+    if (isHarmless(port, from, to)) return []
+    const inserted = to && skipGuards(to, false).map(addedAt)[0]
+    if (inserted && inserted.kind !== 'agree') return [{ cause: texts.brickAdded(titleOf(inserted)) }]
+    // The removal is listed already. It explains the new wire if that comes from where the removed step had its input.
+    const gone = removed.find(({ id }) => id === from?.node)
+    if (gone && (!isGuard(gone) || isHarmless(port, gone.inputs[from?.port ?? port], to) || port === 'run')) return []
+    const cause = texts.wireChanges(titleOf(now), (brick && inputPorts(brick, now.config)[port]?.title) ?? port)
+    return [port === 'run' || now.kind === 'flow' ? texts.guards.loosened('cases', cause) : { cause }]
+  })
+}
+
+function compareSources(was: BundleStep[], now: BundleStep[]): Change[] {
+  const [before, after] = [sourcesOf({ plan: { steps: was } }, catalogue), sourcesOf({ plan: { steps: now } }, catalogue)]
+  if (after.length >= before.length) return []
+  const lost = before.filter(({ name }) => !after.some((source) => source.name === name)).map(({ label }) => label)
+  return [texts.guards.fewerSources(before.length, after.length, lost)]
+}
+
+/** Whether the decimal point of a single source’s value moves by another number of places. */
+function isRescaled(was: readonly BundleStep[], now: readonly BundleStep[]): boolean {
+  const shiftOf = (steps: readonly BundleStep[]) =>
+    steps.reduce((sum, step) => sum + ((step.kind === 'transform' && brickOf(step)?.shifts?.(step.config)?.places) || 0), 0)
+  return shiftOf(was) !== shiftOf(now) && [was, now].every((steps) => steps.filter(({ kind }) => kind === 'observe').length === 1)
+}

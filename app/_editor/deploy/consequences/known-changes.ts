@@ -1,0 +1,109 @@
+import { canonicalJson, keysInFields, secretNames } from '@/bricks/kit'
+import type { BundleStep } from '@/engine/core'
+import type { consequenceTexts } from './texts'
+import { brickOf, longestPauseOf } from './version'
+
+export type Risk = keyof typeof consequenceTexts.guards.risks
+
+/** Whether a setting’s change from `was` to `now` can do harm. */
+type IsHarmful = (was: unknown, now: unknown, steps: Record<'was' | 'now', BundleStep>) => boolean
+type Rules = Readonly<Record<string, readonly [IsHarmful, Risk?]>>
+
+/** An empty limit is no limit. */
+const limitOf = (value: unknown, none: number): number => (value === undefined || value === '' ? none : Number(value))
+const raised = (was: unknown, now: unknown) => limitOf(now, Infinity) > limitOf(was, Infinity)
+const lowered = (was: unknown, now: unknown) => limitOf(now, -Infinity) < limitOf(was, -Infinity)
+const shortened: IsHarmful = (was, now) => raised(now, was)
+const enabled: IsHarmful = (_was, now) => now === true
+const always: IsHarmful = () => true
+const itemsOf = (list: unknown): string[] => (Array.isArray(list) ? list.map((item) => canonicalJson(item)) : [])
+const lostItem: IsHarmful = (was, now) => itemsOf(was).some((item) => !itemsOf(now).includes(item))
+const notFaster: IsHarmful = (_was, _now, { was, now }) => longestPauseOf(now) >= longestPauseOf(was)
+const otherUrl: IsHarmful = (was, now) => withoutKeys(String(was)) !== withoutKeys(String(now))
+/** A limit of Bound that is written in place of the value matters in both directions. */
+const isClamping = ({ config }: BundleStep): boolean => config.outside !== 'fault'
+
+const harmless = (...keys: string[]): Rules => Object.fromEntries(keys.map((key) => [key, [() => false]]))
+
+/** Removes the query parameters that hold an API key. */
+function withoutKeys(url: string): string {
+  const isKey = (name: string, value: string) =>
+    /^(?:api[-_]?)?key$/i.test(name) || secretNames([value]).length > 0 || keysInFields({ [name]: value }, 'url').length > 0
+  return url.replace(/[?&]([^=&]*)=([^&]*)/g, (field, name: string, value: string) => (isKey(name, value) ? '' : field))
+}
+
+/** What gets through without each brick that exists to stop something. */
+export const GUARDS: Readonly<Record<string, Risk>> = {
+  bound: 'range',
+  'max-age': 'stale',
+  'jump-limit': 'jump',
+  condition: 'condition',
+  stop: 'condition',
+  'when-present': 'condition',
+  dedupe: 'repeat',
+  once: 'repeat',
+  'perform-once': 'repeat',
+  'rate-limit': 'repeat',
+}
+
+/** The rules of settings that mean the same in every brick that has them. */
+export const SHARED_RULES: Rules = {
+  ...harmless('timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'sample', 'sampleArgs', 'sampleParams', 'sampleBytesArgs', 'reason'),
+  ...harmless('headers', 'authValue', 'authKey', 'authPhrase', 'accessKey', 'secretKey'),
+  url: [otherUrl],
+  maxAgeMs: [raised, 'stale'],
+  maxDispersion: [raised, 'workers'],
+  maxDispersionAbs: [raised, 'workers'],
+  confirmations: [lowered],
+  everyBlocks: [raised, 'slower'],
+  deliveryGas: [lowered, 'gas'],
+}
+
+/** The rules of single bricks: which change of a setting does harm, and what the harm is. Any change of a setting without a rule does. */
+export const BRICK_RULES: Readonly<Record<string, Rules>> = {
+  cron: { expression: [notFaster] },
+  interval: { everyMs: [raised, 'slower'] },
+  bound: {
+    min: [(was, now, steps) => lowered(was, now) || isClamping(steps.now), 'range'],
+    max: [(was, now, steps) => raised(was, now) || isClamping(steps.now), 'range'],
+    outside: [(_was, now) => now !== 'fault', 'replaced'],
+  },
+  condition: { operator: [always, 'cases'], right: [always, 'cases'] },
+  'jump-limit': { percent: [raised, 'jump'], releaseAfterMs: [shortened, 'jump'] },
+  'rate-limit': { most: [raised, 'rate'], windowMs: [lowered, 'rate'] },
+  dedupe: { keep: [lowered, 'repeat'] },
+  deviation: { percent: [raised, 'drift'], heartbeatMs: [raised, 'slower'] },
+  'mean-trimmed': { trim: [lowered, 'workers'] },
+  'by-field': { fields: [always, 'agreement'] },
+  list: { minItems: [lowered, 'sources'] },
+  merge: { count: [lowered, 'sources'] },
+  // Fallback accepts any age if its limit is 0.
+  fallback: { count: [lowered], maxAgeMs: [(was, now) => raised(was || '', now || ''), 'stale'] },
+  'price-oracle': {
+    sources: [lostItem],
+    custom: [lostItem],
+    minSources: [lowered, 'sources'],
+    maxSpread: [raised, 'spread'],
+    outliers: [raised, 'spread'],
+    allowNegative: [enabled, 'range'],
+    demo: [enabled, 'demo'],
+  },
+  // The quote reports both settings, because they determine the feed’s address.
+  'feed-write': harmless('decimals', 'description'),
+  notify: harmless('token', 'password'),
+}
+
+export const isGuard = ({ brick }: BundleStep): boolean => GUARDS[brick] !== undefined
+
+/** Whether a step can only hold a run back, and never changes the value that passes it. */
+export const onlyFilters = (step: BundleStep): boolean =>
+  (isGuard(step) && !(step.brick === 'bound' && isClamping(step))) || brickOf(step)?.gate !== undefined
+
+/** Whether each input of a step is another source of the same value. */
+export const joinsSources = ({ brick }: BundleStep): boolean => brick === 'merge' || brick === 'fallback'
+
+/** Judges the change of one setting. `risk` is undefined if nothing is known about its harm. */
+export function judgeSetting(was: BundleStep, now: BundleStep, key: string): { isHarmful: boolean; risk: Risk | undefined } {
+  const [isHarmful, risk] = BRICK_RULES[now.brick]?.[key] ?? SHARED_RULES[key] ?? [always]
+  return { isHarmful: isHarmful(was.config[key], now.config[key], { was, now }), risk }
+}
