@@ -47,7 +47,10 @@ export const variableTables: Record<string, Record<string, [description: string,
     ],
   },
   'Chains and engine': {
-    CHAIN_RPC_URL: ['The RPC URL of the installation’s first chain. You can add more chains later. See [Chains](chains.md).', 'a local chain'],
+    CHAIN_RPC_URL: [
+      'The RPC URL of the installation’s first chain. You can add more chains later. See [Chains](chains.md).',
+      'a local chain',
+    ],
     PHAT_SUBSTRATE_RUNTIME: [
       'The absolute path of an Asset Hub runtime’s `.wasm` file. A new [local Asset Hub](install.md#run-a-local-asset-hub) uses this runtime, and so do the tests. An existing chain keeps its runtime.',
       'the runtime of 2022',
@@ -150,7 +153,9 @@ export const variableTables: Record<string, Record<string, [description: string,
     OTEL_RESOURCE_ATTRIBUTES: ['Additional resource attributes, as `name=value`.'],
     OTEL_TRACES_SAMPLER: ['The sampler, such as `parentbased_traceidratio`.', '`parentbased_always_on`'],
     OTEL_TRACES_SAMPLER_ARG: ['The sampling ratio, such as `0.1`.', '1'],
-    OTEL_TRACES_EXPORTER: ['`otlp` turns tracing on even if no endpoint is set, and then sends traces to a collector on `localhost`. `none` disables tracing.'],
+    OTEL_TRACES_EXPORTER: [
+      '`otlp` turns tracing on even if no endpoint is set, and then sends traces to a collector on `localhost`. `none` disables tracing.',
+    ],
     OTEL_SDK_DISABLED: ['`true` disables tracing.'],
   },
   'Variables for CLI commands': {

@@ -40,7 +40,11 @@ export const deploymentLimits: LimitTables = {
     ['targets that one brick can write to', count(maxOf(act.deploymentTermsSchema.shape.targets.valueType)), '400 `bad_request`'],
     ['time for which a signed report stays valid', range(act.deploymentTermsSchema.shape.validityMs, duration), '400 `bad_request`'],
     ['name of an operator', count(maxOf(operators.addOperatorSchema.shape.name), 'ASCII characters'), '400 `bad_request`'],
-    ['size of the request in which an [operator’s node](concepts.md#committee-and-consensus) polls for tasks', bytes(protocol.MAX_POLL_BYTES), '`node_message_too_large`'],
+    [
+      'size of the request in which an [operator’s node](concepts.md#committee-and-consensus) polls for tasks',
+      bytes(protocol.MAX_POLL_BYTES),
+      '`node_message_too_large`',
+    ],
     ['size of a task for a node', bytes(protocol.MAX_TASK_BYTES), '`node_message_too_large`'],
     ['size of a node’s answer', bytes(createNodes.BASE_ANSWER_BYTES), '`node_message_too_large`'],
     [
@@ -123,7 +127,11 @@ export const deploymentLimits: LimitTables = {
       count(publishLoop.MAX_CONCURRENT_UPLOADS),
       'the owners take turns',
     ],
-    ['archived [bundles](concepts.md#building-a-workflow) listed for a deployment', count(publications.MAX_LISTED_BUNDLES), 'older ones are not listed'],
+    [
+      'archived [bundles](concepts.md#building-a-workflow) listed for a deployment',
+      count(publications.MAX_LISTED_BUNDLES),
+      'older ones are not listed',
+    ],
   ],
   'Status page limits': [
     ['time that a cache may reuse a status page’s response', duration(publicReply.MAX_AGE_MS), 'the cache must revalidate it'],
