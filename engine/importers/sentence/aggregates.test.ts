@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { dryCommittee } from '../../analysis/dry-run/dry-committee'
 import { dryRun } from '../../analysis/dry-run/dry-run'
+import { proposeSource } from '../../workflow/source/confirm-source'
 import { draftSentence } from '.'
 import { NOW } from './firing.fixture'
 import { ADDRESS, catalogue, draft, graphOf } from './sentence.fixture'
@@ -152,4 +153,46 @@ it.each([...AGGREGATES.keys(), 'aggregated'].filter((word) => !word.includes(' '
     const drafted = draft(`write the ${word} amount from ${URL} hourly`, { path, destination: 'feed' })
     expect(drafted.questions.length + drafted.notConverted.length > 0 || operationsOf(drafted).length > 0).toBe(true)
   }
+})
+
+it.each(['median', 'total', 'peak', 'largest'])('does not take “%s” for an aggregate if the URL is no source of values', (word) => {
+  for (const text of [`post the ${word} ETH price to ${URL} hourly`, `tell me on Slack when ${URL} is down, ${word}`]) {
+    const { graph, questions } = draft(text, { hook: 'https://hooks.slack.com/services/a' })
+    expect(graph, questions[0]?.text).not.toBeNull()
+  }
+  if (word === 'median') expect(draft(`post the median ETH price to ${URL} hourly`).notConverted).toEqual([])
+})
+
+it('applies an aggregate to the source of a sentence that also has a destination', () => {
+  const known = { responses: new Map([[URL, { body: WALLETS }]]), nowMs: NOW }
+  const drafted = draftSentence(`post the median Balance from ${URL} to https://example.com/hook hourly`, { catalogue, known })
+  expect(operationsOf(drafted)).toEqual(['median'])
+})
+
+it.each([
+  ['$.total', 0],
+  ['$.score', 1],
+])('is not stopped by “total” in a sentence that waits for a state and reads %s', (path, ignored) => {
+  const { graph, notConverted } = draft(`write the total from ${URL} once status is FINAL`, { path, destination: 'feed' })
+  expect([graph !== null, notConverted.length]).toEqual([true, ignored])
+})
+
+it('starts the confirmation of a column named Total from one row, as the draft does', () => {
+  const body = 'Day,Total\n2026-11-20,10\n2026-11-21,25\n2026-11-22,17\n'
+  const [{ choices, combine }] = draftOn('the total', body).sources
+  expect([combine, proposeSource(body, choices, { nowMs: NOW }).result.value]).toEqual([undefined, '17'])
+  expect(draftOn('the total Balance', WALLETS).sources).toMatchObject([{ choices: { take: 'all' }, combine: 'sum' }])
+})
+
+it.each([
+  ['$.subtotals[0].amount', true],
+  ['$.total[0].amount', true],
+  ['$.rows[0].subtotal', true],
+  ['$.rows[0].totalAmount', false],
+  ['$.rows[0].USDTotal', false],
+  ['$.rows[0].TOTAL_AMOUNT', false],
+  ["$.rows[0]['Total amount']", false],
+])('asks about “total” unless it is a word of the last field in %s', (path, asks) => {
+  const { questions } = draft(`write the total amount from ${URL} hourly`, { path, destination: 'feed' })
+  expect(questions.some(({ id }) => id === 'aggregate')).toBe(asks)
 })

@@ -7,12 +7,11 @@ import { Interview, Unanswered } from './ask/interview'
 import { confirmIgnoredTokens, reportUnusedTokens } from './ask/leftovers'
 import { askAboutCompileError } from './ask/refusal'
 import { acceptModelSlots, type Filled } from './model'
-import { readSlots } from './read'
+import { readSlots, tokenizeSentence } from './read'
 import { isPriceInDoubt } from './read/subject'
 import { drawShape } from './shapes'
 import { clean } from './tokens/clean'
 import { is } from './tokens/token'
-import { tokenize } from './tokens/tokenize'
 
 export { type Filled, modelMessages, readModelReply, wantsModel } from './model'
 export { type SearchableTemplate, withNearestTemplates } from './nearest-templates'
@@ -41,7 +40,7 @@ export function draftSentence(text: string, { catalogue, answers = {}, filled = 
     ...result,
   })
   try {
-    const tokens = resolveAmbiguities(tokenize(sentence), interview)
+    const tokens = resolveAmbiguities(tokenizeSentence(sentence), interview)
     const reading = readSlots(tokens, chooseSubject(tokens, interview))
     if (isPriceInDoubt(reading) && !filled.pair) reading.slots.delete('what')
     // The destination and the median across sources are proposed where they are decided, because they depend on more than their words.

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { readDuration } from './ask/typed'
-import { readSlots } from './read'
+import { readSlots, tokenizeSentence } from './read'
 import type { Reading, Slot } from './read/reading'
 import { numbersOf, parseCondition } from './shapes/condition'
 import { CHANNELS } from './shapes/notify'
@@ -9,7 +9,6 @@ import { MEASURES } from './shapes/weather'
 import { clean } from './tokens/clean'
 import { scan } from './tokens/scan'
 import { is } from './tokens/token'
-import { tokenize } from './tokens/tokenize'
 
 const slot = z.string().min(1).max(80).optional()
 
@@ -29,7 +28,7 @@ channel: one of ${Object.keys(CHANNELS).join(', ')}`
 
 /** Whether to ask a language model: the sentence has words that the rules do not know, and open slots that they may stand for. */
 export function wantsModel(text: string): boolean {
-  const reading = readSlots(tokenize(clean(text).text))
+  const reading = readSlots(tokenizeSentence(clean(text).text))
   const has = (...slots: Slot[]) => slots.some((one) => reading.slots.has(one))
   const isWhole =
     (has('pair', 'source', 'account') || (has('measure') && has('place'))) &&

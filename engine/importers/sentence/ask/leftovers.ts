@@ -57,7 +57,7 @@ export function reportUnusedTokens(
   const rest = reading.tokens.filter(
     (token) => carriesMeaning(token) && !asked.includes(token) && !interview.by(reading.slotOf.get(token) ?? ''),
   )
-  const known = rest.filter((token) => !is(token, 'unknown'))
+  const known = rest.filter((token) => !is(token, 'unknown') && !token.mayNameField)
   const left = confirmIgnoredTokens(known, interview, reading, sentence)
   const unknown = passages(
     rest.filter((token) => !known.includes(token)),

@@ -1,4 +1,5 @@
-import type { Token } from '../tokens/token'
+import { is, type Token } from '../tokens/token'
+import { tokenize } from '../tokens/tokenize'
 import { readReceivers, readTarget } from './action'
 import { readCalendar } from './calendar'
 import { readCondition } from './condition'
@@ -29,4 +30,16 @@ export function readSlots(tokens: readonly Token[], chosen?: string): Reading {
   )
   readDestination(reading)
   return reading
+}
+
+/**
+ * Tokenizes a whole sentence. Only the rules can tell a source of values from a message’s destination or a watched site, so a sentence with
+ * one such source is tokenized a second time.
+ */
+export function tokenizeSentence(sentence: string): Token[] {
+  const tokens = tokenize(sentence)
+  if (!tokens.some((token) => is(token, 'url'))) return tokens
+  const { slots, sources } = readSlots(tokens)
+  const readsOneSource = slots.get('what') === 'json' && slots.has('source') && sources.length === 0
+  return readsOneSource ? tokenize(sentence, { readsOneSource }) : tokens
 }

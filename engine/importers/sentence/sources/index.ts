@@ -8,7 +8,7 @@ import { questionOf } from '../ask/interview'
 import type { Condition, Drafting } from '../shapes/drafting'
 import { compareSources } from './compare'
 import { settleGuards } from './guards'
-import { aggregateTopic, combinationOf, pathTopic, refuseSource } from './path'
+import { aggregateTopic, combinationOf, doubtfulAggregate, pathTopic, refuseSource } from './path'
 import { claimFieldWords, type PlannedSource, type SourcePlan } from './plan'
 import { proposeFromResponse, startingChoices } from './propose'
 import { drawUnconfirmed, settleUnconfirmed } from './unconfirmed'
@@ -45,7 +45,18 @@ export function settleSources(drafting: Drafting, [first, ...others]: SourcePlan
       notes: [],
     }
     sources.push(entry)
-    return () => settleSource(drafting, planned, entry)
+    return () => {
+      try {
+        return settleSource(drafting, planned, entry)
+      } finally {
+        // The response or the path may show that “total” only names a field. A confirmation must then start from one value, as the draft
+        // does, even if a question is still open.
+        if (doubtfulAggregate(drafting) && interview.peek('aggregate') === 'one') {
+          delete entry.combine
+          delete entry.choices.take
+        }
+      }
+    }
   }
   const [settleFirst, settleOthers] = [list(first), others.map(list)]
   const settled: [SettledSource, ...SettledSource[]] = [settleFirst(), ...settleOthers.map((settle) => settle())]

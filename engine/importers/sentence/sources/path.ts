@@ -2,6 +2,7 @@ import { compilePath, Fault } from '../../../../bricks/kit'
 import { COMBINATIONS, type Combination } from '../../../workflow/source/draw-sources'
 import { oneOf, questionOf, type Topic, Unanswered } from '../ask/interview'
 import { DEMO_MARKET, type Drafting } from '../shapes/drafting'
+import { fold } from '../words/lexicon'
 import type { PlannedSource } from './plan'
 
 /** A source that works offline. */
@@ -66,8 +67,10 @@ export function readPath(text: string): string | undefined {
 export const doubtfulAggregate = ({ reading }: Drafting): string | undefined =>
   reading.all('aggregate').find(({ mayNameField }) => mayNameField)?.text
 
-/** Whether the sentence’s aggregate is only part of the name in a path, as “total” is in `$.totalStaked`. */
+/** Whether the sentence’s aggregate is a word in the name of a path’s last field, as “total” is in `$.totalStaked`. */
 export function isAggregateInName(drafting: Drafting, path = ''): boolean {
   const word = doubtfulAggregate(drafting)
-  return word !== undefined && path.toLowerCase().includes(word.toLowerCase())
+  const names = path.replace(/\[\?[^\]]*\]/g, '').match(/'[^']*'|"[^"]*"|\p{L}[\p{L}\d_-]*/gu)
+  const words = names?.at(-1)?.match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+/gu) ?? []
+  return word !== undefined && words.some((each) => fold(each) === fold(word))
 }

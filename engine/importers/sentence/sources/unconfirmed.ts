@@ -55,8 +55,9 @@ export function settleUnconfirmed(
     lookup: undefined,
   }
   if (failure) interview.later.push({ ...questionOf(failure.offers.length > 0 ? topic : urlTopic), problem: failure.problem })
-  if (waits) return { url, path, operation: 'one', when: interview.settle(whenTopic(drafting)) }
   const isInName = isAggregateInName(drafting, path)
+  if (waits && isInName) reading.reassign('aggregate', 'path')
+  if (waits) return { url, path, operation: 'one', when: interview.settle(whenTopic(drafting)) }
   if (isInName || (doubtfulAggregate(drafting) && !isListPath(path))) interview.imply('aggregate', 'one')
   const operation = interview.peek('aggregate') || path.includes('*') ? interview.settle(aggregateTopic, 'one') : 'one'
   // The path may come from an answer, and only then show that the sentence’s “sum” is of a list.

@@ -14,7 +14,7 @@ export const mayBeOneNumber = (operation: string | undefined, path = ''): boolea
   operation !== undefined && (!isListPath(path) || (operation === 'count' && !path.includes('*') && !path.endsWith(']')))
 
 /** Marks the words that reduce a list in a JSON response to one number, such as “add up” or “the highest”. */
-export function markAggregates(tokens: readonly Token[]): readonly Token[] {
+export function markAggregates(tokens: readonly Token[], readsOneSource: boolean): readonly Token[] {
   const path = tokens.find((token) => is(token, 'path'))
   if (!path && !tokens.some((token) => is(token, 'url'))) return tokens
   const marked: Token[] = []
@@ -32,7 +32,7 @@ export function markAggregates(tokens: readonly Token[]): readonly Token[] {
     const isAggregate = value && hasList && !hasOtherMeaning(tokens, at, next)
     marked.push(isAggregate ? { kind: 'aggregate', value, text, from: token.from, to: last.to } : token)
   }
-  return marked.some((token) => is(token, 'aggregate')) ? marked : marked.map((token, at) => markDoubtful(token, at, marked))
+  return readsOneSource && !path && !marked.some((token) => is(token, 'aggregate')) ? marked.map(markDoubtful) : marked
 }
 
 /** “Total supply” and “total value locked” are names of single numbers. */
@@ -43,7 +43,6 @@ const NAME_AFTER_TOTAL = /^(?:supply|value)\b/i
  * of the field’s name. A filler that cannot be applied, such as “aggregated”, becomes an unknown word, so that it is reported.
  */
 function markDoubtful(token: Token, at: number, all: readonly Token[]): Token {
-  if (all.filter((other) => is(other, 'url')).length !== 1 || all.some((other) => is(other, 'path'))) return token
   const value = AGGREGATES.get(fold(token.text))
   if (/^aggregated$/i.test(token.text)) return { ...token, kind: 'unknown' }
   const isName = !value || value === 'count' || !is(token, 'unknown', 'filler') || NAME_AFTER_TOTAL.test(all[at + 1]?.text ?? '')

@@ -22,8 +22,8 @@ const LONGEST_PHRASE = 4
 /** A negated auxiliary verb, with or without its apostrophe. */
 const NEGATED = /^(?:is|are|was|were|ha[sd]|have|do|does|did|ca|wo|[cw]ould|should)n['’]?t(?!\p{L})/iu
 
-/** Converts a sentence to tokens with meanings, and drops filler words. */
-export function tokenize(sentence: string): Token[] {
+/** Converts a sentence to tokens with meanings, and drops filler words. With `readsOneSource`, a word such as “total” may be an aggregate. */
+export function tokenize(sentence: string, { readsOneSource = false } = {}): Token[] {
   const pieces = scan(sentence)
   const { lexicon, thousands } = languageOf(pieces.map(({ value }) => value))
   const tokens: Token[] = []
@@ -38,7 +38,14 @@ export function tokenize(sentence: string): Token[] {
       else tokens.push(...(known ? [known] : (splitCompound(piece, lexicon) ?? [fixTypo(piece, lexicon)])))
     }
   }
-  const classified = [markAggregates, resolveNegations, markProvider, markOutage, markTransfer, markCheck]
+  const classified = [
+    (all: readonly Token[]) => markAggregates(all, readsOneSource),
+    resolveNegations,
+    markProvider,
+    markOutage,
+    markTransfer,
+    markCheck,
+  ]
     .reduce<readonly Token[]>(
       (marked, mark) => mark(marked),
       [markStates, markFallbacks, joinEquals, markOpening, joinReason]
