@@ -8,6 +8,7 @@ import { replayEvidence, unreadableEvidence, type Verification } from '../../ana
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { isOffence } from '../../simulator/offences/offence-file'
 import { type OffenceVerdict, verifyOffence } from '../../simulator/offences/verify-offence'
+import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { actionLines, demoDataLines, describeActions } from '../outcome/describe-actions'
 import { parsePlain, readBytes } from '../read-graph'
@@ -142,7 +143,9 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict> {
 }
 
 /** The evidence proves what was agreed, and not that it was delivered. */
-function outcomeLines({ tail, bundle, catalogue }: Replay): string[] {
+function outcomeLines({ tail, evidence, catalogue }: Replay): string[] {
+  // The replay of a retry has a bundle without steps, but its call is described by the step that first made it.
+  const bundle = readBundle(evidence.bundle.text, evidence.bundle.id)
   const actions = tail ? describeActions(tail, bundle, catalogue).flatMap((action) => actionLines('The committee agreed to', action)) : []
   const nothing = `The run had nothing to write or send.${tail ? ` ${tail.reason}` : ''}`
   return [...(actions.length > 0 ? actions : [nothing]), ...demoDataLines(bundle.content, catalogue), '']

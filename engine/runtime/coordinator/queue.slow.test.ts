@@ -1,5 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { command as verify } from '../../cli/commands/verify'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { MAX_QUEUE_LENGTH } from '../../protocol/schedule/queue'
@@ -18,12 +22,31 @@ import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
 const { coordinator, query, pass, openItems, openOrders } = await openQueueSuite()
 afterAll(() => coordinator.close())
 
-/** Verifies a run’s evidence, and returns its format. */
-async function verifiedFormat(run) {
+function evidenceOf(run) {
   const { deps } = coordinator
   const instance = async () => ({ rosterSeed: deps.roster.seed, rosterSize: deps.roster.size })
-  const evidence = await buildEvidence({ ...deps, instance }, run)
-  const { ok, checks } = await verifyEvidence(evidence, deps.catalogue)
+  return buildEvidence({ ...deps, instance }, run)
+}
+
+/** Returns what `phat verify` prints for a run’s evidence. */
+async function printedByVerify(run) {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-verify-'))
+  const file = path.join(folder, 'evidence.json')
+  const log = vi.spyOn(console, 'log').mockReturnValue()
+  try {
+    writeFileSync(file, JSON.stringify(await evidenceOf(run)))
+    await verify.run([file])
+    return log.mock.calls.join('\n')
+  } finally {
+    log.mockRestore()
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/** Verifies a run’s evidence, and returns its format. */
+async function verifiedFormat(run) {
+  const evidence = await evidenceOf(run)
+  const { ok, checks } = await verifyEvidence(evidence, coordinator.deps.catalogue)
   expect(ok, checks.at(-1)?.detail).toBe(true)
   return evidence.format
 }
@@ -81,6 +104,7 @@ describe.for([
     ])
     expect(await openItems(queue)).toEqual([])
     expect(await verifiedFormat(retry.id)).toBe('phat.evidence/5')
+    expect(await printedByVerify(retry.id)).toMatch(/^The committee agreed to call \w+ on the contract 0x.*\n.*: 7\n/)
   })
 
   test('a feed ends on the newest message, and shows the time at which each was sent', async () => {
