@@ -35,6 +35,9 @@ export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonl
       })
   })
 
+/** Returns the host that an `inner_host` warning is about. */
+export const hostOfWarning = ({ message }: Diagnostic): string => message.slice(0, message.indexOf(' '))
+
 /** Whether a private host is allowed. A host without a port is allowed if port 80 or 443 is. */
 export function isHostAllowed(host: string, allowedHosts: readonly string[]): boolean {
   const [, name = '', port] = /^\[?(.*?)\]?(?::(\d+))?$/.exec(host.toLowerCase()) ?? []
