@@ -101,10 +101,11 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     if (!graph || !bundle) {
       const diagnostics = graph ? await withRemoteHostWarnings(found, remote.client, graph) : found
       if (json) console.log(JSON.stringify({ ok: false, diagnostics }))
-      else for (const diagnostic of diagnostics) console.error(oneLine(formatDiagnostic(diagnostic)))
+      else printDiagnostics(diagnostics)
       return EXIT.different
     }
     let diagnostics = found
+    let isPlanned = false
     const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
     const result = await deployWorkflow(
       remote.client,
@@ -116,14 +117,23 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
         async onPlan(plan) {
           diagnostics = await withRemoteHostWarnings(found, remote.client, graph, operatorsOf(plan.terms))
           printPlan(plan, diagnostics, subject, json)
+          isPlanned = true
         },
       },
-    )
+    ).catch(async (error: unknown) => {
+      // The compiler’s warnings are printed with the plan. Without a plan they still apply, and may explain the failure.
+      if (!isPlanned && !json) printDiagnostics(await withRemoteHostWarnings(found, remote.client, graph, choices.operators))
+      throw error
+    })
     const rehearsal = isDryRun ? await rehearsePlan(remote.client, graph, result.plan) : null
     if (rehearsal && !json) printRehearsal(rehearsal, remote.url)
     printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
     return EXIT.ok
   },
+}
+
+function printDiagnostics(diagnostics: readonly Diagnostic[]): void {
+  for (const diagnostic of diagnostics) console.error(oneLine(formatDiagnostic(diagnostic)))
 }
 
 function accountOf(address: string) {
