@@ -67,7 +67,8 @@ export function describeActions(tail: TailResult, bundle: Bundle, catalogue: Cat
     if (!effect || !inputs || !due.includes(step.id))
       return tail.reports.filter(({ node }) => node === step.id).map((report) => describeWrite(report, content, catalogue))
     const { action, content: text } = effect.describe({ config: step.config, inputs, inputTypes: inputTypesOf(step, content.types) })
-    if (text.length > MAX_CONTENT_LENGTH) return [{ action, details: [`The content has ${formatAmount(String(text.length))} characters.`] }]
+    if (text.length > MAX_CONTENT_LENGTH)
+      return [{ action, details: [`The content has ${text.length.toLocaleString('en-US')} characters.`] }]
     return [{ action, details: text === '' ? [] : text.split(/\r\n?|\n/) }]
   })
 }

@@ -89,7 +89,7 @@ export function agreementLines({ result, bundle }: CompiledDryRun): string[] {
       const off = ownEntryOf(offPercent, node)
       const shown = Object.entries(ports).map(([port, value]) => {
         const from = ownEntryOf(inputs, port) ?? { node, port }
-        return formatWireValue(typeAt(bundle, from.node, from.port), value)
+        return formatWireValue(typeAt(bundle, from.node, from.port), value, from.port)
       })
       return shown.length === 0 ? [] : `${shown.join('; ')}${off && Number(off) !== 0 ? ` (${off} % off)` : ''}`
     })
@@ -127,7 +127,9 @@ function describeStep({ id, kind, part }: BundleStep, { result, tail, bundle }: 
   if (kind === 'settle' || kind === 'effect')
     return tail?.kind === 'fail' ? 'not run' : `would be ${kind === 'settle' ? 'written' : 'sent'}`
   const ports = Object.entries(outputs).filter(([port]) => typeAt(bundle, id, port)?.kind !== 'signal')
-  const values = ports.map(([port, value]) => `${ports.length > 1 ? `${port}: ` : ''}${formatWireValue(typeAt(bundle, id, port), value)}`)
+  const values = ports.map(
+    ([port, value]) => `${ports.length > 1 ? `${port}: ` : ''}${formatWireValue(typeAt(bundle, id, port), value, port)}`,
+  )
   // Warnings are printed with the diagnostics.
   const { note } = splitReason(part === 'frontier' ? '' : (trace?.reason ?? ''))
   return [values.join('; '), note].filter(Boolean).join(' · ') || (part === 'frontier' ? 'no agreed value' : 'done')
