@@ -19,7 +19,7 @@ export const follow: Example = async (reader) => {
   await button('New workflow').click()
   await answer('Build step by step', 'When something happens on a chain', 'A contract emits an event')
   await pick(label('Contract'), label('Sample token'))
-  await answer('Use the token’s 18 decimals')
+  await settings.getByLabel(label('Decimals'), { exact: true }).fill('18')
   await settings.getByRole('button', { name: `${label('Add')} to ${label('Filter')}` }).click()
   await pick('Filter 1, name', 'value')
   await settings.locator('[data-field="where"] [data-part="value"]').fill('>= 100')

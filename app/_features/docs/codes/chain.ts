@@ -48,7 +48,7 @@ export const chainCodes: CodeGroup = {
       title: 'The sample cannot use this contract',
       cause:
         'The contract at this address does not accept the kind of request that the sample contract sends. The Any API sample works only with the sample Operator contract.',
-      remedy: 'Use the address on the page of the deployment that should answer.',
+      remedy: 'Open the deployment that should answer the request, and use the address that its page shows.',
     },
     sample_not_emitted: {
       title: 'The sample event was not emitted',

@@ -66,7 +66,7 @@ export const substrateWriteCodes: CodeGroup = {
     xcm_fee_unfunded: {
       title: 'The XCM delivery fee needs funds',
       cause: 'The sending chain charges a delivery fee to the account that sends the message. The relayer does not pay it.',
-      remedy: 'Fund the account in the message. Then choose “Send again” before the run’s report expires.',
+      remedy: 'Fund the account that the error names. Then choose “Send again” before the run’s report expires.',
     },
     proxy_call_failed: {
       title: 'The call for your account failed',

@@ -24,7 +24,7 @@ export const valueCodes: CodeGroup = {
     },
     rounded_number: {
       title: 'A number loses precision',
-      cause: 'Settings store numbers with about 16 digits. A number in the file has more, and the extra digits are dropped.',
+      cause: 'Settings store numbers with about 16 digits. A number in the file has more digits, and the extra ones are dropped.',
       remedy: 'Put the number in quotes, if the setting accepts text.',
     },
     too_deep: {
