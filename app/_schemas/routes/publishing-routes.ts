@@ -94,7 +94,7 @@ export const publishingRoutes = {
   }),
   retryPublications: defineRoute('POST', 'deployments/{id}/publishing/retry', {
     tag,
-    summary: 'Restarts a deployment’s publications whose last attempt failed.',
+    summary: 'Retries the failed uploads of a deployment’s bundles and evidence to its archive.',
     params: deploymentParams,
     reply: publishing.changedPublicationsSchema,
     problems: [...deploymentProblems, 'operator_stopped'],

@@ -129,7 +129,8 @@ export const workflowRoutes = {
   }),
   publishTemplate: defineRoute('POST', 'templates', {
     tag: 'Workflows',
-    summary: 'Publishes a graph to this installation’s gallery. With `slug`, its publisher or an admin replaces a published template.',
+    summary:
+      'Publishes a graph to this installation’s gallery. To replace a published template, pass its `slug`. Only the template’s publisher or an admin can do that.',
     description:
       'The graph must compile for deployment, and its settings must match its parameters. Pinned values are removed. A new slug is made of the name and six random characters.',
     body: workflows.publishTemplateSchema,
