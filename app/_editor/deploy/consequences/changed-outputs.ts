@@ -1,9 +1,19 @@
-import { inputPorts } from '@/bricks/kit'
+import { canonicalJson, inputPorts } from '@/bricks/kit'
 import { type BundleContent, type BundleStep, sourcesOf } from '@/engine/core'
 import type { Consequence, ConsequenceText } from './consequence'
 import { GUARDS, isGuard, joinsSources, judgeSetting, onlyFilters } from './known-changes'
 import { consequenceTexts as texts } from './texts'
-import { brickOf, catalogue, changedSettings, describeSetting, matchSteps, stepsBefore, titleOf, type Versions } from './version'
+import {
+  brickOf,
+  catalogue,
+  changedSettings,
+  describeSetting,
+  longestPauseOf,
+  matchSteps,
+  stepsBefore,
+  titleOf,
+  type Versions,
+} from './version'
 
 /** One difference on the way to an output. It has a result only if its harm is known. */
 type Change = Partial<ConsequenceText> & { cause: string; breaksConsumers?: boolean }
@@ -21,14 +31,15 @@ export function listChangedOutputs(
 ): Consequence[] {
   const outputsOf = ({ plan }: BundleContent) => plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect')
   const { removed: deleted } = matchSteps(was.plan.steps, now.plan.steps)
-  return matchSteps(outputsOf(was), outputsOf(now)).pairs.flatMap(([old, next]): Consequence[] => {
+  const outputs = matchSteps(outputsOf(was), outputsOf(now))
+  const changed = outputs.pairs.flatMap(([old, next]): Consequence[] => {
     const [before, after] = [stepsBefore(was, old.id), stepsBefore(now, next.id)]
     const match = matchSteps(before, after)
     match.pairs.push([old, next])
     const isExplained = listed.some(({ output }) => output === old.id)
     const changes = [
       ...match.removed.flatMap((step) => describeRemoval(step, deleted.includes(step), match)),
-      ...match.pairs.flatMap(([from, to]) => [...compareSettings(from, to), ...compareWires(from, to, match)]),
+      ...match.pairs.flatMap(([from, to]) => [...compareSettings(from, to, next), ...compareWires(from, to, match)]),
     ].filter(({ result, cause }) => !(isExplained && !result) && !listed.some((other) => other.cause?.includes(cause)))
     if (changes.length === 0) return []
     const rank = ({ breaksConsumers, result }: Change) => (breaksConsumers ? 0 : result ? 1 : 2)
@@ -43,6 +54,16 @@ export function listChangedOutputs(
     if (worst?.result) return [{ harm: 'data', result: worst.result, cause, remedy: worst.remedy }]
     return [{ harm: 'data', ...(feed ? texts.feed.otherValues(feed) : texts.outputs.otherBehaviour(name)), cause }]
   })
+  return [...changed, ...listRepeatedCalls(outputs)]
+}
+
+const isFeed = (output: BundleStep): boolean => brickOf(output)?.settle?.feed !== undefined
+
+/** An added brick that makes the same call as a kept one may pay twice. */
+function listRepeatedCalls({ pairs, added }: Match): Consequence[] {
+  return added
+    .filter((step) => step.kind === 'settle' && !isFeed(step) && pairs.some(([, kept]) => nameOf(kept) === nameOf(step)))
+    .map((step) => ({ harm: 'data', ...texts.outputs.repeated(nameOf(step), titleOf(step)) }))
 }
 
 function nameOf(output: BundleStep): string {
@@ -60,9 +81,14 @@ function describeRemoval(step: BundleStep, isDeleted: boolean, { added }: Match)
   return agreement?.brick === 'identical' ? [] : [texts.guards.agreement(titleOf(step), agreement && titleOf(agreement))]
 }
 
-function compareSettings(was: BundleStep, now: BundleStep): Change[] {
+function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): Change[] {
+  // What the upgrade of a brick’s version fills in keeps the brick’s behaviour.
+  const carried = now.version > was.version ? brickOf(was)?.replaced?.upgrade?.(was.config) : undefined
+  // A feed only gets fresher on a faster schedule, but a payment or a message is repeated more often.
+  const isRepeatedMore = now.kind === 'trigger' && !isFeed(output) && longestPauseOf(now) < longestPauseOf(was)
   const changes = changedSettings(was, now).flatMap((key): Change[] => {
-    const { isHarmful, risk } = judgeSetting(was, now, key)
+    if (carried && canonicalJson(carried[key] ?? null) === canonicalJson(now.config[key] ?? null)) return []
+    const { isHarmful, risk } = isRepeatedMore ? ({ isHarmful: true, risk: 'rate' } as const) : judgeSetting(was, now, key)
     if (!isHarmful) return []
     const cause = describeSetting(was, now, key)
     // A write’s own settings determine the bytes that its receiver decodes.

@@ -19,16 +19,17 @@ const always: IsHarmful = () => true
 const itemsOf = (list: unknown): string[] => (Array.isArray(list) ? list.map((item) => canonicalJson(item)) : [])
 const lostItem: IsHarmful = (was, now) => itemsOf(was).some((item) => !itemsOf(now).includes(item))
 const notFaster: IsHarmful = (_was, _now, { was, now }) => longestPauseOf(now) >= longestPauseOf(was)
-const otherUrl: IsHarmful = (was, now) => withoutKeys(String(was)) !== withoutKeys(String(now))
+const otherUrl: IsHarmful = (was, now, steps) => withoutKeys(String(was), steps.now) !== withoutKeys(String(now), steps.now)
 /** A limit of Bound that is written in place of the value matters in both directions. */
 const isClamping = ({ config }: BundleStep): boolean => config.outside !== 'fault'
 
 const harmless = (...keys: string[]): Rules => Object.fromEntries(keys.map((key) => [key, [() => false]]))
 
-/** Removes the query parameters that hold an API key. */
-function withoutKeys(url: string): string {
+/** Removes the query parameters that hold an API key. In a source’s URL, a parameter that is just called `key` may select the data. */
+function withoutKeys(url: string, { kind }: BundleStep): string {
+  const keyName = kind === 'effect' ? /^(?:api[-_]?)?key$/i : /^api[-_]?key$/i
   const isKey = (name: string, value: string) =>
-    /^(?:api[-_]?)?key$/i.test(name) || secretNames([value]).length > 0 || keysInFields({ [name]: value }, 'url').length > 0
+    keyName.test(name) || secretNames([value]).length > 0 || keysInFields({ [name]: value }, 'url').length > 0
   return url.replace(/[?&]([^=&]*)=([^&]*)/g, (field, name: string, value: string) => (isKey(name, value) ? '' : field))
 }
 
@@ -57,6 +58,9 @@ export const SHARED_RULES: Rules = {
   confirmations: [lowered],
   everyBlocks: [raised, 'slower'],
   deliveryGas: [lowered, 'gas'],
+  overheadGas: [lowered, 'gas'],
+  refTime: [lowered, 'gas'],
+  proofSize: [lowered, 'gas'],
 }
 
 /** The rules of single bricks: which change of a setting does harm, and what the harm is. Any change of a setting without a rule does. */

@@ -120,6 +120,17 @@ const custom = (url: string) => withSettings('oracle', { demo: false, custom: [{
 const markets = (...sources: string[]) => withSettings('oracle', { sources })
 const editing = (was: Graph, id: string, config: GraphNode['config']): Upgrade => ({ was, graph: withSettings(id, config, was), feeds: [] })
 
+const keyed = withSettings('api', { url: 'https://shop.test/?key=eth' }, payout)
+const paidTwice: Graph = {
+  ...payout,
+  nodes: [...payout.nodes, ...payout.nodes.slice(-1).map((node) => ({ ...node, id: 'repay' }))],
+  wires: [...payout.wires, ...graphOf([], 'limit.value>repay.amount').wires],
+}
+const firstVersion: Graph = {
+  ...payout,
+  nodes: payout.nodes.map((node) => (node.id === 'pay' ? { ...node, version: 1, config: { signature: 'pay(uint256 amount)' } } : node)),
+}
+
 const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] = [
   ['other decimals', { feeds: feedBecomes(moved) }, 'consumers', /0x121212…1212 .* last value forever.*decimals change from 8 to 2/s],
   ['a removed target', { feeds: feedBecomes(null) }, 'consumers', /last value forever.*no longer a target/s],
@@ -133,6 +144,9 @@ const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] =
   ['another e-mail address', editing(mail, 'send', { to: ['c@mail.test'] }), 'consumers', /current recipient/],
   ['another query', editing(post, 'send', { url: 'https://shop.test/hook?key=one&shop=2' }), 'data', /URL changes/],
   ['a higher rate limit', editing(payout, 'limit', { most: 500, windowMs: 1000 }), 'data', /more often.*from 2 to 500.*Window/s],
+  ['a faster schedule before a call', editing(payout, 'tick', { everyMs: 10_000 }), 'data', /more often/],
+  ['a repeated call', { was: payout, graph: paidTwice, feeds: [] }, 'data', /pay\(uint256\) can be made twice/],
+  ['another key that selects the data', editing(keyed, 'api', { url: 'https://shop.test/?key=btc' }), 'data', /URL changes/],
   ['an inverted condition', editing(alarm, 'hot', { operator: 'lt' }), 'data', /other cases/],
   ['swapped wires', { was: ratioOf('one', 'two'), graph: ratioOf('two', 'one') }, 'data', /0x121212.*Formula, the input/s],
   ['another custom source', { was: custom('https://a.test/'), graph: custom('https://b.test/') }, 'data', /Custom sources changes/],
@@ -171,21 +185,28 @@ it.each<[string, Upgrade]>([
   ['a renamed guard', { was: bounded, graph: withBrick('bound', { min: '100', max: '9000' }, 'other') }],
   ['a tighter guard', editing(bounded, 'extra', { max: '8000' })],
   ['a new gate before a call', { was: alarm, graph: withRateLimit(alarm), feeds: [] }],
-  ['a faster schedule', editing(alarm, 'trigger', { expression: '* * * * *' })],
+  ['a faster schedule of a feed', { was: withSettings('trigger', { expression: '*/2 * * * *' }) }],
   ['an added market', { was: markets('coinbase', 'kraken', 'gemini'), graph: markets('coinbase', 'kraken', 'gemini', 'okx') }],
   ['renamed sources', { was: ratioOf('one', 'two'), graph: ratioOf('z', 'a', ['z', 'a']) }],
   ['rotated keys', editing(post, 'send', { url: 'https://shop.test/hook?key=two&shop=1', headers: { 'x-api-key': 'two' } })],
   ['a larger committee', { form: { n: 10 } }],
 ])('lists nothing for %s', (_name, upgrade) => expect(listAdded(upgrade)).toEqual([]))
 
+it('needs no acknowledgement for the settings that the upgrade of a brick fills in', () => {
+  const [old] = contentOf(firstVersion)?.plan.steps.slice(-1) ?? []
+  const graph = withSettings('pay', brickOf(old)?.replaced?.upgrade?.(old.config), payout)
+  expect(graph.nodes.at(-1)?.config).not.toEqual(payout.nodes.at(-1)?.config)
+  expect(explainUnconfirmed(listAdded({ was: firstVersion, graph, feeds: [] }), [])).toBeUndefined()
+})
+
 it.each(['dedupe', 'jump-limit'])('says that a deleted %s is gone, also if the whole state is reset', (brick) => {
   const list = listOf({ was: withBrick(brick, {}), form: { state: 'empty' } })
   expect(list.map(({ cause }) => cause)).toEqual([expect.stringMatching(/state go back/), expect.stringMatching(/is removed/)])
 })
 
-/** Changes that tighten a guard, speed a workflow up or only affect how a request is made. `*` is any change of the setting. */
+/** Changes that tighten a guard, keep a feed fresher or only affect how a request is made. `*` is any change of the setting. */
 const HARMLESS = [
-  ...['timeoutMs *', 'retries *', 'backoffMs *', 'maxBytes *', 'headers *', 'token *', 'password *', 'everyMs down', 'heartbeatMs down'],
+  ...['timeoutMs *', 'retries *', 'backoffMs *', 'maxBytes *', 'headers *', 'token *', 'password *', 'heartbeatMs down'],
   ...['maxAgeMs down', 'maxDispersion down', 'maxDispersionAbs down', 'maxSpread down', 'percent down', 'most down', 'max down', 'min up'],
   ...['windowMs up', 'minSources up', 'deliveryGas up', 'confirmations up', 'demo *'],
 ]

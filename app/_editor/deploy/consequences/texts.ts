@@ -100,6 +100,11 @@ export const consequenceTexts = {
       remedy: 'Undo that change, unless the receiver expects it.',
     }),
     rescaled: (output: string) => ({ result: `${output} may send values that are off by a power of ten.`, remedy: UNDO }),
+    repeated: (output: string, brick: string) => ({
+      result: `${output} can be made twice in one run.`,
+      cause: `A second ${brick} makes the same call.`,
+      remedy: 'Check that the two have different conditions or targets.',
+    }),
     otherBehaviour: (output: string) => ({
       result: `${output} may send other values than today, or send them at other times.`,
       remedy: 'Check that its receiver expects this.',
