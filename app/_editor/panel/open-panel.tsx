@@ -124,8 +124,7 @@ function WouldWrite({ run }: { run: CompletedDryRun }) {
   )
   return (
     <span className="truncate text-ink-3">
-      {texts.wouldWrite}
-      {fee !== undefined && `, ${slots.length > 1 ? texts.andMore(fee, slots.length - 1) : fee}`}
+      {fee === undefined ? texts.wouldWrite : texts.wouldWriteFor(slots.length > 1 ? texts.andMore(fee, slots.length - 1) : fee)}
     </span>
   )
 }

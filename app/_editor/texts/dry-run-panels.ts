@@ -21,6 +21,7 @@ export const dryRunPanelTexts = {
     update: 'Update result',
   },
   wouldWrite: 'would write',
+  wouldWriteFor: (fee: string) => `would write, for a fee of ${fee}`,
   wouldBeRefused: 'the call would revert',
   andMore: (fee: string, more: number) => `${fee} and ${more} more`,
   wouldNotWrite: 'nothing written',
