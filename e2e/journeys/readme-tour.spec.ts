@@ -155,8 +155,10 @@ test('the README’s tour works word for word, from a template to verified evide
 
   expect(unusedLabels(), 'bold labels of the tour that no step looked for').toEqual([])
 
-  const before = await bundleIdOf(page)
   await test.step('another pair gives another bundle', async () => {
+    // The status line shows the bundle id only without a dry run’s result.
+    await page.reload()
+    const before = await bundleIdOf(page)
     await brick(page, 'Price oracle').click()
     await page.getByRole('combobox', { name: 'Pair, base asset' }).first().fill('BTC')
     await expect.poll(() => bundleIdOf(page)).not.toBe(before)
