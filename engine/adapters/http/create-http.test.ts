@@ -178,10 +178,11 @@ describe('hostile bodies', () => {
     })
   })
   it('never waits or reads more than the installation allows', async () => {
-    const small = createHttp({ clock, allow: () => true, limits: { maxBytes: 100, timeoutMs: 80 } })
-    open.push(small)
+    const small = createHttp({ clock, allow: () => true, limits: { maxBytes: 100 } })
+    const hasty = createHttp({ clock, allow: () => true, limits: { timeoutMs: 80 } })
+    open.push(small, hasty)
     await expect(small.request(ask(`${server.origin}/large`))).rejects.toMatchObject({ code: 'http_too_large' })
-    await expect(small.request(ask(`${server.origin}/drip`))).rejects.toMatchObject({ code: 'http_timeout' })
+    await expect(hasty.request(ask(`${server.origin}/drip`))).rejects.toMatchObject({ code: 'http_timeout' })
   })
 })
 
