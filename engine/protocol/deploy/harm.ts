@@ -13,4 +13,6 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
 }
 
 /** Returns the harm that a warning announces: it strands consumers, discards state, lets a wrong value through, or something else. */
-export const harmOf = (code: string): Harm => HARMS.find((harm) => harm !== 'other' && CODES[harm].includes(code)) ?? 'other'
+export function harmOf(code: string): Harm {
+  return HARMS.find((harm) => harm !== 'other' && CODES[harm].includes(code)) ?? 'other'
+}
