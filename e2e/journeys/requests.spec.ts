@@ -22,6 +22,9 @@ test('Chainlink’s Functions consumer is created for a template’s router, lis
     await page.getByRole('button', { name: 'Deploy', exact: true }).click()
     const sheet = page.getByRole('dialog')
     await expect(sheet.getByText(consumer.address).first()).toBeVisible()
+    // The upgrade replaces the template’s sample consumer and its source code.
+    for (const loss of ['will no longer be answered', 'may no longer be answered'])
+      await sheet.getByRole('checkbox', { name: loss }).check()
     await sheet.getByRole('button', { name: 'Sign the new version' }).click()
     await sheet.getByRole('link', { name: 'Open the deployment' }).click()
     await page.getByRole('link', { name: 'Connect your contract' }).click()
