@@ -21,7 +21,7 @@ type Match = ReturnType<typeof matchSteps>
 type Wire = BundleStep['inputs'][string]
 
 /**
- * Lists one consequence for each write, call or message that both versions have, if a setting, wire or brick on the way to it changes. Only
+ * Lists the consequences for each write, call or message that both versions have, if a setting, wire or brick on the way to it changes. Only
  * changes that are known to be harmless are left out, and those that `listed` already explains. `feedNames` are by the id of the new write.
  */
 export function listChangedOutputs(
@@ -44,14 +44,21 @@ export function listChangedOutputs(
     if (changes.length === 0) return []
     const rank = ({ breaksConsumers, result }: Change) => (breaksConsumers ? 0 : result ? 1 : 2)
     const ranked = [...compareSources(before, after), ...changes].sort((a, b) => rank(a) - rank(b))
-    const cause = texts.firstOf([...new Set(ranked.map((change) => change.cause))])
     const feed = feedNames.get(next.id)
     const name = nameOf(next)
     const [worst] = ranked
-    if (worst?.breaksConsumers) return [{ harm: 'consumers', ...texts.outputs.otherEncoding(name), cause }]
+    // A change with another known harm gets an item of its own, so that the worst one does not hide it.
+    const isApart = ({ result }: Change) => result !== undefined && result !== worst?.result
+    const causeOf = (group: Change[]) => texts.firstOf([...new Set(group.map(({ cause }) => cause))])
+    const others = [...new Set(ranked.filter(isApart).flatMap(({ result }) => result ?? []))].map((result): Consequence => {
+      const group = ranked.filter((change) => change.result === result)
+      return { harm: 'data', result, cause: causeOf(group), remedy: group[0]?.remedy }
+    })
+    const cause = causeOf(ranked.filter((change) => !isApart(change)))
+    if (worst?.breaksConsumers) return [{ harm: 'consumers', ...texts.outputs.otherEncoding(name), cause }, ...others]
     if (next.kind === 'settle' && isRescaled(before, after))
-      return [{ harm: 'consumers', ...(feed ? texts.feed.rescaled(feed) : texts.outputs.rescaled(name)), cause }]
-    if (worst?.result) return [{ harm: 'data', result: worst.result, cause, remedy: worst.remedy }]
+      return [{ harm: 'consumers', ...(feed ? texts.feed.rescaled(feed) : texts.outputs.rescaled(name)), cause }, ...others]
+    if (worst?.result) return [{ harm: 'data', result: worst.result, cause, remedy: worst.remedy }, ...others]
     return [{ harm: 'data', ...(feed ? texts.feed.otherValues(feed) : texts.outputs.otherBehaviour(name)), cause }]
   })
   return [...changed, ...listRepeatedCalls(outputs)]

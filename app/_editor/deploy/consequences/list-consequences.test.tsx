@@ -162,7 +162,7 @@ const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] =
   ['a wider guard', { was: bounded, graph: withSettings('extra', { max: '' }, bounded) }, 'data', /Max changes from 9000 to none/],
   ['a wider tolerance', { graph: withSettings('agree', { maxDispersion: '50' }) }, 'data', /workers disagree more/],
   ['a lower minimum of sources', { graph: withSettings('oracle', { minSources: 1 }) }, 'data', /Fewer sources/],
-  ['fewer sources', { graph: withSettings('oracle', { sources: ['coinbase', 'kraken', 'gemini'] }) }, 'data', /3 instead of 6/],
+  ['fewer sources', { graph: withSettings('oracle', { sources: ['coinbase', 'kraken', 'gemini'] }) }, 'data', /3 sources instead of 6/],
   ['a smaller committee', { form: { n: 1 } }, 'data', /A single member could forge/],
   ['a failed stress test', { stress: { verdict: 'reached', summary: '2 of 9 reach the chain.' } }, 'data', /2 of 9/],
   ['a refused dry run', { dryRun: 'refused' }, 'data', /dry run was refused/],
@@ -175,6 +175,14 @@ it.each(HARMFUL)('lists %s once, and blocks signing if it breaks consumers or di
   expect(list.map(consequenceKey).join()).toMatch(words)
   expect(explainUnconfirmed(list, []) !== undefined).toBe(harm === 'consumers' || harm === 'state')
   expect(explainUnconfirmed(list, list.map(consequenceKey))).toBeUndefined()
+})
+
+it('names each harm of an upgrade that loosens several checks', () => {
+  const graph = withSettings('agree', { maxDispersion: '50' }, withSettings('oracle', { maxAgeMs: 86_400_000 }))
+  expect(listAdded({ graph }).map(consequenceKey)).toEqual([
+    expect.stringMatching(/Older data.*Price oracle/s),
+    expect.stringMatching(/workers disagree more.*Median/s),
+  ])
 })
 
 it('lists nothing for an unchanged workflow', () => expect(listOf({})).toEqual([]))

@@ -28,7 +28,7 @@ const risks = {
 export const consequenceTexts = {
   title: 'Before you sign',
   harms: { consumers: 'Breaks consumers', state: 'Discards state', data: 'Risks bad data', other: 'Other warnings' },
-  notBlocking: 'None of these blocks signing',
+  notBlocking: 'You can sign anyway',
   stillChecking: (isStressing: boolean, isRehearsing: boolean) =>
     isStressing && isRehearsing
       ? 'The stress test and the rehearsal are still running, and may add warnings.'
@@ -189,9 +189,9 @@ export const consequenceTexts = {
       remedy: 'Try a dry run with a lying worker.',
     }),
     fewerSources: (was: number, now: number, removed: readonly string[]) => ({
-      result: `A wrong source will be harder to detect: the workflow reads ${now} instead of ${was}.`,
+      result: `A wrong source will be harder to detect: the workflow reads ${now} ${now === 1 ? 'source' : 'sources'} instead of ${was}.`,
       cause: `It no longer reads ${listFormat.format(removed)}.`,
-      remedy: 'Keep them, or add others.',
+      remedy: 'Keep those sources, or add others.',
     }),
   },
   data: {
