@@ -26,6 +26,9 @@ export interface Comparison {
 
 export type ProfiledChain = ReturnType<typeof driveChain>
 
+/** Each poll lists every chain. With many chains, frequent polls leave the setups no CPU time on a slow machine. */
+const settingsPoll = { ...longPoll, interval: 3_000 }
+
 export const totalWei = (charges: readonly Charge[]): bigint => charges.reduce((sum, { wei }) => sum + wei, 0n)
 
 /** Serves an installation that may add a chain for each profile, behind a node that enforces it. */
@@ -98,11 +101,11 @@ function driveChain(installation: Installation, runner: ReturnType<typeof create
     const added = await ask(handlers.addChain, { method: 'POST', body: { name: profile.name, rpcUrls: [node.url] } })
     expect(added).toMatchObject({ status: 202 })
     const accountsOf = async () => (await settings())?.setup?.accounts ?? []
-    await vi.waitUntil(async () => (await accountsOf()).length === 2, longPoll)
+    await vi.waitUntil(async () => (await accountsOf()).length === 2, settingsPoll)
     const accounts = await accountsOf()
     for (const { address, neededWei } of accounts) await fundLocal(node.anvil.url, address, BigInt(neededWei))
     await createTestClient({ mode: 'anvil', transport: http(node.anvil.url) }).setCode({ address: RECEIVER, bytecode: RECEIVER_CODE })
-    await vi.waitFor(async () => expect(await settings()).toMatchObject({ state: 'ready', secondGenerationSetup: null }), longPoll)
+    await vi.waitFor(async () => expect(await settings()).toMatchObject({ state: 'ready', secondGenerationSetup: null }), settingsPoll)
     await vi.waitUntil(() => engine.chains.has(id), longPoll)
     for (const { address } of accounts) await fundLocal(node.anvil.url, address, parseEther('1000'))
   }
