@@ -1,4 +1,4 @@
-import { hashText } from '../../simulator/market/random'
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
 
 /** Reads a record from consecutive cells. It is one object literal, because every request reads several records and a loop is far slower. */
 const recordAt = (cells: ArrayLike<number>, start: number) => ({

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import { type PublishedLimit, publishedLimit } from '../../../bricks/kit/exchanges'
-import { hashText } from '../../simulator/market/random'
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
 import { HOST_SLOTS, LEASE_TABLE_BYTES, openLeaseTable } from './lease-table'
 import { LIMIT_TABLE_BYTES } from './limit-table'
 import { DATABASE_TIMEOUT_MS, type GcraParams, openTurnClient } from './turn-channel'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { hashText } from '../../simulator/market/random'
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
 import { demoHistory } from './history/demo'
 import type { LoadedHistory } from './history/history'
 import { feedWorkflow, historyOf, MINUTE_MS, type Node, repeat, run, START_MS, workflow } from './workflows.fixture'

@@ -1,6 +1,7 @@
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
 import { EXCHANGE_FORMATS } from './more-exchanges'
 import { demoPrice, digitsFor, isListed } from './price'
-import { hashText, smoothNoise } from './random'
+import { smoothNoise } from './random'
 import type { MarketRequest } from './ticker'
 import type { RawReply } from './weather'
 

@@ -1,4 +1,5 @@
-import { hashText, smoothNoise } from './random'
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
+import { smoothNoise } from './random'
 import type { RawReply } from './weather'
 
 const DAY_MS = 86_400_000

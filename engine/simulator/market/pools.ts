@@ -1,6 +1,7 @@
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
 import { arweaveFieldsReply } from './objects'
 import { demoPrice, isListed } from './price'
-import { hashText, smoothNoise } from './random'
+import { smoothNoise } from './random'
 import type { RawReply } from './weather'
 
 /**

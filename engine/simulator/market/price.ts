@@ -1,4 +1,5 @@
-import { hashText, smoothNoise } from './random'
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
+import { smoothNoise } from './random'
 
 /** An asset of the demo market: its base price in millionths of a dollar, and its volatility. */
 interface Asset {

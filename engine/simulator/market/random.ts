@@ -1,21 +1,8 @@
-/** A 32-bit hash of text (FNV-1a with a final mix): equal on every machine. */
-export function hashText(text: string): number {
-  let hash = 0x811c9dc5
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
-  return mix(hash)
-}
-
-/** Mixes 32 bits so that adjacent inputs give unrelated outputs. */
-function mix(value: number): number {
-  let x = value | 0
-  x = Math.imul(x ^ (x >>> 16), 0x7feb352d)
-  x = Math.imul(x ^ (x >>> 15), 0x846ca68b)
-  return (x ^ (x >>> 16)) >>> 0
-}
+import { mixBits } from '../../../bricks/kit/numbers/hash-text'
 
 /** A whole number in [−range, range] for a lattice point; pure. */
 export function latticeNoise(seed: number, point: number, range: number): number {
-  const low = mix(seed ^ mix(point | 0) ^ mix(Math.floor(point / 0x1_0000_0000)))
+  const low = mixBits(seed ^ mixBits(point | 0) ^ mixBits(Math.floor(point / 0x1_0000_0000)))
   return Math.floor((low / 0x1_0000_0000) * (2 * range + 1)) - range
 }
 

@@ -1,4 +1,5 @@
-import { hashText, smoothNoise } from './random'
+import { hashText } from '../../../bricks/kit/numbers/hash-text'
+import { smoothNoise } from './random'
 
 /** A reply before serialisation, or with exact bytes. `type` is its content type, JSON by default. */
 export type RawReply = { status: number; type?: string; bytes?: string } & (
