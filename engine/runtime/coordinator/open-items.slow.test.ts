@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
+import { resumeSettling } from '../tx-monitor/reorg'
 import { openHome } from '../use-cases/recovery/installations.fixture'
 import { CHAIN, dedupe, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
 import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
@@ -193,5 +194,33 @@ test('an order that was queued in a backup and paid since is skipped as handled,
   const again = await openQueue(restored, rowGraph(pay), {}, queue.id)
   expect(await again.finish()).toMatchObject([{ status: 'skipped', reason: expect.stringContaining('have already handled') }])
   expect([await queue.paid(), await openItems(again, restored)]).toEqual([[[1]], []])
+  await restored.close()
+})
+
+test('an item that was open in a backup closes by itself if its call was signed again and delivered since', async () => {
+  const { owner } = coordinator.installation
+  const first = await openHome(coordinator, OPERATORS, owner)
+  const queue = await openOrders(OPERATORS, { home: first, codes: [revertingWith('paused')], graph: rowGraph(pay) })
+  await queue.send(1)
+  await queue.send(2)
+  const [{ id }] = await queue.finish()
+  await expire()
+  await queue.receivers[0].setCode(LOGGING)
+  await queue.step()
+  expect((await queue.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
+  const backup = await first.backUp()
+  await queue.retry(id, 0).then(queue.finish)
+  await expire().then(first.close)
+
+  const restored = await openHome(coordinator, OPERATORS, owner, backup)
+  const again = await openQueue(restored, rowGraph(pay), {}, queue.id)
+  await resumeSettling(restored.deps)
+  const [retried, other] = await again.finish()
+  expect([retried.status, await queue.paid()]).toEqual(['settled', [[1]]])
+  expect(await openItems(again, restored)).toEqual([{ run: 2, kind: 'call', slot: 0, can_retry: true }])
+  // A retry that the original installation signed just before the restore could still be delivered.
+  expect(other.wakeMs).not.toBeNull()
+  await expire().then(again.step)
+  expect((await again.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
   await restored.close()
 })

@@ -4,18 +4,21 @@ import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import type { SlotResult } from '../runs/slot-results'
 import { isDeliveredOnEvm } from '../runs/target-reader'
+import { isRetryDelivered, mayHaveLostRetry } from './written-before-restore'
 
 /** The search for a delivery’s event covers twice the blocks that the chain’s block time predicts, and this many more. */
 const EXTRA_BLOCKS = 200
 
 /** Implements `Destination.findDelivery` for EVM chains. */
-export async function findDelivery(deps: RuntimeDeps, { run }: PreparedRun, { report }: SlotResult): Promise<string | null> {
+export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult): Promise<string | null> {
+  const { run } = loaded
   const chain = chainOf(deps, report.chain)
   const delivery = deliveryOf(report, run.prepared)
   const final = await chain.final()
   const isDelivered = await isDeliveredOnEvm(chain, { deployment: run.deploymentId, run: run.id }, delivery, final)
+  if (!isDelivered && !delivery.isFeed)
+    return (await mayHaveLostRetry(deps, run.id, report.slot)) && (await isRetryDelivered(chain, loaded, report, final)) ? '' : null
   // A feed’s state shows only its latest write, so an earlier write can only be found by its event.
-  if (!isDelivered && !delivery.isFeed) return null
   const ageMs = Math.max(final.timeMs - delivery.observedAtMs, 0)
   const from = BigInt(Math.max(Number(final.number) - Math.ceil((2 * ageMs) / chain.settings.blockTimeMs) - EXTRA_BLOCKS, 0))
   const topics = [DELIVERY_SELECTORS, run.deploymentId, run.id]

@@ -4,7 +4,7 @@
 
 import type { Hex } from 'viem'
 import { Fault, sightingSchema } from '../../../bricks/kit'
-import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
+import type { BlockRef, Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { sentMsOf } from '../../protocol/attest/report-time'
 import { retryKey } from '../../protocol/attest/retry'
@@ -41,25 +41,35 @@ export function unrecordedSinceMs({ input, dueMs }: Pick<RunRecord, 'input' | 'd
 /** A call is rarely signed again more than once, so the search for its retries ends after this many. */
 const MAX_RETRY_DEPTH = 3
 
+/** Whether a retry of a run’s call has been delivered as of block `at` (default: the latest). A retry’s id follows from its call. */
+export async function isRetryDelivered(chain: Chain, { run }: PreparedRun, report: SlotReport, at?: BlockRef): Promise<boolean> {
+  const delivery = deliveryOf(report, run.prepared)
+  for (let [id, depth] = [run.id, 0]; depth < MAX_RETRY_DEPTH; depth++) {
+    id = runIdOf(run.deploymentId, retryKey({ run: id, slot: report.slot }))
+    if (await isDeliveredOnEvm(chain, { deployment: run.deploymentId, run: id }, delivery, at)) return true
+  }
+  return false
+}
+
+/** Whether a call is offered for a retry, although the owner may have asked for one that a restore has lost the record of. */
+export async function mayHaveLostRetry({ gaps, store }: RuntimeDeps, run: Hex, slot: number): Promise<boolean> {
+  const item = gaps?.length ? await store.itemState(run, slot) : null
+  return item?.closedAs === null && item.canRetry
+}
+
 /**
  * Finds a delivery that a restore has lost the record of, and that the anchor would not recognise: this run’s write to a v2 feed, or a retry
  * of its call.
  */
 export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport) {
   const { run } = loaded
-  const delivery = deliveryOf(report, run.prepared)
-  if (delivery.isFeed) {
+  if (deliveryOf(report, run.prepared).isFeed) {
     const hash = await findFeedWrite(deps, loaded, report)
     return hash && { hash }
   }
   // A message or a retry can come again at any time after the restore, under the same id.
   if (!deps.gaps?.length || (run.turn === null && unrecordedSinceMs(run, deps.gaps) === null)) return null
-  for (let [id, depth] = [run.id, 0]; depth < MAX_RETRY_DEPTH; depth++) {
-    id = runIdOf(run.deploymentId, retryKey({ run: id, slot: report.slot }))
-    if (await isDeliveredOnEvm(chainOf(deps, report.chain), { deployment: run.deploymentId, run: id }, delivery))
-      return { hash: '', isRelayed: true as const }
-  }
-  return null
+  return (await isRetryDelivered(chainOf(deps, report.chain), loaded, report)) ? { hash: '', isRelayed: true as const } : null
 }
 
 /**

@@ -118,7 +118,11 @@ async function reopenSettlement(deps: RuntimeDeps, { run, slot, txHash, blockNum
   })
 }
 
-/** Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. */
+/**
+ * Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. After a restore, it also
+ * requeues the runs with an open call, because the original installation may have signed that call again and delivered it.
+ */
 export async function resumeSettling(deps: RuntimeDeps): Promise<void> {
+  if (deps.gaps?.length) await deps.store.wakeOpenCalls(deps.clock.nowMs())
   await deps.store.wakeSettling(deps.clock.nowMs())
 }
