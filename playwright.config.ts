@@ -13,6 +13,7 @@ const launchOptions = {
 }
 
 const TOUR = 'readme-tour.spec.ts'
+const HEAVY = /@heavy/
 
 export default defineConfig({
   globalSetup: './e2e/global-setup.ts',
@@ -20,9 +21,11 @@ export default defineConfig({
     // `npm test` runs only the README's tour.
     { name: 'tour', testDir: 'e2e/journeys', testMatch: TOUR, outputDir: 'test-results/tour' },
     // Tests that need an install, real time or servers of their own. They take longest, so they start first.
-    { name: 'system', testDir: 'e2e/system', outputDir: 'test-results/system' },
+    { name: 'system', testDir: 'e2e/system', grepInvert: HEAVY, outputDir: 'test-results/system' },
     // User journeys against one shared instance of this clone's build.
     { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, outputDir: 'test-results/journeys' },
+    // The system journeys that take minutes of CPU time each. `npm run test:heavy` runs them.
+    { name: 'heavy', testDir: 'e2e/system', grep: HEAVY, outputDir: 'test-results/heavy' },
   ],
   // Tests often wait for blocks and processes, so three workers keep two cores busy.
   workers: 3,

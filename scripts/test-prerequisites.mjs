@@ -1,4 +1,5 @@
 // Installs what the system tests and the journeys need beyond `npm ci`. This needs the network once; `npm test` needs none of it.
+// With --previous-release it also builds the release that the heavy suite upgrades from.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
@@ -32,6 +33,8 @@ await Promise.all([
 ])
 
 // The upgrade tests would otherwise build the previous release on first use, within a timeout.
-const previous = findPreviousVersion()
-if (previous) provideVersion(root, previous)
-else console.warn('This clone lacks the previous release, so its upgrade test is skipped. Run “git fetch --unshallow”.')
+if (process.argv.includes('--previous-release')) {
+  const previous = findPreviousVersion()
+  if (previous) provideVersion(root, previous)
+  else console.warn('This clone lacks the previous release, so its upgrade test is skipped. Run “git fetch --unshallow”.')
+}

@@ -1,6 +1,6 @@
 // Runs the suites that are named, or the fast one. CONTRIBUTING.md describes them.
 //
-//   node scripts/test.mjs [fast] [checks] [slow] [system] [journeys] [--since REV] [--shard 1/2]
+//   node scripts/test.mjs [fast] [checks] [slow] [system] [journeys] [heavy] [--since REV] [--shard 1/2]
 import { parseArgs } from 'node:util'
 import { VITEST } from './test-runner/phases.mjs'
 import { planStages, SUITES } from './test-runner/plan.mjs'

@@ -50,7 +50,7 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 24]
-        suites: [checks slow, system, journeys --shard 1/2, journeys --shard 2/2]
+        suites: [checks slow, system, journeys --shard 1/2, journeys --shard 2/2, heavy]
     steps:
       - uses: actions/checkout@v4
         with:

@@ -1,7 +1,7 @@
 import { FAST_CHECKS, SLOW_CHECKS, TYPES } from '../checks/list.mjs'
 import { checkPhase, playwrightPhase, vitestPhase } from './phases.mjs'
 
-export const SUITES = ['fast', 'checks', 'slow', 'system', 'journeys']
+export const SUITES = ['fast', 'checks', 'slow', 'system', 'journeys', 'heavy']
 
 const BUILD = 'scripts/build/build.mjs'
 const TEMPORAL_TYPES = { name: 'Temporal types', args: ['node_modules/typescript-native/bin/tsc', '--project', 'packaging/temporal'] }
@@ -21,10 +21,11 @@ export function planStages(suites, args) {
     [vitestPhase('unit, integration', ['unit', 'integration'], 2, args.vitest)],
     FAST_CHECKS.map(checkPhase),
   ])
-  const preparation = [
-    ifSelected(['system', 'journeys'], () => [checkPhase({ name: 'test tools', args: ['scripts/test-prerequisites.mjs'] })]),
-    ifSelected(['system', 'journeys'], () => [checkPhase({ name: 'package build', args: [BUILD] })]),
-  ]
+  const prerequisites = ['scripts/test-prerequisites.mjs', ...ifSelected(['heavy'], () => ['--previous-release'])]
+  const preparation = ifSelected(['system', 'journeys', 'heavy'], () => [
+    [checkPhase({ name: 'test tools', args: prerequisites })],
+    [checkPhase({ name: 'package build', args: [BUILD] })],
+  ])
   // These tests spend half of their time waiting, so it takes four workers to keep two cores busy. A fifth makes the run slower.
   const kinds = ['slow', 'system'].filter((kind) => suites.includes(kind))
   const slower = ifSelected(kinds, () => [
@@ -38,5 +39,8 @@ export function planStages(suites, args) {
     // These checks use the core that is idle while Playwright starts its instance.
     ifSelected(['checks'], () => SLOW_CHECKS.map(checkPhase)),
   ]
-  return [fast, preparation, slower, journeys]
+  const heavy = ifSelected(['heavy'], () => [
+    [vitestPhase('heavy tests', ['heavy'], 4, args.vitest), playwrightPhase('heavy journeys', ['heavy'], args.playwright)],
+  ])
+  return [fast, preparation, slower, journeys, heavy]
 }

@@ -9,18 +9,18 @@ const suitesOf = (script) => scripts[script].split(' ').slice(2)
 const phasesOf = (suites) => planStages(suites, { vitest: [], playwright: [] }).flat(2)
 const namesOf = (suites) => phasesOf(suites).map(({ name }) => name)
 
-test('npm test and the slower suite together are test:all, and share no phase', () => {
+test('npm test, the slower suite and the heavy suite together are test:all, and share only their preparation', () => {
   expect(suitesOf('test:all')).toEqual(SUITES)
-  const both = [...namesOf(['fast']), ...namesOf(suitesOf('test:slower'))]
-  expect(both).toEqual(namesOf(SUITES))
-  expect(new Set(both).size).toBe(both.length)
+  const names = [['fast'], suitesOf('test:slower'), suitesOf('test:heavy')].flatMap(namesOf)
+  expect([...new Set(names)]).toEqual(namesOf(SUITES))
+  expect(names.filter((name, at) => names.indexOf(name) < at)).toEqual(['test tools', 'package build'])
 })
 
 test('every project of Playwright runs once, and every kind of Vitest file except the long ones', () => {
   const phases = phasesOf(SUITES)
   const projects = phases.flatMap(({ args }) => args.flatMap((arg) => /^--project=(.+)/.exec(arg)?.[1] ?? []))
   expect(projects.sort()).toEqual(playwright.projects.map(({ name }) => name).sort())
-  expect(phases.flatMap(({ env }) => env?.PHAT_TEST_KINDS?.split(',') ?? [])).toEqual(['unit', 'integration', 'slow', 'system'])
+  expect(phases.flatMap(({ env }) => env?.PHAT_TEST_KINDS?.split(',') ?? [])).toEqual(['unit', 'integration', 'slow', 'system', 'heavy'])
 })
 
 test('the GitHub workflow runs every suite', () => {
