@@ -49,11 +49,11 @@ export async function assembleWeb(root) {
   renameSync(staging, to)
 }
 
-/** Bundles http-server/patch.ts into the web app and calls it at the top of server.js. @param {string} root @param {string} web */
+/** Bundles the patch of the HTTP server into the web app and calls it at the top of server.js. @param {string} root @param {string} web */
 function addHttpPatch(root, web) {
   buildSync({
     absWorkingDir: root,
-    entryPoints: ['scripts/build/http-server/patch.ts'],
+    entryPoints: ['app/_server/http-server/patch.ts'],
     outfile: path.join(web, HTTP_PATCH),
     bundle: true,
     format: 'esm',

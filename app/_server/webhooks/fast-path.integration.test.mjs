@@ -2,7 +2,7 @@ import http from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
-import { patchHttpServer } from '@/scripts/build/http-server/patch'
+import { patchHttpServer } from '../http-server/patch'
 import { serveInstallation } from '../testing/installed.fixture'
 import { registerWebhookFastPath } from './fast-path'
 

@@ -4,7 +4,7 @@ import { problemReply } from '../http/problem'
 import { type MessageRequest, receiveMessage } from './messages'
 
 /**
- * Registers the webhook fast path, to which scripts/build/http-server/patch.ts passes webhooks without involving Next.js. Routing a request
+ * Registers the webhook fast path, to which app/_server/http-server/patch.ts passes webhooks without involving Next.js. Routing a request
  * through Next.js costs more than rejecting it does, so a flood of webhooks would otherwise slow down every page.
  */
 export function registerWebhookFastPath(): void {

@@ -1,4 +1,5 @@
-// The only patch of Node's HTTP server. assemble-web.mjs bundles it into the built web app, whose server.js calls it before loading Next.js.
+// The only patch of Node's HTTP server. scripts/build/assemble-web.mjs bundles it into the built web app, whose server.js calls it before
+// loading Next.js.
 import http from 'node:http'
 import type { ScriptHashes } from './content-policy'
 import { setSecurityHeaders } from './security-headers'
