@@ -4,12 +4,25 @@ const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/
 const STAGES = [
   ...['workflow/graph', 'workflow/compile', 'workflow/source', 'importers', 'workflow/bundle', 'workflow/upgrade'],
   ...['protocol/deploy', 'protocol/chain-watch', 'protocol/schedule', 'protocol/committee', 'protocol/evaluate', 'protocol/observe'],
-  ...['protocol/agree', 'protocol/attest', 'protocol/settle', 'protocol/record', 'protocol/health'],
-  ...['analysis/dry-run', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],
+  ...['protocol/agree', 'protocol/attest', 'protocol/settle', 'protocol/record', 'protocol/offences', 'protocol/health'],
+  ...['analysis/dry-run', 'analysis/offences', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],
 ]
 /** The groups that do I/O, which no stage may import. */
 const IMPURE = ['host', 'adapters', 'runtime', 'cli', 'sdk']
 const OTHER_FOLDERS = [...IMPURE, 'workflow/sandbox', 'protocol/polkadot', 'interfaces', 'contracts', 'simulator', 'bench']
+/** The only parts of engine/ that may import engine/simulator. */
+const SIMULATOR_USERS = [
+  // These run the simulated network, and show it.
+  '(runtime/)?simulator/|runtime/use-cases/(views/|worker-faults\\.ts$)',
+  // These create the simulated workers, draw and check their committees, and inject their faults.
+  'adapters/vault/|runtime/(signer-sets|member)/',
+  // These answer requests for the demo market.
+  'adapters/http/create-http\\.ts$|analysis/backtest/history/',
+  // A dry run has simulated workers, and can read the demo market.
+  'analysis/dry-run/',
+  // The entry points offer the simulator's settings, commands and exports.
+  '(host/start|cli|sdk)/|(core|server-exports)\\.ts$',
+]
 /** Declares `Store`, and exports the types of its parts. */
 const STORE = '^engine/adapters/prisma/store\\.ts$'
 const PURE = [
@@ -119,6 +132,13 @@ module.exports = {
       severity: 'error',
       from: { path: '^engine/interfaces/', pathNot: TEST },
       to: { path: '^engine/(adapters|runtime|host|cli|simulator)/|^app/|^prisma/' },
+    },
+    {
+      name: 'simulator-for-listed-users',
+      comment: 'Real runs must not depend on a simulation. Move general code out of the simulator instead of adding to SIMULATOR_USERS.',
+      severity: 'error',
+      from: { pathNot: [`^engine/(${SIMULATOR_USERS.join('|')})`, '^e2e/', TEST] },
+      to: { path: '^engine/simulator/' },
     },
     {
       name: 'supervisor-for-commands',

@@ -1,5 +1,5 @@
+import { DEMO_HOST } from '../../bricks/kit/http/demo-host'
 import { type City, cities } from './cities'
-import { DEMO_HOST } from './market/demo-host'
 
 /** Measured from several places: https://arbitron.app/learn/crypto-exchange-server-locations */
 const measuredCities = {

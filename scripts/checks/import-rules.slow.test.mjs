@@ -38,6 +38,11 @@ test('each forbidden import is reported', () => {
     'app/_schemas/runs.ts': 'export type Run = 1',
     'engine/runtime/run.ts': `import '../../prisma/client/client'`,
     'prisma/client/client.ts': 'export const client = 1',
+    'engine/simulator/market.ts': 'export type Market = 1',
+    'engine/adapters/http/create-http.ts': `import '../../simulator/market'`,
+    'engine/adapters/http/rate-limit.ts': `import '../../simulator/market'`,
+    'engine/protocol/offences/proof.ts': `import type { Market } from '../../simulator/market'`,
+    'engine/protocol/offences/proof.test.ts': `import '../../simulator/market'`,
   })
   expect(findFaults(root, ['bricks', 'engine', 'app'], 1).sort()).toEqual(
     [
@@ -54,6 +59,8 @@ test('each forbidden import is reported', () => {
       'schemas-from-index: app/_features/runs/page.ts → app/_schemas/runs.ts',
       'schemas-at-the-server: app/_features/runs/page.ts → app/_schemas/index.ts',
       'prisma-client-in-stores: engine/runtime/run.ts → prisma/client/client.ts',
+      'simulator-for-listed-users: engine/adapters/http/rate-limit.ts → engine/simulator/market.ts',
+      'simulator-for-listed-users: engine/protocol/offences/proof.ts → engine/simulator/market.ts',
     ].sort(),
   )
 })
@@ -71,7 +78,7 @@ test('the runtime and other adapters import only the types of the store', () => 
   ])
 })
 
-test('a new folder falls under the rules by itself', () => {
+test('the rules apply to a new folder without being changed', () => {
   put({
     'app/_server/deep.ts': 'export const deep = 1',
     'app/_brand-new/button.ts': `import '../_server/deep'; import 'node:fs'`,
@@ -117,7 +124,7 @@ test('folders that import each other in a cycle are reported, although no file i
   ])
 })
 
-test('too few modules are a fault, for then nothing was checked', () => {
+test('the check fails if it saw too few modules', () => {
   put({ 'engine/workflow/graph/index.ts': 'export const graph = 1' })
   expect(findFaults(root, ['engine'], 2)).toEqual(['Only 1 modules were seen, fewer than 2: the rules were not really checked.'])
 })

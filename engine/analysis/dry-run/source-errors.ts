@@ -1,6 +1,6 @@
 import { Fault, type HttpRequest, hostOf, isPrivateHost } from '../../../bricks/kit'
+import { isDemoUrl } from '../../../bricks/kit/http/demo-host'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
-import { isDemoUrl } from '../../simulator/market/demo-host'
 import type { DryRunInput } from './dry-input'
 import { describeRequest, hasSample } from './sample/sample-data'
 

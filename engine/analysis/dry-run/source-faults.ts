@@ -1,8 +1,8 @@
 import { Fault, type HttpReply, type HttpRequest, hostOf } from '../../../bricks/kit'
+import { DEMO_HOST, isDemoUrl } from '../../../bricks/kit/http/demo-host'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import { timedOut } from '../../protocol/observe/timed-out'
 import { fractionOf } from '../../simulator/faults'
-import { DEMO_HOST, isDemoUrl } from '../../simulator/market/demo-host'
 import type { SourceFault, SourceFaults } from './dry-options'
 import { staleBody } from './stale-body'
 

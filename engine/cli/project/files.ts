@@ -1,5 +1,5 @@
 import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
-import { DEMO_HOST } from '../../simulator/market/demo-host'
+import { DEMO_HOST } from '../../../bricks/kit/http/demo-host'
 import { DEPLOY, SECRET, SET_SECRET, TEST } from './steps'
 
 const WORKFLOW = `import { bricks, workflow } from 'phat-bricks'

@@ -1,5 +1,5 @@
 import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
-import { DEMO_API_KEY, DEMO_HOST } from '../../simulator/market/demo-host'
+import { DEMO_API_KEY, DEMO_HOST } from '../../../bricks/kit/http/demo-host'
 
 const PHAT = 'npx --no-install phat'
 const ACCESS = '--url http://127.0.0.1:3000 --key-file owner.key'

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
 import { feedAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS, POOL_ADDRESS } from '../../contracts/addresses.gen'
+import { digestOf } from '../../protocol/offences/equivocation'
 import { currentVersion } from '../../runtime/signer-sets/registered-sets'
 import {
   bundleOf,
@@ -18,7 +19,6 @@ import {
   untilEnded,
 } from '../../runtime/testing/installation.fixture'
 import { type EngineChild, LIGHTWEIGHT, spawnEngine } from '../../runtime/testing/spawn-engine.fixture'
-import { digestOf } from '../../simulator/offences/equivocation'
 import type { Graph } from '../../workflow/graph/graph'
 import { LOCAL_CHAIN } from './chains'
 import { openNodeHub, runBy } from './installation.fixture'

@@ -2,9 +2,9 @@ import { Fault } from '../../../bricks/kit'
 import type { MemberAttestation } from '../../interfaces'
 import { OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
 import type { WorkerCard } from '../../protocol/committee/committee'
-import { statementSchema } from '../../simulator/offences/equivocation'
-import { equivocationFile, type OffenceFile } from '../../simulator/offences/offence-file'
-import { type OutcomeContext, outcomeStatement } from '../../simulator/offences/outcome-statement'
+import { statementSchema } from '../../protocol/offences/equivocation'
+import { equivocationFile, type OffenceFile } from '../../protocol/offences/offence-file'
+import { type OutcomeContext, outcomeStatement } from '../../protocol/offences/outcome-statement'
 import type { RuntimeDeps } from '../deps'
 
 /**

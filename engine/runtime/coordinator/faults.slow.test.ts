@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
+import { judgeEvidence } from '../../analysis/offences/judge-evidence'
+import { verifyOffence } from '../../analysis/offences/verify-offence'
 import { phatFeedAbi } from '../../contracts/abi.gen'
 import type { FaultPlan } from '../../simulator/faults'
-import { judgeEvidence } from '../../simulator/offences/judge-evidence'
-import { verifyOffence } from '../../simulator/offences/verify-offence'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { defaultTimeouts } from '../deps'
 import {

@@ -1,6 +1,6 @@
+import { DEMO_HOST } from '../../../bricks/kit/http/demo-host'
 import { contentionOf } from '../../protocol/schedule/contention'
 import { startDelay } from '../../protocol/schedule/start-delay'
-import { DEMO_HOST } from '../../simulator/market/demo-host'
 import { type DueDeployment, periodOf } from './capacity'
 import type { ScheduleDeps } from './read-schedules'
 

@@ -4,8 +4,8 @@ import type { JudgedRun, RunToJudge, WorkerRecordStore } from '../../adapters/pr
 import type { NetworkWork } from '../../interfaces'
 import { isOperator } from '../../protocol/committee/committee'
 import type { ObservationBody } from '../../protocol/observe/observation'
-import { type Basis, judgeAgreement } from '../../simulator/offences/judge-agreement'
-import type { Strike } from '../../simulator/offences/strike'
+import { type Basis, judgeAgreement } from '../../protocol/offences/judge-agreement'
+import type { Strike } from '../../protocol/offences/strike'
 
 /** Runs are judged in small batches, so that loading their agreements does not slow down active runs. */
 const BATCH_SIZE = 50

@@ -1,8 +1,8 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import { judgeEvidence } from '../../analysis/offences/judge-evidence'
+import { type OffenceFile, offenceSchema, wrongWorkFile } from '../../protocol/offences/offence-file'
 import { cardsIn } from '../../protocol/record/evidence-members'
-import { judgeEvidence } from '../../simulator/offences/judge-evidence'
-import { type OffenceFile, offenceSchema, wrongWorkFile } from '../../simulator/offences/offence-file'
 import type { CaseDeps } from './deps'
 import { buildEvidence } from './evidence'
 

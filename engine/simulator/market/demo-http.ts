@@ -1,8 +1,8 @@
 import { Fault } from '../../../bricks/kit'
+import { DEMO_HOST, isDemoUrl } from '../../../bricks/kit/http/demo-host'
 import type { WallClock } from '../../interfaces/clock'
 import type { Http, HttpReply, HttpRequest } from '../../interfaces/http'
 import { beaconReply } from './beacon'
-import { DEMO_HOST, isDemoUrl } from './demo-host'
 import { DEFAULT_DEMO_SEED, demoReply } from './reply'
 
 /**

@@ -1,3 +1,3 @@
-export * from './demo-host'
+export * from '../../../bricks/kit/http/demo-host'
 export * from './demo-http'
 export * from './reply'

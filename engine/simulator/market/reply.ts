@@ -1,4 +1,4 @@
-import { DEMO_API_KEY } from './demo-host'
+import { DEMO_API_KEY } from '../../../bricks/kit/http/demo-host'
 import { exchangeReply } from './exchanges'
 import { forecastReply } from './forecast'
 import { arweaveDataReply, gatewayReply, objectReply } from './objects'

@@ -1,10 +1,10 @@
 import { Fault } from '../../../bricks/kit/fault'
 import type { BricksOf } from '../../analysis/dry-run/verify-evidence'
+import { verifyOffence } from '../../analysis/offences/verify-offence'
 import type { Hex } from '../../protocol/observe/witness'
+import { statementSubject } from '../../protocol/offences/equivocation'
+import { type OffenceFile, offenceHash } from '../../protocol/offences/offence-file'
 import { type OffenceLevel, slashOf } from './amounts'
-import { statementSubject } from './equivocation'
-import { type OffenceFile, offenceHash } from './offence-file'
-import { verifyOffence } from './verify-offence'
 
 /** For how many blocks a worker may appeal: a day. */
 export const APPEAL_BLOCKS = 7_200

@@ -4,10 +4,10 @@ import { Fault } from '../../../../bricks/kit'
 import { familyOf } from '../../../../bricks/kit/chains/chain-id'
 import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { chainNumber } from '../../../protocol/attest/families'
+import { equivocationIn, type Statement } from '../../../protocol/offences/equivocation'
+import { isOffence, offenceSchema } from '../../../protocol/offences/offence-file'
 import { substrateEvidenceSchema } from '../../../protocol/record/evidence'
 import type { SignedReport } from '../../../protocol/settle/pool'
-import { equivocationIn, type Statement } from '../../../simulator/offences/equivocation'
-import { isOffence, offenceSchema } from '../../../simulator/offences/offence-file'
 
 type ReportStatement = Extract<Statement, { of: 'report' }>
 

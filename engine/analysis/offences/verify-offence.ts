@@ -1,12 +1,12 @@
 import { Fault } from '../../../bricks/kit/fault'
-import type { Replay } from '../../analysis/dry-run/verify/replay'
-import { findUnknownPart } from '../../analysis/dry-run/verify/unknown-parts'
-import { type BricksOf, replayEvidence } from '../../analysis/dry-run/verify-evidence'
+import { equivocationIn } from '../../protocol/offences/equivocation'
+import { type OffenceFile, offenceHash, offenceSchema } from '../../protocol/offences/offence-file'
+import type { Strike } from '../../protocol/offences/strike'
 import { labelIn, operatorsIn } from '../../protocol/record/evidence-members'
-import { equivocationIn } from './equivocation'
+import type { Replay } from '../dry-run/verify/replay'
+import { findUnknownPart } from '../dry-run/verify/unknown-parts'
+import { type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 import { disprovedIn, outlierOffenceIn } from './judge-evidence'
-import { type OffenceFile, offenceHash, offenceSchema } from './offence-file'
-import type { Strike } from './strike'
 
 /** The result of one check. For a failure, `detail` says what differs. */
 export interface OffenceCheck {

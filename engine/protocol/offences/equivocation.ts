@@ -1,12 +1,12 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import { Fault } from '../../../bricks/kit/fault'
-import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
-import { digestOfReport, withBigints } from '../../protocol/attest/families'
-import { fitsFamily, OTHER_FAMILY, placedReportShape } from '../../protocol/attest/report-schema'
-import { observationSchema } from '../../protocol/observe/observation'
-import { recoverSigner } from '../../protocol/observe/signature'
-import { type Hex, observationHash } from '../../protocol/observe/witness'
+import { outcomeDigestOf } from '../attest/evaluate-tail'
+import { digestOfReport, withBigints } from '../attest/families'
+import { fitsFamily, OTHER_FAMILY, placedReportShape } from '../attest/report-schema'
+import { observationSchema } from '../observe/observation'
+import { recoverSigner } from '../observe/signature'
+import { type Hex, observationHash } from '../observe/witness'
 import type { Strike } from './strike'
 
 const signature = hexSchema(65)

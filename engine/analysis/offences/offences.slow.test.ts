@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { bricks } from '../../../bricks'
-import { feed, makeEvidence } from '../../analysis/dry-run/evidence.fixture'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { Observation } from '../../protocol/observe/observation'
 import { hashOf } from '../../protocol/observe/witness'
+import { judgeAgreement } from '../../protocol/offences/judge-agreement'
+import { type OffenceFile, offenceHash, wrongWorkFile } from '../../protocol/offences/offence-file'
+import type { Strike, WrongWork } from '../../protocol/offences/strike'
 import type { Evidence } from '../../protocol/record/evidence'
+import { offenceLevels, slashOf } from '../../simulator/offences/amounts'
+import { APPEAL_BLOCKS, caseAt, hearAppeal, openCase } from '../../simulator/offences/appeal'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { offenceLevels, slashOf } from './amounts'
-import { APPEAL_BLOCKS, caseAt, hearAppeal, openCase } from './appeal'
-import { judgeAgreement } from './judge-agreement'
+import { feed, makeEvidence } from '../dry-run/evidence.fixture'
 import { judgeEvidence } from './judge-evidence'
-import { type OffenceFile, offenceHash, wrongWorkFile } from './offence-file'
-import type { Strike, WrongWork } from './strike'
 import { verifyOffence } from './verify-offence'
 
 const catalogue = catalogueOf(bricks)
@@ -30,7 +30,7 @@ const firstDifference = async (file: unknown) => {
 }
 
 describe('a run’s evidence', () => {
-  it('convicts nobody when all did well', async () => {
+  it('shows no offence when all members are honest', async () => {
     expect(await judge(await makeEvidence())).toEqual([])
   })
   it('names who was late, which costs nothing, and who was wrong, with proof', async () => {
@@ -55,7 +55,7 @@ describe('a run’s evidence', () => {
     expect(evidence.agreement).toBeNull()
     expect(await judge(evidence)).toEqual([])
   })
-  it('convicts a worker that copies others instead of looking, though its value is near', async () => {
+  it('convicts a worker that copies the others’ value instead of fetching the source', async () => {
     const evidence = await makeEvidence({}, { body: { values: { agree: { value: '3482.3' } } } })
     const [strike] = await judge(evidence)
     expect(strike).toMatchObject({ kind: 'disproved', worker: evidence.committee.members[0]?.address })
@@ -80,14 +80,14 @@ describe('an appeal', () => {
     const file = wrongWorkFile(strike, evidence)
     return { strike, file, held: openCase(file, 5_000, 100) }
   }
-  it('frees a worker whose source told it something else', async () => {
+  it('lifts the slash of a worker whose source returned a different value', async () => {
     const { strike, file, held } = await accuse(await makeEvidence({}, undefined, price(4000)))
     expect(strike).toMatchObject({ kind: 'outside', offPercent: expect.stringMatching(/^14\.8/) })
     expect(held).toMatchObject({ heldPha: 500, state: 'open' })
     expect(await verifyOffence(copy(file), catalogue)).toMatchObject({ ok: true, upheld: false })
     expect((await hearAppeal(held, file, catalogue, 200)).state).toBe('lifted')
   })
-  it('does not free a liar', async () => {
+  it('upholds the slash of a worker that lied', async () => {
     const { file, held } = await accuse(await makeEvidence({ lie: 1 }))
     const ruled = await hearAppeal(held, file, catalogue, 200)
     expect(ruled.state).toBe('slashed')
@@ -99,7 +99,7 @@ describe('an appeal', () => {
     expect(caseAt(held, 101 + APPEAL_BLOCKS).state).toBe('slashed')
     await expect(hearAppeal(held, file, catalogue, 101 + APPEAL_BLOCKS)).rejects.toMatchObject({ code: 'appeal_closed' })
   })
-  it('is heard over the proof of its case alone', async () => {
+  it('is refused with the proof of another case', async () => {
     const { file } = await accuse(await makeEvidence({}, undefined, price(4000)))
     const { held } = await accuse(await makeEvidence({ lie: 1 }))
     await expect(hearAppeal(held, file, catalogue, 200)).rejects.toMatchObject({ code: 'appeal_proof' })
@@ -118,7 +118,7 @@ describe('a proof of wrong work', async () => {
   if (!strike) throw new Error('Nobody was wrong.')
   const file = wrongWorkFile(strike, evidence)
 
-  it('does not serve against another, whoever seals it', async () => {
+  it('fails against an honest worker, even with a correct content hash', async () => {
     const liars = new Set<string>(strikes.map(({ worker }) => worker))
     const honest = evidence.committee.members.find(({ address }) => !liars.has(address))?.address
     for (const kind of ['outside', 'disproved'] as const) {
@@ -142,7 +142,7 @@ describe('a proof of wrong work', async () => {
       { numRuns: 60 },
     )
   })
-  it('does not hold when what a worker signed is changed and sealed anew', async () => {
+  it('does not hold when what a worker signed is changed and the content hash is recomputed', async () => {
     const changed = copy(file)
     if (changed.kind === 'equivocated') throw new Error('The fixture is of wrong work.')
     Object.assign(changed.evidence.observations[0]?.observation.body.values.agree ?? {}, { value: '1' })

@@ -1,7 +1,7 @@
-import type { Agreement } from '../../protocol/agree/agreement'
-import { spansOutage } from '../../protocol/agree/observation-times'
-import type { ObservationBody } from '../../protocol/observe/observation'
-import type { Hex } from '../../protocol/observe/witness'
+import type { Agreement } from '../agree/agreement'
+import { spansOutage } from '../agree/observation-times'
+import type { ObservationBody } from '../observe/observation'
+import type { Hex } from '../observe/witness'
 import type { Strike, WrongWork } from './strike'
 
 /** The inputs that all members of a run share and sign. */

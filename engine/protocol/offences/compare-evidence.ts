@@ -1,5 +1,5 @@
 import { canonicalJson } from '../../../bricks/kit'
-import type { Evidence } from '../../protocol/record/evidence'
+import type { Evidence } from '../record/evidence'
 import { equivocationIn, type Statement } from './equivocation'
 import type { Strike } from './strike'
 

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
-import { type Hex, hashOf } from '../../protocol/observe/witness'
-import { type Evidence, evidenceSchema } from '../../protocol/record/evidence'
+import { type Hex, hashOf } from '../observe/witness'
+import { type Evidence, evidenceSchema } from '../record/evidence'
 import { equivocationIn, type Statement, statementSchema } from './equivocation'
 import type { WrongWork } from './strike'
 

@@ -1,12 +1,12 @@
 import { canonicalJson, Fault } from '../../../bricks/kit'
-import { basisOf, type Replay } from '../../analysis/dry-run/verify/replay'
-import { type BricksOf, replayEvidence } from '../../analysis/dry-run/verify-evidence'
 import { isAfterDue, MAX_SKEW_MS } from '../../protocol/agree/observation-times'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { Hex } from '../../protocol/observe/witness'
+import { type Basis, findOutlierOffence, isOnBasis, judgeAgreement } from '../../protocol/offences/judge-agreement'
+import type { Strike, WrongWork } from '../../protocol/offences/strike'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import { type Basis, findOutlierOffence, isOnBasis, judgeAgreement } from './judge-agreement'
-import type { Strike, WrongWork } from './strike'
+import { basisOf, type Replay } from '../dry-run/verify/replay'
+import { type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 
 /**
  * Finds the late and the wrong members of a run by replaying their statements from its evidence.

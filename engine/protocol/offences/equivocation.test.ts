@@ -1,13 +1,13 @@
 import { hexToBytes } from '@noble/hashes/utils.js'
 import { expect, it } from 'vitest'
-import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
-import { reportDigest } from '../../protocol/attest/report-digest'
-import type { ObservationBody } from '../../protocol/observe/observation'
-import { addressOfKey, signDigest } from '../../protocol/observe/signature'
-import { type Hex, hashOf, observationHash } from '../../protocol/observe/witness'
+import { verifyOffence } from '../../analysis/offences/verify-offence'
+import { outcomeDigestOf } from '../attest/evaluate-tail'
+import { reportDigest } from '../attest/report-digest'
+import type { ObservationBody } from '../observe/observation'
+import { addressOfKey, signDigest } from '../observe/signature'
+import { type Hex, hashOf, observationHash } from '../observe/witness'
 import { equivocationIn, type Statement } from './equivocation'
 import { equivocationFile, offenceHash } from './offence-file'
-import { verifyOffence } from './verify-offence'
 
 const keyOf = (name: string) => hexToBytes(hashOf('test-key', name).slice(2))
 const [alice, bob] = [keyOf('alice'), keyOf('bob')]
@@ -35,7 +35,7 @@ function ended(kind: 'settle' | 'skip'): Statement {
   return { of: 'outcome', outcome, signature: signDigest(outcomeDigestOf(outcome), alice) }
 }
 
-it('two different answers to one question convict whoever signed them, before anyone', async () => {
+it('two conflicting statements on one subject prove that their signer equivocated', async () => {
   for (const [first, second, about] of [
     [observed('1'), observed('2'), 'what it saw'],
     [reported('a'), reported('b'), 'the report of slot 0'],
@@ -49,18 +49,18 @@ it('two different answers to one question convict whoever signed them, before an
 })
 
 it.each([
-  ['the same said twice', observed('1'), observed('1')],
+  ['two identical statements', observed('1'), observed('1')],
   ['two workers', observed('1'), observed('2', bob)],
   ['two runs', observed('1'), observed('2', alice, { run: hashOf('test', 'next') })],
   ['two slots', reported('a', 0), reported('b', 1)],
   ['a report and an observation', reported('a'), observed('1')],
   ['one that names another worker', observed('1'), observed('2', alice, { worker: addressOfKey(bob) })],
   ['one without a signature', observed('1'), { ...observed('2'), signature: `0x${'00'.repeat(65)}` } as Statement],
-])('%s convict nobody', (_, first, second) => {
+])('no equivocation is proven by %s', (_, first, second) => {
   expect(() => equivocationFile(first, second)).toThrow(/do not prove double-signing/)
 })
 
-it('a proof against one worker does not serve against another, whoever seals it', async () => {
+it('a proof that accuses another worker than the signer fails, even with a correct content hash', async () => {
   const file = { ...equivocationFile(reported('a'), reported('b')), worker: addressOfKey(bob) }
   const { ok, checks } = await verifyOffence({ ...file, contentHash: offenceHash(file) }, new Map())
   expect(ok).toBe(false)

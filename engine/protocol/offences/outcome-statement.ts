@@ -1,8 +1,8 @@
-import type { Outcome } from '../../protocol/attest/attestation'
-import { effectsHash, outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
-import { type Hex, hashOf } from '../../protocol/observe/witness'
-import { writeReport } from '../../protocol/record/evidence'
-import { digestOf, type Unsigned } from './equivocation'
+import type { Outcome } from '../attest/attestation'
+import { effectsHash, outcomeDigestOf } from '../attest/evaluate-tail'
+import type { Hex } from '../observe/witness'
+import { writeReport } from '../record/evidence'
+import type { Unsigned } from './equivocation'
 
 /** Identifies the run in which an outcome was produced. */
 export interface OutcomeContext {
@@ -25,14 +25,4 @@ export function outcomeStatement(
   const end = { deployment, run, kind, stateVersion, stateHash, ...(termsNonce === undefined ? {} : { termsNonce }) }
   const hasNoEffects = outcomeDigestOf(end) === outcomeDigest
   return { of: 'outcome', outcome: hasNoEffects ? end : { ...end, effects: effectsHash(bundle, setHash) } }
-}
-
-/** Builds a conflicting statement on the same subject, as an equivocating worker would sign it, with its digest. */
-export function contradict(statement: Exclude<Unsigned, { of: 'observation' }>): { other: Unsigned; digest: Hex } {
-  const conflictingHash = (hash: Hex) => hashOf('phat.equivocation/1', hash)
-  const other: Unsigned =
-    statement.of === 'report'
-      ? { ...statement, report: { ...statement.report, payloadHash: conflictingHash(statement.report.payloadHash) } }
-      : { ...statement, outcome: { ...statement.outcome, stateHash: conflictingHash(statement.outcome.stateHash) } }
-  return { other, digest: digestOf(other) }
 }
