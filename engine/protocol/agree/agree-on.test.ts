@@ -77,7 +77,7 @@ describe('one liar of seven', () => {
     ['as many digits as are read', '9'.repeat(400)],
     ['the smallest fraction', `0.${'0'.repeat(398)}1`],
     ['an honest value with a tail of digits', `3482.35${'0'.repeat(390)}1`],
-  ])('who states %s costs the honest nothing', (_, value) => {
+  ])('cannot move or block the median by voting %s', (_, value) => {
     for (const convention of ['lower', 'upper', 'mean-of-two']) {
       const { values, judgements } = agreed([...honest, observation(7, { values: { agree: { value: value as string } } })], {
         bundle: bundleWith({ convention }),
@@ -97,13 +97,13 @@ describe('one liar of seven', () => {
     ['a time that is text', { observedAtMs: 'soon' }],
     ['a time that is no number', { observedAtMs: Number.NaN }],
     ['a part nobody asked for', { more: 1 }],
-  ])('whose observation has %s is left out', (_, change) => {
+  ])('is left out if its observation has %s', (_, change) => {
     const { set, left } = agreed([...honest, malformed(change)])
     expect(set).toHaveLength(6)
     expect(left).toEqual([{ worker: malformed({}).body.worker, reason: 'Its observation is malformed.' }])
   })
 
-  it('who states more than is carried costs the honest nothing', () => {
+  it('is an outlier if its vote is too large', () => {
     const padded = { value: '3482.1', more: 'x'.repeat(70_000) }
     for (const values of [{ agree: padded }, { agree: { value: { amount: '1', padding: 'x'.repeat(70_000) } } }]) {
       const { judgements } = agreed([...honest, malformed({ values })])
@@ -111,7 +111,7 @@ describe('one liar of seven', () => {
     }
   })
 
-  it('cannot stop the others with a time at either end of the numbers', () => {
+  it('cannot block the agreement with the largest or smallest time', () => {
     for (const observedAtMs of [Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER])
       expect(agreed([...honest, observation(7, { observedAtMs })])).toMatchObject({
         nowMs: NOW,

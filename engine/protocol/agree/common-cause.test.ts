@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { commonCause, headlineOf, type WorkerFailure } from './common-cause'
+import { commonCause, headFailures, headlineOf, MAX_TEXT_LENGTH, type WorkerFailure } from './common-cause'
 
 const policy = { n: 7, f: 2, q: 5 }
 const failure = (message: string, code = 'http_unauthorised', node = 'fetch', remedy = `Fix ${code}.`): WorkerFailure => ({
@@ -69,4 +69,60 @@ test('a cause that does not rule out a quorum is followed by the count', () => {
   const six = { n: 6, f: 1, q: 4 }
   const workers = times(2, () => [failure('No key.')])
   expect(headlineOf(commonCause(workers, six), '3 of 4 agree.', six)).toBe('fetch: No key (2 of 6 workers). 3 of 4 agree.')
+})
+
+test('the headline is the count alone without a common cause', () => {
+  expect(headlineOf(undefined, '3 of 4 agree.', policy)).toBe('3 of 4 agree.')
+})
+
+test('failures outside any brick are named only if they have the same code', () => {
+  const outside = (code) => [{ fault: { code, message: 'Too slow.', remedy: '' } }]
+  expect(
+    commonCause(
+      times(3, () => outside('timeout')),
+      policy,
+    ),
+  ).toMatchObject({
+    message: 'Too slow (3 of 7 workers).',
+    remedy: expect.stringContaining('Compare the errors'),
+  })
+  expect(
+    commonCause(
+      times(3, (worker) => outside(`code_${worker}`)),
+      policy,
+    ),
+  ).toBeUndefined()
+})
+
+test('a message of the maximum length is kept whole, and a fourth failure is counted', () => {
+  const message = 'x'.repeat(MAX_TEXT_LENGTH)
+  const cause = commonCause(
+    times(7, () => ['a', 'b', 'c', 'd'].map((node) => failure(message, 'script_failed', node))),
+    policy,
+  )
+  expect(cause?.message).toContain(`c: ${message} (7 of 7 workers). 1 more failure is not listed.`)
+})
+
+test.each([
+  ['none if its agree brick got a value', { agree: { state: 'ok', reason: 'Voted.' }, fetch: { state: 'skipped', reason: 'Off.' } }, []],
+  ['none if its agree brick has no trace', {}, []],
+  [
+    'the reason for a skip',
+    { agree: { state: 'skipped', reason: 'Closed.' } },
+    [{ node: 'agree', fault: { message: 'No value arrived: Closed.' } }],
+  ],
+  [
+    'the fault that blocked its agree brick',
+    {
+      fetch: { state: 'fault', inputs: {}, fault: { code: 'timeout' } },
+      agree: { state: 'skipped', inputs: {}, because: 'fetch', reason: 'Failed.' },
+    },
+    [{ node: 'fetch', fault: { code: 'timeout' } }],
+  ],
+])('a worker’s failures are %s', (_, traces, failures) => {
+  const steps = [
+    { id: 'fetch', part: 'head', inputs: {} },
+    { id: 'agree', part: 'frontier', inputs: { value: { node: 'fetch' } } },
+  ]
+  expect(headFailures(steps, traces)).toMatchObject(failures)
 })
