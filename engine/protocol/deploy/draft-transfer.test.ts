@@ -40,3 +40,26 @@ test.each([
 ])('an offer with %s is refused', async (_, change) => {
   await expect(draftTransfer({ ...offer, ...change }, request, next)).rejects.toMatchObject({ code: 'reply_unexpected' })
 })
+
+function signedBy(key, fields) {
+  const address = addressOfKey(key)
+  const version = 'terms' in fields ? 3 : 2
+  const act = ownerActSchema.parse({ ...common, owner: address, text: { version, name: 'Feed', address }, ...fields })
+  return { act, signature: signDigest(keccak256(actBytes(act)), key) }
+}
+const upgrade = { action: 'upgrade', deployment: offer.id, terms }
+
+test('a transfer keeps an upgrade of its deployment', async () => {
+  const signed = signedBy(secret, upgrade)
+  expect(isKeptBy(await draftTransfer({ ...offer, signedAct: signed }, request, next), signed.act)).toBe(true)
+})
+
+test.each([
+  ['an upgrade by another owner', new Uint8Array(32).fill(8), upgrade],
+  ['an upgrade of another deployment', secret, { ...upgrade, deployment: `0x${'22'.repeat(32)}` }],
+  ['an act without terms', secret, { action: 'pause', deployment: offer.id }],
+])('an offer with %s is refused, although its signature is valid', async (_, key, fields) => {
+  await expect(draftTransfer({ ...offer, signedAct: signedBy(key, fields) }, request, next)).rejects.toMatchObject({
+    code: 'reply_unexpected',
+  })
+})

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isOlderVersion } from './node-features'
+import { canRecover, isOlderVersion } from './node-features'
 
 test.each([
   ['0.2.0', '0.3.0', true],
@@ -7,6 +7,12 @@ test.each([
   ['custom', '0.3.0', true],
   ['0.3.0', '0.3.0', false],
   ['1.0.0', '0.3.1', false],
+  ['0.3.0', '0.3.1', true],
+  ['0.3.0', 'custom', false],
 ])('a node of version %s is older than %s: %s', (node, installation, isOlder) => {
   expect(isOlderVersion(node, installation)).toBe(isOlder)
+})
+
+test('a node can recover deployments if it reports any feature', () => {
+  expect([{}, { features: [] }, { features: ['queues'] }].map(canRecover)).toEqual([false, false, true])
 })

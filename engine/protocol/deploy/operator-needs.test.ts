@@ -3,7 +3,7 @@ import { bricks } from '../../../bricks'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { secretNeeds } from '../../workflow/bundle/secret-needs'
 import { catalogueOf, findBrick } from '../../workflow/compile/resolve'
-import { missingCapabilities, operatorNeeds } from './operator-needs'
+import { callsIn, isCallRefused, isHostRefused, missingCapabilities, operatorNeeds } from './operator-needs'
 
 const catalogue = catalogueOf(bricks)
 const owner = `0x${'11'.repeat(20)}` as const
@@ -79,4 +79,56 @@ test('for a Substrate chain, a node needs a version that supports it, an RPC URL
   ]
   expect(missingCapabilities(connected, callOnly)).toEqual([expect.stringMatching(/^an upgrade .* without an NFT pallet/)])
   expect(missingCapabilities({ ...connected, features: ['call-only-chains'] }, callOnly)).toEqual([])
+})
+
+const NOTHING = { owner, bricks: [], chains: [], calls: [], secrets: [], hosts: [], privateHosts: [] }
+const NODE = { program: '1', bricks: { round: [1] }, chains: [], owners: 'any', secrets: [] }
+
+test.each([
+  ['that has never connected', null, {}, ['a node that has connected']],
+  ['that serves any owner', NODE, {}, []],
+  ['that serves other owners', { ...NODE, owners: ['0x22'] }, {}, ['this owner in its policy']],
+  ['without a brick’s version', NODE, { bricks: [{ id: 'round', version: 2 }] }, ['version 2 of the brick round']],
+  [
+    'with another secret',
+    { ...NODE, secrets: [{ owner, name: 'OTHER', hosts: [] }] },
+    { secrets: [{ name: 'KEY', hosts: [] }] },
+    ['the secret KEY'],
+  ],
+])('what a node %s lacks is listed', (_, about, needed, missing) => {
+  expect(missingCapabilities(about, { ...NOTHING, ...needed })).toEqual(missing)
+})
+
+test.each([
+  [{ requestsPerDay: 10, totalRequestsPerDay: 20 }, 1, []],
+  [{ requestsPerDay: 9 }, 1, ['a requestsPerDay of at least 10 for this owner’s schedules (it has 9)']],
+  [{ totalRequestsPerDay: 19 }, 1, ['a totalRequestsPerDay of at least 20 for all owners’ schedules (it has 19)']],
+  [{ requestsPerDay: 9 }, 0, []],
+])('with the limits %j, a version that adds %i requests lacks %j', (limits, added, missing) => {
+  const load = { added, owner: { least: 10, most: 99 }, total: { least: 20, most: 99 } }
+  expect(missingCapabilities({ ...NODE, ...limits }, NOTHING, load)).toEqual(missing)
+})
+
+test.each([
+  ['*', true],
+  ['balances', true],
+  ['balances.transferKeepAlive', true],
+  ['Balances.transfer', false],
+  ['Assets', false],
+])('a policy that refuses %s refuses Balances.transfer_keep_alive: %s', (refused, isRefused) => {
+  expect(isCallRefused('Balances.transfer_keep_alive', ['System', refused])).toBe(isRefused)
+})
+
+test('a policy refuses a host and its subdomains', () => {
+  expect(['a.example', 'api.a.example', 'aa.example'].map((host) => isHostRefused(host, ['b.example', 'a.example']))).toEqual([
+    true,
+    true,
+    false,
+  ])
+})
+
+test('a node needs the calls of the terms and of the bundle, and the chains without an NFT pallet', () => {
+  expect(callsIn({ chains: { a: { calls: ['A.a'] }, b: {} } }, { permissions: { calls: ['B.b', 'A.a'] } })).toEqual(['A.a', 'B.b'])
+  expect(needs).not.toHaveProperty('callOnlyChains')
+  expect(operatorNeeds(content, { targets: {} }, owner, catalogue, ['polkadot:45']).callOnlyChains).toEqual(['polkadot:45'])
 })

@@ -137,3 +137,97 @@ test.each([
 ])('terms of the two families are refused with %s', (_, act, reason) => {
   expect(() => checkGeneration(ownerActSchema.parse(act))).toThrow(reason)
 })
+
+test.each([
+  ['text version 3 on a pause', { ...upgrade, action: 'pause', terms: undefined }, 'not for pause'],
+  ['stateFrom on a deployment', withTerms({ stateFrom: 0 }, deploy), 'no state to go back to'],
+  ['terms for a chain that is no target', withTerms({ chains: { ...chains, 'eip155:1': chains['eip155:1287'] } }), 'and no other'],
+  [
+    'an existing feed without an address',
+    withTerms({ targets: { n6: first.terms.targets.n6.map((one) => ({ ...one, feed: true })) } }),
+    'must name the address',
+  ],
+  [
+    'a Substrate controller on an EVM chain',
+    withTerms({ chains: { ...chains, 'eip155:1287': { controller: alice } } }),
+    'not an EVM address',
+  ],
+  ['a gas multiplier on a Substrate chain', onAssetHub({ deliveryMultiplier: 2 }), 'do not apply'],
+  ['another owner’s address', { ...upgrade, text: { ...text, address: address('a') } }, 'would name the account'],
+  ['a line break in the installation', { ...upgrade, instance: 'phat\nStake: 1' }, 'not plain ASCII'],
+  ['a line break in a brick’s id', withTerms({ targets: { 'n6\nn7': first.terms.targets.n6 } }), 'not the name of a brick'],
+])('an act with %s has no text', (_, act, message) => {
+  expect(() => messageOf(JSON.parse(JSON.stringify(act)))).toThrow(message)
+})
+
+test('one existing feed among several targets needs the third text', () => {
+  const [feed, contract] = first.terms.targets.n6
+  expect(() => messageOf(withTerms({ targets: { a: [feed], b: [feed, { ...contract, feed: true }] } }, first))).toThrow(
+    'Only text version 3',
+  )
+})
+
+test('the text of an upgrade never changes, in whichever order its bricks and chains come', () => {
+  const [feed, contract] = first.terms.targets.n6
+  const targets = {
+    z: [feed],
+    a: [
+      { ...contract, feed: true },
+      { chain: 'eip155:84532', contract: 'requests' },
+    ],
+  }
+  const act = { ...withTerms({ targets, stateFrom: 3, committee: { operators: operators.slice(1) } }), text: { ...text, name: 'Börse' } }
+  expect(messageOf(act)).toMatchInlineSnapshot(`
+    "Phat Bricks: new version of a deployment
+    Workflow, roughly: "Borse"
+    To: 3 places, each named below
+    Run by: 1 named operator, listed below
+    Good until: 2026-11-22 14:45 UTC
+    Account: 5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY
+
+    Exact name: "B\\u{f6}rse"
+    Deployment:
+    0xabababababababababababababababab
+    abababababababababababababababab
+    Contracts: second generation
+    Bundle:
+    bafkreih4q2m7vd3ks5zn6wqkf2hxe7v4bocrt6g2yqj5lhd3mwv7zcx3ue
+    Brick a writes to:
+    eip155:1287 0x41F0c82a9E7d05b36C1aF4288dB0e95C07b3A6Ce
+    which is an existing feed
+    eip155:84532, a router of its own
+    Brick z writes to:
+    eip155:84532, a feed of its own
+    On eip155:1287:
+    Nobody can move its feeds
+    Its feeds store the last 16 rounds
+    Calls get 4 times their gas limit
+    On eip155:84532:
+    Its feeds can be moved, after 2 days, by
+    0xcccccccccccccccccccccccccccccccccccccccc
+    Its feeds store every round
+    Its router can be moved, after 2 days, by
+    0xcccccccccccccccccccccccccccccccccccccccc
+    Committee: 1 of 1 operators must agree
+    Operator: "South Ltd."
+    0x2222222222222222222222222222222222222222
+    State: goes back to version 3
+    Earlier actions may be repeated
+    Stake: 1200 test PHA, refundable
+    A report is valid for: 10 min
+    Act number: 17
+    Installation: phat-5f2a9c31"
+  `)
+  expect(messageOf(withTerms({ chains: Object.fromEntries(Object.entries(chains).toReversed()) }, act))).toBe(messageOf(act))
+})
+
+test.each([
+  ['State: starts again from empty', withTerms({ stateFrom: 0 })],
+  [
+    'Nobody can move its router',
+    withTerms({ targets: { n6: [first.terms.targets.n6[0], { chain: 'eip155:1287', contract: 'requests' }] } }),
+  ],
+  ['Run by: simulated workers', withTerms({ committee: first.terms.committee })],
+])('the third text has the line “%s”', (line, act) => {
+  expect(messageOf(act).split('\n')).toContain(line)
+})

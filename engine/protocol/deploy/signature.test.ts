@@ -1,0 +1,56 @@
+import { ed25519 } from '@noble/curves/ed25519.js'
+import { secp256k1 } from '@noble/curves/secp256k1.js'
+import { blake2b } from '@noble/hashes/blake2.js'
+import { keccak_256 } from '@noble/hashes/sha3.js'
+import * as sr25519 from '@scure/sr25519'
+import { bytesToHex, concatHex, numberToHex } from 'viem'
+import { expect, test } from 'vitest'
+import { signerKind } from './signature'
+
+const bytes = new TextEncoder().encode('A text')
+const seed = new Uint8Array(32).fill(7)
+const blake = (data) => blake2b(data, { dkLen: 32 })
+
+/** Signs with secp256k1, and appends the recovery id plus `offset`. */
+function signRecoverable(digest, offset) {
+  const [recovery, ...compact] = secp256k1.sign(digest, seed, { prehash: false, format: 'recovered' })
+  return bytesToHex(Uint8Array.of(...compact, recovery + offset))
+}
+
+const srSecret = sr25519.secretFromSeed(seed)
+const ethereumOwner = keccak_256(secp256k1.getPublicKey(seed, false).subarray(1)).subarray(12)
+const KEYS = {
+  ed25519: { owner: ed25519.getPublicKey(seed), signature: bytesToHex(ed25519.sign(bytes, seed)) },
+  sr25519: { owner: sr25519.getPublicKey(srSecret), signature: bytesToHex(sr25519.sign(srSecret, bytes)) },
+  ecdsa: { owner: blake(secp256k1.getPublicKey(seed)), signature: signRecoverable(blake(bytes), 0) },
+  ethereum: { owner: ethereumOwner, signature: signRecoverable(keccak_256(bytes), 0) },
+}
+
+test.each([
+  ['ed25519', 0],
+  ['sr25519', 1],
+  ['ecdsa', 2],
+  ['ethereum', undefined],
+])('a signature by a key of the kind %s verifies only behind its own type byte, %s', (kind, ownType) => {
+  const { owner, signature } = KEYS[kind]
+  const kinds = [0, 1, 2].map((type) => signerKind(bytes, concatHex([numberToHex(type, { size: 1 }), signature]), bytesToHex(owner)))
+  expect(kinds).toEqual([0, 1, 2].map((type) => (type === ownType ? kind : undefined)))
+})
+
+test.each(Object.keys(KEYS))('a signature by a key of the kind %s does not verify with a byte after it', (kind) => {
+  const { owner, signature } = KEYS[kind]
+  expect(signerKind(bytes, signature, bytesToHex(owner))).toBe(kind)
+  expect(signerKind(bytes, `${signature}00`, bytesToHex(owner))).toBeUndefined()
+})
+
+test('a recovery id may be written as 27 or 28', () => {
+  const texts = ['a', 'b', 'c', 'd', 'e', 'f'].map((text) => new TextEncoder().encode(text))
+  const signatures = texts.map((text) => signRecoverable(keccak_256(text), 27))
+  expect(new Set(signatures.map((signature) => signature.slice(-2)))).toEqual(new Set(['1b', '1c']))
+  expect(texts.map((text, at) => signerKind(text, signatures[at], bytesToHex(ethereumOwner)))).toEqual(texts.map(() => 'ethereum'))
+})
+
+test('an ed25519 key of small order, for which anyone can sign, owns nothing', () => {
+  const identity = `01${'00'.repeat(31)}`
+  expect(signerKind(bytes, `0x00${identity}${'00'.repeat(32)}`, `0x${identity}`)).toBeUndefined()
+})
