@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { rosterOf } from '../../simulator/roster'
-import { quorumOf } from './committee'
-import { type DrawInput, drawCommittee } from './draw'
+import { isOperator, operatorCards, quorumOf } from './committee'
+import { type DrawInput, drawCommittee, isEligible, upperBoundIndex } from './draw'
 
 const base: DrawInput = {
   roster: rosterOf('0x01', 23_000),
@@ -35,7 +35,7 @@ test('stake decides: a worker with nine times the stake is drawn about nine time
   expect(share).toBeLessThan(0.93)
 })
 
-test('conditions of the owner hold for every member, and too few eligible workers are a fault', () => {
+test('every member meets the owner’s conditions, and a draw fails if too few workers do', () => {
   const policy = { n: 31, minConfidence: 2, regions: ['Oceania'] }
   for (const { confidence, region } of drawCommittee({ ...base, policy })) {
     expect(confidence).toBeLessThanOrEqual(2)
@@ -56,4 +56,46 @@ test('f and q follow from n, and two quorums always share an honest worker', () 
     expect(2 * q - n).toBeGreaterThan(f)
     expect(q).toBeLessThanOrEqual(n - f)
   }
+})
+
+test('a draw never changes', () => {
+  expect(drawCommittee(base).map(({ index }) => index)).toMatchInlineSnapshot(`
+    [
+      20834,
+      9682,
+      15449,
+      7696,
+      15246,
+      2390,
+      7403,
+    ]
+  `)
+})
+
+test('a draw needs at least n eligible workers', () => {
+  expect(drawCommittee({ ...base, roster: base.roster.slice(0, 7) })).toHaveLength(7)
+  expect(() => drawCommittee({ ...base, roster: base.roster.slice(0, 6) })).toThrow(/Only 6 workers/)
+})
+
+test.each([
+  [{ minConfidence: 3 }, true],
+  [{ minConfidence: 2 }, false],
+  [{ minConfidence: 3, regions: [] }, true],
+  [{ minConfidence: 3, regions: ['Asia', 'Europe'] }, true],
+  [{ minConfidence: 3, regions: ['Asia'] }, false],
+])('the policy %j admits a European worker of level 3: %s', (policy, isAdmitted) => {
+  expect(isEligible({ confidence: 3, region: 'Europe' }, { n: 1, ...policy })).toBe(isAdmitted)
+})
+
+test('each worker owns exactly as many points as it has stake', () => {
+  expect([0, 1, 2, 3, 4, 5].map((point) => upperBoundIndex([1, 3, 6], point))).toEqual([0, 1, 1, 2, 2, 2])
+})
+
+test('named operators are told apart from the workers of a roster, including its first', () => {
+  const cards = operatorCards([
+    { name: 'North', address: '0x01' },
+    { name: 'South', address: '0x02' },
+  ])
+  expect(cards).toMatchObject([{ index: -1, operator: 'North', address: '0x01' }, { index: -2 }])
+  expect([...cards, { index: 0 }].map(isOperator)).toEqual([true, true, false])
 })
