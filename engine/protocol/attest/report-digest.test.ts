@@ -1,7 +1,11 @@
 import fc from 'fast-check'
 import { bytesToHex, getAddress, type Hex, hashTypedData } from 'viem'
 import { describe, expect, test } from 'vitest'
-import { cancelRecoveryDigest, recoveryDigest, reportDigest, signerSetDigest } from './report-digest'
+import { sampleAct } from '../deploy/sample-act.fixture'
+import { acceptanceDigest } from './acceptance'
+import { chainNumber, digestOfReport } from './families'
+import { cancelRecoveryDigest, handoverDigest, recoveryDigest, reportDigest, signerSetDigest } from './report-digest'
+import { fitsFamily } from './report-schema'
 
 const id = (byte: string): Hex => `0x${byte.repeat(32)}`
 const domain = { chainId: 31_337, anchor: '0x00000000000000000000000000000000000000aa' } as const
@@ -69,4 +73,38 @@ describe('digests', () => {
     const elsewhere = [reportDigest(report, { ...domain, chainId: 1 }), reportDigest(report, { ...domain, anchor: report.receiver })]
     expect(new Set([reportDigest(report, domain), ...altered, ...elsewhere]).size).toBe(14)
   })
+})
+
+const ASSET_HUB = 'polkadot:68d56f15f85d3136970ec16946040bc1'
+
+test('the digests of a handover, an acceptance and a Substrate report never change', () => {
+  expect(handoverDigest({ ...set, deadlineMs: 9n }, domain)).toMatchInlineSnapshot(
+    `"0xd65903f3a9733ad18b44c5a662a40cc98926725b0cb09398ed10e999e34bffec"`,
+  )
+  expect(acceptanceDigest(id('01'), sampleAct().terms, 9)).toMatchInlineSnapshot(
+    `"0x4fecd6231fdaf2596d8d887bd42cdc75f6aad1538e39decc89d8b973c9e206c7"`,
+  )
+  expect(digestOfReport({ ...report, receiver: '0x00000007' }, { chain: ASSET_HUB, anchor: id('aa') })).toMatchInlineSnapshot(
+    `"0x3a090a049aa3f760928b4190ccb45c6b9a650973e0457f389b355c0b0f41b1a7"`,
+  )
+})
+
+test('a report for an EVM chain is bound to the number in the chain’s id', () => {
+  expect(digestOfReport(report, { chain: 'eip155:31337', anchor: domain.anchor })).toBe(reportDigest(report, domain))
+  for (const chain of [ASSET_HUB, 'eip155:1x', 'xeip155:1']) expect(() => chainNumber(chain)).toThrow('not an EVM chain')
+})
+
+test.each([{ run: `00${'04'.repeat(32)}` }, { run: 4 }, { slot: 'ff' }])('a report with %j has no digest', (change) => {
+  expect(() => reportDigest({ ...report, ...change }, domain)).toThrow()
+})
+
+test.each([
+  ['eip155:1', 20, 20, true],
+  ['eip155:1', 32, 20, false],
+  ['eip155:1', 20, 4, false],
+  [ASSET_HUB, 32, 4, true],
+  [ASSET_HUB, 20, 4, false],
+  [ASSET_HUB, 32, 20, false],
+])('on %s, an anchor of %i bytes and a receiver of %i bytes fit: %s', (chain, anchor, receiver, fits) => {
+  expect(fitsFamily({ chain, anchor: `0x${'aa'.repeat(anchor)}`, report: { receiver: `0x${'bb'.repeat(receiver)}` } })).toBe(fits)
 })

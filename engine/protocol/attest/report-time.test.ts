@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { feedOrderOf, latestReportMs } from './report-time'
+import { feedOrderOf, isReadAtTrigger, latestReportMs, sentMsOf } from './report-time'
 
 const SLACK_MS = 3_000
 
@@ -41,4 +41,48 @@ test.for([
     { id: 'out', brick: 'feed-write', version: 1, inputs: { value: { node: id, port } } },
   ]
   expect(feedOrderOf({ plan: { steps }, settlements: [{ node: 'out', feed: {} }] }, catalogueOf(bricks))).toBe(order)
+})
+
+test.each([
+  [null, null, 4_000],
+  [5_000, null, 5_001],
+  [null, 2_000, 1_000],
+  [1_500, 2_000, 1_501],
+  [null, 900, 899],
+])('a message that was sent at 1000, between reports at %s and %s, is reported at %i at the latest', (beforeMs, afterMs, latestMs) => {
+  expect(latestReportMs(1_000, SLACK_MS, { beforeMs, afterMs })).toBe(latestMs)
+})
+
+test('a message counts as sent at its own time, but never after it arrived', () => {
+  const sentAt = (sentMs) => sentMsOf({ delivery: { sentMs: () => sentMs } }, { input: {}, dueMs: 1_000 })
+  expect([900, 1_100, undefined].map(sentAt)).toEqual([900, 1_000, 1_000])
+})
+
+test('a read is at the trigger’s time unless another brick gives it a time', () => {
+  const { version } = bricks.find(({ id }) => id === 'evm-read')
+  const steps = [
+    { id: 'in', part: 'trigger' },
+    { id: 'other', part: 'head' },
+  ]
+  const readAt = (at) =>
+    isReadAtTrigger({ brick: 'evm-read', version, config: { block: 'final-at-time' }, inputs: { at } }, steps, catalogueOf(bricks))
+  expect([undefined, { node: 'in' }, { node: 'other' }].map(readAt)).toEqual([true, true, false])
+})
+
+test.each([
+  [['in', 'count'], 'mixed'],
+  [['fixed', 'count'], 'arrival'],
+  [['in', 'fixed'], 'sent'],
+  [['fixed'], null],
+])('feeds behind %j follow the order %s, whatever a call carries', (sources, order) => {
+  const from = (node) => ({ value: { node, port: 'value' } })
+  const steps = [
+    { id: 'in', brick: 'webhook', version: 2, part: 'trigger', inputs: {} },
+    { id: 'fixed', brick: 'constant', version: 1, inputs: {} },
+    { id: 'count', brick: 'counter', version: 1, inputs: from('in') },
+    { id: 'call', brick: 'contract-write', version: 1, inputs: from('count') },
+    ...sources.map((node) => ({ id: `feed-${node}`, brick: 'feed-write', version: 1, inputs: from(node) })),
+  ]
+  const settlements = [{ node: 'call' }, ...sources.map((node) => ({ node: `feed-${node}`, feed: {} }))]
+  expect(feedOrderOf({ plan: { steps }, settlements }, catalogueOf(bricks))).toBe(order)
 })

@@ -1,0 +1,141 @@
+import { keccak256 } from 'viem'
+import { describe, expect, test } from 'vitest'
+import { catalogue, workflow } from '../../analysis/backtest/workflows.fixture'
+import { bundleOf } from '../../analysis/rehearse/record.fixture'
+import { sampleAct } from '../deploy/sample-act.fixture'
+import { encodeFeedWrite } from '../settle/encode'
+import { evaluateSigned } from './evaluate-signed'
+import { effectsHash, evaluateTail, outcomeDigestOf } from './evaluate-tail'
+import { digestOfReport, withDecimalStrings } from './families'
+import { bundleOfRun } from './retry'
+
+const id = (byte) => `0x${byte.repeat(32)}`
+const NOW = 1_800_000_000_000
+const target = { chain: 'eip155:1', anchor: `0x${'aa'.repeat(20)}`, receiver: `0x${'bb'.repeat(20)}`, setVersion: 3, feed: false }
+const ids = { deployment: id('01'), run: id('04') }
+const NODES = {
+  feed: [['feed-write'], 'agree.value feed.value'],
+  whole: [['feed-write', { decimals: 0 }], 'agree.value whole.value'],
+  send: [['notify', { url: 'https://hooks.example/', message: '{{value}}' }], 'agree.value send.value'],
+  gate: [['deviation'], 'agree.value gate.value'],
+  inverse: [['formula', { expression: '1 / value' }], 'agree.value inverse.value'],
+  low: [['condition', { operator: 'lt', right: '1' }], 'agree.value low.left'],
+  stop: [['stop'], 'low.true stop.run'],
+}
+
+/** The input of a tail that has the named bricks of `NODES` after its agreement. */
+function inputOf(names, value, more = {}, wires = []) {
+  const nodes = Object.fromEntries(names.map((name) => [name, NODES[name][0]]))
+  return {
+    ...{ ...ids, catalogue, bundle: bundleOf(workflow(nodes, [...names.map((name) => NODES[name][1]), ...wires])), validityMs: 600_000 },
+    targets: { feed: [target], whole: [target, target] },
+    agreement: { setHash: id('06'), nowMs: NOW, values: { agree: { value } }, settled: {} },
+    trigger: { scheduledAtMs: NOW },
+    state: { version: 3, values: { kept: 1 } },
+    ...more,
+  }
+}
+const tail = (...args) => evaluateTail(inputOf(...args))
+
+describe('a report', () => {
+  test('binds the deployment, bundle, set, run, slot, receiver, payload and times', async () => {
+    const input = inputOf(['feed', 'whole'], '7')
+    const { reports } = await evaluateTail(input)
+    const payload = encodeFeedWrite(7n, BigInt(NOW))
+    const report = {
+      ...{ ...ids, bundle: input.bundle.digest, setVersion: 3n, slot: 257, receiver: target.receiver, payloadHash: keccak256(payload) },
+      ...{ deliveryGas: 120_000, setHash: id('06'), observedAt: BigInt(NOW), validUntil: BigInt(NOW + 600_000) },
+    }
+    expect(reports.map(({ slot }) => slot)).toEqual([0, 256, 257])
+    expect(reports[2]).toMatchObject({ node: 'whole', targetIndex: 1, payload, report, digest: digestOfReport(report, target) })
+  })
+
+  test.each([
+    [NOW - 5_000, NOW - 5_000],
+    [NOW + 5_000, NOW],
+  ])('that may not be later than %i has the time %i, and is valid from the agreement', async (notAfterMs, timeMs) => {
+    const [{ payload, report }] = (await tail(['whole'], '7', { notAfterMs })).reports
+    expect([payload, report.observedAt, report.validUntil]).toEqual([
+      encodeFeedWrite(7n, BigInt(timeMs)),
+      BigInt(timeMs),
+      BigInt(NOW + 600_000),
+    ])
+  })
+
+  test('of a retry has the old payload and gas, in the new run', async () => {
+    const input = inputOf(['feed'], '7')
+    const [{ chain, anchor, payload, report }] = (await evaluateTail(input)).reports
+    const committee = {
+      signedAct: { act: sampleAct(), signature: `0x${'00'.repeat(64)}` },
+      epoch: 1,
+      randomness: '0x',
+      epochBlock: '',
+      draw: null,
+    }
+    const trigger = { chain, anchor, payload, report: withDecimalStrings({ ...report, deliveryGas: 77 }), signatures: [], committee }
+    const retried = await evaluateTail({ ...input, bundle: bundleOfRun(input.bundle, { triggerKey: 'retry/' }), run: id('05'), trigger })
+    expect(retried).toMatchObject({ kind: 'settle', reports: [{ payload, report: { ...report, run: id('05'), deliveryGas: 77 } }] })
+  })
+})
+
+describe('an outcome', () => {
+  test.each([
+    [[], '7', { kind: 'skip', reason: 'The workflow writes nothing.' }],
+    [['feed'], '7', { kind: 'settle', reason: 'Every run writes.' }],
+    [['send'], '7', { kind: 'settle', reason: 'Every run sends.' }],
+    [['inverse'], '0', { kind: 'fail', code: 'division_by_zero' }],
+    [['whole'], '0.4', { kind: 'fail', code: 'value_lost', reports: [], traces: { whole: { state: 'fault' } } }],
+    [['feed', 'whole'], '0.4', { kind: 'settle', code: 'value_lost', reports: [{ node: 'feed' }] }],
+    [['send', 'low', 'stop'], '0', { kind: 'skip', traces: { send: { state: 'skipped' }, low: { state: 'ok' } } }],
+  ])('of the bricks %j for the value %s is %j', async (names, value, outcome) => {
+    expect(await tail(names, value)).toMatchObject(outcome)
+  })
+
+  test('is a skip if a workflow’s write is not reached, even though it sends a message', async () => {
+    expect(await tail(['low', 'feed', 'send'], '7', {}, ['low.true feed.run'])).toMatchObject({ kind: 'skip', reports: [] })
+  })
+
+  test('has a state only if a brick keeps one', async () => {
+    expect(await tail(['feed'], '7')).toMatchObject({ stateVersion: 0, state: expect.not.objectContaining({ kept: 1 }) })
+    expect(await tail(['gate'], '7')).toMatchObject({ stateVersion: 4, state: { kept: 1, gate: { amount: '7' } } })
+  })
+
+  test.each([
+    [['feed'], {}, false],
+    [['gate'], { termsNonce: 0 }, false],
+    [['send'], {}, true],
+  ])('of %j with %j signs its kind, state and terms, and the inputs of effects: %s', async (names, terms, hasEffects) => {
+    const input = inputOf(names, '7', terms)
+    const { kind, stateVersion, stateHash, termsNonce, outcomeDigest } = await evaluateTail(input)
+    const effects = hasEffects ? { effects: effectsHash(input.bundle.digest, id('06')) } : {}
+    expect([termsNonce, outcomeDigest]).toEqual([
+      terms.termsNonce,
+      outcomeDigestOf({ ...ids, kind, stateVersion, stateHash, ...terms, ...effects }),
+    ])
+  })
+
+  test('has a digest that never changes', () => {
+    const effects = effectsHash(id('02'), id('06'))
+    expect(outcomeDigestOf({ ...ids, kind: 'settle', stateVersion: 4, stateHash: id('07'), effects, termsNonce: 1 })).toMatchInlineSnapshot(
+      `"0xf76c7884c458863f4d8009242cd92eb2adb50c86abf06a963f8c0ef5e8430d8b"`,
+    )
+  })
+})
+
+describe('a call that loses its value', () => {
+  test.each([
+    ['a quorum signed it', ['a', 'b', 'c'], 1, 3],
+    ['fewer than a quorum signed it', ['a', 'b'], 1, 1],
+    ['one worker signed it several times', ['a', 'a', 'b'], 1, 1],
+    ['a quorum signed only another report', ['a', 'b', 'c'], 0, 1],
+  ])('stays in the outcome only if it has a quorum: %s', async (_, workers, signedAt, count) => {
+    const input = inputOf(['feed', 'whole'], '0.4')
+    const { digest } = (await evaluateTail({ ...input, allowLossyCalls: true })).reports[signedAt]
+    expect((await evaluateSigned(input, () => workers.map((worker) => ({ worker, digest })), 3)).reports).toHaveLength(count)
+  })
+
+  test('is the only reason to read the attestations', async () => {
+    const outcome = await evaluateSigned(inputOf(['feed', 'inverse'], '0'), () => Promise.reject(new Error('They were read.')), 3)
+    expect(outcome.reports).toHaveLength(1)
+  })
+})
