@@ -96,7 +96,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const isHostAllowed = ssrfExemptionFor(settings.allow)
   const vault = secretsOf(settings.phatDir)
   const runs = createRunRateLimiter(settings.runLimits)
-  const gate = createWebhookRateLimiter(runs)
+  const gate = createWebhookRateLimiter(runs, clock)
   const followed = followChains(settings, store, vault)
   const nodes = createNodeFetch(settings.allow)
   const { turns, close: closeHostLimits } = shareHostLimits(store, { hasLeases: false })

@@ -1,4 +1,6 @@
 import http from 'node:http'
+import net from 'node:net'
+import { text as readText } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
@@ -41,7 +43,7 @@ function ask(method, path, { headers, body } = {}) {
   })
 }
 
-test('a message is taken past Next.js, and pages are not', async () => {
+test('webhooks take the fast path, and other requests go to Next.js', async () => {
   const taken = await ask('POST', hook, signedMessage('{"price":"31.5"}'))
   expect(taken.status).toBe(202)
   expect(taken.headers).toMatchObject({ 'x-content-type-options': 'nosniff', 'x-frame-options': 'DENY' })
@@ -51,7 +53,7 @@ test('a message is taken past Next.js, and pages are not', async () => {
   expect(await ask('GET', hook)).toMatchObject({ text: 'a page' })
 })
 
-test('a message that is refused half read or unread leaves its connection to the next one', async () => {
+test('the connection stays usable after a message is refused half read or unread', async () => {
   const long = signedMessage(`{"price":"1"}${' '.repeat(3_000_000)}`)
   const first = await ask('POST', hook, long)
   expect(first.status).toBe(413)
@@ -60,4 +62,22 @@ test('a message that is refused half read or unread leaves its connection to the
   expect(last.status).toBe(202)
   expect(last.socket.localPort).toBeGreaterThan(0)
   expect(last.socket).toBe(first.socket)
+})
+
+test('a signed message is accepted after a flood of unsigned ones on the same connection', async () => {
+  const flooded = `/api/v1/deployments/${await deployGraph(installation, messageGraph({ perMinute: 1 }), 4)}/hook`
+  const statuses = new Set()
+  // A minute may end during the flood, which renews the allowance of ten.
+  for (let sent = 0; sent < 22; sent++)
+    statuses.add((await ask('POST', flooded, { headers: { 'content-type': 'application/json' }, body: '{}' })).status)
+  expect([...statuses]).toEqual([401, 429])
+  expect(await ask('POST', flooded, signedMessage('{"price":"1"}'))).toMatchObject({ status: 202 })
+})
+
+test('pipelined requests are answered in order', async () => {
+  const socket = net.connect(server.address().port, '127.0.0.1')
+  const request = (type, connection) =>
+    `POST ${hook} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: ${type}\r\nconnection: ${connection}\r\ncontent-length: 2\r\n\r\n{}`
+  socket.write(request('application/json', 'keep-alive') + request('text/plain', 'close'))
+  expect((await readText(socket)).match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 401', 'HTTP/1.1 415'])
 })

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { withBasePath } from '@/app/_ui/base-path'
 import { problemReply } from '../http/problem'
@@ -12,7 +13,11 @@ export function registerWebhookFastPath(): void {
 }
 
 async function handleWebhook(request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const { status, headers, body } = await receiveMessage(toMessageRequest(request)).catch(problemReply)
+  // A pipelined request gets its socket after the response before it, so a connection has at most one request waiting to be verified.
+  if (!response.socket) await once(response, 'socket')
+  const disconnected = new AbortController()
+  response.once('close', () => response.writableEnded || disconnected.abort())
+  const { status, headers, body } = await receiveMessage({ ...toMessageRequest(request), signal: disconnected.signal }).catch(problemReply)
   response.statusCode = status
   for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
   response.end(body)

@@ -1,6 +1,6 @@
 import { truncate } from '@/bricks/kit'
 import { outsideSharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
-import { toStorableJson, UNREAD_KEY_SUFFIX } from '@/engine/server'
+import { toStorableJson, UNVERIFIED_KEY_SUFFIX } from '@/engine/server'
 import { type Database, database } from '../database'
 
 /**
@@ -14,13 +14,13 @@ export interface Arrival {
   reason?: string
   remedy?: string
   run?: string
-  /** Whether it was refused before its body was read, and therefore before its signature was checked. */
-  isUnread?: boolean
+  /** Whether it was refused without being known to come from the real sender. */
+  isUnverified?: boolean
   isTest: boolean
   atMs: number
 }
 
-type Row = Required<Omit<Arrival, 'run' | 'isUnread'>> & { run: string | null; key: string; times: number }
+type Row = Required<Omit<Arrival, 'run' | 'isUnverified'>> & { run: string | null; key: string; times: number }
 
 /** A deployment keeps this many refusals and as many other entries, so that invalid requests do not evict the real sender’s messages. */
 const MAX_KEPT = 20
@@ -43,12 +43,12 @@ const log = (): Log => {
   return globalState.phatArrivals
 }
 
-/** Buffers a message’s outcome for the next write. Refusals with the same code within a minute share one entry, and unread ones another. */
-export function recordArrival({ deployment, outcome, code = '', reason = '', remedy = '', run, isUnread, isTest, atMs }: Arrival): void {
+/** Buffers a message’s outcome for the next write. Refusals with the same code within a minute share one entry, and unverified ones another. */
+export function recordArrival({ deployment, outcome, code = '', reason = '', remedy = '', run, isUnverified, isTest, atMs }: Arrival): void {
   const state = log()
   const rows = state.waiting.get(deployment) ?? new Map<string, Row>()
   state.waiting.set(deployment, rows)
-  const key = `${outcome}/${code || run || ''}/${run ? '' : Math.floor(atMs / MINUTE_MS)}${isUnread ? UNREAD_KEY_SUFFIX : ''}`
+  const key = `${outcome}/${code || run || ''}/${run ? '' : Math.floor(atMs / MINUTE_MS)}${isUnverified ? UNVERIFIED_KEY_SUFFIX : ''}`
   const outcomeFields = { outcome, code, reason: truncate(reason, 300), remedy: truncate(remedy, 300), run: run ?? null }
   addRow(rows, { deployment, key, ...outcomeFields, isTest, atMs, times: (rows.get(key)?.times ?? 0) + 1 })
   if (state.timer) return

@@ -45,6 +45,8 @@ export interface MessageRequest {
   headers: Readonly<Record<string, string>>
   /** Returns the body. Nothing is read before this is called. */
   chunks(): AsyncIterable<Uint8Array>
+  /** Aborts when the caller disconnects. */
+  signal?: AbortSignal
 }
 
 const NO_STORE = { 'cache-control': 'no-store' }
@@ -53,13 +55,14 @@ const NO_STORE = { 'cache-control': 'no-store' }
  * Receives a webhook request. The body is passed on byte for byte, because its signature covers the bytes. These requests bypass proxy.ts,
  * so the guard is applied here.
  */
-export async function receiveMessage({ method, url, headers, chunks }: MessageRequest): Promise<PlainReply> {
+export async function receiveMessage({ method, url, headers, chunks, signal }: MessageRequest): Promise<PlainReply> {
   guard({ method, path: url.pathname, headers: { get: (name) => headers[name] ?? null } }, process.env.PHAT_ACCESS_TOKEN || undefined)
   const { id } = parse(deploymentParams, { id: url.pathname.split('/').at(-2) }, 'address')
   const outcome = await takeMessage(id, {
     headers,
     query: Object.fromEntries(url.searchParams),
     body: async (maxBytes) => textOf(await joinChunks(chunks(), maxBytes, () => messageTooLarge(maxBytes))),
+    ...(signal && { signal }),
   })
   if (!('run' in outcome)) return { status: outcome.status, headers: { ...NO_STORE, ...outcome.headers }, body: outcome.body }
   const { run, repeated, receipt } = outcome
@@ -86,13 +89,12 @@ async function takeMessage(
   isTest = false,
 ): Promise<WebhookResult | HandshakeResponse> {
   const baseEntry = { deployment: id, isTest, atMs: Date.now() }
-  let isUnread = true
-  const body = async (maxBytes: number) => {
-    isUnread = false
-    return typeof incoming.body === 'string' ? incoming.body : incoming.body(maxBytes)
+  let isUnverified = true
+  const onAdmitted = () => {
+    isUnverified = false
   }
   try {
-    const outcome = await installation().deliver(id, { ...incoming, body })
+    const outcome = await installation().deliver(id, { ...incoming, onAdmitted })
     if ('run' in outcome) {
       const { run, repeated, skipped } = outcome
       addRequestFacts({ run })
@@ -101,7 +103,7 @@ async function takeMessage(
     return outcome
   } catch (error) {
     const { code, message: reason, remedy } = Fault.from(error)
-    if (!UNLOGGED_CODES.has(code)) recordArrival({ ...baseEntry, outcome: 'refused', code, reason, remedy, isUnread })
+    if (!UNLOGGED_CODES.has(code)) recordArrival({ ...baseEntry, outcome: 'refused', code, reason, remedy, isUnverified })
     throw error
   }
 }

@@ -9,6 +9,7 @@ export const serveMessage = (request: Request): Promise<Response> =>
     url: new URL(request.url),
     headers: Object.fromEntries(request.headers),
     chunks: () => chunksOf(request),
+    signal: request.signal,
   })
     .then(toResponse)
     .catch(problemResponse)

@@ -5,7 +5,7 @@ export const THROTTLING_CODES = ['backlog_full', 'queue_full', 'too_many_message
 export const THROTTLED_FOR_MS = 120_000
 
 /**
- * Ends the log key of messages that were rejected before their body was read. Anybody can send those without a signature, so they do not
- * affect a deployment’s health.
+ * Ends the log key of requests that were rejected without being known to come from the real sender. Anybody can send those, so they do not
+ * affect a deployment’s health. The value is stored in the database.
  */
-export const UNREAD_KEY_SUFFIX = '/unread'
+export const UNVERIFIED_KEY_SUFFIX = '/unread'

@@ -11,6 +11,10 @@ import type { WebhookRateLimiter } from './limits/webhook-rate-limit'
 export interface IncomingWebhook extends Pick<Delivery, 'headers' | 'query'> {
   /** The body, or a function that reads it up to a size limit. A request refused for its rate or content type is then never read. */
   body: string | ((maxBytes: number) => Promise<string>)
+  /** Aborts when the caller disconnects. */
+  signal?: AbortSignal
+  /** Called once the request is known to be a message of the real sender. Anybody can cause the refusals before that. */
+  onAdmitted?: () => void
 }
 
 /** The result of a webhook request that was accepted. */
@@ -25,7 +29,7 @@ export interface WebhookResult {
 }
 
 /** The dependencies of the webhook gateway. */
-export type GatewayDeps = Pick<CaseDeps, 'store' | 'clock'> & { gate: WebhookRateLimiter; runs: RunRateLimiter; known: DeploymentCache }
+export type GatewayDeps = Pick<CaseDeps, 'store'> & { gate: WebhookRateLimiter; runs: RunRateLimiter; known: DeploymentCache }
 
 /**
  * Handles a webhook request for a deployment and queues one run per distinct message. The run is stored before this returns. A provider’s
@@ -35,18 +39,23 @@ export type GatewayDeps = Pick<CaseDeps, 'store' | 'clock'> & { gate: WebhookRat
  * `message_type`, `message_too_large`, `secret_missing`, and the trigger’s own faults.
  */
 export async function deliverWebhook(deps: GatewayDeps, id: Hex, incoming: IncomingWebhook): Promise<WebhookResult | HandshakeResponse> {
-  const { store, clock, gate, runs, known } = deps
+  const { store, gate, runs, known } = deps
   const { deployment, brick, delivery, queue, answerMs, secret } = requireWebhook(await known.find(id), id)
   const sender = { deployment: id, owner: deployment.owner, messagesPerMinute: delivery.perMinute }
-  gate.look(sender, clock.nowMs())
+  gate.checkAllowance(sender)
   checkType(incoming, delivery)
   const message = await readBody(incoming, delivery)
   const secretValue = await secret()
-  const atMs = clock.nowMs()
-  const handshakeResponse = delivery.greet(message, atMs, secretValue)
-  if (handshakeResponse) return handshakeResponse
-  const input = delivery.admit(message, atMs, secretValue)
-  const triggerKey = deliveryKey(brick, delivery.verify(input, atMs))
+  const verify = (atMs: number) => {
+    const handshakeResponse = delivery.greet(message, atMs, secretValue)
+    if (handshakeResponse) return handshakeResponse
+    const input = delivery.admit(message, atMs, secretValue)
+    return { input, triggerKey: deliveryKey(brick, delivery.verify(input, atMs)), atMs }
+  }
+  const admitted = await gate.admit(sender, verify, incoming.signal)
+  if (!('triggerKey' in admitted)) return admitted
+  incoming.onAdmitted?.()
+  const { input, triggerKey, atMs } = admitted
 
   const limitFault = runs.refusal(sender, atMs)
   const due = newRun({ deployment: id, version: deployment.version, triggerKey, input, dueMs: atMs, atMs, queue })
@@ -92,10 +101,10 @@ function checkType({ headers }: IncomingWebhook, { contentTypes }: DeliveryGate)
   })
 }
 
-async function readBody({ body, ...rest }: IncomingWebhook, { maxBytes }: DeliveryGate): Promise<Delivery> {
+async function readBody({ body, headers, query }: IncomingWebhook, { maxBytes }: DeliveryGate): Promise<Delivery> {
   const text = typeof body === 'string' ? body : await body(maxBytes)
   if (Buffer.byteLength(text) > maxBytes) throw messageTooLarge(maxBytes)
-  return { ...rest, body: text }
+  return { headers, ...(query && { query }), body: text }
 }
 
 /** Builds the fault for a request body that exceeds the trigger’s size limit. */

@@ -104,9 +104,9 @@ async function toCachedDeployment(deps: CacheDeps, read: Promise<DeploymentRecor
       if (name === undefined) return undefined
       if (!secret) {
         secret = openSecret(name)
-        // Do not cache a failure: the owner may have added the secret by the next request.
-        secret.catch(() => {
-          secret = undefined
+        // A missing secret stays cached, so that requests cost no query: saving a secret clears the cache. Other failures are retried.
+        secret.catch((error: unknown) => {
+          if (Fault.from(error).code !== 'secret_missing') secret = undefined
         })
       }
       return secret

@@ -73,7 +73,7 @@ function openProcess(limits: Partial<RunLimits> = {}) {
   const clock = { ...systemClock, nowMs: () => nowMs }
   const known = createDeploymentCache({ store, clock, catalogue: catalogueOf(bricks), openSecrets: async () => [] })
   const runs = createRunRateLimiter({ ...UNLIMITED, ...limits })
-  const deps = { store, clock, known, runs, gate: createWebhookRateLimiter(runs) }
+  const deps = { store, clock, known, runs, gate: createWebhookRateLimiter(runs, clock) }
   const send = (id: Hex, given: Delivery = message()) => deliverWebhook(deps, id, given).catch((error: unknown) => Fault.from(error))
   return { send, writes: () => writes }
 }

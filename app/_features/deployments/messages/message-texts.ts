@@ -15,7 +15,7 @@ export const messageTexts = {
   testFailed: 'The test message was rejected',
   throttled: {
     lead: 'Too many webhook requests.',
-    text: 'Some are rejected unread, and valid ones may be among them. The Runs tab lists them. If your sender did not send them, block them at a proxy.',
+    text: 'The Runs tab lists those that were rejected. Invalid requests do not use up your sender’s rate limit, but can delay its messages. If your sender did not send them, block them at a proxy.',
   },
   last: {
     title: 'Recent messages',

@@ -15,7 +15,7 @@ const REFRESH_MS = 4000
 export const isThrottled = (messages: readonly Pick<ReceivedMessage, 'code' | 'atMs'>[], nowMs: number): boolean =>
   messages.some(({ code, atMs }) => THROTTLING_CODES.includes(code) && nowMs - atMs < THROTTLED_FOR_MS)
 
-/** Warns that requests are rejected unread. They do not affect the deployment’s health, but the real sender’s may be among them. */
+/** Warns of a flood of requests. Unverified ones do not affect the deployment’s health, but can delay the real sender’s. */
 export function ThrottledNotice({ id }: { id: string }) {
   const query = useQuery(routes.listMessages, { params: { id } }, { refreshMs: REFRESH_MS })
   const nowMs = useNow()

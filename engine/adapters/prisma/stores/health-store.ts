@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import { MAX_COUNTED } from '../../../protocol/health/open-items'
-import { THROTTLING_CODES, UNREAD_KEY_SUFFIX } from '../../../protocol/health/throttling'
+import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
@@ -141,7 +141,7 @@ export function createHealthStore(db: Database): HealthStore {
             (select coalesce(jsonb_agg(oldest), '[]') from (${OPEN_RUNS}) oldest) as "openRuns",
             ${OUTSTANDING},
             (select jsonb_build_object('code', code, 'atMs', at_ms) from received_message
-              where deployment_id = d.id and code = any(${THROTTLING_CODES}) and key not like ${`%${UNREAD_KEY_SUFFIX}`}
+              where deployment_id = d.id and code = any(${THROTTLING_CODES}) and key not like ${`%${UNVERIFIED_KEY_SUFFIX}`}
               order by at_ms desc limit 1) as "lastThrottled",
             least(t.next_ms, t.waits_ms) as "nextDueMs",
             greatest(t.wake_ms, (c.place->>'lookedMs')::bigint) as "checkedMs",

@@ -21,6 +21,7 @@ import * as verifyAct from '@/engine/protocol/deploy/verify-act'
 import * as verifySignIn from '@/engine/protocol/deploy/verify-sign-in'
 import * as queue from '@/engine/protocol/schedule/queue'
 import * as turn from '@/engine/protocol/schedule/turn'
+import * as webhookRateLimit from '@/engine/runtime/use-cases/limits/webhook-rate-limit'
 import { bytes, constantIn, count, duration, type LimitTables, maxOf, range } from '../values'
 
 /** The limits of the API, the command line and what starts a run. */
@@ -92,9 +93,14 @@ export const requestLimits: LimitTables = {
       '413 `message_too_large`',
     ],
     [
-      'webhook requests per minute',
+      'valid webhook messages per minute',
       `${count(webhookConfig.webhookConfigV1.shape.perMinute.parse(undefined))} by default, up to ${count(maxOf(webhookConfig.webhookConfigV1.shape.perMinute))}`,
       '429 `too_many_messages`',
+    ],
+    [
+      '[invalid webhook requests](api.md#webhook-rate-limits) per minute, per deployment and web process',
+      `${count(webhookRateLimit.REQUESTS_PER_RUN)} times the trigger’s rate limit`,
+      `429 \`too_many_messages\`, and their checks get ${count(webhookRateLimit.FLOOD_CPU_SHARE * 100)} % of the process’s time; valid messages are still accepted`,
     ],
     [
       'webhook and manual runs per minute, per deployment',
