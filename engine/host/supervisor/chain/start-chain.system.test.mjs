@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isAlive } from '../processes'
 import { findAnvil } from './anvil'
 import { openChain, openChainInSubprocess, send } from './chain.fixture.mjs'
+import { openJournal } from './journal'
 import { rpc } from './rpc'
 import { readSnapshot } from './snapshot'
 
@@ -34,7 +35,7 @@ const stop = async (chain) => {
 
 const blockAt = (url, at) => rpc(url, 'eth_getBlockByNumber', [at, false])
 
-test('a stopped chain goes on with the same blocks, balances and earlier states, and final ones can be asked', async () => {
+test('a restarted chain has the same blocks and balances, also at the finalized block', async () => {
   const account = '0x00000000000000000000000000000000000000aa'
   const first = await open()
   await first.rpc('anvil_setBalance', [account, '0x123'])
@@ -58,7 +59,7 @@ test('a stopped chain goes on with the same blocks, balances and earlier states,
   }
 }, 120_000)
 
-test('a chain that grew large gives way to one with the same blocks, and no request fails meanwhile', async () => {
+test('a large node is replaced by one with the same blocks, and no request fails meanwhile', async () => {
   const chain = await open({ compactAfterBlocks: 10, replaceAfterBlocks: 100 })
   const { pid } = chain
   const receipts = []
@@ -74,7 +75,7 @@ test('a chain that grew large gives way to one with the same blocks, and no requ
   expect(await chain.rpc('eth_getTransactionByHash', [waiting])).toMatchObject({ blockHash: null })
 }, 180_000)
 
-test('balances of ten minutes ago can be asked for, also once the state was saved anew, and nobody waits for that', async () => {
+test('old balances can be read after a compaction, without blocking other requests', async () => {
   const account = '0x00000000000000000000000000000000000000bb'
   const chain = await open({ compactAfterBlocks: 150 })
   const blocks = []
@@ -105,7 +106,7 @@ test('a chain that is stopped while a second one saves its state leaves no proce
   expect(chain.logged).toEqual([])
 }, 120_000)
 
-test('what no block tells is kept too: transactions of an account that was played, and storage that was set', async () => {
+test('impersonated transactions and storage set by a cheat code survive a restart', async () => {
   const [played, touched] = ['0x00000000000000000000000000000000000000cc', '0x00000000000000000000000000000000000000dd']
   const first = await open()
   await first.rpc('anvil_setBalance', [played, '0xde0b6b3a7640000'])
@@ -134,7 +135,7 @@ test('an impersonated transaction is kept when the chain stops right after it', 
   expect(await again.rpc('eth_getTransactionReceipt', [hash])).toMatchObject({ from, status: '0x1' })
 }, 60_000)
 
-test('a chain killed −9 with all that keeps it loses at most its last second, and comes back with the same blocks', async () => {
+test('after kill -9 the chain loses at most its last second, and restarts with the same blocks', async () => {
   const dir = path.join(folder, 'chain')
   const receipts = []
   for (let trial = 0; trial < 3; trial++) {
@@ -154,7 +155,55 @@ test('a chain killed −9 with all that keeps it loses at most its last second, 
   expect(receipts.length).toBeGreaterThan(10)
 }, 120_000)
 
-test('the state that an earlier release wrote goes on', async () => {
+const FUNDED = '0x00000000000000000000000000000000000000aa'
+
+/** Makes every snapshot fail, by putting a folder in the place of its temporary file. Returns a function that removes it. */
+function blockSnapshots() {
+  const blocker = path.join(folder, 'chain/state.new')
+  mkdirSync(blocker)
+  return () => rmSync(blocker, { recursive: true })
+}
+
+test('a failed last snapshot is reported at shutdown and once at the next start, and the blocks are kept', async () => {
+  const first = await open()
+  const unblock = blockSnapshots()
+  await first.rpc('anvil_setBalance', [FUNDED, '0x123'])
+  const { transactionHash } = await send(first.url)
+  await stop(first)
+  expect(first.logged.at(-1)).toMatch(/^could not save its last changes: .*anvil_setBalance.*Make those changes again/)
+  unblock()
+  const second = await open()
+  expect(second.logged[0]).toMatch(/^stopped last time with unsaved changes\. Any blocks after \d+ are lost.*anvil_setBalance/)
+  expect(await second.rpc('eth_getBalance', [FUNDED, 'latest'])).toBe('0x0')
+  expect(await second.rpc('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ status: '0x1' })
+  await stop(second)
+  expect((await open()).logged).toEqual([])
+}, 60_000)
+
+test('after kill -9, the next start reports a loss only if changes were unsaved', async () => {
+  const dir = path.join(folder, 'chain')
+  const killAfter = async (change, marker) => {
+    const { url, kill } = await openChainInSubprocess(dir)
+    await change(url)
+    await expect.poll(() => readdirSync(dir)).toContain(marker)
+    await kill()
+    const restarted = await open()
+    await stop(restarted)
+    return restarted.logged
+  }
+  const sendAndWait = async (url) => {
+    const { blockNumber } = await send(url)
+    await expect.poll(() => openJournal(path.join(dir, 'journal')).blocks.at(-1)?.number).toBeGreaterThanOrEqual(Number(blockNumber))
+  }
+  expect(await killAfter(sendAndWait, 'all-saved')).toEqual([])
+  const setBalance = (url) => {
+    blockSnapshots()
+    return rpc(url, 'anvil_setBalance', [FUNDED, '0x123'])
+  }
+  expect((await killAfter(setBalance, 'unsaved-state'))[0]).toMatch(/^stopped last time with unsaved changes/)
+}, 120_000)
+
+test('the state that an earlier release wrote is loaded', async () => {
   const dir = path.join(folder, 'chain')
   mkdirSync(dir)
   const args = ['--port', '0', '--hardfork', 'prague', '--slots-in-an-epoch', '1', '--mixed-mining', '--block-time', '1']

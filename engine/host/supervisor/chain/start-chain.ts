@@ -1,13 +1,14 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { errorMessage } from '../errors'
+import { describeWriteError, errorMessage } from '../errors'
 import type { RunningService } from '../restart'
 import { type Anvil, type LaunchAnvil, startAnvil } from './anvil'
 import { createArchive } from './archive'
 import { createNodeSlot } from './node-slot'
 import { startRpcProxy } from './rpc-proxy'
 import { openChainStorage } from './storage'
+import { describeLoss, openSaveMarker, type SaveState } from './unsaved-changes'
 
 const BLOCK_TIME_MS = 1_000
 const POLL_MS = 100
@@ -29,10 +30,11 @@ interface ChainOptions {
   replaceAfterBlocks?: number
 }
 
+const isMempoolEmpty = async (node: Anvil) => Number((await node.rpc('txpool_status')).pending) === 0
+
 /** Anvil acknowledges a transaction shortly before it mines it. This waits until the mempool is empty, for a second at most. */
 async function waitForPending(node: Anvil): Promise<void> {
-  for (const start = Date.now(); Date.now() - start < BLOCK_TIME_MS; await sleep(5))
-    if (Number((await node.rpc('txpool_status')).pending) === 0) return
+  for (const start = Date.now(); Date.now() - start < BLOCK_TIME_MS; await sleep(5)) if (await isMempoolEmpty(node)) return
 }
 
 /** Switches automining on for a restored node, whose newest block has the timestamp `headTimeS`. */
@@ -70,6 +72,9 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
   const launch: LaunchAnvil = (state) => startAnvil({ ...state, logFile, cwd: dir, onPid: (pid) => onPid('chain', pid), log })
 
   const storage = await openChainStorage(dir, launch)
+  const marker = openSaveMarker(dir)
+  if (marker.previous !== 'all-saved') log(`stopped last time with unsaved changes. ${describeLoss(marker.previous, storage.head)}`)
+  marker.set('all-saved')
   let { node, divergence } = await storage.restore(launch)
   if (divergence) log(`restarted with different blocks (${divergence}); their transactions were resent`)
   await resumeMining(node, storage.headTimeS)
@@ -78,11 +83,20 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
   let needsSnapshot = divergence !== undefined
   let nextSnapshotAtMs = 0
   let hasNewTransaction = false
+  /** How many requests have sent transactions, and how many of those are known to be mined and on disk. */
+  let sent = 0
+  let savedSent = 0
   let stopping = false
   let nodeStartBlock = storage.head
   /** A node that is ready to replace the live one. */
   let standby: Anvil | undefined
   let isCompacting = false
+
+  function saveState(): SaveState {
+    if (needsSnapshot) return 'unsaved-state'
+    return savedSent < sent || storage.unflushed > 0 ? 'unsaved-blocks' : 'all-saved'
+  }
+  const updateMarker = () => marker.set(saveState())
 
   const slotFor = (name: string) => createNodeSlot({ dir, logFile, onPid: (pid) => onPid(name, pid), isStopping: () => stopping })
   const standbySlot = slotFor('chain-second')
@@ -94,9 +108,12 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
     override: archive.retry,
     onTransaction: () => {
       hasNewTransaction = true
+      sent++
+      updateMarker()
     },
     onCheatCode: () => {
       needsSnapshot = true
+      updateMarker()
     },
   }).catch(async (error) => {
     await node.stop()
@@ -147,15 +164,28 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
       await waitForPending(node)
       await storage.takeSnapshot(node)
       needsSnapshot = false
+      savedSent = sent
+      updateMarker()
     })
     // Snapshots block all requests, so they are limited to a tenth of the time.
     nextSnapshotAtMs = Date.now() + 9 * (Date.now() - pausedAtMs)
   }
 
+  async function writeJournal() {
+    const sentBefore = sent
+    const areMined = savedSent === sent || (await isMempoolEmpty(node))
+    try {
+      if (!(await storage.record(node))) needsSnapshot = true
+      storage.flush()
+      if (areMined) savedSent = sentBefore
+    } finally {
+      updateMarker()
+    }
+  }
+
   /** Writes new blocks to the journal, then starts whichever is due: a snapshot, the switch to the standby, or a compaction. */
   async function persist() {
-    if (!(await storage.record(node))) needsSnapshot = true
-    storage.flush()
+    await writeJournal()
     if (needsSnapshot && Date.now() >= nextSnapshotAtMs) await takeSnapshot()
     if (isCompacting || needsSnapshot) return
     if (standby !== undefined) return switchTo(standby)
@@ -194,13 +224,14 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
     }
   }
 
+  /** The journal is written first, so that its blocks are kept even if the snapshot fails. A snapshot also makes up for a failed journal. */
   async function finalFlush() {
     await mining
-    if (needsSnapshot) return takeSnapshot()
     await waitForPending(node)
-    const isReplayable = await storage.record(node)
-    storage.flush()
-    if (!isReplayable) await takeSnapshot()
+    await writeJournal().catch((error) => {
+      if (!needsSnapshot) throw error
+    })
+    if (needsSnapshot) await takeSnapshot()
   }
 
   const mining = mineUntilStopped()
@@ -219,12 +250,19 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
     detail: url,
     async stop() {
       stopping = true
-      await Promise.race([finalFlush().catch(() => {}), sleep(FINAL_FLUSH_TIMEOUT_MS)])
-      if (storage.unflushed > 0) log(`its last ${storage.unflushed} blocks could not be saved, and are lost`)
+      const failure = await Promise.race([
+        finalFlush().then(() => 'some requests had not finished', describeWriteError),
+        sleep(FINAL_FLUSH_TIMEOUT_MS, `saving took more than ${FINAL_FLUSH_TIMEOUT_MS / 1000} s`),
+      ])
       proxy.close()
       await node.stop()
       await Promise.all([stopStandby(), archive.close()])
       onPid('chain', undefined)
+      // The state is read last, because a slow snapshot can still finish while the node stops.
+      const state = saveState()
+      marker.set(state)
+      if (state !== 'all-saved')
+        log(`could not save its last changes: ${failure}. ${describeLoss(state, storage.head - storage.unflushed)}`)
     },
   }
 }
