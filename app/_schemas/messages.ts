@@ -25,5 +25,13 @@ export const messageListSchema = z.object({
       atMs: timeMs,
     }),
   ),
+  missing: z
+    .array(z.enum(['unwritten', 'older']))
+    .optional()
+    .meta({
+      description:
+        'Why entries are missing; absent if none are. `unwritten`: recent entries are not in the database yet, because a write failed or stalled. `older`: only the newest entries are kept.',
+    }),
 })
-export type ReceivedMessage = z.output<typeof messageListSchema>['messages'][number]
+export type MessageList = z.output<typeof messageListSchema>
+export type ReceivedMessage = MessageList['messages'][number]

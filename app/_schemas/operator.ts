@@ -58,9 +58,10 @@ const usageTotalsSchema = z.object({
   stakePha: z.int(),
 })
 
-const isCounted = z
-  .boolean()
-  .meta({ description: 'False while runs are still being counted, such as after an upgrade. The figures are then too low.' })
+const isCounted = z.boolean().meta({
+  description:
+    'False while runs or rejected webhook requests are still being counted, such as after an upgrade. The figures are then too low.',
+})
 
 export const usageSchema = z.object({
   rows: z.array(
@@ -106,4 +107,5 @@ export const reasonListSchema = z.object({
   ),
   isCounted,
 })
-export type Reason = z.output<typeof reasonListSchema>['reasons'][number]
+export type ReasonList = z.output<typeof reasonListSchema>
+export type Reason = ReasonList['reasons'][number]

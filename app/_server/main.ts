@@ -2,6 +2,7 @@
 import { releaseMemoryWhenIdle } from '@/engine/server'
 import { accessToken } from './access/access-token'
 import { requireSignIn } from './access/sign-in'
+import { registerShutdownFlush } from './flush-buffers'
 import { problemResponse } from './http/problem'
 import { watchRequests } from './monitoring/watch-requests'
 import { type GuardedRequest, guard } from './routing/guard'
@@ -17,7 +18,8 @@ export const loadPageData = () => import('./page-data')
 
 /** Prepares the process, once, before it takes a request. */
 export async function prepareProcess(): Promise<void> {
-  await watchRequests()
+  const { flushSpans } = await watchRequests()
+  registerShutdownFlush(flushSpans)
   registerWebhookFastPath()
   if (process.env.NODE_ENV === 'production') releaseMemoryWhenIdle('waiting')
 }

@@ -4,7 +4,7 @@ import { QueryView } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
 import { capitaliseReason } from '@/app/_features/runs/reason-text'
 import { statusLabels } from '@/app/_features/runs/status-labels'
-import type { Reason, UsageScope } from '@/app/_schemas'
+import type { Reason, ReasonList, UsageScope } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { SkeletonRows } from '@/app/_ui/display/skeleton'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
@@ -23,23 +23,31 @@ export function ReasonsCard({ scope }: { scope: UsageScope }) {
   const query = useQuery(routes.listReasons, { query: scope }, { refreshMs: REFRESH_MS })
   return (
     <Card flush title={texts.title} hint={texts.hint}>
-      <QueryView
-        query={query}
-        className="m-4"
-        failed={texts.failed}
-        loading={<SkeletonRows rows={3} />}
-        isEmpty={({ reasons }) => reasons.length === 0}
-        empty={<p className="border-line border-t px-4 py-6 text-ink-3 text-xs">{texts.none}</p>}
-      >
-        {({ reasons }) => (
-          <ul aria-label={texts.title}>
-            {reasons.map((reason) => (
-              <Line key={`${reason.kind} ${reason.code}`} reason={reason} />
-            ))}
-          </ul>
-        )}
+      <QueryView query={query} className="m-4" failed={texts.failed} loading={<SkeletonRows rows={3} />}>
+        {(list) => <Reasons {...list} />}
       </QueryView>
     </Card>
+  )
+}
+
+/** The reasons, with a warning if their counts are incomplete. An empty list then does not mean that nothing failed. */
+export function Reasons({ reasons, isCounted }: ReasonList) {
+  if (isCounted && reasons.length === 0) return <p className="border-line border-t px-4 py-6 text-ink-3 text-xs">{texts.none}</p>
+  return (
+    <>
+      {!isCounted && (
+        <p role="status" className="border-line border-t px-4 py-3 text-warn text-xs">
+          {texts.incomplete}
+        </p>
+      )}
+      {reasons.length > 0 && (
+        <ul aria-label={texts.title}>
+          {reasons.map((reason) => (
+            <Line key={`${reason.kind} ${reason.code}`} reason={reason} />
+          ))}
+        </ul>
+      )}
+    </>
   )
 }
 

@@ -55,6 +55,7 @@ export const adminTexts = {
     hint: 'and why webhook requests were rejected',
     failed: 'The reasons did not load',
     none: 'No run was refused, skipped or failed in this period, and no webhook request was rejected.',
+    incomplete: 'Some runs or webhook requests are not counted yet, so this list is incomplete.',
     message: 'Webhook rejected',
     where: (deployments: number, times: number) =>
       deployments === 1 ? 'All in' : `In ${pluralize(deployments, 'deployment')}; ${formatCount(times)} in`,

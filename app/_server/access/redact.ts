@@ -88,7 +88,9 @@ const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof r
     return { ...reply, incidents, sources: { ...reply.sources, list } }
   },
   async listMessages(reply, request, subject) {
-    return (await isWithheld(request, subject)) ? { messages: reply.messages.map((one) => ({ ...one, reason: '', remedy: '' })) } : reply
+    return (await isWithheld(request, subject))
+      ? { ...reply, messages: reply.messages.map((one) => ({ ...one, reason: '', remedy: '' })) }
+      : reply
   },
   async listRequests(reply, request, subject) {
     const isGuest = (await callerOf(request)).role === null

@@ -1,7 +1,7 @@
 import { type RouteCall, type RouteReply, reasonListSchema, type routes } from '@/app/_schemas'
 import { database } from '../database'
 import { matchesSearch } from '../queries/deployment-search'
-import { flushArrivals } from '../webhooks/message-log'
+import { tryFlushArrivals } from '../webhooks/message-log'
 import { inDays, updateUsageTotals } from './scope'
 
 const MAX_REASONS = 200
@@ -10,14 +10,8 @@ const MAX_REASONS = 200
 export async function listReasons({ query }: RouteCall<typeof routes.listReasons>): Promise<RouteReply<typeof routes.listReasons>> {
   const db = database()
   // The reasons stay readable while nothing can be written, such as on a full disk.
-  const isFlushed = flushArrivals(db).then(
-    () => true,
-    (error: unknown) => {
-      console.error('Writing the log of webhook messages failed:', error)
-      return false
-    },
-  )
-  const isCounted = (await Promise.all([updateUsageTotals(), isFlushed])).every(Boolean)
+  const [areRunsCounted, unwritten] = await Promise.all([updateUsageTotals(), tryFlushArrivals(db)])
+  const isCounted = areRunsCounted && unwritten.size === 0
   const reasons = await db.$queryRaw`with ranked as (
       select own.*, d.name, sum(times) over reason as all_times, count(*) over reason as deployments, max(last_ms) over reason as all_last_ms,
         row_number() over (reason order by times desc, last_ms desc, d.id) as place

@@ -9,14 +9,17 @@ export { loadScriptHashes } from './content-policy'
 declare global {
   /** The webhook fast path. The app registers it in app/_server/webhooks/fast-path.ts; it is a global because the app is a separate bundle. */
   var phatWebhookHandler: http.RequestListener | undefined
+  /** Writes what the app has buffered. It never rejects, and has its own timeout. The app registers it in app/_server/flush-buffers.ts. */
+  var phatFlushBuffers: (() => Promise<unknown>) | undefined
 }
 
+const DRAIN_FLUSH_MS = 1_000
 const WEBHOOK_PATH = /^\/api\/v1\/deployments\/0x[0-9a-f]{64}\/hook$/
 
 /**
  * Replaces `http.createServer`, because the standalone server of Next.js has no hook that runs before its own routing. For every request, the
  * patched server sets the security headers, responds with 404 outside the base path, and passes webhooks to the fast path once it is
- * registered. All other requests go to Next.js.
+ * registered. All other requests go to Next.js. Closing the server flushes the app’s buffers.
  * @param basePath empty when the app is served at the root
  */
 export function patchHttpServer(basePath: string, scriptHashes: ScriptHashes): void {
@@ -36,6 +39,7 @@ export function patchHttpServer(basePath: string, scriptHashes: ScriptHashes): v
       const server: http.Server = Reflect.apply(createServer, self, args)
       const listeners = server.listeners('request')
       if (listeners.length === 0) return server
+      flushOnClose(server)
       return server.removeAllListeners('request').on('request', (request, response) =>
         handle(request, response, () => {
           for (const listener of listeners) listener.call(server, request, response)
@@ -43,6 +47,26 @@ export function patchHttpServer(basePath: string, scriptHashes: ScriptHashes): v
       )
     },
   })
+}
+
+/**
+ * On a stop signal, Next.js closes its server and exits in the callback, so the callback waits for the app’s buffers. They are also flushed
+ * while requests are still open, because the process is killed if those take too long.
+ */
+function flushOnClose(server: http.Server): void {
+  const close = server.close.bind(server)
+  server.close = (onClosed) => {
+    const timer = setInterval(() => {
+      // A keep-alive connection that was busy at the signal would otherwise stay open.
+      server.closeIdleConnections()
+      void globalThis.phatFlushBuffers?.()
+    }, DRAIN_FLUSH_MS).unref()
+    return close(async (error) => {
+      clearInterval(timer)
+      await globalThis.phatFlushBuffers?.()
+      onClosed?.(error)
+    })
+  }
 }
 
 /** This is not a redirect, because behind a proxy that strips the base path a redirect would loop forever. */

@@ -15,7 +15,7 @@ test('a request is logged and traced by its route, with its run, and without any
   // The collector is a server of this process too: its requests, which name no parent, must make no spans.
   const env = { ...collector.env, OTEL_TRACES_SAMPLER: 'parentbased_always_off', PHAT_LOG_FORMAT: 'json' }
   for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
-  const stop = await watchRequests()
+  const { stop, flushSpans } = await watchRequests()
   const app = await startLoopback(async (request, response) => {
     await text(request)
     if (request.url?.includes('/hook')) addRequestFacts({ run })
@@ -33,6 +33,7 @@ test('a request is logged and traced by its route, with its run, and without any
   for (const path of ['/readyz', `/under/api/v1/deployments/${deployment}/hook?word=SESAME`, '/join/SESAME'])
     await fetch(app.origin + path, { method: 'POST', headers, body: 'SESAME' })
 
+  await flushSpans()
   await expect.poll(collector.spans, { timeout: 30_000 }).toMatchObject([
     { name: 'POST /api/v1/deployments/{id}/hook', traceId, links: [{ traceId: run.slice(2, 34) }] },
     { name: 'POST', status: { code: 2 }, links: [] },

@@ -26,14 +26,17 @@ const IGNORED_PATHS = /\/_next\/|\/(healthz|readyz|metrics)$/
 const NODE_PATHS = /\/api\/v1\/nodes\/(?:poll|answer)$/
 const SUBJECT_PATH = /\/(run|deployment)s\/(0x[0-9a-f]{64})(?:\/|$)/
 
-/** Logs and traces every request that this process answers, including those that never reach Next.js. Returns a function that stops it. */
-export async function watchRequests(): Promise<() => Promise<void>> {
+/** Logs and traces every request that this process answers, including those that never reach Next.js. */
+export async function watchRequests(): Promise<{ flushSpans(): Promise<void>; stop(): Promise<void> }> {
   const tracing = await openTracing('web')
   const onRequestStart = (message: unknown) => watch(message as Parameters<typeof watch>[0], tracing)
   subscribe(CHANNEL, onRequestStart)
-  return async () => {
-    unsubscribe(CHANNEL, onRequestStart)
-    await tracing?.close()
+  return {
+    flushSpans: async () => tracing?.flush(),
+    async stop() {
+      unsubscribe(CHANNEL, onRequestStart)
+      await tracing?.close()
+    },
   }
 }
 

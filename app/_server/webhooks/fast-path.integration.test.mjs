@@ -1,12 +1,16 @@
 import http from 'node:http'
 import net from 'node:net'
 import { text as readText } from 'node:stream/consumers'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { setImmediate } from 'node:timers/promises'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
+import { database } from '../database'
+import { registerShutdownFlush } from '../flush-buffers'
 import { patchHttpServer } from '../http-server/patch'
 import { serveInstallation } from '../testing/installed.fixture'
 import { registerWebhookFastPath } from './fast-path'
+import { flushArrivals, recordArrival } from './message-log'
 
 const { createServer } = http
 const agent = new http.Agent({ keepAlive: true, maxSockets: 1 })
@@ -80,4 +84,25 @@ test('pipelined requests are answered in order', async () => {
     `POST ${hook} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: ${type}\r\nconnection: ${connection}\r\ncontent-length: 2\r\n\r\n{}`
   socket.write(request('application/json', 'keep-alive') + request('text/plain', 'close'))
   expect((await readText(socket)).match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 401', 'HTTP/1.1 415'])
+})
+
+test('the message log and the spans are flushed before the server reports that it has closed, which is when Next.js exits', async () => {
+  let areSpansSent = false
+  const flushSpans = async () => {
+    await setImmediate()
+    areSpansSent = true
+  }
+  registerShutdownFlush(flushSpans)
+  onTestFinished(() => Reflect.deleteProperty(globalThis, 'phatFlushBuffers'))
+  const closing = http.createServer(() => {})
+  await new Promise((resolve) => closing.listen(0, '127.0.0.1', resolve))
+  await flushArrivals(database())
+  const deploymentId = `0x${'5d'.repeat(32)}`
+  // The log's own timer is a fake one, so only the shutdown can write this entry.
+  vi.useFakeTimers({ toFake: ['setTimeout'] })
+  recordArrival({ deployment: deploymentId, outcome: 'refused', code: 'webhook_unsigned', isTest: false, atMs: Date.now() })
+  vi.useRealTimers()
+  await new Promise((resolve) => closing.close(resolve))
+  expect(areSpansSent).toBe(true)
+  await expect.poll(() => database().receivedMessage.count({ where: { deploymentId } })).toBe(1)
 })

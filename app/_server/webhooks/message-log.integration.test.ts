@@ -16,9 +16,10 @@ const atMs = 1_795_357_920_000
 const idOf = (n: number) => `0x${String(n).padStart(64, '0')}` as const
 const note = (more: Partial<Arrival>) =>
   recordArrival({ deployment: idOf(1), outcome: 'refused', code: 'webhook_signature', isTest: false, atMs, ...more })
-const messagesOf = async (id = idOf(1)) => (await listMessages({ params: { id }, query: undefined, body: undefined })).messages
+const listOf = (id: `0x${string}`) => listMessages({ params: { id }, query: undefined, body: undefined })
+const messagesOf = async (id = idOf(1)) => (await listOf(id)).messages
 
-test('a few are kept of each deployment, and a flood of wrong messages pushes out none that was taken', async () => {
+test('each deployment lists its newest entries, and refusals do not evict accepted messages', async () => {
   for (let n = 0; n < 25; n++) note({ outcome: 'started', code: '', run: idOf(n), atMs: atMs + n })
   await flushArrivals(database())
   for (let minute = 0; minute < 30; minute++) {
@@ -36,7 +37,7 @@ test('a few are kept of each deployment, and a flood of wrong messages pushes ou
   expect(await messagesOf(idOf(3))).toEqual([])
 })
 
-test('what the database does not take waits, and is counted with what comes meanwhile', async () => {
+test('the entries of a failed write are merged with newer ones', async () => {
   const deployment = idOf(4)
   note({ deployment })
   note({ deployment })
@@ -56,12 +57,17 @@ test('a reader waits for the entries that another flush is writing', async () =>
   expect(messages).toMatchObject([{ outcome: 'refused', times: 1 }])
 })
 
-test('a write that never ends holds up later ones for ten seconds only', async () => {
+test('a stalled write holds up later ones for ten seconds only, and readers learn that its entries are missing', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
   const working = { $executeRaw: vi.fn(async () => 1) }
   note({ deployment: idOf(6) })
-  void flushArrivals({ $executeRaw: () => new Promise(() => {}) } as never)
+  let endStall = () => {}
+  const stall = new Promise<void>((resolve) => {
+    endStall = resolve
+  })
+  onTestFinished(endStall)
+  const stalled = flushArrivals({ $executeRaw: () => stall } as never)
   await vi.advanceTimersByTimeAsync(9_500)
   note({ deployment: idOf(6) })
   void flushArrivals(working as never)
@@ -69,15 +75,22 @@ test('a write that never ends holds up later ones for ten seconds only', async (
   expect(working.$executeRaw).not.toHaveBeenCalled()
   await vi.advanceTimersByTimeAsync(1)
   expect(working.$executeRaw).toHaveBeenCalledOnce()
+  vi.useRealTimers()
+  expect(await listOf(idOf(6))).toEqual({ messages: [], missing: ['unwritten'] })
+  expect(await listOf(idOf(3))).toEqual({ messages: [] })
+  endStall()
+  await stalled
+  expect(await listOf(idOf(6))).toEqual({ messages: [] })
 })
 
-test('a reader gets an error instead of an incomplete list while the log cannot be written', async () => {
+test('the list says that entries are missing while the log cannot be written', async () => {
+  vi.spyOn(console, 'error').mockReturnValue()
   const deployment = idOf(7)
   await database().$executeRaw`alter table received_message add constraint unwritable check (false) not valid`
   note({ deployment })
-  await expect(messagesOf(deployment)).rejects.toThrow('unwritable')
+  expect(await listOf(deployment)).toEqual({ messages: [], missing: ['unwritten'] })
   await database().$executeRaw`alter table received_message drop constraint unwritable`
-  expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 1 }])
+  expect(await listOf(deployment)).toEqual({ messages: [expect.objectContaining({ outcome: 'refused', times: 1 })] })
 })
 
 test('entries outlive the rollback of a transaction in which they are flushed', async () => {
@@ -86,4 +99,28 @@ test('entries outlive the rollback of a transaction in which they are flushed', 
   const failing = inSharedTransaction(database(), () => flushArrivals(database()).then(() => Promise.reject(new Error('rolled back'))))
   await expect(failing).rejects.toThrow('rolled back')
   expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 1 }])
+})
+
+test('the list says when older entries were dropped, and the daily totals still count them', async () => {
+  const deployment = idOf(9)
+  for (let minute = 0; minute < 20; minute++) note({ deployment, atMs: atMs + minute * 60_000 })
+  expect(await listOf(deployment)).not.toHaveProperty('missing')
+  for (let minute = 20; minute < 100; minute++) note({ deployment, atMs: atMs + minute * 60_000 })
+  const { messages, missing } = await listOf(deployment)
+  expect(missing).toEqual(['older'])
+  expect(messages.map(({ times }) => times)).toEqual(Array(20).fill(1))
+  expect(await database().$queryRaw`select sum(times)::int as times from reason_day where deployment_id = ${deployment}`).toEqual([
+    { times: 100 },
+  ])
+})
+
+test('a failed write is retried without a further message or reader', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const deploymentId = idOf(10)
+  note({ deployment: deploymentId })
+  await expect(flushArrivals({ $executeRaw: () => Promise.reject(new Error('away')) } as never)).rejects.toThrow('away')
+  vi.advanceTimersByTime(5_000)
+  vi.useRealTimers()
+  await expect.poll(() => database().receivedMessage.count({ where: { deploymentId } })).toBe(1)
 })

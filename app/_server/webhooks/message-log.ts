@@ -22,16 +22,34 @@ export interface Arrival {
 
 type Row = Required<Omit<Arrival, 'run' | 'isUnverified'>> & { run: string | null; key: string; times: number }
 
-/** A deployment keeps this many refusals and as many other entries, so that invalid requests do not evict the real sender’s messages. */
-const MAX_KEPT = 20
+/** A deployment lists this many refusals and as many other entries, so that invalid requests do not evict the real sender’s messages. */
+export const MAX_LISTED = 20
+/** One more entry is kept than is listed, which tells a reader in any process that older ones are left out. */
+const MAX_KEPT = MAX_LISTED + 1
 const MINUTE_MS = 60_000
+const DAY_MS = 86_400_000
 /** The log is written at most once in this time, however many messages arrive. */
 const FLUSH_MS = 1_000
-/** A write on a dead connection may never end, so the next one waits for it this long at most. */
+const RETRY_MS = 5_000
+/** A write on a dead connection may never end, so the next write and readers wait for it this long at most. */
 const MAX_WAIT_MS = 10_000
 
+/** The entries of one deployment that are not in the database yet. */
+interface Unwritten {
+  rows: Map<string, Row>
+  /** Refusals that no longer fit in `rows`, summed by code and day, because the admin’s daily totals must count them. */
+  overflow: Map<string, Row>
+  /** The sequence number of the oldest arrival. */
+  firstSeq: number
+}
+type Batch = Map<string, Unwritten>
+
 interface Log {
-  waiting: Map<string, Map<string, Row>>
+  waiting: Batch
+  /** The batches whose writes have started and not ended. */
+  writing: Set<Batch>
+  /** The sequence number of the newest arrival. */
+  seq: number
   timer: NodeJS.Timeout | undefined
   /** Resolves when the next write may start. */
   lastWrite: Promise<void>
@@ -39,29 +57,38 @@ interface Log {
 // In development, Next.js loads this module more than once, so it is kept on the global object.
 const globalState = globalThis as { phatArrivals?: Log }
 const log = (): Log => {
-  globalState.phatArrivals ??= { waiting: new Map(), timer: undefined, lastWrite: Promise.resolve() }
+  globalState.phatArrivals ??= { waiting: new Map(), writing: new Set(), seq: 0, timer: undefined, lastWrite: Promise.resolve() }
   return globalState.phatArrivals
 }
 
 /** Buffers a message’s outcome for the next write. Refusals with the same code within a minute share one entry, and unverified ones another. */
-export function recordArrival({ deployment, outcome, code = '', reason = '', remedy = '', run, isUnverified, isTest, atMs }: Arrival): void {
+export function recordArrival(arrival: Arrival): void {
+  const { deployment, outcome, code = '', reason = '', remedy = '', run, isUnverified, isTest, atMs } = arrival
   const state = log()
-  const rows = state.waiting.get(deployment) ?? new Map<string, Row>()
-  state.waiting.set(deployment, rows)
+  state.seq++
+  const unwritten = state.waiting.get(deployment) ?? { rows: new Map(), overflow: new Map(), firstSeq: state.seq }
+  state.waiting.set(deployment, unwritten)
   const key = `${outcome}/${code || run || ''}/${run ? '' : Math.floor(atMs / MINUTE_MS)}${isUnverified ? UNVERIFIED_KEY_SUFFIX : ''}`
   const outcomeFields = { outcome, code, reason: truncate(reason, 300), remedy: truncate(remedy, 300), run: run ?? null }
-  addRow(rows, { deployment, key, ...outcomeFields, isTest, atMs, times: (rows.get(key)?.times ?? 0) + 1 })
-  if (state.timer) return
-  const db = database()
-  // A failure is not reported here, because the next reader repeats the write and gets its error.
-  state.timer = setTimeout(() => void flushArrivals(db).catch(() => {}), FLUSH_MS)
-  state.timer.unref()
+  addRow(unwritten, { deployment, key, ...outcomeFields, isTest, atMs, times: 1 })
+  scheduleFlush(state, FLUSH_MS)
+}
+
+function scheduleFlush(state: Log, delayMs: number): void {
+  state.timer ??= setTimeout(async () => {
+    state.timer = undefined
+    try {
+      await flushArrivals(database())
+    } catch {
+      // The write is retried, and until it succeeds readers are told that entries are missing.
+    }
+  }, delayMs).unref()
 }
 
 /**
  * Writes the buffered entries. It first waits up to `MAX_WAIT_MS` for a write in progress, whose entries are no longer in the buffer and
  * not yet in the database. The entries belong to many requests, so the write never joins the caller’s transaction.
- * @throws the database’s error. The entries are then retried after the next message, or when the log is read.
+ * @throws the database’s error. The write is then retried.
  */
 export function flushArrivals(db: Database): Promise<void> {
   const state = log()
@@ -73,34 +100,66 @@ export function flushArrivals(db: Database): Promise<void> {
   return write
 }
 
+/**
+ * Tries to write the buffered entries, and returns the deployments for which earlier entries are still not in the database, because a
+ * write has failed or stalled. Entries that arrive during the call do not count.
+ */
+export async function tryFlushArrivals(db: Database, timeoutMs = MAX_WAIT_MS): Promise<Set<string>> {
+  const state = log()
+  const { seq } = state
+  await new Promise((resolve) => {
+    setTimeout(resolve, timeoutMs).unref()
+    flushArrivals(db)
+      .catch((error: unknown) => console.error('Writing the log of webhook messages failed:', error))
+      .then(resolve)
+  })
+  const unwritten = [state.waiting, ...state.writing].flatMap((batch) => [...batch])
+  return new Set(unwritten.filter(([, { firstSeq }]) => firstSeq <= seq).map(([deployment]) => deployment))
+}
+
 async function writeBuffer(state: Log, db: Database): Promise<void> {
   clearTimeout(state.timer)
   state.timer = undefined
-  const taken = state.waiting
+  const batch = state.waiting
+  if (batch.size === 0) return
   state.waiting = new Map()
-  const rows = [...taken.values()].flatMap((waiting) => [...waiting.values()])
-  if (rows.length === 0) return
+  state.writing.add(batch)
+  const entries = [...batch.values()].flatMap(({ rows, overflow }) => [...overflow.values(), ...rows.values()])
   try {
-    await db.$executeRaw`select log_messages(${toStorableJson(rows)}::jsonb, ${MAX_KEPT}::int)`
+    await db.$executeRaw`select log_messages(${toStorableJson(entries)}::jsonb, ${MAX_KEPT}::int)`
   } catch (error) {
-    for (const [deployment, waiting] of taken) state.waiting.set(deployment, mergeRows(waiting, state.waiting.get(deployment)))
+    for (const [deployment, failed] of batch) state.waiting.set(deployment, merge(failed, state.waiting.get(deployment)))
+    scheduleFlush(state, RETRY_MS)
     throw error
+  } finally {
+    state.writing.delete(batch)
   }
 }
 
-/** Merges the entries of a failed write with those that arrived in the meantime. */
-function mergeRows(older: Map<string, Row>, newer: ReadonlyMap<string, Row> = new Map()): Map<string, Row> {
-  for (const [key, row] of newer) addRow(older, { ...row, times: row.times + (older.get(key)?.times ?? 0) })
-  return older
+/** Merges the entries of a failed write with those that were buffered in the meantime. */
+function merge(failed: Unwritten, buffered: Unwritten | undefined): Unwritten {
+  if (!buffered) return failed
+  for (const row of buffered.overflow.values()) sumInto(failed.overflow, row)
+  for (const row of buffered.rows.values()) addRow(failed, row)
+  return { ...failed, firstSeq: Math.min(failed.firstSeq, buffered.firstSeq) }
 }
 
-/** Adds a row as the newest. If the buffer is full, the oldest row of the kind that exceeds `MAX_KEPT` is dropped. */
-function addRow(rows: Map<string, Row>, row: Row): void {
+/** Makes a row the newest, and adds the count of the row that it replaces. */
+function sumInto(rows: Map<string, Row>, row: Row): void {
+  const times = row.times + (rows.get(row.key)?.times ?? 0)
   rows.delete(row.key)
-  rows.set(row.key, row)
+  rows.set(row.key, { ...row, times })
+}
+
+/** Adds a row. If the buffer is full, the oldest row of the kind that exceeds `MAX_KEPT` is dropped, as the database would drop it. */
+function addRow({ rows, overflow }: Unwritten, row: Row): void {
+  sumInto(rows, row)
   if (rows.size <= 2 * MAX_KEPT) return
   const all = [...rows.values()]
   const taken = all.filter(({ outcome }) => outcome !== 'refused')
   const [oldest] = taken.length > MAX_KEPT ? taken : all.filter(({ outcome }) => outcome === 'refused')
-  if (oldest) rows.delete(oldest.key)
+  if (!oldest) return
+  rows.delete(oldest.key)
+  if (oldest.outcome === 'refused')
+    sumInto(overflow, { ...oldest, key: `overflow/${oldest.code}/${Math.floor(oldest.atMs / DAY_MS)}${UNVERIFIED_KEY_SUFFIX}` })
 }

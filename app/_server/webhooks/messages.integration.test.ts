@@ -7,6 +7,7 @@ import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
 import { flushArrivals } from './message-log'
+import { receiveMessage } from './messages'
 
 const { sendMessage: send, getDeployment } = handlers
 
@@ -72,7 +73,17 @@ describe('a message is refused with a problem that says why', () => {
   })
 })
 
-test('what comes beyond the limit is told how many seconds to wait', async () => {
+test('an upload that is cut off is a refusal, and not an internal error', async () => {
+  const received = receiveMessage({
+    method: 'POST',
+    url: new URL(`http://127.0.0.1/api/v1/deployments/${id}/hook`),
+    headers: { host: '127.0.0.1', 'content-type': 'application/json' },
+    chunks: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(new Error('aborted')) }) }),
+  })
+  await expect(received).rejects.toMatchObject({ code: 'bad_request' })
+})
+
+test('a message beyond the rate limit gets a Retry-After', async () => {
   const limited = await deployGraph(installation, messageGraph({ perMinute: 1 }), 4)
   const answers: Answer[] = []
   // A minute may end between two messages, and then one more gets through.
@@ -103,7 +114,7 @@ test.each([
   expect(await database().receivedMessage.count({ where: { deploymentId: flooded, code: 'too_many_messages' } })).toBeGreaterThan(0)
 })
 
-test('a deployment that another process has paused takes no further message, and is heard of when it is resumed', async () => {
+test('a deployment refuses messages while another process has paused it, and accepts them once resumed', async () => {
   const { engine, owner } = installation
   const paused = await deployGraph(installation, messageGraph(), 4)
   expect(await post(signedMessage('{"price":"1"}'), paused)).toMatchObject({ status: 202 })

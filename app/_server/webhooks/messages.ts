@@ -16,7 +16,7 @@ import { prestartProcess } from '../jobs/processes'
 import { runJob } from '../jobs/run-job'
 import { guard } from '../routing/guard'
 import { parse } from '../routing/handle'
-import { flushArrivals, recordArrival } from './message-log'
+import { MAX_LISTED, recordArrival, tryFlushArrivals } from './message-log'
 
 const answerSchema = z.object({ status: z.int(), contentType: z.string(), body: z.string() }).nullable()
 
@@ -61,7 +61,7 @@ export async function receiveMessage({ method, url, headers, chunks, signal }: M
   const outcome = await takeMessage(id, {
     headers,
     query: Object.fromEntries(url.searchParams),
-    body: async (maxBytes) => textOf(await joinChunks(chunks(), maxBytes, () => messageTooLarge(maxBytes))),
+    body: async (maxBytes) => textOf(await joinChunks(chunks(), maxBytes, () => messageTooLarge(maxBytes)).catch(refuseCutOffBody)),
     ...(signal && { signal }),
   })
   if (!('run' in outcome)) return { status: outcome.status, headers: { ...NO_STORE, ...outcome.headers }, body: outcome.body }
@@ -108,14 +108,17 @@ async function takeMessage(
   }
 }
 
-/** Lists the newest messages of a deployment. */
+/** Lists the newest messages of a deployment, and says why any are missing. */
 export async function listMessages({
   params: { id },
 }: RouteCall<typeof routes.listMessages>): Promise<RouteResult<typeof routes.listMessages>> {
   const db = database()
-  await flushArrivals(db)
+  const unwritten = await tryFlushArrivals(db)
   const rows = await db.receivedMessage.findMany({ where: { deploymentId: id }, orderBy: [{ atMs: 'desc' }, { key: 'asc' }] })
-  return routes.listMessages.reply.parse({ messages: rows.map((row) => ({ ...row, atMs: Number(row.atMs) })) })
+  const tooOld = [true, false].flatMap((isRefused) => rows.filter(({ outcome }) => (outcome === 'refused') === isRefused).slice(MAX_LISTED))
+  const messages = rows.filter((row) => !tooOld.includes(row)).map((row) => ({ ...row, atMs: Number(row.atMs) }))
+  const missing = [...(unwritten.has(id) ? ['unwritten'] : []), ...(tooOld.length > 0 ? ['older'] : [])]
+  return routes.listMessages.reply.parse({ messages, ...(missing.length > 0 && { missing }) })
 }
 
 /** Sends the sample of a deployment’s trigger as its sender would. @throws {Fault} */
@@ -148,6 +151,11 @@ export async function sendTestMessage(
   const outcome = await takeMessage(id, message, true)
   if ('run' in outcome) return replyOf(id, outcome)
   throw new Error('The sample was treated as a handshake.')
+}
+
+/** Anybody can disconnect during an upload, so that must not be logged as an internal error with its stack. */
+function refuseCutOffBody(error: unknown): never {
+  throw error instanceof Fault ? error : new Refusal('bad_request', 'The connection ended before the body was complete.', 'Send it again.')
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })

@@ -41,6 +41,8 @@ export interface Tracing {
   request(name: string, headers: IncomingHttpHeaders): Span
   add(parent: Span, spans: readonly FinishedSpan[]): void
   fail(span: Span, type: string): void
+  /** Sends the buffered spans now, and waits only briefly for an unreachable collector. */
+  flush(): Promise<void>
   /** Flushes the remaining spans, and waits only briefly for an unreachable collector. */
   close(): Promise<void>
 }
@@ -91,10 +93,14 @@ export async function startOtel(part: string, protocol: Protocol): Promise<Traci
       tracer.startSpan(name, { kind: SpanKind.SERVER }, propagator.extract(ROOT_CONTEXT, headers, defaultTextMapGetter)),
     add,
     fail: (span, type) => void span.setAttribute('error.type', type).setStatus({ code: SpanStatusCode.ERROR }),
-    // A failed final export has already logged its error.
-    close: () => Promise.race([provider.shutdown().catch(() => {}), sleep(SHUTDOWN_TIMEOUT_MS, undefined, { ref: false })]),
+    flush: () => awaitExport(provider.forceFlush()),
+    close: () => awaitExport(provider.shutdown()),
   }
 }
+
+/** Waits briefly for an export. A failed one has already logged its error. */
+const awaitExport = (sending: Promise<void>) =>
+  Promise.race([sending.catch(() => {}), sleep(SHUTDOWN_TIMEOUT_MS, undefined, { ref: false })])
 
 /** Wraps an exporter to log once when exports start failing, and once when they recover. */
 function withFailureLog(exporter: SpanExporter): SpanExporter {

@@ -2,7 +2,7 @@
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
-import type { ReceivedMessage } from '@/app/_schemas'
+import type { MessageList, ReceivedMessage } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { Badge } from '@/app/_ui/display/badge'
 import { type Column, Table } from '@/app/_ui/display/table'
@@ -19,11 +19,11 @@ const REFRESH_MS = 4000
 /** The latest webhook messages of a deployment, with the reason for each that was refused. Nothing is shown before the first. */
 export function LastMessages({ id }: { id: string }) {
   const query = useQuery(routes.listMessages, { params: { id } }, { refreshMs: REFRESH_MS })
-  if (query.state === 'loading' || (query.state === 'ready' && query.data.messages.length === 0)) return null
+  if (query.state === 'loading' || (query.state === 'ready' && query.data.messages.length === 0 && !query.data.missing)) return null
   return (
     <Card flush title={texts.title}>
       <QueryView query={query} className="m-4" failed={texts.failed} loading={null}>
-        {({ messages }) => <MessageTable messages={messages} />}
+        {(list) => <MessageTable {...list} />}
       </QueryView>
     </Card>
   )
@@ -42,13 +42,23 @@ const columns: readonly Column<ReceivedMessage>[] = [
   { id: 'at', head: texts.columns.at, numeric: true, cell: ({ atMs }) => <TimeAgo atMs={atMs} /> },
 ]
 
-export const MessageTable = ({ messages }: { messages: readonly ReceivedMessage[] }) => (
-  <Table
-    caption={texts.title}
-    columns={columns}
-    rows={messages}
-    rowKey={({ outcome, code, runId, atMs, times }) => `${outcome}/${runId ?? code}/${atMs}/${times}`}
-  />
+export const MessageTable = ({ messages, missing = [] }: MessageList) => (
+  <>
+    {missing.includes('unwritten') && (
+      <p role="status" className="px-4 pb-3 text-warn text-xs">
+        {texts.missing.unwritten}
+      </p>
+    )}
+    {messages.length > 0 && (
+      <Table
+        caption={texts.title}
+        columns={columns}
+        rows={messages}
+        rowKey={({ outcome, code, runId, atMs, times }) => `${outcome}/${runId ?? code}/${atMs}/${times}`}
+      />
+    )}
+    {missing.includes('older') && <p className="border-line border-t px-4 py-3 text-ink-3 text-xs">{texts.missing.older}</p>}
+  </>
 )
 
 function MessageOutcome({ outcome, reason, remedy, code, runId, times, isTest }: ReceivedMessage) {

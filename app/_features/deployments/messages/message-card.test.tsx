@@ -19,14 +19,14 @@ const render = (hook: Partial<NonNullable<Deployment['hook']>>, origin = 'https:
     </TooltipProvider>,
   )
 
-test('the address is whole, as the sender is given it, with what to do there', () => {
+test('the card shows the full webhook URL and the sender’s setup steps', () => {
   const html = render({ sender: { name: 'TradingView', setup: 'TradingView signs nothing.', suffix: '?secret=WORD' } })
   for (const text of [`https://phat.example${path}?secret=WORD`, 'TradingView signs nothing.', texts.from('TradingView'), texts.test])
     expect(html).toContain(text)
   expect(html).not.toContain(texts.open)
 })
 
-test('on this machine it says that others do not reach it; where only the sender signs, no test is offered', () => {
+test('the card warns of a loopback URL, and offers no test if only the sender can sign', () => {
   expect(render({}, 'http://127.0.0.1:3000')).toContain('/docs/install#allow-remote-access')
   expect(render({ testable: false })).not.toContain(texts.test)
 })
@@ -37,4 +37,9 @@ test('each message says what became of it, why, and what helps', () => {
   const html = renderToStaticMarkup(<MessageTable messages={[message, { ...refused, runId: null, times: 1_200, isTest: false }]} />)
   for (const text of [`/runs/${id}`, texts.last.isTest, 'It is not signed so.', 'Sign it.', 'webhook_signature', '1,200 times'])
     expect(html).toContain(text)
+})
+
+test.each(['unwritten', 'older'] as const)('the list of messages says when %s entries are missing', (reason) => {
+  expect(renderToStaticMarkup(<MessageTable messages={[]} missing={[reason]} />)).toContain(texts.last.missing[reason])
+  expect(renderToStaticMarkup(<MessageTable messages={[]} />)).not.toContain(texts.last.missing[reason])
 })

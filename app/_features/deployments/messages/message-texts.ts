@@ -20,6 +20,11 @@ export const messageTexts = {
   last: {
     title: 'Recent messages',
     failed: 'The messages did not load',
+    missing: {
+      unwritten:
+        'Recent messages are missing from this list, because the database has not stored their entries yet. This is being retried.',
+      older: 'Older messages are not listed. Those that were accepted are in the list of runs.',
+    },
     columns: { outcome: 'Message', why: 'Result', at: 'Received' },
     outcomes: {
       started: { tone: 'ok', word: 'Accepted', text: 'The message started a run.' },

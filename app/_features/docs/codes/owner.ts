@@ -174,7 +174,8 @@ export const ownerCodes: CodeGroup = {
     },
     too_many_messages: {
       title: 'Webhook rate limit exceeded',
-      cause: 'The deployment received more messages in a minute than its trigger’s “Rate limit” allows. During a flood of invalid or repeated requests, those get this code too.',
+      cause:
+        'The deployment received more messages in a minute than its trigger’s “Rate limit” allows. During a flood of invalid or repeated requests, those get this code too.',
       remedy: 'Send the message again in the next minute, or raise the limit and redeploy.',
     },
     too_many_runs: {
