@@ -4,6 +4,7 @@ import {
   type ExecuteContext,
   fallbackOnly,
   formatDuration,
+  type HttpRequest,
   hostOf,
   ioLimits,
   onlySecretsOf,
@@ -152,13 +153,14 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
     ...releasedTwice('http-fetch', fetcherAt(version, pagesOf)),
   })
 
-/** Returns the function with which a version fetches its reply. */
+/** Returns the function with which a version fetches its reply. `decoding` is added to each of its requests. */
 export const fetcherAt =
-  (version: 1 | 2 | 3, pagesOf: typeof readPages) => (context: ExecuteContext<HttpFetchConfig, 'http'>, reading: Reading) => {
+  (version: 1 | 2 | 3, pagesOf: typeof readPages, decoding: Pick<HttpRequest, 'readXmlDeclaration'> = {}) =>
+  (context: ExecuteContext<HttpFetchConfig, 'http'>, reading: Reading) => {
     const { config, inputs, host } = context
     return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, async () => {
       const request = buildRequest(config, inputs)
-      const send = (each: typeof request) => requestWithRetries(host.http, onlySecretsOf(textsOf(config), each), config)
+      const send = (each: typeof request) => requestWithRetries(host.http, onlySecretsOf(textsOf(config), { ...each, ...decoding }), config)
       if (version === 3) return fetchChecked(config, request, send, reading)
       if (isPaged(config)) {
         const { items, last } = await readList(config, request, { readPages: pagesOf, send, reading })

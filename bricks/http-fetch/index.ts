@@ -15,4 +15,4 @@ const v4 = requireExamples(
   },
 )
 
-export default ignoreEmptyErrors(v4, fetcherAt(3, readPages))
+export default ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: true }))

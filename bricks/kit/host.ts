@@ -45,6 +45,8 @@ export interface HttpRequest {
   keepBytes?: boolean
   /** Asks for the reply's `bytes` alone. The body is not decoded, so it may be binary, and `body` is empty. */
   bytesOnly?: boolean
+  /** Decodes the body in the encoding of its XML declaration, unless a byte-order mark or the Content-Type header names one (RFC 7303). */
+  readXmlDeclaration?: boolean
   /** Asks that the recorded reply also has the headers that describe pages, such as X-Total-Count. */
   keepPagingHeaders?: boolean
   /** The signature to add as the request leaves the worker. Recordings never contain it. */

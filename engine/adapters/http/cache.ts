@@ -62,5 +62,7 @@ export function createHttpCache(nowMs: () => number, size: CacheSize = DEFAULT_S
   }
 }
 
-const keyOf = (scope: string, { method, url, headers, body, sign, maxBytes, keepBytes = false, bytesOnly = false }: HttpRequest): string =>
-  canonicalJson([scope, method, url, headers, body ?? null, sign ?? null, maxBytes, keepBytes, bytesOnly])
+function keyOf(scope: string, request: HttpRequest): string {
+  const { method, url, headers, body, sign, maxBytes, keepBytes = false, bytesOnly = false, readXmlDeclaration = false } = request
+  return canonicalJson([scope, method, url, headers, body ?? null, sign ?? null, maxBytes, keepBytes, bytesOnly, readXmlDeclaration])
+}

@@ -1,5 +1,6 @@
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib'
 import { Fault, type HttpRequest } from '../../../bricks/kit'
+import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
 import type { SentRequest } from './send-request'
 
 /**
@@ -10,14 +11,14 @@ import type { SentRequest } from './send-request'
 export async function readBody(
   receive: SentRequest['body'],
   headers: Readonly<Record<string, string>>,
-  { maxBytes, bytesOnly }: Pick<HttpRequest, 'maxBytes' | 'bytesOnly'>,
+  { maxBytes, bytesOnly, readXmlDeclaration = false }: Pick<HttpRequest, 'maxBytes' | 'bytesOnly' | 'readXmlDeclaration'>,
   isBodiless = false,
 ): Promise<{ text: string; bytes: Buffer }> {
   if (!isBodiless && Number(headers['content-length'] ?? 0) > maxBytes) throw tooLarge(maxBytes)
   const received = await receive(maxBytes)
   if (!received) throw tooLarge(maxBytes)
   const bytes = inflate(received, headers['content-encoding'] ?? '', maxBytes)
-  return { text: bytesOnly ? '' : decode(bytes, headers['content-type'] ?? ''), bytes }
+  return { text: bytesOnly ? '' : decode(bytes, headers['content-type'] ?? '', readXmlDeclaration), bytes }
 }
 
 /** The content codings in IANA’s registry. Other Content-Encoding values, such as a charset, a media type or “none”, are ignored. */
@@ -72,14 +73,33 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
 
 const UTF_8 = new TextDecoder('utf-8', { fatal: true })
 
-/** Decodes text in the charset of its byte-order mark, else that of the Content-Type header, else UTF-8. The mark is removed. */
-function decode(bytes: Buffer, contentType: string): string {
-  const charset = charsetFromBom(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1] ?? 'utf-8'
+/**
+ * Decodes text in the charset of its byte-order mark, else that of the Content-Type header, else that of its XML declaration if the request
+ * asks for it, else UTF-8. This is the order of RFC 7303. The mark is removed.
+ */
+function decode(bytes: Buffer, contentType: string, readXmlDeclaration: boolean): string {
+  const named = charsetFromBom(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1]
+  const charset = named ?? (readXmlDeclaration ? charsetFromXml(bytes) : undefined) ?? 'utf-8'
   try {
-    return (charset === 'utf-8' ? UTF_8 : new TextDecoder(charset, { fatal: true })).decode(bytes)
+    if (charset === 'utf-8') return UTF_8.decode(bytes)
+    const decoder = new TextDecoder(charset, { fatal: true })
+    // Some Node.js versions decode windows-1252 as Latin-1 unless they stream, and so lose “€”. Released bricks keep that result.
+    return readXmlDeclaration ? decoder.decode(bytes, { stream: true }) + decoder.decode() : decoder.decode(bytes)
   } catch (cause) {
+    // The constructor throws a RangeError for an encoding that it does not know.
+    if (named === undefined && cause instanceof RangeError)
+      throw badEncoding(`The response’s XML declaration names the encoding ${charset}, which is not supported.`, false, cause)
     throw badEncoding(`The response is not valid ${charset} text.`, false, cause)
   }
+}
+
+const MAX_DECLARATION_BYTES = 1024
+
+/** UTF-16 without a byte-order mark is recognised by the declaration’s first two characters, as in appendix F of the XML standard. */
+function charsetFromXml(bytes: Buffer): string | undefined {
+  const start = bytes.toString('latin1', 0, MAX_DECLARATION_BYTES)
+  if (start.startsWith('<\0?\0')) return 'utf-16le'
+  return start.startsWith('\0<\0?') ? 'utf-16be' : declaredXmlEncoding(start)
 }
 
 function charsetFromBom(bytes: Buffer): string | undefined {

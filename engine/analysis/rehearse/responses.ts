@@ -1,4 +1,5 @@
 import { canonicalJson, Fault, type Host, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
 import { openRecording } from '../../protocol/observe/exchanges'
 import type { Exchange } from '../../protocol/observe/observation'
 
@@ -39,7 +40,11 @@ export function replayServed(served: readonly ServedExchange[], startMs: number)
   async function request(one: HttpRequest): Promise<HttpReply> {
     const found = waiting.get(keyOf(one))?.shift()
     const result = await found?.result
-    if (!found || !result || dependsOnLimits(one, found.request, result, startMs) || lacksHeaders(one, found.request, result)) {
+    if (
+      !found ||
+      !result ||
+      [dependsOnLimits, lacksHeaders, decodesDifferently].some((differs) => differs(one, found.request, result, startMs))
+    ) {
       misses.push(one)
       throw new Fault('not_recorded', `${one.method} ${one.url} was not recorded.`, { remedy: 'Use a dry run to try the new request.' })
     }
@@ -49,9 +54,16 @@ export function replayServed(served: readonly ServedExchange[], startMs: number)
   return { http: { request }, misses }
 }
 
-/** Everything that a request sends or that shapes its response, apart from its limits, its backoff and the headers to record. */
-const keyOf = ({ timeoutMs: _timeout, maxBytes: _size, delayMs: _delay, keepPagingHeaders: _headers, ...request }: HttpRequest): string =>
-  canonicalJson(request)
+/** Everything that a request sends or that shapes its response, apart from its backoff and the options that the checks below compare. */
+function keyOf(request: HttpRequest): string {
+  const { timeoutMs: _timeout, maxBytes: _size, delayMs: _delay, keepPagingHeaders: _headers, readXmlDeclaration: _xml, ...rest } = request
+  return canonicalJson(rest)
+}
+
+/** Whether only one of the versions reads XML declarations, and that could have changed the recorded result. */
+const decodesDifferently = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>
+  next.readXmlDeclaration !== old.readXmlDeclaration &&
+  (result instanceof Fault ? result.code === 'http_encoding' : declaredXmlEncoding(result.body) !== undefined)
 
 /** Whether the new version needs paging headers that the old one did not record. They only matter for a response that has a JSON list. */
 const lacksHeaders = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>
