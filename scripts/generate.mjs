@@ -1,4 +1,4 @@
-// npm run generate: writes the brick catalogue, the generated docs, prisma/functions.sql, and the sources that are not in git.
+// npm run generate: writes the brick catalogue and its icons, the generated docs, prisma/functions.sql, and the sources that are not in git.
 // With --check it changes no tracked file, and fails if the catalogue or the docs are stale.
 // functions.sql needs a database, so a test checks it.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -6,6 +6,7 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { writeCatalogue, writeLoaders } from './generate/catalogue.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './generate/docs.mjs'
+import { renderIcons } from './generate/icons.mjs'
 import { loadBundle } from './generate/load-bundle.mjs'
 import { fillGenerated } from './generate/markdown.mjs'
 import { provideGeneratedSources } from './generate/untracked.mjs'
@@ -40,6 +41,7 @@ if (!process.exitCode) {
   /** @type {Definitions} */
   const definitions = (await loadBundle(root, DEFINITIONS, { withLazyImportsOf: 'engine/cli/main.ts' })).exports
   const { bricks, codeGroups, commands, renderReference } = definitions
+  update('app/_graph/marks/icons.gen.ts', renderIcons(bricks))
   update('bricks/README.md', renderBrickIndex(bricks))
   update('docs/errors.md', renderErrorIndex(codeGroups))
   update('docs/editor.md', renderShortcuts(readFileSync(path.join(root, 'docs/editor.md'), 'utf8'), commands))

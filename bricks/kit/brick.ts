@@ -82,7 +82,7 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   keywords?: readonly string[]
   /** The settings that the editor adds the brick with when it was found by one of these terms. The options of a select need no entry. */
   presets?: readonly { terms: readonly string[]; settings: Readonly<Record<string, z.core.util.JSONType>> }[]
-  /** The kebab-case name of a Lucide icon. */
+  /** The kebab-case name of a Lucide icon. `npm run generate` adds it to the app. */
   icon: string
   /** The host capabilities that the brick uses. Its `host` contains only these. */
   needs: readonly Needs[]
@@ -116,8 +116,11 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * response is the source’s own error message.
    */
   asks?(config: z.output<Schema>): readonly { url: string; title?: string; symbol?: string; id?: string; read?(body: Json): unknown }[]
-  /** A phrase for the workflow’s plain-language summary (the “In words” card), such as “read ETH/USD from 5 markets”. */
-  words?(config: z.output<Schema>): string
+  /**
+   * A phrase for the workflow’s plain-language summary (the “In words” card), such as “read ETH/USD from 5 markets”. It starts in lower
+   * case, and has no full stop.
+   */
+  words(config: z.output<Schema>): string
   /** A name for the brick’s `value` output, such as the field that it selects. Later bricks use it in their explanations. */
   outputName?(config: z.output<Schema>): string | undefined
   /** The line under the title on the canvas. */
@@ -226,9 +229,14 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   execute?(context: ExecuteContext<z.output<Schema>, Needs>): PortValues | Promise<PortValues>
 }
 
-/** A brick with its config type erased, as the catalogue holds it. Its methods must be called with a config that passed its schema. */
 // biome-ignore lint/suspicious/noExplicitAny: one catalogue holds bricks of every config type; the compiler parses each config with the brick’s own schema before any of its functions sees it
-export type Brick = BrickDefinition<any, any>
+type AnyDefinition = BrickDefinition<any, any>
+
+/**
+ * A brick with its config type erased, as the catalogue holds it. Its methods must be called with a config that passed its schema. The
+ * editor’s placeholders and custom bricks have no `words`.
+ */
+export interface Brick extends Omit<AnyDefinition, 'words'>, Partial<Pick<AnyDefinition, 'words'>> {}
 
 /**
  * Defines a brick. It returns the definition unchanged, and exists to infer the types of `config` and `host` in the brick’s methods from
@@ -246,6 +254,7 @@ export type Brick = BrickDefinition<any, any>
  *   config: z.object({ factor: decimalSetting().default('2').meta({ title: 'Factor', widget: 'number' }) }),
  *   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
  *   outputs: { value: 'decimal' },
+ *   words: ({ factor }) => `multiply it by ${factor}`,
  *   execute({ config, inputs }) {
  *     const amount = amountOf(inputs.value)
  *     if (amount === undefined) throw new Fault('bad_input', 'The input is not a number.', { remedy: 'Wire a number to Value.' })

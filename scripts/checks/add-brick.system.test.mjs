@@ -50,7 +50,7 @@ export default defineBrick({
   kind: 'transform',
   title: 'Twice',
   summary: 'Doubles a number.',
-  icon: 'sigma',
+  icon: 'chevrons-up',
   needs: [],
   config: z.object({}),
   inputs: { value: { title: 'Value', accepts: ['decimal'] } },
@@ -90,6 +90,7 @@ describe('a brick added as a folder', () => {
     const after = hashes()
     const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter((file) => before[file] !== after[file]).sort()
     expect(changed).toEqual([
+      'app/_graph/marks/icons.gen.ts',
       'bricks/README.md',
       'bricks/index.ts',
       'bricks/on-demand.ts',

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { writeCatalogue, writeLoaders } from './catalogue.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './docs.mjs'
+import { renderIcons } from './icons.mjs'
 import { fillGenerated, wrapHelp } from './markdown.mjs'
 
 let folder
@@ -53,6 +54,21 @@ test('the brick index links each brick under its kind, sorted by title', () => {
     '## Agreement',
     '[Median](median/README.md)',
   ])
+})
+
+test('the icon list has the icon of every brick version, each once', () => {
+  const midpoint = { id: 'midpoint', icon: 'git-commit-horizontal', earlier: [{ id: 'midpoint', icon: 'dice-5' }] }
+  const lines = renderIcons([midpoint, midpoint]).split('\n')
+  expect(lines.filter((line) => /Dice5|GitCommit/.test(line))).toEqual([
+    '  Dice5,',
+    '  GitCommitHorizontal,',
+    "  'dice-5': Dice5,",
+    "  'git-commit-horizontal': GitCommitHorizontal,",
+  ])
+})
+
+test.each(['no-such-icon', 'Globe', 'index'])('the icon name %s is refused, with the brick that declares it', (icon) => {
+  expect(() => renderIcons([{ id: 'midpoint', icon }])).toThrow(`The brick midpoint has the icon “${icon}”, which Lucide does not have.`)
 })
 
 test('an error’s text cannot break its table row or disappear as an HTML tag', () => {
