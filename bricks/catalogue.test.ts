@@ -69,7 +69,7 @@ describe.each(all.map((brick) => [brick.id, brick] as const))('%s', (id, brick) 
   it('shows a setting conditionally only for values that the other setting can have', () => {
     const settings: Record<string, z.ZodType | undefined> = brick.config.shape
     const typed: Record<string, unknown> = { true: true, false: false, [UNSET]: undefined }
-    for (const [name, rules] of Object.entries(brick.only ?? {})) {
+    for (const [name, rules] of Object.entries(brick.settingConditions ?? {})) {
       expect(settings).toHaveProperty(name)
       for (const [other, values] of [rules].flat().flatMap((rule) => Object.entries(rule)))
         expect(values.filter((value) => !settings[other]?.safeParse(value in typed ? typed[value] : value).success)).toEqual([])
@@ -77,8 +77,8 @@ describe.each(all.map((brick) => [brick.id, brick] as const))('%s', (id, brick) 
   })
   it('has at most five rows and says what it does', () => {
     const config = defaultConfig(brick)
-    expect(brick.rows?.(config) ?? []).toSatisfy((rows: unknown[]) => rows.length <= 5)
-    expect(brick.words?.(config)).toMatch(/^[a-z].*[^.]$/)
+    expect(brick.editor?.rows?.(config) ?? []).toSatisfy((rows: unknown[]) => rows.length <= 5)
+    expect(brick.summaryPhrase?.(config)).toMatch(/^[a-z].*[^.]$/)
   })
   it('has an example that uses it, compiles without a warning and settles', async () => {
     const graph = readGraph(example)

@@ -34,7 +34,7 @@ it.each(cases.map(([brick, mode, inputs, others]) => ({ id: brick.id, brick, mod
   async ({ brick, mode, inputs, others }) => {
     const config: Settings = brick.config.parse(mode)
     const hidden = Object.entries(others).filter(([name]) =>
-      [brick.only?.[name] ?? {}]
+      [brick.settingConditions?.[name] ?? {}]
         .flat()
         .every((rule) => Object.entries(rule).some(([other, choices]) => !choices.includes(String(config[other])))),
     )

@@ -81,7 +81,7 @@ export function brickLayoutOf(
     const input = used.inputs.includes(port) ? undefined : nodeView?.inputs[port]
     return input ? [{ label: input.title, value }] : []
   })
-  const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : [...inlineValueRows, ...fromConfig(brick?.rows, [])].slice(0, FULL_ROWS)
+  const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : [...inlineValueRows, ...fromConfig(brick?.editor?.rows, [])].slice(0, FULL_ROWS)
   const inputs = [
     ...Object.entries(nodeView?.inputs ?? {}).map(([id, port]) => ({
       id,
@@ -118,7 +118,7 @@ export function brickLayoutOf(
   const branches = signalsOut.length > 1 ? SIZE.branches : 0
   const height = portsTop + portsHeight + branches + (ran ? SIZE.footer : 0)
   const title = brick?.title ?? node.brick
-  const subtitle = fromConfig(brick?.subtitle, brick ? '' : `version ${node.version}`)
+  const subtitle = fromConfig(brick?.editor?.subtitle, brick ? '' : `version ${node.version}`)
   const namesOf = (ports: typeof outputs) => ports.map((port) => (definition ? port.title : port.id))
   // Three spaces reserve room for the badge that marks a custom brick.
   const width = widthFor(definition ? `${title}   ` : title, subtitle, rows, namesOf(dataIn), namesOf(dataOut))

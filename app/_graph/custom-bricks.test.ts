@@ -15,8 +15,8 @@ const brickWith = (...parameters: Parameter[]) => syntheticBrick(definitionOf({ 
 
 it('shows a duration with its unit and label, and never as a bare subtitle', () => {
   const brick = brickWith(heartbeat)
-  expect(brick.rows?.({})).toEqual([{ label: 'Longest time betwee…', value: '1\u00a0h' }])
-  expect(brick.subtitle?.({})).toBe('Custom brick')
+  expect(brick.editor?.rows?.({})).toEqual([{ label: 'Longest time betwee…', value: '1\u00a0h' }])
+  expect(brick.editor?.subtitle?.({})).toBe('Custom brick')
 })
 
-it('takes the first text as the subtitle', () => expect(brickWith(heartbeat, pair).subtitle?.({ pair: 'BTC/USD' })).toBe('BTC/USD'))
+it('takes the first text as the subtitle', () => expect(brickWith(heartbeat, pair).editor?.subtitle?.({ pair: 'BTC/USD' })).toBe('BTC/USD'))

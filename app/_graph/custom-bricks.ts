@@ -67,11 +67,15 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
       ]),
     ),
     outputs: Object.fromEntries(outputs.map((port) => [port.name, knownType(port.type)])),
-    subtitle: (config) => parameters.map((one) => (isNaming(one) ? textIn(config, one) : '')).find(Boolean) ?? 'Custom brick',
-    rows: (config) =>
-      parameters.length === 1 && parameters.every(isNaming)
-        ? []
-        : parameters.map((one) => ({ label: shorten(one.label || one.name, 20), value: textIn(config, one) })).filter(({ value }) => value),
+    editor: {
+      subtitle: (config) => parameters.map((one) => (isNaming(one) ? textIn(config, one) : '')).find(Boolean) ?? 'Custom brick',
+      rows: (config) =>
+        parameters.length === 1 && parameters.every(isNaming)
+          ? []
+          : parameters
+              .map((one) => ({ label: shorten(one.label || one.name, 20), value: textIn(config, one) }))
+              .filter(({ value }) => value),
+    },
   }
   origins.set(brick, { definition, kinds })
   return brick

@@ -31,17 +31,19 @@ export default defineBrick({
   icon: 'send',
   needs: [],
   config: answerConfig,
-  only: { types: WITH_RESPONSE, decimals: WITH_RESPONSE, decimalsOf: WITH_RESPONSE },
+  settingConditions: { types: WITH_RESPONSE, decimals: WITH_RESPONSE, decimalsOf: WITH_RESPONSE },
   inputs: inputsOf,
   outputs: {},
   check: ({ config, inputs }) => checkResponse(config, inputs),
-  words: ({ protocol }) => (protocol === 'vrf' ? 'deliver the random words to the consumer' : 'answer the consumer'),
-  subtitle: ({ protocol }) => PROTOCOLS[protocol].title,
-  rows: ({ protocol, types, decimals, overheadGas }) => [
-    { label: 'Response', value: protocol === 'vrf' ? 'random words' : types.trim() || 'automatic' },
-    ...(protocol === 'vrf' || decimals === undefined ? [] : [{ label: 'Decimals', value: String(decimals) }]),
-    ...(overheadGas > 0 ? [{ label: 'Extra gas', value: formatCount(overheadGas) }] : []),
-  ],
+  summaryPhrase: ({ protocol }) => (protocol === 'vrf' ? 'deliver the random words to the consumer' : 'answer the consumer'),
+  editor: {
+    subtitle: ({ protocol }) => PROTOCOLS[protocol].title,
+    rows: ({ protocol, types, decimals, overheadGas }) => [
+      { label: 'Response', value: protocol === 'vrf' ? 'random words' : types.trim() || 'automatic' },
+      ...(protocol === 'vrf' || decimals === undefined ? [] : [{ label: 'Decimals', value: String(decimals) }]),
+      ...(overheadGas > 0 ? [{ label: 'Extra gas', value: formatCount(overheadGas) }] : []),
+    ],
+  },
   codes,
   settle: {
     interface: ({ protocol }) => PROTOCOLS[protocol].signature.replace(/ \w+(?=[,)])| /g, ''),

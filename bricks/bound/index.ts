@@ -40,23 +40,25 @@ export default defineBrick({
   icon: 'gauge',
   needs: [],
   config,
-  only: { replacement: { outside: ['replace'] } },
+  settingConditions: { replacement: { outside: ['replace'] } },
   inputs: { value: { title: 'Value', accepts: orMissing(['decimal', 'price']) } },
   outputs: ({ inputs }) => ({
     value: inputs.value ? formatType(inputs.value) : 'decimal',
     within: asOptionalAs(inputs.value, 'bool'),
   }),
-  onward: { aside: ['within'] },
   check: ({ config, inputs }) => checkLimits(config, inputs),
-  shifts: () => ({ places: 0 }),
-  passesValue: ({ outside }) => outside === 'fault',
-  words: describe,
-  subtitle: describe,
-  rows: ({ min, max, outside }) => [
-    { label: 'Min', value: min || 'no limit' },
-    { label: 'Max', value: max || 'no limit' },
-    { label: 'If out of range', value: outside },
-  ],
+  data: { decimalShift: () => ({ places: 0 }) },
+  flow: { passesValue: ({ outside }) => outside === 'fault' },
+  summaryPhrase: describe,
+  editor: {
+    autoWireHints: { aside: ['within'] },
+    subtitle: describe,
+    rows: ({ min, max, outside }) => [
+      { label: 'Min', value: min || 'no limit' },
+      { label: 'Max', value: max || 'no limit' },
+      { label: 'If out of range', value: outside },
+    ],
+  },
   codes: {
     out_of_bounds: {
       title: 'The number is out of range',

@@ -18,12 +18,14 @@ export const byFieldAt = (version: 1 | 2) =>
     inputs: { value: { title: 'Record', accepts: ['record{}', 'json'] } },
     outputs: ({ config, inputs }) => outputsOf(planFields(config, inputs.value, version === 1)),
     check: ({ config, inputs }) => checkFields(config, inputs.value),
-    words: ({ fields }) => (fields.length === 0 ? 'agree on every field' : `agree on ${fields.map(({ name }) => name).join(', ')}`),
-    subtitle: () => 'Agree',
-    rows: ({ fields }) =>
-      fields.length === 0
-        ? [{ label: 'Fields', value: 'all, by their type' }]
-        : fields.slice(0, 5).map(({ name, take }) => ({ label: name, value: take })),
+    summaryPhrase: ({ fields }) => (fields.length === 0 ? 'agree on every field' : `agree on ${fields.map(({ name }) => name).join(', ')}`),
+    editor: {
+      subtitle: () => 'Agree',
+      rows: ({ fields }) =>
+        fields.length === 0
+          ? [{ label: 'Fields', value: 'all, by their type' }]
+          : fields.slice(0, 5).map(({ name, take }) => ({ label: name, value: take })),
+    },
     codes: {
       no_fields: {
         title: 'No fields to agree on',

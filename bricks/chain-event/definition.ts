@@ -42,21 +42,23 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
     icon: 'radio',
     needs: [],
     config: chainEventConfig,
-    only: { confirmations: { finality: ['confirmations'] } },
+    settingConditions: { confirmations: { finality: ['confirmations'] } },
     inputs: {},
     outputs: ({ config }) => ({
       run: 'signal',
       ...Object.fromEntries(layoutOf(config.event).inputs.map((field) => [field.name, wireOf(field)])),
       ...LOCATION_PORTS,
     }),
-    onward: { first: 'value', numbersFirst: true, aside: Object.keys(LOCATION_PORTS) },
     check: ({ config }) => [...checkEvmAddress('contract', config.contract), ...checkFields(config, scaled), ...checkFinality(config)],
-    tokenAmounts: (config, settings) => amountsOf(scaled(config), settings),
+    source: { tokenAmounts: (config, settings) => amountsOf(scaled(config), settings) },
     permissions: ({ chain }) => ({ chainsRead: [chain] }),
-    words: (config) =>
+    summaryPhrase: (config) =>
       `when ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)} on ${chainName(config.chain)} emits ${signatureName(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,
-    subtitle: ({ event, contract }) => `${signatureName(event)} of ${shortenAbiAddress(contract)}`,
-    rows: (config) => watchRows(config, whereOf(config) ? [{ label: 'Filter', value: whereOf(config) }] : []),
+    editor: {
+      autoWireHints: { first: 'value', numbersFirst: true, aside: Object.keys(LOCATION_PORTS) },
+      subtitle: ({ event, contract }) => `${signatureName(event)} of ${shortenAbiAddress(contract)}`,
+      rows: (config) => watchRows(config, whereOf(config) ? [{ label: 'Filter', value: whereOf(config) }] : []),
+    },
     codes: {
       anonymous_event: {
         title: 'Anonymous events cannot be watched',

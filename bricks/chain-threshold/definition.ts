@@ -36,14 +36,10 @@ export const thresholdAt = (version: number, decode: ReturnDecoder) =>
       'onchain',
       'on-chain',
     ],
-    presets: [
-      { terms: ['at least'], settings: { when: 'above', inclusive: true } },
-      { terms: ['at most'], settings: { when: 'below', inclusive: true } },
-    ],
     icon: 'gauge',
     needs: [],
     config: thresholdConfig,
-    only: {
+    settingConditions: {
       account: { mode: ['balance'] },
       contract: CALL_MODE_ONLY,
       function: CALL_MODE_ONLY,
@@ -58,19 +54,25 @@ export const thresholdAt = (version: number, decode: ReturnDecoder) =>
       value: config.unit === '' ? 'decimal' : `decimal(${config.unit},${scaleOf(config)})`,
       ...BLOCK_PORTS,
     }),
-    onward: { aside: Object.keys(BLOCK_PORTS) },
     check: ({ config }) => [...checkThreshold(config), ...checkFinality(config)],
-    tokenAmounts: amountsOf,
+    source: { tokenAmounts: amountsOf },
     permissions: ({ chain }) => ({ chainsRead: [chain] }),
-    words: (config) =>
+    summaryPhrase: (config) =>
       `when ${describeWatchedValue(config)} on ${chainName(config.chain)} ${config.inclusive ? 'is' : 'goes'} ${describeThreshold(config)}`,
-    outputName: (config) => (config.mode === 'balance' ? 'balance' : resultOf(config)),
-    subtitle: (config) => `${config.mode === 'balance' ? 'Balance' : resultOf(config)} ${describeThreshold(config)}`,
-    rows: (config) =>
-      watchRows(config, [
-        { label: 'Reads', value: describeWatchedValue(config) },
-        ...(config.rearm === '' ? [] : [{ label: 'Re-arm at', value: config.rearm }]),
-      ]),
+    data: { outputName: (config) => (config.mode === 'balance' ? 'balance' : resultOf(config)) },
+    editor: {
+      searchPresets: [
+        { terms: ['at least'], settings: { when: 'above', inclusive: true } },
+        { terms: ['at most'], settings: { when: 'below', inclusive: true } },
+      ],
+      autoWireHints: { aside: Object.keys(BLOCK_PORTS) },
+      subtitle: (config) => `${config.mode === 'balance' ? 'Balance' : resultOf(config)} ${describeThreshold(config)}`,
+      rows: (config) =>
+        watchRows(config, [
+          { label: 'Reads', value: describeWatchedValue(config) },
+          ...(config.rearm === '' ? [] : [{ label: 'Re-arm at', value: config.rearm }]),
+        ]),
+    },
     codes: {
       bad_threshold: {
         title: 'The threshold is invalid',

@@ -62,15 +62,19 @@ export const changeAt = (version: number, rules: Rules) =>
     config,
     inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
     outputs: ({ inputs }) => ({ moved: 'signal', value: inputs.value ? formatType(inputs.value) : 'decimal', percent: 'decimal' }),
-    onward: { aside: ['percent'] },
     stateful: true,
-    accumulatingPorts: ['percent'],
-    withholds: ['value', 'percent'],
-    compares: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
-    words: ({ percent, windowMs, direction, strict }) =>
+    state: {
+      accumulatingOutputs: ['percent'],
+      comparisonWindow: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
+    },
+    flow: { withheldOutputs: ['value', 'percent'] },
+    summaryPhrase: ({ percent, windowMs, direction, strict }) =>
       `continue when it ${DIRECTIONS[direction].verb} by ${strict ? 'more than ' : ''}${percent}\u00a0% within ${formatDuration(windowMs)}`,
-    subtitle: ({ percent, windowMs, strict }) => `${strict ? '> ' : ''}${percent}\u00a0% in ${formatDuration(windowMs)}`,
-    rows: ({ direction }) => [{ label: 'Direction', value: direction }],
+    editor: {
+      autoWireHints: { aside: ['percent'] },
+      subtitle: ({ percent, windowMs, strict }) => `${strict ? '> ' : ''}${percent}\u00a0% in ${formatDuration(windowMs)}`,
+      rows: ({ direction }) => [{ label: 'Direction', value: direction }],
+    },
     codes: {
       window_short: {
         title: 'Runs are further apart than the window',

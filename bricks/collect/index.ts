@@ -14,8 +14,8 @@ export default defineBrick({
   inputs: { value: { title: 'Item result', accepts: ['any'] } },
   outputs: ({ inputs }) => ({ value: listType(inputs) }),
   loop: { end: 'closes' },
-  words: () => 'collect the results in a list',
-  subtitle: () => 'One result per item, as a list',
+  summaryPhrase: () => 'collect the results in a list',
+  editor: { subtitle: () => 'One result per item, as a list' },
   execute: ({ inputs }): PortValues => ({ value: inputs.value ?? [] }),
 })
 

@@ -33,12 +33,14 @@ export default defineBrick({
   inputs: {},
   outputs: ({ config }) => ({ value: config.type }),
   check: ({ config }) => checkValue(config),
-  words: ({ value }) => `take ${shorten(value)}`,
-  subtitle: ({ value }) => shorten(value),
-  rows: ({ value, type }) => [
-    { label: 'Value', value: shorten(value) },
-    { label: 'Type', value: type },
-  ],
+  summaryPhrase: ({ value }) => `take ${shorten(value)}`,
+  editor: {
+    subtitle: ({ value }) => shorten(value),
+    rows: ({ value, type }) => [
+      { label: 'Value', value: shorten(value) },
+      { label: 'Type', value: type },
+    ],
+  },
   execute: ({ config }) => ({ value: read(config) }),
 })
 

@@ -29,13 +29,15 @@ export const shared = {
     Object.fromEntries(parametersOf(config).map(({ name, shape }) => [name, { title: name, accepts: acceptedTypes(shape) }])),
   outputs: {},
   check: (context) => checkCall(context, 'warning'),
-  words: (config) => `call ${nameOf(config)} on your contract`,
-  subtitle: nameOf,
-  rows: (config) => [
-    { label: 'Function', value: nameOf(config) },
-    { label: 'Decimals', value: formatDecimals(config) },
-    { label: 'Gas limit', value: formatCount(config.deliveryGas) },
-  ],
+  summaryPhrase: (config) => `call ${nameOf(config)} on your contract`,
+  editor: {
+    subtitle: nameOf,
+    rows: (config) => [
+      { label: 'Function', value: nameOf(config) },
+      { label: 'Decimals', value: formatDecimals(config) },
+      { label: 'Gas limit', value: formatCount(config.deliveryGas) },
+    ],
+  },
   codes: {
     decimals_unset: {
       title: 'An amount without decimals',

@@ -17,7 +17,7 @@ const version3 = defineBrick({
   earlier: [version1, version2],
   keywords: [...shared.keywords, 'cre', 'keystone', 'onreport', 'receiver'],
   config: contractWriteConfig,
-  only: {
+  settingConditions: {
     signature: { mode: ['function'] },
     report: { mode: ['onReport', 'cre'] },
     workflowName: FOR_CRE,
@@ -26,10 +26,13 @@ const version3 = defineBrick({
     reportId: FOR_CRE,
   },
   check: (context) => [...shared.check(context), ...checkCre(context.config)],
-  rows: (config) => [
-    ...shared.rows(config),
-    ...(config.mode === 'cre' ? [{ label: 'Name sent', value: encodeWorkflowName(config.workflowName) }] : []),
-  ],
+  editor: {
+    ...shared.editor,
+    rows: (config) => [
+      ...shared.editor.rows(config),
+      ...(config.mode === 'cre' ? [{ label: 'Name sent', value: encodeWorkflowName(config.workflowName) }] : []),
+    ],
+  },
   codes: {
     ...shared.codes,
     workflow_name_suspect: {

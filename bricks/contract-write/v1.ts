@@ -16,17 +16,19 @@ export default defineBrick({
   icon: 'file-pen-line',
   needs: [],
   config: contractWriteConfig,
-  only: { signature: { mode: ['function'] }, report: { mode: ['onReport'] } },
+  settingConditions: { signature: { mode: ['function'] }, report: { mode: ['onReport'] } },
   inputs: (config) => Object.fromEntries(parametersOf(config).map((parameter) => [parameter.name, portOf(parameter)])),
   outputs: {},
   check: ({ config }) => checkDecimals(config),
-  words: (config) => `call ${nameOf(config)} on your contract`,
-  subtitle: nameOf,
-  rows: (config) => [
-    { label: 'Function', value: nameOf(config) },
-    { label: 'Decimals', value: String(config.decimals) },
-    { label: 'Gas limit', value: formatCount(config.deliveryGas) },
-  ],
+  summaryPhrase: (config) => `call ${nameOf(config)} on your contract`,
+  editor: {
+    subtitle: nameOf,
+    rows: (config) => [
+      { label: 'Function', value: nameOf(config) },
+      { label: 'Decimals', value: String(config.decimals) },
+      { label: 'Gas limit', value: formatCount(config.deliveryGas) },
+    ],
+  },
   settle: {
     interface: interfaceOf,
     signature: formatSignature,

@@ -8,5 +8,5 @@ export default defineBrick({
   version: 2,
   replaced: { differs: () => undefined },
   config: version2Config,
-  only: { signature: { mode: ['function'] }, report: { mode: ['onReport'] } },
+  settingConditions: { signature: { mode: ['function'] }, report: { mode: ['onReport'] } },
 })

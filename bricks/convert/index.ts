@@ -27,7 +27,7 @@ export default defineBrick({
   icon: 'arrow-left-right',
   needs: [],
   config: convertConfig,
-  only: {
+  settingConditions: {
     unit: { to: ['rate', 'unit', 'from-raw', 'to-raw'] },
     pair: { to: ['price'] },
     rateIs: { to: ['rate'] },
@@ -36,16 +36,20 @@ export default defineBrick({
   inputs: portsOf,
   outputs: ({ config, inputs }) => outputsOf(config, inputs),
   check: ({ config, inputs }) => checkTypes(config, inputs),
-  shifts: ({ to, decimals = 0 }) => {
-    if (to === 'to-raw') return { places: decimals, without: { path: 'to', value: 'scale' } }
-    return to === 'rate' || to === 'inverse' || to === 'from-raw' ? undefined : { places: 0 }
+  data: {
+    decimalShift: ({ to, decimals = 0 }) => {
+      if (to === 'to-raw') return { places: decimals, without: { path: 'to', value: 'scale' } }
+      return to === 'rate' || to === 'inverse' || to === 'from-raw' ? undefined : { places: 0 }
+    },
   },
-  words: describe,
-  subtitle: describe,
-  rows: (config) => [
-    { label: 'Convert', value: describe(config) },
-    ...(config.decimals === undefined ? [] : [{ label: 'Decimals', value: String(config.decimals) }]),
-  ],
+  summaryPhrase: describe,
+  editor: {
+    subtitle: describe,
+    rows: (config) => [
+      { label: 'Convert', value: describe(config) },
+      ...(config.decimals === undefined ? [] : [{ label: 'Decimals', value: String(config.decimals) }]),
+    ],
+  },
   codes: {
     rate_does_not_meet: {
       title: 'The rate does not match the value',

@@ -43,15 +43,17 @@ export default defineBrick({
     reset: { title: 'Reset', accepts: ['signal'], optional: true, absent: 'omit' },
   }),
   outputs: ({ config, inputs }) => ({ value: config.count === 'sum' ? computedType(inputs.value) : 'decimal', reached: 'signal' }),
-  onward: { aside: ['reached'] },
   stateful: true,
-  words: ({ count, startOverAt }) =>
+  summaryPhrase: ({ count, startOverAt }) =>
     `${count === 'runs' ? 'count the runs' : 'sum the values'}${startOverAt === '0' ? '' : `, resetting at ${startOverAt}`}`,
-  subtitle: ({ count }) => (count === 'runs' ? 'Runs' : 'Sum'),
-  rows: ({ count, startOverAt }) => [
-    { label: 'Count', value: count },
-    { label: 'Reset at', value: startOverAt === '0' ? 'never' : startOverAt },
-  ],
+  editor: {
+    autoWireHints: { aside: ['reached'] },
+    subtitle: ({ count }) => (count === 'runs' ? 'Runs' : 'Sum'),
+    rows: ({ count, startOverAt }) => [
+      { label: 'Count', value: count },
+      { label: 'Reset at', value: startOverAt === '0' ? 'never' : startOverAt },
+    ],
+  },
   execute({ config, inputs, state, remember, explain }) {
     const step = config.count === 'runs' ? '1' : amountOf(inputs.value)
     if (step === undefined) throw new Fault('input_missing', 'No number arrived at Counter.', { remedy: 'Wire a decimal to it.' })

@@ -90,7 +90,7 @@ it.each([
   ['5 9 * * *', 'Every day at 09:05 · Europe/Berlin'],
   ['0 9 * * 1', 'At 0 9 * * 1 · Europe/Berlin'],
 ])('stands under its title with %s as “%s”: the zone only where it matters', (expression, words) => {
-  expect(cron.subtitle?.({ expression, timeZone: 'Europe/Berlin' })).toBe(words)
+  expect(cron.editor?.subtitle?.({ expression, timeZone: 'Europe/Berlin' })).toBe(words)
 })
 
 it.each([

@@ -19,7 +19,6 @@ export default defineBrick({
   config: cronConfig,
   inputs: {},
   outputs: { run: 'signal', scheduled: 'time' },
-  onward: { aside: ['scheduled'] },
   check: ({ config }) => checkSchedule(config),
   codes: {
     never_due: {
@@ -28,8 +27,11 @@ export default defineBrick({
       remedy: 'Apply the suggested fix to run on the last day of the month, or choose another day.',
     },
   },
-  words: (config) => describeSchedule(config.expression),
-  subtitle: scheduleSubtitle,
+  summaryPhrase: (config) => describeSchedule(config.expression),
+  editor: {
+    autoWireHints: { aside: ['scheduled'] },
+    subtitle: scheduleSubtitle,
+  },
   trigger: {
     witness: 'derived',
     next: nextDue,

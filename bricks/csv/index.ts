@@ -24,31 +24,35 @@ const csv = defineBrick({
   icon: 'table',
   needs: [],
   config: csvConfig,
-  only: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] } },
-  parses: 'CSV',
-  readsRow: ({ column, where, take, empty, fillValues }) =>
-    column === ''
-      ? undefined
-      : {
-          filter: Object.entries(where)
-            .map((entry) => foldText(entry.join('=')))
-            .sort()
-            .join(),
-          take,
-          skips: empty === 'skip' || fillValues === 'leave-out',
-          field: column,
-          timeSetting: 'timeColumn',
-        },
+  settingConditions: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] } },
+  data: {
+    parsedFormat: 'CSV',
+    rowChoice: ({ column, where, take, empty, fillValues }) =>
+      column === ''
+        ? undefined
+        : {
+            filter: Object.entries(where)
+              .map((entry) => foldText(entry.join('=')))
+              .sort()
+              .join(),
+            take,
+            skips: empty === 'skip' || fillValues === 'leave-out',
+            field: column,
+            timeSetting: 'timeColumn',
+          },
+    outputName: ({ column }) => column,
+  },
   inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
   outputs: ({ config, inputs }) => fieldOutputs(inputs.value, typeOf(config), Boolean(config.timeColumn)),
-  onward: { aside: ['time'] },
-  words: (config) => `read ${config.column === '' ? 'the rows' : `“${config.column}”`}${describeFilter(config)} from the CSV`,
-  outputName: ({ column }) => column,
-  subtitle: (config) => `${config.column || 'Rows'}${describeFilter(config)}`,
-  rows: (config) => [
-    { label: 'Column', value: config.column || 'all' },
-    { label: 'Read as', value: typeOf(config) },
-  ],
+  summaryPhrase: (config) => `read ${config.column === '' ? 'the rows' : `“${config.column}”`}${describeFilter(config)} from the CSV`,
+  editor: {
+    autoWireHints: { aside: ['time'] },
+    subtitle: (config) => `${config.column || 'Rows'}${describeFilter(config)}`,
+    rows: (config) => [
+      { label: 'Column', value: config.column || 'all' },
+      { label: 'Read as', value: typeOf(config) },
+    ],
+  },
   codes: {
     not_csv: {
       title: 'Not valid CSV',

@@ -11,7 +11,7 @@ import {
   passMissing,
 } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
-import { checkTypedBytes, readFields, typedBytesOnly, typedBytesSettings } from '../kit/codec/fields'
+import { checkTypedBytes, readFields, typedBytesConditions, typedBytesSettings } from '../kit/codec/fields'
 import { checkScaledIds } from '../kit/codec/scaled-ids'
 import { wireTypeOf } from '../kit/codec/shape'
 import { TEXT_FORMS, utf8Text } from '../kit/codec/text-forms'
@@ -56,19 +56,21 @@ export const decodeAt = (version: 1 | 2) =>
     icon: 'code',
     needs: [],
     config,
-    only: { ...typedBytesOnly, to: { format: TEXT_FORMS }, size: { format: TEXT_FORMS, to: ['bytes'] } },
+    settingConditions: { ...typedBytesConditions, to: { format: TEXT_FORMS }, size: { format: TEXT_FORMS, to: ['bytes'] } },
     inputs: portsOf,
     outputs: ({ config, inputs }) => {
       const types = typesOf(config)
       return Object.fromEntries(Object.entries(types).map(([port, type]) => [port, asOptionalAs(inputs.value, type)]))
     },
     check: ({ config }) => [...checkSettings(config), ...checkScaledIds(config)],
-    words: ({ format }) => `decode it from ${format}`,
-    subtitle: ({ format }) => format,
-    rows: ({ format, types }) => [
-      { label: 'Format', value: format },
-      ...(format === 'abi' || format === 'scale' ? [{ label: 'Types', value: types }] : []),
-    ],
+    summaryPhrase: ({ format }) => `decode it from ${format}`,
+    editor: {
+      subtitle: ({ format }) => format,
+      rows: ({ format, types }) => [
+        { label: 'Format', value: format },
+        ...(format === 'abi' || format === 'scale' ? [{ label: 'Types', value: types }] : []),
+      ],
+    },
     codes: {
       bad_encoding: {
         title: 'The input cannot be decoded',

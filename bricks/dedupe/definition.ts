@@ -51,18 +51,22 @@ export const dedupeAt = (version: 1 | 2) =>
       pass: 'signal',
       repeated: 'signal',
     }),
-    onward: { aside: ['isNew'] },
     stateful: true,
-    withholds: ['value'],
-    storedKeys: ({ path, keep }) => ({ input: 'value', format: path, capacity: keep }),
-    accumulatingPorts: [],
+    flow: { withheldOutputs: ['value'] },
+    state: {
+      storedKeys: ({ path, keep }) => ({ input: 'value', format: path, capacity: keep }),
+      accumulatingOutputs: [],
+    },
     check: ({ config }) => checkPath(config.path),
-    words: ({ path }) => `continue if ${path === '' ? 'it' : path} is new`,
-    subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),
-    rows: ({ path, keep }) => [
-      { label: 'Key path', value: path === '' ? 'the whole value' : path },
-      { label: 'History size', value: `${keep} values` },
-    ],
+    summaryPhrase: ({ path }) => `continue if ${path === '' ? 'it' : path} is new`,
+    editor: {
+      autoWireHints: { aside: ['isNew'] },
+      subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),
+      rows: ({ path, keep }) => [
+        { label: 'Key path', value: path === '' ? 'the whole value' : path },
+        { label: 'History size', value: `${keep} values` },
+      ],
+    },
     execute({ config, inputs, state, remember, explain }) {
       const { value } = inputs
       if (value === undefined) throw new Fault('input_missing', 'No value arrived at Dedupe.', { remedy: 'Wire a value to it.' })

@@ -54,29 +54,35 @@ export const deviationAt = (version: number, rules: Rules) =>
     }),
     inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
     outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'decimal', due: 'bool', pass: 'signal' }),
-    onward: { aside: ['due'], always: true },
-    reads: 'settled',
-    stateful: true,
-    accumulatingPorts: [],
-    heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
-    band: ({ percent }) => percent,
-    gate: {
-      bandPath: 'percent',
-      passes: (context) => passes(context, rules),
-      outputs: outputsOf,
-      lastPass(state) {
-        const last = memorySchema.safeParse(state).data
-        return last && { amount: last.amount, updatedAtMs: last.timeMs }
-      },
-      // With a direction, every new low or high changes the state.
-      quietRange: (config, last) => ((config.direction ?? 'either') === 'either' ? quietRange(last, config) : undefined),
+    state: {
+      reads: 'settled',
+      accumulatingOutputs: [],
     },
-    words: ({ percent, heartbeatMs, strict, direction = 'either' }) =>
+    stateful: true,
+    flow: {
+      heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
+      deviationPercent: ({ percent }) => percent,
+      gate: {
+        bandPath: 'percent',
+        passes: (context) => passes(context, rules),
+        outputs: outputsOf,
+        lastPass(state) {
+          const last = memorySchema.safeParse(state).data
+          return last && { amount: last.amount, updatedAtMs: last.timeMs }
+        },
+        // With a direction, every new low or high changes the state.
+        quietRange: (config, last) => ((config.direction ?? 'either') === 'either' ? quietRange(last, config) : undefined),
+      },
+    },
+    summaryPhrase: ({ percent, heartbeatMs, strict, direction = 'either' }) =>
       `if it ${DIRECTIONS[direction].verb} by ${strict ? 'more than ' : ''}${percent}\u00a0% or ${formatDuration(heartbeatMs)} passed`,
-    subtitle: ({ heartbeatMs }) => `Or every ${formatDuration(heartbeatMs)}`,
-    rows: ({ percent, heartbeatMs, strict }) => [
-      { label: 'Threshold', value: `${strict ? '> ' : ''}${percent}\u00a0%` },
-      { label: 'Heartbeat', value: formatDuration(heartbeatMs) },
-    ],
+    editor: {
+      autoWireHints: { aside: ['due'], always: true },
+      subtitle: ({ heartbeatMs }) => `Or every ${formatDuration(heartbeatMs)}`,
+      rows: ({ percent, heartbeatMs, strict }) => [
+        { label: 'Threshold', value: `${strict ? '> ' : ''}${percent}\u00a0%` },
+        { label: 'Heartbeat', value: formatDuration(heartbeatMs) },
+      ],
+    },
     execute: (context) => outputsOf(context.inputs, passes(context, rules)),
   })

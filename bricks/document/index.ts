@@ -14,11 +14,13 @@ export default defineBrick({
   config: documentConfig,
   inputs: { value: { title: 'Document', accepts: ['json'] } },
   outputs: { value: 'json' },
-  words: () => 'agree on the whole document',
-  subtitle: () => 'Agree',
-  rows: ({ maxDispersion, without }) => [
-    { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
-    ...(without.length > 0 ? [{ label: 'Ignore fields', value: without.join(', ') }] : []),
-  ],
+  summaryPhrase: () => 'agree on the whole document',
+  editor: {
+    subtitle: () => 'Agree',
+    rows: ({ maxDispersion, without }) => [
+      { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
+      ...(without.length > 0 ? [{ label: 'Ignore fields', value: without.join(', ') }] : []),
+    ],
+  },
   agree: agreeOnDocument,
 })

@@ -1,4 +1,4 @@
-import { typedBytesOnly } from '../kit/codec/fields'
+import { typedBytesConditions } from '../kit/codec/fields'
 import { TEXT_FORMS } from '../kit/codec/text-forms'
 
 type DescribedSettings = { format: string; types: string }
@@ -10,15 +10,22 @@ export const encodeDescription = {
   title: 'Encode',
   summary: 'Encodes values as ABI, SCALE, JSON, hex or base64 data.',
   keywords: ['hex', 'base64', 'abi', 'bytes', 'abi.encode', 'calldata', 'serialize'],
-  only: { ...typedBytesOnly, rounding: typedBytesOnly.types, timeUnit: typedBytesOnly.types, of: { format: TEXT_FORMS } },
+  settingConditions: {
+    ...typedBytesConditions,
+    rounding: typedBytesConditions.types,
+    timeUnit: typedBytesConditions.types,
+    of: { format: TEXT_FORMS },
+  },
   icon: 'binary',
   needs: [],
-  words: ({ format }: DescribedSettings) => `encode it as ${format}`,
-  subtitle: ({ format }: DescribedSettings) => format,
-  rows: ({ format, types }: DescribedSettings) => [
-    { label: 'Format', value: format },
-    ...(format === 'abi' || format === 'scale' ? [{ label: 'Types', value: types }] : []),
-  ],
+  summaryPhrase: ({ format }: DescribedSettings) => `encode it as ${format}`,
+  editor: {
+    subtitle: ({ format }: DescribedSettings) => format,
+    rows: ({ format, types }: DescribedSettings) => [
+      { label: 'Format', value: format },
+      ...(format === 'abi' || format === 'scale' ? [{ label: 'Types', value: types }] : []),
+    ],
+  },
   codes: {
     bad_types: {
       title: 'The types are invalid',

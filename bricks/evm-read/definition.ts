@@ -1,5 +1,5 @@
 import {
-  blockOnly,
+  blockConditions,
   type ConfigIssue,
   chainLimits,
   checkBlock,
@@ -7,7 +7,7 @@ import {
   checkFallback,
   defineBrick,
   Fault,
-  fallbackOnly,
+  fallbackConditions,
   type Host,
   type InputPort,
   orFallback,
@@ -63,9 +63,9 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
     icon: 'link',
     needs: ['chain'],
     config: evmReadConfig,
-    only: {
-      ...blockOnly,
-      ...fallbackOnly,
+    settingConditions: {
+      ...blockConditions,
+      ...fallbackConditions,
       contract: { mode: ['call', 'logs'] },
       function: { mode: ['call'] },
       args: { mode: ['call'] },
@@ -83,7 +83,6 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
       const block = { block: 'decimal', time: 'time', hash: 'bytes(32)' }
       return config.mode === 'block' ? block : { value: valueType(config, rules), ...block }
     },
-    onward: { aside: ['block', 'time', 'hash'] },
     check: ({ config, inputs }) => [
       ...checkMode(config),
       ...(config.mode === 'balance' ? checkEvmAddress('account', config.account, { needed: inputs.account === undefined }) : []),
@@ -92,16 +91,21 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
     ],
     permissions: ({ chain }) => ({ chainsRead: [chain] }),
     limits: (config) => chainLimits(config, config.mode === 'block' ? 0 : 1),
-    finalityLag: finalityLagOf,
-    words: (config) => `read ${describeRead(config)} on ${chainName(config.chain)}`,
-    outputName: ({ mode, function: signature }) =>
-      mode === 'call' ? `${signatureName(signature)}()` : mode === 'balance' ? 'balance' : undefined,
-    subtitle: (config) => describeRead(config),
-    rows: (config) => [
-      { label: 'Chain', value: chainName(config.chain) },
-      { label: 'Reads', value: describeRead(config) },
-      { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
-    ],
+    source: { finalityLag: finalityLagOf },
+    summaryPhrase: (config) => `read ${describeRead(config)} on ${chainName(config.chain)}`,
+    data: {
+      outputName: ({ mode, function: signature }) =>
+        mode === 'call' ? `${signatureName(signature)}()` : mode === 'balance' ? 'balance' : undefined,
+    },
+    editor: {
+      autoWireHints: { aside: ['block', 'time', 'hash'] },
+      subtitle: (config) => describeRead(config),
+      rows: (config) => [
+        { label: 'Chain', value: chainName(config.chain) },
+        { label: 'Reads', value: describeRead(config) },
+        { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
+      ],
+    },
     codes: {
       abi_mismatch: {
         title: 'The result does not match the signature',

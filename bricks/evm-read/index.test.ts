@@ -126,7 +126,7 @@ it.each([
   [{ function: 'f() returns (uint112 reserve0, uint32 timestamp)', decimals: 6 }, [{ port: 'reserve0', decimals: 6 }]],
   [{ function: 'counter() returns (uint256)' }, []],
 ])('declares the token amounts of %j', (settings, amounts) => {
-  expect(evmRead.tokenAmounts?.(parse(settings), settings)).toMatchObject(amounts)
+  expect(evmRead.source?.tokenAmounts?.(parse(settings), settings)).toMatchObject(amounts)
 })
 
 const CHECK_LOG = 'checkLog((uint256,uint256,bytes32,uint256,bytes32,address,bytes32[],bytes),bytes)'

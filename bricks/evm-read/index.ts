@@ -15,8 +15,11 @@ export default defineBrick({
   ...shared,
   earlier: [v1, v2],
   check: (context) => [...(shared.check?.(context) ?? []), ...checkArgumentScale(context.config, context.inputs)],
-  readsAtTrigger,
-  tokenAmounts: amountsOf,
+  source: {
+    ...shared.source,
+    readsAtTrigger,
+    tokenAmounts: amountsOf,
+  },
   codes: {
     ...shared.codes,
     argument_unscaled: {

@@ -28,8 +28,11 @@ export const withResultPorts = (base: ReturnType<typeof evmReadAt>) =>
       ...(typeof base.outputs === 'function' ? base.outputs({ config, inputs }) : base.outputs),
     }),
     check: ({ config, inputs }) => [...(base.check?.({ config, inputs }) ?? []), ...checkAnswer(config)],
-    looksBack: ({ mode, chain, blocks }) =>
-      mode === 'logs' ? { forMs: blocks * (BLOCK_MS[chain] ?? SLOWEST_BLOCK_MS), path: 'blocks' } : undefined,
+    source: {
+      ...base.source,
+      lookbackWindow: ({ mode, chain, blocks }) =>
+        mode === 'logs' ? { forMs: blocks * (BLOCK_MS[chain] ?? SLOWEST_BLOCK_MS), path: 'blocks' } : undefined,
+    },
     codes: {
       ...base.codes,
       events_missed: {

@@ -56,15 +56,17 @@ export const ewmaAt = (version: number, timing: Timing, { warnsOfZero = true } =
     icon: 'scale',
     needs: [],
     config,
-    only: { halfLifeMs: { by: ['half-life'] }, alpha: { by: ['alpha'] } },
+    settingConditions: { halfLifeMs: { by: ['half-life'] }, alpha: { by: ['alpha'] } },
     inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
     outputs: ({ inputs }) => ({ value: computedType(inputs.value) }),
     stateful: true,
-    words: (settings) => `smooth it with ${weightOf(settings)}`,
-    subtitle: (settings) => weightOf(settings),
-    rows: ({ by, alpha, halfLifeMs }) => [
-      by === 'alpha' ? { label: 'Alpha', value: alpha } : { label: 'Half-life', value: formatDuration(halfLifeMs) },
-    ],
+    summaryPhrase: (settings) => `smooth it with ${weightOf(settings)}`,
+    editor: {
+      subtitle: (settings) => weightOf(settings),
+      rows: ({ by, alpha, halfLifeMs }) => [
+        by === 'alpha' ? { label: 'Alpha', value: alpha } : { label: 'Half-life', value: formatDuration(halfLifeMs) },
+      ],
+    },
     execute(context) {
       const { config, inputs, state, remember, explain } = context
       const { value } = inputs

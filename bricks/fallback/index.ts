@@ -21,7 +21,10 @@ export default defineBrick({
   id: 'fallback',
   version: 1,
   kind: 'transform',
-  itemUse: () => 'passes',
+  data: {
+    itemUse: () => 'passes',
+    decimalShift: () => ({ places: 0 }),
+  },
   title: 'Fallback',
   summary: 'Outputs the first input that succeeds, and reports which one it used and why.',
   keywords: ['error', 'default', 'backup', 'retry', 'failover', 'stale'],
@@ -36,7 +39,6 @@ export default defineBrick({
       ]),
     ),
   outputs: ({ inputs }) => ({ value: typeOf(inputs), used: 'text' }),
-  onward: { aside: ['used'] },
   check: ({ config, inputs }) => checkInputs(config, inputs),
   codes: {
     no_input_works: {
@@ -45,14 +47,16 @@ export default defineBrick({
       remedy: 'The message gives the cause for each input. Fix one of them, or add another.',
     },
   },
-  shifts: () => ({ places: 0 }),
-  words: ({ count, maxAgeMs }) =>
+  summaryPhrase: ({ count, maxAgeMs }) =>
     `take the first of ${count} that works${maxAgeMs > 0 ? `, not older than ${formatDuration(maxAgeMs)}` : ''}`,
-  subtitle: ({ count }) => `First of ${count} that works`,
-  rows: ({ count, maxAgeMs }) => [
-    { label: 'Inputs', value: String(count) },
-    ...(maxAgeMs > 0 ? [{ label: 'Max age', value: formatDuration(maxAgeMs) }] : []),
-  ],
+  editor: {
+    autoWireHints: { aside: ['used'] },
+    subtitle: ({ count }) => `First of ${count} that works`,
+    rows: ({ count, maxAgeMs }) => [
+      { label: 'Inputs', value: String(count) },
+      ...(maxAgeMs > 0 ? [{ label: 'Max age', value: formatDuration(maxAgeMs) }] : []),
+    ],
+  },
   execute({ config, inputs, failures, nowMs, explain }) {
     const { outputs, reason } = firstThatWorks(config, inputs, failures, nowMs)
     explain(reason)

@@ -1,5 +1,5 @@
 import {
-  blockOnly,
+  blockConditions,
   type ConfigIssue,
   chainLimits,
   checkBlock,
@@ -7,7 +7,7 @@ import {
   checkFallback,
   defineBrick,
   type ExecuteContext,
-  fallbackOnly,
+  fallbackConditions,
   formatDuration,
   orFallback,
   type PinnedBlock,
@@ -33,13 +33,13 @@ export const feedReadDefinition = defineBrick({
   icon: 'rss',
   needs: ['chain'],
   config: feedReadConfig,
-  only: {
+  settingConditions: {
     priceId: { kind: ['pyth'] },
     maxConfidence: { kind: ['pyth'] },
     pair: { gives: ['price'] },
     checkDescription: { kind: ['aggregator'], gives: ['price'] },
-    ...blockOnly,
-    ...fallbackOnly,
+    ...blockConditions,
+    ...fallbackConditions,
   },
   inputs: { at: { title: 'At', accepts: ['time'], optional: true } },
   outputs: ({ config }): Record<string, string> => ({
@@ -48,7 +48,6 @@ export const feedReadDefinition = defineBrick({
     ...(config.kind === 'pyth' ? { confidence: 'decimal' } : { round: 'decimal' }),
     block: 'decimal',
   }),
-  onward: { aside: ['updatedAt', 'confidence', 'round', 'block'] },
   check: ({ config }) => [
     ...checkEvmAddress('contract', config.contract),
     ...checkEvmAddress('sequencer', config.sequencer, { needed: false }),
@@ -58,16 +57,19 @@ export const feedReadDefinition = defineBrick({
   ],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits(config, (config.kind === 'pyth' ? 1 : 3) + (config.sequencer === '' ? 0 : 1)),
-  finalityLag: finalityLagOf,
-  words: (config) => `read ${nameOf(config)} from a feed on ${chainName(config.chain)}`,
-  outputName: ({ gives, pair }) => (gives === 'price' ? pair : undefined),
-  subtitle: (config) => `${nameOf(config)} · ${chainName(config.chain)}`,
-  rows: (config) => [
-    { label: 'Feed', value: `${config.contract.slice(0, 6)}…${config.contract.slice(-4)}` },
-    { label: 'Feed type', value: config.kind },
-    { label: 'Max age', value: formatDuration(config.maxAgeMs) },
-    { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
-  ],
+  source: { finalityLag: finalityLagOf },
+  summaryPhrase: (config) => `read ${nameOf(config)} from a feed on ${chainName(config.chain)}`,
+  data: { outputName: ({ gives, pair }) => (gives === 'price' ? pair : undefined) },
+  editor: {
+    autoWireHints: { aside: ['updatedAt', 'confidence', 'round', 'block'] },
+    subtitle: (config) => `${nameOf(config)} · ${chainName(config.chain)}`,
+    rows: (config) => [
+      { label: 'Feed', value: `${config.contract.slice(0, 6)}…${config.contract.slice(-4)}` },
+      { label: 'Feed type', value: config.kind },
+      { label: 'Max age', value: formatDuration(config.maxAgeMs) },
+      { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
+    ],
+  },
   codes: {
     feed_stale: {
       title: 'The feed is stale',

@@ -12,9 +12,13 @@ const v2 = defineBrick({
   version: 2,
   earlier: [v1],
   config: limitCheckingConfig,
-  only: { ...feedReadDefinition.only, checkLimits: { kind: ['aggregator'] }, limitMargin: { kind: ['aggregator'], checkLimits: ['true'] } },
+  settingConditions: {
+    ...feedReadDefinition.settingConditions,
+    checkLimits: { kind: ['aggregator'] },
+    limitMargin: { kind: ['aggregator'], checkLimits: ['true'] },
+  },
   limits: limitsOf,
-  readsAtTrigger,
+  source: { ...feedReadDefinition.source, readsAtTrigger },
   codes: {
     ...feedReadDefinition.codes,
     feed_at_limit: {

@@ -42,12 +42,14 @@ export default defineBrick({
   }),
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: {},
-  words: () => 'write it to one feed',
-  subtitle: ({ description }) => description || 'To the chain',
-  rows: ({ decimals }) => [
-    { label: 'Decimals', value: String(decimals) },
-    { label: 'Gas limit', value: formatCount(DELIVERY_GAS) },
-  ],
+  summaryPhrase: () => 'write it to one feed',
+  editor: {
+    subtitle: ({ description }) => description || 'To the chain',
+    rows: ({ decimals }) => [
+      { label: 'Decimals', value: String(decimals) },
+      { label: 'Gas limit', value: formatCount(DELIVERY_GAS) },
+    ],
+  },
   settle: {
     interface: () => 'write(int256,uint64)',
     signature: () => SIGNATURE,

@@ -31,7 +31,6 @@ export default defineBrick({
     ...Object.fromEntries(Array.from({ length: config.items }, (_, at) => [`item${at + 1}`, itemType(inputs)])),
     count: 'decimal',
   }),
-  onward: { aside: ['count'] },
   codes: {
     too_many_items: {
       title: 'More items than ports',
@@ -39,12 +38,15 @@ export default defineBrick({
       remedy: 'Raise “Items”, slice or filter the list first, or ignore the extra items. A Loop handles up to 256 items.',
     },
   },
-  words: ({ items }) => `take up to ${items} items one by one`,
-  subtitle: ({ items }) => `Up to ${items} items`,
-  rows: ({ items, more }) => [
-    { label: 'Items', value: String(items) },
-    { label: 'If there are more', value: more },
-  ],
+  summaryPhrase: ({ items }) => `take up to ${items} items one by one`,
+  editor: {
+    autoWireHints: { aside: ['count'] },
+    subtitle: ({ items }) => `Up to ${items} items`,
+    rows: ({ items, more }) => [
+      { label: 'Items', value: String(items) },
+      { label: 'If there are more', value: more },
+    ],
+  },
   execute({ config, inputs, explain }): PortValues {
     const { value } = inputs
     if (!Array.isArray(value))

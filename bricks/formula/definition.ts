@@ -119,16 +119,6 @@ export const formulaAt = (version: number, expression: string) =>
     kind: 'transform',
     title: 'Formula',
     summary: 'Computes a number, a boolean or text from its inputs, with exact decimal arithmetic.',
-    presets: [
-      { terms: ['add', 'plus', 'sum'], expression: 'a + b' },
-      { terms: ['subtract', 'minus', 'difference'], expression: 'a - b' },
-      { terms: ['multiply', 'product'], expression: 'a * b' },
-      { terms: ['divide', 'ratio'], expression: 'a / b' },
-      { terms: ['mean', 'average'], expression: 'mean([a, b])' },
-      { terms: ['median'], expression: 'median([a, b])' },
-      { terms: ['min', 'minimum'], expression: 'min(a, b)' },
-      { terms: ['max', 'maximum'], expression: 'max(a, b)' },
-    ].map(({ terms, expression }) => ({ terms, settings: { expression, inputs: { a: 'decimal', b: 'decimal' } } })),
     keywords: [
       'math',
       'calculate',
@@ -158,13 +148,25 @@ export const formulaAt = (version: number, expression: string) =>
         remedy: 'Add a Convert units or Convert brick before the formula, so that both have the same unit.',
       },
     },
-    shifts: ({ expression }) => shiftOf(expression),
-    words: ({ expression }) => `compute ${expression}`,
-    subtitle: ({ expression }) => expression,
-    rows: ({ inputs }) =>
-      Object.entries(inputs)
-        .slice(0, 5)
-        .map(([label, value]) => ({ label, value })),
+    data: { decimalShift: ({ expression }) => shiftOf(expression) },
+    summaryPhrase: ({ expression }) => `compute ${expression}`,
+    editor: {
+      searchPresets: [
+        { terms: ['add', 'plus', 'sum'], expression: 'a + b' },
+        { terms: ['subtract', 'minus', 'difference'], expression: 'a - b' },
+        { terms: ['multiply', 'product'], expression: 'a * b' },
+        { terms: ['divide', 'ratio'], expression: 'a / b' },
+        { terms: ['mean', 'average'], expression: 'mean([a, b])' },
+        { terms: ['median'], expression: 'median([a, b])' },
+        { terms: ['min', 'minimum'], expression: 'min(a, b)' },
+        { terms: ['max', 'maximum'], expression: 'max(a, b)' },
+      ].map(({ terms, expression }) => ({ terms, settings: { expression, inputs: { a: 'decimal', b: 'decimal' } } })),
+      subtitle: ({ expression }) => expression,
+      rows: ({ inputs }) =>
+        Object.entries(inputs)
+          .slice(0, 5)
+          .map(([label, value]) => ({ label, value })),
+    },
     execute({ config, inputs }) {
       return { result: compileFormula(config.expression, config.inputs).evaluate(inputs) }
     },

@@ -108,7 +108,7 @@ describe('settings', () => {
     expect(graphql.permissions?.(config({}))).toEqual({ hosts: ['api.example.com'] })
   })
   it('name the query on the card', () => {
-    const shown = (text: string) => graphql.rows?.(config({ query: text }))[0]?.value
+    const shown = (text: string) => graphql.editor?.rows?.(config({ query: text }))[0]?.value
     expect([shown(query), shown('{ pairs { id } }'), shown('query { a }')]).toEqual(['Pool', 'pairs', 'a'])
   })
 })

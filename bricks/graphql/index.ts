@@ -1,5 +1,5 @@
 import {
-  authOnly,
+  authConditions,
   authTexts,
   type ConfigIssue,
   checkAuth,
@@ -9,7 +9,7 @@ import {
   defineBrick,
   type ExecuteContext,
   Fault,
-  fallbackOnly,
+  fallbackConditions,
   formatDuration,
   hostOf,
   ioLimits,
@@ -41,7 +41,7 @@ const firstVersion = defineBrick({
   icon: 'waypoints',
   needs: ['http'],
   config: graphqlConfig,
-  only: { ...authOnly, ...fallbackOnly },
+  settingConditions: { ...authConditions, ...fallbackConditions },
   inputs: { variables: { title: 'Variables', accepts: ['json'], optional: true } },
   outputs: { data: 'json' },
   check: ({ config }) => [
@@ -51,21 +51,23 @@ const firstVersion = defineBrick({
     ...checkAuth(config),
     ...checkFallback(config, 'json'),
   ],
-  asks: ({ url }) => [{ url }],
+  source: { endpoints: ({ url }) => [{ url }] },
   permissions(config) {
     const secrets = secretNames(textsOf(config))
     return { hosts: [hostOf(config.url)], ...(secrets.length > 0 ? { secrets } : {}) }
   },
   limits: (config) => ioLimits(config),
-  words: (config) => `query ${hostOf(config.url)}`,
-  subtitle: (config) => hostOf(config.url),
-  rows: (config) => [
-    { label: 'Query', value: nameOf(config.query) },
-    ...Object.entries(config.variables)
-      .slice(0, 2)
-      .map(([label, value]) => ({ label, value })),
-    { label: 'Timeout', value: formatDuration(config.timeoutMs) },
-  ],
+  summaryPhrase: (config) => `query ${hostOf(config.url)}`,
+  editor: {
+    subtitle: (config) => hostOf(config.url),
+    rows: (config) => [
+      { label: 'Query', value: nameOf(config.query) },
+      ...Object.entries(config.variables)
+        .slice(0, 2)
+        .map(([label, value]) => ({ label, value })),
+      { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+    ],
+  },
   codes: {
     graphql_errors: {
       title: 'The query failed',
@@ -107,7 +109,7 @@ const secondVersion = {
   version: 2,
   earlier: [{ ...firstVersion, replaced: { differs } }],
   config: pagedGraphqlConfig,
-  only: { ...firstVersion.only, maxPages: IN_PAGES, repeatedItems: IN_PAGES, statedTotal: IN_PAGES },
+  settingConditions: { ...firstVersion.settingConditions, maxPages: IN_PAGES, repeatedItems: IN_PAGES, statedTotal: IN_PAGES },
   permissions: (config: PagedGraphqlConfig) => ({
     ...firstVersion.permissions?.(config),
     hosts: Array.from({ length: pageLimit(config) }, () => hostOf(config.url)),

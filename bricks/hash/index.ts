@@ -30,12 +30,14 @@ export default defineBrick({
   config,
   inputs: ({ of }) => ({ value: { title: 'Value', accepts: ACCEPTS[of] } }),
   outputs: ({ config, inputs }) => ({ hash: config.of === 'json' ? 'bytes(32)' : asOptionalAs(inputs.value, 'bytes(32)') }),
-  words: ({ algorithm }) => `hash it with ${algorithm}`,
-  subtitle: ({ algorithm }) => algorithm,
-  rows: ({ algorithm, of }) => [
-    { label: 'Algorithm', value: algorithm },
-    { label: 'Input type', value: of },
-  ],
+  summaryPhrase: ({ algorithm }) => `hash it with ${algorithm}`,
+  editor: {
+    subtitle: ({ algorithm }) => algorithm,
+    rows: ({ algorithm, of }) => [
+      { label: 'Algorithm', value: algorithm },
+      { label: 'Input type', value: of },
+    ],
+  },
   execute: ({ config, inputs }) =>
     (config.of === 'json' ? undefined : passMissing(inputs.value, 'hash')) ?? { hash: hashOf(inputs.value, config) },
 })

@@ -2,7 +2,7 @@ import {
   authTexts,
   defineBrick,
   type ExecuteContext,
-  fallbackOnly,
+  fallbackConditions,
   formatDuration,
   type HttpRequest,
   hostOf,
@@ -11,14 +11,14 @@ import {
   orFallback,
   requestWithRetries,
   secretNames,
-  signedAuthOnly,
+  signedAuthConditions,
   UNSET,
 } from '../kit'
 import { type Reading, releasedTwice } from '../kit/releases/reader-rules'
 import { checkCount, checkSettings } from './check'
 import { checkedFetchConfig, type HttpFetchConfig, httpFetchConfig, pageLimit, version1Config } from './config'
 import { fetchChecked } from './fetch-checked'
-import { pagesOnly } from './page-settings'
+import { pagesConditions } from './page-settings'
 import type { readPages } from './pages'
 import { readList } from './read-list'
 import { readReply } from './reply'
@@ -38,15 +38,15 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
     icon: 'globe',
     needs: ['http'],
     config: version === 1 ? version1Config : version === 2 ? httpFetchConfig : checkedFetchConfig,
-    only: {
+    settingConditions: {
       body: { method: METHODS_WITH_BODY, bodyAs: [UNSET, 'json', 'text'] },
       bodyAs: { method: METHODS_WITH_BODY },
       form: { method: METHODS_WITH_BODY, bodyAs: ['form'] },
-      ...signedAuthOnly,
-      ...pagesOnly,
-      pagedBody: pagesOnly.itemsPath,
+      ...signedAuthConditions,
+      ...pagesConditions,
+      pagedBody: pagesConditions.itemsPath,
       partialList: { pages: [UNSET, 'one'] },
-      ...fallbackOnly,
+      ...fallbackConditions,
     },
     inputs: {
       path: { title: 'Path', accepts: ['text'], optional: true },
@@ -58,10 +58,11 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       if (isPaged(config)) return { body: 'json', status: 'decimal' }
       return config.expect === 'json' ? { body: 'json', status: 'decimal', text: 'text' } : { text: 'text', status: 'decimal' }
     },
-    onward: { aside: ['status'] },
     check: ({ config, inputs }) => [...checkSettings(config, inputs.body !== undefined), ...(version === 1 ? [] : checkCount(config))],
-    unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
-    asks: ({ url }) => [{ url }],
+    source: {
+      plainTextSetting: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
+      endpoints: ({ url }) => [{ url }],
+    },
     permissions(config) {
       const secrets = secretNames(textsOf(config))
       return {
@@ -70,14 +71,17 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       }
     },
     limits: (config) => ioLimits(config, pageLimit(config)),
-    words: (config) => `read ${hostOf(config.url)}`,
-    subtitle: (config) => hostOf(config.url),
-    rows: (config) => [
-      { label: config.method, value: new URL(config.url).pathname },
-      ...(isPaged(config) ? [{ label: 'Pages', value: `at most ${pageLimit(config)}` }] : []),
-      { label: 'Timeout', value: formatDuration(config.timeoutMs) },
-      { label: 'Retries', value: String(config.retries) },
-    ],
+    summaryPhrase: (config) => `read ${hostOf(config.url)}`,
+    editor: {
+      autoWireHints: { aside: ['status'] },
+      subtitle: (config) => hostOf(config.url),
+      rows: (config) => [
+        { label: config.method, value: new URL(config.url).pathname },
+        ...(isPaged(config) ? [{ label: 'Pages', value: `at most ${pageLimit(config)}` }] : []),
+        { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+        { label: 'Retries', value: String(config.retries) },
+      ],
+    },
     codes: {
       http_error_body: {
         title: 'The response body reports an error',

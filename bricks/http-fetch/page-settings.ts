@@ -122,8 +122,8 @@ export const pageSettings = {
 
 const inPages = { pages: ['number', 'offset', 'cursor', 'link', 'header'] }
 
-/** The `only` rules: the pagination modes for which each setting applies. */
-export const pagesOnly = {
+/** The `settingConditions`: the pagination modes for which each setting applies. */
+export const pagesConditions = {
   itemsPath: inPages,
   nextPath: { pages: ['cursor', 'link'] },
   endCursor: { pages: ['cursor', 'link'] },

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import {
-  authOnly,
+  authConditions,
   authSettings,
   authTexts,
   checkAuth,
@@ -59,7 +59,7 @@ export const httpSendAt = <Schema extends typeof sendSettings>(
     icon: 'send',
     needs: ['http'],
     config,
-    only: authOnly,
+    settingConditions: authConditions,
     inputs: { body: { title: 'Body', accepts: ['any'], optional: true } },
     outputs: {},
     check: ({ config: settings, inputs }) => [
@@ -85,9 +85,11 @@ export const httpSendAt = <Schema extends typeof sendSettings>(
       return { hosts: [hostOf(settings.url)], ...(secrets.length > 0 ? { secrets } : {}) }
     },
     limits: ({ timeoutMs }) => ({ requests: 1, bytes: MAX_REPLY_BYTES, timeMs: timeoutMs }),
-    words: ({ method, url }) => `send a ${method} to ${hostOf(url)}`,
-    subtitle: ({ url }) => hostOf(url),
-    rows: ({ method }) => [{ label: 'Method', value: method }],
+    summaryPhrase: ({ method, url }) => `send a ${method} to ${hostOf(url)}`,
+    editor: {
+      subtitle: ({ url }) => hostOf(url),
+      rows: ({ method }) => [{ label: 'Method', value: method }],
+    },
     execute({ config: settings, inputs, explain }) {
       const { method, url, body = '' } = requestOf(settings, inputs, '')
       explain(`${method} to ${hostOf(url)}, once it is agreed${body && `: ${bodyPreview(body)}`}`)

@@ -47,17 +47,11 @@ export default defineBrick({
     'debounce',
     'flapping',
   ],
-  presets: [
-    { terms: ['above', 'over'], settings: { strict: true } },
-    { terms: ['below', 'under'], settings: { falling: true, strict: true, upper: '2900', lower: '3000' } },
-    { terms: ['at most', 'falls', 'drops'], settings: { falling: true, upper: '2900', lower: '3000' } },
-  ],
   icon: 'gauge',
   needs: [],
   config,
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: { on: 'bool', turnedOn: 'signal', turnedOff: 'signal' },
-  onward: { aside: ['on'] },
   stateful: true,
   check: ({ config }) => checkThresholds(config),
   codes: {
@@ -67,13 +61,22 @@ export default defineBrick({
       remedy: 'Set “Off at” below “On at”, or above it if “Trigger on low values” is on.',
     },
   },
-  words: ({ upper, lower, strict, falling }) => `switch on ${strict ? (falling ? 'below' : 'above') : 'at'} ${upper} and off at ${lower}`,
-  subtitle: (config) => `On ${signs(config).on} ${config.upper}, off ${signs(config).off} ${config.lower}`,
-  rows: ({ atFirst, ...config }) => [
-    { label: 'On at', value: `${signs(config).on} ${config.upper}` },
-    { label: 'Off at', value: `${signs(config).off} ${config.lower}` },
-    { label: 'Initial state', value: atFirst },
-  ],
+  summaryPhrase: ({ upper, lower, strict, falling }) =>
+    `switch on ${strict ? (falling ? 'below' : 'above') : 'at'} ${upper} and off at ${lower}`,
+  editor: {
+    searchPresets: [
+      { terms: ['above', 'over'], settings: { strict: true } },
+      { terms: ['below', 'under'], settings: { falling: true, strict: true, upper: '2900', lower: '3000' } },
+      { terms: ['at most', 'falls', 'drops'], settings: { falling: true, upper: '2900', lower: '3000' } },
+    ],
+    autoWireHints: { aside: ['on'] },
+    subtitle: (config) => `On ${signs(config).on} ${config.upper}, off ${signs(config).off} ${config.lower}`,
+    rows: ({ atFirst, ...config }) => [
+      { label: 'On at', value: `${signs(config).on} ${config.upper}` },
+      { label: 'Off at', value: `${signs(config).off} ${config.lower}` },
+      { label: 'Initial state', value: atFirst },
+    ],
+  },
   execute({ config, inputs, inputName, state, remember, explain }) {
     const amount = amountOf(inputs.value)
     if (amount === undefined)

@@ -14,8 +14,10 @@ export default defineBrick({
   config: z.object({}),
   inputs: { value: { title: 'Value', accepts: ['any'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json' }),
-  words: () => 'agree on the value that the workers report identically',
-  subtitle: () => 'Agree',
-  rows: () => [{ label: 'Compared', value: 'as canonical JSON' }],
+  summaryPhrase: () => 'agree on the value that the workers report identically',
+  editor: {
+    subtitle: () => 'Agree',
+    rows: () => [{ label: 'Compared', value: 'as canonical JSON' }],
+  },
   agree: agreeBy(() => identical),
 })

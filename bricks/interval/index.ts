@@ -25,7 +25,6 @@ export default defineBrick({
   config: intervalConfig,
   inputs: {},
   outputs: { run: 'signal', scheduled: 'time' },
-  onward: { aside: ['scheduled'] },
   check({ config }): ConfigIssue[] {
     if (config.everyMs >= shortestSensibleMs) return []
     return [
@@ -38,13 +37,16 @@ export default defineBrick({
       },
     ]
   },
-  words: ({ everyMs }) => `every ${formatDuration(everyMs)}`,
-  subtitle: ({ everyMs }) => `Every ${formatDuration(everyMs)}`,
-  rows: ({ everyMs, anchor, spreadMs }) => [
-    { label: 'Every', value: formatDuration(everyMs) },
-    { label: 'Aligned to', value: anchor },
-    ...(spreadMs > 0 ? [{ label: 'Jitter', value: `up to ${formatDuration(Math.min(spreadMs, everyMs))}` }] : []),
-  ],
+  summaryPhrase: ({ everyMs }) => `every ${formatDuration(everyMs)}`,
+  editor: {
+    autoWireHints: { aside: ['scheduled'] },
+    subtitle: ({ everyMs }) => `Every ${formatDuration(everyMs)}`,
+    rows: ({ everyMs, anchor, spreadMs }) => [
+      { label: 'Every', value: formatDuration(everyMs) },
+      { label: 'Aligned to', value: anchor },
+      ...(spreadMs > 0 ? [{ label: 'Jitter', value: `up to ${formatDuration(Math.min(spreadMs, everyMs))}` }] : []),
+    ],
+  },
   trigger: {
     witness: 'derived',
     next: (config, afterMs, deployment) => nextOnGrid(gridOf(config, deployment), afterMs),

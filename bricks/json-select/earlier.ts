@@ -24,7 +24,7 @@ const uncheckedVersion = (newest: Brick, version: 1 | 2): Brick => ({
   ...newest,
   version,
   config: jsonSelectConfig,
-  only: TYPE_SETTINGS,
+  settingConditions: TYPE_SETTINGS,
   replaced: {
     upgrade,
     differs(config: JsonSelectConfig, settings, workflow) {

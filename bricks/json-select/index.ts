@@ -41,7 +41,7 @@ const jsonSelect = defineBrick({
   icon: 'braces',
   needs: [],
   config: checkedSelectConfig,
-  only: {
+  settingConditions: {
     ...TYPE_SETTINGS,
     ifMissing: MULTI_MATCH_ONLY,
     itemDefault: { ...MULTI_MATCH_ONLY, ifMissing: ['default'] },
@@ -53,15 +53,19 @@ const jsonSelect = defineBrick({
     return { value: config.take === 'all' ? `list<${type}>` : type }
   },
   check: ({ config }) => checkSettings(config),
-  // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
-  itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
-  outputName: ({ path }) => path,
-  words: ({ path }) => `select ${path}`,
-  subtitle: ({ path }) => path,
-  rows: (config) => [
-    { label: 'Path', value: config.path },
-    { label: 'Read as', value: config.as === 'same' ? 'same type' : typeOf(config, {}) },
-  ],
+  data: {
+    // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
+    itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
+    outputName: ({ path }) => path,
+  },
+  summaryPhrase: ({ path }) => `select ${path}`,
+  editor: {
+    subtitle: ({ path }) => path,
+    rows: (config) => [
+      { label: 'Path', value: config.path },
+      { label: 'Read as', value: config.as === 'same' ? 'same type' : typeOf(config, {}) },
+    ],
+  },
   codes: {
     item_missing: {
       title: 'An item has no value',

@@ -15,12 +15,14 @@ export default defineBrick({
   config: configSchema,
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'decimal' }),
-  reads: 'settled',
+  state: {
+    reads: 'settled',
+    // `withholds` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
+    accumulatingOutputs: [],
+    afterWrite,
+  },
   stateful: true,
-  // `withholds` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
-  accumulatingPorts: [],
-  afterWrite,
-  hold: { holds, quietRange, heldValue },
+  flow: { hold: { holds, quietRange, heldValue } },
   check: ({ config }) => checkConfig(config),
   codes: {
     jump_limit_wide: {
@@ -30,13 +32,15 @@ export default defineBrick({
       remedy: 'Use less than 100 %, or set a minimum with Bound.',
     },
   },
-  words: ({ percent, releaseAfterMs }) =>
+  summaryPhrase: ({ percent, releaseAfterMs }) =>
     `hold a jump of more than ${percent}\u00a0% ${releaseAfterMs === undefined ? 'until it is accepted' : `for ${formatDuration(releaseAfterMs)}`}`,
-  subtitle: () => 'From the last write',
-  rows: ({ percent, releaseAfterMs, acceptedValue }) => [
-    { label: 'Max jump', value: `${percent}\u00a0%` },
-    { label: 'Release', value: releaseAfterMs === undefined ? 'by the owner' : `after ${formatDuration(releaseAfterMs)}` },
-    ...(acceptedValue === undefined ? [] : [{ label: 'Accepted', value: acceptedValue }]),
-  ],
+  editor: {
+    subtitle: () => 'From the last write',
+    rows: ({ percent, releaseAfterMs, acceptedValue }) => [
+      { label: 'Max jump', value: `${percent}\u00a0%` },
+      { label: 'Release', value: releaseAfterMs === undefined ? 'by the owner' : `after ${formatDuration(releaseAfterMs)}` },
+      ...(acceptedValue === undefined ? [] : [{ label: 'Accepted', value: acceptedValue }]),
+    ],
+  },
   execute: (context): PortValues => (holds(context) ? {} : { value: context.inputs.value ?? null }),
 })

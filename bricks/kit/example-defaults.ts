@@ -13,8 +13,10 @@ interface OmittedExample {
 }
 
 /** Whether a setting has an effect, given the values of the others with their defaults. */
-export const settingApplies = ({ only }: Brick, config: Readonly<Record<string, unknown>>, name: string): boolean =>
-  [only?.[name] ?? {}].flat().some((rule) => Object.entries(rule).every(([other, values]) => values.includes(String(config[other]))))
+export const settingApplies = ({ settingConditions }: Brick, config: Readonly<Record<string, unknown>>, name: string): boolean =>
+  [settingConditions?.[name] ?? {}]
+    .flat()
+    .some((rule) => Object.entries(rule).every(([other, values]) => values.includes(String(config[other]))))
 
 /** Returns the settings for which an example would take effect. `settings` are the raw settings in the graph. */
 export function omittedExamples(brick: Brick, settings: Readonly<Record<string, unknown>>): OmittedExample[] {

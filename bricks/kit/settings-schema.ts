@@ -12,7 +12,7 @@ export function settingsSchema(brick: Brick): z.core.JSONSchema.JSONSchema {
     if (typeof field !== 'object' || !field.exampleDefault) continue
     field.examples = [field.default]
     delete field.default
-    if (!brick.only?.[name]) schema.required = [...(schema.required ?? []), name]
+    if (!brick.settingConditions?.[name]) schema.required = [...(schema.required ?? []), name]
   }
   return schema
 }

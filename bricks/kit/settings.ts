@@ -58,7 +58,7 @@ export const missedSetting = () =>
     advanced: true,
   })
 
-/** In a brick’s `only` rules, the value of an optional setting that is not set. */
+/** In a brick’s `settingConditions`, the value of an optional setting that is not set. */
 export const UNSET = String(undefined)
 
 const parsedSettingsCache = new WeakMap<object, { brick: Brick; parsed: z.ZodSafeParseResult<Record<string, unknown>> }>()

@@ -54,7 +54,7 @@ const list = defineBrick({
   icon: 'list',
   needs: [],
   config: guardedListConfig,
-  only: {
+  settingConditions: {
     ...OPERATION_SETTINGS,
     minValue: NUMBERS,
     maxValue: NUMBERS,
@@ -68,8 +68,10 @@ const list = defineBrick({
   }),
   outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value) }),
   check: ({ config, inputs }) => [...checkList(config, inputs.value), ...checkGuards(config, inputs.value), ...checkAccounts(config)],
-  listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
-  itemUse,
+  data: {
+    listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
+    itemUse,
+  },
   codes: {
     bad_list: {
       title: 'The List settings are invalid',
@@ -98,9 +100,11 @@ const list = defineBrick({
       remedy: 'Select the items and the weights from the same objects in the response.',
     },
   },
-  words: (config) => DESCRIPTIONS[config.operation](config),
-  subtitle: (config) => DESCRIPTIONS[config.operation](config),
-  rows: rowsOf,
+  summaryPhrase: (config) => DESCRIPTIONS[config.operation](config),
+  editor: {
+    subtitle: (config) => DESCRIPTIONS[config.operation](config),
+    rows: rowsOf,
+  },
   execute: ({ config, inputs, explain }) => ({ value: computeGuarded(config, inputs, explain) }),
 })
 

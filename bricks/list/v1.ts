@@ -8,9 +8,9 @@ export const firstVersion = (newest: Brick): Brick => ({
   ...newest,
   version: 1,
   config: listConfig,
-  only: OPERATION_SETTINGS,
+  settingConditions: OPERATION_SETTINGS,
   check: ({ config, inputs }: { config: ListConfig; inputs: InputTypes }) => checkList(config, inputs.value),
-  listUse: ({ operation }: ListConfig) => ({ isTotal: operation === 'sum' }),
+  data: { ...newest.data, listUse: ({ operation }: ListConfig) => ({ isTotal: operation === 'sum' }) },
   replaced: { differs },
   execute: ({ config, inputs, explain }: ExecuteContext<ListConfig, never>) => ({
     value: compute(config, readInputs(config, inputs), explain),

@@ -52,7 +52,7 @@ export const defineLookup = (version: 1 | 2) =>
     title: 'Lookup',
     summary: 'Looks up a key in a table or in a JSON object.',
     keywords: ['table', 'dictionary', 'translate', 'map', 'mapping', 'key value'],
-    only: { unit: { as: ['decimal'] }, otherwise: { missing: ['default'] } },
+    settingConditions: { unit: { as: ['decimal'] }, otherwise: { missing: ['default'] } },
     icon: 'table',
     needs: [],
     config,
@@ -61,7 +61,6 @@ export const defineLookup = (version: 1 | 2) =>
       table: { title: 'Table', accepts: ['json', 'record{}'], optional: true },
     },
     outputs: ({ config }) => ({ value: typeOf(config), found: 'bool' }),
-    onward: { aside: ['found'] },
     check: ({ config, inputs }) => [
       ...checkTable(config, inputs.table !== undefined),
       ...(version > 1 && inputs.table === undefined ? checkDuplicateKeys(config.table, config.ss58) : []),
@@ -79,18 +78,21 @@ export const defineLookup = (version: 1 | 2) =>
         remedy: 'Add the key, or set a default for missing keys.',
       },
     },
-    words: ({ table }) => {
+    summaryPhrase: ({ table }) => {
       const count = Object.keys(table).length
       return count === 0 ? 'look up the key' : `look up the key in ${count} ${count === 1 ? 'entry' : 'entries'}`
     },
-    subtitle: ({ table }) => Object.keys(table).slice(0, 4).join(', ') || 'By key',
-    rows: ({ table, missing, otherwise }) => [
-      ...Object.entries(table)
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .slice(0, 4)
-        .map(([label, value]) => ({ label, value })),
-      { label: 'Otherwise', value: missing === 'fail' ? 'fail' : otherwise },
-    ],
+    editor: {
+      autoWireHints: { aside: ['found'] },
+      subtitle: ({ table }) => Object.keys(table).slice(0, 4).join(', ') || 'By key',
+      rows: ({ table, missing, otherwise }) => [
+        ...Object.entries(table)
+          .sort(([a], [b]) => (a < b ? -1 : 1))
+          .slice(0, 4)
+          .map(([label, value]) => ({ label, value })),
+        { label: 'Otherwise', value: missing === 'fail' ? 'fail' : otherwise },
+      ],
+    },
     execute({ config, inputs, nowMs, explain }) {
       const key = keyOf(inputs.value)
       const type = parseType(typeOf(config))

@@ -31,9 +31,11 @@ export default defineBrick({
       remedy: `Raise “Max items”, up to ${MAX_ITEMS}, or filter or slice the list first.`,
     },
   },
-  words: ({ most }) => `for each item of a list, up to ${most}`,
-  subtitle: ({ most }) => `Each of up to ${most} items`,
-  rows: ({ most }) => [{ label: 'Max items', value: String(most) }],
+  summaryPhrase: ({ most }) => `for each item of a list, up to ${most}`,
+  editor: {
+    subtitle: ({ most }) => `Each of up to ${most} items`,
+    rows: ({ most }) => [{ label: 'Max items', value: String(most) }],
+  },
   execute({ config, inputs }): PortValues {
     const { value } = inputs
     if (!Array.isArray(value))

@@ -15,9 +15,11 @@ export default defineBrick({
   config: z.object({}),
   inputs: {},
   outputs: { run: 'signal', time: 'time' },
-  onward: { aside: ['time'] },
-  words: () => 'when the owner runs it manually',
-  subtitle: () => 'Run manually',
+  summaryPhrase: () => 'when the owner runs it manually',
+  editor: {
+    autoWireHints: { aside: ['time'] },
+    subtitle: () => 'Run manually',
+  },
   trigger: {
     witness: 'derived',
     next: () => null,

@@ -28,11 +28,13 @@ export default defineBrick({
   },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json' }),
   check: ({ config, inputs }) => checkTimeSource(config, inputs),
-  checksAge: true,
-  shifts: () => ({ places: 0 }),
-  words: ({ maxAgeMs }) => `reject data older than ${formatDuration(maxAgeMs)}`,
-  subtitle: ({ maxAgeMs }) => `at most ${formatDuration(maxAgeMs)} old`,
-  rows: ({ path }) => (path === '' ? [] : [{ label: 'Timestamp', value: path }]),
+  flow: { checksAge: true },
+  data: { decimalShift: () => ({ places: 0 }) },
+  summaryPhrase: ({ maxAgeMs }) => `reject data older than ${formatDuration(maxAgeMs)}`,
+  editor: {
+    subtitle: ({ maxAgeMs }) => `at most ${formatDuration(maxAgeMs)} old`,
+    rows: ({ path }) => (path === '' ? [] : [{ label: 'Timestamp', value: path }]),
+  },
   codes: {
     stale_value: {
       title: 'The value is too old',

@@ -49,13 +49,16 @@ export default defineBrick({
   }),
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(withoutScale(inputs.value)) : 'decimal' }),
-  words: ({ maxDispersion, trim }) => `take the mean of the values within ${maxDispersion}\u00a0%, trimmed by ${trim}\u00a0% at each end`,
-  subtitle: () => 'Agree',
-  rows: ({ maxDispersion, trim, digits, rounding }) => [
-    { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
-    { label: 'Trim from each end', value: `${trim}\u00a0%` },
-    { label: 'Decimals', value: `${digits}, ${rounding}` },
-  ],
+  summaryPhrase: ({ maxDispersion, trim }) =>
+    `take the mean of the values within ${maxDispersion}\u00a0%, trimmed by ${trim}\u00a0% at each end`,
+  editor: {
+    subtitle: () => 'Agree',
+    rows: ({ maxDispersion, trim, digits, rounding }) => [
+      { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
+      { label: 'Trim from each end', value: `${trim}\u00a0%` },
+      { label: 'Decimals', value: `${digits}, ${rounding}` },
+    ],
+  },
   agree: agreeBy(meanTrimmed),
 })
 

@@ -40,11 +40,13 @@ export default defineBrick({
   outputs: ({ config, inputs }) => ({
     value: config.convention === 'mean-of-two' ? computedType(inputs.value) : inputs.value ? formatType(inputs.value) : 'decimal',
   }),
-  words: ({ maxDispersion }) => `take the median of the values within ${maxDispersion}\u00a0%`,
-  subtitle: () => 'Agree',
-  rows: ({ maxDispersion, convention }) => [
-    { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
-    { label: 'Even count', value: convention },
-  ],
+  summaryPhrase: ({ maxDispersion }) => `take the median of the values within ${maxDispersion}\u00a0%`,
+  editor: {
+    subtitle: () => 'Agree',
+    rows: ({ maxDispersion, convention }) => [
+      { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
+      { label: 'Even count', value: convention },
+    ],
+  },
   agree: agreeOnMedian,
 })

@@ -40,7 +40,7 @@ export default defineBrick({
     ),
   outputs: ({ config, inputs }): OutputTypes => ({ value: mergedType(config.give, valuesOf(inputs)) }),
   check: ({ config, inputs }): ConfigIssue[] => checkInputs(config.give, valuesOf(inputs)),
-  gathers: ({ give, count }) => (give === 'list' ? count : undefined),
+  data: { fullListLength: ({ give, count }) => (give === 'list' ? count : undefined) },
   codes: {
     partial_total: {
       title: 'A total may be missing a branch',
@@ -53,12 +53,14 @@ export default defineBrick({
       remedy: 'Fix the bricks before the Merge. The message lists their errors.',
     },
   },
-  words: ({ give, count }) => DESCRIPTIONS[give](count),
-  subtitle: ({ give }) => (give === 'first' ? 'First available' : give === 'signal' ? 'Any signal' : `All, as a ${give}`),
-  rows: ({ give, count }) => [
-    { label: 'Inputs', value: String(count) },
-    { label: 'Output', value: give },
-  ],
+  summaryPhrase: ({ give, count }) => DESCRIPTIONS[give](count),
+  editor: {
+    subtitle: ({ give }) => (give === 'first' ? 'First available' : give === 'signal' ? 'Any signal' : `All, as a ${give}`),
+    rows: ({ give, count }) => [
+      { label: 'Inputs', value: String(count) },
+      { label: 'Output', value: give },
+    ],
+  },
   execute({ config, inputs, failures, explain }) {
     const { outputs, reason } = mergeInputs(config, inputs, failures)
     explain(reason)

@@ -27,12 +27,14 @@ export default defineBrick({
   }),
   inputs: { value: { title: 'Value', accepts: ['decimal', 'text', 'bool', 'time', 'bytes', 'address(evm)', 'address(substrate)'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'text' }),
-  words: ({ digits }) => `take the most common value${digits === undefined ? '' : `, rounded to ${digits} decimals`}`,
-  subtitle: () => 'Agree',
-  rows: ({ ignoreCase, digits }) => [
-    { label: 'Text', value: ignoreCase ? 'case ignored' : 'exact' },
-    { label: 'Decimals', value: digits === undefined ? 'every digit' : `rounded to ${digits}` },
-  ],
+  summaryPhrase: ({ digits }) => `take the most common value${digits === undefined ? '' : `, rounded to ${digits} decimals`}`,
+  editor: {
+    subtitle: () => 'Agree',
+    rows: ({ ignoreCase, digits }) => [
+      { label: 'Text', value: ignoreCase ? 'case ignored' : 'exact' },
+      { label: 'Decimals', value: digits === undefined ? 'every digit' : `rounded to ${digits}` },
+    ],
+  },
   agree: (votes, { ignoreCase, digits }, policy, inputTypes) => {
     const effectiveConfig = {
       ignoreCase: ignoreCase && isInputOfKind('text', inputTypes),

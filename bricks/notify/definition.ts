@@ -44,7 +44,7 @@ export const defineNotify = (version: number, compose: Compose) =>
     icon: 'bell',
     needs: ['http', 'mail'],
     config: notifyConfig,
-    only: SETTING_CONDITIONS,
+    settingConditions: SETTING_CONDITIONS,
     inputs: (config) => Object.fromEntries(namesOf(config).map((name): [string, InputPort] => [name, { title: name, accepts: ['any'] }])),
     outputs: {},
     check: ({ config }) => checkSettings(config),
@@ -53,12 +53,14 @@ export const defineNotify = (version: number, compose: Compose) =>
       return { hosts: [destinationHost(config)], ...(secrets.length > 0 ? { secrets } : {}) }
     },
     limits: ({ timeoutMs }) => ({ requests: 1, bytes: 65_536, timeMs: timeoutMs }),
-    words: (config) => `notify ${TITLES[config.channel]}${config.channel === 'webhook' ? ` at ${destinationHost(config)}` : ''}`,
-    subtitle: (config) => destinationHost(config),
-    rows: ({ channel, message }) => [
-      { label: 'Send to', value: channel },
-      { label: 'Message', value: message.length > 40 ? `${truncate(message, 39)}…` : message },
-    ],
+    summaryPhrase: (config) => `notify ${TITLES[config.channel]}${config.channel === 'webhook' ? ` at ${destinationHost(config)}` : ''}`,
+    editor: {
+      subtitle: (config) => destinationHost(config),
+      rows: ({ channel, message }) => [
+        { label: 'Send to', value: channel },
+        { label: 'Message', value: message.length > 40 ? `${truncate(message, 39)}…` : message },
+      ],
+    },
     codes: {
       notify_incomplete: {
         title: 'The notification cannot be sent',

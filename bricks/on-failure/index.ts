@@ -28,11 +28,13 @@ export default defineBrick({
     failure: 'record{code:text,message:text,retry:bool}',
     failed: 'signal',
   }),
-  onward: { first: 'failure', aside: ['failed'] },
-  words: ({ codes }) =>
+  summaryPhrase: ({ codes }) =>
     codes.length === 0 ? 'if it failed, take another branch' : `if it failed with ${codes.join(' or ')}, take another branch`,
-  subtitle: ({ codes }) => (codes.length === 0 ? 'Any failure' : codes.join(', ')),
-  rows: ({ codes }) => [{ label: 'Error codes', value: codes.length === 0 ? 'any' : codes.join(', ') }],
+  editor: {
+    autoWireHints: { first: 'failure', aside: ['failed'] },
+    subtitle: ({ codes }) => (codes.length === 0 ? 'Any failure' : codes.join(', ')),
+    rows: ({ codes }) => [{ label: 'Error codes', value: codes.length === 0 ? 'any' : codes.join(', ') }],
+  },
   execute({ config, inputs, failures, explain }) {
     const { value } = inputs
     if (value !== undefined) return { value }

@@ -17,14 +17,18 @@ export default defineBrick({
   inputs: { value: { title: 'Value', accepts: ['any'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json' }),
   stateful: true,
-  afterWrite: () => WRITTEN,
-  withholds: ['value'],
-  suspendsHeartbeat: true,
-  writesOnce: true,
-  passesValue: () => true,
-  accumulatingPorts: [],
-  words: () => 'continue unless it has already been written',
-  subtitle: () => 'Until the first write',
+  state: {
+    afterWrite: () => WRITTEN,
+    writesOnce: true,
+    accumulatingOutputs: [],
+  },
+  flow: {
+    withheldOutputs: ['value'],
+    suspendsHeartbeat: true,
+    passesValue: () => true,
+  },
+  summaryPhrase: () => 'continue unless it has already been written',
+  editor: { subtitle: () => 'Until the first write' },
   execute({ inputs: { value }, state, remember, explain }) {
     if (value === undefined) throw new Fault('input_missing', 'No value arrived at Only once.', { remedy: 'Wire a value to it.' })
     if (state === WRITTEN) {

@@ -16,7 +16,7 @@ export const defineParseNumber = (version: 1 | 2) =>
     icon: 'calculator',
     needs: [],
     config: parseNumberConfig,
-    only: {
+    settingConditions: {
       decimalMark: DECIMAL,
       thousands: DECIMAL,
       signs: DECIMAL,
@@ -28,12 +28,14 @@ export const defineParseNumber = (version: 1 | 2) =>
     inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
     outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, config.unit === '' ? 'decimal' : `decimal(${config.unit})`) }),
     check: ({ config }) => checkMarks(config),
-    words: ({ unit }) => (unit === '' ? 'read it as a number' : `read it as a number of ${unit}`),
-    subtitle: exampleOf,
-    rows: (config) => [
-      { label: 'Format', value: exampleOf(config) },
-      ...(config.unit === '' ? [] : [{ label: 'Unit', value: config.unit }]),
-    ],
+    summaryPhrase: ({ unit }) => (unit === '' ? 'read it as a number' : `read it as a number of ${unit}`),
+    editor: {
+      subtitle: exampleOf,
+      rows: (config) => [
+        { label: 'Format', value: exampleOf(config) },
+        ...(config.unit === '' ? [] : [{ label: 'Unit', value: config.unit }]),
+      ],
+    },
     codes: {
       same_marks: {
         title: 'The separators are the same',

@@ -20,9 +20,9 @@ export default defineBrick({
   inputs: { due: { title: 'Due', accepts: ['bool'] }, time: { title: 'Block time', accepts: ['time'] } },
   outputs: { pass: 'signal' },
   stateful: true,
-  preventsRepeats: true,
-  words: () => 'continue once each time it is due',
-  subtitle: () => 'Each time it is due',
+  state: { preventsRepeats: true },
+  summaryPhrase: () => 'continue once each time it is due',
+  editor: { subtitle: () => 'Each time it is due' },
   codes: {
     upkeep_target_differs: {
       title: 'The keeper checks one contract and calls another',

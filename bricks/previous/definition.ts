@@ -48,15 +48,14 @@ export const definePrevious = (version: number, clock: RunClock) =>
     title: 'Previous',
     summary: 'Outputs the value from the previous run, and stores the current one for the next.',
     keywords: ['memory', 'last', 'before', 'remember', 'state', 'delta'],
-    only: { otherwise: { atFirst: ['default'] } },
+    settingConditions: { otherwise: { atFirst: ['default'] } },
     icon: 'history',
     needs: [],
     config,
     inputs: { value: { title: 'Value', accepts: ['any'] } },
     outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json', at: 'time', first: 'bool' }),
-    onward: { aside: ['at', 'first'] },
     stateful: true,
-    delaysValue: true,
+    state: { delaysValue: true },
     check: ({ config, inputs }) => checkDefault(config, inputs.value),
     codes: {
       state_too_large: {
@@ -65,11 +64,15 @@ export const definePrevious = (version: number, clock: RunClock) =>
         remedy: 'Select only the part that you need first.',
       },
     },
-    words: ({ atFirst, otherwise }) => `compare with the previous run${atFirst === 'default' ? `, starting from ${otherwise}` : ''}`,
-    subtitle: () => 'From the previous run',
-    rows: ({ atFirst, otherwise }) => [
-      { label: 'First run', value: { default: otherwise, same: 'current value', nothing: 'nothing' }[atFirst] },
-    ],
+    summaryPhrase: ({ atFirst, otherwise }) =>
+      `compare with the previous run${atFirst === 'default' ? `, starting from ${otherwise}` : ''}`,
+    editor: {
+      autoWireHints: { aside: ['at', 'first'] },
+      subtitle: () => 'From the previous run',
+      rows: ({ atFirst, otherwise }) => [
+        { label: 'First run', value: { default: otherwise, same: 'current value', nothing: 'nothing' }[atFirst] },
+      ],
+    },
     execute(context) {
       const { config, inputs, state, remember, explain } = context
       const nowMs = clock(context)

@@ -37,20 +37,22 @@ export const definePriceMove = (version: 1 | 2) =>
     icon: 'bell',
     needs: [],
     config: priceMoveConfig,
-    only: { pair: MARKET, demo: MARKET, url: CUSTOM_URL, path: CUSTOM_URL, rearmPercent: { rearm: ['return'] } },
+    settingConditions: { pair: MARKET, demo: MARKET, url: CUSTOM_URL, path: CUSTOM_URL, rearmPercent: { rearm: ['return'] } },
     inputs: {},
     outputs: { run: 'signal', woken: 'time' },
-    onward: { aside: ['woken'] },
     check: ({ config }) => checkSettings(config),
     permissions: (config) => (watchedSourceOf(config).url === '' ? {} : { hosts: [hostOf(watchedSourceOf(config).url)] }),
     limits: () => ({ requests: 1, bytes: maxBytes, timeMs: timeoutMs }),
-    words: ({ source, pair, percent }) => `when ${source === 'url' ? 'a price' : pair} moves by ${percent}\u00a0%`,
-    subtitle: ({ source, pair }) => (source === 'url' ? 'Watches a URL' : `Watches ${pair}`),
-    rows: (config) => [
-      { label: 'Source', value: watchedSourceOf(config).title },
-      { label: 'Threshold', value: `${config.percent}\u00a0%` },
-      { label: 'Poll interval', value: formatDuration(config.everyMs) },
-    ],
+    summaryPhrase: ({ source, pair, percent }) => `when ${source === 'url' ? 'a price' : pair} moves by ${percent}\u00a0%`,
+    editor: {
+      autoWireHints: { aside: ['woken'] },
+      subtitle: ({ source, pair }) => (source === 'url' ? 'Watches a URL' : `Watches ${pair}`),
+      rows: (config) => [
+        { label: 'Source', value: watchedSourceOf(config).title },
+        { label: 'Threshold', value: `${config.percent}\u00a0%` },
+        { label: 'Poll interval', value: formatDuration(config.everyMs) },
+      ],
+    },
     codes: {
       rearm_too_high: {
         title: 'The reset distance is too large',

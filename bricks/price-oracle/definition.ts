@@ -46,7 +46,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
         .map(({ url }) => hostOf(url))
         .sort(),
     }),
-    asks: (config) => everySource(config, currentMarkets),
+    source: { endpoints: (config) => everySource(config, currentMarkets) },
     limits(config) {
       const requests = everySource(config, currentMarkets).length * (config.retries + 1)
       return {
@@ -55,13 +55,15 @@ export const definePriceOracle = (version: MarketContext['version']) => {
         timeMs: config.timeoutMs * (config.retries + 1) + totalBackoffMs(config.retries, 200),
       }
     },
-    words: (config) =>
+    summaryPhrase: (config) =>
       `read ${config.pair} from ${formatMarketCount(marketsOf(config).length)}${config.demo ? ' (demo)' : ''}${viaSuffix(config)}`,
-    subtitle: (config) => `${formatMarketCount(marketsOf(config).length)}${config.demo ? ' · demo' : ''}${viaSuffix(config)}`,
-    rows: (config) =>
-      marketsOf(config)
-        .slice(0, 5)
-        .map(({ title, symbol }) => ({ label: title, value: symbol })),
+    editor: {
+      subtitle: (config) => `${formatMarketCount(marketsOf(config).length)}${config.demo ? ' · demo' : ''}${viaSuffix(config)}`,
+      rows: (config) =>
+        marketsOf(config)
+          .slice(0, 5)
+          .map(({ title, symbol }) => ({ label: title, value: symbol })),
+    },
     codes: {
       sources_disagree: {
         title: 'The sources disagree',

@@ -47,16 +47,18 @@ export default defineBrick({
   icon: 'dices',
   needs: [],
   config: z.object({ chain: watchedChainSetting(), consumers: consumersSetting(), ...requestPaceSettings() }),
-  only: { confirmations: { finality: ['confirmations'] } },
+  settingConditions: { confirmations: { finality: ['confirmations'] } },
   inputs: {},
   outputs: { run: 'signal', request: REQUEST_TYPES.vrf, consumer: 'address(evm)', round: 'decimal', words: 'list<decimal>' },
-  onward: { first: 'request', aside: ['consumer', 'round'] },
   check: ({ config }) => checkRequestSettings(config),
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
-  words: (config) =>
+  summaryPhrase: (config) =>
     `when ${config.consumers.length === 1 ? consumersText(config) : 'a listed consumer'} on ${chainName(config.chain)} requests random words from ${beaconOfChain(config.chain).name}`,
-  subtitle: () => 'VRF v2.5',
-  rows: (config) => requestRows(config, [{ label: 'Beacon', value: beaconLabel(config.chain) }]),
+  editor: {
+    autoWireHints: { first: 'request', aside: ['consumer', 'round'] },
+    subtitle: () => 'VRF v2.5',
+    rows: (config) => requestRows(config, [{ label: 'Beacon', value: beaconLabel(config.chain) }]),
+  },
   codes: {
     round_missing: {
       title: 'The request has no beacon signature',

@@ -52,21 +52,27 @@ export default defineBrick({
   icon: 'dices',
   needs: ['http'],
   config: randomConfig,
-  only: { min: { result: ['integer', 'distinct'] }, max: { result: ['integer', 'distinct'] }, count: { result: ['distinct'] } },
+  settingConditions: {
+    min: { result: ['integer', 'distinct'] },
+    max: { result: ['integer', 'distinct'] },
+    count: { result: ['distinct'] },
+  },
   inputs: ({ result }): Record<string, InputPort> =>
     result === 'bytes' ? {} : { max: { title: 'Max', accepts: ['decimal'], optional: true } },
   outputs: ({ config }) => ({ value: VALUE_TYPES[config.result], round: 'decimal', seed: 'bytes(32)' }),
-  onward: { first: 'value', aside: ['round', 'seed'] },
   check({ config, inputs }): ConfigIssue[] {
     const message = config.result === 'bytes' || inputs.max ? undefined : rangeProblem(config, config.max)
     return message ? [{ code: 'bad_range', path: 'max', message: `${message} Raise Max.` }] : []
   },
   permissions: (config) => ({ hosts: beaconOf(config).relays.map(hostOf) }),
   limits: (config) => awaitLimits(beaconOf(config)),
-  beacon: (config) => ({ isSimulated: beaconOf(config).isSimulated, real: { path: 'beacon', value: 'quicknet' } }),
-  words: (config) => `draw ${resultText(config)} from ${beaconOf(config).name}`,
-  subtitle: (config) => (beaconOf(config).isSimulated ? 'Demo beacon: predictable' : QUICKNET.name),
-  rows: (config) => [{ label: 'Draws', value: resultText(config) }],
+  randomness: { beacon: (config) => ({ isSimulated: beaconOf(config).isSimulated, real: { path: 'beacon', value: 'quicknet' } }) },
+  summaryPhrase: (config) => `draw ${resultText(config)} from ${beaconOf(config).name}`,
+  editor: {
+    autoWireHints: { first: 'value', aside: ['round', 'seed'] },
+    subtitle: (config) => (beaconOf(config).isSimulated ? 'Demo beacon: predictable' : QUICKNET.name),
+    rows: (config) => [{ label: 'Draws', value: resultText(config) }],
+  },
   codes: {
     bad_range: {
       title: 'The range is too small for the draw',

@@ -28,16 +28,18 @@ export const defineRateLimit = (version: number, clock: RunClock) =>
       limited: 'signal',
       left: 'decimal',
     }),
-    onward: { aside: ['left'] },
     stateful: true,
-    withholds: ['value'],
-    accumulatingPorts: [],
-    words: ({ most, windowMs }) => `continue at most ${formatTimes(most)} in any ${formatDuration(windowMs)}`,
-    subtitle: ({ most, windowMs }) => `${most} in ${formatDuration(windowMs)}`,
-    rows: ({ most, windowMs }) => [
-      { label: 'Max runs', value: String(most) },
-      { label: 'Window', value: formatDuration(windowMs) },
-    ],
+    flow: { withheldOutputs: ['value'] },
+    state: { accumulatingOutputs: [] },
+    summaryPhrase: ({ most, windowMs }) => `continue at most ${formatTimes(most)} in any ${formatDuration(windowMs)}`,
+    editor: {
+      autoWireHints: { aside: ['left'] },
+      subtitle: ({ most, windowMs }) => `${most} in ${formatDuration(windowMs)}`,
+      rows: ({ most, windowMs }) => [
+        { label: 'Max runs', value: String(most) },
+        { label: 'Window', value: formatDuration(windowMs) },
+      ],
+    },
     execute(context) {
       const { config, inputs, state, remember, explain } = context
       const nowMs = clock(context)

@@ -86,13 +86,15 @@ export const defineRegexExtract = (version: 1 | 2 | 3) =>
     inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
     outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, resultOf(config)) }),
     check: ({ config }) => [...checkPattern(config), ...(version === 3 ? checkFormat(config.pattern) : [])],
-    words: ({ pattern }) => (pattern === '' ? 'find the number in it' : `find ${pattern}`),
-    subtitle: ({ pattern }) => pattern || 'The number in the text',
-    rows: ({ pattern, group, take }) => [
-      { label: 'Pattern', value: pattern || 'a number' },
-      { label: 'Group', value: group === '0' ? 'whole match' : group },
-      { label: 'Take', value: take ?? (pattern === '' ? 'the only one' : 'first') },
-    ],
+    summaryPhrase: ({ pattern }) => (pattern === '' ? 'find the number in it' : `find ${pattern}`),
+    editor: {
+      subtitle: ({ pattern }) => pattern || 'The number in the text',
+      rows: ({ pattern, group, take }) => [
+        { label: 'Pattern', value: pattern || 'a number' },
+        { label: 'Group', value: group === '0' ? 'whole match' : group },
+        { label: 'Take', value: take ?? (pattern === '' ? 'the only one' : 'first') },
+      ],
+    },
     codes: {
       bad_pattern: {
         title: 'The pattern is invalid',

@@ -24,7 +24,7 @@ export default defineBrick({
   icon: 'plug',
   needs: [],
   config: requestConfig,
-  only: {
+  settingConditions: {
     source: FUNCTIONS,
     router: FUNCTIONS,
     sampleArgs: FUNCTIONS,
@@ -37,25 +37,27 @@ export default defineBrick({
   },
   inputs: {},
   outputs: ({ config }) => outputsOf(config),
-  onward: { aside: ['consumer', 'time'] },
   check: ({ config }) => [
     ...(config.protocol === 'functions' ? checkFunctions(config) : checkAnyApi(config)),
     ...checkRequestSettings(config),
   ],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
-  words: (config) =>
+  summaryPhrase: (config) =>
     `when ${config.consumers.length === 1 ? consumersText(config) : 'a listed consumer'} on ${chainName(config.chain)} sends ${config.protocol === 'functions' ? 'a Functions' : 'an Any API'} request`,
-  subtitle: ({ protocol }) => (protocol === 'functions' ? 'Functions' : 'Any API'),
-  rows: (config) =>
-    requestRows(
-      config,
-      config.protocol === 'functions'
-        ? [{ label: 'Source', value: sourceText(config.source) }]
-        : [
-            { label: 'Operator', value: shortenAbiAddress(config.operator) },
-            { label: 'Job', value: truncate(config.jobId, 11) || 'not set' },
-          ],
-    ),
+  editor: {
+    autoWireHints: { aside: ['consumer', 'time'] },
+    subtitle: ({ protocol }) => (protocol === 'functions' ? 'Functions' : 'Any API'),
+    rows: (config) =>
+      requestRows(
+        config,
+        config.protocol === 'functions'
+          ? [{ label: 'Source', value: sourceText(config.source) }]
+          : [
+              { label: 'Operator', value: shortenAbiAddress(config.operator) },
+              { label: 'Job', value: truncate(config.jobId, 11) || 'not set' },
+            ],
+      ),
+  },
   codes,
   trigger: {
     ...CHAIN_TRIGGER_SPEC,

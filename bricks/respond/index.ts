@@ -31,9 +31,11 @@ export default defineBrick({
   config,
   inputs: { body: { title: 'Body', accepts: ['any'], optional: true } },
   outputs: {},
-  words: () => 'respond to the caller',
-  subtitle: () => 'To the webhook’s caller',
-  rows: ({ status }) => [{ label: 'Status', value: String(status) }],
+  summaryPhrase: () => 'respond to the caller',
+  editor: {
+    subtitle: () => 'To the webhook’s caller',
+    rows: ({ status }) => [{ label: 'Status', value: String(status) }],
+  },
   codes: {
     nobody_to_answer: {
       title: 'There is no caller to respond to',

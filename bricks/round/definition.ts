@@ -50,17 +50,19 @@ export const defineRound = (version: number, digits: number) =>
     icon: 'ruler',
     needs: [],
     config: settings(digits),
-    only: { digits: { to: ['digits'] }, step: { to: ['step'] } },
+    settingConditions: { digits: { to: ['digits'] }, step: { to: ['step'] } },
     inputs: { value: { title: 'Value', accepts: orMissing(['decimal', 'price']) } },
     outputs: ({ config, inputs }) => ({ value: resultType(config, inputs) }),
     check: ({ config }) => checkStep(config),
-    shifts: () => ({ places: 0 }),
-    words: describe,
-    subtitle: describe,
-    rows: (config) => [
-      { label: 'Round to', value: config.to === 'digits' ? `${config.digits} decimals` : `multiples of ${config.step}` },
-      { label: 'Rounding', value: config.rounding.replace('-', ' ') },
-    ],
+    data: { decimalShift: () => ({ places: 0 }) },
+    summaryPhrase: describe,
+    editor: {
+      subtitle: describe,
+      rows: (config) => [
+        { label: 'Round to', value: config.to === 'digits' ? `${config.digits} decimals` : `multiples of ${config.step}` },
+        { label: 'Rounding', value: config.rounding.replace('-', ' ') },
+      ],
+    },
     codes: {
       bad_step: {
         title: 'The step is zero',

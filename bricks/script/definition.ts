@@ -16,7 +16,7 @@ export const defineScript = (version: 1 | 2) =>
     needs: ['script'],
     config: scriptConfig,
     ...scriptDefinition,
-    words: ({ language }) => `run ${language === 'typescript' ? 'TypeScript' : 'JavaScript'}`,
+    summaryPhrase: ({ language }) => `run ${language === 'typescript' ? 'TypeScript' : 'JavaScript'}`,
     codes: {
       bad_script: {
         title: 'The script is empty or too long',

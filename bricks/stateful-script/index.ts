@@ -31,7 +31,7 @@ export default defineBrick({
   ...scriptDefinition,
   stateful: true,
   check: ({ config }) => [...scriptDefinition.check({ config }), ...checkInputNames(config)],
-  words: () => 'run code that keeps state between runs',
+  summaryPhrase: () => 'run code that keeps state between runs',
   codes: {
     script_state: {
       title: 'The script’s state cannot be stored',

@@ -11,7 +11,7 @@ it('gives nothing but its reason', async () => {
 })
 
 it('declares that it stops, which is all the engine knows of it', () => {
-  expect(stop).toMatchObject({ stops: true, kind: 'flow', outputs: {} })
+  expect(stop).toMatchObject({ flow: { stopsRun: true }, kind: 'flow', outputs: {} })
 })
 
 it.each(['', '   ', 'x'.repeat(201)])('refuses %j as a reason', (reason) => {

@@ -20,10 +20,12 @@ export default defineBrick({
   }),
   inputs: {},
   outputs: {},
-  stops: true,
-  words: ({ reason }) => `stop, because “${reason}”`,
-  subtitle: ({ reason }) => reason,
-  rows: ({ reason }) => [{ label: 'Reason', value: reason }],
+  flow: { stopsRun: true },
+  summaryPhrase: ({ reason }) => `stop, because “${reason}”`,
+  editor: {
+    subtitle: ({ reason }) => reason,
+    rows: ({ reason }) => [{ label: 'Reason', value: reason }],
+  },
   execute({ config, explain }) {
     explain(config.reason)
     return {}

@@ -23,14 +23,14 @@ export const commonFields = {
   keywords: ['s3', 'ipfs', 'file', 'bucket', 'download', 'cid', 'aws'],
   icon: 'database',
   needs: ['http'],
-  onward: { aside: ['sha256'] },
+  editor: { autoWireHints: { aside: ['sha256'] } },
   codes,
 } as const
 
 const signed = { from: ['object'], access: ['signed'] }
 
-/** The `only` rules (when a setting is shown) that every version shares. Those for gateways differ by version. */
-export const commonOnly = {
+/** The `settingConditions` that every version shares. Those for gateways differ by version. */
+export const commonConditions = {
   url: { from: ['object'] },
   cid: { from: ['ipfs'] },
   access: { from: ['object'] },

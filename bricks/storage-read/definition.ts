@@ -21,8 +21,8 @@ import { parseJsonReply } from '../kit/http/json-reply'
 import { bytesOfReply } from '../kit/storage/read-gateway'
 import {
   checkHashSetting,
+  commonConditions,
   commonFields,
-  commonOnly,
   fallbackPorts,
   hashExpected,
   inputPorts,
@@ -47,24 +47,29 @@ export const defineStorageRead = (version: keyof typeof CONFIGS) =>
     version,
     summary: 'Each worker reads a file from S3-compatible storage or IPFS and verifies its hash.',
     config: CONFIGS[version],
-    only: { ...commonOnly, gateway: { from: ['ipfs'] } },
+    settingConditions: { ...commonConditions, gateway: { from: ['ipfs'] } },
     inputs: ({ from }) => inputPorts(from),
     outputs: ({ config }) => outputPorts(config),
     check: ({ config, inputs }) => checkSettings(config, inputs.cid !== undefined),
-    unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
-    asks: ({ url }) => [{ url }],
+    source: {
+      plainTextSetting: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
+      endpoints: ({ url }) => [{ url }],
+    },
     permissions: permissionsOf,
     limits: (config) => ioLimits(config),
-    words: (config) =>
+    summaryPhrase: (config) =>
       config.from === 'ipfs' ? `read IPFS content through ${gatewayName(config)}` : `read an object from ${hostOf(config.url)}`,
-    subtitle: (config) => (config.from === 'ipfs' ? `IPFS · ${gatewayName(config)}` : hostOf(config.url)),
-    rows: (config) => [
-      config.from === 'ipfs'
-        ? { label: 'CID', value: config.cid === '' ? 'wired' : config.cid }
-        : { label: 'Object', value: new URL(config.url).pathname },
-      ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
-      { label: 'Timeout', value: formatDuration(config.timeoutMs) },
-    ],
+    editor: {
+      ...commonFields.editor,
+      subtitle: (config) => (config.from === 'ipfs' ? `IPFS · ${gatewayName(config)}` : hostOf(config.url)),
+      rows: (config) => [
+        config.from === 'ipfs'
+          ? { label: 'CID', value: config.cid === '' ? 'wired' : config.cid }
+          : { label: 'Object', value: new URL(config.url).pathname },
+        ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
+        { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+      ],
+    },
     execute: (context) => readPlainFile(version, context.config, context),
   })
 

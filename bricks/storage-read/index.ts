@@ -1,6 +1,6 @@
 import { defineBrick, formatDuration, hostOf, ioLimits, requireExamples, secretNames } from '../kit'
 import { readLimits } from '../kit/storage/read-document'
-import { commonFields, commonOnly, inputPorts, outputPorts } from './common'
+import { commonConditions, commonFields, inputPorts, outputPorts } from './common'
 import { type FailoverStorageReadConfig, failoverStorageReadConfig } from './config'
 import { checkSettings, permissionsOf, readPlainFile } from './definition'
 import { addressOf, checkNetworkSettings, gatewaysOf, readFromNetwork } from './network'
@@ -28,12 +28,14 @@ const v5 = defineBrick({
   summary: 'Each worker reads a file from S3-compatible storage, IPFS or Arweave and verifies it.',
   keywords: ['file', 'bucket', 'download', 'cid', 'aws', 's3', 'hash', 'gateway', 'filecoin'],
   config: failoverStorageReadConfig,
-  only: { ...commonOnly, arweaveId: { from: ['arweave'] }, gateway: onNetwork, fallbackGateways: onNetwork },
+  settingConditions: { ...commonConditions, arweaveId: { from: ['arweave'] }, gateway: onNetwork, fallbackGateways: onNetwork },
   inputs: ({ from }) => inputPorts(from),
   outputs: ({ config }) => outputPorts(config),
   check: ({ config, inputs }) => (config.from === 'object' ? checkSettings(asObject(config), false) : checkNetworkSettings(config, inputs)),
-  unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
-  asks: ({ from, url }) => (from === 'object' ? [{ url }] : []),
+  source: {
+    plainTextSetting: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
+    endpoints: ({ from, url }) => (from === 'object' ? [{ url }] : []),
+  },
   permissions(config) {
     if (config.from === 'object') return permissionsOf(asObject(config))
     const gateways = gatewaysOf(config)
@@ -41,18 +43,21 @@ const v5 = defineBrick({
     return { hosts: [...new Set(gateways.map(hostOf))], ...(secrets.length > 0 ? { secrets } : {}) }
   },
   limits: (config) => (config.from === 'object' ? ioLimits(config) : readLimits({ ...config, gateways: gatewaysOf(config) })),
-  words: (config) =>
+  summaryPhrase: (config) =>
     config.from === 'object'
       ? `read an object from ${hostOf(config.url)}`
       : `read ${NETWORK_NAMES[config.from]} content through ${gatewayNames(config)}`,
-  subtitle: (config) => (config.from === 'object' ? hostOf(config.url) : `${NETWORK_NAMES[config.from]} · ${gatewayNames(config)}`),
-  rows: (config) => [
-    config.from === 'object'
-      ? { label: 'Object', value: new URL(config.url).pathname }
-      : { label: config.from === 'ipfs' ? 'CID' : 'ID', value: addressOf(config, {}) || 'wired' },
-    ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
-    { label: 'Timeout', value: formatDuration(config.timeoutMs) },
-  ],
+  editor: {
+    ...commonFields.editor,
+    subtitle: (config) => (config.from === 'object' ? hostOf(config.url) : `${NETWORK_NAMES[config.from]} · ${gatewayNames(config)}`),
+    rows: (config) => [
+      config.from === 'object'
+        ? { label: 'Object', value: new URL(config.url).pathname }
+        : { label: config.from === 'ipfs' ? 'CID' : 'ID', value: addressOf(config, {}) || 'wired' },
+      ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
+      { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+    ],
+  },
   execute: (context) =>
     context.config.from === 'object' ? readPlainFile(4, asObject(context.config), context) : readFromNetwork(context.config, context),
 })

@@ -24,7 +24,7 @@ const v2 = defineBrick({
   icon: 'upload',
   needs: ['http'],
   config: storageWriteConfig,
-  only: storeSettingConditions,
+  settingConditions: storeSettingConditions,
   inputs: ({ content }) => ({ value: { title: 'Value', accepts: content === 'text' ? ['text'] : ['any'] } }),
   outputs: ({ config }) => ({ ...(hasCid(config) ? { cid: 'text', uri: 'text' } : {}), hash: 'bytes(32)' }),
   check: ({ config }) => [
@@ -40,14 +40,16 @@ const v2 = defineBrick({
     const requests = serviceOf(config) === 'kubo' ? 2 : 1
     return { requests, bytes: requests * MAX_REPLY_BYTES, timeMs: config.timeoutMs }
   },
-  words: (config) =>
+  summaryPhrase: (config) =>
     `store the value ${config.to === 'object' ? 'at' : `publicly and irrevocably on ${NETWORKS[config.to]} through`} ${storeHost(config)}`,
-  subtitle: (config) => (config.to === 'object' ? storeHost(config) : `${NETWORKS[config.to]} · ${storeHost(config)}`),
-  rows: (config) => [
-    ...(usesBucket(config) ? [{ label: 'Object', value: objectNameOf(config.url) }] : []),
-    { label: 'Content', value: config.content === 'json' ? 'canonical JSON' : 'text' },
-    { label: 'Settles', value: config.storeFirst ? 'after the upload' : 'without waiting' },
-  ],
+  editor: {
+    subtitle: (config) => (config.to === 'object' ? storeHost(config) : `${NETWORKS[config.to]} · ${storeHost(config)}`),
+    rows: (config) => [
+      ...(usesBucket(config) ? [{ label: 'Object', value: objectNameOf(config.url) }] : []),
+      { label: 'Content', value: config.content === 'json' ? 'canonical JSON' : 'text' },
+      { label: 'Settles', value: config.storeFirst ? 'after the upload' : 'without waiting' },
+    ],
+  },
   codes,
   execute({ config, inputs, explain }) {
     const text = contentOf(config, inputs.value ?? null, maxBytesOf(config))

@@ -25,13 +25,15 @@ export default defineBrick({
     return { hosts: [hostOf(url)], ...(secrets.length > 0 ? { secrets } : {}) }
   },
   limits: ({ timeoutMs }) => ({ requests: 1, bytes: MAX_REPLY_BYTES, timeMs: timeoutMs }),
-  words: ({ url }) => `store the value at ${hostOf(url)}`,
-  subtitle: ({ url }) => hostOf(url),
-  rows: ({ url, content, region }) => [
-    { label: 'Object', value: objectNameOf(url) },
-    { label: 'Content', value: content === 'json' ? 'canonical JSON' : 'text' },
-    { label: 'Region', value: region },
-  ],
+  summaryPhrase: ({ url }) => `store the value at ${hostOf(url)}`,
+  editor: {
+    subtitle: ({ url }) => hostOf(url),
+    rows: ({ url, content, region }) => [
+      { label: 'Object', value: objectNameOf(url) },
+      { label: 'Content', value: content === 'json' ? 'canonical JSON' : 'text' },
+      { label: 'Region', value: region },
+    ],
+  },
   codes,
   execute({ config, inputs, explain }) {
     const text = contentOf(config, inputs.value ?? null)

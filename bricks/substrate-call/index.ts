@@ -21,7 +21,7 @@ export default defineBrick({
   icon: 'file-pen-line',
   needs: [],
   config: substrateCallConfig,
-  only: {
+  settingConditions: {
     ...{ entry: CALL, arguments: CALL, amounts: CALL, parachain: TO_PARACHAIN, feeToken: TO_PARACHAIN },
     ...{ destination: TRANSACT, remoteCall: TRANSACT, fee: TRANSACT, feeDecimals: TRANSACT, refundTo: TRANSACT },
     ...{ refTime: TRANSACT, proofSize: TRANSACT, xcmVersion: TRANSACT },
@@ -29,18 +29,21 @@ export default defineBrick({
   inputs: inputsOf,
   outputs: {},
   check: ({ config }) => checkCall(config),
-  words: (config) => (config.mode === 'transact' ? `send a call to ${destinationOf(config)}` : `send ${nameOf(config) || 'an extrinsic'}`),
-  subtitle: (config) => (config.mode === 'transact' ? `XCM to ${destinationOf(config)}` : nameOf(config) || 'Choose a call'),
-  rows(config) {
-    const call = callNameOf(config)
-    return [
-      { label: 'Call', value: nameOf(config) || 'none' },
-      {
-        label: 'Account',
-        value: config.onBehalfOf ? `${config.onBehalfOf.slice(0, 6)}…${config.onBehalfOf.slice(-4)}` : 'the deployment’s',
-      },
-      ...(call && isMessageCall(call) ? [{ label: 'Outcome', value: 'sent, not confirmed' }] : []),
-    ]
+  summaryPhrase: (config) =>
+    config.mode === 'transact' ? `send a call to ${destinationOf(config)}` : `send ${nameOf(config) || 'an extrinsic'}`,
+  editor: {
+    subtitle: (config) => (config.mode === 'transact' ? `XCM to ${destinationOf(config)}` : nameOf(config) || 'Choose a call'),
+    rows(config) {
+      const call = callNameOf(config)
+      return [
+        { label: 'Call', value: nameOf(config) || 'none' },
+        {
+          label: 'Account',
+          value: config.onBehalfOf ? `${config.onBehalfOf.slice(0, 6)}…${config.onBehalfOf.slice(-4)}` : 'the deployment’s',
+        },
+        ...(call && isMessageCall(call) ? [{ label: 'Outcome', value: 'sent, not confirmed' }] : []),
+      ]
+    },
   },
   codes: {
     transact_incomplete: {

@@ -24,16 +24,18 @@ export default defineBrick({
     ...Object.fromEntries(fieldPorts(config).map(({ port, type }) => [port, type])),
     ...LOCATION_PORTS,
   }),
-  onward: { first: 'amount', numbersFirst: true, aside: Object.keys(LOCATION_PORTS) },
   check: ({ config }) => [...checkEntrySettings({ ...config, arguments: {} }), ...checkFilter(config)],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
-  words: (config) =>
+  summaryPhrase: (config) =>
     `when ${chainName(config.chain)} emits ${namesOf(config) ?? 'an event'}${filterOf(config) && ` with ${filterOf(config)}`}`,
-  subtitle: (config) => namesOf(config) ?? 'No event chosen',
-  rows: (config) => [
-    { label: 'Chain', value: chainName(config.chain) },
-    ...(filterOf(config) ? [{ label: 'Filter', value: filterOf(config) }] : []),
-  ],
+  editor: {
+    autoWireHints: { first: 'amount', numbersFirst: true, aside: Object.keys(LOCATION_PORTS) },
+    subtitle: (config) => namesOf(config) ?? 'No event chosen',
+    rows: (config) => [
+      { label: 'Chain', value: chainName(config.chain) },
+      ...(filterOf(config) ? [{ label: 'Filter', value: filterOf(config) }] : []),
+    ],
+  },
   codes: {
     bad_event_filter: {
       title: 'The filter of a Substrate event is invalid',

@@ -23,25 +23,27 @@ export default defineBrick({
   icon: 'link',
   needs: ['chain'],
   config: substrateReadConfig,
-  only: { blockId: { block: ['given'] }, behindMs: { block: ['final-at-time'] } },
+  settingConditions: { blockId: { block: ['given'] }, behindMs: { block: ['final-at-time'] } },
   inputs: (config) => ({ ...argumentPorts(config, OWN_INPUTS), at: { title: 'At', accepts: ['time'], optional: true } }),
   outputs: ({ config }) => ({ ...Object.fromEntries(resultPorts(config).map(({ port, field }) => [port, field.type])), ...BLOCK_OUTPUTS }),
-  onward: { first: 'data_free', aside: Object.keys(BLOCK_OUTPUTS) },
   check({ config }) {
     const used = resultPorts(config).map(({ field }) => field.name)
     return [...checkEntrySettings(config, used), ...checkResults(config, used), ...checkBlockNumber(config)]
   },
-  readsAtTrigger,
+  source: { readsAtTrigger },
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits({ ...config, finality: 'finalized', behindMs: 0, gridMs: DEFAULT_GRID_MS }, REQUESTS),
-  words: (config) => `read ${nameOf(config)} on ${substrateChainName(config.chain)}`,
-  outputName: nameOf,
-  subtitle: nameOf,
-  rows: (config) => [
-    { label: 'Chain', value: substrateChainName(config.chain) },
-    { label: 'Reads', value: nameOf(config) },
-    { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
-  ],
+  summaryPhrase: (config) => `read ${nameOf(config)} on ${substrateChainName(config.chain)}`,
+  data: { outputName: nameOf },
+  editor: {
+    autoWireHints: { first: 'data_free', aside: Object.keys(BLOCK_OUTPUTS) },
+    subtitle: nameOf,
+    rows: (config) => [
+      { label: 'Chain', value: substrateChainName(config.chain) },
+      { label: 'Reads', value: nameOf(config) },
+      { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
+    ],
+  },
   async execute(context) {
     const { entry } = context.config
     if (!entry) throw new Fault('entry_not_chosen', 'No entry is chosen.', { remedy: 'Choose an entry from the chain’s metadata.' })

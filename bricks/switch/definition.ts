@@ -15,7 +15,7 @@ export const defineSwitch = (version: 1 | 2) =>
     icon: 'waypoints',
     needs: [],
     config: switchConfig,
-    only: { type: { by: ['formula'] } },
+    settingConditions: { type: { by: ['formula'] } },
     inputs: ({ by, type }) => ({
       value: { title: 'Value', accepts: by === 'value' ? ['any'] : type === 'decimal' ? ['decimal', 'price'] : [type] },
     }),
@@ -41,12 +41,14 @@ export const defineSwitch = (version: 1 | 2) =>
         remedy: 'Enter a value of the input’s type, or a formula such as value > 3000.',
       },
     },
-    words: ({ cases }) => `take the branch ${cases.map(({ name }) => name).join(', ')} or ${OTHERWISE}`,
-    subtitle: ({ by, cases }) => `${cases.length + 1} branches by ${by}`,
-    rows: ({ cases, by }) => [
-      ...cases.slice(0, 4).map(({ name, when }) => ({ label: name, value: by === 'value' ? `= ${when}` : when })),
-      { label: OTHERWISE, value: 'all others' },
-    ],
+    summaryPhrase: ({ cases }) => `take the branch ${cases.map(({ name }) => name).join(', ')} or ${OTHERWISE}`,
+    editor: {
+      subtitle: ({ by, cases }) => `${cases.length + 1} branches by ${by}`,
+      rows: ({ cases, by }) => [
+        ...cases.slice(0, 4).map(({ name, when }) => ({ label: name, value: by === 'value' ? `= ${when}` : when })),
+        { label: OTHERWISE, value: 'all others' },
+      ],
+    },
     execute({ config, inputs, inputName, explain }) {
       const { branch, reason } = chooseCase(config, inputs.value, version > 1, inputName?.('value'))
       explain(reason)

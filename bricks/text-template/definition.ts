@@ -23,12 +23,14 @@ export const defineTextTemplate = (version: 1 | 2 | 3) =>
     inputs: ({ inputs }) => Object.fromEntries(Object.entries(inputs).map(([name, type]) => [name, portOf(name, type)])),
     outputs: { value: 'text' },
     check: ({ config }) => checkTemplate(config, SERIALIZERS[version]),
-    words: ({ template }) => `write “${shorten(template)}”`,
-    subtitle: ({ template }) => shorten(template),
-    rows: ({ inputs }) =>
-      Object.entries(inputs)
-        .slice(0, 5)
-        .map(([label, value]) => ({ label, value })),
+    summaryPhrase: ({ template }) => `write “${shorten(template)}”`,
+    editor: {
+      subtitle: ({ template }) => shorten(template),
+      rows: ({ inputs }) =>
+        Object.entries(inputs)
+          .slice(0, 5)
+          .map(([label, value]) => ({ label, value })),
+    },
     codes: {
       unknown_placeholder: {
         title: 'The placeholder has no input',

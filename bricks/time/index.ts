@@ -25,7 +25,7 @@ export default defineBrick({
   icon: 'timer',
   needs: [],
   config: timeConfig,
-  only: {
+  settingConditions: {
     from: { mode: ['parse'] },
     as: { mode: ['format'] },
     pattern: { mode: ['format'], as: ['pattern'] },
@@ -38,9 +38,11 @@ export default defineBrick({
   inputs: portsOf,
   outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, resultOf(config)) }),
   check: ({ config }) => [...checkSettings(config), ...checkZone(config), ...checkPattern(config)],
-  words: describe,
-  subtitle: describe,
-  rows: (config) => [{ label: 'Operation', value: describe(config) }],
+  summaryPhrase: describe,
+  editor: {
+    subtitle: describe,
+    rows: (config) => [{ label: 'Operation', value: describe(config) }],
+  },
   codes: {
     bad_time: {
       title: 'The time is invalid',

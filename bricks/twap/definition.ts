@@ -31,15 +31,17 @@ export const twapDefinition = defineBrick({
   config,
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: ({ inputs }) => ({ value: computedType(inputs.value), covered: 'decimal(ms)', full: 'bool' }),
-  onward: { aside: ['covered', 'full'] },
   stateful: true,
-  words: ({ windowMs }) => `average it over ${formatDuration(windowMs)}`,
-  subtitle: ({ windowMs }) => `Over ${formatDuration(windowMs)}`,
-  rows: ({ windowMs, untilFull }) => [
-    { label: 'Window', value: formatDuration(windowMs) },
-    { label: 'Until full', value: untilFull },
-  ],
-  compares: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
+  summaryPhrase: ({ windowMs }) => `average it over ${formatDuration(windowMs)}`,
+  editor: {
+    autoWireHints: { aside: ['covered', 'full'] },
+    subtitle: ({ windowMs }) => `Over ${formatDuration(windowMs)}`,
+    rows: ({ windowMs, untilFull }) => [
+      { label: 'Window', value: formatDuration(windowMs) },
+      { label: 'Until full', value: untilFull },
+    ],
+  },
+  state: { comparisonWindow: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }) },
 })
 
 /** Parses the stored state, or returns undefined if it holds no history. */

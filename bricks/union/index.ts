@@ -29,11 +29,13 @@ export default defineBrick({
     },
   },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'list<text>' }),
-  words: () => 'keep the items that enough workers report',
-  subtitle: () => 'Agree',
-  rows: () => [
-    { label: 'Keeps', value: 'items from f + 1 workers' },
-    { label: 'Order', value: 'by value, no duplicates' },
-  ],
+  summaryPhrase: () => 'keep the items that enough workers report',
+  editor: {
+    subtitle: () => 'Agree',
+    rows: () => [
+      { label: 'Keeps', value: 'items from f + 1 workers' },
+      { label: 'Order', value: 'by value, no duplicates' },
+    ],
+  },
   agree: agreeBy(() => union),
 })

@@ -67,16 +67,18 @@ export const defineUnits = (version: 1 | 2) =>
       const issues = checkUnits(config, inputs, version)
       return version === 1 || issues.length > 0 ? issues : checkPrice(config, withoutOption(inputs.value))
     },
-    words: (config) =>
+    summaryPhrase: (config) =>
       isPerUnit(config)
         ? `convert a price per ${config.from} to a price per ${config.to}`
         : `convert ${UNIT_NAMES[config.from]} to ${UNIT_NAMES[config.to]}`,
-    subtitle: (config) => (isPerUnit(config) ? `per ${config.from} → per ${config.to}` : `${config.from} → ${config.to}`),
-    rows: ({ from, to, decimals }) => [
-      { label: 'From', value: UNIT_NAMES[from] ?? from },
-      { label: 'To', value: UNIT_NAMES[to] ?? to },
-      { label: 'Decimals', value: String(decimals) },
-    ],
+    editor: {
+      subtitle: (config) => (isPerUnit(config) ? `per ${config.from} → per ${config.to}` : `${config.from} → ${config.to}`),
+      rows: ({ from, to, decimals }) => [
+        { label: 'From', value: UNIT_NAMES[from] ?? from },
+        { label: 'To', value: UNIT_NAMES[to] ?? to },
+        { label: 'Decimals', value: String(decimals) },
+      ],
+    },
     codes: {
       units_apart: {
         title: 'The units measure different things',

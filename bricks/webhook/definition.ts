@@ -38,15 +38,17 @@ export const defineWebhook = <Schema extends z.ZodObject>(
     config: schema,
     inputs: {},
     outputs: ({ config }) => ({ run: 'signal', time: 'time', ...payloadTypes(read(config)) }),
-    onward: { aside: ['time'] },
     check: ({ config }) => checkSettings(read(config)),
     permissions: (config) => {
       const secret = secretOf(read(config))
       return secret === undefined ? {} : { gatewayTrust: true, secrets: [secret] }
     },
-    words: (config) => `when ${describeWebhook(read(config))} arrives`,
-    subtitle: (config) => subtitleOf(read(config)),
-    rows: (config) => rowsOf(read(config)),
+    summaryPhrase: (config) => `when ${describeWebhook(read(config))} arrives`,
+    editor: {
+      autoWireHints: { aside: ['time'] },
+      subtitle: (config) => subtitleOf(read(config)),
+      rows: (config) => rowsOf(read(config)),
+    },
     codes,
     trigger: {
       witness: (config) => (usesPublicKey(signingOf(read(config))) ? 'signed' : 'gateway'),

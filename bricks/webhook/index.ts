@@ -8,7 +8,7 @@ const withSecret = [{ sender: SENDER_IDS }, { auth: ['hmac'] }]
 
 export default {
   ...defineWebhook(2, webhookConfig, (config) => config),
-  only: {
+  settingConditions: {
     auth: customSender,
     publicKey: { ...customSender, auth: ['ed25519', 'secp256k1', 'p256'] },
     secret: withSecret,

@@ -291,7 +291,7 @@ describe('the secret word for TradingView', () => {
     const witness = webhook.trigger?.witness
     expect(typeof witness === 'function' && witness(config)).toBe('gateway')
     expect(webhook.permissions?.(config)).toEqual({ gatewayTrust: true, secrets: ['WEBHOOK'] })
-    expect(webhook.subtitle?.(config)).toBe('TradingView, not signed')
+    expect(webhook.editor?.subtitle?.(config)).toBe('TradingView, not signed')
     expect(delivery.sender?.(config)?.setup).toContain('TradingView does not sign messages')
   })
 })

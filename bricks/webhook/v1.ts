@@ -15,7 +15,7 @@ const senderBy = (header: unknown): SenderId | undefined =>
 /** Version 1 has no sender presets, and the signed text is always the time, a dot and the body. */
 export default {
   ...defineWebhook(1, webhookConfigV1, (config) => ({ ...currentDefaults, ...config })),
-  only: {
+  settingConditions: {
     fields: { payload: ['fields'] },
     publicKey: { auth: ['ed25519', 'secp256k1', 'p256'] },
     secret: { auth: ['hmac'] },

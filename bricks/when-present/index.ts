@@ -31,12 +31,16 @@ export default defineBrick({
     const type = withoutOption(inputs.value)
     return { value: type ? formatType(type) : 'json' }
   },
-  suspendsHeartbeat: true,
-  passesValue: () => true,
-  awaitedInput: ({ waitFor }) => waitFor,
-  words: ({ waitFor }) => (waitFor === 'value' ? 'continue if there is a value' : 'continue if the condition is met'),
-  subtitle: () => 'Skips while null',
-  rows: ({ reason }) => [{ label: 'Reason', value: reason }],
+  flow: {
+    suspendsHeartbeat: true,
+    passesValue: () => true,
+    awaitedInput: ({ waitFor }) => waitFor,
+  },
+  summaryPhrase: ({ waitFor }) => (waitFor === 'value' ? 'continue if there is a value' : 'continue if the condition is met'),
+  editor: {
+    subtitle: () => 'Skips while null',
+    rows: ({ reason }) => [{ label: 'Reason', value: reason }],
+  },
   execute({ config, inputs, explain }) {
     const { value = null } = inputs
     if (inputs[config.waitFor] === null) explain(config.reason)

@@ -23,28 +23,32 @@ const xml = defineBrick({
   icon: 'code',
   needs: [],
   config: xmlConfig,
-  only: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] }, decimalMark: { as: ['decimal'] } },
-  parses: 'XML',
-  readsRow: ({ path, take, empty, fillValues }) =>
-    path === ''
-      ? undefined
-      : {
-          filter: (path.match(/\[[^\]]*\]/g) ?? []).join('').replace(/[\s'"]/g, ''),
-          take,
-          skips: empty === 'skip' || fillValues === 'leave-out',
-          field: path.replace(/\[[^\]]*\]/g, (filter) => (filter.includes('=') ? filter : '')),
-          timeSetting: 'timePath',
-        },
+  settingConditions: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] }, decimalMark: { as: ['decimal'] } },
+  data: {
+    parsedFormat: 'XML',
+    rowChoice: ({ path, take, empty, fillValues }) =>
+      path === ''
+        ? undefined
+        : {
+            filter: (path.match(/\[[^\]]*\]/g) ?? []).join('').replace(/[\s'"]/g, ''),
+            take,
+            skips: empty === 'skip' || fillValues === 'leave-out',
+            field: path.replace(/\[[^\]]*\]/g, (filter) => (filter.includes('=') ? filter : '')),
+            timeSetting: 'timePath',
+          },
+  },
   inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
   outputs: ({ config, inputs }) => fieldOutputs(inputs.value, typeOf(config), hasTime(config)),
-  onward: { aside: ['time'] },
   check: ({ config }) => [...checkPath(config.path, parsePath, 'path'), ...checkPath(config.timePath, parseTimePath, 'timePath')],
-  words: ({ path }) => (path === '' ? 'read the XML as JSON' : `read ${path} from the XML`),
-  subtitle: ({ path }) => path || 'The whole document',
-  rows: (config) => [
-    { label: 'Path', value: config.path || 'whole document' },
-    { label: 'Read as', value: typeOf(config) },
-  ],
+  summaryPhrase: ({ path }) => (path === '' ? 'read the XML as JSON' : `read ${path} from the XML`),
+  editor: {
+    autoWireHints: { aside: ['time'] },
+    subtitle: ({ path }) => path || 'The whole document',
+    rows: (config) => [
+      { label: 'Path', value: config.path || 'whole document' },
+      { label: 'Read as', value: typeOf(config) },
+    ],
+  },
   codes: {
     not_xml: {
       title: 'Not valid XML',

@@ -55,7 +55,7 @@ export default defineBrick({
   config: z.object({}),
   inputs: { value: { title: 'Value', accepts: ['decimal'] } },
   outputs: { value: 'decimal' },
-  words: () => 'double it',
+  summaryPhrase: () => 'double it',
   execute({ inputs }) {
     const value = isDecimal(inputs.value) ? inputs.value : '0'
     return { value: writeDecimal(multiply(readDecimal(value), { coefficient: 2n, scale: 0 })) }

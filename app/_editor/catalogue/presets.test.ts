@@ -47,12 +47,13 @@ it.each([
 
 it('compiles each formula that a search gives', () => {
   const formula = brickOf('formula')
-  for (const { settings } of formula.presets) expect(formula.check({ config: formula.config.parse(settings), inputs: {} })).toEqual([])
+  for (const { settings } of formula.editor.searchPresets)
+    expect(formula.check({ config: formula.config.parse(settings), inputs: {} })).toEqual([])
 })
 
 it('gives only valid settings for every keyword and declared term', () => {
   for (const brick of bricks)
-    for (const search of [...(brick.keywords ?? []), ...(brick.presets ?? []).flatMap(({ terms }) => terms)]) {
+    for (const search of [...(brick.keywords ?? []), ...(brick.editor?.searchPresets ?? []).flatMap(({ terms }) => terms)]) {
       const settings = presetSettings(brick, search)
       if (Object.keys(settings).length > 0) expect(brick.config.safeParse(settings).error, `${brick.id} ${search}`).toBeUndefined()
     }

@@ -47,7 +47,11 @@ const cachedPresets = new WeakMap<Brick, Preset[]>()
 /** Returns the presets that a brick declares, and one for each option of its selects. */
 function presetsOf(brick: Brick): Preset[] {
   const presets = cachedPresets.get(brick) ?? [
-    ...(brick.presets ?? []).map(({ terms, settings }) => ({ terms: terms.map(toTerm), settings: { ...settings }, rank: 4.5 })),
+    ...(brick.editor?.searchPresets ?? []).map(({ terms, settings }) => ({
+      terms: terms.map(toTerm),
+      settings: { ...settings },
+      rank: 4.5,
+    })),
     ...Object.entries<z.ZodType>(brick.config.shape).flatMap(([name, field]) => optionPresets(brick, name, field)),
   ]
   cachedPresets.set(brick, presets)
@@ -82,7 +86,7 @@ function optionPresets(brick: Brick, name: string, field: z.ZodType): Preset[] {
 /** Returns the other settings without which a setting has no effect, or undefined if there are several ways to make it apply. */
 function settingsToShow(brick: Brick, name: string): Settings | undefined {
   if (settingApplies(brick, brick.config.safeParse({}).data ?? {}, name)) return {}
-  const conditions = Object.entries([brick.only?.[name] ?? {}].flat()[0] ?? {})
+  const conditions = Object.entries([brick.settingConditions?.[name] ?? {}].flat()[0] ?? {})
   return conditions.every(([, values]) => values.length === 1)
     ? Object.fromEntries(conditions.map(([other, [value = '']]) => [other, value]))
     : undefined

@@ -96,7 +96,7 @@ export function useDeploy(
   const named = { ...graph, name }
   // A workflow that draws from a real beacon refuses manual runs.
   const isScheduledOnly = compiled?.plan.steps.some(
-    ({ brick, version, config }) => findBrick(catalogue, brick, version)?.beacon?.(config).isSimulated === false,
+    ({ brick, version, config }) => findBrick(catalogue, brick, version)?.randomness?.beacon?.(config).isSimulated === false,
   )
   const willStartRun = quote !== undefined && account !== null && !isScheduledOnly && startsFirstRun(graph, quote, account)
   const draft = compiled

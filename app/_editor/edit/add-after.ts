@@ -93,7 +93,7 @@ export function connectAfter(graphContext: GraphContext, end: WireOrigin, brick:
   const joins = wiresToNext(graphContext, end, brick, config)
   const wired = (joins.length > 0 ? joins : mismatchedWire(graphContext, end.node, brick, config)).reduce(
     (graph, { from, port }) => connect(graph, from, { node: id, port }).graph,
-    brick.parses ? withUnparsedText(graphContext, end.node) : graphContext.graph,
+    brick.data?.parsedFormat ? withUnparsedText(graphContext, end.node) : graphContext.graph,
   )
   return adaptAddedBrick(wired, graphContext.views, id)
 }
@@ -102,7 +102,7 @@ export function connectAfter(graphContext: GraphContext, end: WireOrigin, brick:
 function withUnparsedText({ graph, catalogue }: GraphContext, id: string): Graph {
   const brick = brickOf(graph, catalogue, id)
   const config = brick?.config.safeParse(graph.nodes.find((node) => node.id === id)?.config).data
-  const setting = config && brick?.unparsedText?.(config)
+  const setting = config && brick?.source?.plainTextSetting?.(config)
   return setting && !graph.wires.some(({ from }) => from.node === id) ? setNamed(graph, id, setting.path, setting.value).graph : graph
 }
 

@@ -76,7 +76,7 @@ it.each(readdirSync(TEMPLATES).filter((file) => file.endsWith('.json')))('leaves
     const brick = findBrick(catalogue, node.brick, node.version)
     // Constants have no input, and the trigger starts the sentence.
     if (!brick || !graph.wires.some(({ to }) => to.node === node.id)) continue
-    const phrase = brick.words?.(readSettings(brick, node.config).data ?? {})
+    const phrase = brick.summaryPhrase?.(readSettings(brick, node.config).data ?? {})
     expect(phrase, `${node.id} has no phrase`).toBeDefined()
     for (const part of phrase?.split(/eip155:\d+/) ?? []) expect(summary).toContain(part)
   }

@@ -145,7 +145,7 @@ function runOrderOf({ nodes, wires }: Graph, catalogue: Catalogue): string[] {
   const runOrder = [...inOrder].filter((id) => reachable.has(id))
   const leadsToOutput = new Set(nodes.flatMap((node) => (['settle', 'effect'].includes(kindOf(node) ?? '') ? [node.id] : [])))
   if (leadsToOutput.size === 0) return runOrder
-  for (const node of nodes) if (brickOf(node)?.stops) leadsToOutput.add(node.id)
+  for (const node of nodes) if (brickOf(node)?.flow?.stopsRun) leadsToOutput.add(node.id)
   for (const id of runOrder.toReversed()) if (successors.get(id)?.some((next) => leadsToOutput.has(next))) leadsToOutput.add(id)
   return runOrder.filter((id) => leadsToOutput.has(id))
 }
@@ -158,10 +158,10 @@ function cachedPhraseOf(brick: Brick, settings: GraphNode['config'], inputs: rea
   const wired = ports.join()
   const cached = phraseCache.get(settings)
   if (cached?.brick === brick && cached.wired === wired) return cached.phrase
-  const config = brick.words && !lacksRequiredSetting(brick, settings) ? readSettings(brick, settings).data : undefined
+  const config = brick.summaryPhrase && !lacksRequiredSetting(brick, settings) ? readSettings(brick, settings).data : undefined
   // A wire replaces the setting of the same name, such as the value that a condition compares with.
   const replaced = ports.filter((port) => typeof config?.[port] === 'string').map((port) => [port, `its “${port}” input`])
-  const phrase = config && phraseOf(() => brick.words?.({ ...config, ...Object.fromEntries(replaced) }))
+  const phrase = config && phraseOf(() => brick.summaryPhrase?.({ ...config, ...Object.fromEntries(replaced) }))
   phraseCache.set(settings, { brick, wired, phrase })
   return phrase
 }

@@ -47,7 +47,7 @@ export function guideStep(graph: Graph, catalogue: Catalogue, skipped: ReadonlyS
   if (!kinds.has('trigger')) return 'when'
   const writes = kinds.has('settle') || kinds.has('effect')
   // A Jump limit or a When present leaves the question open, so that it can be combined with another answer.
-  const isFiltered = used.some((brick) => brick?.kind === 'state' && !brick.hold) || has(graph, 'condition')
+  const isFiltered = used.some((brick) => brick?.kind === 'state' && !brick.flow?.hold) || has(graph, 'condition')
   const hasEnough = chainTriggerOf(graph, catalogue) !== undefined && (skipped.has('look') || isFiltered || writes)
   if (!kinds.has('observe') && !hasEnough) return 'look'
   if (kinds.has('observe') && !kinds.has('agree')) return 'agree'

@@ -154,6 +154,6 @@ function problemsOf(diagnostics: readonly Diagnostic[], name: string): Pick<Widg
 }
 
 /** The field below which the decimals of the brick’s contract are offered. */
-const tokenFieldOf = ({ tokenAmounts, settle }: Brick) => (tokenAmounts ? 'contract' : settle?.withDecimals && 'decimalsOf')
+const tokenFieldOf = ({ source, settle }: Brick) => (source?.tokenAmounts ? 'contract' : settle?.withDecimals && 'decimalsOf')
 
 const isWithin = (path: string | undefined, name: string): boolean => path === name || (path?.startsWith(`${name}.`) ?? false)

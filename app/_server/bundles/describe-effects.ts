@@ -5,6 +5,6 @@ export const describeEffects = ({ plan }: BundleContent, catalogue: Catalogue): 
   plan.steps.flatMap(({ kind, brick: id, version, config }) => {
     const brick = kind === 'effect' ? findBrick(catalogue, id, version) : undefined
     if (!brick) return []
-    const words = brick.words?.(config) ?? brick.title
+    const words = brick.summaryPhrase?.(config) ?? brick.title
     return [brick.effect?.precedesSettlement?.(config) ? `${words}; nothing is written on chain until this has succeeded` : words]
   })

@@ -45,7 +45,7 @@ export function deviationThresholdOf({ plan }: Pick<BundleContent, 'plan'>, node
   const upstreamQueue = [node]
   for (const id of upstreamQueue) {
     const step = steps.get(id)
-    const band = step && findBrick(catalogue, step.brick, step.version)?.band?.(step.config)
+    const band = step && findBrick(catalogue, step.brick, step.version)?.flow?.deviationPercent?.(step.config)
     if (band !== undefined) return band
     for (const { node: from } of Object.values(step?.inputs ?? {})) if (!upstreamQueue.includes(from)) upstreamQueue.push(from)
   }

@@ -34,7 +34,7 @@ const titleOf = ({ brick, version }: DiscardedState['step']): string => findBric
 
 function warningOf(discarded: DiscardedState): DeploymentWarning {
   const { step, calls } = discarded
-  const canHold = findBrick(catalogue, step.brick, step.version)?.hold !== undefined
+  const canHold = findBrick(catalogue, step.brick, step.version)?.flow?.hold !== undefined
   const [change, remedy] = explain(discarded, canHold ? CHECK_VALUE : CHECK_WORK)
   const writes = calls.map((id) => `“${id}”`).join(', ')
   const risk = canHold ? `A value that it would hold may then reach ${writes}.` : `Earlier calls of ${writes} may be repeated.`

@@ -28,7 +28,7 @@ export async function viewWatch(
   const place = cursor?.place?.digest === watch.digest ? cursor.place : null
   return {
     ...triggerKindOf(watch),
-    words: brick.words?.(config) ?? brick.title,
+    words: brick.summaryPhrase?.(config) ?? brick.title,
     contract: contractOf(watch),
     finality,
     perMinute,

@@ -10,7 +10,7 @@ const MINUTES_A_DAY = 1_440
 /** Returns how often a bundle’s trigger starts a run. `runsPerDay` is null for a trigger without a schedule. */
 export function scheduleOf(content: BundleContent, catalogue: Catalogue, nowMs: number): { runsPerDay: number | null; words: string } {
   const step = content.plan.steps.find(({ part }) => part === 'trigger')
-  const words = (step && findBrick(catalogue, step.brick, step.version)?.words?.(step.config)) ?? step?.brick ?? ''
+  const words = (step && findBrick(catalogue, step.brick, step.version)?.summaryPhrase?.(step.config)) ?? step?.brick ?? ''
   return { runsPerDay: runsPerDayOf(triggerOf(content, catalogue), nowMs), words }
 }
 

@@ -91,7 +91,7 @@ function readSighting(trigger: ChainTrigger | undefined, { triggerKey, input }: 
   const isMatch = isKeyOf(watch, sighting, triggerKey) && matchesWatch(trigger, sighting)
   const wokenBy = triggerKindOf(watch)
   // A request trigger’s subtitle is its protocol, which does not name what happened.
-  const what = (isMatch && !wokenBy.protocol && brick.subtitle?.(config)) || brick.title
+  const what = (isMatch && !wokenBy.protocol && brick.editor?.subtitle?.(config)) || brick.title
   const words = `${kind === 'block' ? 'Block' : `${what} in block`} ${formatCount(block.number)}`
   const transaction = kind === 'event' ? sighting.log.transaction : null
   const event = kind === 'substrate-event' && { event: { index: sighting.event.index, extrinsicIndex: sighting.event.extrinsicIndex } }

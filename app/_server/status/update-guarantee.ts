@@ -39,10 +39,12 @@ function deviationOf(steps: readonly BundleStep[], node: string): UpdateGuarante
   const { run, value } = stepOf(node)?.inputs ?? {}
   const gate = stepOf(run?.node)
   const brick = gate && findBrick(catalogue, gate.brick, gate.version)
-  if (!gate || !brick?.band || !brick.words || !value) return null
+  if (!gate || !brick?.flow?.deviationPercent || !brick.summaryPhrase || !value) return null
   const measured = gate.inputs.value
   const sources = new Set([value])
   for (const source of sources) for (const input of Object.values(stepOf(source.node)?.inputs ?? {})) sources.add(input)
   const isMeasured = [...sources].some(({ node: from, port }) => from === gate.id || (from === measured?.node && port === measured.port))
-  return isMeasured ? { percent: brick.band(gate.config), rule: `The value is written ${brick.words(gate.config)}.` } : null
+  return isMeasured
+    ? { percent: brick.flow.deviationPercent(gate.config), rule: `The value is written ${brick.summaryPhrase(gate.config)}.` }
+    : null
 }

@@ -50,8 +50,8 @@ export const blockSettings = () => ({
 
 const AT_TIME = { block: ['final-at-time'] }
 
-/** The `only` rules for {@link blockSettings}. */
-export const blockOnly = { blockId: { block: ['given'] }, finality: AT_TIME, behindMs: AT_TIME, gridMs: AT_TIME }
+/** The `settingConditions` for {@link blockSettings}. */
+export const blockConditions = { blockId: { block: ['given'] }, finality: AT_TIME, behindMs: AT_TIME, gridMs: AT_TIME }
 
 /** The parsed values of {@link blockSettings}. */
 export interface BlockSettings {

@@ -30,8 +30,8 @@ export const typedBytesSettings = () => ({
 
 const TYPED_FORMATS = { format: ['abi', 'scale'] }
 
-/** The `only` rules for {@link typedBytesSettings}, in a brick whose `format` setting selects the encoding. */
-export const typedBytesOnly = { types: TYPED_FORMATS, decimals: TYPED_FORMATS, decimalsOf: TYPED_FORMATS }
+/** The `settingConditions` for {@link typedBytesSettings}, in a brick whose `format` setting selects the encoding. */
+export const typedBytesConditions = { types: TYPED_FORMATS, decimals: TYPED_FORMATS, decimalsOf: TYPED_FORMATS }
 
 /** Parses a list of ABI or SCALE types into named fields. @throws {Fault} `bad_types`. */
 export const readFields = (format: 'abi' | 'scale', types: string): readonly Field[] =>

@@ -42,8 +42,8 @@ export function withConfirmedSource(released: Brick, reader: Reader): Brick {
     version: last.version + 1,
     earlier: [...earlier, { ...last, replaced: { differs: reader.differs } }],
     config: schema.extend({ confirmed: confirmedSetting }),
-    only: Object.fromEntries(
-      names.map((name) => [name, [last.only?.[name] ?? {}].flat().map((rule) => ({ ...rule, confirmed: [UNSET] }))]),
+    settingConditions: Object.fromEntries(
+      names.map((name) => [name, [last.settingConditions?.[name] ?? {}].flat().map((rule) => ({ ...rule, confirmed: [UNSET] }))]),
     ),
     outputs(context) {
       const { confirmed }: Config = context.config
@@ -51,22 +51,29 @@ export function withConfirmedSource(released: Brick, reader: Reader): Brick {
       const optional = (type: string) => (confirmed.when ? `${type}?` : asOptionalAs(context.inputs[reader.port], type))
       return { value: optional(typeOf(confirmed)), ...(confirmed.time && { time: optional('text') }) }
     },
-    onward: { aside: ['time'] },
     check(context): ConfigIssue[] {
       const config: Config = context.config
       if (!config.confirmed) return last.check?.(context) ?? []
       const other = names.find((name) => canonicalJson(config[name] ?? null) !== canonicalJson(defaults[name] ?? null))
       const message = other
         ? `The setting “${other}” has no effect on a confirmed source. Remove it, or confirm the source again.`
-        : findContradiction(config.confirmed, last.parses === 'CSV')
+        : findContradiction(config.confirmed, last.data?.parsedFormat === 'CSV')
       return message === undefined ? [] : [{ code: 'bad_confirmation', path: other ?? 'confirmed', message }]
     },
-    ...(last.readsRow && { readsRow: (config: Config) => (config.confirmed ? undefined : last.readsRow?.(config)) }),
-    ...(last.itemUse && { itemUse: (config: Config) => (config.confirmed ? undefined : last.itemUse?.(config)) }),
-    words: (config: Config) => (config.confirmed ? `read ${describeSelection(config.confirmed)}` : (last.words?.(config) ?? '')),
-    subtitle: (config: Config) => (config.confirmed ? describeSelection(config.confirmed) : (last.subtitle?.(config) ?? '')),
-    outputName: (config: Config) => (config.confirmed ? fieldName(config.confirmed.value.path) : last.outputName?.(config)),
-    rows: (config: Config) => (config.confirmed ? cardRows(config.confirmed) : (last.rows?.(config) ?? [])),
+    summaryPhrase: (config: Config) =>
+      config.confirmed ? `read ${describeSelection(config.confirmed)}` : (last.summaryPhrase?.(config) ?? ''),
+    data: {
+      ...last.data,
+      ...(last.data?.rowChoice && { rowChoice: (config: Config) => (config.confirmed ? undefined : last.data?.rowChoice?.(config)) }),
+      ...(last.data?.itemUse && { itemUse: (config: Config) => (config.confirmed ? undefined : last.data?.itemUse?.(config)) }),
+      outputName: (config: Config) => (config.confirmed ? fieldName(config.confirmed.value.path) : last.data?.outputName?.(config)),
+    },
+    editor: {
+      ...last.editor,
+      autoWireHints: { aside: ['time'] },
+      subtitle: (config: Config) => (config.confirmed ? describeSelection(config.confirmed) : (last.editor?.subtitle?.(config) ?? '')),
+      rows: (config: Config) => (config.confirmed ? cardRows(config.confirmed) : (last.editor?.rows?.(config) ?? [])),
+    },
     execute(context): PortValues | Promise<PortValues> {
       const { confirmed }: Config = context.config
       const input = context.inputs[reader.port]
@@ -74,7 +81,9 @@ export function withConfirmedSource(released: Brick, reader: Reader): Brick {
         if (!confirmed) return execute?.(context) ?? {}
         // A missing text stays missing, whereas null in JSON is a response.
         const { value, time, notes } =
-          input === null && last.parses ? { value: null, time: null, notes: [] } : readConfirmed(reader.open(input, confirmed), confirmed)
+          input === null && last.data?.parsedFormat
+            ? { value: null, time: null, notes: [] }
+            : readConfirmed(reader.open(input, confirmed), confirmed)
         for (const note of notes) context.explain(note)
         return { value, ...(confirmed.time && { time }) }
       } catch (error) {

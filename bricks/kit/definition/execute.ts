@@ -58,7 +58,7 @@ export interface ExecuteContext<Config, Needs extends Need> {
   remember(state: Value): void
   /**
    * The last settled values of the on-chain feeds whose writes this brick controls. Null if there is no feed to read, in which case the
-   * brick relies on `state`. Only for bricks with `reads: 'settled'`.
+   * brick relies on `state`. Only for bricks with `state.reads`.
    */
   settled: readonly SettledValue[] | null
   /**

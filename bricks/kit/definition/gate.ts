@@ -22,7 +22,7 @@ export type GateContext<Config> = Pick<Context<Config>, 'config' | 'inputs' | 'n
  * brick’s `execute` must be `outputs` applied to `passes`.
  */
 export interface GateSpec<Config> {
-  /** The config field that `band` comes from. */
+  /** The config field that `deviationPercent` comes from. */
   bandPath: string
   passes(context: GateContext<Config>): boolean
   outputs(inputs: PortValues, passes: boolean): PortValues

@@ -36,8 +36,8 @@ export const authSettings = () => ({
   }),
 })
 
-/** The `only` rules for {@link authSettings}: the `auth` choices for which the form shows each field. */
-export const authOnly = {
+/** The `settingConditions` for {@link authSettings}: the `auth` choices for which the form shows each field. */
+export const authConditions = {
   authName: { auth: ['basic', 'header', 'query'] },
   authValue: { auth: ['bearer', 'basic', 'header', 'query'] },
 }
@@ -55,10 +55,10 @@ export const signedAuthSettings = () => {
   }
 }
 
-/** The `only` rules for {@link signedAuthSettings}. */
-export const signedAuthOnly = {
-  ...authOnly,
-  authValue: { auth: [...authOnly.authValue.auth, 'exchange'] },
+/** The `settingConditions` for {@link signedAuthSettings}. */
+export const signedAuthConditions = {
+  ...authConditions,
+  authValue: { auth: [...authConditions.authValue.auth, 'exchange'] },
   authExchange: { auth: ['exchange'] },
   authKey: { auth: ['exchange'] },
   authPhrase: { auth: ['exchange'], authExchange: ['coinbase', 'okx'] },

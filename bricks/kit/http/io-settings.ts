@@ -78,8 +78,8 @@ export const failureSettings = () => {
   }
 }
 
-/** The `only` rule for the `fallback` of {@link ioSettings} and {@link failureSettings}. */
-export const fallbackOnly = { fallback: { onFailure: ['value'] } }
+/** The `settingConditions` for the `fallback` of {@link ioSettings} and {@link failureSettings}. */
+export const fallbackConditions = { fallback: { onFailure: ['value'] } }
 
 /** The settings that {@link orFallback} reads. They are optional because of bricks that use {@link failureSettings}. */
 export interface FailureSettings {

@@ -8,15 +8,17 @@ export const scriptDefinition = {
   inputs: ({ inputs }: ScriptConfig) => Object.fromEntries(Object.entries(inputs).map(([name, type]) => [name, portOf(name, type)])),
   outputs: ({ config }: { config: ScriptConfig }) => ({ value: config.output }),
   check: ({ config }: { config: ScriptConfig }) => checkCode(config),
-  draws: ({ code }: ScriptConfig) => (usesMathRandom(code) ? 'code' : undefined),
+  randomness: { enablingSetting: ({ code }: ScriptConfig) => (usesMathRandom(code) ? 'code' : undefined) },
   limits: ({ gas }: ScriptConfig) => ({ timeMs: Math.ceil(gas / UNITS_PER_MS) }),
-  subtitle: ({ code }: ScriptConfig) => firstLine(code),
-  rows: ({ inputs, output }: ScriptConfig) => [
-    ...Object.entries(inputs)
-      .slice(0, 4)
-      .map(([label, value]) => ({ label, value })),
-    { label: 'Result', value: output },
-  ],
+  editor: {
+    subtitle: ({ code }: ScriptConfig) => firstLine(code),
+    rows: ({ inputs, output }: ScriptConfig) => [
+      ...Object.entries(inputs)
+        .slice(0, 4)
+        .map(([label, value]) => ({ label, value })),
+      { label: 'Result', value: output },
+    ],
+  },
 }
 
 /** Runs a brick's code in the sandbox. `extraInputs` are passed to the code beside the values of the ports. */

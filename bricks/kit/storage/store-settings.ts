@@ -82,7 +82,7 @@ const s3 = [{ to: ['object'] }, { to: ['ipfs'], service: ['s3'] }]
 const kubo = { to: ['ipfs'], service: ['kubo'] }
 const pinata = { to: ['ipfs'], service: ['pinata'] }
 
-/** When each of `storeSettings` applies, in the form of a brick’s `only`. */
+/** When each of `storeSettings` applies, in the form of a brick’s `settingConditions`. */
 export const storeSettingConditions = {
   ...{ service: { to: ['ipfs'] }, gateway: { to: ['ipfs', 'filecoin', 'arweave'] } },
   ...{ url: s3, region: s3, accessKey: s3, secretKey: s3 },

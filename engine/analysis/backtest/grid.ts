@@ -24,12 +24,12 @@ const DEFAULT_SIZE = { percents: 10, heartbeats: 5 }
 
 /** Returns the current threshold and heartbeat of a gate, which is a brick such as Deviation that decides whether a value is written. */
 export function settingOf({ step: { config }, brick }: StepWithBrick): Setting {
-  return { percent: brick.band?.(config) ?? '0', heartbeatMs: brick.heartbeat?.(config).everyMs ?? 0 }
+  return { percent: brick.flow?.deviationPercent?.(config) ?? '0', heartbeatMs: brick.flow?.heartbeat?.(config).everyMs ?? 0 }
 }
 
 /** Returns the config fields that give a gate a setting. */
 export function configOf({ step, brick }: StepWithBrick, { percent, heartbeatMs }: Setting): GateConfig {
-  return { [brick.gate?.bandPath ?? '']: percent, [brick.heartbeat?.(step.config).path ?? '']: heartbeatMs }
+  return { [brick.flow?.gate?.bandPath ?? '']: percent, [brick.flow?.heartbeat?.(step.config).path ?? '']: heartbeatMs }
 }
 
 /**

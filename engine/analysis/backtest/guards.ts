@@ -26,9 +26,9 @@ export function guardsOf({ plan, types }: BundleContent, catalogue: Catalogue, s
   const isPure = ({ part, kind, loop }: BundleStep) => part === 'head' && (kind === 'transform' || kind === 'flow') && loop === undefined
   const keepsQuantity = (step: BundleStep) =>
     isPure(step) &&
-    brickOf(step)?.shifts?.(step.config)?.places === 0 &&
+    brickOf(step)?.data?.decimalShift?.(step.config)?.places === 0 &&
     numberTypeAt(step.inputs.value) !== undefined &&
-    (brickOf(step)?.checksAge || Object.keys(step.inputs).every((port) => port === 'value' || port === 'run'))
+    (brickOf(step)?.flow?.checksAge || Object.keys(step.inputs).every((port) => port === 'value' || port === 'run'))
 
   // The history enters as far upstream as the value is still the same quantity.
   const exit = source?.port === 'value' ? stepAt(source)?.inputs.value : undefined
@@ -43,10 +43,10 @@ export function guardsOf({ plan, types }: BundleContent, catalogue: Catalogue, s
   const runnable: BundleStep[] = []
   const isKnown = ({ node, port }: PortRef) => (node === entry?.node && port === entry.port) || runnable.some(({ id }) => id === node)
   for (const step of steps) {
-    const canRun = derived.has(step) || (isPure(step) && !brickOf(step)?.checksAge && Object.values(step.inputs).every(isKnown))
+    const canRun = derived.has(step) || (isPure(step) && !brickOf(step)?.flow?.checksAge && Object.values(step.inputs).every(isKnown))
     if (step.id !== entry?.node && (chain.has(step.id) || canRun)) runnable.push(chain.get(step.id) ?? step)
   }
-  const stops = steps.filter((step) => step.part === 'head' && !derived.has(step) && brickOf(step)?.stops)
+  const stops = steps.filter((step) => step.part === 'head' && !derived.has(step) && brickOf(step)?.flow?.stopsRun)
   const needed = new Set([
     ...chain.keys(),
     ...stops.flatMap((stop) => (runnable.includes(stop) ? [...ancestorsOf(runnable, stop.id)] : [])),
@@ -54,22 +54,22 @@ export function guardsOf({ plan, types }: BundleContent, catalogue: Catalogue, s
   const toReplay = runnable.filter(({ id }) => needed.has(id))
   // A history has no timestamps of the source, so an age check lets every value pass.
   const program = prepare(toReplay, types, catalogue, steps).map((one) =>
-    one.brick?.checksAge ? { ...one, brick: { ...one.brick, execute: passValue } } : one,
+    one.brick?.flow?.checksAge ? { ...one, brick: { ...one.brick, execute: passValue } } : one,
   )
 
   const before = source ? ancestorsOf(steps, source.node) : new Set<string>()
   // Of the bricks that take no number, those that only read a reply are left out. A List or a Script has rules of its own.
   function mayAlter(step: BundleStep): boolean {
-    const { gathers, listUse, needs = [] } = brickOf(step) ?? {}
-    return listUse !== undefined || needs.length > 0 || (!gathers && Object.values(step.inputs).some(numberTypeAt))
+    const { data, needs = [] } = brickOf(step) ?? {}
+    return data?.listUse !== undefined || needs.length > 0 || (!data?.fullListLength && Object.values(step.inputs).some(numberTypeAt))
   }
   const notReplayed = steps.filter((step) => {
     if (stops.includes(step)) return !toReplay.includes(step)
     if (step.part !== 'head' || step.kind === 'observe' || derived.has(step) || !before.has(step.id)) return false
-    return brickOf(step)?.checksAge || (mayAlter(step) && !toReplay.some(({ id }) => id === step.id))
+    return brickOf(step)?.flow?.checksAge || (mayAlter(step) && !toReplay.some(({ id }) => id === step.id))
   })
   const type = numberTypeAt(entry)
-  const hasEffect = program.some(({ brick }) => !brick?.checksAge)
+  const hasEffect = program.some(({ brick }) => !brick?.flow?.checksAge)
   return { replayed: hasEffect && entry && exit && type ? { entry, type, exit, program } : undefined, notReplayed }
 }
 

@@ -15,12 +15,14 @@ export async function runGuards({ guards }: Subject, history: History, runs: rea
     const read = history.values[run.row] ?? '0'
     const known = new Map([[entry.node, { [entry.port]: historyValueAt(history, run.row, type) }]])
     const { traces } = await evaluate({ program, known, host: {}, nowMs: run.timeMs, trigger: run.input })
-    const stop = program.find(({ step, brick }) => brick?.stops && traces[step.id]?.state === 'ok')?.step.id
+    const stop = program.find(({ step, brick }) => brick?.flow?.stopsRun && traces[step.id]?.state === 'ok')?.step.id
     const amount = exit.node === entry.node ? read : amountOf(traces[exit.node]?.outputs[exit.port])
     const failure = stop ? stoppedBy(stop, traces[stop]) : amount === undefined ? firstFailure(program, traces) : undefined
     if (failure) guarded.rejected.set(run, failure)
     else if (amount !== undefined && differs(amount, read)) {
-      const changer = program.find(({ step, brick }) => brick?.shifts && differs(amountOf(traces[step.id]?.outputs.value) ?? read, read))
+      const changer = program.find(
+        ({ step, brick }) => brick?.data?.decimalShift && differs(amountOf(traces[step.id]?.outputs.value) ?? read, read),
+      )
       guarded.changed.set(run, { node: changer?.step.id ?? exit.node, amount })
     }
   }

@@ -67,7 +67,7 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, hist
   const { steps } = bundle.content.plan
   const offChain = offChainSteps(steps, catalogue)
   const writes = bundle.content.settlements.flatMap(({ node, feed }) => steps.flatMap((step) => (step.id === node ? [{ step, feed }] : [])))
-  const stops = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.stops)
+  const stops = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.flow?.stopsRun)
   const hasEffects = steps.some(({ kind }) => kind === 'effect')
   const trackers = writeTrackersOf(steps, catalogue)
   // Runs are replayed sequentially, so they reuse these objects.

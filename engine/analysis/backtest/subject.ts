@@ -57,7 +57,7 @@ export function backtestSubjectOf(graph: Graph, catalogue: Catalogue): Subject {
   const { outputIds, watchedType, sourcesOf, typeAt } = replayable
   const gateOf = ({ id }: BundleStep) => {
     const before = ancestorsOf(plan.steps, id)
-    return tail.findLast(({ step, brick }) => brick.gate && before.has(step.id) && step.loop === undefined)
+    return tail.findLast(({ step, brick }) => brick.flow?.gate && before.has(step.id) && step.loop === undefined)
   }
 
   const rankOf = (step: BundleStep) => (step.kind === 'effect' ? 2 : gateOf(step) ? 0 : 1)
@@ -103,7 +103,7 @@ export function writesHistoryValue({ output, program, source, trigger }: Subject
     if (source ? nameOf(ref) === nameOf(source) : node === trigger.step.id && port === 'value') return true
     const { step, brick } = program.find((one) => one.step.id === node) ?? {}
     if (!step || !brick || port !== 'value' || brick.needs.length > 0) return false
-    if (brick.kind === 'transform' && brick.shifts?.(step.config)?.places !== 0) return false
+    if (brick.kind === 'transform' && brick.data?.decimalShift?.(step.config)?.places !== 0) return false
     ref = step.inputs.value
   }
   return false

@@ -19,7 +19,7 @@ import type { Subject } from './subject'
  */
 export async function sweep({ subject, runs, runTail, configs, onProgress }: Replay): Promise<Ledger[] | undefined> {
   const { gate } = subject
-  const spec = gate?.brick.gate
+  const spec = gate?.brick.flow?.gate
   if (!gate || !spec) return undefined
   const { id } = gate.step
   const holder = holderBefore(subject, id)
@@ -29,13 +29,13 @@ export async function sweep({ subject, runs, runTail, configs, onProgress }: Rep
   const after = stepsAfter(program, id)
   const affected = holder ? stepsAfter(program, holder.step.id).all : after.all
   const others = program.filter(({ step }) => step.id !== id && step.id !== holder?.step.id)
-  if (others.some(({ step, brick }) => brick?.reads || (brick?.stateful && affected.has(step.id)))) return undefined
+  if (others.some(({ step, brick }) => brick?.state?.reads || (brick?.stateful && affected.has(step.id)))) return undefined
   const hasOtherState = others.some(({ brick }) => brick?.stateful)
   const withGateResult = (passes: boolean) => withExecute(program, id, ({ inputs }) => spec.outputs(inputs, passes))
   const [passing, holding] = [withGateResult(true), withGateResult(false)]
   const mergedConfigs = configs.map((changes) => ({ ...gate.step.config, ...changes }))
-  const heartbeatOf = (config: object) => gate.brick.heartbeat?.(config).everyMs ?? 0
-  const byBand = groupBy(mergedConfigs, (config) => gate.brick.band?.(config) ?? '')
+  const heartbeatOf = (config: object) => gate.brick.flow?.heartbeat?.(config).everyMs ?? 0
+  const byBand = groupBy(mergedConfigs, (config) => gate.brick.flow?.deviationPercent?.(config) ?? '')
   const lanes = [...byBand.values()].map((group) => {
     const sorted = group.toSorted((a, b) => heartbeatOf(a) - heartbeatOf(b))
     return new Lane(new Ledger(subject), id, spec, sorted, holder && new LaneHold(holder))

@@ -196,7 +196,7 @@ function leafStepIds(steps: readonly BundleStep[]): string[] {
 function deadlineOf(steps: readonly Step[], catalogue: Catalogue): number {
   const mostRuns = Math.max(1, ...steps.map((step) => mostRunsOf(step, steps, catalogue)))
   // A random draw first waits for its round of the randomness beacon.
-  const waits = steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.beacon) ? 1 : 0
+  const waits = steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.randomness?.beacon) ? 1 : 0
   return Math.min(MAX_DEADLINE_MS, (Math.ceil(mostRuns / ITEMS_AT_ONCE) + waits) * DEFAULT_DEADLINE_MS)
 }
 

@@ -26,7 +26,9 @@ export function sourcesOf({ plan }: Pick<BundleContent | Compiled, 'plan'>, cata
   for (const { id, brick: brickId, version, config, part } of plan.steps) {
     const brick = part === 'head' ? findBrick(catalogue, brickId, version) : undefined
     const { hosts = [], chainsRead = [] } = brick?.permissions?.(config) ?? {}
-    const declaredRequests = (brick?.asks?.(config) ?? []).filter(({ url }) => URL.canParse(url) && hosts.includes(hostOf(url)))
+    const declaredRequests = (brick?.source?.endpoints?.(config) ?? []).filter(
+      ({ url }) => URL.canParse(url) && hosts.includes(hostOf(url)),
+    )
     for (const { url, title } of declaredRequests) add(sourceNames(url)[0] ?? hostOf(url), 'http', id, title)
     const declaredHosts = new Set(declaredRequests.map(({ url }) => hostOf(url)))
     for (const host of hosts) if (!declaredHosts.has(host)) add(host, 'http', id)

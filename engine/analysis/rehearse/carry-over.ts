@@ -44,7 +44,7 @@ export function stepsUsingState(bundle: Bundle, targets: Targets, { settled }: A
   const feedsOf = settledFor(bundle.content, targets, settled, catalogue)
   return statefulSteps(bundle, catalogue).filter(({ id, brick, version, config }) => {
     const feeds = ownEntryOf(feedsOf, id)
-    return !(feeds && findBrick(catalogue, brick, version)?.gate?.quietRange(config, feeds))
+    return !(feeds && findBrick(catalogue, brick, version)?.flow?.gate?.quietRange(config, feeds))
   })
 }
 

@@ -35,7 +35,7 @@ export function confirmedReadersOf(source: StressSource, compiled: Compiled, cle
     if (!confirmed) return []
     const time = clean.traces[id]?.outputs.time
     const users = downstreamOf(compiled, [id])
-    const writesOnce = steps.some((step) => users.has(step.id) && findBrick(catalogue, step.brick, step.version)?.writesOnce)
+    const writesOnce = steps.some((step) => users.has(step.id) && findBrick(catalogue, step.brick, step.version)?.state?.writesOnce)
     return { id, confirmed, time: typeof time === 'string' ? time : undefined, isFinal: confirmed.when !== undefined && writesOnce }
   })
 }

@@ -19,7 +19,7 @@ export function dependsOnOneSource({ plan }: Pick<BundleContent | Compiled, 'pla
     upstream.set(id, new Set([...own, ...Object.values(inputs).flatMap(({ node }) => [...(upstream.get(node) ?? [])])]))
   }
   // A brick that stops the run guards every write, although no wire leads from it to the write.
-  const stops = plan.steps.filter(({ brick, version }) => catalogue.get(`${brick}@${version}`)?.stops)
+  const stops = plan.steps.filter(({ brick, version }) => catalogue.get(`${brick}@${version}`)?.flow?.stopsRun)
   const checks = stops.map(({ id }) => upstream.get(id) ?? new Set<string>())
   return plan.steps.some(({ id, kind }) => {
     const [only, ...others] = upstream.get(id) ?? []

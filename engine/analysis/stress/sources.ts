@@ -111,7 +111,7 @@ export function groupSources(replies: Replies, { bundle }: Runner, catalogue: Ca
   const taken = new Set<RecordedRequest>()
   for (const { id, brick, version, config } of bundle.content.plan.steps) {
     const stepRequests = [...replies.values()].filter((recorded) => recorded.nodes.includes(id) && !taken.has(recorded))
-    const hasSeveralSources = (findBrick(catalogue, brick, version)?.asks?.(config).length ?? 0) > 1
+    const hasSeveralSources = (findBrick(catalogue, brick, version)?.source?.endpoints?.(config).length ?? 0) > 1
     const isPaged = (typeof config.pages === 'string' && config.pages !== 'one') || config.partialList === 'all'
     for (const requests of hasSeveralSources ? stepRequests.map((recorded) => [recorded]) : [stepRequests]) {
       const url = requests[0]?.request.url

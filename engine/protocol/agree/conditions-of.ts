@@ -6,7 +6,7 @@ import type { PortRef } from '../../workflow/graph/graph'
 export function conditionsOf(id: string, steps: readonly BundleStep[], catalogue: Catalogue): PortRef[] | undefined {
   const users = steps.filter(({ inputs }) => Object.values(inputs).some(({ node }) => node === id))
   const conditions = users.flatMap(({ brick, version, config, inputs }) => {
-    const port = findBrick(catalogue, brick, version)?.awaitedInput?.(config)
+    const port = findBrick(catalogue, brick, version)?.flow?.awaitedInput?.(config)
     const condition = port === undefined ? undefined : inputs[port]
     return condition && condition.node !== id ? [condition] : []
   })

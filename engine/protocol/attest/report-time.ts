@@ -13,7 +13,7 @@ export function isReadAtTrigger(
   catalogue: Catalogue,
 ): boolean {
   const hasOtherTime = steps.some(({ id, part }) => id === inputs.at?.node && part !== 'trigger')
-  return !hasOtherTime && (findBrick(catalogue, brick, version)?.readsAtTrigger?.(config) ?? false)
+  return !hasOtherTime && (findBrick(catalogue, brick, version)?.source?.readsAtTrigger?.(config) ?? false)
 }
 
 /**
@@ -26,7 +26,7 @@ export function feedOrderOf({ plan, settlements }: BundleContent, catalogue: Cat
   const accumulated = new Set<string>()
   const bricks = new Map(plan.steps.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)]))
   const isAccumulating = ({ node, port }: { node: string; port: string }) =>
-    accumulated.has(node) || (bricks.get(node)?.stateful && (bricks.get(node)?.accumulatingPorts?.includes(port) ?? true))
+    accumulated.has(node) || (bricks.get(node)?.stateful && (bricks.get(node)?.state?.accumulatingOutputs?.includes(port) ?? true))
   for (const step of plan.steps) {
     const sources = Object.entries(step.inputs).flatMap(([port, source]) => (port === 'run' ? [] : source))
     const isOfTrigger = step.part === 'trigger' || isReadAtTrigger(step, plan.steps, catalogue)

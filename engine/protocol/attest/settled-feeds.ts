@@ -24,7 +24,7 @@ export function settledFor(
     settled[step.id] = step.guards.flatMap((node) => {
       const decimals = settlements.find((point) => point.node === node)?.feed?.decimals
       const written = steps.find(({ id }) => id === node)?.inputs.value
-      const otherValue = findBrick(catalogue, step.brick, step.version)?.hold
+      const otherValue = findBrick(catalogue, step.brick, step.version)?.flow?.hold
         ? originOf(written, steps, catalogue) !== originOf(step.inputs.value, steps, catalogue)
         : !isValueOf(step, written)
       return settledKeys([node], targets).map((key) => ({ ...(ownEntryOf(reads, key) ?? NEVER_WRITTEN), decimals, otherValue }))
@@ -42,7 +42,7 @@ const isValueOf = ({ id, inputs }: BundleStep, written: PortRef | undefined): bo
 function originOf(ref: PortRef | undefined, steps: readonly BundleStep[], catalogue: Catalogue): string {
   const source = ref?.port === 'value' ? steps.find(({ id }) => id === ref.node) : undefined
   const brick = source && findBrick(catalogue, source.brick, source.version)
-  const isUnchanged = source && (brick?.gate || brick?.hold || brick?.passesValue?.(source.config))
+  const isUnchanged = source && (brick?.flow?.gate || brick?.flow?.hold || brick?.flow?.passesValue?.(source.config))
   return isUnchanged ? originOf(source.inputs.value, steps, catalogue) : `${ref?.node}.${ref?.port}`
 }
 

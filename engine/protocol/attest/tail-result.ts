@@ -8,7 +8,7 @@ type Traces = Readonly<Record<string, StepTrace>>
 
 /** Returns the reason of the first brick that stopped the run, or undefined if none did. */
 export function stopReasonOf(steps: readonly BundleStep[], traces: Traces, catalogue: Catalogue): string | undefined {
-  const stop = steps.find((step) => traces[step.id]?.state === 'ok' && findBrick(catalogue, step.brick, step.version)?.stops)
+  const stop = steps.find((step) => traces[step.id]?.state === 'ok' && findBrick(catalogue, step.brick, step.version)?.flow?.stopsRun)
   return stop && (traces[stop.id]?.reason ?? `${stop.id} ended the run.`)
 }
 

@@ -3,10 +3,10 @@ import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 
-/** A step whose brick declares `afterWrite`. */
+/** A step whose brick declares `state.afterWrite`. */
 export interface WriteTracker {
   id: string
-  afterWrite: NonNullable<Brick['afterWrite']>
+  afterWrite: NonNullable<NonNullable<Brick['state']>['afterWrite']>
   writesOnce: boolean
   /** The writes that depend on the step or, if there are none, the effects. */
   outputs: string[]
@@ -15,7 +15,7 @@ export interface WriteTracker {
 /** Returns the steps of a plan that must know what was written. `steps` are in run order. */
 export function writeTrackersOf(steps: readonly BundleStep[], catalogue: Catalogue): WriteTracker[] {
   return steps.flatMap((step) => {
-    const { afterWrite, writesOnce = false } = findBrick(catalogue, step.brick, step.version) ?? {}
+    const { afterWrite, writesOnce = false } = findBrick(catalogue, step.brick, step.version)?.state ?? {}
     if (!afterWrite) return []
     const after = new Set([step.id])
     for (const { id, inputs } of steps) if (Object.values(inputs).some(({ node }) => after.has(node))) after.add(id)

@@ -18,5 +18,7 @@ export function wireName(wire: { node: string; port: string }, plan: readonly Bu
   const agreedOn = source.kind === 'agree' ? source.inputs.value : undefined
   // Only earlier steps are searched, so that a malformed plan with a cycle cannot recurse forever.
   if (agreedOn) return wireName(agreedOn, plan.slice(0, index), catalogue)
-  return findBrick(catalogue, source.brick, source.version)?.outputName?.(source.config) || (wire.port === 'price' ? 'price' : source.id)
+  return (
+    findBrick(catalogue, source.brick, source.version)?.data?.outputName?.(source.config) || (wire.port === 'price' ? 'price' : source.id)
+  )
 }

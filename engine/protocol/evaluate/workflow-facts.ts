@@ -12,7 +12,7 @@ export const workflowFactsOf = (id: string, plan: Plan, catalogue: Catalogue): W
 
 const BEHIND_FILTER = { sums: 'sums-some', combines: 'other', picks: 'picks', other: 'other' } as const
 
-const passesListOn = ({ loop, checksAge, kind }: Brick): boolean => Boolean(loop ?? checksAge) || kind === 'agree' || kind === 'flow'
+const passesListOn = ({ loop, flow, kind }: Brick): boolean => Boolean(loop ?? flow?.checksAge) || kind === 'agree' || kind === 'flow'
 
 /** Follows a step’s outputs through the bricks that pass a list on, to those that do something else with it. */
 function itemUsesOf(id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts['itemUses'] {
@@ -23,7 +23,7 @@ function itemUsesOf(id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts
     if (sources.length === 0) return []
     const isFiltered = sources.every((source) => source.isFiltered)
     const brick = findBrick(catalogue, step.brick, step.version)
-    const use = step.loop !== undefined || (brick && passesListOn(brick)) ? 'passes' : (brick?.itemUse?.(step.config) ?? 'other')
+    const use = step.loop !== undefined || (brick && passesListOn(brick)) ? 'passes' : (brick?.data?.itemUse?.(step.config) ?? 'other')
     if (use !== 'passes' && use !== 'filters') return [isFiltered ? BEHIND_FILTER[use] : use]
     carriers.set(step.id, { isFiltered: isFiltered || use === 'filters' })
     return use === 'filters' ? ['picks'] : []

@@ -45,7 +45,7 @@ function describe({ id: node, brick: brickId, version, config }: BundleStep, cat
   const brick = findBrick(catalogue, brickId, version)
   const { hosts = [], chainsRead = [] } = brick?.permissions?.(config) ?? {}
   if (hosts.length + chainsRead.length === 0) return undefined
-  const listed = (brick?.asks?.(config) ?? [])
+  const listed = (brick?.source?.endpoints?.(config) ?? [])
     .filter(({ url }, index, all) => all.findIndex((other) => other.url === url) === index)
     .flatMap(({ id, url, title, symbol = null, read }) => (id === undefined ? [] : [{ id, url, name: title ?? hostOf(url), symbol, read }]))
   return { node, name: [...new Set([...hosts, ...chainsRead])].join(', '), listed, branch: [], agreeNode: undefined }

@@ -95,7 +95,7 @@ export async function observe({
  * depends only on the trigger is handled by the tail.
  */
 function stoppedOnUnagreedData(steps: readonly BundleStep[], traces: Record<string, StepTrace>, catalogue: Catalogue): boolean {
-  const ran = steps.filter((step) => traces[step.id]?.state === 'ok' && findBrick(catalogue, step.brick, step.version)?.stops)
+  const ran = steps.filter((step) => traces[step.id]?.state === 'ok' && findBrick(catalogue, step.brick, step.version)?.flow?.stopsRun)
   if (ran.length === 0) return false
   const derived = new Set(derivedSteps(steps, catalogue))
   return ran.some((step) => !derived.has(step))

@@ -108,7 +108,9 @@ export function triggerOf(
     input: (dueMs) => spec.input(dueMs, deployment),
     punctual: spec.punctual?.(config) ?? false,
     missed: spec.missed?.(config) ?? 'last',
-    scheduledOnly: plan.steps.some((one) => findBrick(catalogue, one.brick, one.version)?.beacon?.(one.config).isSimulated === false),
+    scheduledOnly: plan.steps.some(
+      (one) => findBrick(catalogue, one.brick, one.version)?.randomness?.beacon?.(one.config).isSimulated === false,
+    ),
     wake: wake
       ? {
           permissions: brick.permissions?.(config) ?? {},
@@ -166,7 +168,7 @@ export function explainInvalidTrigger(
 export function runsSequentially({ plan }: Pick<BundleContent, 'plan'>, catalogue: Catalogue): boolean {
   return plan.steps.some(({ brick, version }) => {
     const found = findBrick(catalogue, brick, version)
-    return found?.stateful === true || found?.reads === 'settled'
+    return found?.stateful === true || found?.state?.reads === 'settled'
   })
 }
 

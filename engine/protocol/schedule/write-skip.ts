@@ -18,7 +18,9 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
   function mayBeEmpty({ node, port }: PortRef): boolean {
     const source = steps.get(node)
     if (conditional.has(node)) return true
-    return source?.kind === 'state' && (types[`${node}.${port}`] === 'signal' || brickOf(source)?.withholds?.includes(port) === true)
+    return (
+      source?.kind === 'state' && (types[`${node}.${port}`] === 'signal' || brickOf(source)?.flow?.withheldOutputs?.includes(port) === true)
+    )
   }
   function isConditional(step: BundleStep): boolean {
     const brick = brickOf(step)
@@ -31,15 +33,15 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
   for (const step of plan.steps) if (step.part === 'tail' && isConditional(step)) conditional.add(step.id)
   const waiting = new Set<string>()
   for (const step of plan.steps)
-    if (brickOf(step)?.suspendsHeartbeat || Object.values(step.inputs).some(({ node }) => waiting.has(node))) waiting.add(step.id)
-  const canStop = plan.steps.some((step) => brickOf(step)?.stops)
+    if (brickOf(step)?.flow?.suspendsHeartbeat || Object.values(step.inputs).some(({ node }) => waiting.has(node))) waiting.add(step.id)
+  const canStop = plan.steps.some((step) => brickOf(step)?.flow?.stopsRun)
 
   const skips = new Map<string, number>()
   for (const { node, feed } of settlements) {
     if (waiting.has(node)) continue
     const write = steps.get(node)
     const gate = write && gateOf(write)
-    const heartbeat = gate && brickOf(gate)?.heartbeat?.(gate.config)
+    const heartbeat = gate && brickOf(gate)?.flow?.heartbeat?.(gate.config)
     if (heartbeat) skips.set(node, heartbeat.everyMs)
     // A stopped run leaves a feed stale, whereas a keeper stops whenever its contract needs no call.
     else if (!conditional.has(node) && (feed || !canStop)) skips.set(node, 0)

@@ -33,7 +33,7 @@ const { content } = makeBundle(compiled)
 const config = content.plan.steps.find(({ id }) => id === 'oracle')?.config ?? {}
 const urlOf = (id: string) =>
   findBrick(catalogue, 'price-oracle', 1)
-    ?.asks?.(config)
+    ?.source?.endpoints?.(config)
     .find((source) => source.id === id)?.url ?? ''
 
 const told = (id: string, status: number, body: string): Exchange => ({

@@ -7,7 +7,7 @@ import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 
 /** The HTTP exchanges of one run, with one list per member. */
 export type MemberExchanges = readonly (readonly Exchange[])[]
-type Source = NonNullable<ReturnType<NonNullable<Brick['asks']>>>[number]
+type Source = NonNullable<ReturnType<NonNullable<NonNullable<Brick['source']>['endpoints']>>>[number]
 
 /**
  * Finds data sources that have failed permanently: the URL no longer exists, or the source reports that it does not list the requested
@@ -24,7 +24,7 @@ export function findDeadSources(
   if (!newest || !earlier) return []
   return plan.steps.flatMap((step) => {
     const brick = step.part === 'head' ? findBrick(catalogue, step.brick, step.version) : undefined
-    return (brick?.asks?.(step.config) ?? []).flatMap((source): Incident[] => {
+    return (brick?.source?.endpoints?.(step.config) ?? []).flatMap((source): Incident[] => {
       const why = majorityFailure(source, newest.answers)
       if (!brick || !why || !majorityFailure(source, earlier.answers)) return []
       const name = source.title ?? hostOf(source.url)

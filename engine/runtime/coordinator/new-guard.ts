@@ -12,7 +12,7 @@ import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
 
 const guardsOf = (catalogue: Catalogue, { bundle }: LoadedVersion): string[] =>
-  bundle.content.plan.steps.flatMap(({ id, brick, version }) => (findBrick(catalogue, brick, version)?.preventsRepeats ? id : []))
+  bundle.content.plan.steps.flatMap(({ id, brick, version }) => (findBrick(catalogue, brick, version)?.state?.preventsRepeats ? id : []))
 
 /** Whether a Perform once of `next` knows nothing of the calls of `earlier`: it is new or renamed, or the state was reset. */
 function hasNewGuard(catalogue: Catalogue, next: LoadedVersion, earlier: LoadedVersion): boolean {

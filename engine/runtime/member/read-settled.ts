@@ -9,7 +9,7 @@ import { refuse } from './refuse'
 import type { VerifiedTask } from './verify-task'
 
 /**
- * Reads the latest settled value of each feed for the bricks that compare against it (`reads: 'settled'`). All members get the same value,
+ * Reads the latest settled value of each feed for the bricks that compare against it (`state.reads`). All members get the same value,
  * because they read at the newest final block at or before the run’s start. While a queued write is not final, they take the value from the
  * signed state instead.
  */
@@ -22,7 +22,7 @@ export async function readSettled(
   const lastPasses = new Map<string, SettledRead>()
   for (const { id, brick, version, guards } of bundle.content.plan.steps)
     for (const key of guards ? settledKeys(guards, prepared.targets) : []) {
-      const passed = findBrick(catalogue, brick, version)?.gate?.lastPass(ownEntryOf(state.values, id))
+      const passed = findBrick(catalogue, brick, version)?.flow?.gate?.lastPass(ownEntryOf(state.values, id))
       // With several gates before a feed, the state does not say which of them wrote last.
       lastPasses.set(key, lastPasses.has(key) ? null : (passed ?? null))
     }

@@ -27,7 +27,7 @@ export function readBundleStart(bundleText: string, bundleId: string, catalogue:
   const { content } = readBundle(bundleText, bundleId)
   const settlements = content.settlements.filter(({ answer }) => answer)
   const isNeeded = ({ part, brick, version }: BundleStep) =>
-    part === 'trigger' || settlements.length > 0 || findBrick(catalogue, brick, version)?.beacon
+    part === 'trigger' || settlements.length > 0 || findBrick(catalogue, brick, version)?.randomness?.beacon
   const plan = { ...content.plan, steps: content.plan.steps.filter(isNeeded) }
   const waits = content.plan.steps.map(
     ({ brick, version, config }) => findBrick(catalogue, brick, version)?.effect?.answer?.withinMs(config) ?? 0,

@@ -24,9 +24,9 @@ export async function latestValueVersion(
   const { bundle } = await loadVersion(deps, run.deploymentId, run.version)
   const gated = new Set<string>()
   for (const { id, brick, version, inputs } of bundle.content.plan.steps) {
-    const { stateful, hold } = findBrick(catalogue, brick, version) ?? {}
+    const { stateful, flow } = findBrick(catalogue, brick, version) ?? {}
     // A brick that only holds outliers passes every other value, so each call behind it still does work of its own.
-    if ((stateful && !hold) || Object.values(inputs).some(({ node }) => gated.has(node))) gated.add(id)
+    if ((stateful && !flow?.hold) || Object.values(inputs).some(({ node }) => gated.has(node))) gated.add(id)
   }
   const isGated = bundle.content.settlements.some((point) => point.slot === Math.floor(slot / 256) && gated.has(point.node))
   return isGated && tracksWritesOnly(catalogue, bundle) ? run.version : null

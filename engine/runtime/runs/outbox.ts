@@ -22,7 +22,7 @@ interface Workflow {
  */
 export function waitsForCalls(catalogue: Catalogue, { bundle: { content }, terms }: Workflow): boolean {
   const steps = content.plan.steps.map((step) => ({ ...step, definition: findBrick(catalogue, step.brick, step.version) }))
-  if (steps.some(({ definition }) => definition?.preventsRepeats || definition?.afterWrite)) return true
+  if (steps.some(({ definition }) => definition?.state?.preventsRepeats || definition?.state?.afterWrite)) return true
   if (!steps.some(({ definition }) => definition?.stateful)) return false
   const called = content.settlements.flatMap(({ node, feed }) => (feed ? [] : (terms.targets[node] ?? []).map(({ chain }) => chain)))
   const reads = steps.filter((step) => step.part === 'head' && !isReadAtTrigger(step, steps, catalogue))

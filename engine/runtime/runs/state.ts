@@ -27,7 +27,7 @@ export const isStateful = (catalogue: Catalogue, bundle: Bundle): boolean => sta
 
 /** Whether a workflow’s state only records what it last wrote, as that of Deviation and Jump limit does. */
 export const tracksWritesOnly = (catalogue: Catalogue, bundle: Bundle): boolean =>
-  statefulBricks(catalogue, bundle).every(({ reads }) => reads === 'settled')
+  statefulBricks(catalogue, bundle).every(({ state }) => state?.reads === 'settled')
 
 /**
  * Returns the writes whose delivery to one target makes a run store its state, even if its other reports fail. Usually that is every write,
@@ -43,10 +43,11 @@ export function writesThatStoreState(catalogue: Catalogue, bundle: Bundle): stri
 
 /** Whether a workflow has a brick such as Perform once. */
 export const preventsRepeats = (catalogue: Catalogue, bundle: Bundle): boolean =>
-  statefulBricks(catalogue, bundle).some((brick) => brick.preventsRepeats)
+  statefulBricks(catalogue, bundle).some((brick) => brick.state?.preventsRepeats)
 
 /** Whether a workflow has a brick such as Only once, after whose write no other may follow. */
-const writesOnce = (catalogue: Catalogue, bundle: Bundle): boolean => statefulBricks(catalogue, bundle).some((brick) => brick.writesOnce)
+const writesOnce = (catalogue: Catalogue, bundle: Bundle): boolean =>
+  statefulBricks(catalogue, bundle).some((brick) => brick.state?.writesOnce)
 
 /** Whether later runs must treat a report as a call. A feed write cannot be repeated to any effect, unless it must be the only one. */
 export const countsAsCall = (catalogue: Catalogue, bundle: Bundle, { isFeed }: Pick<SignedDelivery, 'isFeed'>): boolean =>

@@ -19,7 +19,7 @@ export function assemble(resolved: readonly ResolvedNode[], placements: Readonly
   const feeds = settlements.flatMap(({ feed, node }) => (feed ? [{ node, before: ancestors(node, resolved) }] : []))
   const steps = resolved.map(({ node, brick, config = {}, from }): Step => {
     const loop = loops.of.get(node.id)
-    const guards = brick.reads === 'settled' ? feeds.filter(({ before }) => before.has(node.id)).map((feed) => feed.node) : undefined
+    const guards = brick.state?.reads === 'settled' ? feeds.filter(({ before }) => before.has(node.id)).map((feed) => feed.node) : undefined
     return {
       id: node.id,
       brick: brick.id,

@@ -27,7 +27,7 @@ export function followTokenAmounts(nodes: readonly ResolvedNode[]): { origins: O
       const known = carried.get(`${node.id}.${output}`) ?? []
       if (!known.some(({ amount }) => amount === origin.amount)) carried.set(`${node.id}.${output}`, [...known, origin])
     }
-    for (const amount of brick.tokenAmounts?.(config, node.config) ?? []) {
+    for (const amount of brick.source?.tokenAmounts?.(config, node.config) ?? []) {
       origins.push({ source: target, amount })
       if (amount.port !== undefined) carry(amount.port, { source: target, amount })
       if (amount.within) carry(amount.within.port, { source: target, amount, field: amount.within.field })
@@ -67,7 +67,7 @@ function propagateAmount(arrival: AmountAtInput, type: string): Origin | undefin
 function keepsScale({ target: { brick, config }, port, amount }: AmountAtInput, type: string): boolean {
   const isNumber = /decimal|json/.test(type)
   if (brick.kind === 'agree' || brick.kind === 'flow' || brick.kind === 'state') return isNumber && port.startsWith('value')
-  if (!brick.shifts) return false
-  const shift = brick.shifts(config)
+  if (!brick.data?.decimalShift) return false
+  const shift = brick.data.decimalShift(config)
   return shift ? shift.places === 0 && (isNumber || type === 'text') : isNumber && Boolean(amount.decimals)
 }

@@ -74,8 +74,8 @@ export function findLoops(nodes: readonly ResolvedNode[]): Loops {
 
 const collectBefore = (to: PortRef): Fix => ({ kind: 'insert', title: 'Insert Collect', brick: 'collect', on: { to } })
 
-const runsOnce = ({ kind, stateful, reads, stops }: ResolvedNode['brick']): boolean =>
-  ONCE_PER_RUN_KINDS.has(kind) || stateful === true || reads === 'settled' || stops === true
+const runsOnce = ({ kind, stateful, state, flow }: ResolvedNode['brick']): boolean =>
+  ONCE_PER_RUN_KINDS.has(kind) || stateful === true || state?.reads === 'settled' || flow?.stopsRun === true
 
 /** Returns the max number of times that a step executes in one run. In a loop, that is once per item. */
 export function mostRunsOf(

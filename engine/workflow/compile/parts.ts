@@ -45,7 +45,7 @@ export function placeNodes(
     // A branch inside a loop only drops an item, so the bricks after the loop do not depend on it.
     const ownBranches = brick.loop?.end === 'closes' ? new Map([...requiredBranches].filter(([id]) => !loops.has(id))) : requiredBranches
     branchesByNode.set(node.id, ownBranches)
-    const isStateful = brick.stateful || brick.reads === 'settled' || brick.kind === 'state'
+    const isStateful = brick.stateful || brick.state?.reads === 'settled' || brick.kind === 'state'
     // Stateful bricks run only in the tail, and so must everything downstream of them.
     if (behindAgree || brick.kind === 'agree' || isStateful) afterAgree.add(node.id)
 
@@ -112,7 +112,7 @@ export function placeNodes(
         agreeFix(inputTypes, { node: node.id, port: sources.find(({ placement }) => !placement?.agreed)?.port ?? '' }),
       )
     const agreed = PASS_THROUGH_KINDS.has(brick.kind) && allAgreed
-    if (brick.stops && !agreed)
+    if (brick.flow?.stopsRun && !agreed)
       report(
         'stop_before_agree',
         node.id,

@@ -40,7 +40,7 @@ export function listDiscardedState(
     steps.filter((step) => step.brick === brick && !others.some((other) => other.id === step.id && other.brick === brick))
 
   function compareKeys(old: BundleStep, now: BundleStep): StateLoss | undefined {
-    const [was, is] = [old, now].map((step) => brickOf(step)?.storedKeys?.(step.config))
+    const [was, is] = [old, now].map((step) => brickOf(step)?.state?.storedKeys?.(step.config))
     if (!was || !is) return undefined
     // A brick version reads the keys of earlier versions, but not those of later ones.
     if (was.format !== is.format || now.version < old.version) return { cause: 'keys' }
@@ -79,7 +79,7 @@ export function listDiscardedState(
     const loss = brickOf(step)?.stateful && lossOf(step, now)
     if (!loss) return []
     const successors = now?.brick === step.brick ? [now] : unmatched(newSteps, oldSteps, step)
-    const protectedIn = brickOf(step)?.afterWrite ? withAllWrites : (version: VersionSteps) => version
+    const protectedIn = brickOf(step)?.state?.afterWrite ? withAllWrites : (version: VersionSteps) => version
     const guardedNow = callsAfter(successors, protectedIn(next), catalogue)
     const calls = guardedNow.length > 0 ? guardedNow : callsAfter([step], protectedIn(running), catalogue)
     return calls.length > 0 ? [{ step, ...loss, calls }] : []
@@ -97,7 +97,7 @@ function callsAfter(sources: readonly BundleStep[], { content, calls }: VersionS
   const reached = new Set(sources.map(({ id }) => id))
   for (const { id, brick, version, inputs } of content.plan.steps) {
     if (!Object.values(inputs).some(({ node }) => reached.has(node))) continue
-    if (findBrick(catalogue, brick, version)?.stops) return [...calls]
+    if (findBrick(catalogue, brick, version)?.flow?.stopsRun) return [...calls]
     reached.add(id)
   }
   return calls.filter((id) => reached.has(id))

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect } from 'vitest'
 import { bricks } from '../../../bricks'
-import { METHODS, memberAt, requestKey } from './methods.mjs'
+import { CURRENT_PATHS, METHODS, memberAt, requestKey } from './methods.mjs'
 import { encode } from './values.mjs'
 
 /**
@@ -47,7 +47,7 @@ function recordingHost(host, replies) {
 function replace(root, method, wrap) {
   const original = memberAt(root, method)
   if (typeof original !== 'function' || IS_WRAPPED in original) return
-  const names = method.split('.')
+  const names = (CURRENT_PATHS[method] ?? method).split('.')
   const name = names.pop() ?? ''
   const owner = names.length > 0 ? memberAt(root, names.join('.')) : root
   owner[name] = Object.assign(wrap(original.bind(owner)), { [IS_WRAPPED]: true })

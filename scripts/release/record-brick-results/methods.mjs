@@ -5,7 +5,7 @@
  * - `only`: the config is its only argument, so any settings make an input for it. It may also be a constant.
  * - `watch`: it is a method of what `trigger.watch(config)` returns.
  *
- * Methods that only describe a brick to its user, such as `words` and `check`, are not listed.
+ * Methods that only describe a brick to its user, such as `summaryPhrase` and `check`, are not listed.
  * @type {Readonly<Record<string, 'context' | 'first' | 'second' | 'none' | 'only' | 'watch'>>}
  */
 export const METHODS = {
@@ -43,8 +43,25 @@ export const METHODS = {
   ),
 }
 
-/** Returns the member at a dotted path. @param {any} owner @param {string} path @returns {any} */
-export const memberAt = (owner, path) => path.split('.').reduce((parent, name) => parent?.[name], owner)
+/**
+ * Where a definition has the members that have moved. Stored inputs and the code of past releases keep the names in `METHODS`.
+ * @type {Readonly<Record<string, string>>}
+ */
+export const CURRENT_PATHS = {
+  afterWrite: 'state.afterWrite',
+  reads: 'state.reads',
+  preventsRepeats: 'state.preventsRepeats',
+  writesOnce: 'state.writesOnce',
+  stops: 'flow.stopsRun',
+  awaitedInput: 'flow.awaitedInput',
+  itemUse: 'data.itemUse',
+}
+
+/** @param {any} owner @param {string} path @returns {any} */
+const valueAt = (owner, path) => path.split('.').reduce((parent, name) => parent?.[name], owner)
+
+/** Returns the member at a dotted path, in today’s code or in a release’s. @param {any} owner @param {string} path @returns {any} */
+export const memberAt = (owner, path) => valueAt(owner, CURRENT_PATHS[path] ?? path) ?? valueAt(owner, path)
 
 /** Identifies what a request asks for, so that a replay finds its reply. @param {any} request */
 export const requestKey = ({ method, url, body, params, server }) =>

@@ -89,7 +89,7 @@ function compareGaps(name: string, { was, now }: Versions, wasNode: string, nowN
   const causes = [
     ...pairs.flatMap(([old, next]) =>
       changedSettings(old, next)
-        .filter((key) => next.kind === 'trigger' || brickOf(next)?.heartbeat?.(next.config).path === key)
+        .filter((key) => next.kind === 'trigger' || brickOf(next)?.flow?.heartbeat?.(next.config).path === key)
         .map((key) => describeSetting(old, next, key)),
     ),
     ...removed.filter(({ kind }) => kind === 'trigger').map((step) => consequenceTexts.brickRemoved(titleOf(step))),

@@ -114,7 +114,7 @@ function compareWires(was: BundleStep, now: BundleStep, { pairs, removed, added 
   /** A guard before a step that stops the run lets more through, so it is not skipped. */
   function skipGuards(wire: Wire, isSignal: boolean): Wire[] {
     const step = addedAt(wire)
-    if (!step || !onlyFilters(step) || brick?.stops) return [wire]
+    if (!step || !onlyFilters(step) || brick?.flow?.stopsRun) return [wire]
     const through = isSignal ? Object.values(step.inputs) : [step.inputs[wire.port] ?? []].flat()
     return through.length > 0 ? through.flatMap((input) => skipGuards(input, isSignal)) : [wire]
   }
@@ -123,7 +123,7 @@ function compareWires(was: BundleStep, now: BundleStep, { pairs, removed, added 
     const pair = pairs.find(([old]) => old.id === from?.node)
     const source = to && (addedAt(to) ?? pairs.find(([, next]) => next.id === to.node)?.[1])
     if (port === 'run' && (!from || (pair?.[0].kind === 'trigger' && from.port === 'run')))
-      if (!source || (source.kind === 'trigger' && to?.port === 'run') || (onlyFilters(source) && !brick?.stops)) return true
+      if (!source || (source.kind === 'trigger' && to?.port === 'run') || (onlyFilters(source) && !brick?.flow?.stopsRun)) return true
     if (!from) return port !== 'run' && joinsSources(now)
     return to !== undefined && skipGuards(to, port === 'run').some((wire) => wire.node === pair?.[1].id && wire.port === from.port)
   }
@@ -151,6 +151,6 @@ function compareSources(was: BundleStep[], now: BundleStep[]): Change[] {
 /** Whether the decimal point of a single source’s value moves by another number of places. */
 function isRescaled(was: readonly BundleStep[], now: readonly BundleStep[]): boolean {
   const shiftOf = (steps: readonly BundleStep[]) =>
-    steps.reduce((sum, step) => sum + ((step.kind === 'transform' && brickOf(step)?.shifts?.(step.config)?.places) || 0), 0)
+    steps.reduce((sum, step) => sum + ((step.kind === 'transform' && brickOf(step)?.data?.decimalShift?.(step.config)?.places) || 0), 0)
   return shiftOf(was) !== shiftOf(now) && [was, now].every((steps) => steps.filter(({ kind }) => kind === 'observe').length === 1)
 }

@@ -101,7 +101,7 @@ export const isGuard = ({ brick }: BundleStep): boolean => GUARDS[brick] !== und
 
 /** Whether a step can only hold a run back, and never changes the value that passes it. */
 export const onlyFilters = (step: BundleStep): boolean =>
-  (isGuard(step) && !(step.brick === 'bound' && isClamping(step))) || brickOf(step)?.gate !== undefined
+  (isGuard(step) && !(step.brick === 'bound' && isClamping(step))) || brickOf(step)?.flow?.gate !== undefined
 
 /** Whether each input of a step is another source of the same value. */
 export const joinsSources = ({ brick }: BundleStep): boolean => brick === 'merge' || brick === 'fallback'

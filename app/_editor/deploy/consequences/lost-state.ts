@@ -26,7 +26,7 @@ export function listLostState(
   const quoted = warnings.filter(({ code }) => code === 'deduplication_changed' || (code === 'state_discarded' && !reset))
   const lost = quoted.map(({ code, message, remedy, renamed, node }): Consequence => {
     const step = versions?.was.plan.steps.find(({ id }) => id === node)
-    const result = step && brickOf(step)?.hold ? texts.releases : code === 'deduplication_changed' ? texts.replays : texts.repeats
+    const result = step && brickOf(step)?.flow?.hold ? texts.releases : code === 'deduplication_changed' ? texts.replays : texts.repeats
     return {
       ...{ harm: 'state', code, result, cause: splitFirstSentence(message)[0], remedy: splitFirstSentence(remedy)[0] },
       ...(renamed && { fix: { kind: 'carry-state', rename: renamed } }),
@@ -39,7 +39,7 @@ export function listLostState(
 /** The quote warns only of state that guards a call. This adds the rest, such as a counter or the window of an average. */
 function listForgotten({ was, now }: Versions, quoted: readonly DeploymentWarning[], isReset: boolean): Consequence[] {
   // A gate compares with the value on chain, so it loses nothing that matters.
-  const stateful = was.plan.steps.filter((step) => brickOf(step)?.stateful && !brickOf(step)?.gate)
+  const stateful = was.plan.steps.filter((step) => brickOf(step)?.stateful && !brickOf(step)?.flow?.gate)
   const { pairs, removed } = matchSteps(stateful, now.plan.steps)
   const isUnreported = ({ id }: { id: string }) => !quoted.some(({ node }) => node === id)
   return [

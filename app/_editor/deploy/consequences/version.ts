@@ -24,7 +24,7 @@ export const titleOf = (step: BundleStep): string => brickOf(step)?.title ?? ste
 
 /** Returns the steps that a step depends on, in run order. The trigger and a step that stops the run affect every write. */
 export function stepsBefore({ plan: { steps } }: BundleContent, id: string): BundleStep[] {
-  const needed = new Set([id, ...steps.filter((step) => step.kind === 'trigger' || brickOf(step)?.stops).map((step) => step.id)])
+  const needed = new Set([id, ...steps.filter((step) => step.kind === 'trigger' || brickOf(step)?.flow?.stopsRun).map((step) => step.id)])
   for (const step of steps.toReversed()) if (needed.has(step.id)) for (const { node } of Object.values(step.inputs)) needed.add(node)
   return steps.filter((step) => step.id !== id && needed.has(step.id))
 }

@@ -20,7 +20,7 @@ export const isPure = (brick: Brick): boolean =>
   (brick.kind === 'transform' || brick.kind === 'flow') &&
   !brick.stateful &&
   brick.loop === undefined &&
-  brick.reads === undefined &&
+  brick.state?.reads === undefined &&
   brick.needs.every((need: string) => need === 'script')
 
 /** Runs a pure brick in the browser a moment after its settings or inputs change. */

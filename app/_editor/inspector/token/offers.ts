@@ -18,7 +18,7 @@ export function tokenOffers(node: GraphNode, brick: Brick, inputs: Readonly<Reco
       const change = isOpen && settle.withDecimals?.(config, port, decimals)
       return change ? [{ ...base, title: `Write ${port} with ${decimals} decimals`, ...change }] : []
     })
-  const amounts = brick.tokenAmounts?.(config, node.config) ?? []
+  const amounts = brick.source?.tokenAmounts?.(config, node.config) ?? []
   if (amounts.length === 0) return []
   const offers: Fix[] = []
   // An entry under “Decimals by name” is a deliberate override, which the general setting would not change.

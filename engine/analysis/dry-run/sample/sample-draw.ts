@@ -19,6 +19,8 @@ export const sampleRound = (url: string) =>
  * to the time of the sample round.
  */
 export const sampleDueMs = ({ content }: Bundle, catalogue: Catalogue, nowMs: number): number =>
-  content.plan.steps.some(({ brick, version, config }) => findBrick(catalogue, brick, version)?.beacon?.(config).isSimulated === false)
+  content.plan.steps.some(
+    ({ brick, version, config }) => findBrick(catalogue, brick, version)?.randomness?.beacon?.(config).isSimulated === false,
+  )
     ? SAMPLE_DRAW_MS
     : nowMs

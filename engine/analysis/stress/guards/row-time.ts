@@ -30,7 +30,7 @@ export function rowTimeCandidates(target: Target, context: GuardContext): Candid
   const times = reply.times.filter(({ field }) => own.size === 0 || own.has(field.pattern))
   return wiresAfter(target, context).flatMap(({ from, to }) => {
     const reader = graph.nodes.find(({ id }) => id === from.node)
-    const format = reader && findBrick(stressContext.catalogue, reader.brick, reader.version)?.parses
+    const format = reader && findBrick(stressContext.catalogue, reader.brick, reader.version)?.data?.parsedFormat
     if (!maxAge || !reader || !format || from.port !== 'value') return []
     // A confirmation replaces the settings that are tried here.
     if (target.readers.some(({ id }) => id === reader.id)) return []

@@ -16,7 +16,9 @@ export function checkBeacon(
   { targets }: Pick<DeploymentTerms, 'targets'>,
   catalogue: Catalogue,
 ) {
-  const step = plan.steps.find(({ brick, version, config }) => findBrick(catalogue, brick, version)?.beacon?.(config).isSimulated)
+  const step = plan.steps.find(
+    ({ brick, version, config }) => findBrick(catalogue, brick, version)?.randomness?.beacon?.(config).isSimulated,
+  )
   const target = Object.values(targets)
     .flat()
     .find(({ chain }) => isPublicChain(chain))

@@ -15,7 +15,7 @@ export const isPublicChain = (chain: string): boolean => chain !== LOCAL_CHAIN &
  */
 export function checkBeacons(nodes: readonly ResolvedNode[], loops: Loops, targets: Graph['meta']['targets']): Diagnostic[] {
   return nodes.flatMap(({ node: { id: node }, brick, config }) => {
-    const beacon = config && brick.beacon?.(config)
+    const beacon = config && brick.randomness?.beacon?.(config)
     if (!beacon) return []
     const diagnostics: Diagnostic[] = []
     const trigger = nodes.find((other) => other.brick.kind === 'trigger')?.brick

@@ -12,8 +12,8 @@ export function checkChance(nodes: readonly ResolvedNode[]): Diagnostic[] {
   const trigger = nodes.find(({ brick }) => brick.kind === 'trigger')
   const { brick, config } = trigger ?? {}
   if (!config || !brick?.trigger || witnessOf(brick.trigger, config) !== 'derived') return []
-  const draws = nodes.flatMap(({ node, brick: { draws }, config: settings }) => {
-    const path = settings && draws?.(settings)
+  const draws = nodes.flatMap(({ node, brick: { randomness }, config: settings }) => {
+    const path = settings && randomness?.enablingSetting?.(settings)
     return path === undefined ? [] : [{ node: node.id, path }]
   })
   if (draws.length === 0 || brick.trigger.next(config, SAMPLE_FROM_MS) === null) return []

@@ -8,7 +8,7 @@ export function checkFinalityLag(nodes: readonly ResolvedNode[]): Diagnostic[] {
   const trigger = nodes.find(({ brick }) => brick.kind === 'trigger')
   if (!trigger?.config) return []
   return nodes.flatMap(({ node: { id: node }, brick, config }): Diagnostic[] => {
-    const lag = config && brick.finalityLag?.(config)
+    const lag = config && brick.source?.finalityLag?.(config)
     const apartMs = lag && shortestRunIntervalMs(trigger.brick, trigger.config, 0)
     if (!lag || apartMs === undefined || apartMs >= lag.lagMs) return []
     const { fix, path, tag, lagMs } = lag

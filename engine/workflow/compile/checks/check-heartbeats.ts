@@ -11,7 +11,7 @@ const SUGGESTED_HEARTBEATS_MS = [3_600_000, 86_400_000, 7 * 86_400_000, 30 * 86_
 /** Warns of a heartbeat that expires before the next run, which makes every run write. Code: `heartbeat_short`. */
 export function checkHeartbeats(nodes: readonly ResolvedNode[]): Diagnostic[] {
   const heartbeats = nodes.flatMap(({ node, brick, config }) => {
-    const heartbeatSetting = config && brick.heartbeat?.(config)
+    const heartbeatSetting = config && brick.flow?.heartbeat?.(config)
     return heartbeatSetting ? [{ node, ...heartbeatSetting }] : []
   })
   const trigger = nodes.find(({ brick }) => brick.kind === 'trigger')

@@ -8,7 +8,7 @@ export function checkLooksBack(nodes: readonly ResolvedNode[]): Diagnostic[] {
   const trigger = nodes.find(({ brick }) => brick.kind === 'trigger')
   if (!trigger?.config) return []
   return nodes.flatMap(({ node, brick, config }): Diagnostic[] => {
-    const lookBackPeriod = config && brick.looksBack?.(config)
+    const lookBackPeriod = config && brick.source?.lookbackWindow?.(config)
     const intervalMs = lookBackPeriod && shortestRunIntervalMs(trigger.brick, trigger.config, lookBackPeriod.forMs + 1)
     if (!lookBackPeriod || intervalMs === undefined) return []
     return [

@@ -16,9 +16,9 @@ export function checkPartialTotals(nodes: readonly ResolvedNode[]): Diagnostic[]
   return nodes.flatMap((item): Diagnostic[] => {
     const { node, brick, config, from, outputs } = item
     if (!config) return []
-    const count = brick.gathers?.(config)
+    const count = brick.data?.fullListLength?.(config)
     let list = count ? { source: item, count } : from.value && lists.get(`${from.value.node}.${from.value.port}`)
-    const use = brick.listUse?.(config)
+    const use = brick.data?.listUse?.(config)
     if (!list || use?.minimum?.isSet) return []
     if (use && !('isProcessed' in list)) {
       const title = `Require all ${list.count} branches`

@@ -12,11 +12,11 @@ import { nodesBefore } from './nodes-before'
 export function checkReadBeforeCall(nodes: readonly ResolvedNode[], targets: Graph['meta']['targets']): Diagnostic[] {
   const bricks = nodes.map(({ brick }) => brick)
   const hasMessages = bricks.some(({ trigger }) => trigger?.delivery)
-  if (!hasMessages || !bricks.some(({ stateful }) => stateful) || bricks.some(({ preventsRepeats }) => preventsRepeats)) return []
+  if (!hasMessages || !bricks.some(({ stateful }) => stateful) || bricks.some(({ state }) => state?.preventsRepeats)) return []
   const reads = nodes.flatMap((write) => {
     const called = (ownEntryOf(targets, write.node.id) ?? []).flatMap(({ chain, contract }) => (contract === 'feed' ? [] : chain))
     return nodesBefore(write, nodes).filter(
-      ({ brick, config }) => config && brick.readsAtTrigger?.(config) && called.includes(String(config.chain)),
+      ({ brick, config }) => config && brick.source?.readsAtTrigger?.(config) && called.includes(String(config.chain)),
     )
   })
   return [...new Set(reads)].map(({ node }) => ({

@@ -14,8 +14,8 @@ export function checkRowTimes(nodes: readonly ResolvedNode[]): Diagnostic[] {
     const from = byId.get(to.node)?.from[to.port]
     const reader = from && byId.get(from.node)
     if (!reader?.config) return undefined
-    if (!reader.brick.readsRow) return readerBehind({ node: reader.node.id, port: 'value' })
-    const row = from?.port === 'value' && reader.brick.readsRow(reader.config)
+    if (!reader.brick.data?.rowChoice) return readerBehind({ node: reader.node.id, port: 'value' })
+    const row = from?.port === 'value' && reader.brick.data.rowChoice(reader.config)
     return row ? { reader, row, to } : undefined
   }
   return nodes.flatMap(({ node: { id: node } }): Diagnostic[] => {

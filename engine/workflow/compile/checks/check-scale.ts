@@ -37,8 +37,8 @@ function shiftsBefore(port: PortRef | undefined, nodes: ReadonlyMap<string, Reso
   for (const id of toVisit) {
     const shiftingNode = nodes.get(id)
     if (!shiftingNode?.config) continue
-    const { kind, shifts } = shiftingNode.brick
-    const shift = kind === 'agree' || kind === 'flow' || kind === 'state' ? { places: 0 } : shifts?.(shiftingNode.config)
+    const { kind, data } = shiftingNode.brick
+    const shift = kind === 'agree' || kind === 'flow' || kind === 'state' ? { places: 0 } : data?.decimalShift?.(shiftingNode.config)
     if (shift?.places) found.push({ shiftingNode, ...shift })
     else if (shift) for (const [input, { node }] of Object.entries(shiftingNode.from)) if (input.startsWith('value')) toVisit.add(node)
   }

@@ -7,10 +7,10 @@ import { nodesBefore } from './nodes-before'
  * value through when it is repeated, and then stops the right one. Nodes are in run order. Code: `stopped_value_stored`.
  */
 export function checkStoppedReference(nodes: readonly ResolvedNode[]): Diagnostic[] {
-  const beforeStops = nodes.filter(({ brick }) => brick.stops).flatMap((stop) => nodesBefore(stop, nodes))
+  const beforeStops = nodes.filter(({ brick }) => brick.flow?.stopsRun).flatMap((stop) => nodesBefore(stop, nodes))
   return nodes.flatMap((memory): Diagnostic[] => {
     const { node, brick, inputTypes } = memory
-    if (!brick.delaysValue || (inputTypes.value?.kind !== 'decimal' && inputTypes.value?.kind !== 'price')) return []
+    if (!brick.state?.delaysValue || (inputTypes.value?.kind !== 'decimal' && inputTypes.value?.kind !== 'price')) return []
     const isCompared = beforeStops.some(({ from }) => Object.values(from).some((ref) => ref.node === node.id && ref.port === 'value'))
     if (!isCompared) return []
     const fix = insertJumpLimit(memory, nodes)
@@ -29,7 +29,7 @@ export function checkStoppedReference(nodes: readonly ResolvedNode[]): Diagnosti
 /** Returns the fix that puts a Jump limit where the remembered value first goes towards a write that has none. */
 function insertJumpLimit(memory: ResolvedNode, nodes: readonly ResolvedNode[]): Fix | undefined {
   const paths = nodes.filter(({ brick }) => brick.kind === 'settle').map((write) => nodesBefore(write, nodes))
-  const unguarded = paths.filter((path) => !path.some(({ brick }) => brick.hold)).flat()
+  const unguarded = paths.filter((path) => !path.some(({ brick }) => brick.flow?.hold)).flat()
   const source = memory.from.value
   const reader = nodes.find(
     (one) => one !== memory && unguarded.includes(one) && one.from.value?.node === source?.node && one.from.value?.port === source?.port,

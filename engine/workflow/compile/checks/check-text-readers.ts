@@ -4,8 +4,9 @@ import type { ResolvedNode } from '../resolve'
 /** Warns if a source parses its reply as JSON and is wired to a brick that reads another format. Code: `reply_not_text`. */
 export function checkTextReaders(nodes: readonly ResolvedNode[]): Diagnostic[] {
   return nodes.flatMap(({ node: { id: node }, brick, config }): Diagnostic[] => {
-    const setting = config && brick.unparsedText?.(config)
-    const format = setting && nodes.find((reader) => reader.brick.parses && reader.from.value?.node === node)?.brick.parses
+    const setting = config && brick.source?.plainTextSetting?.(config)
+    const format =
+      setting && nodes.find((reader) => reader.brick.data?.parsedFormat && reader.from.value?.node === node)?.brick.data?.parsedFormat
     if (!setting || !format) return []
     return [
       {

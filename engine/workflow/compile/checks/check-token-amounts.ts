@@ -75,7 +75,7 @@ function takesWholeTokens({ target, port }: AmountAtInput, arrivals: readonly Am
   const { brick, config, outputs } = target
   if (brick.settle) return (brick.settle.decimals(config)[port] ?? 0) > 0
   if (brick.kind === 'effect') return true
-  if (brick.kind === 'transform') return !brick.shifts && Object.values(outputs).includes('text') && !selectsField(target, port)
+  if (brick.kind === 'transform') return !brick.data?.decimalShift && Object.values(outputs).includes('text') && !selectsField(target, port)
   return brick.kind === 'flow' && arrivals.some((other) => other.target === target && other.port !== port && other.amount.decimals)
 }
 

@@ -17,7 +17,7 @@ export function checkTriggerFit(nodes: readonly ResolvedNode[]): Diagnostic[] {
           message: 'No caller is waiting for this response. Use a Webhook as the trigger.',
         },
       ]
-    const window = config && brick.compares?.(config)
+    const window = config && brick.state?.comparisonWindow?.(config)
     const intervalMs = window && shortestRunIntervalMs(trigger.brick, trigger.config, window.withinMs + 1)
     if (!window || !intervalMs) return []
     const message = `Runs are ${formatDuration(intervalMs)} apart, so no two fall within ${formatDuration(window.withinMs)}. Run more often, or widen the window.`

@@ -7,14 +7,14 @@ import { nodesBefore } from './nodes-before'
  * delivery of that write also stores the tracker’s value as written. Code: `write_not_tracked`.
  */
 export function checkUntrackedWrites(nodes: readonly ResolvedNode[]): Diagnostic[] {
-  const trackers = nodes.filter(({ brick }) => brick.afterWrite)
+  const trackers = nodes.filter(({ brick }) => brick.state?.afterWrite)
   if (trackers.length === 0) return []
   const writes = nodes.flatMap((write) => (write.brick.kind === 'settle' ? { write, before: nodesBefore(write, nodes) } : []))
   // If all state only records writes, the engine drops it unless a write after the tracker is delivered.
   const isStateDropped =
     trackers.length === 1 &&
-    nodes.every(({ brick }) => !brick.stateful || brick.reads === 'settled') &&
-    writes.some(({ before }) => before.some(({ brick }) => brick.afterWrite))
+    nodes.every(({ brick }) => !brick.stateful || brick.state?.reads === 'settled') &&
+    writes.some(({ before }) => before.some(({ brick }) => brick.state?.afterWrite))
   if (isStateDropped) return []
   return writes.flatMap(({ write, before }): Diagnostic[] => {
     const tracker = trackers.find((one) => !before.includes(one))

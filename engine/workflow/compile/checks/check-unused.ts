@@ -32,7 +32,7 @@ export function checkUnused(nodes: readonly ResolvedNode[]): Diagnostic[] {
               fix: { kind: 'remove-node', title: `Remove ${brick.title}`, node: node.id },
             },
           ]
-    if (gate === undefined || !brick.onward?.always || used.some(({ port }) => port !== valuePort)) return []
+    if (gate === undefined || !brick.editor?.autoWireHints?.always || used.some(({ port }) => port !== valuePort)) return []
     return [
       {
         severity: 'warning',

@@ -10,7 +10,7 @@ export function checkWake(nodes: readonly ResolvedNode[]): Diagnostic[] {
   if (!trigger) return []
   const guarded = new Set<string>()
   return nodes.flatMap(({ node, brick, from }): Diagnostic[] => {
-    const guards = brick.kind === 'flow' || (brick.reads === 'settled' && !brick.hold)
+    const guards = brick.kind === 'flow' || (brick.state?.reads === 'settled' && !brick.flow?.hold)
     if (guards || Object.values(from).some((ref) => guarded.has(ref.node))) guarded.add(node.id)
     if (brick.kind !== 'settle' || guarded.has(node.id)) return []
     return [

@@ -10,9 +10,9 @@ export interface AutoWirePorts {
   gate?: string
 }
 
-/** Groups and ranks a brick’s outputs for automatic wiring, using the hints in its `onward`. */
-export function autoWirePorts(brick: Pick<Brick, 'kind' | 'onward'>, outputs: Readonly<Record<string, string>>): AutoWirePorts {
-  const { first, numbersFirst = false, aside = [] } = brick.onward ?? {}
+/** Groups and ranks a brick’s outputs for automatic wiring, using its `editor.autoWireHints`. */
+export function autoWirePorts(brick: Pick<Brick, 'kind' | 'editor'>, outputs: Readonly<Record<string, string>>): AutoWirePorts {
+  const { first, numbersFirst = false, aside = [] } = brick.editor?.autoWireHints ?? {}
   const rank = (port: string) => (port === first ? 2 : Number(numbersFirst && outputs[port] === 'decimal'))
   const names = Object.keys(outputs)
   const data = names.filter((port) => outputs[port] !== 'signal').sort((a, b) => rank(b) - rank(a))

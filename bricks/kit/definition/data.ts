@@ -1,0 +1,24 @@
+import type { ItemUse } from './execute'
+import type { RowChoice } from './row-choice'
+
+/** What a brick does with the numbers, lists and documents that it receives. The compiler follows values through a workflow with it. */
+export interface DataTraits<Config> {
+  /** A name for the brick’s `value` output, such as the field that it selects. Later bricks use it in their explanations. */
+  outputName?(config: Config): string | undefined
+  /**
+   * The number of places by which a transform brick shifts its input’s decimal point to the right: 0 if it preserves the scale, or
+   * undefined if the result is not a rescaled input. `without` is the setting and value that would disable the shift. This method is only
+   * called on transform bricks.
+   */
+  decimalShift?(config: Config): { places: number; without?: { path: string; value: string } } | undefined
+  /** For bricks that gather inputs into a list and leave out the failed ones: the length of the complete list. */
+  fullListLength?(config: Config): number | undefined
+  /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */
+  listUse?(config: Config): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
+  /** For bricks that take a list: what they do with its items. The results of earlier readers depend on it, so it must not change. */
+  itemUse?(config: Config): ItemUse | undefined
+  /** The text format that the brick parses. */
+  parsedFormat?: 'CSV' | 'XML'
+  /** For bricks that read a field from some rows of a document: which rows. */
+  rowChoice?(config: Config): RowChoice | undefined
+}

@@ -1,0 +1,20 @@
+import type { z } from 'zod'
+import type { AutoWireHints } from './ports'
+
+/** A label and value shown on the brick’s card on the canvas. */
+export interface BrickRow {
+  label: string
+  value: string
+}
+
+/** How the editor shows, finds and wires a brick. Nothing here affects a run. */
+export interface EditorHints<Config> {
+  /** The line under the title on the canvas. */
+  subtitle?(config: Config): string
+  /** The rows of the brick’s card on the canvas, at most five. */
+  rows?(config: Config): BrickRow[]
+  /** The settings that the editor adds the brick with when it was found by one of these terms. The options of a select need no entry. */
+  searchPresets?: readonly { terms: readonly string[]; settings: Readonly<Record<string, z.core.util.JSONType>> }[]
+  /** Says which outputs to wire to the next brick, if they are not the first ones. */
+  autoWireHints?: AutoWireHints
+}

@@ -1,0 +1,37 @@
+import type { GateSpec } from './gate'
+import type { HoldSpec } from './hold'
+
+/** When a brick lets a run continue, and what it passes on. The evaluator, the compiler and backtests use it. */
+export interface FlowTraits<Config> {
+  /**
+   * Set if running this brick stops the run: nothing settles, and the run is skipped with the reason given to `explain`. If the brick runs
+   * before agreement, only that worker abstains.
+   */
+  stopsRun?: boolean
+  /**
+   * For stateful bricks that filter values: the data outputs that a run may leave empty. A write that depends on one has no heartbeat.
+   * Signals always count as such outputs.
+   */
+  withheldOutputs?: readonly string[]
+  /** Set if the brick may skip what follows for any length of time. A write behind it has no heartbeat, even if a later brick sets one. */
+  suspendsHeartbeat?: true
+  /** The input that makes the brick skip what follows while it is null. Workers need not agree on its other inputs meanwhile. */
+  awaitedInput?(config: Config): string
+  /** Whether the brick’s `value` output, if it has one in a run, is always its `value` input. Gates and holds need not declare it. */
+  passesValue?(config: Config): boolean
+  /** Set if the brick passes its `value` input on unless the source’s timestamp is too old. A backtest cannot replay that check. */
+  checksAge?: true
+  /**
+   * For bricks that suppress updates while a value is unchanged: the heartbeat interval, after which the brick triggers an update anyway.
+   */
+  heartbeat?(config: Config): { everyMs: number; path: string }
+  /**
+   * For bricks that suppress small changes: the percentage, as a decimal string, by which a value must differ from the last written value
+   * to trigger an update.
+   */
+  deviationPercent?(config: Config): string
+  /** For bricks with a `deviationPercent` and a `heartbeat`: lets a backtest vary both. */
+  gate?: GateSpec<Config>
+  /** For bricks that hold a suspicious value: lets the engine report the hold. */
+  hold?: HoldSpec<Config>
+}

@@ -1,0 +1,23 @@
+import type { Json } from '../json/json'
+import type { FinalityLag } from './finality-lag'
+import type { TokenAmount } from './token-amount'
+
+/** What a brick reads from the outside. The compiler’s checks, stress tests and source health use it. */
+export interface SourceTraits<Config> {
+  /**
+   * The data sources that the brick requests, if their URLs give more detail than the hosts in `permissions`. `title` is a source’s display
+   * name, `symbol` is the market that it quotes, and `id` identifies it in a setting that lists sources. `read` throws `source_error` if a
+   * response is the source’s own error message.
+   */
+  endpoints?(config: Config): readonly { url: string; title?: string; symbol?: string; id?: string; read?(body: Json): unknown }[]
+  /** For sources that parse their reply as JSON under this config: the setting and value with which they give the text unparsed. */
+  plainTextSetting?(config: Config): { path: string; value: string } | undefined
+  /** How far back one run searches for events, or undefined if it does not search. Runs spaced further apart would miss events. */
+  lookbackWindow?(config: Config): { forMs: number; path: string } | undefined
+  /** For bricks that read a chain: how far their block is behind the head. A faster schedule reads the same state several times. */
+  finalityLag?(config: Config): FinalityLag | undefined
+  /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited, unless its input `at` gives another. */
+  readsAtTrigger?(config: Config): boolean
+  /** The token amounts that the brick reads from a contract. `settings` are the raw settings in the graph, without defaults. */
+  tokenAmounts?(config: Config, settings: Readonly<Record<string, unknown>>): readonly TokenAmount[]
+}

@@ -1,0 +1,27 @@
+import type { Value } from '../types/values'
+
+/** How a brick’s result depends on earlier runs. The engine orders runs by it, and an upgrade checks which state it would lose. */
+export interface StateTraits<Config> {
+  /** Set to receive the values last written to the workflow’s on-chain feeds, in the `settled` field of the execute context. */
+  reads?: 'settled'
+  /**
+   * For stateful bricks that must know what was written: returns the state to store in place of `state` if the brick’s value reaches a
+   * write that is dated `timeMs`. Later runs wait for that write.
+   */
+  afterWrite?(state: Value, timeMs: number): Value
+  /** Set if what follows the brick is written at most once. */
+  writesOnce?: true
+  /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
+  preventsRepeats?: true
+  /**
+   * For stateful bricks that store a key for each value of `input`. The keys stop matching if that input or `format` changes, and only
+   * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.
+   */
+  storedKeys?(config: Config): { input: string; format: string; capacity: number }
+  /** The outputs of a stateful brick whose values depend on earlier runs, if its others only pass an input on or filter it. The default is all. */
+  accumulatingOutputs?: readonly string[]
+  /** Set if the brick’s `value` output is its `value` input of the previous run, even if that run was stopped. */
+  delaysValue?: true
+  /** The time window within which the brick compares values from different runs. */
+  comparisonWindow?(config: Config): { withinMs: number; path: string }
+}
