@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { systemClock } from '../../adapters/clock/system-clock'
 import { createJournal } from '../../adapters/prisma/journal'
 import { recoverSigner } from '../../adapters/vault'
@@ -13,10 +13,11 @@ import { holdersOf } from '../../protocol/polkadot/proxies'
 import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { ProposalPlan } from '../../protocol/polkadot/records'
 import type { ExtrinsicRequest, Intent } from '../../protocol/polkadot/request'
+import { epochMs } from '../../protocol/schedule/due'
 import type { SimulatedDeps } from '../member/deps'
 import { signExtrinsicAsMember } from '../member/sign-extrinsic'
 import { loadVersion } from '../runs/load'
-import { testKey } from '../testing/saved-chain.fixture'
+import { minerOf, testKey } from '../testing/saved-chain.fixture'
 import { keysOf } from './committees'
 import { accountOf, CHAIN, openSubstrateLab, payingGraph, type SubstrateLab, TOKEN } from './substrate.fixture'
 
@@ -180,5 +181,70 @@ describe('a payment by a Substrate call', { timeout: 240_000 }, () => {
     await proxyCall('add_proxy', 'Any')
     expect((await lab.ended(await lab.start(delegated, '8'))).run.status).toBe('settled')
     expect((await lab.balance(other)).free).toBe(TOKEN)
+  })
+
+  // This test moves the time ahead, so it must stay the last one.
+  test('an expired call pays once, whether it is completed before, beside or after the next run’s call', async () => {
+    const { engine, anvil, clock } = lab.installation
+    const realNow = Date.now
+    let aheadMs = 0
+    vi.spyOn(Date, 'now').mockImplementation(() => realNow() + aheadMs)
+    async function pass(ms: number) {
+      aheadMs += ms
+      await minerOf(anvil.url).increaseTime({ seconds: Math.ceil(ms / 1_000) })
+      await minerOf(anvil.url).mine({ blocks: 3 })
+    }
+    // Starting a new epoch keeps the daily handover out of the test.
+    await pass(epochMs - (Date.now() % epochMs) + 10_000)
+    // The workflow pays one token for each new price.
+    const seller = testKey('seller')
+    const graph = await payingGraph(lab, seller)
+    const gate = { id: 'gate', brick: 'dedupe', version: 2, config: {}, position: { x: 0, y: 0 } }
+    const wire = (from: string, fromPort: string, to: string, port: string) => ({
+      from: { node: from, port: fromPort },
+      to: { node: to, port },
+    })
+    const wires = [...graph.wires.slice(0, 3), wire('agree', 'value', 'gate', 'value'), wire('gate', 'pass', 'pay', 'run')]
+    deployment = await lab.deploy({ ...graph, nodes: [...graph.nodes.filter(({ id }) => id !== 'write'), gate], wires })
+    const { address, committee } = await lab.account(deployment)
+    await lab.node.fund([address, ...keysOf(committee).map(accountOfKey)], 100n * TOKEN)
+    const payments = async () => (await lab.balance(seller)).free / TOKEN
+    const approve = (call: Uint8Array, count: number) => lab.approve(committee.members, deployment, call, count)
+
+    /** Lets a run’s call expire, and then submits `count` approvals of it, as if they had been signed in time and withheld. */
+    async function expire(price: string, count: number) {
+      const { run, plan, intent } = await propose(price)
+      const call = await callOf(intent)
+      await pass(30 * 60_000)
+      expect((await lab.ended(run)).run.status).toBe('failed')
+      await lab.until(async () => (await lab.store.activeProposals(CHAIN)).length === 0)
+      await approve(call, count)
+      return { plan, intent, call }
+    }
+
+    // Before: one dishonest member can complete two approvals, so the next run waits, and then sees that its work is done.
+    const first = await expire('1', 2)
+    const waiting = await lab.start(deployment, '1')
+    await lab.until(
+      async () => {
+        const { status, reason } = (await engine.getRun(waiting)).run
+        return status === 'settling' || reason.includes('could repeat it')
+      },
+      { builds: false },
+    )
+    await approve(first.call, 1)
+    await clock.advance(5_000)
+    expect([(await lab.ended(waiting)).run.status, await payments()]).toEqual(['skipped', 1n])
+
+    // Beside: with one approval the next run makes its own call. The expired one gets a dishonest approval, but no honest one.
+    const second = await expire('2', 1)
+    const { run } = await propose('2')
+    await expect(ask(second.plan, second.intent)).rejects.toThrow(/report has expired/)
+    await approve(second.call, 1)
+    expect([(await lab.ended(run)).run.status, await payments()]).toEqual(['settled', 2n])
+
+    // After: even a quorum’s approvals only execute a call that fails.
+    expect((await approve(second.call, 1))?.execution?.error).toMatch(/Unknown|MintEnded/)
+    expect(await payments()).toBe(2n)
   })
 })
