@@ -13,6 +13,7 @@ import { invalidateBudgets } from './runs/budget'
 import { startScheduler } from './scheduler/scheduler'
 import { startHandoverLoop } from './signer-sets/handover-loop'
 import { pushTransaction } from './tx-monitor/push-transaction'
+import { listenForReorgs } from './tx-monitor/reorg'
 
 /** A running engine. */
 export interface RunningEngine {
@@ -67,6 +68,7 @@ export async function runEngine(
       copies.kick()
       for (const chain of deps.substrateChains.keys()) watchers.kick(chain)
     }),
+    listenForReorgs(deps),
     deps.store.listen('phat_runs', dispatcher.kick),
     deps.store.listen('phat_pushes', (push) => {
       if (push !== '')

@@ -118,13 +118,14 @@ export interface Store
       | 'phat_deployments'
       | 'phat_runs'
       | 'phat_chain_settings'
+      | 'phat_reorgs'
       | 'phat_pushes'
       | 'phat_publications'
       | 'phat_node_tasks'
       | 'phat_node_answers',
     onId: (id: string) => void,
   ): Promise<() => Promise<void>>
-  notify(channel: 'phat_chains' | 'phat_deployments' | 'phat_runs' | 'phat_pushes', id: string): Promise<void>
+  notify(channel: 'phat_chains' | 'phat_deployments' | 'phat_runs' | 'phat_pushes' | 'phat_reorgs', id: string): Promise<void>
   /** Registers this process as an engine so that it can claim runs, until the `Claims` are closed or the process ends. */
   join(): Promise<Claims>
   close(): Promise<void>

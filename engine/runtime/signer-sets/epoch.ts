@@ -11,11 +11,38 @@ import { signSeal, withSealSignatures } from './draw'
 // final ones.
 const MIN_BLOCK_AGE_MS = 2_000
 
-/** Caches the seals whose block was found on the home chain, by epoch. */
-const verifiedSeals = new WeakMap<object, Map<number, EpochSeal>>()
+/** A cached seal is compared with the database and the chain this often, because the transaction monitor does not see every reorg. */
+const RECHECK_MS = 30_000
 
-/** Clears the seal cache. Call it after a reorg, which may have removed a seal’s block. */
-export const invalidateSeals = (deps: RuntimeDeps): boolean => verifiedSeals.delete(deps)
+interface CachedSeal {
+  seal: EpochSeal
+  /** In monotonic ms. Null after a reorg, when nobody may use the seal before it has been checked. */
+  recheckAtMs: number | null
+}
+
+/** Caches the seals whose block was found on the home chain, by epoch. */
+const verifiedSeals = new WeakMap<object, Map<number, CachedSeal>>()
+const lastSealedEpoch = new WeakMap<object, number>()
+
+/** Makes every cached seal be checked at its next use. Call it after a reorg, which may have removed a seal’s block. */
+export function invalidateSeals(deps: RuntimeDeps): void {
+  const seals = verifiedSeals.get(deps)
+  for (const [n, { seal }] of seals ?? []) seals?.set(n, { seal, recheckAtMs: null })
+  lastSealedEpoch.delete(deps)
+}
+
+/** Whether the database or the home chain contradicts a verified seal. A pruned block does not, and neither does a chain that is down. */
+async function isReplaced(deps: RuntimeDeps, { n, blockNumber, blockHash }: EpochSeal): Promise<boolean> {
+  if ((await deps.store.epoch(n))?.blockHash !== blockHash) return true
+  const chain = chainOf(deps, deps.homeChain)
+  try {
+    const block = await chain.block(blockNumber)
+    return block ? block.hash !== blockHash : (await chain.head()).number < blockNumber
+  } catch (error) {
+    if (error instanceof Fault) return false
+    throw error
+  }
+}
 
 /**
  * Returns the seal of epoch `n`, and creates it if needed. A seal fixes the roster and the randomness, which is the hash of the first final
@@ -23,14 +50,26 @@ export const invalidateSeals = (deps: RuntimeDeps): boolean => verifiedSeals.del
  * sealed again, because workers would otherwise refuse every run of that day.
  */
 export async function sealEpoch(deps: RuntimeDeps, n: number): Promise<EpochSeal> {
-  const seals = verifiedSeals.get(deps) ?? new Map<number, EpochSeal>()
+  const seals = verifiedSeals.get(deps) ?? new Map<number, CachedSeal>()
   verifiedSeals.set(deps, seals)
+  const nowMs = deps.clock.monotonicMs()
   const cached = seals.get(n)
-  if (cached) return cached
+  if (cached) {
+    if (cached.recheckAtMs !== null) {
+      if (nowMs < cached.recheckAtMs) return cached.seal
+      // Other runs do not wait for a periodic check, because the home chain may hang.
+      cached.recheckAtMs = nowMs + RECHECK_MS
+    }
+    if (!(await isReplaced(deps, cached.seal))) {
+      cached.recheckAtMs = deps.clock.monotonicMs() + RECHECK_MS
+      return cached.seal
+    }
+    seals.delete(n)
+  }
   const stored = await deps.store.epoch(n)
   if (stored && (await chainOf(deps, deps.homeChain).block(stored.blockNumber))?.hash === stored.blockHash) {
     const seal = withSealSignatures(deps, stored)
-    seals.set(n, seal)
+    seals.set(n, { seal, recheckAtMs: nowMs + RECHECK_MS })
     return seal
   }
   const block = await firstFinalBlock(chainOf(deps, deps.homeChain), n * epochMs)
@@ -44,7 +83,9 @@ export async function sealEpoch(deps: RuntimeDeps, n: number): Promise<EpochSeal
   // Use the latest stored roster, which is saved just before an epoch starts. An epoch first sealed without a roster stays without one.
   const roster = stored?.roster === null ? null : ((await deps.store.networkRoster()) ?? packRoster(firstRoster(deps.roster)))
   const seal = { n, randomness: block.hash, blockNumber: block.number, blockHash: block.hash, roster, gatekeepers: [] }
-  return withSealSignatures(deps, await deps.store.sealEpoch(signSeal(deps, seal), deps.clock.nowMs(), stored?.blockHash))
+  const saved = await deps.store.sealEpoch(signSeal(deps, seal), deps.clock.nowMs(), stored?.blockHash)
+  if (stored && stored.blockHash !== saved.blockHash) await deps.store.notify('phat_reorgs', deps.homeChain)
+  return withSealSignatures(deps, saved)
 }
 
 /** Forces the first block of an epoch on a home chain that mines only on demand, with one empty self-transfer by the relayer. */
@@ -56,8 +97,6 @@ async function forceBlock(deps: RuntimeDeps, n: number): Promise<void> {
   const tx = await relay(deps, chain, { purpose: 'epoch', ref: String(n), call: { to: chain.relayer, data: '0x' } })
   if (tx) await send(deps, chain, tx)
 }
-
-const lastSealedEpoch = new WeakMap<object, number>()
 
 /**
  * Seals the epoch that contains `atMs` before any run needs it. Hours later, a chain that prunes blocks could no longer serve the epoch’s

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest'
 import type { EpochSeal } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
 import { packRoster } from '../simulator/roster'
+import { createManualClock } from '../testing/test-clock.fixture'
 import { drawForEpoch } from './draw'
 import { drawnSetOf } from './handover'
 
-test('a set that older terms drew is found although the newest ask for more workers than its epoch had', async () => {
+test('a signer set is matched to older terms if the newest terms need more workers than its epoch had', async () => {
   const workers = [0, 1, 2, 3, 4].map((index) => ({ index, city: 'Oslo', region: 'Europe', stakePha: 5_000, confidence: 1 }))
   const gatekeepers = [{ address: '0x01', signature: '0x02' }]
   const seal = { n: 7, randomness: '0xaa', blockNumber: 1n, blockHash: '0xaa', roster: packRoster(workers), gatekeepers } as EpochSeal
@@ -13,6 +14,7 @@ test('a set that older terms drew is found although the newest ask for more work
   const [newest, older] = [signedBy(7), signedBy(4)]
   const deps = {
     store: { epoch: async () => seal, versions: async () => [newest, older] },
+    clock: createManualClock(0),
     homeChain: 'eip155:31337',
     chains: new Map([['eip155:31337', { block: async () => ({ hash: '0xaa' }) }]]),
     roster: { seed: '0x01', size: 5 },

@@ -7,11 +7,12 @@ import type { BlockRef, ChainCall, ChainSettings } from '../../interfaces'
 import { driveRun } from '../coordinator/drive'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
-import { deployMinutely, minuteOf, prepareRun, settleRun } from '../member/drive.fixture'
+import { deployMinutely, drawnRun, minuteOf, prepareRun, settleRun } from '../member/drive.fixture'
 import { lowerAddress, relay } from '../relayer/relay'
+import { ensureTargetReady } from '../signer-sets/ensure-target'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
-import { checkChainForReorg } from './reorg'
+import { checkChainForReorg, listenForReorgs } from './reorg'
 import { watchChain } from './watch-chain'
 
 test('blocks that a node no longer keeps, or does not have yet, are not taken for a reorg', async () => {
@@ -96,13 +97,26 @@ describe.each([
   })
 })
 
-test('a settlement from such a block is sent again, although the chain mines no further block', async () => {
+test('a settlement from a dropped block is sent again although no further block is mined, and other engines check their targets again', async () => {
   const coordinator = await openOnDemand()
   const { deps } = coordinator
   const deployment = await deployMinutely(coordinator, 4)
   // The first run creates the feed and registers the committee.
   await settleRun(coordinator, await prepareRun(coordinator, deployment, minuteOf(coordinator) - 60_000))
   const run = await deps.store.run(await prepareRun(coordinator, deployment))
-  const { minedCount } = await dropUnseenBlock(coordinator, {}, async () => run && driveRun(deps, run))
+  const home = chainOf(deps, deps.homeChain)
+  const call = vi.fn(home.call)
+  const follower = { ...deps, chains: new Map([[deps.homeChain, { ...home, call }]]) }
+  onTestFinished(await listenForReorgs(follower))
+  const drawn = await drawnRun(deps, run.id)
+  const readsChain = async () => {
+    call.mockClear()
+    await ensureTargetReady(follower, drawn, 'write', drawn.run.prepared.targets.write[0])
+    return call.mock.calls.length > 0
+  }
+  expect([await readsChain(), await readsChain()]).toEqual([true, false])
+
+  const { minedCount } = await dropUnseenBlock(coordinator, {}, () => driveRun(deps, run))
   await expect.poll(minedCount).toBe(1)
+  await expect.poll(readsChain).toBe(true)
 })

@@ -19,6 +19,16 @@ const PAGE_SIZE = 20
  */
 export const nodeMayLag = ({ settings }: Chain): boolean => !settings.local && !hasInstantFinality(settings)
 
+/** Invalidates everything that an engine caches about the state of chains. */
+function invalidateChainCaches(deps: RuntimeDeps): void {
+  invalidateReadyTargets(deps)
+  invalidateSeals(deps)
+}
+
+/** Invalidates this engine’s caches whenever any engine detects a reorg, because only one of them monitors a chain. Returns how to stop. */
+export const listenForReorgs = (deps: RuntimeDeps): Promise<() => Promise<void>> =>
+  deps.store.listen('phat_reorgs', () => invalidateChainCaches(deps))
+
 /**
  * Detects a reorg and recovers from it. Compares the transactions stored as mined with the chain, newest first, until one’s block hash
  * still matches. Those that were dropped are reopened, and all open transactions are rebroadcast in nonce order.
@@ -29,8 +39,8 @@ export async function checkChainForReorg(deps: RuntimeDeps, chain: Chain): Promi
   await openAccount(deps, chain)
   const droppedNonces = await findDroppedNonces(deps, chain, head)
   if (droppedNonces.length > 0) {
-    invalidateReadyTargets(deps)
-    invalidateSeals(deps)
+    invalidateChainCaches(deps)
+    await deps.store.notify('phat_reorgs', chain.settings.id)
     deps.log(`${chain.settings.name} was rolled back: ${droppedNonces.length} transactions are being resent.`)
     for (const record of droppedNonces) await reopen(deps, record)
   }
