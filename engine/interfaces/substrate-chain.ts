@@ -15,6 +15,7 @@ export interface SubstrateSettings {
   /** The chain’s own token. Amounts are stored in its smallest unit, the planck. */
   token: { symbol: string; decimals: number }
   ss58Prefix: number
+  /** In a chain’s client, this is the block time before the finalized block that the client last returned. */
   blockTimeMs: number
   /** True for a chain that this installation runs itself. */
   local: boolean

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { SubstrateChain, SubstrateSettings } from '../../interfaces'
+import { trackBlockTime } from './block-time'
 import { createBlockReader } from './blocks'
 import { bytesSchema } from './results'
 import { anyResult, createSubstrateRpc, RpcRefusal, type SubstrateNodes } from './rpc'
@@ -44,7 +45,8 @@ export function createSubstrateClient(nodes: SubstrateNodes, fetch = globalThis.
 }
 
 /**
- * Creates the engine’s client of a Substrate chain. `fetch` replaces the global one.
+ * Creates the engine’s client of a Substrate chain. `fetch` replaces the global one. The given block time is only the initial one, unless
+ * `tracksBlockTime` is false. That is the default for the local chain, whose block time the installation sets itself.
  *
  * @example
  * const chain = createSubstrateChain({ settings })
@@ -53,9 +55,14 @@ export function createSubstrateClient(nodes: SubstrateNodes, fetch = globalThis.
 export function createSubstrateChain({
   settings,
   fetch,
+  tracksBlockTime = !settings.local,
 }: {
   settings: SubstrateSettings
   fetch?: typeof globalThis.fetch
+  tracksBlockTime?: boolean
 }): SubstrateChain {
-  return { settings, ...createSubstrateClient(settings, fetch) }
+  const client = createSubstrateClient(settings, fetch)
+  if (!tracksBlockTime) return { settings, ...client }
+  const tracked = { ...settings }
+  return { settings: tracked, ...client, final: trackBlockTime(client, tracked) }
 }

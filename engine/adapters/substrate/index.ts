@@ -1,3 +1,3 @@
 export { createSubstrateChain } from './client'
 export { toHttpUrl } from './http-url'
-export { measureBlockTimeMs, type SubstrateSurvey, surveySubstrate } from './survey'
+export { type SubstrateSurvey, surveySubstrate } from './survey'

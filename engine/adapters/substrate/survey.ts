@@ -3,7 +3,8 @@ import { substrateChainId } from '../../../bricks/kit/chains/chain-id'
 import { knownSubstrateChain } from '../../../bricks/kit/chains/substrate-chains'
 import type { Metadata } from '../../../bricks/kit/substrate/metadata'
 import type { SubstrateBlock, SubstrateSettings } from '../../interfaces'
-import { createSubstrateClient, type SubstrateClient } from './client'
+import { measureBlockTimeMs } from './block-time'
+import { createSubstrateClient } from './client'
 import { genesisAt, RpcRefusal, unreachableFault } from './rpc'
 
 /** The properties of a chain, as one of its nodes reports them. */
@@ -14,9 +15,7 @@ export interface SubstrateSurvey extends Pick<SubstrateSettings, 'id' | 'name' |
 }
 
 const TIMEOUT_MS = 15_000
-/** The block time is averaged over this many blocks, which a node that prunes its state still has. */
-const MEASURED_BLOCKS = 20
-const BLOCK_TIME_MS = { fallback: 6_000, min: 100, max: 60_000 }
+const FALLBACK_BLOCK_TIME_MS = 6_000
 const GENERIC_PREFIX = 42
 
 /** A chain with several tokens reports each property as a list, with its native token first. */
@@ -53,7 +52,7 @@ export async function surveySubstrate(url: string, fetch = globalThis.fetch): Pr
       throw error
     })
   const final = await client.final()
-  const [{ specVersion, metadata }, properties, name, blockTimeMs = BLOCK_TIME_MS.fallback] = await Promise.all([
+  const [{ specVersion, metadata }, properties, name, blockTimeMs = FALLBACK_BLOCK_TIME_MS] = await Promise.all([
     client.runtimeAt(final.hash),
     optional('system_properties'),
     optional('system_chain'),
@@ -67,14 +66,4 @@ export async function surveySubstrate(url: string, fetch = globalThis.fetch): Pr
     token: known?.token ?? (symbol === undefined || decimals === undefined ? { symbol: 'planck', decimals: 0 } : { symbol, decimals }),
     ss58Prefix: ss58Format ?? known?.ss58Prefix ?? GENERIC_PREFIX,
   }
-}
-
-/** Measures the mean time between the blocks before `final`. Returns undefined if they cannot be read, or have no duration. */
-export async function measureBlockTimeMs(client: Pick<SubstrateClient, 'block'>, final: SubstrateBlock): Promise<number | undefined> {
-  // The genesis block has no time.
-  const count = Math.min(MEASURED_BLOCKS, final.number - 1)
-  const earlier = count > 0 ? await client.block(final.number - count).catch(() => null) : null
-  if (!earlier || earlier.timeMs >= final.timeMs) return undefined
-  const measuredMs = Math.round((final.timeMs - earlier.timeMs) / count / 100) * 100
-  return Math.min(Math.max(measuredMs, BLOCK_TIME_MS.min), BLOCK_TIME_MS.max)
 }

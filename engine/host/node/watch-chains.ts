@@ -4,14 +4,10 @@ import { type PollLoop, startPollLoop } from '../../runtime/async/poll-loop'
 import type { Activity, ActivityLog } from './activity'
 import type { NodeChains } from './chains'
 import { type Redact, redactFault } from './redact'
-import { probeBlockTime } from './substrate-chains'
 
 const RETRY_MS = 10_000
-/**
- * A surveyed chain is probed this often, so that `phat node status` shows an RPC URL that has stopped working. A Substrate chain’s first
- * probes also correct its block time, which signing depends on.
- */
-const PROBE_MS: Record<ChainFamily, number> = { evm: 5 * 60_000, substrate: 60_000 }
+/** A surveyed chain is probed this often, so that `phat node status` shows an RPC URL that has stopped working. */
+const PROBE_MS = 5 * 60_000
 
 interface WatchContext {
   clock: Clock
@@ -32,7 +28,7 @@ const PROBES: Record<ChainFamily, (chains: NodeChains, id: string) => Promise<Ac
   },
   async substrate({ surveySubstrate }, id) {
     const chain = await surveySubstrate(id)
-    await probeBlockTime(chain)
+    await chain.final()
     return { blockTimeMs: chain.settings.blockTimeMs, finality: '“finalized”' }
   },
 }
@@ -44,7 +40,7 @@ export function watchChains(nodeChains: NodeChains, { clock, activity, redact, w
       const record = (state: Activity['chains'][string]) => activity.update(({ chains }) => ({ chains: { ...chains, [id]: state } }))
       try {
         record(await PROBES[familyOf(id)](nodeChains, id))
-        return PROBE_MS[familyOf(id)]
+        return PROBE_MS
       } catch (error) {
         const fault = redactFault(error, redact)
         record({ fault })

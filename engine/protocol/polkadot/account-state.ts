@@ -138,6 +138,10 @@ export const readOperation = (chain: StateReader, multisig: Hex, callHash: Hex, 
 export const readRelayHeight = (chain: StateReader, block: Hex): Promise<number | null> =>
   readEntry(chain, ['ParachainSystem', 'LastRelayChainBlockNumber'], z.number(), block)
 
+/** Reads the relay chain’s height if that is what `nfts` counts. Returns null if it counts the chain’s own blocks. */
+export const readCountedRelayHeight = async (chain: StateReader, block: Hex): Promise<number | null> =>
+  countsRelayBlocks((await chain.runtimeAt(block)).metadata) ? readRelayHeight(chain, block) : null
+
 const RELAY_BLOCK_MS = 6_000
 const MIN_BLOCK_MS = 500
 
@@ -147,7 +151,7 @@ export async function lastBlockAt(
   at: Omit<SubstrateBlock, 'parentHash'>,
   untilMs: number,
 ): Promise<number> {
-  const relayHeight = countsRelayBlocks((await chain.runtimeAt(at.hash)).metadata) ? await readRelayHeight(chain, at.hash) : null
+  const relayHeight = await readCountedRelayHeight(chain, at.hash)
   const blockMs = relayHeight === null ? Math.max(chain.settings.blockTimeMs, MIN_BLOCK_MS) : RELAY_BLOCK_MS
   return (relayHeight ?? at.number) + Math.min(Math.max(0, Math.ceil((untilMs - at.timeMs) / blockMs)), MAX_LIFE_BLOCKS)
 }

@@ -1,15 +1,24 @@
-// Only `nfts` can give a call a last block. Any other call can be executed after its report has expired, for as long as approvals that
-// honest members signed in time can still be used. A workflow’s state must not move on before that, or the next run could repeat the call.
+// Only `nfts` can give a call a last block, and only a relay chain’s blocks come at a fixed rate. Any other call may be executed after its
+// report has expired, for as long as approvals that honest members signed in time can still be used. A workflow’s state must not move on
+// before that, or the next run could repeat the call.
 
 import type { Hex } from 'viem'
 import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import type { SubstrateBlock, SubstrateChain } from '../../interfaces/substrate-chain'
-import { readOperation, readProxies, type StateReader } from './account-state'
+import { readCountedRelayHeight, readOperation, readProxies, type StateReader } from './account-state'
+import { hasLastBlock } from './dialect'
 import { ERA_BLOCKS } from './extrinsic'
 
 /** Dishonest members need more than f approvals of others to complete a call, so one member cannot block a workflow by opening its own. */
 const MIN_USABLE_APPROVALS = 2
 const MAX_OPERATIONS = 256
+
+/**
+ * Whether the calls of an account with this collection fail at a known time. A last block that is counted in the chain’s own blocks rests on a
+ * measured block time, and comes late if the chain slows down after the call was signed.
+ */
+export const expiresOnTime = async (chain: StateReader, collection: number, block: Hex): Promise<boolean> =>
+  hasLastBlock((await chain.runtimeAt(block)).metadata, collection) && (await readCountedRelayHeight(chain, block)) !== null
 
 /**
  * Whether the account’s committee has an open multisig operation that dishonest members could complete. The chain stores only a call’s hash,

@@ -1,7 +1,8 @@
 import { Fault } from '../../../bricks/kit'
 import { readCallPayload } from '../../../bricks/kit/substrate/call-payload'
-import { feedUnsupportedFault, hasLastBlock } from '../../protocol/polkadot/dialect'
+import { feedUnsupportedFault } from '../../protocol/polkadot/dialect'
 import { parseReceiver } from '../../protocol/polkadot/feed-value'
+import { expiresOnTime } from '../../protocol/polkadot/late-calls'
 import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RuntimeDeps } from '../deps'
@@ -67,9 +68,9 @@ export const substrateDestination: Destination = {
   async confirmExpiry(deps, run, delivery) {
     const chain = deps.substrateChains.get(delivery.chain)
     if (!chain || !(await targetReaderOf(deps, delivery.chain)?.hasExpired(delivery))) return false
-    // Approvals never expire, and only a call on `Nfts` has a last block. One member can complete any other until its cancellation is final.
+    // Approvals never expire, so unless the call does, one member can complete it until its cancellation is final.
     if (!(await deps.store.activeProposals(delivery.chain)).some((proposal) => proposal.run === run)) return true
-    return hasLastBlock((await chain.runtimeAt((await chain.final()).hash)).metadata, parseReceiver(delivery.receiver).collection)
+    return expiresOnTime(chain, parseReceiver(delivery.receiver).collection, (await chain.final()).hash)
   },
 
   watch: watchSubstrateChains,

@@ -26,7 +26,7 @@ export const isLongExpired = ({ validUntilMs }: SignedDelivery, nowMs: number): 
 const RESERVED_REMEDIES = {
   evm: 'Fix what keeps that call from being delivered, or wait until a block after that time is final.',
   substrate:
-    'Fix what keeps that call from being delivered, or wait. On a chain without the pallet Nfts, the wait lasts until the committee’s open approvals are cancelled. If their opener does not cancel them, replace that operator, or reset the state in a new version.',
+    'Fix what keeps that call from being delivered, or wait. Unless the chain’s pallet Nfts counts relay chain blocks, the wait lasts until the committee’s open approvals are cancelled. If their opener does not cancel them, replace that operator, or reset the state in a new version.',
 }
 
 /**

@@ -11,11 +11,14 @@ const delivery = { chain, receiver: '0x00000007', observedAtMs: 1_000, validUnti
 const AFTER_EXPIRY_MS = 1_262_000
 const NO_DEPOSIT = `0x${'00'.repeat(17)}`
 
+const RELAY_HEIGHT_KEY = assetHub.build.buildStorage('ParachainSystem', 'LastRelayChainBlockNumber').keys.enc()
+
 function wasDelivered(mark, timeMs = AFTER_EXPIRY_MS) {
   const substrate = {
     final: async () => ({ hash: '0x', timeMs }),
     runtimeAt: async () => ({ metadata: assetHub }),
-    storage: async () => mark && concatHex([bytesToHex(compact.enc(40)), encodeMark(mark), NO_DEPOSIT]),
+    storage: async (key) =>
+      key === RELAY_HEIGHT_KEY ? '0x01000000' : mark && concatHex([bytesToHex(compact.enc(40)), encodeMark(mark), NO_DEPOSIT]),
   }
   return targetReaderOf({ chains: new Map(), substrateChains: new Map([[chain, substrate]]) }, chain).wasDelivered({ run }, delivery)
 }
@@ -33,7 +36,10 @@ test.each([
   expect(await wasDelivered(mark)).toBe(expected)
 })
 
-test('a call without a last block has no verdict until the era of a withheld approval has ended, however long the chain was halted', async () => {
+test.each([
+  ['without a last block', '0xffffffff'],
+  ['whose last block rests on a measured block time', delivery.receiver],
+])('a call %s has no verdict until the era of a withheld approval has ended, however slow the chain was', async (_, receiver) => {
   const LAST_BEFORE_HALT = 1_000
   const block = async (number) => ({ number, hash: '0x', timeMs: number > LAST_BEFORE_HALT ? 86_400_000 : delivery.validUntilMs })
   const verdictAt = (number) => {
@@ -42,7 +48,7 @@ test('a call without a last block has no verdict until the era of a withheld app
       ...{ runtimeAt: async () => ({ metadata: assetHub }), storage: async () => null },
     }
     const reader = targetReaderOf({ chains: new Map(), substrateChains: new Map([[chain, substrate]]) }, chain)
-    return reader.wasDelivered({ run }, { ...delivery, anchor: other, receiver: '0xffffffff' })
+    return reader.wasDelivered({ run }, { ...delivery, anchor: other, receiver })
   }
   expect(await Promise.all([1, 254, 255].map((blocks) => verdictAt(LAST_BEFORE_HALT + blocks)))).toEqual([undefined, undefined, false])
 })

@@ -6,9 +6,8 @@ import type { BlockRef, Chain, ChainId, SignedDelivery, SubstrateBlock, Substrat
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
-import { hasLastBlock } from '../../protocol/polkadot/dialect'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
-import { hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
+import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
 
 /** `Status.Delivered` in the v1 and v2 anchor contracts. */
 const DELIVERED = 1n
@@ -76,7 +75,7 @@ function substrateReader(chain: SubstrateChain): TargetReader {
 
   async function outlivesExpiry(delivery: SignedDelivery, final: SubstrateBlock): Promise<boolean> {
     const { anchor, receiver, observedAtMs, validUntilMs } = delivery
-    if (hasLastBlock((await chain.runtimeAt(final.hash)).metadata, parseReceiver(receiver).collection)) return false
+    if (await expiresOnTime(chain, parseReceiver(receiver).collection, final.hash)) return false
     const mark = await markAt(delivery, final.hash)
     if (mark && mark.observedAtMs > observedAtMs) return false
     return (await hasOpenApprovals(chain, anchor, final.hash)) || isEraOpen(chain, final, validUntilMs + LAST_BLOCK_MARGIN_MS)

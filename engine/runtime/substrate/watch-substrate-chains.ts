@@ -76,7 +76,7 @@ export function watchSubstrateChains(deps: RuntimeDeps): ChainWatchers {
 /** Polls one chain whenever this engine holds its leader lock. A read-only chain is polled only for work from before it became so. */
 function leadChain(deps: RuntimeDeps, chain: SubstrateChain): PollLoop {
   const { store, clock } = deps
-  const { id, name, blockTimeMs, isWritable } = chain.settings
+  const { id, name, isWritable } = chain.settings
   const memory = createLeaderMemory()
   let lease: Awaited<ReturnType<Store['tryLead']>> = null
   let [discoverAtMs, maintainAtMs] = [0, 0]
@@ -107,7 +107,7 @@ function leadChain(deps: RuntimeDeps, chain: SubstrateChain): PollLoop {
     }
     const isBusy = await pollChain(deps, chain, memory)
     if (clock.nowMs() >= maintainAtMs) await maintain()
-    return isBusy ? Math.min(Math.max(blockTimeMs / 2, POLL_MS.min), POLL_MS.max) : IDLE_MS
+    return isBusy ? Math.min(Math.max(chain.settings.blockTimeMs / 2, POLL_MS.min), POLL_MS.max) : IDLE_MS
   })
   return {
     kick() {

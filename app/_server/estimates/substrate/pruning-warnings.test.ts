@@ -12,7 +12,9 @@ function chainOf(blockMs: number, kept: number, code = 'block_pruned') {
     if (number <= FINAL - kept) throw new Fault(code, '', { remedy: '' })
     return { number, hash: '0x', parentHash: '0x', timeMs: number * blockMs } as const
   }
-  return { settings, block, final: () => block(FINAL) }
+  // A client has the stored block time until it has read the finalized block.
+  const current = { ...settings }
+  return { settings: current, block, final: () => block(FINAL).finally(() => Object.assign(current, { blockTimeMs: blockMs })) }
 }
 
 test.each([

@@ -5,22 +5,17 @@ import type { SubstrateChain } from '@/engine/server'
 
 /** How many finalized blocks’ state a node keeps by default. */
 const KEPT_BLOCKS = 256
-const MEASURED_BLOCKS = 100
 
 /** Warns if no node has the state of the oldest block in a trigger’s backfill window. An outage is reported by the trigger’s survey. */
 export async function pruningWarnings(
   chain: Pick<SubstrateChain, 'settings' | 'final' | 'block'>,
   backfillMs: number,
 ): Promise<DeploymentWarning[]> {
-  const { name, local, blockTimeMs } = chain.settings
+  const { name, local } = chain.settings
   if (local) return []
-  let blockMs = blockTimeMs
   try {
-    // The stored block time dates from when the chain was added, and runtime upgrades have shortened it since on several chains.
     const final = await chain.final()
-    const earlier = await chain.block(Math.max(1, final.number - MEASURED_BLOCKS))
-    if (earlier && earlier.timeMs < final.timeMs) blockMs = (final.timeMs - earlier.timeMs) / (final.number - earlier.number)
-    await chain.block(Math.max(1, final.number - Math.ceil(backfillMs / blockMs)))
+    await chain.block(Math.max(1, final.number - Math.ceil(backfillMs / chain.settings.blockTimeMs)))
     return []
   } catch (error) {
     if (!(error instanceof Fault)) throw error
@@ -28,7 +23,7 @@ export async function pruningWarnings(
     return [
       {
         code: 'nodes_pruned',
-        message: `No responding node of ${name} keeps the trigger’s backfill window of ${formatSpan(backfillMs)}. By default a node keeps ${KEPT_BLOCKS} blocks, which last about ${Number(((KEPT_BLOCKS * blockMs) / 60_000).toFixed(1))}\u00a0min on this chain. After a longer outage, events are lost.`,
+        message: `No responding node of ${name} keeps the trigger’s backfill window of ${formatSpan(backfillMs)}. By default a node keeps ${KEPT_BLOCKS} blocks, which last about ${Number(((KEPT_BLOCKS * chain.settings.blockTimeMs) / 60_000).toFixed(1))}\u00a0min on this chain. After a longer outage, events are lost.`,
         remedy: 'Add the URL of an archive node on the Chains page.',
       },
     ]

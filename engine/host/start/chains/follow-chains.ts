@@ -88,15 +88,17 @@ export function syncChainClients(
   }
 }
 
-/** Does for Substrate chains what `syncChainClients` does for EVM chains. */
+/** Does for Substrate chains what `syncChainClients` does for EVM chains. A client measures its block time itself, so that is not compared. */
 export function syncSubstrateClients(
   chains: Map<string, SubstrateChain>,
   wanted: readonly SubstrateSettings[],
   fetch: typeof globalThis.fetch,
 ): void {
   for (const id of chains.keys()) if (!wanted.some((settings) => settings.id === id)) chains.delete(id)
-  for (const settings of wanted)
-    if (!isDeepStrictEqual(chains.get(settings.id)?.settings, settings)) chains.set(settings.id, createSubstrateChain({ settings, fetch }))
+  for (const settings of wanted) {
+    const known = { ...chains.get(settings.id)?.settings, blockTimeMs: settings.blockTimeMs }
+    if (!isDeepStrictEqual(known, settings)) chains.set(settings.id, createSubstrateChain({ settings, fetch }))
+  }
 }
 
 const serializeSettings = ({ id, rpcUrls, typedUrls = [], samples, ...settings }: ChainSettings): string =>
