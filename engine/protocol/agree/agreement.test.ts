@@ -102,4 +102,9 @@ describe('a value that is only used once a condition is met', () => {
   ])('is a shortfall if %s', (_, users) => {
     expect(withUsers(users).shortfall).toMatchObject({ node: 'agree', got: 0 })
   })
+
+  test('is a shortfall at once if it has no condition, before later bricks are judged', () => {
+    for (const users of [[], [user({ value: port('agree') }, 'value')]])
+      expect(Object.keys(withUsers(users).shortfall.judgements)).toEqual(['agree'])
+  })
 })

@@ -126,3 +126,8 @@ test.each([
   ]
   expect(headFailures(steps, traces)).toMatchObject(failures)
 })
+
+test('failures of different bricks with different codes are no common cause', () => {
+  const workers = times(7, (worker) => [failure('Failed.', `code_${worker}`, `brick${worker}`)])
+  expect(commonCause(workers, policy)).toBeUndefined()
+})

@@ -11,6 +11,7 @@ test.each([
   [['Refused', 'Timeout', ''], undefined],
   [['a1 failed', 'b2 failed'], '… failed'],
   [['a1.', 'b2.'], undefined],
+  [['?!', '?!'], '?!'],
 ])('the wording that more than one of %j share is %s', (texts, shared) => {
   expect(sharedText(texts, 1)).toBe(shared)
 })

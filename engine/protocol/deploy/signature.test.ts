@@ -37,10 +37,10 @@ test.each([
   expect(kinds).toEqual([0, 1, 2].map((type) => (type === ownType ? kind : undefined)))
 })
 
-test.each(Object.keys(KEYS))('a signature by a key of the kind %s does not verify with a byte after it', (kind) => {
+test.each(Object.keys(KEYS))('a signature by a key of the kind %s does not verify with bytes after it', (kind) => {
   const { owner, signature } = KEYS[kind]
   expect(signerKind(bytes, signature, bytesToHex(owner))).toBe(kind)
-  expect(signerKind(bytes, `${signature}00`, bytesToHex(owner))).toBeUndefined()
+  for (const more of ['00', '000000']) expect(signerKind(bytes, signature + more, bytesToHex(owner))).toBeUndefined()
 })
 
 test('a recovery id may be written as 27 or 28', () => {

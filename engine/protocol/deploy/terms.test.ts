@@ -3,6 +3,7 @@ import { foundersSchema, startsRun } from './act'
 import { listLostSettings } from './after-recovery'
 import { deployedName } from './deployed-name'
 import { harmOf } from './harm'
+import { actMessage } from './message'
 import { addressOf } from './owner-key'
 import { sampleAct } from './sample-act.fixture'
 import { generationOf, policyOf, termsHash, termsNonceOf } from './terms'
@@ -53,4 +54,23 @@ test('a warning’s code gives its harm', () => {
 test('a recovery refers to the backup only if the installation had every deployment', () => {
   expect(listLostSettings([{ existsHere: true }]).heading).toContain('since the backup')
   expect(listLostSettings([{ existsHere: true }, { existsHere: false }]).heading).toContain('what you used')
+})
+
+test.each([
+  [{ committee: { n: 4, minConfidence: 1 } }, 'Committee:   n 4, f 1, q 3, confidence 1', 'Confidence: level 1'],
+  [{ committee: { n: 4, minConfidence: 2, regions: ['Europe'] } }, 'Region:      Europe', 'Region: "Europe"'],
+  [{ validityMs: 90_000 }, 'Validity:    90000 ms a report', 'A report is valid for: 90000 ms'],
+  [{ targets: {} }, 'Stake:       1200 test PHA, refundable', 'To: no chain'],
+])('the terms %j have the line “%s” in the first text, and “%s” in the second', (change, firstLine, secondLine) => {
+  const act = sampleAct({ terms: { ...first.terms, ...change } })
+  expect(actMessage(act).split('\n')).toContain(firstLine)
+  expect(actMessage({ ...act, text: { version: 2, name: 'Feed', address: addressOf(act.owner) } }).split('\n')).toContain(secondLine)
+})
+
+test('the remedy for missing chain terms names the target chains, if there are any', () => {
+  const withTargets = (targets) => () => actMessage({ ...first, text: { version: 3 }, terms: { ...first.terms, targets } })
+  expect(withTargets({})).toThrow(expect.objectContaining({ remedy: 'Set it to {}.' }))
+  expect(withTargets(first.terms.targets)).toThrow(
+    expect.objectContaining({ remedy: 'Give it a controller for eip155:1287, eip155:84532.' }),
+  )
 })

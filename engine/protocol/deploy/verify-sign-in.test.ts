@@ -1,7 +1,7 @@
 import { keccak256 } from 'viem'
 import { describe, expect, test } from 'vitest'
 import { addressOfKey, signDigest } from '../observe/signature'
-import { recoveryRequestMessage, verifyRecoveryRequest } from './recovery-request'
+import { recoveryRequestMessage, recoveryRequestSchema, verifyRecoveryRequest } from './recovery-request'
 import { scopeOf, signInMessage } from './sign-in'
 import { checkContext, textBytes, verifyText } from './verify-act'
 import { verifySignIn } from './verify-sign-in'
@@ -52,7 +52,7 @@ Installation: phat-here`)
 })
 
 describe('a recovery request', () => {
-  const request = { ...common, address: owner }
+  const request = recoveryRequestSchema.parse({ ...common, address: owner })
   const signature = sign(recoveryRequestMessage(request))
 
   test.each([
