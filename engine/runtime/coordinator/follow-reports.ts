@@ -7,7 +7,7 @@ import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
-import { mayHaveLostRetry } from '../relayer/written-before-restore'
+import { lostRetryExpiryMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { deliveryOf } from '../runs/delivered'
@@ -43,9 +43,8 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
   if (new Set(signed.map(({ worker }) => worker)).size < run.prepared.committee.q) return null
   const outcome = await outcomeOf(deps, loaded)
   const undelivered = (await loadSlotResults(deps, run.id, outcome.reports)).filter(({ state }) => state !== 'delivered')
-  const expiries = await Promise.all(undelivered.map((slot) => lastExpiryMs(deps, loaded, slot)))
   // This is read first. If a report has expired in a final block, the check below sees every delivery that can ever happen.
-  const areOpen = await Promise.all(undelivered.map((slot, at) => isOpen(deps, loaded, slot, expiries[at] ?? 0)))
+  const expiries = await Promise.all(undelivered.map((slot) => checkExpiry(deps, loaded, slot)))
   const { events, isWaiting, isIncomplete } = await checkUndelivered(deps, loaded, undelivered)
   const nowMs = deps.clock.nowMs()
   if (events.length > 0) {
@@ -54,8 +53,8 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
     return nowMs
   }
   const delays = undelivered.flatMap((slot, at) => {
-    const expiryMs = expiries[at] ?? 0
-    if (!(areOpen[at] || isIncomplete) || nowMs > expiryMs + MAX_FINALITY_WAIT_MS) return []
+    const { isOpen = false, expiryMs = 0 } = expiries[at] ?? {}
+    if (!(isOpen || isIncomplete) || nowMs > expiryMs + MAX_FINALITY_WAIT_MS) return []
     // A report that only someone else would send is checked with backoff, because a busy deployment may have thousands of them.
     const ageMs = nowMs - (expiryMs - loaded.terms.validityMs)
     return Math.max(pollIntervalMs(deps, slot), isWaiting ? (run.turn === null ? 0 : ageMs / QUEUED_BACKOFF) : ageMs / 4)
@@ -63,22 +62,22 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
   return delays.length > 0 ? nowMs + Math.ceil(Math.min(...delays, MAX_SLEEP_MS)) : null
 }
 
-/** Returns when a report expires, or when a retry of it expires that may have been signed just before the last restore, if that is later. */
-async function lastExpiryMs(deps: RuntimeDeps, { run, terms }: PreparedRun, { report }: SlotResult): Promise<number> {
-  const restoredMs = (await mayHaveLostRetry(deps, run.id, report.slot)) ? deps.gaps?.at(-1)?.toMs : undefined
-  return Math.max(Number(report.report.validUntil), restoredMs === undefined ? 0 : restoredMs + terms.validityMs)
-}
-
-async function isOpen(deps: RuntimeDeps, { run }: PreparedRun, { report }: SlotResult, expiryMs: number): Promise<boolean> {
+/** Returns whether a report can still be delivered, and until when. A retry of it that a restore has lost counts too. */
+async function checkExpiry(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult): Promise<{ isOpen: boolean; expiryMs: number }> {
+  const { run } = loaded
   const reader = targetReaderOf(deps, report.chain)
   const delivery = deliveryOf(report, run.prepared)
-  const validUntilMs = expiryMs + (deps.chains.get(report.chain)?.settings.local ? 0 : MAX_NODE_LAG_MS)
-  if (!reader) return false
+  const expiryMs = Math.max(delivery.validUntilMs, (await lostRetryExpiryMs(deps, loaded, report)) ?? 0)
+  if (!reader) return { isOpen: false, expiryMs }
+  const until = (timeMs: number) => ({
+    ...delivery,
+    validUntilMs: timeMs + (deps.chains.get(report.chain)?.settings.local ? 0 : MAX_NODE_LAG_MS),
+  })
   // A call can only be signed again once a block shows its expiry, which a chain that mines on demand must be made to do.
-  const hasExpired = delivery.isFeed
-    ? reader.hasExpired({ ...delivery, validUntilMs })
-    : destinationOf(report.chain).confirmExpiry(deps, run.id, { ...delivery, validUntilMs })
-  return !(await hasExpired.catch(() => false))
+  const own = until(delivery.validUntilMs)
+  const checks = [delivery.isFeed ? reader.hasExpired(own) : destinationOf(report.chain).confirmExpiry(deps, run.id, own)]
+  if (expiryMs > delivery.validUntilMs) checks.push(reader.hasExpired(until(expiryMs)))
+  return { isOpen: (await Promise.all(checks.map((check) => check.catch(() => false)))).includes(false), expiryMs }
 }
 
 /** What the chain says about a run’s undelivered reports. */

@@ -14,7 +14,7 @@ import { triggerOf } from '../../protocol/schedule/due'
 import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
-import type { PreparedRun } from '../runs/load'
+import { loadVersion, type PreparedRun } from '../runs/load'
 import { RESTORE_SKEW_MS } from '../runs/restore-skew'
 import { isDeliveredOnEvm } from '../runs/target-reader'
 import { DeliveryReverts } from './check-delivery'
@@ -51,10 +51,19 @@ export async function isRetryDelivered(chain: Chain, { run }: PreparedRun, repor
   return false
 }
 
-/** Whether a call is offered for a retry, although the owner may have asked for one that a restore has lost the record of. */
-export async function mayHaveLostRetry({ gaps, store }: RuntimeDeps, run: Hex, slot: number): Promise<boolean> {
-  const item = gaps?.length ? await store.itemState(run, slot) : null
-  return item?.closedAs === null && item.canRetry
+/**
+ * The owner may have had an open call signed again just before the last restore, which has lost that retry. Returns when such a retry
+ * expires, or null if the report is not an open call to an EVM chain, or nothing was restored.
+ */
+export async function lostRetryExpiryMs(deps: RuntimeDeps, { run, terms }: PreparedRun, report: SlotReport) {
+  const gap = deps.gaps?.at(-1)
+  if (!gap || !deps.chains.has(report.chain)) return null
+  const item = await deps.store.itemState(run.id, report.slot)
+  if (item?.closedAs !== null || !item.canRetry) return null
+  // The newest version signs a retry.
+  const deployment = await deps.store.deployment(run.deploymentId)
+  const newest = await loadVersion(deps, run.deploymentId, deployment?.version ?? run.version)
+  return gap.toMs + Math.max(terms.validityMs, newest.terms.validityMs)
 }
 
 /**

@@ -128,11 +128,15 @@ async function reopenSettlement(deps: RuntimeDeps, { run, slot, txHash, blockNum
   })
 }
 
+const checkedOpenCalls = new WeakSet<RuntimeDeps>()
+
 /**
  * Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. After a restore, it also
- * requeues the runs with an open call, because the original installation may have signed that call again and delivered it.
+ * requeues the backup’s open calls, once for each engine, because the original installation may have signed them again and delivered them.
  */
 export async function resumeSettling(deps: RuntimeDeps): Promise<void> {
-  if (deps.gaps?.length) await deps.store.wakeOpenCalls(deps.clock.nowMs())
+  const gap = deps.gaps?.at(-1)
+  if (gap && !checkedOpenCalls.has(deps)) await deps.store.wakeOpenCalls(gap.toMs, deps.clock.nowMs())
+  checkedOpenCalls.add(deps)
   await deps.store.wakeSettling(deps.clock.nowMs())
 }
