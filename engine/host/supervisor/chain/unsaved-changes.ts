@@ -11,16 +11,20 @@ export type SaveState = (typeof SAVE_STATES)[number]
  * state. A rename needs no free space, so the marker also works on a full disk, which is when saving fails.
  */
 export function openSaveMarker(dir: string) {
-  const fileOf = (state: SaveState) => path.join(dir, state)
-  let onDisk = SAVE_STATES.find((state) => existsSync(fileOf(state)))
+  const files: Record<SaveState, string> = {
+    'all-saved': path.join(dir, 'all-saved'),
+    'unsaved-blocks': path.join(dir, 'unsaved-blocks'),
+    'unsaved-state': path.join(dir, 'unsaved-state'),
+  }
+  let onDisk = SAVE_STATES.find((state) => existsSync(files[state]))
   return {
     /** The state in which the previous process ended. */
     previous: onDisk ?? 'all-saved',
     set(state: SaveState) {
       if (state === onDisk) return
       try {
-        if (onDisk) renameSync(fileOf(onDisk), fileOf(state))
-        else writeFileSync(fileOf(state), '', { mode: 0o600 })
+        if (onDisk) renameSync(files[onDisk], files[state])
+        else writeFileSync(files[state], '', { mode: 0o600 })
         onDisk = state
       } catch {
         // The chain must keep running on a read-only disk. The next call tries again, and the warning at shutdown needs no marker.
