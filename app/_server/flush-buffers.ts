@@ -16,7 +16,11 @@ export function registerShutdownFlush(flushSpans: () => Promise<void>): void {
 async function flushMessageLog(): Promise<void> {
   const unwritten = await tryFlushArrivals(database(), FLUSH_TIMEOUT_MS)
   for (const deployment of unwritten)
-    log('warn', 'The log of webhook messages could not be written before the shutdown, so it may lack the latest. No run is lost.', {
-      deployment,
-    })
+    log(
+      'warn',
+      'The log of webhook messages could not be written before the shutdown, so its latest entries may be missing. No run is lost.',
+      {
+        deployment,
+      },
+    )
 }

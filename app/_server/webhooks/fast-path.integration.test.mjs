@@ -86,6 +86,14 @@ test('pipelined requests are answered in order', async () => {
   expect((await readText(socket)).match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 401', 'HTTP/1.1 415'])
 })
 
+test('a connection is closed if it pipelines more requests than may wait', async () => {
+  const socket = net.connect(server.address().port, '127.0.0.1')
+  const request = (connection) => `POST ${hook} HTTP/1.1\r\nhost: 127.0.0.1\r\nconnection: ${connection}\r\ncontent-length: 0\r\n\r\n`
+  socket.write(request('keep-alive').repeat(99) + request('close'))
+  const replies = (await readText(socket).catch(() => '')).match(/HTTP\/1.1 \d+/g) ?? []
+  expect(replies.length).toBeLessThan(100)
+})
+
 test('the message log and the spans are flushed before the server reports that it has closed, which is when Next.js exits', async () => {
   let areSpansSent = false
   const flushSpans = async () => {

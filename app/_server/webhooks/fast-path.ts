@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Socket } from 'node:net'
 import { withBasePath } from '@/app/_ui/base-path'
 import { problemReply } from '../http/problem'
 import { type MessageRequest, receiveMessage } from './messages'
@@ -12,9 +13,22 @@ export function registerWebhookFastPath(): void {
   globalThis.phatWebhookHandler = (request, response) => void handleWebhook(request, response).catch(() => response.destroy())
 }
 
+/** Node.js keeps parsing pipelined requests while their responses are empty, so a connection with more waiting ones is closed. */
+const MAX_PIPELINED = 64
+const pipelined = new WeakMap<Socket, number>()
+
+/** A pipelined request gets its socket after the response before it, so a connection has at most one request waiting to be verified. */
+async function waitForTurn({ socket }: IncomingMessage, response: ServerResponse): Promise<void> {
+  const waiting = (pipelined.get(socket) ?? 0) + 1
+  if (waiting > MAX_PIPELINED) return void socket.destroy()
+  pipelined.set(socket, waiting)
+  await once(response, 'socket')
+  pipelined.set(socket, (pipelined.get(socket) ?? 1) - 1)
+}
+
 async function handleWebhook(request: IncomingMessage, response: ServerResponse): Promise<void> {
-  // A pipelined request gets its socket after the response before it, so a connection has at most one request waiting to be verified.
-  if (!response.socket) await once(response, 'socket')
+  if (!response.socket) await waitForTurn(request, response)
+  if (request.socket.destroyed) return
   const disconnected = new AbortController()
   response.once('close', () => response.writableEnded || disconnected.abort())
   const { status, headers, body } = await receiveMessage({ ...toMessageRequest(request), signal: disconnected.signal }).catch(problemReply)

@@ -135,8 +135,9 @@ test.each([
   const gateway = openGateway(2)
   const flood = async () => {
     gateway.asked()
-    for (const answer of await Promise.all(Array.from({ length: 22 }, () => gateway.send(idOf(1), invalid))))
-      expect(answer).toBeInstanceOf(Fault)
+    const answers = await Promise.all(Array.from({ length: 22 }, () => gateway.send(idOf(1), invalid)))
+    for (const answer of answers) expect(answer).toBeInstanceOf(Fault)
+    expect(answers.at(-1).code).toBe('too_many_messages')
     expect(gateway.asked()).toEqual([])
   }
   const first = gateway.message('1')

@@ -43,10 +43,18 @@ export async function deliverWebhook(deps: GatewayDeps, id: Hex, incoming: Incom
   const { deployment, brick, delivery, queue, answerMs, secret } = requireWebhook(await known.find(id), id)
   const sender = { deployment: id, owner: deployment.owner, messagesPerMinute: delivery.perMinute }
   gate.checkAllowance(sender)
-  checkType(incoming, delivery)
-  const message = await readBody(incoming, delivery)
-  const secretValue = await secret()
+  const read = async () => {
+    checkType(incoming, delivery)
+    return { message: await readBody(incoming, delivery), secretValue: await secret() }
+  }
+  const [request] = await Promise.allSettled([read()])
+  const requireRead = () => {
+    if (request.status === 'rejected') throw request.reason
+    return request.value
+  }
   const verify = (atMs: number) => {
+    // A request that could not be read fails here, so that the rate limiter counts it as invalid.
+    const { message, secretValue } = requireRead()
     const handshakeResponse = delivery.greet(message, atMs, secretValue)
     if (handshakeResponse) return handshakeResponse
     const input = delivery.admit(message, atMs, secretValue)
@@ -56,6 +64,7 @@ export async function deliverWebhook(deps: GatewayDeps, id: Hex, incoming: Incom
   if (!('triggerKey' in admitted)) return admitted
   incoming.onAdmitted?.()
   const { input, triggerKey, atMs } = admitted
+  const { message } = requireRead()
 
   const limitFault = runs.refusal(sender, atMs)
   const due = newRun({ deployment: id, version: deployment.version, triggerKey, input, dueMs: atMs, atMs, queue })

@@ -72,11 +72,11 @@ export function createWebhookRateLimiter(runs: Pick<RunRateLimiter, 'refusal' | 
     return limitFault !== undefined
   }
 
-  /** Anybody who has seen a signed message can replay it, so its copies do not use the allowance of new messages. */
+  /** Anybody who has seen a signed message can replay it, so further copies within a minute do not use the allowance of new messages. */
   function countMessage(sender: Sender, { triggerKey, atMs }: VerifiedMessage, isAtLimit: boolean) {
     const messageKey = `message/${sender.deployment}/${triggerKey}`
     const allowance = allowanceOf(isAtLimit ? 'late' : counts.of(messageKey, atMs) > 0 ? 'repeated' : 'new', sender, atMs)
-    if (allowance.isUsedUp) throw floodFault('This one is a duplicate.', 'Repeat a message only after an error.', atMs)
+    if (allowance.isUsedUp) throw floodFault('This request is a duplicate.', 'Repeat a message only after an error.', atMs)
     allowance.consume()
     counts.add(messageKey, atMs)
   }
@@ -109,7 +109,11 @@ export function createWebhookRateLimiter(runs: Pick<RunRateLimiter, 'refusal' | 
       if (!allowanceOf('unverified', sender, clock.nowMs()).isUsedUp) return verifyAndCount(sender, verify)
       const result = await throttle.run((charge) => verifyAndCount(sender, verify, charge), signal)
       if (result) return result
-      throw floodFault('This one’s sender disconnected before it was verified.', 'Block the invalid requests at a proxy.', clock.nowMs())
+      throw floodFault(
+        'The sender of this request disconnected before it was verified.',
+        'Block the invalid requests at a proxy.',
+        clock.nowMs(),
+      )
     },
   }
 }
