@@ -129,7 +129,8 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
   async function compact() {
     const shouldReplace = storage.head - nodeStartBlock > replaceAfterBlocks || storage.isOverBudget(node)
     const result = await storage.compact(standbySlot.launch, shouldReplace)
-    if (result.divergence !== undefined) needsSnapshot = true
+    // At shutdown, the last snapshot overtakes a compaction, which is no sign of unsaved changes.
+    if (result.divergence !== undefined && !stopping) needsSnapshot = true
     if (result.divergence !== undefined || !shouldReplace) return stopStandby()
     await storage.catchUp(result.standby)
     standby = result.standby
