@@ -17,11 +17,11 @@ export default defineBrick({
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'decimal' }),
   state: {
     reads: 'settled',
-    // `withholds` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
     accumulatingOutputs: [],
     afterWrite,
   },
   stateful: true,
+  // `withheldOutputs` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
   flow: { hold: { holds, quietRange, heldValue } },
   check: ({ config }) => checkConfig(config),
   codes: {

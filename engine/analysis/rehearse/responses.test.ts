@@ -10,6 +10,8 @@ it.each([
   ['replays XML that declares UTF-8', reply('<?xml version="1.0" encoding="UTF-8"?><a/>'), 0],
   ['replays a timeout', new Fault('http_timeout', 'Too slow.', { remedy: '' }), 0],
   ['does not replay XML that declares another encoding', reply('<?xml version="1.0" encoding="koi8-r"?><a/>'), 1],
+  ['does not replay windows-1252 that was read as Latin-1', reply('5 \u0080'), 1],
+  ['does not replay UTF-16 that was read as UTF-8', reply('<\0?\0x\0'), 1],
   ['does not replay a decoding fault', new Fault('http_encoding', 'Not UTF-8.', { remedy: '' }), 1],
 ])('%s when only the new version reads XML declarations', async (_, result, missCount) => {
   const { http, misses } = replayServed([{ request, result: Promise.resolve(result) }], 0)

@@ -60,10 +60,15 @@ function keyOf(request: HttpRequest): string {
   return canonicalJson(rest)
 }
 
+/** Whether a text has characters that windows-1252 decodes differently from Latin-1, or is UTF-16 that was read as UTF-8. */
+const mayBeMisdecoded = (text: string): boolean => /[\u0080-\u009f]/.test(text) || text.slice(0, 2).includes('\0')
+
 /** Whether only one of the versions reads XML declarations, and that could have changed the recorded result. */
 const decodesDifferently = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>
   next.readXmlDeclaration !== old.readXmlDeclaration &&
-  (result instanceof Fault ? result.code === 'http_encoding' : declaredXmlEncoding(result.body) !== undefined)
+  (result instanceof Fault
+    ? result.code === 'http_encoding'
+    : declaredXmlEncoding(result.body) !== undefined || mayBeMisdecoded(result.body))
 
 /** Whether the new version needs paging headers that the old one did not record. They only matter for a response that has a JSON list. */
 const lacksHeaders = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>
