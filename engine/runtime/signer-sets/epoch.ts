@@ -26,8 +26,8 @@ const lastSealedEpoch = new WeakMap<object, number>()
 
 /** Makes every cached seal be checked at its next use. Call it after a reorg, which may have removed a seal’s block. */
 export function invalidateSeals(deps: RuntimeDeps): void {
-  const seals = verifiedSeals.get(deps)
-  for (const [n, { seal }] of seals ?? []) seals?.set(n, { seal, recheckAtMs: null })
+  // The map is replaced, so that a check in progress cannot cache what it read before the reorg.
+  verifiedSeals.set(deps, new Map([...(verifiedSeals.get(deps) ?? [])].map(([n, { seal }]) => [n, { seal, recheckAtMs: null }])))
   lastSealedEpoch.delete(deps)
 }
 
