@@ -15,7 +15,7 @@ export interface SubstrateSettings {
   /** The chain’s own token. Amounts are stored in its smallest unit, the planck. */
   token: { symbol: string; decimals: number }
   ss58Prefix: number
-  /** In a chain’s client, this is the block time before the finalized block that the client last returned. */
+  /** A client measures this again when it reads the finalized block. */
   blockTimeMs: number
   /** True for a chain that this installation runs itself. */
   local: boolean
@@ -44,6 +44,8 @@ export interface SubstrateRuntime {
  */
 export interface SubstrateChain {
   readonly settings: SubstrateSettings
+  /** The block time from when the chain was added, if the client replaces that in `settings` with its own measurements. */
+  readonly storedBlockTimeMs?: number
   /** Sends one JSON-RPC request. @throws {Fault} `rpc_error` if the node responds with an error. */
   request(method: string, params: readonly Json[]): Promise<Json>
   head(): Promise<SubstrateBlock>

@@ -64,5 +64,5 @@ export function createSubstrateChain({
   const client = createSubstrateClient(settings, fetch)
   if (!tracksBlockTime) return { settings, ...client }
   const tracked = { ...settings }
-  return { settings: tracked, ...client, final: trackBlockTime(client, tracked) }
+  return { settings: tracked, storedBlockTimeMs: settings.blockTimeMs, ...client, final: trackBlockTime(client, tracked) }
 }

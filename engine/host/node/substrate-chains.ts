@@ -9,7 +9,7 @@ export function openSubstrateChain(id: ChainId, rpcUrls: string[], fetch: typeof
   const unsurveyed = { genesis: zeroHash, token: { symbol: 'planck', decimals: 0 }, ss58Prefix: 42, blockTimeMs: 6_000 }
   // Members check for themselves whether the runtime supports writes.
   const settings: SubstrateSettings = { id, name: id, rpcUrls, ...unsurveyed, local: id === LOCAL_SUBSTRATE_CHAIN, isWritable: true }
-  // A node is not told the block time of the installation’s local chain either.
+  // A node also measures the installation’s local chain, because nobody tells it that block time.
   return createSubstrateChain({ settings, fetch, tracksBlockTime: true })
 }
 

@@ -8,7 +8,7 @@ const STALL_AFTER = { blocks: 20, minMs: 300_000 }
 const STEADY = { blocks: 20, slack: 4 }
 
 /** What the check needs to know of a chain. */
-export type StallSubject = Pick<SubstrateChain, 'settings' | 'head' | 'block'>
+export type StallSubject = Pick<SubstrateChain, 'settings' | 'storedBlockTimeMs' | 'head' | 'block'>
 
 interface StallDeps {
   store: Pick<StallStore, 'saveChainStall' | 'clearChainStall'>
@@ -47,5 +47,7 @@ async function isFinalityDue(chain: StallSubject, final: SubstrateBlock): Promis
     if (error instanceof Fault && error.code === 'block_pruned') return null
     throw error
   })
-  return earlier !== null && final.timeMs - earlier.timeMs <= STEADY.blocks * STEADY.slack * chain.settings.blockTimeMs
+  // Compared with its own recent pace, a chain that builds blocks on demand would always be steady.
+  const blockTimeMs = chain.storedBlockTimeMs ?? chain.settings.blockTimeMs
+  return earlier !== null && final.timeMs - earlier.timeMs <= STEADY.blocks * STEADY.slack * blockTimeMs
 }

@@ -134,7 +134,7 @@ async function planHandover({ view, record, account, state }: AccountContext, ne
   const isHandedOver = holders?.committee === multisigAccount(keysOf(next), record.deploymentId) && holders.controller === controller
   if (isHandedOver && state.counter !== null) return undefined
   const outgoing = await findHolder(view, record, holders?.committee, next)
-  const lastBlock = await lastBlockAt(chain, final, deps.clock.nowMs() + HANDOVER_CALL_LIFE_MS)
+  const lastBlock = await planLastBlock(chain, final, deps.clock.nowMs() + HANDOVER_CALL_LIFE_MS)
   const intent = { kind: 'handover', account, counter: state.counter, lastBlock, nextKeys: keysOf(next) } as const
   const acceptances = operatorsOf(loaded.terms) ? await collectAcceptances(deps, loaded) : []
   return { ...planOf(view, intent, outgoing, loaded.version.n), next, acceptances }
@@ -192,9 +192,18 @@ async function planDelivery(
     payload,
     signatures: attestations.filter((one) => one.slot === slot).map(({ signature }) => signature),
   }))
-  const lastBlock = await lastBlockAt(chain, final, deliveryCallEndMs(final.timeMs, first.validUntilMs))
+  const lastBlock = await planLastBlock(chain, final, deliveryCallEndMs(final.timeMs, first.validUntilMs))
   const intent = { kind: 'deliver', account, counter: state.counter, lastBlock, reports } as const
   return { ...planOf(view, intent, committee, loaded.version.n), expiresMs: first.validUntilMs }
+}
+
+/**
+ * Nodes of earlier releases keep the block time that they measured at their start, and refuse a call that has too many blocks for it. So a
+ * call gets no more blocks after the chain has become faster. If it ends early, it is planned again.
+ */
+function planLastBlock(chain: ChainView['chain'], final: ChainView['final'], untilMs: number): Promise<number> {
+  const blockTimeMs = Math.max(chain.settings.blockTimeMs, chain.storedBlockTimeMs ?? 0)
+  return lastBlockAt({ ...chain, settings: { ...chain.settings, blockTimeMs } }, final, untilMs)
 }
 
 const isCall = ({ receiver }: SettlementRecord): boolean => parseReceiver(receiver).key === undefined
