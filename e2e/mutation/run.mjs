@@ -41,7 +41,7 @@ function installStryker() {
 /** Returns the unit and integration tests in and near a folder. Only these count, because `npm test` runs no others. */
 function findTests(folder) {
   const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard', folder, ...NEARBY_TESTS[folder]], { encoding: 'utf8' })
-  return files.split('\n').filter((file) => /(?<!\.slow|\.system|\.long)\.test\.tsx?$/.test(file) && existsSync(file))
+  return files.split('\n').filter((file) => /(?<!\.slow|\.system|\.heavy|\.long)\.test\.tsx?$/.test(file) && existsSync(file))
 }
 
 const { values, positionals } = parseArgs({ options: { all: { type: 'boolean' } }, allowPositionals: true })
