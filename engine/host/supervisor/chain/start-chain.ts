@@ -129,9 +129,9 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
   async function compact() {
     const shouldReplace = storage.head - nodeStartBlock > replaceAfterBlocks || storage.isOverBudget(node)
     const result = await storage.compact(standbySlot.launch, shouldReplace)
-    // At shutdown, the last snapshot overtakes a compaction, which is no sign of unsaved changes.
-    if (result.divergence !== undefined && !stopping) needsSnapshot = true
-    if (result.divergence !== undefined || !shouldReplace) return stopStandby()
+    // A snapshot that was taken meanwhile has replaced the journal that the standby replayed.
+    if (result.divergence !== undefined && !result.isOvertaken) needsSnapshot = true
+    if (result.divergence !== undefined || result.isOvertaken || !shouldReplace) return stopStandby()
     await storage.catchUp(result.standby)
     standby = result.standby
   }

@@ -109,15 +109,15 @@ export async function openChainStorage(dir: string, launchFirst: LaunchAnvil) {
       const from = snapshot
       const standby = await launch({ from, historyBlocks: willServe ? historyBlocksFor(from) : 1 })
       try {
-        let divergence = await replay(standby, blocksAfter(from.about.number).slice(0, -MAX_HISTORY_BLOCKS))
+        const divergence = await replay(standby, blocksAfter(from.about.number).slice(0, -MAX_HISTORY_BLOCKS))
         const dump = await standby.dump()
-        if (snapshot !== from) divergence ??= 'it was saved otherwise meanwhile'
-        if (divergence === undefined) {
+        const isOvertaken = snapshot !== from
+        if (divergence === undefined && !isOvertaken) {
           snapshot = save(dump)
           previous = { snapshot: from, blocks: journal.blocks.filter(({ number }) => number <= snapshot.about.number) }
           journal.truncateThrough(snapshot.about.number)
         }
-        return { standby, divergence }
+        return { standby, divergence, isOvertaken }
       } catch (error) {
         await standby.stop()
         throw error
