@@ -56,7 +56,7 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
     const { isOpen = false, expiryMs = 0 } = expiries[at] ?? {}
     if (!(isOpen || isIncomplete) || nowMs > expiryMs + MAX_FINALITY_WAIT_MS) return []
     // A report that only someone else would send is checked with backoff, because a busy deployment may have thousands of them.
-    const ageMs = nowMs - (expiryMs - loaded.terms.validityMs)
+    const ageMs = nowMs - (Number(slot.report.report.validUntil) - loaded.terms.validityMs)
     return Math.max(pollIntervalMs(deps, slot), isWaiting ? (run.turn === null ? 0 : ageMs / QUEUED_BACKOFF) : ageMs / 4)
   })
   return delays.length > 0 ? nowMs + Math.ceil(Math.min(...delays, MAX_SLEEP_MS)) : null
