@@ -8,6 +8,8 @@ export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
 export const STATE_COPIES_FEATURE = 'state-copies'
 /** The feature that a node reports if it takes `prepared.queue`, does not wait for a queued run’s call, and signs a call again. */
 export const QUEUES_FEATURE = 'queues'
+/** The feature that a node reports if it keeps measuring the block time of Substrate chains. */
+export const BLOCK_TIME_FEATURE = 'block-time'
 
 /** Whether a node keeps deployments for their recovery. The release that added this has no feature for it, and was the first to report any. */
 export const canRecover = ({ features = [] }: Pick<NodeAbout, 'features'>): boolean => features.length > 0

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { SettlementRecord, SubstrateAccountRecord } from '../../interfaces'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { operatorsOf } from '../../protocol/deploy/terms'
-import { type AccountState, lastBlockAt, readAccountState, readCollectionOwner, readProxies } from '../../protocol/polkadot/account-state'
+import { type AccountState, readAccountState, readCollectionOwner, readProxies } from '../../protocol/polkadot/account-state'
 import { multisigAccount } from '../../protocol/polkadot/accounts'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { deliveryCallEndMs, PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
@@ -14,6 +14,7 @@ import { isPrepared, type LoadedVersion, loadRun, loadVersion } from '../runs/lo
 import { collectAcceptances } from '../signer-sets/operator-sets'
 import { checkCalls } from './check-calls'
 import { committeeOfRun, currentCommittee, findHolder, foundersOf, keysOf, type NextCommittee } from './committees'
+import { planLastBlock } from './plan-last-block'
 import { abandon, markExecuted } from './settlements'
 import type { ChainView } from './view'
 
@@ -128,13 +129,13 @@ async function planClosing(view: ChainView, record: SubstrateAccountRecord, newe
 
 /** Plans the handover to `next` and to the controller of these terms, or returns undefined if the account has both. */
 async function planHandover({ view, record, account, state }: AccountContext, next: NextCommittee, loaded: LoadedVersion) {
-  const { deps, chain, final } = view
+  const { deps } = view
   const holders = holdersOf(state.proxies)
   const controller = loaded.terms.chains?.[record.chain]?.controller ?? holders?.controller
   const isHandedOver = holders?.committee === multisigAccount(keysOf(next), record.deploymentId) && holders.controller === controller
   if (isHandedOver && state.counter !== null) return undefined
   const outgoing = await findHolder(view, record, holders?.committee, next)
-  const lastBlock = await planLastBlock(chain, final, deps.clock.nowMs() + HANDOVER_CALL_LIFE_MS)
+  const lastBlock = await planLastBlock(view, outgoing, deps.clock.nowMs() + HANDOVER_CALL_LIFE_MS)
   const intent = { kind: 'handover', account, counter: state.counter, lastBlock, nextKeys: keysOf(next) } as const
   const acceptances = operatorsOf(loaded.terms) ? await collectAcceptances(deps, loaded) : []
   return { ...planOf(view, intent, outgoing, loaded.version.n), next, acceptances }
@@ -192,18 +193,9 @@ async function planDelivery(
     payload,
     signatures: attestations.filter((one) => one.slot === slot).map(({ signature }) => signature),
   }))
-  const lastBlock = await planLastBlock(chain, final, deliveryCallEndMs(final.timeMs, first.validUntilMs))
+  const lastBlock = await planLastBlock(view, committee, deliveryCallEndMs(final.timeMs, first.validUntilMs))
   const intent = { kind: 'deliver', account, counter: state.counter, lastBlock, reports } as const
   return { ...planOf(view, intent, committee, loaded.version.n), expiresMs: first.validUntilMs }
-}
-
-/**
- * Nodes of earlier releases keep the block time that they measured at their start, and refuse a call that has too many blocks for it. So a
- * call gets no more blocks after the chain has become faster. If it ends early, it is planned again.
- */
-function planLastBlock(chain: ChainView['chain'], final: ChainView['final'], untilMs: number): Promise<number> {
-  const blockTimeMs = Math.max(chain.settings.blockTimeMs, chain.storedBlockTimeMs ?? 0)
-  return lastBlockAt({ ...chain, settings: { ...chain.settings, blockTimeMs } }, final, untilMs)
 }
 
 const isCall = ({ receiver }: SettlementRecord): boolean => parseReceiver(receiver).key === undefined
