@@ -1,0 +1,239 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import type { OperationName, Role } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import * as installationModule from '../installation'
+import * as callers from './caller'
+import { guestWith, memberWith, requestFrom } from './callers.fixture'
+import * as hidden from './hidden'
+import { redactError, redactReply } from './redact'
+import * as roles from './roles'
+import * as withheld from './withheld'
+
+const { WITHHELD } = withheld
+const CALLERS = { guest: guestWith('deployment:plain'), member: memberWith('viewer'), admin: memberWith('admin') }
+type Who = keyof typeof CALLERS
+const ROLES: Record<string, Role> = { 'workflow:edited': 'editor', 'workflow:viewed': 'viewer', 'deployment:plain': 'editor' }
+
+// The deployment `secret` is withheld, and `hidden` is hidden. access.integration.test.ts covers the queries that decide this.
+beforeEach(() => {
+  vi.spyOn(roles, 'roleOn').mockImplementation(async (_, subject) => ROLES[subject] ?? null)
+  vi.spyOn(roles, 'workflowRoles').mockImplementation(async (_, ids) => new Map(ids.map((id) => [id, ROLES[`workflow:${id}`] ?? null])))
+  vi.spyOn(withheld, 'findWithheldDeployments').mockImplementation(async (_, ids) => new Set(ids.filter((id) => id === 'secret')))
+  vi.spyOn(withheld, 'isWithheld').mockImplementation(async (_, subject) => subject === 'deployment:secret')
+  vi.spyOn(hidden, 'hiddenDeployments').mockResolvedValue(['hidden'])
+  const chains = new Map([['chain', { settings: { rpcUrls: ['https://rpc.example'] } }]])
+  vi.spyOn(installationModule, 'installation').mockReturnValue({ chains, substrateChains: new Map() })
+})
+
+const redact = (who: Who, name: OperationName, reply: object, subject?: string) =>
+  redactReply(name, structuredClone(reply), requestFrom(CALLERS[who]), subject)
+
+const FAILURE = { code: 'failed', reason: 'private', remedy: 'private' }
+const WITHHELD_FAILURE = { code: 'failed', reason: WITHHELD, remedy: '' }
+const NODE_PROBLEM = 'The RPC node does not respond as expected.'
+const sampled = { name: 'A', meta: { tags: ['a'], samples: { fetch: 'private' } } }
+const unsampled = { name: 'A', meta: { tags: ['a'] } }
+
+test.each([
+  ['edited', { role: 'editor' }, sampled],
+  ['viewed', { role: 'viewer' }, unsampled],
+  ['linked', { role: 'viewer', deployments: [] }, unsampled],
+])('the %s workflow shows the caller’s role, and its samples only to editors', async (id, changes, graph) => {
+  const reply = { id, graph: sampled, deployments: ['plain'] }
+  expect(await redact('member', 'getWorkflow', reply)).toEqual({ ...reply, ...changes, graph })
+  expect(await redact('member', 'getRevision', { n: 1, graph: sampled }, `workflow:${id}`)).toEqual({ n: 1, graph })
+  expect(await redact('member', 'listWorkflows', { workflows: [{ id }] })).toEqual({ workflows: [{ id, role: changes.role }] })
+})
+
+const summary = { status: 'failed', amount: '1', sighting: { words: 'private' }, reason: 'private' }
+const withheldSummary = { status: 'failed', reason: WITHHELD }
+const listed = { health: { state: 'late', heldValues: ['1'] }, lastRun: summary, failing: FAILURE }
+const withheldListed = { health: { state: 'late' }, lastRun: withheldSummary, failing: WITHHELD_FAILURE }
+const unused = { health: {}, lastRun: null }
+
+test.each([
+  ['listRuns', 'runs', 'deploymentId', summary, withheldSummary],
+  ['listDeployments', 'deployments', 'id', listed, withheldListed],
+  ['listDeployments', 'deployments', 'id', unused, unused],
+] as const)('%s redacts only the rows of withheld deployments (%#)', async (name, list, key, row, redacted) => {
+  const replyWith = (secretRow: object) => ({
+    cursor: 'next',
+    [list]: [
+      { ...row, [key]: 'plain' },
+      { ...secretRow, [key]: 'secret' },
+    ],
+  })
+  expect(await redact('member', name, replyWith(row))).toEqual(replyWith(redacted))
+})
+
+const detailed = { ...listed, lastFailure: FAILURE, firstQueuedRun: { number: 2, reason: 'private' }, notices: [{ code: 'other' }] }
+const waiting = { ...unused, firstQueuedRun: { number: 2, reason: '' }, notices: [] }
+test.each([
+  ['failures', detailed, { ...withheldListed, lastFailure: WITHHELD_FAILURE, firstQueuedRun: { number: 2, reason: WITHHELD } }],
+  ['a run that only waits for its turn', waiting, waiting],
+  ['no runs', { ...unused, notices: [] }, unused],
+])('a deployment with %s is redacted only if it is withheld', async (_, fields, redacted) => {
+  const read = (id: string) => redact('member', 'getDeployment', { ...fields, id })
+  expect(await read('plain')).toEqual({ ...fields, id: 'plain', role: 'editor' })
+  expect(await read('secret')).toEqual({ ...redacted, id: 'secret', role: 'viewer', notices: [] })
+})
+
+const watchWith = (code: string, message = 'private', remedy = 'private') => ({ block: 1, problem: { code, message, remedy } })
+test.each([
+  [watchWith('chain_down'), watchWith('chain_down', NODE_PROBLEM, '')],
+  [watchWith('beacon_unavailable'), watchWith('beacon_unavailable', 'Requests are waiting for their drand round.', '')],
+  [watchWith('request_contract_missing'), watchWith('request_contract_missing', 'Consumers cannot send requests yet.', '')],
+  [{ problem: null }, { problem: null }],
+  [undefined, undefined],
+])('a deployment’s messages about RPC nodes are replaced only for guests (%#)', async (watch, forGuests) => {
+  const reply = { id: 'plain', role: 'editor', watch, notices: [{ code: 'chain_not_followed' }, { code: 'other' }] }
+  expect(await redact('member', 'getDeployment', reply)).toEqual(reply)
+  expect(await redact('guest', 'getDeployment', reply)).toEqual({ ...reply, watch: forGuests, notices: [{ code: 'other' }] })
+})
+
+test('a withheld run shows only how it ended and what it sent to chains', async () => {
+  const delivery = { slot: 0, message: 'private', remedy: 'private', revert: { reason: 'private' } }
+  const withheldDelivery = { slot: 0, message: WITHHELD, remedy: '' }
+  const eventOf = (type: string, data: object = { slot: 0 }) => ({ seq: 1, type, data })
+  const publicEvents = ['settlement.signed', 'settlement.included', 'run.reopened'].map((type) => eventOf(type))
+  const privateEvents = ['run.due', 'observation.received', 'agreement.reached', 'effect.done'].map((type) => eventOf(type))
+  const run = {
+    ...summary,
+    failedStep: 'fetch',
+    triggerKey: 'private',
+    input: 'private',
+    events: [
+      ...privateEvents,
+      ...publicEvents,
+      eventOf('settlement.failed', delivery),
+      eventOf('run.ended', { end: 'failed', ...FAILURE }),
+    ],
+    failedDeliveries: [delivery],
+    observations: ['private'],
+    agreement: 'private',
+    attestations: ['private'],
+    settlements: ['public'],
+    effects: [{ step: 'send', detail: 'private', remedy: 'private' }],
+  }
+  expect(await redact('member', 'getRun', { ...run, deploymentId: 'plain' })).toEqual({ ...run, deploymentId: 'plain', role: 'editor' })
+  expect(await redact('member', 'getRun', { ...run, deploymentId: 'secret' })).toEqual({
+    ...withheldSummary,
+    deploymentId: 'secret',
+    role: 'viewer',
+    withheld: true,
+    triggerKey: '',
+    input: null,
+    events: [
+      ...publicEvents,
+      eventOf('settlement.failed', withheldDelivery),
+      eventOf('run.ended', { end: 'failed', code: 'failed', reason: WITHHELD }),
+    ],
+    failedDeliveries: [withheldDelivery],
+    observations: [],
+    agreement: null,
+    attestations: [],
+    settlements: ['public'],
+    effects: [{ step: 'send', detail: '', remedy: '' }],
+  })
+})
+
+const sourcesWith = (distancePercent: number | null) => ({ runs: 1, list: [{ title: 'A', distancePercent }] })
+const statistics = { incidents: [{ runs: 1, cause: 'private' }], sources: sourcesWith(2) }
+const withoutCauses = { incidents: [{ runs: 1, cause: '' }] }
+const uploadProblem = { run: 'a', message: 'private', remedy: 'private' }
+
+test.each([
+  ['listOpenItems', { total: 1, items: [FAILURE] }, { items: [WITHHELD_FAILURE] }],
+  ['getFeedValues', { values: ['1'], skipped: ['2'] }, { skipped: [] }],
+  ['getDeploymentStatistics', statistics, { ...withoutCauses, sources: sourcesWith(null) }],
+  ['listMessages', { missing: ['older'], messages: [FAILURE] }, { messages: [{ code: 'failed', reason: '', remedy: '' }] }],
+  ['listRequests', { requests: [{ id: 1, message: 'private' }, { id: 2 }] }, { requests: [{ id: 1, message: WITHHELD }, { id: 2 }] }],
+  ['getPublishing', { waiting: 1, lastProblem: uploadProblem }, { lastProblem: { run: 'a', message: WITHHELD, remedy: '' } }],
+] as const)('%s is redacted only for a withheld deployment, and never for admins', async (name, reply, changes) => {
+  expect(await redact('member', name, reply, 'deployment:secret')).toEqual({ ...reply, ...changes })
+  expect(await redact('member', name, reply, 'deployment:plain')).toEqual(reply)
+  expect(await redact('admin', name, reply, 'deployment:secret')).toEqual(reply)
+})
+
+test.each([null, { ...uploadProblem, run: null }])('a publishing problem that concerns no run is not withheld: %j', async (lastProblem) => {
+  expect(await redact('member', 'getPublishing', { lastProblem }, 'deployment:secret')).toEqual({ lastProblem })
+})
+
+const chainsWith = (problem: string | null, evm: object, substrate: object) => ({
+  chains: [{ name: 'A', problem, ...evm }],
+  substrateChains: [{ name: 'B', problem, ...substrate }],
+  localSubstrate: 'running',
+})
+const fullChains = (problem: string | null) => chainsWith(problem, { samples: ['a'], publicRpcUrl: 'private' }, { hosts: ['private'] })
+const guestChains = (problem: string | null) => chainsWith(problem, { samples: [], publicRpcUrl: null }, { hosts: [] })
+const publications = [{ status: 'published' }, { status: 'waiting' }, { status: 'failed' }]
+
+test.each([
+  ['incidents', 'getDeploymentStatistics', statistics, withoutCauses],
+  ['a problem', 'listRequests', { problem: { code: 'a', message: 'private' } }, { problem: { code: 'a', message: NODE_PROBLEM } }],
+  ['no problem', 'listRequests', { problem: null }, {}],
+  ['failed uploads', 'listRunPublications', { hasStore: true, publications }, { hasStore: false, publications: [{ status: 'published' }] }],
+  ['problems', 'listChains', fullChains('private'), guestChains('The RPC node does not respond.')],
+  ['no problems', 'listChains', fullChains(null), guestChains(null)],
+  ['a node’s host', 'getFeedValues', { note: 'rpc.example is down' }, { note: '[hidden] is down' }],
+  ['a node’s host', 'outlineWorkflow', { note: 'rpc.example is down' }, { note: '[hidden] is down' }],
+] as const)('a reply with %s from %s is redacted only for guests', async (_, name, reply, changes) => {
+  expect(await redact('guest', name, reply, 'deployment:plain')).toEqual({ ...reply, ...changes })
+  expect(await redact('member', name, reply, 'deployment:plain')).toEqual(reply)
+})
+
+test('a guest can list chains without an open installation', async () => {
+  vi.spyOn(installationModule, 'installation').mockImplementation(() => expect.unreachable())
+  expect(await redact('guest', 'listChains', fullChains(null))).toEqual(guestChains(null))
+})
+
+test('a public reply is returned without authenticating its caller', async () => {
+  const callerOf = vi.spyOn(callers, 'callerOf')
+  expect(await redactReply('getPublicStatus', { name: 'A' }, { headers: new Headers() })).toEqual({ name: 'A' })
+  expect(callerOf).not.toHaveBeenCalled()
+})
+
+const rowsBy = (key: string, name: string) => [
+  { [key]: 'hidden', name },
+  { [key]: 'plain', name: 'Plain' },
+  { [key]: null, name: null },
+]
+const nested = (name: string) => [
+  { deployment: { id: 'hidden', name } },
+  { deployment: { id: 'plain', name: 'Plain' } },
+  { deployment: null },
+]
+
+test.each([
+  ['getBudgets', (name: string) => ({ budgets: rowsBy('of', name), spenders: rowsBy('deployment', name) })],
+  ['getNetworkWorker', (name: string) => ({ committees: rowsBy('deployment', name) })],
+  ['getChainContent', (name: string) => ({ feeds: nested(name), signerSets: nested(name) })],
+  ['listSampleConsumers', (name: string) => ({ routers: nested(name) })],
+  ['listTransactions', (name: string) => ({ transactions: [...nested(name), { kind: 'other' }].map((purpose) => ({ for: purpose })) })],
+] as const)('%s masks only the names of hidden deployments', async (name, replyWith) => {
+  expect(await redact('member', name, { total: 3, ...replyWith('Merger') })).toEqual({ total: 3, ...replyWith('A private deployment') })
+})
+
+const faultAt = (host: string, code = 'chain_unreachable') =>
+  new Fault(code, `${host} is down.`, { remedy: `Start ${host} now.`, retry: true })
+
+test.each([
+  ['a member', () => requestFrom(CALLERS.member), faultAt('rpc.example')],
+  ['a guest, if it is another fault', () => requestFrom(CALLERS.guest), faultAt('rpc.example', 'not_chain_related')],
+  [
+    'a guest, if it is not a fault',
+    () => requestFrom(CALLERS.guest),
+    Object.assign(new Error('rpc.example is down.'), { code: 'chain_a' }),
+  ],
+])('an error is unchanged for %s', async (_, makeRequest, error) => {
+  expect(await redactError(error, makeRequest())).toBe(error)
+})
+
+test.each([
+  ['a guest', async () => CALLERS.guest],
+  ['a caller who cannot be authenticated', () => Promise.reject(new Error('The database is down.'))],
+])('a chain fault names no node for %s', async (_, callerOf) => {
+  vi.spyOn(callers, 'callerOf').mockImplementation(callerOf)
+  const error = await redactError(faultAt('rpc.example'), { headers: new Headers() })
+  expect(Fault.from(error).toJSON()).toEqual(faultAt('[hidden]').toJSON())
+})
