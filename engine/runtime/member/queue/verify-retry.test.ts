@@ -1,0 +1,118 @@
+import { keccak256 } from 'viem'
+import { expect, test } from 'vitest'
+import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
+import { digestOfReport, withBigints } from '../../../protocol/attest/families'
+import { retryKey } from '../../../protocol/attest/retry'
+import { NO_DRAW } from '../../runs/state'
+import { messageGraph } from '../../testing/webhook.fixture'
+import { evaluateProposal } from '../evaluate-proposal'
+import { ACCEPTED, CHAIN, keyAt, NOW_MS, nodeDeps, OPERATORS, STRANGER, verdictOf, word } from '../fake-deps.fixture'
+import { observeAsMember } from '../observe'
+import {
+  actOf,
+  bundleOf,
+  CONSTANT,
+  NEW_INSTANCE,
+  OWNER,
+  PAY,
+  proposalOf,
+  RECEIVER,
+  signAct,
+  taskOf,
+  transferred,
+  upgradeOf,
+  withPrepared,
+  withRun,
+} from '../task.fixture'
+import { verifyTask } from '../verify-task'
+
+const bundle = bundleOf(messageGraph().nodes[0], CONSTANT, PAY)
+const named = taskOf('named', bundle)
+const [one, two, three] = OPERATORS
+const EXPIRY_MS = NOW_MS - 1_000
+const lost = { run: word('lost run'), slot: 0 }
+const act = { ...actOf(named, 'run', 20).act, action: 'retry', text: { version: 2, name: 'Test', address: OWNER }, ...lost }
+
+/** Returns a retry’s input: the lost call’s report with `change`, as `signers` signed it. */
+function inputOf(change = {}, signers = [one, two, three]) {
+  const report = {
+    ...{ deployment: named.deployment.id, bundle: bundle.digest, setVersion: '1', ...lost, receiver: RECEIVER, setHash: word('set') },
+    ...{ payloadHash: keccak256('0x1234'), deliveryGas: 77_000, observedAt: String(EXPIRY_MS - 120_000), validUntil: String(EXPIRY_MS) },
+    ...change,
+  }
+  const domain = { chain: CHAIN, anchor: ANCHOR_ADDRESS }
+  const signatures = signers.map((address) => keyAt(address).sign(digestOfReport(withBigints(report), domain)))
+  return { ...domain, report, payload: '0x1234', signatures, committee: { signedAct: named.signedAct, ...NO_DRAW } }
+}
+
+const input = inputOf()
+const retry = withRun(named, { triggerKey: retryKey(lost), input, act: signAct(act) })
+const verify = (task, deps = nodeDeps()) => verdictOf(verifyTask(task, deps))
+const OTHER_REPORT = 'The old report is not the one that the owner named.'
+const NOT_OWNER = 'The action was not signed by the owner of this deployment.'
+const only = (count) => `Only ${count} of 3 members signed the old report.`
+
+test('a retry runs no brick, and signs the old call again under its own run id', async () => {
+  const evaluated = await evaluateProposal(retry, proposalOf(retry), nodeDeps(), {})
+  expect(evaluated.bundle.content.plan.steps).toEqual([])
+  expect(evaluated.trigger).toMatchObject({ delivery: null, watch: null })
+  expect(evaluated.outcome.reports).toMatchObject([
+    { payload: '0x1234', report: { run: retry.run.id, receiver: RECEIVER, deliveryGas: 77_000 } },
+  ])
+})
+
+test('a retry may wait in the queue', async () => {
+  expect(await verify(withPrepared(retry, { queue: { startedMs: NOW_MS } }))).toBe(ACCEPTED)
+})
+
+test.each([
+  ['without the old report', { input: {} }, 'The run does not hold the report that it signs again.'],
+  [
+    'under another key, to sign it twice',
+    { triggerKey: retryKey({ ...lost, slot: 1 }) },
+    'The run is not named after the call that it signs again.',
+  ],
+  ['of another run', { input: inputOf({ run: word('other') }) }, OTHER_REPORT],
+  ['of another slot', { input: inputOf({ slot: 1 }) }, OTHER_REPORT],
+  ['of another deployment', { input: inputOf({ deployment: word('other') }) }, OTHER_REPORT],
+  ['of another payload', { input: { ...input, payload: '0x99' } }, 'The payload is not that of the old report.'],
+  ['with an earlier expiry', { input: { ...input, report: { ...input.report, validUntil: '1' } } }, only(0)],
+  ['on another chain', { input: { ...input, chain: 'eip155:1' } }, only(0)],
+  ['with two signatures', { input: inputOf({}, [one, two]) }, only(2)],
+  ['with a signature twice', { input: inputOf({}, [one, two, two]) }, only(2)],
+  ['with a stranger’s signature', { input: inputOf({}, [one, two, STRANGER]) }, only(2)],
+  [
+    'with another deployment’s committee',
+    { input: { ...input, committee: { signedAct: taskOf('drawn').signedAct, ...NO_DRAW } } },
+    NOT_OWNER,
+  ],
+  ['that a stranger requested', { act: signAct({ ...act, owner: STRANGER, text: { ...act.text, address: STRANGER } }) }, NOT_OWNER],
+  ['whose act has expired', { act: signAct({ ...act, expiryMs: NOW_MS - 1 }) }, 'The signed action was not valid at the run’s time.'],
+])('a member refuses a retry %s', async (_, change, refusal) => {
+  expect(await verify(withRun(retry, change))).toBe(refusal)
+})
+
+test('the old report may be from before a transfer that keeps other terms', async () => {
+  const deps = nodeDeps()
+  deps.node.instance = NEW_INSTANCE
+  const moved = transferred({ ...retry, signedAct: upgradeOf(named, 2) })
+  expect(await verify(withRun(moved, { act: signAct({ ...act, instance: NEW_INSTANCE }) }), deps)).toBe(ACCEPTED)
+})
+
+test('a member observes a retry only once a final block shows that the old report expired undelivered', async () => {
+  const observeWith = (change) => {
+    const deps = nodeDeps()
+    Object.assign(deps.chain, change)
+    return verdictOf(observeAsMember(retry, deps))
+  }
+  expect(await observeWith({ final: async () => ({ timeMs: EXPIRY_MS + 1 }) })).toBe(ACCEPTED)
+  expect(await observeWith({ final: async () => ({ timeMs: EXPIRY_MS }) })).toMatch(/^retry_too_early/)
+  expect(await observeWith({ call: async () => '0x01' })).toBe('The old report was delivered.')
+})
+
+test('a member refuses a retry of a report on a chain that it cannot read', async () => {
+  const report = withBigints(input.report)
+  const signatures = OPERATORS.map((address) => keyAt(address).sign(digestOfReport(report, { chain: 'eip155:1', anchor: ANCHOR_ADDRESS })))
+  const task = withRun(retry, { input: { ...input, chain: 'eip155:1', signatures } })
+  expect(await verdictOf(observeAsMember(task, nodeDeps()))).toBe('This worker has no RPC URL for eip155:1.')
+})
