@@ -8,9 +8,17 @@ const CHECKSUM_BYTES = 2
 /** The SS58 prefix that names no particular chain. */
 const GENERIC_PREFIX = 42
 
-/** Returns the 32-byte account of an SS58 address under any prefix, or undefined if it is none or its checksum is wrong. */
+/** Like `decodeAnySs58`, but refuses an address of fewer than 40 characters. The results of released bricks depend on that. */
 export function decodeSs58(address: string): Hex | undefined {
-  if (!/^[1-9A-HJ-NP-Za-km-z]{40,60}$/.test(address)) return undefined
+  return address.length < 40 ? undefined : decodeAnySs58(address)
+}
+
+/**
+ * Returns the 32-byte account of an SS58 address under any prefix, or undefined if it is none or its checksum is wrong. Under Polkadot’s
+ * prefix 0, an account that starts with many zero bytes has a short address.
+ */
+export function decodeAnySs58(address: string): Hex | undefined {
+  if (!/^[1-9A-HJ-NP-Za-km-z]{35,60}$/.test(address)) return undefined
   const bytes = base58btc.baseDecode(address)
   const prefixBytes = (bytes[0] ?? 0) & 0b0100_0000 ? 2 : 1
   const body = bytes.subarray(0, bytes.length - CHECKSUM_BYTES)

@@ -1,6 +1,6 @@
 import { type Hex, hexToBytes } from 'viem'
 import * as z from 'zod'
-import { decodeSs58, encodeSs58 } from '../../../bricks/kit/chains/ss58'
+import { decodeAnySs58, encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import type { SubstrateBlock, SubstrateChain } from '../../interfaces/substrate-chain'
 import { countsRelayBlocks, dialectOf, MAX_LIFE_BLOCKS } from './dialect'
 import { notWritable, toHex } from './encode-call'
@@ -14,7 +14,7 @@ export type StateReader = Pick<SubstrateChain, 'runtimeAt' | 'storage' | 'storag
 
 /** An account as the codecs decode it, converted to hex. */
 export const decodedAccount = z.string().transform((address, context) => {
-  const id = decodeSs58(address)
+  const id = decodeAnySs58(address)
   if (!id) context.addIssue({ code: 'custom', message: 'Not an account.' })
   return id ?? z.NEVER
 })

@@ -139,7 +139,7 @@ describe('a delivery', () => {
   const CARRIED = 'The chain has already carried this run or a later one.'
   const withoutCollection = { account: { ...account, collection: NO_COLLECTION }, ...first({ receiver: receiverOf(NO_COLLECTION) }) }
   const earlier = { run: word('earlier'), observedAtMs: NOW_MS - 1 }
-  const withRecord = { proxies: [committee, controller, ...encodeRecord({ counter: 5, mark: earlier, workers: [] })] }
+  const withRecord = (mark) => ({ proxies: [committee, controller, ...encodeRecord({ counter: 5, mark, workers: [] })] })
 
   test.each([
     ['of one report', {}, {}],
@@ -147,7 +147,8 @@ describe('a delivery', () => {
     ['of a report in its last millisecond', {}, { deps: nodeDeps(NOW_MS + 120_000) }],
     ['after an earlier run', {}, { mark: earlier }],
     ['under terms that no longer name the chain', {}, elsewhere],
-    ['with any last block to an account without a collection', { ...withoutCollection, lastBlock: 999 }, withRecord],
+    ['with any last block to an account without a collection', { ...withoutCollection, lastBlock: 999 }, withRecord(earlier)],
+    ['to an account whose record has no mark yet, and so an all-zero account', withoutCollection, withRecord(null)],
   ])('is accepted %s', async (_, change, options) => {
     expect(await check({ ...deliver, ...change }, options)).toBe(ACCEPTED)
   })
