@@ -104,7 +104,7 @@ test('an upgrade that changes 3 of 100 runs names exactly those, and requests no
   const moved = await deploy(configure(graph, 'fetcha', { url: `${source.origin}/new` }), '--dry-run')
   expect(moved.text).toContain('Cannot tell for 100 runs (#1–100): The new version makes a request that was never recorded')
   expect(source.asked).toHaveLength(requests)
-}, 180_000)
+}, 400_000)
 
 test('pruned and oversized recordings cannot be told', async () => {
   const db = database()

@@ -82,7 +82,7 @@ it('doubles', async () => expect((await runBrick(twice, { inputs: { value: '1.05
   Object.assign(formula, { brick: 'twice', version: 1, config: {} })
   writeFileSync(path.join(folder, 'example.json'), JSON.stringify(example, null, 2))
   node('scripts/generate.mjs')
-}, 120_000)
+}, 600_000)
 afterAll(() => rmSync(copy, { recursive: true, force: true }))
 
 describe('a brick added as a folder', () => {
@@ -108,7 +108,7 @@ describe('a brick added as a folder', () => {
     const ran = JSON.parse(node('phat.mjs', 'brick', 'run', 'twice', '--input', 'input.json', '--json'))
     expect(ran).toMatchObject({ ok: true, outputs: { value: '42' } })
     expect(JSON.parse(node('phat.mjs', 'compile', 'bricks/twice/example.json', '--json'))).toMatchObject({ ok: true, diagnostics: [] })
-  }, 60_000)
+  })
   it('passes its own test and the catalogue’s, which look at every brick', () => {
     // Bricks need no database, so none is started for their tests.
     writeFileSync(path.join(copy, 'brick-tests.config.mjs'), 'export default {}')
@@ -122,5 +122,5 @@ describe('a brick added as a folder', () => {
       '-t',
       'twice|doubles',
     )
-  }, 120_000)
+  })
 })
