@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import { killGroupsSync } from '../processes'
 import { rpc } from './rpc'
 import { startChain } from './start-chain'
 
@@ -58,7 +59,7 @@ export async function openChainInSubprocess(dir, options = {}) {
     url,
     async kill() {
       const ended = new Promise((resolve) => parent.once('close', resolve))
-      for (const pid of pids.values()) process.kill(pid, 'SIGKILL')
+      killGroupsSync([...pids.values()].map((pid) => [pid, 'SIGKILL']))
       await ended
     },
   }

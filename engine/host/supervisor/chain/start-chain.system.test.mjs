@@ -2,13 +2,14 @@ import { spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { isAlive } from '../processes'
-import { findAnvil } from './anvil'
+import { findAnvil, startAnvil } from './anvil'
 import { openChain, openChainInSubprocess, send } from './chain.fixture.mjs'
 import { openJournal } from './journal'
 import { rpc } from './rpc'
 import { readSnapshot } from './snapshot'
+import { openChainStorage } from './storage'
 
 let folder
 const running = []
@@ -227,3 +228,34 @@ test('the state that an earlier release wrote is loaded', async () => {
   expect((await blockAt(chain.url, blockNumber)).hash).toBe(blockHash)
   expect(Number((await send(chain.url)).blockNumber)).toBeGreaterThan(Number(blockNumber) + 1)
 }, 60_000)
+
+async function openStorageWithStandby() {
+  const launch = async (state) => {
+    const node = await startAnvil({ ...state, logFile: path.join(folder, 'anvil.log'), cwd: folder, onPid: () => {} })
+    onTestFinished(() => node.stop())
+    return node
+  }
+  const storage = await openChainStorage(folder, launch)
+  const { node } = await storage.restore(launch)
+  const { standby } = await storage.compact(launch, true)
+  expect(await storage.catchUp(standby)).toBeUndefined()
+  return { storage, node, standby }
+}
+
+const someAccount = '0x00000000000000000000000000000000000000aa'
+
+test('a standby cannot catch up once a snapshot has replaced the journal, so it never serves without that snapshot’s changes', async () => {
+  const { storage, node, standby } = await openStorageWithStandby()
+  await node.rpc('anvil_setBalance', [someAccount, '0x123'])
+  await storage.takeSnapshot(node)
+  expect(await storage.catchUp(standby)).toBe('the journal does not continue this standby')
+})
+
+test('a standby whose replay diverged cannot catch up later, even if no block is left to replay', async () => {
+  const { storage, node, standby } = await openStorageWithStandby()
+  await node.rpc('anvil_setCoinbase', [someAccount])
+  await node.rpc('evm_mine')
+  await storage.record(node)
+  expect(await storage.catchUp(standby)).toMatch(/got another hash$/)
+  expect(await storage.catchUp(standby)).toBe('the journal does not continue this standby')
+})

@@ -36,6 +36,8 @@ export async function openChainStorage(dir: string, launchFirst: LaunchAnvil) {
   let head = Math.max(snapshot.about.number, journal.blocks.at(-1)?.number ?? 0)
   /** The snapshot and blocks that the last compaction replaced. They stay in memory for `planReplay`. */
   let previous: { snapshot: Snapshot; blocks: JournalBlock[] } | undefined
+  /** The standby that the journal continues. It is dropped when its replay diverges, or when a snapshot empties the journal. */
+  let currentStandby: Anvil | undefined
 
   async function createGenesis() {
     const node = await launchFirst({ historyBlocks: MIN_HISTORY_BLOCKS })
@@ -96,6 +98,7 @@ export async function openChainStorage(dir: string, launchFirst: LaunchAnvil) {
     async takeSnapshot(node: Anvil) {
       snapshot = save(await node.dump())
       previous = undefined
+      currentStandby = undefined
       journal.truncateThrough(Number.POSITIVE_INFINITY)
       head = snapshot.about.number
     },
@@ -114,6 +117,7 @@ export async function openChainStorage(dir: string, launchFirst: LaunchAnvil) {
         const isOvertaken = snapshot !== from
         if (divergence === undefined && !isOvertaken) {
           snapshot = save(dump)
+          currentStandby = standby
           previous = { snapshot: from, blocks: journal.blocks.filter(({ number }) => number <= snapshot.about.number) }
           journal.truncateThrough(snapshot.about.number)
         }
@@ -125,7 +129,12 @@ export async function openChainStorage(dir: string, launchFirst: LaunchAnvil) {
     },
 
     /** Replays on a standby node the recorded blocks that it lacks. Returns the divergence, if any. */
-    catchUp: async (standby: Anvil) => replay(standby, blocksAfter(Number(await standby.rpc('eth_blockNumber')))),
+    async catchUp(standby: Anvil) {
+      if (standby !== currentStandby) return 'the journal does not continue this standby'
+      const divergence = await replay(standby, blocksAfter(Number(await standby.rpc('eth_blockNumber'))))
+      if (divergence !== undefined) currentStandby = undefined
+      return divergence
+    },
 
     /**
      * How to rebuild the state at a past block. The plan reaches back to the previous snapshot, which covers at least ten minutes after a
