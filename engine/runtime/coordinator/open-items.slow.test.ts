@@ -214,7 +214,14 @@ test('an item that was open in a backup closes by itself if its call was signed 
 
   const restored = await openHome(coordinator, OPERATORS, owner, backup)
   const again = await openQueue(restored, rowGraph(pay), {}, queue.id)
-  await resumeSettling(restored.deps)
+  // The engine starts without the chain, as it does when the chain’s RPC URL is wrong, and gets it later.
+  const chains = new Map()
+  const starting = { ...restored.deps, chains }
+  await resumeSettling(starting)
+  await again.step()
+  expect((await again.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
+  for (const [id, chain] of restored.deps.chains) chains.set(id, chain)
+  await resumeSettling(starting)
   const [retried, other] = await again.finish()
   expect([retried.status, await queue.paid()]).toEqual(['settled', [[1]]])
   expect(await openItems(again, restored)).toEqual([{ run: 2, kind: 'call', slot: 0, can_retry: true }])

@@ -128,15 +128,19 @@ async function reopenSettlement(deps: RuntimeDeps, { run, slot, txHash, blockNum
   })
 }
 
-const checkedOpenCalls = new WeakSet<RuntimeDeps>()
+/** The chains whose open calls an engine has requeued. */
+const checkedChains = new WeakMap<RuntimeDeps, ReadonlySet<string>>()
 
 /**
  * Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. After a restore, it also
- * requeues the backup’s open calls, once for each engine, because the original installation may have signed them again and delivered them.
+ * requeues the backup’s open calls, once for each engine and chain, because the original installation may have signed them again and
+ * delivered them.
  */
 export async function resumeSettling(deps: RuntimeDeps): Promise<void> {
   const gap = deps.gaps?.at(-1)
-  if (gap && !checkedOpenCalls.has(deps)) await deps.store.wakeOpenCalls(gap.toMs, deps.clock.nowMs())
-  checkedOpenCalls.add(deps)
+  const chains = [...deps.chains.keys()]
+  const unchecked = chains.filter((chain) => !checkedChains.get(deps)?.has(chain))
+  if (gap && unchecked.length > 0) await deps.store.wakeOpenCalls(unchecked, gap.toMs, deps.clock.nowMs())
+  checkedChains.set(deps, new Set(chains))
   await deps.store.wakeSettling(deps.clock.nowMs())
 }

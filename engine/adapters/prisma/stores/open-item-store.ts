@@ -13,8 +13,8 @@ export interface OpenItemStore {
   dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
   /** Returns the running deployments that have got their first open item, or lost their last, since their incidents were recorded. */
   changedOpenItems(): Promise<Hex[]>
-  /** Makes runs claimable whose call to an EVM chain has been offered for a retry since `openedUntilMs` or earlier. */
-  wakeOpenCalls(openedUntilMs: number, atMs: number): Promise<void>
+  /** Makes runs claimable whose call to one of these chains has been offered for a retry since `openedUntilMs` or earlier. */
+  wakeOpenCalls(chains: readonly string[], openedUntilMs: number, atMs: number): Promise<void>
 }
 
 const idsSchema = z.array(z.object({ id: hex }))
@@ -53,12 +53,12 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
         where affected.deployment_id is null or recorded.deployment_id is null`
     return idsSchema.parse(rows).map(({ id }) => id)
   },
-  async wakeOpenCalls(openedUntilMs, atMs) {
+  async wakeOpenCalls(chains, openedUntilMs, atMs) {
     // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
     await db.$executeRaw`update run set wake_ms = ${atMs} where id = any(array(
       select id from run where wake_ms is null and cleared_ms is null
         and id in (select run_id from open_item
-          where closed_ms is null and can_retry and opened_ms <= ${openedUntilMs} and starts_with(chain, 'eip155:'))
+          where closed_ms is null and can_retry and opened_ms <= ${openedUntilMs} and chain = any(${chains}::text[]))
       order by id collate "C" for update))`
   },
 })
