@@ -41,6 +41,7 @@ test.each([
   ['a demoted editor', ['viewer', 'viewer', 'viewer'], true],
   ['a deleted workflow’s editor', ['viewer', 'viewer', null], false],
   ['a read-only token', ['viewer', 'viewer', 'viewer'], false],
+  ['an admin’s read-only token', ['viewer', 'viewer', null], false],
   ['a workflow’s guest', [null, null, null], false],
 ] as const)('%s has the roles %j on an open, a locked and a hidden workflow', async (caller, [open, locked, hidden], canEdit) => {
   const roles = await workflowRoles(CALLERS[caller], ['open', 'locked', 'hidden', 'missing'])
@@ -60,6 +61,8 @@ test.each([
   ['the owner', 'deployment:d-locked', 'editor', 'editor'],
   ['the owner', 'run:r-hidden', 'editor', 'editor'],
   ['the owner', 'deployment:d-foreign', null, null],
+  ['the owner’s read-only token', 'deployment:d-hidden', 'viewer', 'viewer'],
+  ['an admin’s read-only token', 'deployment:d-loose', 'viewer', 'viewer'],
   ['an editor with links', 'workflow:open', 'editor', 'editor'],
   ['an editor with links', 'workflow:hidden', null, 'viewer'],
   ['a workflow’s guest', 'workflow:hidden', null, 'viewer'],
@@ -104,6 +107,8 @@ test.each([
   ['the owner', ['d-foreign'], ['d-foreign']],
   ['a workflow’s editor', [], ['d-foreign', 'd-hidden', 'd-locked', 'd-loose']],
   ['a workflow’s admin', [], ['d-locked', 'd-loose']],
+  ['a read-only token', [], ['d-foreign', 'd-hidden', 'd-locked', 'd-loose']],
+  ['an admin’s read-only token', ['d-foreign', 'd-hidden'], ['d-foreign', 'd-hidden', 'd-locked', 'd-loose']],
   ['a deployment’s guest', ['d-foreign', 'd-hidden'], ['d-foreign', 'd-hidden', 'd-locked', 'd-loose']],
 ] as const)('for %s, the deployments %j are hidden, and the replies of %j are withheld', async (caller, hidden, withheld) => {
   const visible = await database().deployment.findMany({ where: await visibleDeploymentsFilter(from(caller)) })
@@ -121,6 +126,8 @@ test.each([
   ['a workflow’s editor', 'deploy', undefined, { workflowId: 'hidden' }, 'allowed'],
   ['a workflow’s editor', 'deploy', undefined, { workflowId: 'open' }, 'role_missing'],
   ['an editor', 'saveWorkflow', 'workflow:locked', {}, 'role_missing'],
+  ['an editor', 'deploy', undefined, { workflowId: 'locked' }, 'role_missing'],
+  ['an editor', 'runEvidence', 'run:r-locked', {}, 'replies_withheld'],
   ['a workflow’s guest', 'getWorkflow', 'workflow:hidden', {}, 'allowed'],
   ['a workflow’s guest', 'listRevisions', 'workflow:hidden', {}, 'role_missing'],
   ['a viewer', 'getRun', 'run:r-locked', {}, 'allowed'],

@@ -14,11 +14,12 @@ test.each([
 })
 
 test('wrong tokens share one backoff, which the minimum delay neither uses nor raises', () => {
-  const sleep = vi.spyOn(timers, 'setTimeout').mockResolvedValue(undefined)
+  const sleep = vi.spyOn(timers, 'setTimeout').mockImplementation(async () => {})
   const clock = vi.spyOn(performance, 'now').mockReturnValue(1e12)
   syncBuiltinESMExports()
   try {
-    for (const delay of [delayWithBackoff, delayWithBackoff, delayMinimum, delayWithBackoff]) void delay()
+    for (const delay of [delayWithBackoff, delayWithBackoff, delayMinimum, delayWithBackoff])
+      expect(delay()).toBe(sleep.mock.results.at(-1)?.value)
     expect(sleep.mock.calls).toEqual([[250], [500], [250], [1_000]])
   } finally {
     // After a wrong token in the infinite past, the next one gets the minimum delay, as in a new process.

@@ -55,3 +55,8 @@ test('a caller whose session ends while the body arrives is refused', async () =
   expect(await outcomeOf(authorize('createWorkflow', request, undefined))).toBe('allowed')
   expect(await outcomeOf(authorizeBody('createWorkflow', request, undefined, {}))).toBe('token_missing')
 })
+
+test('a caller who may edit no workflow is told that building requires an editor', async () => {
+  const viewer = { ...NOBODY, kind: 'member', role: 'viewer' }
+  await expect(authorize('dryRun', requestFrom(viewer), undefined)).rejects.toThrow('this action requires an editor.')
+})

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { beforeEach, expect, test, vi } from 'vitest'
 import * as databaseModule from '../database'
 import { hashWithAccessToken } from './access-token'
@@ -39,9 +40,10 @@ beforeEach(() => {
     stored.filter((row) => row.kind === kind && hashes.includes(row.hash)),
   )
   vi.spyOn(databaseModule, 'database').mockReturnValue({})
-  vi.spyOn(sharedSession, 'recordSharedSession').mockImplementation(async () => void stored.push(shared))
-  vi.spyOn(backoff, 'delayWithBackoff').mockImplementation(async () => void delays.push('backoff'))
-  vi.spyOn(backoff, 'delayMinimum').mockImplementation(async () => void delays.push('minimum'))
+  // Each of these takes effect in a later turn of the event loop, so a test fails if one is not awaited.
+  vi.spyOn(sharedSession, 'recordSharedSession').mockImplementation(() => setImmediate().then(() => void stored.push(shared)))
+  vi.spyOn(backoff, 'delayWithBackoff').mockImplementation(() => setImmediate().then(() => void delays.push('backoff')))
+  vi.spyOn(backoff, 'delayMinimum').mockImplementation(() => setImmediate().then(() => void delays.push('minimum')))
 })
 
 const bearer = (text: string) => ({ authorization: `Bearer ${text}` })

@@ -27,7 +27,7 @@ beforeEach(() => {
   vi.spyOn(Date, 'now').mockReturnValue(NOW_MS)
   const { authenticate } = secretVault(() => [`0x${KEY}`, `0x${EARLIER_KEY}`])
   vi.spyOn(installationModule, 'installation').mockReturnValue({ authenticate, instance: async () => ({ id: 'here' }) })
-  // Nobody has signed out. access.integration.test.ts covers sign-outs.
+  // Nobody has signed out. access.integration.test.ts covers how sign-outs are stored.
   vi.spyOn(databaseModule, 'database').mockReturnValue({ pass: { count: async () => 0 } })
 })
 
@@ -114,4 +114,11 @@ test('a browser that signs in again keeps its session id, and any other gets a n
   expect(await idAfter(cookieOf(oldFields))).toBe(createHash('sha256').update(oldFields).digest('hex').slice(0, 16))
   expect(await idAfter(cookieOf(FIELDS, FOREIGN_KEY))).not.toBe(ID)
   expect(await idAfter()).not.toBe(await idAfter())
+})
+
+test('a session that was signed out passes no check, and its id is not reused by the next sign-in', async () => {
+  vi.spyOn(databaseModule, 'database').mockReturnValue({ pass: { count: async () => 1 } })
+  const cookie = `${FIELDS}.${hmacOf(`${FIELDS}.status_pages`)}`
+  expect(await ownersOrCodes(cookie)).toEqual([MISSING, MISSING, MISSING, MISSING])
+  expect((await signInWith({}, requestWith(cookie))).id).not.toBe(ID)
 })

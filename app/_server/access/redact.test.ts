@@ -10,7 +10,12 @@ import * as roles from './roles'
 import * as withheld from './withheld'
 
 const { WITHHELD } = withheld
-const CALLERS = { guest: guestWith('deployment:plain'), member: memberWith('viewer'), admin: memberWith('admin') }
+const CALLERS = {
+  guest: guestWith('deployment:plain'),
+  member: memberWith('viewer'),
+  editor: memberWith('editor'),
+  admin: memberWith('admin'),
+}
 type Who = keyof typeof CALLERS
 const ROLES: Record<string, Role> = { 'workflow:edited': 'editor', 'workflow:viewed': 'viewer', 'deployment:plain': 'editor' }
 
@@ -150,7 +155,8 @@ test.each([
   ['listRequests', { requests: [{ id: 1, message: 'private' }, { id: 2 }] }, { requests: [{ id: 1, message: WITHHELD }, { id: 2 }] }],
   ['getPublishing', { waiting: 1, lastProblem: uploadProblem }, { lastProblem: { run: 'a', message: WITHHELD, remedy: '' } }],
 ] as const)('%s is redacted only for a withheld deployment, and never for admins', async (name, reply, changes) => {
-  expect(await redact('member', name, reply, 'deployment:secret')).toEqual({ ...reply, ...changes })
+  for (const who of ['guest', 'member', 'editor'] as const)
+    expect(await redact(who, name, reply, 'deployment:secret')).toEqual({ ...reply, ...changes })
   expect(await redact('member', name, reply, 'deployment:plain')).toEqual(reply)
   expect(await redact('admin', name, reply, 'deployment:secret')).toEqual(reply)
 })

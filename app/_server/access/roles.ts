@@ -12,8 +12,8 @@ const lower = (a: Role | null, b: Role | null) => (rank(a) < rank(b) ? a : b)
 const higher = (a: Role | null, b: Role | null) => (rank(a) > rank(b) ? a : b)
 const hasReadOnlyToken = ({ credential }: Caller): boolean => credential?.role === 'viewer'
 
-/** Whether a role is at least the one needed. */
-export const hasAtLeastRole = (role: Role | null, needed: Role): boolean => rank(role) >= rank(needed)
+/** Whether a role is at least the one needed. An unknown requirement ranks as low as no role, so it is refused before the comparison. */
+export const hasAtLeastRole = (role: Role | null, needed: Role): boolean => rank(needed) >= 0 && rank(role) >= rank(needed)
 
 /** A caller’s role for each of some workflows; null for one that is hidden. Those that do not exist are left out. */
 export async function workflowRoles(caller: Caller, ids: readonly string[]): Promise<Map<string, Role | null>> {

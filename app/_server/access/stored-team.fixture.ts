@@ -53,6 +53,8 @@ export const CALLERS = {
   'a demoted editor': callerFromMember(MEMBERS.demoted),
   'a deleted workflow’s editor': callerFromMember(MEMBERS.former),
   'a read-only token': withReadOnlyToken(callerFromMember(MEMBERS.lead)),
+  'an admin’s read-only token': withReadOnlyToken(callerFromMember(MEMBERS.admin)),
+  'the owner’s read-only token': withReadOnlyToken(callerFromMember(MEMBERS.owner)),
   'a workflow’s guest': guestWith('workflow:hidden'),
   'a deployment’s guest': guestWith('deployment:d-hidden'),
   'an admin’s guest': guestWith('deployment:d-hidden', MEMBERS.admin),
