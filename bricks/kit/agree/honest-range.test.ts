@@ -12,7 +12,7 @@ import { committee, votesOf } from './votes.fixture'
 const decimal = (most: bigint) =>
   fc.tuple(fc.bigInt({ min: -most, max: most }), fc.nat(8)).map(([coefficient, scale]) => writeDecimal({ coefficient, scale }))
 const honestNumber = decimal(10n ** 9n)
-// A lie may stand anywhere: far beyond, at the edge of what is honest, or with a long tail of digits.
+// A dishonest vote may be far outside the honest range or at its edge, or have a long tail of digits.
 const anyNumber = fc.oneof(
   decimal(10n ** 60n),
   honestNumber,
@@ -38,7 +38,7 @@ function expectWithin(value: unknown, honest: readonly string[]) {
   expect(compareDecimals(agreed, most)).not.toBe(1)
 }
 
-describe('up to f colluders, whatever they state', () => {
+describe('up to f dishonest workers, whatever they report', () => {
   it('never move a median out of the honest range', () =>
     fc.assert(
       fc.property(
@@ -65,7 +65,7 @@ describe('up to f colluders, whatever they state', () => {
         },
       ),
     ))
-  it('never make identical or mode take a value that no honest worker stated', () =>
+  it('never make identical or mode take a value that no honest worker reported', () =>
     fc.assert(
       fc.property(
         committee(word, anyValue),
@@ -76,7 +76,7 @@ describe('up to f colluders, whatever they state', () => {
         },
       ),
     ))
-  it('never keep a quorum of equal honest workers from being taken', () =>
+  it('never block a value that all honest workers report', () =>
     fc.assert(
       fc.property(
         committee(fc.constant<Value>('the truth'), anyValue),

@@ -5,6 +5,12 @@ import { inliersOf, policyOf, votesOf } from './votes.fixture'
 const TWO_PERCENT = { maxDispersion: '2', maxDispersionAbs: '0' }
 const medianOf = (values, tolerance = {}) =>
   agreeBy(() => median({ convention: 'lower', ...TWO_PERCENT, ...tolerance }))(votesOf(values), undefined, policyOf(values.length))
+const trimmedMeanOf = (values) =>
+  agreeBy(() => meanTrimmed({ ...TWO_PERCENT, trim: '0', digits: 0, rounding: 'down' }))(
+    votesOf(values),
+    undefined,
+    policyOf(values.length),
+  )
 const price = (amount, more = {}) => ({ amount, base: 'ETH', quote: 'USD', timeMs: 1_000, sources: [], ...more })
 
 describe('the tolerance', () => {
@@ -26,6 +32,13 @@ describe('the tolerance', () => {
     expect(medianOf([vote, '100', '100', '100'], tolerance).judgements[0].inlier).toBe(isInlier)
   })
 
+  test('is measured from the median of the chosen convention, which is the lower one for a trimmed mean', () => {
+    const votes = ['100', '100', '103', '103']
+    expect(inliersOf(medianOf(votes))).toEqual(['w0', 'w1'])
+    expect(inliersOf(medianOf(votes, { convention: 'upper' }))).toEqual(['w2', 'w3'])
+    expect(inliersOf(trimmedMeanOf(votes))).toEqual(['w0', 'w1'])
+  })
+
   test('keeps outliers out of the result, and reports how far each vote is off', () => {
     const outcome = medianOf(['100', '101', '102', '101.5', '100.5', '500', '500'])
     expect(outcome.outputs).toEqual({ value: '101' })
@@ -37,7 +50,7 @@ describe('an agreed price', () => {
   test('drops a source that exactly f inliers name, even twice or together with an outlier', () => {
     const named = [['z', 'f', 'f'], ['z', 'f'], ['z', 'a'], ['a'], ['a'], []]
     const votes = [...named.map((sources) => price('100', { sources })), price('500', { sources: ['f'] })]
-    expect(medianOf(votes).outputs.value.sources).toEqual(['a', 'z'])
+    for (const agree of [medianOf, trimmedMeanOf]) expect(agree(votes).outputs.value.sources).toEqual(['a', 'z'])
   })
 
   test('has the pair and the lower median time of its inliers', () => {

@@ -17,6 +17,10 @@ describe('the quorum', () => {
     expect(agree(identical, values)).toMatchObject({ ok: false, got: 2, need: 3, message })
   })
 
+  test('is that of the whole committee, however few members have voted', () => {
+    expect(agree(identical, ['a', 'a', 'a', 'a'], 7)).toMatchObject({ ok: false, message: '4 of 7 workers had a value; 5 are needed.' })
+  })
+
   test('does not count if the strategy combines the votes into no value', () => {
     expect(agree({ ...identical, combine: () => undefined }, ['a', 'a', 'a', 'a']).ok).toBe(false)
   })

@@ -70,7 +70,7 @@ describe('one liar of seven', () => {
     ['an object', { amount: '1' }],
     ['a list', ['3482.1']],
     ['a number', 3482.1],
-    ['nothing', null],
+    ['null', null],
     ['text', 'NaN'],
     ['a price', { amount: '3482.1', base: 'ETH', quote: 'USD', timeMs: NOW, sources: [] }],
     ['more digits than are read', '9'.repeat(401)],
@@ -95,8 +95,8 @@ describe('one liar of seven', () => {
     ['ports that are text', { values: { agree: 'value' } }],
     ['no input hash', { inputHash: undefined }],
     ['a time that is text', { observedAtMs: 'soon' }],
-    ['a time that is no number', { observedAtMs: Number.NaN }],
-    ['a part nobody asked for', { more: 1 }],
+    ['a time that is NaN', { observedAtMs: Number.NaN }],
+    ['an unknown field', { more: 1 }],
   ])('is left out if its observation has %s', (_, change) => {
     const { set, left } = agreed([...honest, malformed(change)])
     expect(set).toHaveLength(6)
@@ -229,7 +229,11 @@ describe('observations from before and after an outage', () => {
 describe('an Agree brick without values', () => {
   const answering = (protocol) => {
     const answer = { chain: 'eip155:31337', protocol, contract: 'requests' }
-    return { ...bundle, content: { ...bundle.content, settlements: [{ slot: 0, node: 'answer', interface: '', answer }] } }
+    const settlements = [
+      { slot: 0, node: 'feed', interface: '' },
+      { slot: 1, node: 'answer', interface: '', answer },
+    ]
+    return { ...bundle, content: { ...bundle.content, settlements } }
   }
   const withoutValues = (count) => [1, 2, 3, 4, 5, 6, 7].map((index) => observation(index, index <= count ? { values: {} } : {}))
 
@@ -240,6 +244,7 @@ describe('an Agree brick without values', () => {
   it('cannot be forced by fewer workers than a quorum', () => {
     expect(agreed(withoutValues(2), { bundle: answering('functions') }).values.agree?.value).toBe('3482.5')
     expect(judge(withoutValues(4), { bundle: answering('functions') }).ok).toBe(false)
+    expect(judge(withoutValues(3).slice(0, 5), { bundle: answering('functions') }).ok).toBe(false)
   })
 
   it('refuses the run of any other workflow', () => {

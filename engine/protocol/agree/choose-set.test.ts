@@ -43,14 +43,29 @@ describe('the times of observations', () => {
 
 describe('the coordinator', () => {
   test('takes an observation from up to 30 s in the future as credible', () => {
-    const sizeWith = (atMs) => choose(observedAt([...times(6, 0), atMs]), 60_000).result.agreement.set.length
+    const sizeWith = (atMs) => choose(observedAt([...times(6, 0), atMs]), 60_000, { askedMs: 0 }).result.agreement.set.length
     expect([90_000, 90_001].map(sizeWith)).toEqual([7, 6])
   })
 
   test('sees no outage in a run that is at most 30 s old, or whose observations are close together', () => {
     const all = observedAt([-10_000, ...times(6, SKEW)])
-    expect([SKEW, SKEW + 1].map((nowMs) => choose(all, nowMs).gapMs)).toEqual([0, 40_000])
+    expect([60_000, 60_001].map((nowMs) => choose(all, nowMs, { createdMs: SKEW, askedMs: SKEW }).gapMs)).toEqual([0, 40_000])
     expect(choose(observedAt([1_000, ...times(6, 0)]), 60_000).gapMs).toBe(0)
+  })
+
+  test('measures an outage without the observations that have expired', () => {
+    expect(choose(observedAt([0, 699_000, ...times(5, 700_000)]), 700_000).gapMs).toBe(0)
+    expect(choose(observedAt([0, ...times(2, 640_000), ...times(4, 700_000)]), 700_000)).toMatchObject({
+      gapMs: 60_000,
+      result: { agreement: { set: { length: 6 } } },
+    })
+  })
+
+  test('does not excuse an old observation as expired if its member’s clock is wrong', () => {
+    const all = observedAt([0, ...times(6, 700_000)])
+    const { result, expired } = choose(all, 700_000, { wrongClocks: new Set([all[0].body.worker]) })
+    expect(expired).toEqual([])
+    expect(result.agreement.left).toEqual([{ worker: all[0].body.worker, reason: 'Its clock is 700 s away from the others.' }])
   })
 
   test.each([

@@ -10,6 +10,11 @@ test.each([
   [['Timeout', 'Timeout', 'Timeout now'], 'Timeout'],
   [['Refused', 'Timeout', ''], undefined],
   [['a1 failed', 'b2 failed'], '… failed'],
+  [['Key a b c expired.', 'Key d e f expired.'], 'Key … expired.'],
+  [['Key a:b expired.', 'Key c;d expired.'], 'Key … expired.'],
+  [['Refused', 'Key a b c d expired', 'Key e f g h expired'], 'Key … expired'],
+  [['Key a b expired now', 'Key expired now'], 'Key expired now'],
+  [['', ' '], undefined],
   [['a1.', 'b2.'], undefined],
   [['?!', '?!'], '?!'],
 ])('the wording that more than one of %j share is %s', (texts, shared) => {

@@ -8,7 +8,7 @@ function call(signature: string, args: readonly unknown[]): string {
   return encodeFunctionData({ abi, args })
 }
 
-describe('a call in words', () => {
+describe('a decoded call', () => {
   it('gives every digit of a number, and names where the interface has them', () => {
     expect(describeCall('write(int256,uint64 at)', call('write(int256,uint64)', [-346380000000n, 1795357920000n]))).toEqual({
       name: 'write',
@@ -18,7 +18,7 @@ describe('a call in words', () => {
       ],
     })
   })
-  it('takes tuples and lists apart, with names of their parts and without', () => {
+  it('lists the elements of tuples and arrays, with or without names', () => {
     const unnamed = 'f((uint8,string)[],bool)'
     expect(describeCall(unnamed, call(unnamed, [[[7, 'a']], true]))).toEqual({
       name: 'f',
@@ -46,12 +46,12 @@ describe('a call in words', () => {
     ])
   })
   it.each(['0x', '0x12345678', `${call('g(uint8)', [1]).slice(0, 20)}`])(
-    'says nothing of %s, which belongs to no such function',
+    'is undefined for %s, which does not match the signature',
     (payload) => {
       expect(describeCall('g(uint8)', payload)).toBeUndefined()
     },
   )
-  it('says nothing by an interface that cannot be read', () => {
+  it('is undefined for an invalid signature', () => {
     expect(describeCall('', '0x')).toBeUndefined()
     expect(describeCall('what is (this', '0x')).toBeUndefined()
   })

@@ -70,11 +70,11 @@ it('writes a feed for the first time, whatever was remembered of another target'
   })
 })
 
-it('decides by what it remembers where a target is no feed', async () => {
+it('compares with the stored state if a target is not a feed', async () => {
   expect((await tail([target(true), target(false)], { 'write/0': { amount: '1', updatedAtMs: 1 } })).kind).toBe('skip')
 })
 
-it('gives a delivery more gas where the chain counts in a unit of its own, and never more than a report has room for', async () => {
+it('multiplies a delivery’s gas by the chain’s multiplier, up to the largest 32-bit value', async () => {
   const there = (deliveryMultiplier: number) => ({ ...target(true), deliveryMultiplier })
   const targets = [target(true), there(10), there(1_000_000)]
   const { reports } = await tail(targets, { 'write/0': null, 'write/1': null, 'write/2': null })

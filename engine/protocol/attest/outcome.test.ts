@@ -1,8 +1,14 @@
 import { keccak256 } from 'viem'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
+import { bricks } from '../../../bricks'
+import { Fault } from '../../../bricks/kit'
+import { keysOf } from '../../../bricks/kit/json/key-order'
 import { catalogue, workflow } from '../../analysis/backtest/workflows.fixture'
 import { bundleOf } from '../../analysis/rehearse/record.fixture'
+import { catalogueOf } from '../../workflow/compile/catalogue'
 import { sampleAct } from '../deploy/sample-act.fixture'
+import { knownInputs, withOverrides } from '../evaluate/staging'
+import { stateHash as hashState } from '../observe/witness'
 import { encodeFeedWrite } from '../settle/encode'
 import { evaluateSigned } from './evaluate-signed'
 import { effectsHash, evaluateTail, outcomeDigestOf } from './evaluate-tail'
@@ -21,6 +27,10 @@ const NODES = {
   inverse: [['formula', { expression: '1 / value' }], 'agree.value inverse.value'],
   low: [['condition', { operator: 'lt', right: '1' }], 'agree.value low.left'],
   stop: [['stop'], 'low.true stop.run'],
+  call: [['contract-write', { signature: 'set(uint256 value)' }], 'agree.value call.value'],
+  limit: [['jump-limit'], 'agree.value limit.value'],
+  limited: [['feed-write'], 'limit.value limited.value'],
+  announce: [['notify', { url: 'https://hooks.example/', message: '{{value}}' }], 'limit.value announce.value'],
 }
 
 /** The input of a tail that has the named bricks of `NODES` after its agreement. */
@@ -28,7 +38,7 @@ function inputOf(names, value, more = {}, wires = []) {
   const nodes = Object.fromEntries(names.map((name) => [name, NODES[name][0]]))
   return {
     ...{ ...ids, catalogue, bundle: bundleOf(workflow(nodes, [...names.map((name) => NODES[name][1]), ...wires])), validityMs: 600_000 },
-    targets: { feed: [target], whole: [target, target] },
+    targets: { feed: [target], whole: [target, target], call: [target], limited: [target] },
     agreement: { setHash: id('06'), nowMs: NOW, values: { agree: { value } }, settled: {} },
     trigger: { scheduledAtMs: NOW },
     state: { version: 3, values: { kept: 1 } },
@@ -36,6 +46,44 @@ function inputOf(names, value, more = {}, wires = []) {
   }
 }
 const tail = (...args) => evaluateTail(inputOf(...args))
+
+/** The catalogue, with some members of one brick replaced. */
+const replacing = (brickId, change) => catalogueOf(bricks.map((brick) => (brick.id === brickId ? { ...brick, ...change(brick) } : brick)))
+const calling = (call) => replacing('contract-write', ({ settle }) => ({ settle: { ...settle, call } }))
+
+describe('a brick after the agreement', () => {
+  test('gets the trigger’s input, the agreed time, and the keys of an agreed value in one order', async () => {
+    const execute = vi.fn(() => ({}))
+    await tail(['gate'], { b: 1, a: 2 }, { catalogue: replacing('deviation', () => ({ execute })), notAfterMs: NOW - 5_000 })
+    const [{ inputs, trigger, nowMs, offChain }] = execute.mock.lastCall
+    expect({ trigger, nowMs, offChain }).toEqual({ trigger: { scheduledAtMs: NOW }, nowMs: NOW, offChain: true })
+    expect(keysOf(inputs.value)).toEqual(['a', 'b'])
+  })
+
+  test('encodes a call with the run’s ids, its input types and the agreed time, even if a feed gets an earlier time', async () => {
+    const call = vi.fn(() => ({ data: '0x01', deliveryGas: 5 }))
+    const input = inputOf(['feed', 'call'], '7', { catalogue: calling(call), notAfterMs: NOW - 5_000 })
+    await evaluateTail(input)
+    expect((await evaluateTail(input)).reports[1].payload).toBe(encodeFeedWrite(700_000_000n, BigInt(NOW - 5_000)))
+    const context = { ...ids, bundle: input.bundle.digest, nowMs: NOW, inputs: { value: '7' }, inputTypes: { value: { kind: 'decimal' } } }
+    expect(call.mock.calls).toMatchObject([[context], [context]])
+  })
+
+  test('reads the input that a dry run overrides, and reports its step', async () => {
+    const overrides = { outputs: new Map(), inputs: new Map([['whole', { value: '9' }]]) }
+    const staging = { stage: (program) => withOverrides(program, overrides), known: knownInputs(overrides), onStep: vi.fn() }
+    expect((await tail(['whole'], '7', { staging })).reports[0].payload).toBe(encodeFeedWrite(9n, BigInt(NOW)))
+    expect(staging.onStep).toHaveBeenCalledWith('whole', expect.objectContaining({ state: 'ok' }))
+  })
+
+  test.each([
+    ['write', 'limited'],
+    ['message', 'announce'],
+  ])('is told of the %s that its value reached, with the report’s time', async (_, output) => {
+    const tracking = replacing('jump-limit', ({ state }) => ({ state: { ...state, afterWrite: (_, timeMs) => timeMs } }))
+    expect((await tail(['limit', output], '7', { catalogue: tracking, notAfterMs: NOW - 5_000 })).state.limit).toBe(NOW - 5_000)
+  })
+})
 
 describe('a report', () => {
   test('binds the deployment, bundle, set, run, slot, receiver, payload and times', async () => {
@@ -73,8 +121,14 @@ describe('a report', () => {
       draw: null,
     }
     const trigger = { chain, anchor, payload, report: withDecimalStrings({ ...report, deliveryGas: 77 }), signatures: [], committee }
-    const retried = await evaluateTail({ ...input, bundle: bundleOfRun(input.bundle, { triggerKey: 'retry/' }), run: id('05'), trigger })
-    expect(retried).toMatchObject({ kind: 'settle', reports: [{ payload, report: { ...report, run: id('05'), deliveryGas: 77 } }] })
+    const retry = { ...input, bundle: bundleOfRun(input.bundle, { triggerKey: 'retry/' }), run: id('05'), trigger }
+    const retried = await evaluateTail({ ...retry, targets: { feed: [{ ...target, setVersion: 4, deliveryMultiplier: 2 }] } })
+    const renewed = { ...report, run: id('05'), setVersion: 4n, deliveryGas: 77 }
+    expect(retried).toMatchObject({ kind: 'settle', reports: [{ payload, report: renewed }] })
+
+    const malformed = [{ extra: 1 }, { signatures: ['0x01'] }, { signatures: Array(32).fill(`0x${'01'.repeat(65)}`) }]
+    for (const change of [...malformed, { anchor: id('aa') }, { report: { ...trigger.report, slot: -1 } }])
+      await expect(evaluateTail({ ...retry, trigger: { ...trigger, ...change } })).rejects.toMatchObject({ name: 'ZodError' })
   })
 })
 
@@ -95,9 +149,29 @@ describe('an outcome', () => {
     expect(await tail(['low', 'feed', 'send'], '7', {}, ['low.true feed.run'])).toMatchObject({ kind: 'skip', reports: [] })
   })
 
+  test('is a skip, and signs no inputs of effects, if its only message is not reached', async () => {
+    const { stateHash, outcomeDigest } = await tail(['low', 'send'], '7', {}, ['low.true send.run'])
+    expect(outcomeDigest).toBe(outcomeDigestOf({ ...ids, kind: 'skip', stateVersion: 0, stateHash }))
+  })
+
   test('has a state only if a brick keeps one', async () => {
     expect(await tail(['feed'], '7')).toMatchObject({ stateVersion: 0, state: expect.not.objectContaining({ kept: 1 }) })
-    expect(await tail(['gate'], '7')).toMatchObject({ stateVersion: 4, state: { kept: 1, gate: { amount: '7' } } })
+    const { state, ...outcome } = await tail(['gate'], '7')
+    expect(state).toMatchObject({ kept: 1, gate: { amount: '7' } })
+    expect(outcome).toMatchObject({ stateVersion: 4, stateHash: hashState(4, state) })
+  })
+
+  test('says that a call reports a failure to its receiver, whichever other calls it has', async () => {
+    const failure = new Fault('request_rejected', 'Unknown source.', { remedy: 'Fix the request.' })
+    const failing = calling(() => ({ data: '0x01', deliveryGas: 5, failure }))
+    const outcome = await tail(['call', 'feed'], '7', { catalogue: failing })
+    expect(outcome).toMatchObject({
+      kind: 'settle',
+      reportsFailure: true,
+      code: failure.code,
+      reports: [{ node: 'call' }, { node: 'feed' }],
+    })
+    expect(await tail(['call', 'feed'], '7')).not.toHaveProperty('reportsFailure')
   })
 
   test.each([
@@ -124,14 +198,14 @@ describe('an outcome', () => {
 
 describe('a call that loses its value', () => {
   test.each([
-    ['a quorum signed it', ['a', 'b', 'c'], 1, 3],
-    ['fewer than a quorum signed it', ['a', 'b'], 1, 1],
-    ['one worker signed it several times', ['a', 'a', 'b'], 1, 1],
-    ['a quorum signed only another report', ['a', 'b', 'c'], 0, 1],
+    ['a quorum signed it', ['a', 'b', 'c'], 2, 4],
+    ['fewer than a quorum signed it', ['a', 'b'], 2, 2],
+    ['one worker signed it several times', ['a', 'a', 'b'], 2, 2],
+    ['a quorum signed only another report', ['a', 'b', 'c'], 0, 2],
   ])('stays in the outcome only if it has a quorum: %s', async (_, workers, signedAt, count) => {
-    const input = inputOf(['feed', 'whole'], '0.4')
+    const input = inputOf(['feed', 'whole'], '0.4', { targets: { feed: [target, target], whole: [target, target] } })
     const { digest } = (await evaluateTail({ ...input, allowLossyCalls: true })).reports[signedAt]
-    expect((await evaluateSigned(input, () => workers.map((worker) => ({ worker, digest })), 3)).reports).toHaveLength(count)
+    expect((await evaluateSigned(input, async () => workers.map((worker) => ({ worker, digest })), 3)).reports).toHaveLength(count)
   })
 
   test('is the only reason to read the attestations', async () => {

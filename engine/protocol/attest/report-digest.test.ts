@@ -2,10 +2,11 @@ import fc from 'fast-check'
 import { bytesToHex, getAddress, type Hex, hashTypedData } from 'viem'
 import { describe, expect, test } from 'vitest'
 import { sampleAct } from '../deploy/sample-act.fixture'
-import { acceptanceDigest } from './acceptance'
-import { chainNumber, digestOfReport } from './families'
+import { ACCEPTANCE_LIFE_MS, acceptanceDigest } from './acceptance'
+import { OUTCOME_SLOT } from './attestation'
+import { chainNumber, digestOfReport, withBigints, withDecimalStrings } from './families'
 import { cancelRecoveryDigest, handoverDigest, recoveryDigest, reportDigest, signerSetDigest } from './report-digest'
-import { fitsFamily } from './report-schema'
+import { fitsFamily, placedReportShape } from './report-schema'
 
 const id = (byte: string): Hex => `0x${byte.repeat(32)}`
 const domain = { chainId: 31_337, anchor: '0x00000000000000000000000000000000000000aa' } as const
@@ -94,7 +95,7 @@ test('a report for an EVM chain is bound to the number in the chain’s id', () 
   for (const chain of [ASSET_HUB, 'eip155:1x', 'xeip155:1']) expect(() => chainNumber(chain)).toThrow('not an EVM chain')
 })
 
-test.each([{ run: `00${'04'.repeat(32)}` }, { run: 4 }, { slot: 'ff' }])('a report with %j has no digest', (change) => {
+test.each([{ run: `00${'04'.repeat(32)}` }, { run: 4 }, { slot: 'ffff' }])('a report with %j has no digest', (change) => {
   expect(() => reportDigest({ ...report, ...change }, domain)).toThrow()
 })
 
@@ -107,4 +108,22 @@ test.each([
   [ASSET_HUB, 32, 20, false],
 ])('on %s, an anchor of %i bytes and a receiver of %i bytes fit: %s', (chain, anchor, receiver, fits) => {
   expect(fitsFamily({ chain, anchor: `0x${'aa'.repeat(anchor)}`, report: { receiver: `0x${'bb'.repeat(receiver)}` } })).toBe(fits)
+})
+
+test('a report is the same after it was stored with decimal strings', () => {
+  expect(withBigints(withDecimalStrings(report))).toEqual(report)
+})
+
+test('nodes of every release sign an outcome in slot −1, and count an acceptance for 24 hours', () => {
+  expect([OUTCOME_SLOT, ACCEPTANCE_LIFE_MS]).toEqual([-1, 24 * 3_600_000])
+})
+
+test.each([
+  [{ receiver: '0x00000007' }, true],
+  [{ receiver: `0x${'07'.repeat(36)}` }, true],
+  [{ receiver: '0x07' }, false],
+  [{ validUntil: '-1' }, false],
+  [{ validUntil: '1.5' }, false],
+])('a stored report with %j is well formed: %s', (change, isValid) => {
+  expect(placedReportShape.report.safeParse({ ...withDecimalStrings(report), ...change }).success).toBe(isValid)
 })

@@ -33,6 +33,7 @@ test.for([
   ['counter', 'value', {}, 'arrival'],
   ['evm-read', 'value', { block: 'final-at-time' }, 'sent'],
   ['evm-read', 'value', { block: 'latest' }, null],
+  ['http-fetch', 'body', {}, 'sent'],
 ])('a feed behind %s.%s with %j follows the order %s', ([id, port, config, order]) => {
   const { version } = bricks.find((brick) => brick.id === id)
   const steps = [
@@ -56,6 +57,7 @@ test.each([
 test('a message counts as sent at its own time, but never after it arrived', () => {
   const sentAt = (sentMs) => sentMsOf({ delivery: { sentMs: () => sentMs } }, { input: {}, dueMs: 1_000 })
   expect([900, 1_100, undefined].map(sentAt)).toEqual([900, 1_000, 1_000])
+  expect(sentMsOf({}, { input: {}, dueMs: 1_000 })).toBe(1_000)
 })
 
 test('a read is at the trigger’s time unless another brick gives it a time', () => {
@@ -85,4 +87,11 @@ test.each([
   ]
   const settlements = [{ node: 'call' }, ...sources.map((node) => ({ node: `feed-${node}`, feed: {} }))]
   expect(feedOrderOf({ plan: { steps }, settlements }, catalogueOf(bricks))).toBe(order)
+})
+
+test('a chain trigger counts as sent at its block’s time, but never after it was seen', () => {
+  const sighting = (timeMs) => ({ kind: 'block', block: { number: 1, hash: `0x${'01'.repeat(32)}`, timeMs } })
+  expect([900, 1_100].map((timeMs) => sentMsOf({ watch: { kind: 'block' } }, { input: sighting(timeMs), dueMs: 1_000 }))).toEqual([
+    900, 1_000,
+  ])
 })

@@ -80,3 +80,22 @@ it.each([
     moved: [{ otherValue: true }],
   })
 })
+
+it('gives each feed its own decimals', () => {
+  const { deviation } = settledFor(content, { direct: [target], tenth: [target] }, { 'tenth/0': tenth }, catalogue)
+  expect(Object.fromEntries(deviation.map(({ amount, decimals }) => [amount, decimals]))).toEqual({ 0: 0, 300: 8 })
+})
+it('reads no feed for a step if one of its targets is not a feed', () => {
+  expect(settledFor(content, { direct: [target], tenth: [{ ...target, feed: false }] }, {}, catalogue)).toEqual({})
+})
+it.each([
+  ['value', false],
+  ['other', true],
+])('says whether a feed behind the port “%s” of Deviation holds another value: %s', (port, otherValue) => {
+  const guard = (brick) => ({ id: brick, brick, version: 1, guards: ['out'], inputs: { value: { node: 'agree', port: 'value' } } })
+  const steps = [guard('deviation'), guard('jump-limit'), { id: 'out', inputs: { value: { node: 'deviation', port } } }]
+  expect(settledFor({ plan: { steps }, settlements: [] }, { out: [target] }, {}, catalogue)).toMatchObject({
+    deviation: [{ otherValue }],
+    'jump-limit': [{ otherValue }],
+  })
+})

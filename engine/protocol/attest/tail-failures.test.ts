@@ -42,3 +42,14 @@ test('an error answer names only the failures that its message does not', () => 
   })
   expect(whyReported(answer, {}).remedy).toBe('See the steps.')
 })
+
+test.each([
+  ['settle', 'a'],
+  ['effect', 'a'],
+  ['transform', undefined],
+])('if a failure blocks a %s step, a run that continues has the code %s', (kind, code) => {
+  const plan = { steps: [step('a', 'transform'), step('last', kind, 'a')] }
+  expect(
+    withBlockedOutputs({ content: { plan } }, { a: failed('a'), last: { ...skipped, because: failed('a').fault } }, {}, 'Written.').code,
+  ).toBe(code)
+})

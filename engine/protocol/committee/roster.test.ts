@@ -4,7 +4,7 @@ import { rosterOf } from '../../simulator/roster'
 import type { CommitteePolicy } from '../deploy/act'
 import { type DrawTerms, drawCommittee } from './draw'
 import { drawProven, makeRoster } from './roster'
-import { verifyLeaf } from './roster-tree'
+import { rosterProofSchema, verifyLeaf } from './roster-tree'
 
 const roster = makeRoster(rosterOf('0x01', 23_000))
 const terms: DrawTerms = { policy: { n: 7, minConfidence: 5 }, deployment: '0xaa', epoch: 3, randomness: '0xbb' }
@@ -59,7 +59,7 @@ test('a proof with a forged stake, position or path, or a missing leaf, is refus
   }
 })
 
-test('a roster has one hash, in whichever order its workers come, and another for any change of them', () => {
+test('a roster’s hash depends on its workers, but not on their order', () => {
   const workers = rosterOf('0x03', 500)
   const { hash } = makeRoster(workers)
   expect(makeRoster(workers.toReversed()).hash).toBe(hash)
@@ -95,6 +95,7 @@ test.each([1, 16, 17, 33, 80])('in a group of %i workers, a leaf verifies only a
     groups: [group],
     leaves,
   } = small.prove(small.entries)
+  expect(leaves).toHaveLength(Math.ceil(size / 16))
   for (const leaf of leaves) {
     expect([0, 1, 2, 3, 4, 5, 6, 7, 8].filter((at) => verifyLeaf(group, { ...leaf, leaf: at }))).toEqual([leaf.leaf])
     expect(verifyLeaf(group, { ...leaf, path: [...leaf.path, group.root] })).toBe(false)
@@ -105,4 +106,16 @@ test('the hash of a roster with several leaves never changes', () => {
   expect(makeRoster(Array.from({ length: 33 }, (_, index) => workerOf(index))).hash).toMatchInlineSnapshot(
     `"0x3dc4b359d200615f75aa5c0bdfce5970f12bf65daf0eace703a8b19b4dce6343"`,
   )
+})
+
+test.each([
+  [{}, {}, true],
+  [{ workers: 0 }, {}, false],
+  [{ stakePha: 0 }, {}, false],
+  [{}, { leaf: -1 }, false],
+  [{}, { fromPha: -1 }, false],
+  [{}, { workers: [{ index: 0, city: 'Oslo', stakePha: 0 }] }, false],
+])('a proof with %j in its group and %j in its leaf is well formed: %s', (group, leaf, isValid) => {
+  const { groups, leaves } = makeRoster([workerOf(0)]).prove([workerOf(0)])
+  expect(rosterProofSchema.safeParse({ groups: [{ ...groups[0], ...group }], leaves: [{ ...leaves[0], ...leaf }] }).success).toBe(isValid)
 })

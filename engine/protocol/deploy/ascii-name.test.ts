@@ -13,3 +13,13 @@ test.each([
 ])('the signed form of a name %s never changes', (_, name, short, exact) => {
   expect(asciiName(name)).toEqual({ short, exact })
 })
+
+test.each([
+  ['ßæœøłđðþıỹ€£–—…', 'ssaeoeolddthiyEURGBP--...'],
+  ['’‘“”ъь', "''''''"],
+  ['абвгґдеёєжзиіїйклмнопрстуф', 'abvggdeeyezhziiyiiklmnoprstuf'],
+  ['хцчшщыэюя', 'khtschshshchyeyuya'],
+  ['αάβγδεέζηήθιίκλμνξοόπρσςτυύφχψωώ', 'aabgdeeziithiiklmnxooprsstyyfchpsoo'],
+])('the signed transliteration of %s never changes', (name, short) => {
+  expect(asciiName(name).short).toBe(`"${short}"`)
+})

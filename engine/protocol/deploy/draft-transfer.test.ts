@@ -1,9 +1,10 @@
-import { type Hex, keccak256, zeroAddress } from 'viem'
+import { getAddress, type Hex, keccak256, zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
 import { addressOfKey, signDigest } from '../observe/signature'
 import { ownerActSchema } from './act'
 import { deploymentIdOf } from './deployment-id'
 import { draftTransfer } from './draft-transfer'
+import { sampleAct } from './sample-act.fixture'
 import { isKeptBy } from './transfer'
 import { actBytes } from './verify-act'
 
@@ -22,12 +23,22 @@ const common = { text: { version: 3, name: 'Feed', address: owner }, instance: '
 const act = ownerActSchema.parse({ action: 'deploy', ...common, founders: [operator], terms })
 const signedAct = { act, signature: signDigest(keccak256(actBytes(act)), secret) }
 const offer = { id: deploymentIdOf(act), name: 'Feed', move: 1, status: 'paused', signedAct } as const
-const request = { instance: 'phat-new', owner, address: owner, expiryMs: 0 }
+const request = { instance: 'phat-new', owner, address: getAddress(owner), expiryMs: 0 }
 const next = { nonce: 5, expiryMs: 60_000 }
 
 test('a transfer keeps the act that the owner signed', async () => {
   const transfer = await draftTransfer(offer, request, next)
-  expect(transfer).toMatchObject({ instance: 'phat-new', deployment: offer.id, nonce: 5, move: 1, status: 'paused' })
+  expect(transfer).toMatchObject({
+    instance: 'phat-new',
+    owner,
+    deployment: offer.id,
+    nonce: 5,
+    expiryMs: 60_000,
+    move: 1,
+    status: 'paused',
+  })
+  expect(transfer.text).toEqual({ version: 2, name: 'Feed', address: getAddress(owner) })
+  expect(await draftTransfer({ ...offer, move: 3, status: 'running' }, request, next)).toMatchObject({ move: 3, status: 'running' })
   expect(isKeptBy(transfer, act)).toBe(true)
 })
 
@@ -36,6 +47,7 @@ test.each([
   ['another name', { name: 'Test feed' }],
   ['other terms', { signedAct: { ...signedAct, act: { ...act, terms: { ...terms, stakePha: 2 } } } }],
   ['no act', { signedAct: null }],
+  ['an act that names no workflow', { signedAct: { ...signedAct, act: sampleAct({ owner }) } }],
   ['an invalid move', { move: 0 }],
 ])('an offer with %s is refused', async (_, change) => {
   await expect(draftTransfer({ ...offer, ...change }, request, next)).rejects.toMatchObject({ code: 'reply_unexpected' })

@@ -6,7 +6,7 @@ import { actMessage } from './message'
 import { sampleAct } from './sample-act.fixture'
 import { verifyAct } from './verify-act'
 
-test('a deployment reads line by line', () => {
+test('the first text of a deployment never changes', () => {
   expect(actMessage(sampleAct())).toBe(`Phat Bricks deployment
 
 Instance:    phat-5f2a9c31
@@ -38,6 +38,7 @@ test('the order in which targets were written down changes nothing', () => {
   const { terms } = sampleAct()
   const text = (nodes: string[]) => actMessage(sampleAct({ terms: { ...terms, targets: targets(nodes) } }))
   expect(text(['b', 'a', 'c'])).toBe(text(['c', 'b', 'a']))
+  expect(text(['b', 'a', 'c']).match(/Target \w/g)).toEqual(['Target a', 'Target b', 'Target c'])
 })
 
 test('a name that is not plain ASCII on one line is refused', () => {

@@ -62,3 +62,34 @@ test('every text is printable ASCII, and two acts share one only when they are t
     }),
   )
 })
+
+const text = { version: 2, name: 'Feed', address: ADDRESS }
+const { terms, ...common } = sampleAct()
+const deployment = `0x${'ab'.repeat(16)}${'cd'.repeat(16)}`
+
+test.each([
+  ['upgrade', 'Phat Bricks new version', 'Phat Bricks: new version of a deployment'],
+  ['pause', 'Phat Bricks pause', 'Phat Bricks: pause a deployment'],
+  ['resume', 'Phat Bricks resume', 'Phat Bricks: resume a deployment'],
+  ['close', 'Phat Bricks close, stake returned', 'Phat Bricks: close a deployment, stake returned'],
+  ['run', 'Phat Bricks run now', 'Phat Bricks: run a deployment now'],
+])('the first two texts of the action %s have its own title, and name the deployment', (action, firstTitle, secondTitle) => {
+  const act = { ...common, action, deployment, ...(action === 'upgrade' && { terms }) }
+  const [first, second] = [actMessage(act), actMessage({ ...act, text })]
+  expect([first, second].map((message) => message.split('\n')[0])).toEqual([firstTitle, secondTitle])
+  expect(first).toContain(`\nDeployment:  ${deployment}\n`)
+  expect(second).toContain(`\nDeployment:\n0x${'ab'.repeat(16)}\n${'cd'.repeat(16)}\n`)
+  expect([first, second].map((message) => message.includes(terms.bundleId))).toEqual(Array(2).fill(action === 'upgrade'))
+})
+
+test.each([
+  ['first', {}],
+  ['second', { text }],
+])('the %s text refuses an installation or a brick id that it cannot show exactly', (_, version) => {
+  const withBrick = (id) => ({ terms: { ...terms, targets: { [id]: terms.targets.n6 } } })
+  const instances = ['', ' a', 'a ', 'a\nb', 'a\tb', 'aäb'].map((instance) => ({ instance }))
+  for (const change of [...instances, ...['', 'a b', 'a\nb', 'a'.repeat(65)].map(withBrick)])
+    expect(() => actMessage(sampleAct({ ...version, ...change }))).toThrow(expect.objectContaining({ code: 'act_unprintable' }))
+  for (const change of [{ instance: 'a' }, { instance: 'a b' }, withBrick('a'.repeat(64))])
+    expect(() => actMessage(sampleAct({ ...version, ...change }))).not.toThrow()
+})

@@ -9,6 +9,9 @@ test.each([
   ['1.0.0', '0.3.1', false],
   ['0.3.0', '0.3.1', true],
   ['0.3.0', 'custom', false],
+  ['0.3.9', '0.3.10', true],
+  ['10.0.0', '9.0.0', false],
+  ['custom-1.0.0', '0.3.0', true],
 ])('a node of version %s is older than %s: %s', (node, installation, isOlder) => {
   expect(isOlderVersion(node, installation)).toBe(isOlder)
 })

@@ -3,7 +3,7 @@ import { bricks } from '../../../bricks'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { secretNeeds } from '../../workflow/bundle/secret-needs'
 import { catalogueOf, findBrick } from '../../workflow/compile/resolve'
-import { callsIn, isCallRefused, isHostRefused, missingCapabilities, operatorNeeds } from './operator-needs'
+import { callsIn, exceededLimit, isCallRefused, isHostRefused, missingCapabilities, operatorNeeds } from './operator-needs'
 
 const catalogue = catalogueOf(bricks)
 const owner = `0x${'11'.repeat(20)}` as const
@@ -48,6 +48,7 @@ test('a node must allow the private hosts of the sources and refuse no host, unl
   const local = operatorNeeds({ plan: { steps }, permissions } as unknown as BundleContent, { targets: {} }, owner, catalogue)
   const released = { program: '1', bricks: { 'http-fetch': [1], notify: [1] }, chains: [], owners: [owner], secrets: [] }
   expect(missingCapabilities(released, local)).toEqual([])
+  expect([local.privateHosts, needs.privateHosts]).toEqual([['127.0.0.1:4241'], []])
   expect(missingCapabilities({ ...released, allowedHosts: ['127.0.0.1:4241'], refusedHosts: ['ices.example'] }, local)).toEqual([])
   expect(missingCapabilities({ ...released, allowedHosts: [], refusedHosts: ['prices.example'] }, local)).toEqual([
     'a policy that allows the host api.prices.example:8443',
@@ -88,7 +89,20 @@ test.each([
   ['that has never connected', null, {}, ['a node that has connected']],
   ['that serves any owner', NODE, {}, []],
   ['that serves other owners', { ...NODE, owners: ['0x22'] }, {}, ['this owner in its policy']],
+  ['without a brick', NODE, { bricks: [{ id: 'median', version: 1 }] }, ['version 1 of the brick median']],
   ['without a brick’s version', NODE, { bricks: [{ id: 'round', version: 2 }] }, ['version 2 of the brick round']],
+  [
+    'that refuses a host, even one with a final dot,',
+    { ...NODE, refusedHosts: ['a.example'] },
+    { hosts: ['a.example.', 'a.example..:443'] },
+    ['a policy that allows the host a.example.', 'a policy that allows the host a.example..:443'],
+  ],
+  [
+    'with a secret for one of two hosts',
+    { ...NODE, secrets: [{ owner, name: 'KEY', hosts: ['a.example'] }] },
+    { secrets: [{ name: 'KEY', hosts: ['a.example', 'b.example'] }] },
+    ['the secret KEY for b.example'],
+  ],
   [
     'with another secret',
     { ...NODE, secrets: [{ owner, name: 'OTHER', hosts: [] }] },
@@ -104,6 +118,7 @@ test.each([
   [{ requestsPerDay: 9 }, 1, ['a requestsPerDay of at least 10 for this owner’s schedules (it has 9)']],
   [{ totalRequestsPerDay: 19 }, 1, ['a totalRequestsPerDay of at least 20 for all owners’ schedules (it has 19)']],
   [{ requestsPerDay: 9 }, 0, []],
+  [{ requestsPerDay: 9 }, -1, []],
 ])('with the limits %j, a version that adds %i requests lacks %j', (limits, added, missing) => {
   const load = { added, owner: { least: 10, most: 99 }, total: { least: 20, most: 99 } }
   expect(missingCapabilities({ ...NODE, ...limits }, NOTHING, load)).toEqual(missing)
@@ -130,5 +145,24 @@ test('a policy refuses a host and its subdomains', () => {
 test('a node needs the calls of the terms and of the bundle, and the chains without an NFT pallet', () => {
   expect(callsIn({ chains: { a: { calls: ['A.a'] }, b: {} } }, { permissions: { calls: ['B.b', 'A.a'] } })).toEqual(['A.a', 'B.b'])
   expect(needs).not.toHaveProperty('callOnlyChains')
+  expect(callsIn({ chains: { a: { calls: ['A.a'] } } })).toEqual(['A.a'])
   expect(operatorNeeds(content, { targets: {} }, owner, catalogue, ['polkadot:45']).callOnlyChains).toEqual(['polkadot:45'])
 })
+
+test('a node needs each version of each brick, and the calls that the bundle permits', () => {
+  const steps = [1, 2, 1].map((version) => ({ brick: 'round', version, part: 'head', config: {}, inputs: {} }))
+  const permissions = { hosts: [], chainsRead: [], calls: ['A.a'] }
+  expect(operatorNeeds({ plan: { steps }, permissions }, { targets: {} }, owner, catalogue)).toEqual({
+    ...NOTHING,
+    bricks: [1, 2].map((version) => ({ id: 'round', version })),
+    calls: ['A.a'],
+  })
+})
+
+test.each(['requestsPerDay', 'totalRequestsPerDay'])(
+  'the upper estimate of a load can exceed %s when the lower one does not',
+  (setting) => {
+    const load = { added: 1, owner: { least: 10, most: 99 }, total: { least: 10, most: 99 } }
+    expect(['least', 'most'].map((estimate) => exceededLimit({ [setting]: 50 }, load, estimate)?.setting)).toEqual([undefined, setting])
+  },
+)

@@ -17,7 +17,7 @@ const { instance, owner, expiryMs } = sampleAct()
 const WINDOW_LINES = 7
 const WINDOW_COLUMNS = 63
 
-test('a deployment says first what is signed, and then the rest', () => {
+test('the second text of a deployment begins with its key facts, and never changes', () => {
   expect(actMessage(named('ETH/USD feed'))).toBe(`Phat Bricks: deploy a workflow
 Workflow: "ETH/USD feed"
 To: eip155:84532, a feed of its own
@@ -55,7 +55,7 @@ Act number: 18
 Installation: phat-5f2a9c31`)
 })
 
-test('a sign-in says until when, and what it is not', () => {
+test('each version of the sign-in text shows its scope and expiry, and never changes', () => {
   expect(
     signInMessage({ instance, owner, expiryMs, text: { version: 2, address: ADDRESS } }),
   ).toBe(`Phat Bricks: sign in, to manage your secrets
@@ -96,7 +96,7 @@ Account: 5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY
 Installation: phat-5f2a9c31`)
 })
 
-describe('a name that people wrote', () => {
+describe('a workflow’s name', () => {
   const linesOf = (name: string) =>
     actMessage(named(name))
       .split('\n')
@@ -108,11 +108,11 @@ describe('a name that people wrote', () => {
     ['价格 ETH', 'Workflow: "\\u{4ef7}\\u{683c} ETH"'],
     ['a" b\\', 'Workflow: "a\\" b\\\\"'],
     ['x'.repeat(60), `Workflow, roughly: "${'x'.repeat(37)}..."`, `Exact name: "${'x'.repeat(40)}"`, `Exact name: "${'x'.repeat(20)}"`],
-  ])('%s is known again, and meant exactly', (name, ...lines) => {
+  ])('%s is shown both recognisably and exactly', (name, ...lines) => {
     expect(linesOf(name)).toEqual(lines)
   })
 
-  test('puts no line of its own into the text, and takes none away from its top', () => {
+  test('cannot add a line to the text, or push one out of the wallet’s window', () => {
     const lines = ['Phat Bricks: deploy', 'Workflow', 'To: ', 'To: ', 'Good until: 2026', `Account: ${ADDRESS}`, '']
     fc.assert(
       fc.property(
@@ -140,6 +140,20 @@ test('many targets do not push the time out of the window', () => {
   const text = actMessage({ ...named('Feed'), terms: { ...terms, targets: { a: chains, b: chains.slice(0, 1) } } })
   expect(text).toContain('\nTo: 3 places, each named below\nGood until: ')
   expect(text).toContain('Brick a writes to:\neip155:1, a feed of its own\neip155:10, a feed of its own\neip155:137')
+})
+
+test('targets are listed in the order of their bricks’ ids', () => {
+  const on = (chain) => [{ chain, contract: 'feed' }]
+  const text = actMessage({ ...named('Feed'), terms: { ...sampleAct().terms, targets: { b: on('eip155:1'), a: on('eip155:2') } } })
+  expect(text).toContain('\nTo: eip155:2, a feed of its own\nTo: eip155:1, a feed of its own\n')
+  expect(text).toContain('\nBrick a writes to:\neip155:2, a feed of its own\nBrick b writes to:\neip155:1, a feed of its own\n')
+})
+
+test('a region is shown exactly, and an expiry with its seconds', () => {
+  const terms = { ...sampleAct().terms, committee: { n: 7, minConfidence: 3, regions: ['Zürich'] } }
+  const text = actMessage({ ...named('Feed'), terms, expiryMs: expiryMs + 30_000 })
+  expect(text).toContain('\nRegion: "Z\\u{fc}rich"\n')
+  expect(text).toContain('\nGood until: 2026-11-22T14:45:30.000Z\n')
 })
 
 test('the address is the one that the wallet shows, under any prefix, and no other account’s', async () => {

@@ -6,7 +6,7 @@ import { harmOf } from './harm'
 import { actMessage } from './message'
 import { addressOf } from './owner-key'
 import { sampleAct } from './sample-act.fixture'
-import { generationOf, policyOf, termsHash, termsNonceOf } from './terms'
+import { generationOf, policyOf, quorumOfTerms, termsHash, termsNonceOf } from './terms'
 
 const first = sampleAct()
 const second = { ...first, terms: { ...first.terms, chains: {} } }
@@ -19,6 +19,20 @@ test('only an act with second-generation terms gives its nonce to a run’s outc
 
 test('the hash of terms never changes', () => {
   expect(termsHash(first.terms)).toMatchInlineSnapshot(`"0x2728d6dbd6b55a597966e1d0b112ed3934886b005cdda702628fe5b29b59a97f"`)
+})
+
+test.each([
+  [1, 0, 1],
+  [2, 0, 2],
+  [3, 0, 2],
+  [4, 1, 3],
+  [5, 1, 4],
+  [6, 1, 4],
+  [7, 2, 5],
+  [31, 10, 21],
+])('a committee of %i tolerates %i faulty members and has a quorum of %i', (n, f, q) => {
+  for (const committee of [{ n, minConfidence: 1 }, { operators: Array(n).fill({}) }])
+    expect(quorumOfTerms({ committee })).toEqual({ n, f, q })
 })
 
 test('named operators have no policy to draw by', () => {
@@ -48,7 +62,12 @@ test('a deployment has its graph’s trimmed name, or is untitled', () => {
 })
 
 test('a warning’s code gives its harm', () => {
-  expect(['feed_left', 'state_discarded', 'demo_data', 'unlisted'].map(harmOf)).toEqual(['consumers', 'state', 'data', 'other'])
+  const codes = ['feed_left', 'state_discarded', 'demo_data', 'scaled_twice', 'unlisted']
+  expect(codes.map(harmOf)).toEqual(['consumers', 'state', 'data', 'data', 'other'])
+})
+
+test('a recovery warns that gas budgets are lost', () => {
+  expect(listLostSettings([{ existsHere: false }]).items).toContainEqual(expect.stringContaining('spending has no limit'))
 })
 
 test('a recovery refers to the backup only if the installation had every deployment', () => {
@@ -59,6 +78,12 @@ test('a recovery refers to the backup only if the installation had every deploym
 test.each([
   [{ committee: { n: 4, minConfidence: 1 } }, 'Committee:   n 4, f 1, q 3, confidence 1', 'Confidence: level 1'],
   [{ committee: { n: 4, minConfidence: 2, regions: ['Europe'] } }, 'Region:      Europe', 'Region: "Europe"'],
+  [{ committee: { n: 4, minConfidence: 2, regions: ['Europe', 'Asia'] } }, 'Region:      Asia', 'Region: "Asia"'],
+  [
+    { targets: { a: [{ chain: 'eip155:1', contract: 'randomness' }] } },
+    'Target a:    eip155:1 randomness',
+    'eip155:1, the randomness contract',
+  ],
   [{ validityMs: 90_000 }, 'Validity:    90000 ms a report', 'A report is valid for: 90000 ms'],
   [{ targets: {} }, 'Stake:       1200 test PHA, refundable', 'To: no chain'],
 ])('the terms %j have the line “%s” in the first text, and “%s” in the second', (change, firstLine, secondLine) => {

@@ -18,7 +18,7 @@ const chains = {
 }
 const terms = { ...first.terms, committee: { operators }, chains }
 const deploy = { ...first, text, founders: operators.map((one) => one.address), terms }
-const upgrade = { ...first, text, action: 'upgrade', deployment: `0x${'ab'.repeat(32)}`, terms }
+const upgrade = { ...first, text, action: 'upgrade', deployment: `0x${'ab'.repeat(16)}${'cd'.repeat(16)}`, terms }
 const withTerms = (change, act = upgrade) => ({ ...act, terms: { ...act.terms, ...change } })
 const messageOf = (act) => actMessage(ownerActSchema.parse(act))
 
@@ -97,6 +97,19 @@ test.each([
 
 test.each([
   ['founders that are not the operators', { ...deploy, founders: [address('9')] }, 'not the named operators'],
+  ['one founder that is not an operator', { ...deploy, founders: [address('1'), address('9')] }, 'not the named operators'],
+  ['only some operators as founders', { ...deploy, founders: [address('1')] }, 'not the named operators'],
+  ['a founder besides the operators', { ...deploy, founders: [...deploy.founders, address('9')] }, 'not the named operators'],
+  [
+    'terms for as many other chains',
+    withTerms({ chains: { 'eip155:1': chains['eip155:1287'], 'eip155:1287': chains['eip155:1287'] } }),
+    'and no other',
+  ],
+  [
+    'invalid terms for its last chain',
+    withTerms({ chains: { ...chains, 'eip155:84532': { controller: first.owner } } }, deploy),
+    'not an EVM address',
+  ],
   ['no founders', { ...first, text, terms }, 'needs founders'],
   ['a target chain without terms', withTerms({ chains: {} }), 'one entry for each target chain'],
   ['no chains', { ...first, text }, 'one entry for each target chain'],
@@ -188,7 +201,7 @@ test('the text of an upgrade never changes, in whichever order its bricks and ch
     Exact name: "B\\u{f6}rse"
     Deployment:
     0xabababababababababababababababab
-    abababababababababababababababab
+    cdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcd
     Contracts: second generation
     Bundle:
     bafkreih4q2m7vd3ks5zn6wqkf2hxe7v4bocrt6g2yqj5lhd3mwv7zcx3ue
@@ -221,6 +234,7 @@ test('the text of an upgrade never changes, in whichever order its bricks and ch
   expect(messageOf(withTerms({ chains: Object.fromEntries(Object.entries(chains).toReversed()) }, act))).toBe(messageOf(act))
 })
 
+const fourOperators = withTerms({ committee: { operators: [...'1234'].map((digit) => ({ name: digit, address: address(digit) })) } })
 test.each([
   ['State: starts again from empty', withTerms({ stateFrom: 0 })],
   [
@@ -228,6 +242,9 @@ test.each([
     withTerms({ targets: { n6: [first.terms.targets.n6[0], { chain: 'eip155:1287', contract: 'requests' }] } }),
   ],
   ['Run by: simulated workers', withTerms({ committee: first.terms.committee })],
+  ['Committee: 7 workers, 5 must agree, 2 may lie', withTerms({ committee: first.terms.committee })],
+  ['Committee: 3 of 4 operators must agree', fourOperators],
+  ['Run by: 4 named operators, listed below', fourOperators],
 ])('the third text has the line “%s”', (line, act) => {
   expect(messageOf(act).split('\n')).toContain(line)
 })

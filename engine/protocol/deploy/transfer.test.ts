@@ -9,7 +9,7 @@ const owner = `0x${'ab'.repeat(20)}` as const
 const common = { instance: 'phat-new', owner, expiryMs: 1_800_000_000_000 }
 const transfer = {
   ...{ ...common, action: 'transfer', text: { version: 2, name: 'ETH/USD', address: owner }, nonce: 9, move: 2, status: 'paused' },
-  ...{ deployment: `0x${'11'.repeat(32)}`, termsAct: { nonce: 4, hash: `0x${'22'.repeat(32)}` } },
+  ...{ deployment: `0x${'11'.repeat(16)}${'55'.repeat(16)}`, termsAct: { nonce: 4, hash: `0x${'22'.repeat(16)}${'66'.repeat(16)}` } },
 }
 
 test('the text of a transfer shows every field, and never changes', () => {
@@ -21,15 +21,16 @@ Account: ${owner}
 
 Deployment:
 0x${'11'.repeat(16)}
-${'11'.repeat(16)}
+${'55'.repeat(16)}
 Move number: 2
 Status after the move: paused
 It keeps the terms of act 4, whose hash is:
 0x${'22'.repeat(16)}
-${'22'.repeat(16)}
+${'66'.repeat(16)}
 Act number: 9
 Installation: phat-new`)
   expect(ownerActSchema.safeParse({ ...transfer, text: undefined }).success).toBe(false)
+  expect(actMessage({ ...transfer, status: 'running' })).toContain('\nStatus after the move: running\n')
 })
 
 test('the text of a recovery request never changes', () => {
@@ -58,6 +59,7 @@ test('the hash of an act never changes', () => {
 test.each([
   [{ action: 'pause' }, true],
   [{ action: 'resume' }, false],
+  [{ action: 'upgrade' }, false],
   [{ action: 'transfer', status: 'paused' }, true],
   [{ action: 'transfer', status: 'running' }, false],
 ])('the act %j leaves its deployment paused: %s', (act, isPaused) => {
@@ -74,7 +76,7 @@ Account: ${owner}
 
 Deployment:
 0x${'11'.repeat(16)}
-${'11'.repeat(16)}
+${'55'.repeat(16)}
 The call in slot 256 of run:
 0x${'33'.repeat(16)}
 ${'44'.repeat(16)}

@@ -78,7 +78,7 @@ describe.each(kinds)('an act signed by a real %s key', (kind) => {
   })
 })
 
-test('an act for another installation is foreign', async () => {
+test('an act for another installation is refused', async () => {
   const signed = sign(pairOf('sr25519'), ownedBy(pairOf('sr25519')))
   expect(await codeOf(verifyAct(signed, { instance: 'phat-elsewhere' }))).toBe('act_foreign')
   expect(await codeOf(verifyAct(signed, { instance: signed.act.instance }))).toBe('verified')
@@ -92,9 +92,9 @@ test('an act is good until it expires, and for an hour at most', async () => {
   expect(await codeOf(verifyAct(signed, { nowMs: expiryMs - 61 * 60_000 }))).toBe('act_expired')
 })
 
-test('bytes that are no signature of any kind are named so', async () => {
+test('a malformed signature is refused as bad_signature', async () => {
   const signed = sign(pairOf('sr25519'), ownedBy(pairOf('sr25519')))
-  for (const signature of ['', '0x', '0x1234', `${signed.signature}00000000`, 'hello'])
+  for (const signature of ['', '0x', '0x1234', `${signed.signature}00000000`, `00${signed.signature}`, 'hello'])
     expect(await codeOf(verifyAct({ ...signed, signature }))).toBe('bad_signature')
 })
 
@@ -112,9 +112,22 @@ describe('an owner', () => {
     expect(ownerKeyOf(pairOf('ethereum').address)).toBe(pairOf('ethereum').address.toLowerCase())
   })
 
-  test('is not made of an address with a changed letter', () => {
+  test('may be written as a 32-byte account id in any case', () => {
+    expect(ownerKeyOf(`0x${'aB'.repeat(32)}`)).toBe(`0x${'ab'.repeat(32)}`)
+  })
+
+  test('cannot be read from a malformed address', () => {
     const { address } = pairOf('sr25519')
-    for (const wrong of ['', 'Alice', `${address}1`, address.slice(0, -1), address.replace('5G', '5H'), '0x12'])
+    for (const wrong of [
+      '',
+      'Alice',
+      `${address}1`,
+      address.slice(0, -1),
+      address.replace('5G', '5H'),
+      '0x12',
+      ` 0x${'ab'.repeat(20)}`,
+      `0x${'ab'.repeat(21)}`,
+    ])
       expect(() => ownerKeyOf(wrong)).toThrow('not an account’s address')
   })
 })

@@ -1,9 +1,10 @@
 import { keccak256 } from 'viem'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { addressOfKey, signDigest } from '../observe/signature'
 import { recoveryRequestMessage, recoveryRequestSchema, verifyRecoveryRequest } from './recovery-request'
+import { sampleAct } from './sample-act.fixture'
 import { scopeOf, signInMessage } from './sign-in'
-import { checkContext, textBytes, verifyText } from './verify-act'
+import { actBytes, checkContext, textBytes, verifyAct, verifyText } from './verify-act'
 import { verifySignIn } from './verify-sign-in'
 
 const HOUR_MS = 3_600_000
@@ -75,4 +76,15 @@ test('a faster way to recover the signer is trusted only if it finds the owner',
   const signature = sign('Another text')
   const codes = [owner, stranger, null].map((found) => codeOf(verifyText('A text', signature, owner, () => found)))
   expect(await Promise.all(codes)).toEqual(['verified', 'act_altered', 'act_altered'])
+})
+
+test('a faster way to recover the signer gets the digest of the signed bytes, and the signature', async () => {
+  const recover = vi.fn(() => owner)
+  const [act, request, signature] = [sampleAct({ owner }), { ...common, address: owner }, sign('Another text')]
+  await verifyAct({ act, signature }, { recover })
+  await verifyRecoveryRequest({ request, signature }, { ...context, recover })
+  expect(recover.mock.calls).toEqual([
+    [keccak256(actBytes(act)), signature],
+    [keccak256(textBytes(recoveryRequestMessage(request))), signature],
+  ])
 })

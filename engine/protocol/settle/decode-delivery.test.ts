@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { decodeDelivery } from './decode-delivery'
 import { encodeFeedWrite, encodeRedeliver, encodeSettle } from './encode'
+import { encodeHandOver } from './second-generation'
 
 const word = (byte: string) => `0x${byte.repeat(32)}` as const
 const named = { run: word('02'), slot: 256, receiver: `0x${'11'.repeat(20)}` } as const
@@ -17,5 +18,7 @@ test('a settlement and a redelivery give the same run, slot, receiver and payloa
 
 test('other or truncated calldata is no delivery', () => {
   const truncated = `0x${encodeRedeliver({ report, payload }).slice(2, 200)}` as const
-  expect([payload, truncated, '0x' as const].map(decodeDelivery)).toEqual([null, null, null])
+  const authority = { addresses: [named.receiver], signatures: [] }
+  const handover = encodeHandOver(word('01'), { signers: [named.receiver], validityMs: 1n, deadlineMs: 1n, authority })
+  expect([payload, handover, truncated, '0x' as const].map(decodeDelivery)).toEqual([null, null, null, null])
 })

@@ -31,5 +31,15 @@ test('never takes a malformed event for a delivery', () => {
   const topics = [SETTLED, zeroHash, zeroHash]
   expect(() => readDeliveryEvent({ topics, data: slice(data, 0, 64) })).toThrow('malformed')
   expect(() => readDeliveryEvent({ topics, data: `0x${data.slice(2, -1)}2` })).toThrow('malformed')
+  expect(() => readDeliveryEvent({ topics, data: `${data}00` })).toThrow('malformed')
   expect(() => readDeliveryEvent({ topics: [SETTLED], data })).toThrow('malformed')
+  expect(() => readDeliveryEvent({ topics: [SETTLED, zeroHash], data })).toThrow('malformed')
+  expect(() => readDeliveryEvent({ topics: [REDELIVERED, zeroHash, zeroHash], data })).toThrow('malformed')
+  expect(() => readDeliveryEvent({ topics: [REDELIVERED, zeroHash, zeroHash], data: '0x' })).toThrow('malformed')
+})
+
+test('reads data that a node gives in upper case', () => {
+  const receiver = `0x${'ab'.repeat(20)}` as const
+  const data = `0x${settledData(10, receiver, true).slice(2).toUpperCase()}` as const
+  expect(readDeliveryEvent({ topics: [SETTLED, zeroHash, zeroHash], data })).toMatchObject({ slot: 10, receiver })
 })

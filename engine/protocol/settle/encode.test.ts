@@ -1,8 +1,22 @@
 import fc from 'fast-check'
-import { type Address, bytesToHex, concatHex, decodeFunctionData, encodeFunctionData, getAddress, type Hex, size } from 'viem'
+import { type Address, bytesToHex, concatHex, decodeFunctionData, encodeFunctionData, getAddress, type Hex, keccak256, size } from 'viem'
 import { describe, expect, test } from 'vitest'
-import { oracleAnchorAbi } from '../../contracts/abi.gen'
-import { encodeSettle, feedAddress, forwarderAddress, packSignatures, packSigners } from './encode'
+import { feedFactoryAbi, oracleAnchorAbi, phatFeedAbi, phatReceiverAbi } from '../../contracts/abi.gen'
+import {
+  encodeCancelRecovery,
+  encodeCreateFeed,
+  encodeFeedWrite,
+  encodeOnReport,
+  encodeProposeRecovery,
+  encodeRedeliver,
+  encodeRegisterSet,
+  encodeSettle,
+  feedAddress,
+  forwarderAddress,
+  packSignatures,
+  packSigners,
+  signersHash,
+} from './encode'
 
 const a: Address = '0x00000000000000000000000000000000000000aA'
 const b: Address = '0x00000000000000000000000000000000000000Bb'
@@ -18,6 +32,7 @@ describe('a signer set', () => {
     const packed = concatHex([a, b, c]).toLowerCase()
     expect(packSigners([c, a, b])).toBe(packed)
     expect(packSigners([lower(b), c, a])).toBe(packed)
+    expect(signersHash([c, a, b])).toBe(keccak256(packed))
   })
 
   test('is refused when it is empty, too large, or has a member twice or zero', () => {
@@ -38,11 +53,13 @@ describe('a list of signatures', () => {
     expect(packSignatures([b, c, a], signed)).toEqual({ bitmap: 0b101, signatures: concatHex([signatureOf('01'), signatureOf('03')]) })
   })
 
-  test('is refused with a stranger’s, a repeated or a cut signature', () => {
+  test('is refused with a non-member’s signature, a duplicate or one of the wrong length', () => {
     const one = { signer: a, signature: signatureOf('01') }
     expect(() => packSignatures([a, b], [{ ...one, signer: c }])).toThrow('is not in the signer set')
     expect(() => packSignatures([a, b], [one, one])).toThrow('signed twice')
+    expect(() => packSignatures([a, b], [one, one])).toThrow(expect.objectContaining({ code: 'attestation_malformed' }))
     expect(() => packSignatures([a, b], [{ ...one, signature: id('01') }])).toThrow('32 bytes instead of 65')
+    expect(() => packSignatures([a, b], [{ ...one, signature: `${one.signature}01` }])).toThrow('66 bytes instead of 65')
   })
 
   test('counts every member once, for any set and any part of it', () => {
@@ -75,6 +92,28 @@ test('a settle call carries the report, the packed set and the ordered signature
   const { functionName, args } = decodeFunctionData({ abi: oracleAnchorAbi, data })
   expect(functionName).toBe('settle')
   expect(args).toEqual([report, '0xabcd', packSigners([a, b]), 0b11, concatHex([signatureOf('01'), signatureOf('02')])])
+})
+
+describe('the other calls', () => {
+  const [deployment, run] = [id('01'), id('04')]
+  const authority = { addresses: [b, a], signatures: [{ signer: b, signature: signatureOf('02') }] }
+  const set = { deployment, version: 2n, signers: [c, a], validityMs: 5n, authority }
+  const members = concatHex([lower(a), lower(c)])
+  const signed = [concatHex([lower(a), lower(b)]), 0b10, signatureOf('02')]
+  const report = { deployment, run, slot: 256, receiver: c, deliveryGas: 90_000, observedAt: 8n, validUntil: 9n }
+
+  test.each([
+    ['redeliver', encodeRedeliver({ report, payload: '0xab' }), [deployment, run, 256, c, 90_000, 9n, '0xab']],
+    ['registerSet', encodeRegisterSet(set), [deployment, 2n, members, 5n, ...signed]],
+    ['proposeRecovery', encodeProposeRecovery(set), [deployment, members, 5n, ...signed]],
+    ['cancelRecovery', encodeCancelRecovery(deployment, authority), [deployment, ...signed]],
+    ['createFeed', encodeCreateFeed({ deployment, nodeKey: id('02'), decimals: 8, description: 'ETH' }), [deployment, id('02'), 8, 'ETH']],
+    ['write', encodeFeedWrite(7n, 9n), [7n, 9n]],
+    ['onReport', encodeOnReport('0x01', '0x02'), ['0x01', '0x02']],
+  ])('%s has its arguments in the contract’s order', (functionName, data, args) => {
+    const abi = [...oracleAnchorAbi, ...feedFactoryAbi, ...phatFeedAbi, ...phatReceiverAbi]
+    expect(decodeFunctionData({ abi, data })).toEqual({ functionName, args })
+  })
 })
 
 test('addresses of forwarders and feeds are fixed', () => {
@@ -120,7 +159,8 @@ describe('the calldata of settle', () => {
     const wrong = [{ slot: 2 ** 32 }, { slot: 0.5 }, { validUntil: 2n ** 64n }, { observedAt: -1n }, { run: a }, { receiver: id('11') }]
     for (const report of fc.sample(reports, 1)) {
       const call = { report, payload: '0x', signers: [a], signatures: [] } as const
-      for (const field of wrong) expect(() => encodeSettle({ ...call, report: { ...report, ...field } })).toThrow(RangeError)
+      for (const field of [...wrong, { deliveryGas: 2 ** 32 }, { setVersion: 2n ** 64n }, { observedAt: 2n ** 64n }, { run: id('zz') }])
+        expect(() => encodeSettle({ ...call, report: { ...report, ...field } })).toThrow(RangeError)
       expect(() => encodeSettle({ ...call, payload: '0x123' })).toThrow(RangeError)
     }
   })

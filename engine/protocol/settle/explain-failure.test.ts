@@ -42,7 +42,7 @@ describe('an answer that reverts', () => {
     ['too little gas', revert('out_of_gas', '', { gasNeeded: 250_000 }), /^callback_out_of_gas.* by 100,000\.$/],
     ['no gas that is enough', revert('out_of_gas'), /^callback_out_of_gas.*uses up all the gas/],
     ['CallbackOutOfGas', routerError('CallbackOutOfGas'), /^callback_out_of_gas.*uses up all the gas/],
-    ['a callback without a reason', routerError('CallbackFailed', '0x'), /^callback_failed.* reverted without a reason\./],
+    ['a callback without a reason', routerError('CallbackFailed', '0x'), /^callback_failed.*callback reverted without a reason\./],
     ['a callback’s reason', callbackError('Error', 'stale'), /^callback_failed.* reverted: “stale”\./],
     ['a callback’s custom error', callbackError('EnforcedPause'), /^callback_failed.* reverted: EnforcedPause\(\)\./],
     ['OnlyWriter', routerError('OnlyWriter'), /^router_moved/],

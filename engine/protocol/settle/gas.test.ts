@@ -8,6 +8,11 @@ test.each([
   [110_000, 4],
   [230_000, 4],
   [450_000, 16],
+  [6_400_000, 64],
+  [25_600_000, 256],
+  [102_400_000, 1_024],
+  [409_600_000, 4_096],
+  [1_638_400_000, 16_384],
   [2 ** 31, undefined],
 ])('a feed write that needs %i gas gets the multiplier %s', (gasNeeded, multiplier) => {
   expect(feedMultiplierFor(gasNeeded)).toBe(multiplier)

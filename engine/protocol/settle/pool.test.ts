@@ -1,8 +1,18 @@
-import { type Address, decodeFunctionData, encodeFunctionResult, numberToHex, zeroAddress } from 'viem'
+import {
+  type Address,
+  decodeFunctionData,
+  encodeFunctionResult,
+  getAddress,
+  getCreate2Address,
+  numberToHex,
+  slice,
+  zeroAddress,
+  zeroHash,
+} from 'viem'
 import { expect, test } from 'vitest'
 import { poolAbi as abi } from '../../contracts/abi.gen'
 import { POOL_ADDRESS, POOL_BOND_WEI } from '../../contracts/addresses.gen'
-import { joinDigest, type PoolCall, readBond, readPool } from './pool'
+import { createPoolCall, encodeJoin, encodeLeave, encodeSlash, encodeWithdraw, joinDigest, type PoolCall, readBond, readPool } from './pool'
 
 /** Serves a list of members as the contract does, and calls `afterPage` between pages. */
 const serve =
@@ -11,6 +21,7 @@ const serve =
     const call = decodeFunctionData({ abi, data })
     if (call.functionName !== 'members') return numberToHex(call.functionName === 'bond' ? POOL_BOND_WEI : members.length, { size: 32 })
     const [start, count] = call.args
+    if (count < 1n || count > 500n) throw new Error(`A page of ${count} members was requested.`)
     const result = members.slice(Number(start), Number(start + count))
     afterPage()
     return encodeFunctionResult({ abi, functionName: 'members', result })
@@ -36,6 +47,7 @@ test.each([
   [numberToHex(POOL_BOND_WEI + 1n, { size: 32 }), 'not a Phat Bricks pool'],
 ])('an address that reports the bond %s is refused', async (reply, message) => {
   await expect(readPool(async () => reply, POOL_ADDRESS)).rejects.toThrow(message)
+  await expect(readBond(async () => reply, POOL_ADDRESS, zeroAddress)).rejects.toThrow(message)
 })
 
 test('an empty page is an error, unless it is the first of the list and its members have left', async () => {
@@ -46,6 +58,7 @@ test('an empty page is an error, unless it is the first of the list and its memb
 })
 
 const [node, payer] = addresses(2)
+const lettered = `0x${'ab'.repeat(20)}`
 
 test.each([
   [
@@ -56,16 +69,44 @@ test.each([
     { status: 2, payer, withdrawableAtS: 9n },
     { status: 'leaving', payer, withdrawableAtMs: 9_000 },
   ],
+  [
+    { status: 1, payer: lettered, withdrawableAtS: 0n },
+    { status: 'active', payer: lettered, withdrawableAtMs: null },
+  ],
+  [
+    { status: 3, payer, withdrawableAtS: 0n },
+    { status: 'slashed', payer, withdrawableAtMs: null },
+  ],
 ])('a node’s bond is read with its status, payer and time %#', async (stored, bond) => {
   const call = async (request) =>
-    decodeFunctionData({ abi, data: request.data }).functionName === 'bondOf'
+    decodeFunctionData({ abi, data: request.data }).args?.[0] === node
       ? encodeFunctionResult({ abi, functionName: 'bondOf', result: { index: 0n, nonce: 3n, ...stored } })
       : serve([])(request)
-  expect(await readBond(call, POOL_ADDRESS, node)).toEqual({ ...bond, nonce: 3n, bondWei: POOL_BOND_WEI })
+  expect(await readBond(call, getAddress(POOL_ADDRESS), node)).toEqual({ ...bond, nonce: 3n, bondWei: POOL_BOND_WEI })
 })
 
 test('the digest that a node signs to join never changes', () => {
   expect(joinDigest({ chainId: 1, pool: POOL_ADDRESS, node, payer, nonce: 3n })).toMatchInlineSnapshot(
     `"0xf95171fe5c924d1a146c821279577a035f3feef16dd29ad5c880efea18cf3b92"`,
   )
+})
+
+test('the call that creates a pool puts it at the pool’s address', () => {
+  const { to, data } = createPoolCall(POOL_BOND_WEI)
+  expect(getCreate2Address({ from: to, salt: slice(data, 0, 32), bytecode: slice(data, 32) })).toBe(getAddress(POOL_ADDRESS))
+})
+
+const report = {
+  ...{ deployment: zeroHash, bundle: zeroHash, setVersion: 1n, run: zeroHash, slot: 0, receiver: payer },
+  ...{ payloadHash: zeroHash, deliveryGas: 1, setHash: zeroHash, observedAt: 1n, validUntil: 2n },
+}
+const signed = (chainId, signature) => ({ chainId, report, signature })
+
+test.each([
+  ['join', encodeJoin(node, '0x01'), [node, '0x01']],
+  ['leavePool', encodeLeave(node), [node]],
+  ['withdraw', encodeWithdraw(node), [node]],
+  ['slash', encodeSlash(node, signed(1, '0x01'), signed(2, '0x02')), [node, signed(1n, '0x01'), signed(2n, '0x02')]],
+])('a call of %s has its arguments in the contract’s order', (functionName, data, args) => {
+  expect(decodeFunctionData({ abi, data })).toEqual({ functionName, args })
 })

@@ -1,7 +1,8 @@
+import { getCreate2Address, slice } from 'viem'
 import { expect, test } from 'vitest'
 import feedWrite from '../../../bricks/feed-write'
 import { catalogueOf } from '../../workflow/compile/catalogue'
-import { randomnessAddress, routerAddress } from './answer-contracts'
+import { createRandomnessCall, createRouterCall, randomnessAddress, routerAddress } from './answer-contracts'
 import { deliveryGasOf } from './delivery-gas'
 import { requestContractOf } from './request-contract'
 
@@ -24,6 +25,14 @@ test('the addresses of a router and of the randomness contracts never change', (
   `)
 })
 
+test.each([
+  ['a router', createRouterCall({ deployment, controller }), routerAddress({ deployment, controller })],
+  ['the public randomness contract', createRandomnessCall('eip155:1'), randomnessAddress('eip155:1')],
+  ['the local randomness contract', createRandomnessCall('eip155:31337'), randomnessAddress('eip155:31337')],
+])('the call that creates %s puts it at its address', (_, { to, data }, address) => {
+  expect(getCreate2Address({ from: to, salt: slice(data, 0, 32), bytecode: slice(data, 32) }).toLowerCase()).toBe(address)
+})
+
 test('a deployment watches the contract that its bundle names, the randomness contract or its own router', () => {
   const contractOf = (contract, terms = { chains }) => requestContractOf(answering(contract), terms, deployment)
   expect(contractOf(undefined)).toBeUndefined()
@@ -31,6 +40,7 @@ test('a deployment watches the contract that its bundle names, the randomness co
   expect(contractOf('randomness')).toBe(randomnessAddress('eip155:1'))
   expect(contractOf('requests')).toBe(routerAddress({ deployment, controller }))
   expect(contractOf('requests', {})).toBeUndefined()
+  expect(contractOf('requests', { chains: { 'eip155:2': { controller } } })).toBeUndefined()
 })
 
 test('only a brick that writes has a delivery gas', () => {

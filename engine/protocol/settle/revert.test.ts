@@ -8,6 +8,8 @@ const abi = parseAbi([
   'error Panic(uint256)',
   'error OwnableUnauthorizedAccount(address)',
   'error TooEarly(uint256)',
+  'error ERC721NonexistentToken(uint256)',
+  'error OutOfRange()',
 ])
 const error = (text: string) => encodeErrorResult({ abi, errorName: 'Error', args: [text] })
 const panic = (code: bigint) => encodeErrorResult({ abi, errorName: 'Panic', args: [code] })
@@ -26,10 +28,15 @@ test.each<[Hex | null, string, string, string]>([
     'custom',
     `OwnableUnauthorizedAccount(${account})`,
   ],
+  [encodeErrorResult({ abi, errorName: 'ERC721NonexistentToken', args: [7n] }), '', 'custom', 'ERC721NonexistentToken(7)'],
+  [encodeErrorResult({ abi, errorName: 'OutOfRange' }), '', 'custom', 'OutOfRange()'],
   [tooEarly, '', 'custom', `custom error ${tooEarly.slice(0, 10)}`],
   ['0x08c379a0ff', '', 'custom', 'custom error 0x08c379a0'],
   ['0x', 'execution reverted', 'empty', 'reverted without a reason'],
   [null, 'execution reverted: too early', 'error', 'too early'],
+  [null, 'execution reverted: revert window closed', 'error', 'revert window closed'],
+  [null, 'execution reverted: cannot revert', 'error', 'cannot revert'],
+  [error(' \n'), '', 'empty', 'reverted without a reason'],
   [null, 'EVM error OutOfGas', 'out_of_gas', 'out of gas'],
   ['0x', 'out of gas', 'out_of_gas', 'out of gas'],
   [null, 'invalid opcode: INVALID', 'panic', 'invalid opcode'],

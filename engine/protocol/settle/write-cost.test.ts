@@ -14,6 +14,7 @@ test.each([
   ['a cheap call, which is assumed to store a value', ETHEREUM, { isFeed: false, callGas: 1 }, 101_150],
   ['a simulated call', ETHEREUM, { isFeed: false, callGas: 500_000 }, 595_650],
   ['a first-generation call', ETHEREUM, { isFeed: false, generation: 1 }, 125_000],
+  ['a simulated first-generation call', ETHEREUM, { isFeed: false, generation: 1, callGas: 500_000 }, 594_000],
   ['a feed, where unused gas is charged', AVALANCHE, {}, 84_050],
   ['a first-generation feed, where unused gas is charged', AVALANCHE, { generation: 1 }, 591_149],
   ['a call, where unused gas is charged', AVALANCHE, { isFeed: false }, 592_016],
@@ -30,11 +31,21 @@ test('an answer adds its gas and bytes, and a chain’s gas ratio scales all gas
   })
 })
 
+test('a chain’s gas ratio scales the anchor’s gas, but not that of a call which was simulated there', () => {
+  expect(worksOf({ id: ETHEREUM, gasRatio: 2 }, { ...write, isFeed: false, callGas: 500_000 }).value.gas).toBe(691_300)
+})
+
+test('where unused gas is charged, the first call pays for its higher limit', () => {
+  expect(worksOf({ id: AVALANCHE }, { ...write, isFeed: false }).firstValue.gas).toBe(675_963)
+})
+
 test('a cost is the gas at its price, plus the surcharges for size, gas and transactions', () => {
   const one = { gas: 1_001, bytes: 200, transactions: 1 }
   const work = sumWork([one, repeatWork(1.5, one)])
   expect(work).toEqual({ gas: 2_502.5, bytes: 500, transactions: 2.5 })
   expect(costWei(work, 10n, { perKilobyteWei: 4_000n, perMegagasWei: 1_000n, perTransactionWei: 100n })).toBe(25_030n + 2_000n + 3n + 300n)
+  const repeated = repeatWork(2, { gas: 1_000, bytes: 0, transactions: 3 })
+  expect(costWei(repeated, 0n, { perKilobyteWei: 0n, perMegagasWei: 1_000n, perTransactionWei: 100n })).toBe(2n + 600n)
 })
 
 test.each([
@@ -45,9 +56,11 @@ test.each([
   ['an operator fee that falls with gas', [7n, 5n, 6n], { perKilobyteWei: 7n, perMegagasWei: 0n, perTransactionWei: 6n }],
 ])('the surcharges of a chain with %s', async (_, [kilobyte, megagas, constant], surcharges) => {
   const abi = parseAbi(['function getL1FeeUpperBound(uint256)', 'function getOperatorFee(uint256)'])
-  const call = async ({ data }) => {
+  const replies = { 'getL1FeeUpperBound(1000)': kilobyte, 'getOperatorFee(1000000)': megagas, 'getOperatorFee(0)': constant }
+  const call = async ({ to, data }) => {
+    expect(to).toBe('0x420000000000000000000000000000000000000f')
     const { functionName, args } = decodeFunctionData({ abi, data })
-    const reply = functionName === 'getL1FeeUpperBound' ? kilobyte : args[0] === 0n ? constant : megagas
+    const reply = replies[`${functionName}(${args})`]
     return typeof reply === 'bigint' ? numberToHex(reply, { size: 32 }) : reply
   }
   expect(await readSurcharges(call)).toEqual(surcharges)

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { broadcastToFit } from './broadcast-to-fit'
-import { isRejectionClass } from './classes'
+import { isRejectionClass, REACTIONS } from './classes'
 import { TransactionRejected } from './rejected'
 
 const rejected = (...rejections) =>
@@ -23,6 +23,15 @@ async function send(errors, signToFit = async ({ raw }) => ({ raw: `${raw}1` }))
 
 test('each new version of a transaction is recorded before it is sent', async () => {
   expect(await send([rejected(TOO_LOW)])).toEqual({ result: { raw: '0x1' }, steps: ['send 0x', 'record 0x1', 'send 0x1'] })
+})
+
+test('a version that cannot be recorded is not sent', async () => {
+  const broadcast = vi.fn().mockRejectedValueOnce(rejected(TOO_LOW))
+  const record = () => Promise.reject(new Error('No database.'))
+  await expect(broadcastToFit({ broadcast, signToFit: async () => ({ raw: '0x1' }) }, { raw: '0x' }, record)).rejects.toThrow(
+    'No database.',
+  )
+  expect(broadcast.mock.calls).toEqual([['0x']])
 })
 
 test('a transaction is signed again at most four times', async () => {
@@ -50,10 +59,22 @@ test.each([
   [['busy'], 'transaction_refused', true],
   [['known'], 'transaction_refused', true],
   [['nonce_used'], 'nonce_taken', false],
+  [['replacement_underpriced'], 'fee_too_low', true],
+  [['fee_too_low'], 'fee_too_low', true],
+  [['fee_too_high'], 'fee_above_node_cap', true],
+  [['type_unsupported'], 'fee_kind_unsupported', true],
 ])('the rejections %j give the code %s, and may be retried: %s', (classes, code, retry) => {
   expect(rejected(...classes.map((name) => ({ class: name })))).toMatchObject({ code, retry })
 })
 
 test('a stored text is a class only if this release knows it', () => {
   expect(['busy', 'later_class', 'toString', ['busy']].map(isRejectionClass)).toEqual([true, false, false, false])
+})
+
+test('a fee is raised only if it is too low, and an error about the nonce or the node is not blamed on the transaction', () => {
+  const classes = (matches) => Object.keys(REACTIONS).filter((name) => matches(REACTIONS[name]))
+  expect(classes(({ bumpsFee }) => bumpsFee)).toEqual(['replacement_underpriced', 'fee_too_low'])
+  expect(classes(({ refit }) => refit === 'raise_fee')).toEqual(['fee_too_low'])
+  expect(classes(({ about }) => about === 'nonce')).toEqual(['known', 'nonce_used', 'nonce_gap'])
+  expect(classes(({ about }) => about === 'node')).toEqual(['busy'])
 })
