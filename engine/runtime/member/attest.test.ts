@@ -126,6 +126,14 @@ test.each([
   expect(await attest(drawn, simulatedDeps(refusedMs), times)).toEqual(refusal)
 })
 
+test.each([
+  ['begins 30 s before the run was due', [NOW_MS - 30_000, NOW_MS + 1, NOW_MS + 1], [NOW_MS - 30_001, NOW_MS + 1, NOW_MS + 1]],
+  ['lasts 30 s longer than a report is valid', [NOW_MS, NOW_MS + 150_000, NOW_MS + 150_000], [NOW_MS, NOW_MS + 150_001, NOW_MS + 150_001]],
+])('a member signs a set that spans an outage and %s, and no wider one', async (_, accepted, refused) => {
+  expect(await attest(drawn, simulatedDeps(NOW_MS + 120_001), accepted)).toBe(ACCEPTED)
+  expect(await attest(drawn, simulatedDeps(NOW_MS + 120_001), refused)).toMatch(/^The set does not agree/)
+})
+
 test('a member signs only with its own key', async () => {
   const worker = named.prepared.committee.members[1]
   const notOwn = ({ address }) => `The task is for ${address}, which is not this worker’s address.`
@@ -137,6 +145,12 @@ test('a node that has signed under newer terms refuses a run under the older one
   const deps = nodeDeps()
   expect(await attest({ ...named, signedAct: upgradeOf(named, 2) }, deps)).toBe(ACCEPTED)
   expect(await attest(dueAt(named, NOW_MS - 60_000), deps)).toBe('The owner has signed newer terms for this deployment.')
+})
+
+test('simulated workers finish a run under the older terms after an upgrade', async () => {
+  const deps = simulatedDeps()
+  expect(await attest({ ...drawn, signedAct: upgradeOf(drawn, 2) }, deps)).toBe(ACCEPTED)
+  expect(await attest(dueAt(drawn, NOW_MS - 60_000), deps)).toBe(ACCEPTED)
 })
 
 test('a node refuses a set with an observation from the first 30 s of its journal', async () => {
@@ -162,6 +176,21 @@ test('from 30 s before the next epoch, simulated workers refuse a run that anoth
   expect(await attestAt(edgeMs, STRANGER)).toBe('Another committee has already signed this run.')
   expect(await attestAt(edgeMs - 1, STRANGER)).toBe(ACCEPTED)
   expect(await attestAt(edgeMs, drawn.prepared.committee.members[1].address)).toBe(ACCEPTED)
+})
+
+test('of two committees that sign a run at the same moment, at least one refuses', async () => {
+  const nowMs = NOW_MS + epochMs
+  const deps = simulatedDeps(nowMs)
+  const { sign } = deps.journal
+  deps.journal.sign = (...args) => sign(drawn.run.id, STRANGER, word('set'), []).then(() => sign(...args))
+  expect(await attest(drawn, deps, thrice(nowMs))).toBe('Another committee has already signed this run.')
+})
+
+test('a node keeps nothing of a set that it refuses to sign', async () => {
+  const [task, deps] = [taskOf('named', payoutBundle), nodeDeps()]
+  await deps.journal.sign(task.run.id, task.worker.address, word('set'), [])
+  expect(await attest(task, deps)).toMatch(/^bound_elsewhere/)
+  expect(await deps.journal.kept(task.deployment.id, task.worker.address, 'proposal', 10)).toEqual([])
 })
 
 test('a node keeps the state and the proposal of a run with state, and no proposal of another run', async () => {

@@ -51,3 +51,26 @@ test('a member abstains if only its request timed out, and the node is up', asyn
   deps.http.request.mockResolvedValue(BLOCK_NUMBER)
   await expect(deferIfChainIsDown('one', bundle, observed, deps)).resolves.toBeUndefined()
 })
+
+test('a member signs although a chain is down, if its value came from another source', async () => {
+  const { deps, observed } = await observeFailing('chain_unreachable')
+  const traces = { ...observed.traces, agree: { state: 'ok' } }
+  await expect(deferIfChainIsDown('one', bundle, { ...observed, traces }, deps)).resolves.toBeUndefined()
+})
+
+test('a member does not wait for a chain that responded to its own request', async () => {
+  const { deps, observed } = await observeFailing('http_timeout')
+  const exchanges = [
+    { request: { url: 'chain:eip155:1' }, reply: BLOCK_NUMBER },
+    { request: { url: 'chain:eip155:2' }, fault: { code: 'http_status' } },
+  ]
+  await expect(deferIfChainIsDown('one', bundle, { ...observed, exchanges }, deps)).resolves.toBeUndefined()
+})
+
+test.each([
+  ['chain_unreachable', 'Check the node.'],
+  ['http_timeout', 'Check that the chain’s RPC node is running, or add another RPC URL.'],
+])('the remedy for a chain that fails with %s is about its RPC node', async (code, remedy) => {
+  const { deps, observed } = await observeFailing(code)
+  await expect(deferIfChainIsDown('one', bundle, observed, deps)).rejects.toMatchObject({ remedy })
+})

@@ -16,7 +16,7 @@ const LOST_ACT_REMEDY =
   'If the installation was restored from a backup, its owner must deploy a new version, or run “phat recover” for named operators. Otherwise the coordinator is faulty or dishonest.'
 
 /** Caches the newest act nonces seen per deployment and worker, so that the journal is only written for a newer act or after a restart. */
-const caches = new WeakMap<object, Map<string, SeenActs>>()
+const seenActs = createLruCachePerDeps<SeenActs>(MAX_CACHE_ENTRIES)
 
 /**
  * Refuses a task if the owner has paused or closed the deployment, or if the task carries an older act than this worker has already seen
@@ -83,15 +83,11 @@ async function recordSeenActs(
   presentedNonces: SeenActs,
   { journal, clock }: MemberDeps,
 ): Promise<SeenActs> {
-  const seen = caches.get(journal) ?? new Map<string, SeenActs>()
-  caches.set(journal, seen)
+  const seen = seenActs(journal)
   const key = `${deployment}/${worker}`
   const last = seen.get(key)
   if (last && presentedNonces.act <= last.act && presentedNonces.terms <= last.terms) return last
   const newest = await journal.see(deployment, worker, presentedNonces, clock.nowMs())
-  seen.delete(key)
   seen.set(key, newest)
-  const oldest = seen.keys().next()
-  if (seen.size > MAX_CACHE_ENTRIES && !oldest.done) seen.delete(oldest.value)
   return newest
 }

@@ -7,7 +7,7 @@ import { rosterOf } from '../../simulator/roster'
 import { checkCommittee } from './check-committee'
 import { checkRandomness } from './check-randomness'
 import { ACCEPTED, CHAIN, EPOCH, keyAt, nodeDeps, REGISTRARS, STRANGER, simulatedDeps, vault, verdictOf, word } from './fake-deps.fixture'
-import { drawOf, taskOf, termsOf, withPrepared } from './task.fixture'
+import { drawOf, taskOf, termsOf, upgradeOf, withPrepared, withRun } from './task.fixture'
 import { drawnIndexes } from './verify-terms'
 
 const [drawn, named] = [taskOf('drawn'), taskOf('named')]
@@ -48,6 +48,19 @@ describe('a committee', () => {
     ['claims a smaller quorum', named, { q: 2 }, OTHER_QUORUM],
   ])('is refused if it %s', async (_, task, change, refusal) => {
     expect(await check(withCommittee(task, change))).toBe(refusal)
+  })
+
+  test('that was accepted is refused for another deployment, epoch or committee size', async () => {
+    const deps = simulatedDeps()
+    const { randomness, epochBlock, draw } = drawOf(terms, id, EPOCH - 1)
+    for (const changed of [
+      { ...drawn, deployment: { ...drawn.deployment, id: word('other') } },
+      { ...withPrepared(withRun(drawn, { epoch: EPOCH - 1 }), { randomness, epochBlock }), draw },
+      { ...drawn, signedAct: upgradeOf(drawn, 2, { committee: { n: 7, minConfidence: 5 } }) },
+    ])
+      expect([await check(drawn, deps), await check(changed, deps)]).toEqual([ACCEPTED, NOT_DRAWN])
+    const unsealed = withPrepared(withRun(drawn, { epoch: 77 }), { randomness: word('block 77'), epochBlock: '77' })
+    expect([await check(drawn, deps), await check(unsealed, deps)]).toEqual([ACCEPTED, expect.stringMatching(/^Only 0 of 3 gatekeepers/)])
   })
 
   test('is refused if its randomness is not a block’s hash', async () => {
@@ -126,6 +139,8 @@ describe('an epoch’s randomness', () => {
     expect(await checkBlock(3n)).toBe(`Block 3 is not the first of epoch ${EPOCH}.`)
     expect(await checkBlock(2n, { epoch: EPOCH + 1 })).toBe(`Block 2 is not the first of epoch ${EPOCH + 1}.`)
     expect(await checkBlock(2n, { randomness: word('chosen') })).toMatch(/^Block 2 of .* does not have the hash/)
+    expect(await checkBlock(3n, { randomness: word('block 2') })).toMatch(/^Block 3 of .* does not have the hash/)
+    expect(await checkBlock(1n)).toBe(`Block 1 is not the first of epoch ${EPOCH}.`)
     expect(await checkBlock(4n)).toMatch(/^Block 4 of .* does not have the hash/)
   })
 

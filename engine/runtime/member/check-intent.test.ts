@@ -271,6 +271,11 @@ describe('closing an account', () => {
     expect((await contextOf(close, { ...showing(closing), ...unopened })).controller).toBe(CONTROLLER)
   })
 
+  test('needs an account that the founders created and this committee holds', async () => {
+    expect(await check({ ...close, account: accountOf(named, registrarKeys) }, showing(closing))).toBe(NOT_FOUNDED)
+    expect(await check(close, { ...showing(closing), proxies: [{ delegate: word('other'), delay: 0 }, controller] })).toBe(OTHER_PROXIES)
+  })
+
   test('needs the owner’s close', async () => {
     expect(await check(close, showing(actOf(named, 'pause', 2)))).toBe('The owner has not closed this deployment.')
     expect(await check(close, showing(signAct({ ...closing.act, owner: STRANGER })))).toBe(

@@ -59,12 +59,12 @@ test('an event that is not on the chain is refused, whichever part of it was mad
   await expect(show(id, real, `${(await taskFor(id, real)).run.triggerKey}:v2`)).rejects.toThrow('observed the same')
 })
 
-test('one that does not pass the filter is refused', async () => {
+test('an event that does not pass the filter is refused', async () => {
   await expect(show(await onEvent(), await emit(9))).rejects.toThrow('does not pass')
   await expect(show(await onEvent({ where: { caller: chain.receiver } }), await emit(10))).rejects.toThrow('does not pass')
 })
 
-test('one that is not final enough is refused until it is', async () => {
+test('an event is refused until its block has enough confirmations', async () => {
   const id = await onEvent({ confirmations: 100 })
   const event = await emit(10)
   await expect(show(id, event)).rejects.toThrow('not have enough')
@@ -72,7 +72,7 @@ test('one that is not final enough is refused until it is', async () => {
   await expect(show(id, event)).resolves.toHaveProperty('signature')
 })
 
-test('a crossing that is none, and a block that is not due, are refused', async () => {
+test('a false threshold crossing and a block outside the trigger’s interval are refused', async () => {
   const settings = { mode: 'call', contract: chain.receiver, function: 'price() returns (uint256)', decimals: 0, when: 'below', line: '10' }
   const id = await deploy('chain-threshold', settings)
   const [above, crossing, still] = [await emit(20), await emit(5), await emit(4)]
@@ -102,7 +102,7 @@ test('a member signs for an event once, also when it comes again in another bloc
   await expect(sign(await emit(77))).rejects.toThrow('has already signed the same')
 })
 
-test('one that is older than the owner makes up for is refused', async () => {
+test('an event that is older than the backfill window is refused', async () => {
   const id = await onEvent({ backfillMs: 0 })
   const event = await emit(10)
   await chain.miner.mine({ blocks: 2, interval: 3_600 })

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest'
+import { numberToHex } from 'viem'
+import { describe, expect, test } from 'vitest'
 import { checkSighting } from './check-sighting'
-import { CHAIN, NOW_MS, nodeDeps, verdictOf, word } from './fake-deps.fixture'
+import { ACCEPTED, CHAIN, NOW_MS, nodeDeps, verdictOf, word } from './fake-deps.fixture'
 import { checkJournalAge } from './journal-age'
 import { actOf, taskOf, upgradeOf, withRun } from './task.fixture'
 
@@ -32,6 +33,42 @@ test.each([
   ['of two hours ago whose run is backdated further', upgraded(sighted(EARLIER_MS, EARLIER_MS - 60_001)), BACKDATED],
 ])('the verdict on a block %s', async (_, task, verdict) => {
   expect(await check(task)).toEqual(verdict)
+})
+
+test('a threshold may have been crossed before the owner’s signature', async () => {
+  const input = { ...sighted(EARLIER_MS).run.input, kind: 'state', reading: word('reading'), crossed: false }
+  const deps = { ...nodeDeps(), http: { request: () => Promise.reject(new Error('Down.')) } }
+  expect(await verdictOf(checkSighting(withRun(named, { input }), { kind: 'state', chain: CHAIN }, deps))).toEqual(ASKS_CHAIN)
+})
+
+describe('a sighting that the member looks up', () => {
+  const onBlock = { ...watch, brick: 'new-block', finality: 0, backfillMs: 0 }
+  const header = { number: '0xa', hash: word('block'), parentHash: word('parent'), timestamp: numberToHex(NOW_MS / 1_000) }
+  const answering = (answer) => ({
+    ...nodeDeps(),
+    http: { request: async () => ({ status: 200, headers: {}, body: JSON.stringify(answer) }) },
+  })
+
+  test.each([
+    ['is behind', { result: { ...header, number: '0x9' } }, 'chain_behind', true],
+    ['has pruned the block', { error: { message: 'pruned history unavailable' } }, 'not_on_chain', true],
+    ['has another block', { result: { ...header, hash: word('other') } }, 'block_replaced', false],
+    ['has another time for the block', { result: { ...header, timestamp: '0x1' } }, 'task_refused', false],
+  ])('is not observed if its chain %s', async (_, answer, code, retry) => {
+    await expect(checkSighting(sighted(NOW_MS), onBlock, answering(answer))).rejects.toMatchObject({ code, retry })
+  })
+
+  test('is observed in one run for each version of the deployment, and by each worker', async () => {
+    const [deps, first] = [answering({ result: header }), sighted(NOW_MS)]
+    const second = withRun(first, { triggerKey: 'again' })
+    const lookUp = (task) => verdictOf(checkSighting(task, onBlock, deps))
+    expect([await lookUp(first), await lookUp(first)]).toEqual([ACCEPTED, ACCEPTED])
+    expect(await lookUp(second)).toBe(`This worker has already observed the same event in run ${first.run.id}.`)
+    expect(await lookUp({ ...second, newestAct: actOf(named, 'resume', 2) })).toMatch(/^This worker has already observed/)
+    expect(await lookUp({ ...second, signedAct: upgradeOf(named, 2) })).toBe(ACCEPTED)
+    expect(await lookUp({ ...second, worker: named.prepared.committee.members[1] })).toBe(ACCEPTED)
+    expect(await lookUp({ ...second, deployment: taskOf('drawn').deployment })).toBe(ACCEPTED)
+  })
 })
 
 test('a node that has lost a journal judges a chain trigger by its block’s time, not by the due time', () => {

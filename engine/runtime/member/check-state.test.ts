@@ -3,7 +3,19 @@ import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
 import { stateHash } from '../../protocol/observe/witness'
 import { checkState } from './check-state'
 import { ACCEPTED, CHAIN, EPOCH, keyAt, nodeDeps, OPERATORS, STRANGER, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
-import { actOf, membersOf, NEW_INSTANCE, signAct, taskOf, termsOf, transferred, upgradeOf, withPrepared, withState } from './task.fixture'
+import {
+  actOf,
+  drawOf,
+  membersOf,
+  NEW_INSTANCE,
+  signAct,
+  taskOf,
+  termsOf,
+  transferred,
+  upgradeOf,
+  withPrepared,
+  withState,
+} from './task.fixture'
 
 const [drawn, named] = [taskOf('drawn'), taskOf('named')]
 const [one, two, three] = membersOf(drawn)
@@ -71,6 +83,16 @@ test('the committee and the quorum are those of the terms that the state was sig
   const committee = { operators: [{ name: 'Stranger', address: STRANGER }] }
   expect(await verdictOf(checkState(upgraded(withState(named, 1), { committee }), nodeDeps()))).toBe(ACCEPTED)
   expect(await verdictOf(checkState(upgraded(withState(named, 1, [STRANGER, OPERATORS[0]]), { committee }), nodeDeps()))).toBe(only(1))
+})
+
+test('a state from an earlier epoch needs the signatures of that epoch’s committee', async () => {
+  const { members, ...earlier } = drawOf(termsOf(drawn), drawn.deployment.id, EPOCH - 1)
+  const checkSignedBy = (signers) => {
+    const { state, ...rest } = withState(drawn, 4, signers)
+    return verdictOf(checkState({ ...rest, state: { ...state, proof: { ...state.proof, ...earlier } } }, simulatedDeps()))
+  }
+  expect(await checkSignedBy(members.map(({ address }) => address))).toBe(ACCEPTED)
+  expect(await checkSignedBy(membersOf(drawn))).toMatch(/^Only \d of 3 members signed the state/)
 })
 
 test('a node refuses a state that simulated workers signed', async () => {

@@ -8,7 +8,7 @@ beforeEach(async () => {
 })
 afterEach(() => coordinator.close())
 
-test('asked twice, a member says what it said first, also after a restart: whoever asks cannot choose', async () => {
+test('a member answers a repeated request with its first observation, also after a restart', async () => {
   const { installation, deps, members } = coordinator
   const [task] = await tasksOf(deps, await prepareRun(coordinator, await deployMinutely(coordinator, 4)))
   if (!task) throw new Error('The run has no member.')
@@ -18,7 +18,7 @@ test('asked twice, a member says what it said first, also after a restart: whoev
   expect(await coordinator.restart().observe(task)).toEqual(first)
 })
 
-test('members run nothing that its owner paused or closed, and take no older act once they were shown one', async () => {
+test('a member refuses a paused deployment, and refuses older acts once it has seen the pause', async () => {
   const { installation, deps, members } = coordinator
   const { engine, owner } = installation
   const deployment = await deployMinutely(coordinator, 4)
@@ -41,7 +41,7 @@ test('members run nothing that its owner paused or closed, and take no older act
   await expect(members.observe(resumed ?? hidden)).resolves.toMatchObject({ worker: hidden.worker.address })
 })
 
-test('two processes that act as one worker know together what it was shown', async () => {
+test('two processes that act as one worker share the newest act that either has seen', async () => {
   const { installation, deps } = coordinator
   const deployment = await deployMinutely(coordinator, 4)
   const dueMs = minuteOf(coordinator)

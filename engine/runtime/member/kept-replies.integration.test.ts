@@ -34,7 +34,7 @@ async function askedBy(tasks: readonly MemberTask[]): Promise<number> {
   return source.asked.length - before
 }
 
-test('a worker sees its own reply again, another worker’s never, nor one of another deployment', async () => {
+test('a cached response is reused only by the same worker for the same deployment', async () => {
   const first = await deploy()
   expect(await askedBy(await newTasks(first))).toBe(4)
   expect(await askedBy(await newTasks(first))).toBe(0)

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { inputHash, observationHash, stateHash } from '../../protocol/observe/witness'
-import { checkActs } from './check-acts'
+import { bindNonce, checkActs } from './check-acts'
 import { ACCEPTED, keyAt, NOW_MS, nodeDeps, STRANGER, simulatedDeps, verdictOf } from './fake-deps.fixture'
 import { observeAsMember } from './observe'
 import { openSecrets } from './open-secrets'
@@ -28,6 +28,18 @@ test('a member refuses to observe a run again whose observation has been pruned'
   const deps = nodeDeps()
   vi.spyOn(deps.journal, 'observe').mockResolvedValue({ said: null, seen: { act: 1, terms: 1 } })
   expect(await observe(named, deps)).toBe('This worker observed the run long ago, and does not observe a run twice.')
+})
+
+test('a member answers a repeated request with its first observation and its current time', async () => {
+  const deps = nodeDeps()
+  const first = await observeAsMember(named, deps)
+  deps.clock.shiftWallClock(5)
+  expect(await observeAsMember(named, deps)).toEqual({ ...first, clockMs: NOW_MS + 5 })
+})
+
+test('a member observes only with its own key', async () => {
+  const worker = named.prepared.committee.members[1]
+  expect(await observe({ ...named, worker })).toBe(`The task is for ${worker.address}, which is not this worker’s address.`)
 })
 
 test('a member does not observe from an older state than it has used', async () => {
@@ -89,6 +101,36 @@ test.each([
   const deps = nodeDeps()
   await observe(first, deps)
   expect(await observe(second, deps)).toBe('The owner has signed a different action with the same number, 2.')
+})
+
+test.each([
+  ['a resume', actOf(named, 'resume', 2), () => named.signedAct],
+  ['an upgrade', upgrade, (signed) => signed],
+])('a node accepts %s that the owner signed again with the same nonce and a later expiry', async (_, first, termsWith) => {
+  const [deps, again] = [nodeDeps(), signAct({ ...first.act, expiryMs: first.act.expiryMs + 60_000 })]
+  for (const signed of [first, again]) expect(await observe(showing(signed, termsWith(signed)), deps)).toBe(ACCEPTED)
+})
+
+test('simulated workers store no acts, and write a nonce to the journal only if it is new to that worker', async () => {
+  const [drawn, deps] = [taskOf('drawn'), simulatedDeps()]
+  const [see, storeAct] = [vi.spyOn(deps.journal, 'see'), vi.spyOn(deps.journal, 'storeAct')]
+  const [first, second] = drawn.prepared.committee.members
+  for (const worker of [first, second, first, second]) await checkActs({ ...drawn, worker }, deps)
+  expect(see.mock.calls.map(([, worker]) => worker)).toEqual([first.address, second.address])
+  expect(storeAct).not.toHaveBeenCalled()
+})
+
+test('a node refuses the second of two transfers that the owner signed with one nonce', async () => {
+  const deps = nodeDeps()
+  const bind = (change) => verdictOf(bindNonce(named.deployment.id, named.worker.address, transferred(named, change).newestAct, deps))
+  expect([await bind({}), await bind({})]).toEqual([ACCEPTED, ACCEPTED])
+  expect(await bind({ status: 'paused' })).toBe('The owner has signed a different action with the same number, 10.')
+})
+
+test('the acts that a worker has seen of one deployment do not count for another', async () => {
+  const deps = nodeDeps()
+  await checkActs(showing(actOf(named, 'resume', 2)), deps)
+  expect(await verdictOf(checkActs({ ...taskOf('drawn'), worker: named.worker }, deps))).toBe(ACCEPTED)
 })
 
 test('a node opens only those of its operator’s secrets for the owner that the bundle names', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
 import httpSend from '../../../bricks/http-send'
-import { canonicalJson, Fault } from '../../../bricks/kit'
+import { canonicalJson, Fault, RecipientsFault } from '../../../bricks/kit'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { hashOf } from '../../protocol/observe/witness'
 import { epochMs } from '../../protocol/schedule/due'
@@ -95,6 +95,19 @@ test('a member sends nothing for an effect whose input failed', async () => {
   expect(await verdictOf(performAsMember(task, await effectOf(OPERATORS, { deps }), deps))).toBe('The outcome has no effect at send.')
 })
 
+test('a member sends nothing for a run that has failed in another brick', async () => {
+  const tooLarge = { ...CONSTANT, config: { value: '1'.padEnd(76, '0') } }
+  const failing = taskOf('named', bundleOf(CRON, tooLarge, send, 'body', [FEED]))
+  const effect = await effectOf(OPERATORS, { of: failing })
+  expect(await verdictOf(performAsMember(failing, effect, depsWith()))).toBe('The outcome has no effect at send.')
+})
+
+test('a member sends nothing for an effect that a successful run has skipped', async () => {
+  const catalogue = catalogueOf(bricks.map((brick) => (brick.id === 'constant' ? { ...brick, execute: () => ({}) } : brick)))
+  const deps = { ...depsWith(), bricksOf: async () => catalogue }
+  expect(await verdictOf(performAsMember(task, await effectOf(OPERATORS, { deps }), deps))).toBe('The outcome has no effect at send.')
+})
+
 test('a member performs an effect although the chain’s gas multiplier has changed since the run', async () => {
   const writing = taskOf('v1', bundleOf(CRON, CONSTANT, send, 'body', [FEED]))
   const deps = depsWith()
@@ -114,6 +127,13 @@ test('a failed attempt is a result, with the time to wait before the next', asyn
   const fault = new Fault('http_status', 'The receiver is busy.', { remedy: 'Wait.', retry: true, retryAfterMs: 5_000 })
   const result = await performAsMember(task, await effectOf(), depsWith(performing(() => Promise.reject(fault))))
   expect(result).toEqual({ ok: false, fault: fault.toJSON(), retryAfterMs: 5_000, recipients: null })
+})
+
+test('a failed message names the recipients that it has reached, so that a retry leaves them out', async () => {
+  const recipients = { accepted: ['first'], refused: [] }
+  const fault = new RecipientsFault('mail_refused', 'A mailbox is full.', { remedy: 'Wait.', retry: true }, recipients)
+  const result = await performAsMember(task, await effectOf(), depsWith(performing(() => Promise.reject(fault))))
+  expect(result).toMatchObject({ ok: false, retryAfterMs: 0, recipients })
 })
 
 describe('an effect’s host', () => {
@@ -146,6 +166,14 @@ describe('an effect’s host', () => {
   test('allows only as many requests as the brick declares', async () => {
     const { code, sent } = await perform(({ http }) => http.request(get(HOST)).then(() => http.request(get(HOST))))
     expect([code, sent.length]).toEqual(['requests_exceeded', 1])
+  })
+
+  test('fills the brick’s secret into the password of its mail server', async () => {
+    const message = { server: HOST, user: 'user', password: '{secret:OWN}' }
+    const deps = depsWith({ ...declared, ...performing(({ host }) => host.mail.send(message).then(() => 'Sent.')) })
+    const sendMail = vi.spyOn(deps.mail, 'send')
+    await performAsMember(task, await effectOf(), deps)
+    expect(sendMail).toHaveBeenCalledWith({ ...message, password: `OWN of ${OWNER}` })
   })
 
   test('has no chain', async () => {

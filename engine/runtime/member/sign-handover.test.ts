@@ -18,6 +18,7 @@ import {
   nodeDeps,
   OPERATORS,
   STRANGER,
+  simulatedDeps,
   verdictOf,
   word,
 } from './fake-deps.fixture'
@@ -102,6 +103,13 @@ describe('a handover to named operators', () => {
     ],
   ])('is refused %s', async (_, change, sets, refusal) => {
     expect(await sign(change, depsWith(sets))).toBe(refusal)
+  })
+
+  test('is signed by a simulated worker of the current set', async () => {
+    const simulated = taskOf('drawn').worker
+    const deps = simulatedDeps()
+    deps.chain.call = anchorWith(ANCHOR_ADDRESS, deployment.id, [[simulated.address]])
+    expect(await sign({ worker: simulated, outgoing: { version: 1, addresses: [simulated.address] } }, deps)).toBe(ACCEPTED)
   })
 
   test('is retried while the node’s chain is behind', async () => {

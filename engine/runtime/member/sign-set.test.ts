@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import { handoverDigest, signerSetDigest } from '../../protocol/attest/report-digest'
 import { epochMs } from '../../protocol/schedule/due'
@@ -136,6 +136,14 @@ test('a member signs one set for a version, as often as it is asked', async () =
   )
   deps.chain.call = anchorWith(ANCHOR_ADDRESS, v2.deployment.id, [[STRANGER], addressesIn(outgoing)])
   expect(await sign({ ...task, outgoing: { ...outgoing, version: 2 }, next: { ...later, version: 3 } }, deps)).toBe(ACCEPTED)
+})
+
+test('the journal records a signed set under its chain, anchor, deployment, version and worker', async () => {
+  const deps = depsFor(task)
+  const vouch = vi.spyOn(deps.journal, 'vouch')
+  await signSetAsMember(task, deps)
+  const setKey = { chain: CHAIN, anchor: ANCHOR_ADDRESS, deploymentId: v2.deployment.id, version: 2 }
+  expect(vouch.mock.calls).toEqual([[setKey, worker.address, signersHash(addressesIn(next)), NOW_MS]])
 })
 
 describe('an outgoing set without its draw', () => {

@@ -100,6 +100,17 @@ test.each([
   expect(await log.observe('next', STATES[state])).toBe(VERDICTS[verdict])
 })
 
+const LEFT_BY_PAID = { ...START, proof: { ...START.proof, run: PAID } }
+
+test.each([
+  ['the same run waits if it is given another state', START, 'paid', STATES['another run’s next state']],
+  ['a run from the same state waits even if that state’s proof names the call’s run', LEFT_BY_PAID, 'next', LEFT_BY_PAID],
+])('while a call is pending, %s', async (_, first, run, state) => {
+  const log = openLog({ isQueued: true })
+  await log.sign('paid', first)
+  expect(await log.observe(run, state)).toBe(RESERVED)
+})
+
 describe('the order of states', () => {
   test.each([
     ['the same state', stateOf(4, 'earlier', 2), ACCEPTED],
@@ -111,6 +122,7 @@ describe('the order of states', () => {
     ['a higher version of older terms', stateOf(9, 'other', 1), older(4)],
   ])('decides on %s', async (_, state, verdict) => {
     const log = openLog()
+    await log.observe('before', stateOf(3, 'before', 2), { nonce: 3 })
     await log.observe('first', stateOf(4, 'earlier', 2), { nonce: 3 })
     expect(await log.observe('next', state, { nonce: 3 })).toBe(verdict)
   })
@@ -170,6 +182,23 @@ describe('the log', () => {
     log.show('expired')
     await log.observe('next', START)
     expect(await log.newest()).toMatchObject({ seq: 2, run: null, deliveries: [] })
+  })
+
+  test('checks every report of a run, and not only its first', async () => {
+    const log = openLog()
+    await log.sign(
+      'paid',
+      START,
+      {},
+      {
+        reports: [
+          { ...log.report, chain: 'eip155:1' },
+          { ...log.report, slot: 1 },
+        ],
+      },
+    )
+    log.show('delivered')
+    expect(await log.observe('next', START)).toBe(IGNORED)
   })
 
   test('records no report of a run that leaves the state unchanged', async () => {

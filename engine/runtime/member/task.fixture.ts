@@ -20,7 +20,7 @@ import { rosterOf } from '../../simulator/roster'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { makeBundle, readBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
-import type { Graph } from '../../workflow/graph/graph'
+import { type Graph, graphSchema } from '../../workflow/graph/graph'
 import { resolveTargets } from '../runs/targets'
 import { CHAIN, catalogue, chainSettings, INSTANCE, keyAt, keyOf, NOW_MS, OPERATORS, REGISTRARS, vault, word } from './fake-deps.fixture'
 
@@ -49,6 +49,16 @@ export function bundleOf(trigger: Step, source: Step, output: Step, input = 'val
     ],
     meta: { summary: '', tags: [], targets: {} },
   }
+  return compileBundle(graph)
+}
+
+/** Compiles a brick’s example with Cron in place of its manual trigger. */
+export function scheduledBundleOf(example: unknown): Bundle {
+  const graph = graphSchema.parse(example)
+  return compileBundle({ ...graph, nodes: graph.nodes.map((node) => (node.brick === 'manual' ? { ...node, ...CRON, id: node.id } : node)) })
+}
+
+function compileBundle(graph: Graph): Bundle {
   const { compiled, diagnostics } = compile(graph, catalogue)
   if (!compiled) throw new Error(`The test’s graph does not compile: ${JSON.stringify(diagnostics)}`)
   return makeBundle(compiled)

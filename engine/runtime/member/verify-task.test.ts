@@ -139,6 +139,30 @@ test('a node applies its policy to the deployment, the terms and the bundle', as
   expect(admit.mock.calls).toMatchObject([[{ deployment: named.deployment, terms: termsOf(named), bundle: { id: feedBundle.id } }]])
 })
 
+test('the members of one process share the verification of a task', async () => {
+  const deps = simulatedDeps()
+  const [first, second] = await Promise.all(drawn.prepared.committee.members.map((worker) => verifyTask({ ...drawn, worker }, deps)))
+  expect(second).toBe(first)
+})
+
+test.each([
+  ['a node', 20_000, true, nodeDeps],
+  ['a node', 20_001, false, nodeDeps],
+  ['a simulated worker', 20_001, true, simulatedDeps],
+])('%s keeps a bundle of %i characters in memory: %s', async (_, length, isKept, deps) => {
+  const { content } = feedBundle
+  const textWith = (host) => canonicalJson({ ...content, permissions: { ...content.permissions, hosts: [host] } })
+  const task = taskOf('named', readBundle(textWith('a'.repeat(length - textWith('').length))))
+  const [first, second] = [await verifyTask(task, deps()), await verifyTask(task, deps())]
+  expect(first.bundle === second.bundle).toBe(isKept)
+})
+
+test('a member verifies a task again after a failure that may be transient', async () => {
+  const deps = nodeDeps()
+  vi.spyOn(deps.node, 'admit').mockImplementationOnce(admitNothing)
+  expect([await verify(named, deps), await verify(named, deps)]).toEqual([NOT_ADMITTED, ACCEPTED])
+})
+
 test('one member’s verification does not count for a member of another installation', async () => {
   const deps = nodeDeps()
   expect(await verify(named, deps)).toBe(ACCEPTED)

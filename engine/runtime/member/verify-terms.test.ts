@@ -44,6 +44,13 @@ test.each([
   expect(await verdictOf(verifyTerms(signed, deployment, deps))).toEqual(refusal)
 })
 
+test('an act that was accepted for one installation is refused by another', async () => {
+  const deps = simulatedDeps()
+  await verifyTerms(upgrade, v1.deployment, deps)
+  const elsewhere = { ...deps, vault: { ...deps.vault, instance: NEW_INSTANCE } }
+  expect(await verdictOf(verifyTerms(upgrade, v1.deployment, elsewhere))).toMatch(/^act_foreign/)
+})
+
 describe('after a transfer', () => {
   const { deployment } = transferred(named)
   const { transfer } = deployment

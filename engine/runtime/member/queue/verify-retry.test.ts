@@ -92,6 +92,13 @@ test.each([
   expect(await verify(withRun(retry, change))).toBe(refusal)
 })
 
+test('the old report needs a quorum of the committee of its own terms, not of the current one', async () => {
+  const signedAct = upgradeOf(named, 2, { committee: { operators: [{ name: 'Stranger', address: STRANGER }] } })
+  const signedBy = (signers) => withRun(retry, { input: { ...inputOf({}, signers), committee: { signedAct, ...NO_DRAW } } })
+  expect(await verify(signedBy([STRANGER]))).toBe(ACCEPTED)
+  expect(await verify(signedBy(OPERATORS))).toBe('Only 0 of 1 members signed the old report.')
+})
+
 test('the old report may be from before a transfer that keeps other terms', async () => {
   const deps = nodeDeps()
   deps.node.instance = NEW_INSTANCE

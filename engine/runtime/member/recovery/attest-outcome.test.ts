@@ -72,14 +72,22 @@ test('terms that a transfer does not keep prove a state, but cannot make it go b
   expect(await attestOutcome({ ...task, deployment, newestAct }, deps)).toBe(ACCEPTED)
 })
 
-test('a node signs the outcome of one run for a block number, even if a reorg replaces the block', async () => {
+test('a state that has gone back can still be proved after its terms are superseded', async () => {
+  const deps = nodeDeps()
+  await createNodeMember(deps).attest(reset, proposalOf(reset))
+  await createNodeMember(deps).accept({ ...payout, signedAct: upgradeOf(payout, 3) })
+  expect(await attestOutcome(reset, deps)).toBe(ACCEPTED)
+})
+
+test.each(['attestOutcome', 'attest'])('%s signs one run for a block number, even if a reorg replaces the block', async (request) => {
   const bundle = bundleOf({ id: 'start', brick: 'new-block', version: 1, config: { chain: CHAIN } }, COUNTER, PAY)
   const { watch } = triggerOf(bundle.content, catalogue)
   const [first, second] = ['first', 'second'].map((name) => {
     const input = { kind: 'block', block: { number: 10, hash: word(name), timeMs: NOW_MS } }
     return withRun(taskOf('named', bundle), { triggerKey: sightingKey(watch, input), input })
   })
-  const deps = nodeDeps()
-  expect(await attestOutcome(first, deps)).toBe(ACCEPTED)
-  expect(await attestOutcome(second, deps)).toBe(`This worker has already signed the same event in run ${first.run.id}.`)
+  const member = createNodeMember(nodeDeps())
+  const sign = (run) => verdictOf(member[request](run, proposalOf(run)))
+  expect(await sign(first)).toBe(ACCEPTED)
+  expect(await sign(second)).toBe(`This worker has already signed the same event in run ${first.run.id}.`)
 })

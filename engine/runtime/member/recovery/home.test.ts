@@ -35,6 +35,21 @@ test('a node that has served the new home refuses every request of the former on
   for (const [name, handle] of Object.entries(createNodeMember(deps))) expect(await verdictOf(handle(named)), name).toBe(MOVED)
 })
 
+test('a node does no work for the former home', async () => {
+  const [deps, work] = [nodeDeps(), vi.fn()]
+  await recordTransfer(transfer, deps)
+  expect(await verdictOf(serveHome(named, deps, work))).toBe(MOVED)
+  expect(work).not.toHaveBeenCalled()
+})
+
+test('a node refuses an earlier transfer’s installation, and does not adopt it', async () => {
+  const adoptInstallation = vi.fn()
+  const deps = serving(NEW_INSTANCE, nodeDeps(), { adoptInstallation })
+  await recordTransfer(transferred(named, { nonce: 11, move: 2, instance: 'phat-third' }).newestAct, deps)
+  expect(await serve(moved, deps)).toBe('deployment_moved: The owner has transferred this deployment to the installation phat-third.')
+  expect(adoptInstallation).not.toHaveBeenCalled()
+})
+
 test('a node withholds a result if it learns of a transfer meanwhile', async () => {
   const deps = nodeDeps()
   expect(await verdictOf(serveHome(named, deps, () => recordTransfer(transfer, deps)))).toBe(MOVED)
@@ -75,8 +90,17 @@ test('a past run may have older terms than a transfer keeps', async () => {
   expect(await serve({ ...moved, signedAct: upgradeOf(named, 2) }, serving(NEW_INSTANCE), true)).toBe(ACCEPTED)
 })
 
-test('a node’s policy must admit a new transfer', async () => {
-  expect(await serve(moved, serving(NEW_INSTANCE, nodeDeps(), { admit: admitNothing }))).toBe(NOT_ADMITTED)
+test('no request but that for a past outcome may have older terms than a transfer keeps', async () => {
+  const { attestOutcome: _, ...handlers } = createNodeMember(serving(NEW_INSTANCE))
+  const task = { ...moved, signedAct: atNewHome(upgradeOf(named, 9)) }
+  for (const [name, handle] of Object.entries(handlers)) expect(await verdictOf(handle(task)), name).toBe(OLD_TERMS)
+})
+
+test('a node’s policy must admit a new transfer, and is not asked about one that is recorded', async () => {
+  const deps = serving(NEW_INSTANCE, nodeDeps(), { admit: admitNothing })
+  expect(await serve(moved, deps)).toBe(NOT_ADMITTED)
+  await recordTransfer(transfer, deps)
+  expect(await serve(moved, deps)).toBe(ACCEPTED)
 })
 
 describe('a transfer is recorded', () => {
@@ -90,6 +114,13 @@ describe('a transfer is recorded', () => {
     expect(await record(deps, { nonce: 11, instance: 'phat-third' })).toBe(MOVED)
     expect(await record(deps, { nonce: 11, instance: 'phat-third', move: 2 })).toBe(ACCEPTED)
     expect(await record(deps, { nonce: 11, instance: 'phat-fourth', move: 3 })).toMatch(/has already seen action 11\.$/)
+  })
+
+  test('after a crash that left only its act in the journal', async () => {
+    const deps = nodeDeps()
+    await deps.journal.storeAct(id, named.worker.address, transfer)
+    expect(await record(deps)).toBe(ACCEPTED)
+    expect(await newestTransfer(id, deps)).toEqual(transfer)
   })
 
   test.each([
@@ -135,6 +166,13 @@ describe('an act that reaches a node directly', () => {
     const deps = await knowingNode()
     await notifyNodeOfAct(pause, deps)
     await expect(notifyNodeOfAct(signed, deps)).rejects.toMatchObject({ code })
+  })
+
+  test('may repeat the recorded transfer, but not reuse its nonce', async () => {
+    const deps = await knowingNode()
+    await notifyNodeOfAct(transfer, deps)
+    expect(await notifyNodeOfAct(transfer, deps)).toEqual({ deployment: id, isNewest: true })
+    await expect(notifyNodeOfAct(atNewHome(actOf(named, 'pause', 10)), deps)).rejects.toMatchObject({ code: 'task_refused' })
   })
 
   test('is not the newest after a later act or a transfer, which also moves the installation that acts are signed for', async () => {
