@@ -63,7 +63,7 @@ export const deviationAt = (version: number, rules: Rules) =>
       heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
       deviationPercent: ({ percent }) => percent,
       gate: {
-        bandPath: 'percent',
+        deviationPath: 'percent',
         passes: (context) => passes(context, rules),
         outputs: outputsOf,
         lastPass(state) {

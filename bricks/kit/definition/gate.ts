@@ -23,7 +23,7 @@ export type GateContext<Config> = Pick<Context<Config>, 'config' | 'inputs' | 'n
  */
 export interface GateSpec<Config> {
   /** The config field that `deviationPercent` comes from. */
-  bandPath: string
+  deviationPath: string
   passes(context: GateContext<Config>): boolean
   outputs(inputs: PortValues, passes: boolean): PortValues
   /** Returns the value that passed last according to the brick’s state, and its time. */

@@ -29,7 +29,7 @@ export function settingOf({ step: { config }, brick }: StepWithBrick): Setting {
 
 /** Returns the config fields that give a gate a setting. */
 export function configOf({ step, brick }: StepWithBrick, { percent, heartbeatMs }: Setting): GateConfig {
-  return { [brick.flow?.gate?.bandPath ?? '']: percent, [brick.flow?.heartbeat?.(step.config).path ?? '']: heartbeatMs }
+  return { [brick.flow?.gate?.deviationPath ?? '']: percent, [brick.flow?.heartbeat?.(step.config).path ?? '']: heartbeatMs }
 }
 
 /**
