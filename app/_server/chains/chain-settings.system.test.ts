@@ -109,6 +109,8 @@ test('a chain that is added names whom to fund, goes on once they are, and a fee
   const ready = await vi.waitFor(async () => {
     const found = await find()
     expect(found?.state, JSON.stringify(found?.setup)).toBe('ready')
+    // The routes and the engine reload the chains separately, and the deployment below goes directly to the engine.
+    expect(installation.engine.chains.has(chain)).toBe(true)
     return found
   }, 90_000)
   expect(ready?.setup).toMatchObject({ step: 'done', problem: null, trial: expect.stringMatching(/^0x[0-9a-f]{64}$/) })
