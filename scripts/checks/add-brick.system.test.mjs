@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
-// A copy of the project, to which a brick is added as CONTRIBUTING.md says: a folder with four files, and `npm run generate`.
+// A copy of the project, to which a brick is added as CONTRIBUTING.md says: a folder with four files, and two commands.
 const root = path.resolve(import.meta.dirname, '../..')
 const copy = mkdtempSync(path.join(tmpdir(), 'phat-add-brick-'))
 const files = () =>
@@ -82,6 +82,7 @@ it('doubles', async () => expect((await runBrick(twice, { inputs: { value: '1.05
   Object.assign(formula, { brick: 'twice', version: 1, config: {} })
   writeFileSync(path.join(folder, 'example.json'), JSON.stringify(example, null, 2))
   node('scripts/generate.mjs')
+  node('scripts/release/record-brick-results/add-inputs.mjs', 'twice', '--seconds', '0')
 }, 600_000)
 afterAll(() => rmSync(copy, { recursive: true, force: true }))
 
@@ -98,6 +99,8 @@ describe('a brick added as a folder', () => {
       'bricks/twice/example.json',
       'bricks/twice/index.test.ts',
       'bricks/twice/index.ts',
+      'e2e/released/brick-results/digests/unreleased.json.br',
+      'e2e/released/brick-results/inputs/twice.json.br',
       'engine/sdk/bricks.gen.ts',
     ])
   })
@@ -109,7 +112,7 @@ describe('a brick added as a folder', () => {
     expect(ran).toMatchObject({ ok: true, outputs: { value: '42' } })
     expect(JSON.parse(node('phat.mjs', 'compile', 'bricks/twice/example.json', '--json'))).toMatchObject({ ok: true, diagnostics: [] })
   })
-  it('passes its own test and the catalogue’s, which look at every brick', () => {
+  it('passes its own test, and the tests that look at every brick', () => {
     // Bricks need no database, so none is started for their tests.
     writeFileSync(path.join(copy, 'brick-tests.config.mjs'), 'export default {}')
     node(
@@ -119,6 +122,7 @@ describe('a brick added as a folder', () => {
       'brick-tests.config.mjs',
       'bricks/twice',
       'bricks/catalogue.test.ts',
+      'e2e/released/brick-results',
       '-t',
       'twice|doubles',
     )
