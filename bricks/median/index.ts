@@ -34,6 +34,13 @@ export default defineBrick({
       description: 'Also accepts values within this distance of the median. Use it for values near zero.',
       advanced: true,
     }),
+    // This setting has no default, so that existing bundles keep their ids.
+    optional: z.boolean().optional().meta({
+      title: 'Skip if not agreed',
+      widget: 'toggle',
+      description: 'Without a quorum for this value, only the bricks after it are skipped, and the rest of the run goes on.',
+      advanced: true,
+    }),
   }),
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   // The mean of two values can have one more decimal than either, so its type loses the fixed scale.
@@ -48,5 +55,6 @@ export default defineBrick({
       { label: 'Even count', value: convention },
     ],
   },
+  flow: { isOptional: ({ optional }) => optional === true },
   agree: agreeOnMedian,
 })

@@ -17,6 +17,8 @@ export interface FlowTraits<Config> {
   suspendsHeartbeat?: true
   /** The input that makes the brick skip what follows while it is null. Workers need not agree on its other inputs meanwhile. */
   awaitedInput?(config: Config): string
+  /** For agree bricks: whether the rest of the run goes on if this value has no quorum. */
+  isOptional?(config: Config): boolean
   /** Whether the brick’s `value` output, if it has one in a run, is always its `value` input. Gates and holds need not declare it. */
   passesValue?(config: Config): boolean
   /** Set if the brick passes its `value` input on unless the source’s timestamp is too old. A backtest cannot replay that check. */
