@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { catalogueOf, compile, dryCommittee, dryRun, type Graph, parseGraphText } from '../engine/core'
+import { catalogueOf, compile, dryCommittee, dryRun, expandGraph, type Graph, parseGraphText } from '../engine/core'
 import { createDemoHttp } from '../engine/simulator/market'
 import { bricks } from '.'
 import { createExampleChain } from './example-chain.fixture'
@@ -104,7 +104,7 @@ describe('templates', () => {
     expect(files).toEqual(expect.arrayContaining(['eth-usd-feed.json', 'eth-usd-demo.json', 'conditional-write.json']))
   })
   it.each(files)('%s uses the newest version of every brick', (file) => {
-    const { nodes } = readGraph(path.join(templates, file))
+    const { nodes } = expandGraph(readGraph(path.join(templates, file))).graph
     // A template must compile before its form has a destination, which the newest Notify does not allow.
     const complete = nodes.filter(({ brick, config }) => brick !== 'notify' || config.url !== undefined)
     expect(complete.filter(({ brick, version }) => all.find(({ id }) => id === brick)?.version !== version)).toEqual([])

@@ -137,7 +137,15 @@ export {
   updateInstances,
 } from './workflow/graph/custom/brick-file'
 export { definitionsUsed, findDefinition, isCustom, MAX_CUSTOM_DEPTH, pruneDefinitions } from './workflow/graph/custom/definitions'
-export { allNodeIds, type Expansion, expandGraph, innerOutput, instancesAround, outermostId } from './workflow/graph/custom/expand'
+export {
+  allNodeIds,
+  type Expansion,
+  expandGraph,
+  innerOutput,
+  instanceName,
+  instancesAround,
+  outermostId,
+} from './workflow/graph/custom/expand'
 export { ID_PREFIX, type Instance, innerId } from './workflow/graph/custom/inline'
 export { freeInstanceId, slugOf } from './workflow/graph/custom/instance-id'
 export { type BrickHeader, type CustomPorts, packBrick, proposePorts } from './workflow/graph/custom/pack'
@@ -161,6 +169,7 @@ export {
   targetFieldOf,
 } from './workflow/graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './workflow/graph/parse-graph'
+export { isRow, MAX_ROWS, type Repeat, ROWS, repeatOf } from './workflow/graph/rows'
 export { type Json, pathIn, valueAt, withValueAt } from './workflow/graph/settings-path'
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './workflow/graph/share'
 export { applyUpgrades, upgradeFixOf } from './workflow/graph/upgrade'

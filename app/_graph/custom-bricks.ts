@@ -10,6 +10,7 @@ import {
   isCustom,
   knownType,
   type Parameter,
+  ROWS,
 } from '@/engine/core'
 import { brickIconOf } from './marks/custom-icon-names'
 
@@ -41,7 +42,7 @@ export const hasKind = (brick: Brick | undefined, ...kinds: BrickKind[]): boolea
  * it looks bricks up. `definitions` holds the custom bricks nested in it.
  */
 export function syntheticBrick(definition: BrickDefinition, definitions: readonly BrickDefinition[], catalogue: Catalogue): Brick {
-  const { id, version, name, help, icon, inputs, outputs, parameters } = definition
+  const { id, version, name, help, icon, inputs, outputs, parameters, repeat } = definition
   const kinds = new Set(
     [definition, ...definitionsUsed(definition.nodes, definitions)]
       .flatMap(({ nodes }) => nodes)
@@ -51,6 +52,8 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
     shorten(formatParameter(parameter, Object.hasOwn(config, parameter.name) ? config[parameter.name] : parameter.default), 80)
   // A number means nothing without its label, so only a name or an address can be the subtitle.
   const isNaming = ({ type }: Parameter) => type === 'text' || type === 'choice'
+  const keysIn = ({ [ROWS]: table }: Record<string, unknown>) =>
+    repeat && Array.isArray(table) ? table.map((row) => formatSetting(Object(row)[repeat.key])) : undefined
   const brick: Brick = {
     id,
     version,
@@ -68,13 +71,22 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
     ),
     outputs: Object.fromEntries(outputs.map((port) => [port.name, knownType(port.type)])),
     editor: {
-      subtitle: (config) => parameters.map((one) => (isNaming(one) ? textIn(config, one) : '')).find(Boolean) ?? 'Custom brick',
-      rows: (config) =>
-        parameters.length === 1 && parameters.every(isNaming)
-          ? []
-          : parameters
-              .map((one) => ({ label: shorten(one.label || one.name, 20), value: textIn(config, one) }))
-              .filter(({ value }) => value),
+      subtitle(config) {
+        const keys = keysIn(config)
+        if (keys) return keys.length === 1 ? '1 row' : `${keys.length} rows`
+        return parameters.map((one) => (isNaming(one) ? textIn(config, one) : '')).find(Boolean) ?? 'Custom brick'
+      },
+      rows(config) {
+        const keys = keysIn(config)
+        if (!keys && parameters.length === 1 && parameters.every(isNaming)) return []
+        return parameters
+          .map((one) =>
+            keys && one.name === repeat?.key
+              ? { label: shorten(repeat.label, 20), value: shorten(keys.join(', '), 80) }
+              : { label: shorten(one.label || one.name, 20), value: textIn(config, one) },
+          )
+          .filter(({ value }) => value)
+      },
     },
   }
   origins.set(brick, { definition, kinds })

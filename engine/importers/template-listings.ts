@@ -33,6 +33,11 @@ export const templateListings: readonly TemplateListing[] = [
   { slug: 'fx-rate', topics: ['Finance'], keywords: 'forex foreign currency currencies fiat euro dollar ecb gbp jpy price' },
   { slug: 'sports-result', topics: ['Results'], keywords: 'soccer score game betting prediction market winner' },
   { slug: 'dex-best-route', topics: ['DeFi'], keywords: 'swap routing router aggregator uniswap 1inch quote arbitrage' },
+  {
+    slug: 'price-feeds-demo',
+    topics: ['Crypto prices', 'DeFi'],
+    keywords: 'many multiple several pairs table list batch group lending market',
+  },
   { slug: 'btc-usd-feed', topics: ['Crypto prices'], keywords: 'circuit breaker limit token coin' },
   { slug: 'twap-feed', topics: ['Crypto prices'], keywords: 'twap moving smoothed ether manipulation' },
   { slug: 'stablecoin-peg', topics: ['Crypto prices', 'DeFi'], keywords: 'stable coin depeg tether usdc dai' },

@@ -71,13 +71,14 @@ interface CustomBrickDefinition {
   nodes: GraphNode[]
   wires: Wire[]
   targets: Record<string, Target[]>
+  repeat?: { label: string; key: string; overrides: string[] }
 }
 
 type Colour = 'grey' | 'blue' | 'green' | 'amber' | 'red' | 'violet'
 
 /** The contents of a workflow file, as the editor, the command line and the HTTP API read it. */
 export interface Graph {
-  format: 'phat.graph/1' | 'phat.graph/2'
+  format: 'phat.graph/1' | 'phat.graph/2' | 'phat.graph/3'
   name: string
   nodes: GraphNode[]
   wires: Wire[]

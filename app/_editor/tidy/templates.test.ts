@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { brickLayoutOf } from '@/app/_graph/brick-layout'
+import { withCustomBricks } from '@/app/_graph/custom-bricks'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, findBrick, parseGraph } from '@/engine/core'
 import { usedPorts } from '../edit/used-ports'
@@ -17,7 +18,13 @@ it('draws no kink between a template’s trigger and the first brick below it', 
       const views = compile(graph, catalogue).nodes
       const used = usedPorts(graph.wires)
       const [trigger, ...others] = graph.nodes.map((node) => {
-        const { width } = brickLayoutOf(node, findBrick(catalogue, node.brick, node.version), views[node.id], used(node.id), false)
+        const { width } = brickLayoutOf(
+          node,
+          findBrick(withCustomBricks(catalogue, graph), node.brick, node.version),
+          views[node.id],
+          used(node.id),
+          false,
+        )
         return { id: node.id, centre: node.position.x + width / 2, y: node.position.y }
       })
       const [first] = others

@@ -27,6 +27,12 @@ const listed = async (id: string): Promise<CustomBrick | undefined> =>
 const auditOf = async (search: string) => (await root.does('listAudit', { query: { search } })).entries
 
 describe('the library', () => {
+  test('lists a brick with a table only to a caller that reads its format', async () => {
+    expect(await listed('custom:price-feeds')).toBeUndefined()
+    const { bricks } = await vic.does('listCustomBricks', { query: { maxFormat: 'phat.graph/3' } })
+    expect(bricks).toContainEqual(expect.objectContaining({ id: 'custom:price-feeds' }))
+  })
+
   test('keeps the newest version with its order of keys, and without pins or values', async () => {
     const { file } = saving('kept').body
     const pinned = { ...file, meta: { ...file.meta, pins: { kept: { body: 'private\0' } } } }

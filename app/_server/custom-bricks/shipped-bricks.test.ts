@@ -12,6 +12,7 @@ import {
   sampleData,
 } from '@/engine/core'
 import { catalogue } from '../catalogue'
+import { readTemplateFile } from '../templates/template-files'
 import { node as firstVersion, graphOf } from './custom-bricks.fixture'
 import { readShippedBricks } from './shipped-bricks'
 
@@ -68,6 +69,13 @@ test.each([
   const reply = { status: 200, headers: {}, body: JSON.stringify(ticker), receivedAtMs: sampleData.clock.nowMs() }
   const payloads = await payloadsOf(feedOf(node('source', 'custom:mid-price', config)), () => ({ request: async () => reply }))
   expect(payloads.map((payload) => Number(`0x${payload.slice(10, 74)}`))).toEqual(written)
+})
+
+test('the template of many feeds embeds Price feeds as it is shipped, and has a form', async () => {
+  const { template, source } = (await readTemplateFile('price-feeds-demo')) ?? {}
+  expect(source?.meta.definitions).toEqual(definitions.filter(({ id }) => id === 'custom:price-feeds'))
+  expect(template?.packedGraph?.meta.parameters?.map(({ name }) => name)).toEqual(['pairs', 'threshold', 'heartbeatMs', 'chain'])
+  expect(template?.parameters.map(({ name }) => name)).toEqual(['threshold', 'heartbeatMs', 'chain'])
 })
 
 test('ERC-20 balance asks for its token', () => {

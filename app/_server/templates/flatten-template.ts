@@ -6,10 +6,12 @@ import {
   groupBy,
   INPUT_VALUES,
   type Instance,
+  type Json,
   outermostId,
   type Parameter,
   PLACEHOLDER,
   parameterSchema,
+  ROWS,
   withParameters,
 } from '@/engine/core'
 
@@ -23,7 +25,8 @@ const MAX_TEXT = 20_000
 /**
  * Splits a graph into a `phat.graph/1` graph without custom bricks, which earlier releases can read, and the parameters that fill that
  * graph. Parameters of custom bricks are rebound to the bricks inside them. If that would give other settings than the packed graph, as
- * when one URL is inserted into another, no parameters are returned, and only the packed graph has a form.
+ * when one URL is inserted into another, no parameters are returned, and only the packed graph has a form. A parameter that fills a
+ * table is always left out, because it decides which bricks there are.
  */
 export function flattenTemplate(packed: Graph): { graph: Graph; parameters: Parameter[] } {
   const expansion = expandGraph(packed)
@@ -44,10 +47,12 @@ export function flattenTemplate(packed: Graph): { graph: Graph; parameters: Para
     for (const [node, list] of groupBy(rebind(own, instance), (one) => one.node)) bindingsByNode.set(node, list)
   }
   const all = [...bindingsByNode.values()].flat()
-  const parameters = outer.map((parameter) => ({
-    ...parameter,
-    settings: all.flatMap(({ name, ...binding }) => (name === parameter.name ? [binding] : [])),
-  }))
+  const parameters = outer
+    .filter(({ settings }) => settings.every(({ path }) => path[0] !== ROWS))
+    .map((parameter) => ({
+      ...parameter,
+      settings: all.flatMap(({ name, ...binding }) => (name === parameter.name ? [binding] : [])),
+    }))
   const isValid = parameterSchema.array().safeParse(parameters).success
   return { graph, parameters: isValid && rendersIdentically(packed, graph, parameters) ? parameters : [] }
 }
@@ -83,7 +88,12 @@ function rebind(own: readonly NamedBinding[], { inputs, parameters }: Instance):
 
 /** Fills both graphs with probe values that need escaping in a URL, and compares the results. */
 function rendersIdentically(packed: Graph, graph: Graph, parameters: readonly Parameter[]): boolean {
-  const probe = (one: Parameter, at: number): Parameter => ({ ...one, default: one.type === 'chain' ? `eip155:${900_000 + at}` : `/${at}` })
+  const probe = (one: Parameter): Parameter => {
+    const at = parameters.findIndex(({ name }) => name === one.name)
+    const number = 900_000 + at
+    const byType: Partial<Record<Parameter['type'], Json>> = { chain: `eip155:${number}`, decimal: String(number), number }
+    return at < 0 ? one : { ...one, default: byType[one.type] ?? `/${at}` }
+  }
   const settingsOf = ({ nodes, meta }: Graph) => canonicalJson([nodes, meta.targets])
   const expected = expandGraph(withParameters(packed, (packed.meta.parameters ?? []).map(probe))).graph
   return settingsOf(expected) === settingsOf(withParameters(graph, parameters.map(probe)))

@@ -11,6 +11,7 @@ const CARDS: Record<Group, Record<string, [reads: string, action: string]>> = {
     'eth-usd-feed': ['ETH/USD on six exchanges', 'Updates a feed on a 0.5 % move'],
     'fx-rate': ['Swissquote, Coinbase and the ECB', 'Writes the median rate to a feed'],
     'dex-best-route': ['KyberSwap and ParaSwap quotes', 'Writes the better price and its route'],
+    'price-feeds-demo': ['20 simulated prices, without internet', 'Updates each feed when its price moves'],
     'btc-usd-feed': ['BTC/USD on six exchanges', 'Writes it only within your bounds'],
     'twap-feed': ['ETH/USD on six exchanges', 'Writes the last hour’s average'],
     'stablecoin-peg': ['USDT/USD on three exchanges', 'Updates a feed on a 0.1 % move'],

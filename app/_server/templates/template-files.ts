@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { templateParams } from '@/app/_schemas'
-import { type Graph, MAX_PARAMETERS, parameterSchema } from '@/engine/core'
+import { type Graph, MAX_PARAMETERS, parameterSchema, withReusables } from '@/engine/core'
 import { compareTemplates } from '@/engine/server'
 import { skipInvalid } from '../skip-invalid'
 import { parseStoredGraph } from '../stored-graph'
@@ -29,8 +29,11 @@ export async function readTemplateFile(slug: string): Promise<StoredTemplate | u
   if (cached?.text === text && cached.parameterText === parameterText) return cached.stored
   const stored = skipInvalid(`The template file ${slug}.json`, () => {
     const source = parseStoredGraph(text)
-    const template = describeTemplate(slug, source)
-    return { source, template: source.meta.parameters ? template : { ...template, parameters: parseParameters(slug, parameterText) } }
+    if (source.meta.parameters) return { source, template: describeTemplate(slug, source) }
+    const parameters = parseParameters(slug, parameterText)
+    // The form of a template with custom bricks fills its packed graph, which must therefore hold the parameters.
+    if (source.meta.definitions) return { source, template: describeTemplate(slug, withReusables(source, { parameters })) }
+    return { source, template: { ...describeTemplate(slug, source), parameters } }
   })
   cache.set(slug, { text, parameterText, stored })
   return stored

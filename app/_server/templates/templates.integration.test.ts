@@ -55,7 +55,7 @@ test('few need anything, and they say what', () => {
   expect(uploading).toEqual(['stored-report internet', 'ipfs-report demo', 'arweave-record internet'])
   const ready = templates.filter(({ needs }) => needs.length === 0)
   expect(ready.length).toBeGreaterThanOrEqual(24)
-  expect(filterTemplates(ready, { words: 'offline' }, brickTitles)).toHaveLength(14)
+  expect(filterTemplates(ready, { words: 'offline' }, brickTitles)).toHaveLength(15)
 })
 
 // A write takes 101,150 gas and a day’s committee 126,750; a million gas are 3 cents.

@@ -9,6 +9,7 @@ import { rawCidOf } from '../../../bricks/kit/storage/cid'
 import { phatReceiverAbi } from '../../contracts/abi.gen'
 import { DEMO_HOST, demoReply } from '../../simulator/market'
 import { catalogueOf } from '../../workflow/compile/resolve'
+import { expandGraph } from '../../workflow/graph/custom/expand'
 import { graphSchema } from '../../workflow/graph/graph'
 import { stressTest } from '../stress/stress-test'
 import { dryCommittee } from './dry-committee'
@@ -21,7 +22,7 @@ const catalogue = catalogueOf(bricks)
 /** Part of an address → what is answered there instead; null for 404. */
 type Instead = Record<string, unknown>
 
-const graphOf = (slug: string) => graphSchema.parse(JSON.parse(readFileSync(`public/templates/${slug}.json`, 'utf8')))
+const graphOf = (slug: string) => expandGraph(graphSchema.parse(JSON.parse(readFileSync(`public/templates/${slug}.json`, 'utf8')))).graph
 
 /** Responds with sample data, except where `instead` says otherwise. */
 const sourcesFor = (instead: Instead = {}) => ({
@@ -118,6 +119,10 @@ const writes: Record<string, unknown[]> = {
   'local-issuance': [1e12],
   'referendum-result': [1],
   'eth-usd-demo': [expect.closeTo(demoMedian(), 6)],
+  'price-feeds-demo': 'AAVE ADA APT ARB AVAX BTC DOGE DOT ETH LINK LTC NEAR OP POL SOL SUI UNI USDC XLM XRP'.split(' ').map((base) => {
+    const price = Number(demo(`coinbase/products/${base}-USD/ticker`).price)
+    return expect.toSatisfy((written) => Math.abs(written / price - 1) < 0.002)
+  }),
   'http-json-feed': [demoEther],
   'backup-source': [demoEther],
   'subgraph-feed': [Number(demo('graphql', '{"query":"pool"}').data.pool.totalValueLockedUSD)],

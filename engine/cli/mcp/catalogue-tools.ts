@@ -10,9 +10,10 @@ import { findBrickByRef } from '../../workflow/compile/brick-ref'
 import { newestBrick } from '../../workflow/compile/catalogue'
 import { brickOfFile } from '../../workflow/graph/custom/brick-file'
 import { isCustom } from '../../workflow/graph/custom/definitions'
-import { type BrickDefinition, type Graph, parameterSchema } from '../../workflow/graph/graph'
+import { type BrickDefinition, type Graph, NEWEST_GRAPH_FORMAT, parameterSchema } from '../../workflow/graph/graph'
 import { applyParameters, withParameters } from '../../workflow/graph/parameters/apply-parameters'
 import { parseGraph } from '../../workflow/graph/parse-graph'
+import { ROWS } from '../../workflow/graph/rows'
 import { readShippedTemplate } from '../deploying/template-parameters'
 import { readTemplates, templateFolder } from '../draft-templates'
 import { type Installation, requireInstallation } from './installation'
@@ -95,7 +96,7 @@ function shippedFolder(): string {
 }
 
 async function customBricks(installation: Installation | undefined): Promise<BrickDefinition[]> {
-  const { bricks = [] } = (await installation?.client.listCustomBricks()) ?? {}
+  const { bricks = [] } = (await installation?.client.listCustomBricks({ query: { maxFormat: NEWEST_GRAPH_FORMAT } })) ?? {}
   return bricks.flatMap(({ file }) => brickOfFile(unwrap(parseGraph(file))) ?? [])
 }
 
@@ -113,7 +114,7 @@ async function describeCustom(installation: Installation, wanted: string): Promi
     throw new Fault('brick_unknown', `The library has no brick “${wanted}”.${describeNearest(wanted, ids)}`, {
       remedy: 'Find its id with search_bricks.',
     })
-  const { id, version, name, help, parameters, inputs, outputs } = definition
+  const { id, version, name, help, parameters, inputs, outputs, repeat } = definition
   const typesOf = (ports: readonly { name: string; type: string }[]) => Object.fromEntries(ports.map((port) => [port.name, port.type]))
   return {
     id,
@@ -121,6 +122,9 @@ async function describeCustom(installation: Installation, wanted: string): Promi
     title: name,
     help,
     settings: parameters.map(({ settings: _, ...parameter }) => parameter),
+    ...(repeat && {
+      table: `Set “${ROWS}” to a list of objects. Each needs “${repeat.key}”, and may override: ${repeat.overrides.join(', ')}.`,
+    }),
     inputs: typesOf(inputs),
     outputs: typesOf(outputs),
   }

@@ -16,6 +16,15 @@ interface ExchangeFormat {
 const queryParamAt = (path: string, name: string) => (ask: MarketRequest) =>
   ask.path.join('/') === path ? (ask.query.get(name) ?? '') : undefined
 
+/** Translates Bitfinex’s own names of the listed coins. */
+const fromBitfinex = (symbol: string): string =>
+  symbol
+    .replace(/^ATO(?!M)/, 'ATOM')
+    .replace('BCHN:', 'BCH')
+    .replace(':', '')
+    .replace('UST', 'USDT')
+    .replace('UDC', 'USDC')
+
 /** The formats of the exchanges that have no handler in exchanges.ts, as their documentation gives them. */
 export const EXCHANGE_FORMATS: Readonly<Record<string, ExchangeFormat>> = {
   gemini: {
@@ -32,8 +41,7 @@ export const EXCHANGE_FORMATS: Readonly<Record<string, ExchangeFormat>> = {
     }),
   },
   bitfinex: {
-    symbol: ({ path: [v2, ticker, symbol = ''] }) =>
-      v2 === 'v2' && ticker === 'ticker' ? symbol.slice(1).replace(':', '').replace('UST', 'USDT').replace('UDC', 'USDC') : undefined,
+    symbol: ({ path: [v2, ticker, symbol = ''] }) => (v2 === 'v2' && ticker === 'ticker' ? fromBitfinex(symbol.slice(1)) : undefined),
     reply: ({ price, volume }) => [Number(price), 10, Number(price), 12, 0, 0, Number(price), Number(volume), Number(price), Number(price)],
     unknown: () => ({ status: 500, body: ['error', 10020, 'symbol: invalid'] }),
   },

@@ -2,7 +2,7 @@ import { describeNearest, needs50df2656 } from '../../../bricks/kit'
 import { bypass } from '../graph/bypass'
 import { findDefinition } from '../graph/custom/definitions'
 import { expandGraph } from '../graph/custom/expand'
-import { locateDiagnostic } from '../graph/custom/locate'
+import { locateDiagnostics } from '../graph/custom/locate-rows'
 import { type Diagnostic, type Fix, isClean } from '../graph/diagnostic'
 import type { Graph, PortRef, Wire } from '../graph/graph'
 import { assemble } from './assemble'
@@ -65,7 +65,7 @@ export function compile(original: Graph, catalogue: Catalogue, options: CompileO
   // If the expansion failed, only its own errors are reported. Its instances would otherwise count as unknown bricks, and hide the cause.
   const isRefused = expansion.graph.nodes.some((node) => findDefinition(original.meta.definitions, node))
   const found = [...expansion.diagnostics.toSorted(compareDiagnostics), ...(isRefused ? [] : result.diagnostics)]
-  const diagnostics = expansion.instances.size > 0 ? found.map((one) => locateDiagnostic(expansion, one)) : found
+  const diagnostics = expansion.instances.size > 0 ? locateDiagnostics(expansion, found) : found
   const nodes = expansion.instances.size > 0 ? withInstanceViews(result.nodes, expansion) : result.nodes
   return compiled && isClean(diagnostics) ? { ok: true, diagnostics, nodes, compiled } : { ok: false, diagnostics, nodes }
 }

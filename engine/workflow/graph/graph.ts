@@ -5,6 +5,12 @@ import { CHAIN_ID } from '../../../bricks/kit/chains/chain-id'
 export const GRAPH_FORMAT = 'phat.graph/1'
 /** The format of a graph with parameters or custom bricks. Releases that lack them refuse it, and ask for an upgrade. */
 export const GRAPH_FORMAT_2 = 'phat.graph/2'
+/** The format of a graph with a custom brick that is repeated for the rows of a table. */
+export const GRAPH_FORMAT_3 = 'phat.graph/3'
+/** The formats that this release reads, oldest first. */
+export const GRAPH_FORMATS = [GRAPH_FORMAT, GRAPH_FORMAT_2, GRAPH_FORMAT_3] as const
+/** The newest format that this release reads. */
+export const NEWEST_GRAPH_FORMAT = GRAPH_FORMAT_3
 /** The most bricks a graph may hold. */
 export const MAX_NODES = 2000
 /** The most bytes a graph file may have. */
@@ -131,11 +137,19 @@ export const definitionSchema = z.strictObject({
   nodes: z.array(graphNodeSchema).min(1).max(MAX_NODES),
   wires: z.array(wireSchema).max(4 * MAX_NODES),
   targets: targetsSchema,
+  repeat: z
+    .strictObject({
+      label: z.string().min(1).max(80).meta({ description: 'What the rows are, such as “Pairs”.' }),
+      key: identifier.meta({ description: 'The parameter that identifies a row. The ids of the row’s bricks derive from its value.' }),
+      overrides: z.array(identifier).max(MAX_PARAMETERS).meta({ description: 'The other parameters that a row may set.' }),
+    })
+    .exactOptional()
+    .meta({ description: 'If set, an instance has one copy of the bricks for each item of its setting “$rows”.' }),
 })
 
 /** A graph file. Unknown keys are refused, so that nothing is silently lost. */
 export const graphSchema = z.strictObject({
-  format: z.literal([GRAPH_FORMAT, GRAPH_FORMAT_2]),
+  format: z.literal(GRAPH_FORMATS),
   name: z.string().max(120),
   nodes: z.array(graphNodeSchema).max(MAX_NODES),
   wires: z.array(wireSchema).max(4 * MAX_NODES),
@@ -200,9 +214,10 @@ export function withReusables(
   }: Pick<Graph['meta'], 'parameters' | 'definitions'> = {},
 ): Graph {
   const { parameters: _parameters, definitions: _definitions, ...meta } = graph.meta
+  const format = parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT
   return {
     ...graph,
-    format: parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT,
+    format: definitions.some(({ repeat }) => repeat) ? GRAPH_FORMAT_3 : format,
     meta: { ...meta, ...(parameters.length > 0 ? { parameters } : {}), ...(definitions.length > 0 ? { definitions } : {}) },
   }
 }

@@ -1,7 +1,16 @@
 import { Fault, readPlainJson, TextFault, type TextPosition, textOfBytes } from '../../../bricks/kit'
 import { describeFileIssue } from './describe-file-issue'
 import type { Diagnostic } from './diagnostic'
-import { GRAPH_FORMAT, GRAPH_FORMAT_2, type Graph, graphSchema, MAX_GRAPH_BYTES, MAX_NODES, withReusables } from './graph'
+import {
+  GRAPH_FORMAT,
+  GRAPH_FORMATS,
+  type Graph,
+  graphSchema,
+  MAX_GRAPH_BYTES,
+  MAX_NODES,
+  NEWEST_GRAPH_FORMAT,
+  withReusables,
+} from './graph'
 import { looksLikeJob } from './looks-like-job'
 
 /** A parsed graph, or why the input is not one. `warnings` list what was lost in parsing, and `place` is the position of a syntax error. */
@@ -67,10 +76,10 @@ export function parseGraph(value: unknown): ParsedGraph {
   if (format === undefined && hasJobShape(value)) return refuse('not_a_graph', JOB_SPEC_MESSAGE)
   if (typeof format !== 'string' || !format.startsWith('phat.graph/'))
     return refuse('not_a_graph', `This is not a Phat Bricks workflow file: its “format” is not ${GRAPH_FORMAT}.`)
-  if (format !== GRAPH_FORMAT && format !== GRAPH_FORMAT_2)
+  if (!GRAPH_FORMATS.some((known) => known === format))
     return refuse(
       'newer_format',
-      `The workflow file has format ${format}, but this version reads ${GRAPH_FORMAT} and ${GRAPH_FORMAT_2}. Upgrade Phat Bricks.`,
+      `The workflow file has format ${format}, but this version reads ${GRAPH_FORMAT} to ${NEWEST_GRAPH_FORMAT}. Upgrade Phat Bricks.`,
     )
   const nodes = 'nodes' in Object(value) ? (value as { nodes: unknown }).nodes : undefined
   if (Array.isArray(nodes) && nodes.length > MAX_NODES)

@@ -1,14 +1,13 @@
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod'
-import { GRAPH_FORMAT, type Graph, MAX_GRAPH_BYTES, type PortRef } from './graph'
+import { GRAPH_FORMAT, GRAPH_FORMATS, type Graph, MAX_GRAPH_BYTES, type PortRef } from './graph'
 import { type ParsedGraph, parseGraph } from './parse-graph'
 
 /** The longest payload that travels inside a link; a longer graph is stored and shared by its content id. */
 export const MAX_SHARE_CHARS = 2000
 
-const VERSION = 'v1.'
-/** Starts the payload of a phat.graph/2, so that an older release reports a newer version instead of a damaged link. */
-const VERSION_2 = 'v2.'
+/** A payload starts with the number of its graph’s format, so that an older release reports a newer version instead of a damaged link. */
+const versionOf = (format: Graph['format']): string => `v${GRAPH_FORMATS.indexOf(format) + 1}.`
 /** The marker at the end of a disabled brick’s entry. */
 const DISABLED = 1
 
@@ -25,18 +24,18 @@ const compactSchema = z.tuple([
 ])
 
 /**
- * Packs a graph into a link’s payload: `v1.` or `v2.` and base64url of deflate-raw of the compact graph, positions rounded to whole pixels.
+ * Packs a graph into a link’s payload: its version and base64url of deflate-raw of the compact graph, positions rounded to whole pixels.
  * Pinned values are left out, because they may have been fetched with a secret. Returns undefined if the payload is longer than `maxChars`.
  */
 export function encodeShare(graph: Graph, maxChars = MAX_SHARE_CHARS): string | undefined {
-  const payload =
-    (graph.format === GRAPH_FORMAT ? VERSION : VERSION_2) + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
+  const payload = versionOf(graph.format) + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
   return payload.length <= maxChars ? payload : undefined
 }
 
 /** Unpacks a link’s payload. Codes: `newer_share`, `bad_share`, `too_large`, and those of {@link parseGraph}. */
 export function decodeShare(payload: string): ParsedGraph {
-  if (!payload.startsWith(VERSION) && !payload.startsWith(VERSION_2))
+  const version = GRAPH_FORMATS.map(versionOf).find((one) => payload.startsWith(one))
+  if (version === undefined)
     return /^v\d+\./.test(payload)
       ? refuse(
           'newer_share',
@@ -45,7 +44,7 @@ export function decodeShare(payload: string): ParsedGraph {
       : refuse('bad_share', 'The link contains no workflow. Copy the whole link again.')
   let text: string | undefined
   try {
-    text = inflate(fromBase64Url(payload.slice(VERSION.length)))
+    text = inflate(fromBase64Url(payload.slice(version.length)))
   } catch {
     return refuse('bad_share', 'The link is damaged or truncated. Copy the whole link again.')
   }

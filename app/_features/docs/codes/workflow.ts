@@ -38,6 +38,11 @@ export const workflowCodes: CodeGroup = {
       cause: 'Two bricks have the same id. Brick ids are part of the compiled workflow, so each must be unique.',
       remedy: 'Change the id of one of the two bricks in the file.',
     },
+    bad_rows: {
+      title: 'Invalid table',
+      cause: 'The table of a custom brick is empty or too long, or a row has no key, repeats another row’s key, or sets a shared value.',
+      remedy: 'Correct or remove the row that the message names.',
+    },
     bad_parameter: {
       title: 'Invalid parameter',
       cause: 'A value has the wrong type for its parameter, or no parameter has that name.',

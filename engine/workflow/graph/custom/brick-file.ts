@@ -1,6 +1,7 @@
 import { Fault } from '../../../../bricks/kit'
 import { type BrickDefinition, emptyGraph, type Graph, type GraphNode, withReusables } from '../graph'
 import { withParameters } from '../parameters/apply-parameters'
+import { ROWS } from '../rows'
 import { adoptDefinitions } from './adopt'
 import { definitionsUsed, findDefinition, pruneDefinitions } from './definitions'
 import { expandGraph } from './expand'
@@ -49,8 +50,9 @@ export function addInstance(graph: Graph, file: Graph, position: GraphNode['posi
   const [node] = nodes
   if (!definition || !node) return undefined
   const id = freeInstanceId(graph, definition)
+  const config = definition.repeat ? { [ROWS]: [] } : {}
   return {
-    graph: { ...adopted, nodes: [...graph.nodes, { id, brick: node.brick, version: node.version, config: {}, position }] },
+    graph: { ...adopted, nodes: [...graph.nodes, { id, brick: node.brick, version: node.version, config, position }] },
     node: id,
   }
 }

@@ -61,7 +61,7 @@ export function checkNesting(
 
 /** A definition refers only to its own bricks. Otherwise a shared brick could read or rewire the workflow around it. */
 function findDefinitionProblem(definition: BrickDefinition, all: readonly BrickDefinition[]): string | undefined {
-  const { id, version, nodes, wires, inputs, outputs, parameters, targets } = definition
+  const { id, version, nodes, wires, inputs, outputs, parameters, targets, repeat } = definition
   const ids = new Set(nodes.map((node) => node.id))
   const refs = [
     ...wires.flatMap(({ from, to }) => [from, to]),
@@ -74,5 +74,14 @@ function findDefinitionProblem(definition: BrickDefinition, all: readonly BrickD
   if (ids.size < nodes.length) return 'has two bricks with the same id'
   if ([inputs, outputs, parameters].some((list) => new Set(list.map(({ name }) => name)).size < list.length))
     return 'has two ports or parameters with the same name'
+  if (repeat) {
+    const columns = [repeat.key, ...repeat.overrides]
+    const [key, ...others] = columns.map((column) => parameters.find(({ name }) => name === column))
+    if (outputs.length > 0) return 'is repeated for each row, so it cannot have outputs'
+    if (!key || !['text', 'choice', 'chain'].includes(key.type))
+      return `needs the text parameter “${repeat.key}”, which identifies its rows`
+    if (others.includes(undefined) || new Set(columns).size < columns.length)
+      return 'lets its rows set a parameter that it lacks, or one twice'
+  }
   return all.filter((other) => other.id === id && other.version === version).length > 1 ? 'is defined twice' : undefined
 }

@@ -1,3 +1,4 @@
+import { truncate } from '../../../../bricks/kit'
 import type { Diagnostic } from '../diagnostic'
 import { type BrickDefinition, type Graph, type PortRef, withReusables } from '../graph'
 import { checkBindings, diagnosticOf } from '../parameters/apply-parameters'
@@ -66,6 +67,10 @@ export function instancesAround({ parents }: Pick<Expansion, 'parents'>, id: str
   const parent = parents.get(id)
   return parent ? [...instancesAround({ parents }, parent.node.id), parent] : []
 }
+
+/** Names an instance in a path such as “Price feeds › ETH/USD › Median”: a row by its key, and any other by its custom brick. */
+export const instanceName = ({ parents }: Pick<Expansion, 'parents'>, { node, definition }: Instance): string =>
+  truncate(parents.get(node.id)?.rows?.get(node.id)?.key ?? definition.name, 60)
 
 /** Returns the id of the brick on the canvas that is, or contains, a brick of the bundle. */
 export const outermostId = (expansion: Pick<Expansion, 'parents'>, id: string): string => instancesAround(expansion, id)[0]?.node.id ?? id

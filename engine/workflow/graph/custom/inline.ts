@@ -14,7 +14,9 @@ import { INPUT_VALUES, inputValues } from '../input-values'
 import { ownEntryOf } from '../of-node'
 import { checkValues, createMatcher } from '../parameters/apply-parameters'
 import { type Bindable, type Budget, createBudget, sameJson, tooLarge, withDefaults, writeParameters } from '../parameters/write-parameters'
+import { type Repeat, ROWS, repeatOf } from '../rows'
 import { findDefinition, isCustom } from './definitions'
+import { idOfKey, type Row, readRows } from './read-rows'
 
 /**
  * The setting of an instance that holds the prefix of its inner bricks’ ids. The default is the instance’s id and a hyphen. Packing sets it to
@@ -27,6 +29,10 @@ export interface Instance {
   node: GraphNode
   definition: BrickDefinition
   nodes: GraphNode[]
+  /** The wires between those bricks. */
+  wires: Wire[]
+  /** Set if the instance has a table. Its bricks are then one instance of the same custom brick for each row, and this has their rows by id. */
+  rows?: ReadonlyMap<string, Row>
   inputs: ReadonlyMap<string, PortRef[]>
   outputs: ReadonlyMap<string, PortRef>
   /** The definition’s parameters, with the instance’s values as defaults. */
@@ -52,7 +58,7 @@ export function innerId(instance: GraphNode, id: string): string {
 
 /**
  * Replaces the chosen instances with the bricks inside them, one level deep. Compiling and unpacking share it, so they cannot disagree.
- * Codes: `bad_parameter`, `unknown_port`, `dangling_wire`, `parameter_mismatch`, `target_unfit`.
+ * Codes: `bad_parameter`, `bad_rows`, `unknown_port`, `dangling_wire`, `parameter_mismatch`, `target_unfit`.
  * @throws {Fault} `expansion_too_large`, `duplicate_node`.
  */
 export function inline(
@@ -74,10 +80,15 @@ export function inline(
   }
   for (const node of graph.nodes) {
     const definition = isChosen(node) ? findDefinition(graph.meta.definitions, node) : undefined
-    const instantiated = definition && instantiate(node, definition, graph.meta.targets, diagnostics, chargeBudget)
+    const repeat = definition && repeatOf(node, definition)
+    const instantiated =
+      definition &&
+      (repeat
+        ? instantiateRows(node, definition, repeat, graph.meta.targets, diagnostics)
+        : instantiate(node, definition, graph.meta.targets, diagnostics, chargeBudget))
     if (instantiated) instances.set(node.id, instantiated.instance)
     Object.assign(targets, instantiated?.targets)
-    wires.push(...(instantiated?.wires ?? []))
+    wires.push(...(instantiated?.instance.wires ?? []))
     for (const one of instantiated?.instance.nodes ?? [node]) {
       nodes.push(one)
       bytes += JSON.stringify(one.config).length
@@ -151,6 +162,48 @@ function checkTargets({ id }: GraphNode, written: Bindable, chosen: Graph['meta'
   ].map((message) => ({ severity: 'warning', code: 'target_unfit', node: id, message }))
 }
 
+/** Reports the values of an instance that fit no parameter. */
+const checkOwnValues = ({ id }: GraphNode, { parameters }: BrickDefinition, values: GraphNode['config']): Diagnostic[] =>
+  checkValues(parameters, values).map((problem) => ({
+    ...problem,
+    node: id,
+    fix: { kind: 'remove-setting', title: 'Remove the value', node: id, path: problem.path ?? '' },
+  }))
+
+/** How the rows of a table are laid out when it is opened or unpacked: their number in each line, and their distance in px. */
+const ROW_GRID = { columns: 5, x: 272, y: 224 }
+
+/** Replaces a table with a single instance for each row. A row’s id depends only on the table’s id and the row’s key. */
+function instantiateRows(
+  node: GraphNode,
+  definition: BrickDefinition,
+  repeat: Repeat,
+  chosenTargets: Graph['meta']['targets'],
+  diagnostics: Diagnostic[],
+) {
+  const { [ID_PREFIX]: _prefix, [ROWS]: _rows, [INPUT_VALUES]: typed, ...values } = node.config
+  const table = readRows(node, definition, repeat)
+  const misfits = checkOwnValues(node, definition, values)
+  if (!node.disabled) diagnostics.push(...misfits, ...table.diagnostics, ...checkTargets(node, { nodes: [], targets: {} }, chosenTargets))
+  const shared = Object.fromEntries(Object.entries(values).filter(([name]) => !misfits.some(({ path }) => path === name)))
+  const rows = new Map<string, Row>()
+  const nodes = table.rows.map((row): GraphNode => {
+    const id = innerId(node, idOfKey(row.key))
+    rows.set(id, row)
+    const [column, line] = [row.at % ROW_GRID.columns, Math.floor(row.at / ROW_GRID.columns)]
+    const position = { x: node.position.x + column * ROW_GRID.x, y: node.position.y + line * ROW_GRID.y }
+    return { ...node, id, config: { ...shared, ...row.values, ...(typed === undefined ? {} : { [INPUT_VALUES]: typed }) }, position }
+  })
+  const parameters = withDefaults(definition.parameters, shared).map(({ name, ...parameter }) => ({
+    ...parameter,
+    name,
+    settings: [...rows].flatMap(([id, row]) => (Object.hasOwn(row.values, name) ? [] : [{ node: id, path: [name] }])),
+  }))
+  const inputs = new Map(definition.inputs.map(({ name }) => [name, nodes.map(({ id }) => ({ node: id, port: name }))]))
+  const instance: Instance = { node, definition, nodes, wires: [], rows, inputs, outputs: new Map(), parameters }
+  return { instance, targets: {} }
+}
+
 function instantiate(
   node: GraphNode,
   definition: BrickDefinition,
@@ -161,10 +214,7 @@ function instantiate(
   // The help text is not copied, so it does not count against the budget.
   chargeBudget(JSON.stringify({ ...definition, help: '' }).length)
   const { [ID_PREFIX]: _prefix, [INPUT_VALUES]: _inputs, ...values } = node.config
-  for (const problem of checkValues(definition.parameters, values)) {
-    const fix = { kind: 'remove-setting', title: 'Remove the value', node: node.id, path: problem.path ?? '' } as const
-    if (!node.disabled) diagnostics.push({ ...problem, node: node.id, fix })
-  }
+  if (!node.disabled) diagnostics.push(...checkOwnValues(node, definition, values))
   const rename = <Ref extends { node: string }>(ref: Ref): Ref => ({ ...ref, node: innerId(node, ref.node) })
   const parameters = withDefaults(definition.parameters, values).map((one) => ({ ...one, settings: one.settings.map(rename) }))
   const inputs = new Map(definition.inputs.map(({ name, to }) => [name, to.map(rename)]))
@@ -189,6 +239,8 @@ function instantiate(
     const settings = (inputs.get(name) ?? []).map((to) => ({ node: to.node, path: [INPUT_VALUES, to.port] }))
     return { name, label: name, type: 'text', default: text, settings }
   })
-  const instance: Instance = { node, definition, nodes: writeParameters(written, typed, chargeBudget).nodes, inputs, outputs, parameters }
-  return { instance, targets: written.targets, wires: definition.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) })) }
+  const { nodes } = writeParameters(written, typed, chargeBudget)
+  const wires = definition.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) }))
+  const instance: Instance = { node, definition, nodes, wires, inputs, outputs, parameters }
+  return { instance, targets: written.targets }
 }

@@ -2,6 +2,7 @@ import { Fault } from '../../../../bricks/kit'
 import { type Binding, type Graph, MAX_PARAMETERS, type Parameter, parameterSchema } from '../graph'
 import { INPUT_VALUES, inputValues } from '../input-values'
 import { freeName, placeholdersOf, renameParameters } from '../parameters/edit-parameters'
+import { ROWS } from '../rows'
 import type { Instance } from './inline'
 
 const isWhole = ({ path, text }: Binding): boolean => path.length === 1 && text === undefined
@@ -10,9 +11,15 @@ const isWhole = ({ path, text }: Binding): boolean => path.length === 1 && text 
  * Returns a workflow’s parameters after an instance is unpacked, such that its form has the same effect. An inner parameter joins the
  * workflow’s parameters that filled it. Any other is added under a free name. @throws {Fault} `bad_parameter`.
  */
-export function liftParameters({ meta: { parameters = [] } }: Graph, { node, inputs, parameters: all }: Instance): Parameter[] {
+export function liftParameters({ meta: { parameters = [] } }: Graph, { node, inputs, rows, parameters: all }: Instance): Parameter[] {
   const refuse = (message: string, remedy: string) => new Fault('bad_parameter', message, { remedy })
   const fills = (binding: Binding, name: string) => binding.node === node.id && binding.path[0] === name
+  const table = rows && parameters.find(({ settings }) => settings.some((binding) => fills(binding, ROWS)))
+  if (table)
+    throw refuse(
+      `The parameter “${table.label}” fills the table, which unpacking replaces with one brick for each row.`,
+      'Detach the table from the parameter, and unpack again.',
+    )
   // A value that is typed into the instance’s input takes precedence over an inner parameter.
   const typed = Object.keys(inputValues(node)).flatMap((name) => inputs.get(name) ?? [])
   const isOverridden = ({ node: id, path: [key, port] }: Binding) =>

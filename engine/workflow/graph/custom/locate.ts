@@ -1,7 +1,8 @@
 import type { Diagnostic, Fix } from '../diagnostic'
 import type { PortRef } from '../graph'
 import { INPUT_VALUES } from '../input-values'
-import { type Expansion, instancesAround } from './expand'
+import { ROWS } from '../rows'
+import { type Expansion, instanceName, instancesAround } from './expand'
 import type { Instance } from './inline'
 
 /**
@@ -25,7 +26,7 @@ export function locateDiagnostic(expansion: Expansion, diagnostic: Diagnostic): 
     ...(input ? { port: input.port } : {}),
     ...(setting ? { path: setting.path } : {}),
     inside: { node, ...place },
-    message: `${rest.message} (At ${node}, inside ${around.map(({ definition }) => `“${definition.name}”`).join(' → ')}.)`,
+    message: `${rest.message} (At ${node}, inside ${around.map((one) => `“${instanceName(expansion, one)}”`).join(' → ')}.)`,
     ...fixes,
   }
 }
@@ -107,6 +108,8 @@ function outerSetting(
   if (!parent) return { node, path, isWhole }
   const input = path.startsWith(`${INPUT_VALUES}.`) && inputAt(parent, { node, port: path.slice(INPUT_VALUES.length + 1) })
   if (input) return outerSetting(expansion, parent.node.id, `${INPUT_VALUES}.${input}`, isWhole)
+  const row = parent.rows?.get(node)
+  if (row && Object.hasOwn(row.values, path)) return outerSetting(expansion, parent.node.id, `${ROWS}.${row.at}.${path}`, isWhole)
   for (const { name, settings } of parent.parameters)
     for (const binding of settings.filter((one) => one.node === node)) {
       const bound = binding.path.join('.')

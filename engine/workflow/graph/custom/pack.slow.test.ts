@@ -31,7 +31,8 @@ describe('packing and unpacking', () => {
         (slug, withForm, steps) => {
           const original = templateFile(slug)
           const id = bundleIdOf(original)
-          let graph = withForm ? templateForm(slug) : original
+          // A table that a parameter fills cannot be unpacked.
+          let graph = withForm && slug !== 'price-feeds-demo' ? templateForm(slug) : original
           for (const [at, { pack: chosen, unpack }] of steps.entries()) {
             const instances = graph.nodes.filter(isCustom)
             if (chosen) graph = pack(graph, pick(graph.nodes, chosen), `Piece${at}`).graph
