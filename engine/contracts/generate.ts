@@ -14,6 +14,7 @@ const INTERFACES: Readonly<Record<string, string>> = {
   AggregatorV3Interface: 'AggregatorV3Interface',
   Anchor: 'IAnchor',
   Feed: 'IFeed',
+  FeedGroup: 'IFeedGroup',
   IPhatReceiver: 'IPhatReceiver',
   OracleAnchor: 'IOracleAnchor',
   PhatFeed: 'IPhatFeed',

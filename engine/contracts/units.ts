@@ -45,6 +45,7 @@ export const RELEASED_UNITS: readonly CompilationUnit[] = [
   SECOND_GENERATION,
   { name: 'pool', sources: inSrc('Pool'), imports: inSrc('TypedData') },
   { name: 'answers', sources: inSrc('Beacon', 'Callback', 'Randomness', 'Requests'), imports: inSrc('Movable') },
+  { name: 'feed-group', sources: inSrc('FeedGroup'), imports: inSrc('AggregatorV3Interface', 'Feed', 'Movable') },
 ]
 
 /** Contracts that only tests deploy. */
