@@ -36,7 +36,7 @@ BEGIN
   END LOOP;
 END $function$;
 
--- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups
 CREATE OR REPLACE FUNCTION public.advance_run(change jsonb)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -104,6 +104,7 @@ BEGIN
         "gas_price_wei" = COALESCE(s->>'gasPriceWei', "gas_price_wei"),
         "delivered" = CASE WHEN s ? 'delivered' THEN (s->>'delivered')::boolean ELSE "delivered" END,
         "superseded" = CASE WHEN s ? 'delivered' THEN COALESCE((s->>'superseded')::boolean, FALSE) ELSE "superseded" END,
+        "unwritten" = CASE WHEN s ? 'delivered' THEN s->'unwritten' ELSE "unwritten" END,
         "updated_ms" = at_ms
       FROM (SELECT change->'settlement' AS s) AS given
       WHERE "run_id" = current."id" AND "slot" = (s->>'slot')::int AND s->'from' ? "status";

@@ -1,5 +1,5 @@
 import { measureAnswerGas } from '../contracts/answer-gas.fixture'
-import { measureSecondGeneration, measureSettleGas } from '../contracts/gas.fixture'
+import { measureGroup, measureSecondGeneration, measureSettleGas } from '../contracts/gas.fixture'
 import { print, whole } from './print'
 
 function printTable(title: string, head: string[], rows: number[][]): void {
@@ -15,6 +15,15 @@ printTable(
   rows.map((row) => [row.n, row.k, row.update, row.keepsAllUpdate, row.firstUpdate, row.call, row.open, row.handOver, row.createFeed]),
 )
 print('gas to create the second anchor', whole(anchor), 'once per chain')
+
+const groups = []
+for (const feeds of [1, 2, 5, 20, 100]) groups.push({ feeds, last: await measureGroup(feeds, false), all: await measureGroup(feeds, true) })
+printTable(
+  'Feed group, with 3 of 4 signatures: gas of a whole transaction that updates every feed, per feed',
+  ['feeds', '16 rounds', 'full history', 'first update'],
+  groups.map(({ feeds, last, all }) => [feeds, last.update / feeds, all.update / feeds, last.firstUpdate / feeds]),
+)
+print('gas to create a feed group', whole(groups[0]?.last.create ?? 0), 'once per deployment and chain')
 
 printTable(
   'First generation: gas of an update of a feed',

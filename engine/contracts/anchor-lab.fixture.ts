@@ -17,7 +17,17 @@ import { publicKeyToAddress } from 'viem/accounts'
 import { handoverDigest, type ReportBody, reportDigest } from '../protocol/attest/report-digest'
 import { quorumOf } from '../protocol/committee/committee'
 import { encodeFeedWrite, encodeSettle, forwarderAddress, signersHash } from '../protocol/settle/encode'
-import { encodeHandOver, encodeOpen, type HandoverCall } from '../protocol/settle/second-generation'
+import { encodeGroupWrite, type GroupEntry } from '../protocol/settle/feed-group'
+import { FEED_DELIVERY_GAS } from '../protocol/settle/gas'
+import {
+  createGroupCall,
+  createMovableFeedCall,
+  encodeHandOver,
+  encodeOpen,
+  groupAddress,
+  type HandoverCall,
+  movableFeedAddress,
+} from '../protocol/settle/second-generation'
 import { feedAbi } from './abi.gen'
 import { anchorBytecode, feedBytecode } from './bytecode.gen'
 import { CREATE2_PROXY } from './create2-proxy'
@@ -126,6 +136,27 @@ export async function createAnchorLab(options: { hardfork?: Hardfork; code?: Anc
       return create2(hashOfName('node'), encodeDeployData({ abi: feedAbi, bytecode: code.feed, args }))
     },
     write: (keys: Keys, fields: ReportFields, answer: bigint, aheadMs = 0) => toAnchor(attest(keys, feedWrite(answer, aheadMs), fields)),
+    /** Creates a deployment’s group and some feeds in it, as the engine does. */
+    async createGroup(deployment: Hex, count: number, terms: { controller: Address; keepsAll?: true } = { controller: SENDER }) {
+      const { gasUsed } = succeeded(await chain.send(createGroupCall({ deployment, ...terms })))
+      const feeds: Address[] = []
+      for (let index = 0; index < count; index++) {
+        const key = {
+          deployment,
+          nodeKey: hashOfName(`node ${index}`),
+          decimals: 8,
+          description: 'ETH / USD',
+          group: true as const,
+          ...terms,
+        }
+        succeeded(await chain.send(createMovableFeedCall(key)))
+        feeds.push(movableFeedAddress(key))
+      }
+      return { group: groupAddress({ deployment, ...terms }), feeds, gasUsed }
+    },
+    /** Returns the calldata of `settle` for a group’s values, observed now. */
+    attestGroup: (keys: Keys, fields: ReportFields, entries: readonly GroupEntry[]) =>
+      attest(keys, encodeGroupWrite(entries, nowMs()), { deliveryGas: entries.length * FEED_DELIVERY_GAS, ...fields }),
     latestRound: (address: Address) => chain.read({ address, abi: feedAbi, functionName: 'latestRound' }),
     proposeMove: (to: Address, writer: Address, controller: Address = SENDER, from: Address = SENDER) =>
       chain.send({ from, to, data: encodeFunctionData({ abi: feedAbi, functionName: 'proposeMove', args: [writer, controller] }) }),

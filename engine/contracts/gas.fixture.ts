@@ -2,7 +2,7 @@ import { type Address, encodeFunctionData } from 'viem'
 import { encodeCreateFeed, encodeFeedWrite, type FeedKey, feedAddress } from '../protocol/settle/encode'
 import { type AnchorLab, createAnchorLab, keysOf } from './anchor-lab.fixture'
 import { committeeOf, freshId, idOf, type Lab, openLab } from './lab.fixture'
-import { succeeded } from './memory-chain.fixture'
+import { SENDER, succeeded } from './memory-chain.fixture'
 import { countingReceiverAbi, countingReceiverBytecode } from './test/receivers.gen'
 
 /** Gas of one settlement that updates an existing feed. */
@@ -90,4 +90,22 @@ async function measureDeployment(lab: AnchorLab, n: number) {
     handOver: succeeded(await lab.handOver(deployment, 2, keys, keys)).gasUsed,
     createFeed: feed.gasUsed,
   }
+}
+
+/** Measures a report that writes all feeds of a group under Prague’s rules, with 3 of 4 signatures. */
+export async function measureGroup(count: number, keepsAll: boolean) {
+  const lab = await createAnchorLab()
+  const keys = keysOf('group gas', 4)
+  const { deployment } = await lab.open('group gas', keys)
+  const { group, feeds, gasUsed } = await lab.createGroup(deployment, count, { controller: SENDER, ...(keepsAll && { keepsAll }) })
+  const used = []
+  // A feed of 16 rounds overwrites one from its 17th on. With full history, every round after the first costs the same.
+  for (let round = 1n; round <= (keepsAll ? 2n : 17n); round++) {
+    lab.advance(60)
+    const entries = feeds.map((feed, index) => ({ feed, answer: 300_012_345_678n + BigInt(index) * 1_234_567n + round }))
+    const { gasUsed, events } = succeeded(await lab.toAnchor(lab.attestGroup(keys, { deployment, receiver: group }, entries)))
+    if (events.filter(({ eventName }) => eventName === 'AnswerUpdated').length !== count) throw new Error('A feed was not written.')
+    used.push(gasUsed)
+  }
+  return { create: gasUsed, firstUpdate: used[0] ?? 0, update: used.at(-1) ?? 0 }
 }

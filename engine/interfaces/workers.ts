@@ -186,6 +186,8 @@ export interface SignedDelivery {
   slot: number
   receiver: Hex
   isFeed: boolean
+  /** Set if the report writes its feeds through a group. The anchor then records its delivery, as it does for a call. */
+  isGroup?: boolean | undefined
   /** Set for a feed write of a workflow with a brick such as Only once. Later runs wait for it as for a call. */
   isOnlyWrite?: boolean | undefined
   /** Whether the call answers a contract’s request. */

@@ -48,6 +48,7 @@ const target = z.object({
   receiver: z.union([address, hexSchema(4), hexSchema(36)]),
   setVersion: count,
   feed: z.boolean(),
+  group: address.exactOptional(),
   deliveryMultiplier: z.int().exactOptional(),
 })
 

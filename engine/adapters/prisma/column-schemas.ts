@@ -26,6 +26,7 @@ export const preparedSchema = z.object({
     z.array(
       z.object({
         ...{ chain: z.string(), anchor: hex, receiver: hex, setVersion: z.int(), feed: z.boolean() },
+        group: hex.exactOptional(),
         deliveryMultiplier: z.int().exactOptional(),
       }),
     ),

@@ -4,6 +4,7 @@ import type { DeploymentRecord, RunRecord, SettlementRecord, TxRecord, VersionRe
 import { foundersSchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
 import { anyJson } from '../../protocol/observe/storable'
 import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../protocol/record/statuses'
+import { unwrittenFeedSchema } from '../../protocol/record/unwritten-feed'
 import { hex, preparedSchema, reportFromJson } from './column-schemas'
 
 /** Parses a column that holds 0x-hex. */
@@ -99,6 +100,7 @@ export function toSettlement(row: Omit<Settlement, 'data'>): SettlementRecord {
     gasPriceWei: row.gasPriceWei === null ? null : BigInt(row.gasPriceWei),
     delivered: row.delivered,
     superseded: row.superseded,
+    ...(row.unwritten !== null && { unwritten: unwrittenFeedSchema.array().parse(row.unwritten) }),
     validUntilMs: Number(row.validUntilMs),
   }
 }

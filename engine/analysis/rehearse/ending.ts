@@ -11,6 +11,7 @@ import {
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { describeCall } from '../../protocol/attest/describe-call'
 import { describePayload } from '../../protocol/attest/example-call'
+import { writesOf } from '../../protocol/attest/group-writes'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { inputTypesOf } from '../../protocol/evaluate/program'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -62,7 +63,7 @@ export interface Ending extends Omit<RunEnding, 'actions'> {
 export async function endingOf(run: RecordedRun, { bundle, agreement, tail, reason }: Execution, catalogue: Catalogue): Promise<Ending> {
   if (!agreement || !tail) return { outcome: 'refusal', hasFailure: false, reason, actions: [] }
   if (tail.kind === 'fail') return { outcome: 'fail', hasFailure: false, reason, actions: [] }
-  const actions = tail.reports.map((report) => writeOf(report, bundle, catalogue))
+  const actions = tail.reports.flatMap(writesOf).map((report) => writeOf(report, bundle, catalogue))
   const due = new Set(dueEffects(bundle, tail.traces))
   for (const step of bundle.content.plan.steps) {
     const brick = findBrick(catalogue, step.brick, step.version)

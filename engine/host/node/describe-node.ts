@@ -2,7 +2,13 @@ import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import packageJson from '../../../package.json'
 import { MAX_HOST_LENGTH, MAX_REPORTED_HOSTS } from '../../adapters/nodes/protocol'
 import type { NodeAbout } from '../../interfaces'
-import { BLOCK_TIME_FEATURE, CALL_ONLY_CHAINS_FEATURE, QUEUES_FEATURE, STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
+import {
+  BLOCK_TIME_FEATURE,
+  CALL_ONLY_CHAINS_FEATURE,
+  FEED_GROUPS_FEATURE,
+  QUEUES_FEATURE,
+  STATE_COPIES_FEATURE,
+} from '../../protocol/deploy/node-features'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Policy } from './policy'
 import type { NodeSecret } from './secrets'
@@ -29,7 +35,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
     bricks,
     chains,
     families,
-    features: [CALL_ONLY_CHAINS_FEATURE, STATE_COPIES_FEATURE, QUEUES_FEATURE, BLOCK_TIME_FEATURE],
+    features: [CALL_ONLY_CHAINS_FEATURE, STATE_COPIES_FEATURE, QUEUES_FEATURE, BLOCK_TIME_FEATURE, FEED_GROUPS_FEATURE],
   }
   if (!offer) return { ...basics, secrets: [], owners: [] }
   const { owners, refusedCalls, refusedHosts, requestsPerDay, totalRequestsPerDay } = offer.policy

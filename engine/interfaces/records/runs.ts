@@ -9,6 +9,7 @@ import type { Exchange, Observation } from '../../protocol/observe/observation'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { EffectStatus, RunStatus, SettlementStatus } from '../../protocol/record/statuses'
+import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { QueuedStart } from '../../protocol/schedule/queue'
 
 export type { EffectStatus, RunStatus, SettlementStatus } from '../../protocol/record/statuses'
@@ -166,6 +167,7 @@ export interface SettlementChange {
   gasPriceWei?: string
   delivered?: boolean | null
   superseded?: boolean
+  unwritten?: UnwrittenFeed[]
   /** The new status of the settlement’s nonce, which is updated in the same transaction. */
   nonceStatus?: 'mined' | 'reverted'
 }

@@ -4,6 +4,7 @@ import type { AccountCommittee, Inclusion, ProposalPlan } from '../../protocol/p
 import type { PureAccount } from '../../protocol/polkadot/request'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { SettlementStatus } from '../../protocol/record/statuses'
+import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { ChainId, SignedTransaction } from '../chain'
 import type { RunChange } from './runs'
 
@@ -45,6 +46,8 @@ export interface SettlementRecord {
   delivered: boolean | null
   /** The feed ignored the value, because it already held a newer value. */
   superseded: boolean
+  /** The feeds of a group that did not take their values. Absent if there are none. */
+  unwritten?: UnwrittenFeed[]
   validUntilMs: number
 }
 

@@ -27,6 +27,11 @@ export interface SlotReport {
   payload: Hex
   report: ReportBody
   digest: Hex
+  /**
+   * Set if the receiver is a feed group: the writes that the payload combines. `node` and `targetIndex` are those of the first. `slot` may be
+   * that of a feed which is not due.
+   */
+  feeds?: Pick<SlotReport, 'slot' | 'node' | 'targetIndex' | 'receiver' | 'payload'>[]
 }
 
 /** Where a settle brick writes, resolved: the receiver is the feed’s own address for a feed. */
@@ -41,6 +46,8 @@ export interface ResolvedTarget {
   setVersion: number
   /** True when the receiver is a feed, so that it is read back as the last settled value. */
   feed: boolean
+  /** The feed group that writes the feed, and so receives its reports. */
+  group?: Hex
   /** The factor by which a delivery’s gas on this chain exceeds that on Ethereum. The default is 1. */
   deliveryMultiplier?: number
 }

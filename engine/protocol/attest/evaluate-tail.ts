@@ -11,6 +11,7 @@ import type { Staging } from '../evaluate/staging'
 import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
+import { type DueCall, groupWrites } from './group-writes'
 import type { ReportBody } from './report-digest'
 import { requireRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
@@ -71,21 +72,22 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   })
   const stopped = stopReasonOf(steps, traces, catalogue)
   if (stopped !== undefined) return { ...buildOutcome(input, withoutWrites(steps, traces, stopped), remembered, [], stopped), traces }
-  const reports: SlotReport[] = []
+  const calls: DueCall[] = []
   let reported: Fault | undefined
   for (const point of bundle.content.settlements) {
     const step = steps.find(({ id }) => id === point.node)
     const trace = traces[point.node]
     if (!step || trace?.state !== 'ok') continue
     try {
-      const stepReports = reportsOf(step, trace, point.slot, input)
-      reports.push(...stepReports.reports)
-      reported ??= stepReports.failure
+      const due = callsOf(step, trace, point, input)
+      calls.push(...due.calls)
+      reported ??= due.failure
     } catch (error) {
       traces[point.node] = { ...trace, state: 'fault', fault: Fault.from(error).toJSON() }
     }
   }
-  const made = [...reports.map(({ node }) => node), ...dueEffects(bundle, traces)]
+  const reports = groupWrites(calls, bundle.content, input.targets, reportTimeOf(input)).map((call) => reportOf(input, call))
+  const made = [...calls.map(({ node }) => node), ...dueEffects(bundle, traces)]
   const nextState = withWrites(remembered, writeTrackersOf(steps, catalogue), made, reportTimeOf(input))
   const outcome = buildOutcome(input, traces, nextState, reports)
   return { ...outcome, ...(reported && { ...whyReported(reported, traces), reportsFailure: true as const }), traces }
@@ -95,7 +97,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
 function evaluateRetry(input: TailInput): TailResult {
   const old = retryInputSchema.parse(input.trigger)
   const found = requireRetryTarget(input.bundle, input.targets, old)
-  const report = reportOf(input, found, old.payload, old.report.deliveryGas)
+  const report = reportOf(input, { ...found, payload: old.payload, deliveryGas: old.report.deliveryGas })
   return { ...buildOutcome(input, {}, {}, [report]), reason: 'The call was signed again.', traces: {} }
 }
 
@@ -111,33 +113,27 @@ function withoutWrites(steps: readonly BundleStep[], traces: Record<string, Step
 /** The largest gas limit that fits a report’s 32-bit field. */
 const MAX_GAS = 2 ** 32 - 1
 
-function reportsOf(
+function callsOf(
   step: BundleStep,
   trace: StepTrace,
-  settleIndex: number,
+  { slot, feed }: Bundle['content']['settlements'][number],
   input: TailInput,
-): { reports: SlotReport[]; failure?: Fault | undefined } {
+): { calls: DueCall[]; failure?: Fault | undefined } {
   const { bundle, catalogue, deployment, run, agreement } = input
-  const isFeed = bundle.content.settlements.some(({ node, feed }) => feed && node === step.id)
-  const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: isFeed ? reportTimeOf(input) : agreement.nowMs })
-  if (!call) return { reports: [] }
+  const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: feed ? reportTimeOf(input) : agreement.nowMs })
+  if (!call) return { calls: [] }
   const { data, deliveryGas, refused, failure } = call
   if (refused && !input.allowLossyCalls) throw refused
-  const reports = (ownEntryOf(input.targets, step.id) ?? []).map((target, targetIndex) => {
-    const place = { node: step.id, slot: settleIndex * 256 + targetIndex, targetIndex, target }
-    return reportOf(input, place, data, Math.min(deliveryGas * (target.deliveryMultiplier ?? 1), MAX_GAS))
-  })
-  return { reports, failure }
+  const calls = (ownEntryOf(input.targets, step.id) ?? []).map((target, targetIndex) => ({
+    ...{ node: step.id, slot: slot * 256 + targetIndex, targetIndex, target, payload: data },
+    deliveryGas: Math.min(deliveryGas * (target.deliveryMultiplier ?? 1), MAX_GAS),
+  }))
+  return { calls, failure }
 }
 
 const reportTimeOf = ({ agreement: { nowMs }, notAfterMs = nowMs }: TailInput): number => Math.min(nowMs, notAfterMs)
 
-function reportOf(
-  input: TailInput,
-  { target, ...place }: Pick<SlotReport, 'node' | 'slot' | 'targetIndex'> & { target: ResolvedTarget },
-  payload: Hex,
-  deliveryGas: number,
-): SlotReport {
+function reportOf(input: TailInput, { target, payload, deliveryGas, ...place }: DueCall): SlotReport {
   const { bundle, deployment, run, agreement, validityMs } = input
   const { chain, anchor, receiver, setVersion } = target
   const report: ReportBody = {

@@ -61,7 +61,9 @@ export const chainTermsSchema = z.strictObject({
     .exactOptional(),
   /** Feeds store every round, instead of the last 16. */
   keepsAll: z.literal(true).exactOptional(),
-  /** Scales the gas of calls other than feed writes. */
+  /** One contract, the feed group, writes all of the chain’s feeds from one report. The controller can freeze it. */
+  group: z.literal(true).exactOptional(),
+  /** Scales the gas of calls, including a feed group’s. A write to any other feed gets as much gas as it needs. */
   deliveryMultiplier: z.int().min(2).max(1_000_000).exactOptional(),
 })
 

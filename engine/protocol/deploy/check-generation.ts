@@ -61,7 +61,7 @@ const CHAIN_CHECKS: Record<ChainFamily, (chain: string, terms: ChainTerms) => vo
     if (controller.length !== 42) throw actUnfitFault(`The controller on ${chain} is not an EVM address.`, 'Give a 20-byte address.')
     if (calls) throw actUnfitFault(`${chain} is an EVM chain, which has no extrinsics.`, 'Remove calls from its terms.')
   },
-  substrate(chain, { controller, keepsAll, deliveryMultiplier }) {
+  substrate(chain, { controller, keepsAll, group, deliveryMultiplier }) {
     if (controller.length !== 66 || BigInt(controller) === 0n)
       throw actUnfitFault(
         `The deployment’s account on ${chain} holds funds, so it needs a controller.`,
@@ -69,6 +69,7 @@ const CHAIN_CHECKS: Record<ChainFamily, (chain: string, terms: ChainTerms) => vo
       )
     if (keepsAll || deliveryMultiplier)
       throw actUnfitFault(`keepsAll and deliveryMultiplier do not apply to ${chain}.`, 'Remove them from its terms.')
+    if (group) throw actUnfitFault(`${chain} has no feed groups. It writes a run’s feeds together anyway.`, 'Remove group from its terms.')
   },
 }
 

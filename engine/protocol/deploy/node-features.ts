@@ -10,6 +10,8 @@ export const STATE_COPIES_FEATURE = 'state-copies'
 export const QUEUES_FEATURE = 'queues'
 /** The feature that a node reports if it keeps measuring the block time of Substrate chains. */
 export const BLOCK_TIME_FEATURE = 'block-time'
+/** The feature that a node reports if it knows the term `group`, and agree bricks whose value is optional. */
+export const FEED_GROUPS_FEATURE = 'feed-groups'
 
 /** Whether a node keeps deployments for their recovery. The release that added this has no feature for it, and was the first to report any. */
 export const canRecover = ({ features = [] }: Pick<NodeAbout, 'features'>): boolean => features.length > 0

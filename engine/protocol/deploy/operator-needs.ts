@@ -6,7 +6,7 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-import { CALL_ONLY_CHAINS_FEATURE } from './node-features'
+import { CALL_ONLY_CHAINS_FEATURE, FEED_GROUPS_FEATURE } from './node-features'
 
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {
@@ -15,6 +15,8 @@ export interface OperatorNeeds {
   chains: string[]
   /** The target chains that have no NFT pallet, which older nodes cannot write to. */
   callOnlyChains?: string[]
+  /** Set if the terms have a feed group, or the workflow has an optional agreed value. Older nodes know neither. */
+  feedGroups?: true
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
   secrets: SecretNeed[]
@@ -33,7 +35,7 @@ export interface NodeLoad extends Record<'owner' | 'total', { least: number; mos
 /** Returns what each operator’s node needs to run a bundle under the given terms. */
 export function operatorNeeds(
   content: BundleContent,
-  { targets }: Pick<DeploymentTerms, 'targets'>,
+  { targets, chains = {} }: Pick<DeploymentTerms, 'targets' | 'chains'>,
   owner: `0x${string}`,
   catalogue: Catalogue,
   callOnlyChains: string[] = [],
@@ -43,11 +45,16 @@ export function operatorNeeds(
   const requested = content.plan.steps.flatMap(({ part, brick, version, config }) =>
     part === 'head' ? (findBrick(catalogue, brick, version)?.permissions?.(config).hosts ?? []) : [],
   )
+  const hasOptionalValue = content.plan.steps.some(({ brick, version, config }) =>
+    findBrick(catalogue, brick, version)?.flow?.isOptional?.(config),
+  )
+  const feedGroups = hasOptionalValue || Object.values(chains).some(({ group }) => group)
   return {
     owner,
     bricks: [...bricks.values()],
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
     ...(callOnlyChains.length > 0 && { callOnlyChains }),
+    ...(feedGroups && { feedGroups }),
     calls: callsIn({}, content),
     secrets: secretNeeds(content, catalogue, 'nodes'),
     hosts: content.permissions.hosts,
@@ -100,6 +107,9 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
   const unwritable = isOutdated || about.features?.includes(CALL_ONLY_CHAINS_FEATURE) ? [] : (needs.callOnlyChains ?? [])
   return [
     ...unwritable.map((chain) => `an upgrade to a version of Phat Bricks that can write without an NFT pallet, as ${chain} needs`),
+    ...(needs.feedGroups && !about.features?.includes(FEED_GROUPS_FEATURE)
+      ? ['an upgrade to a version of Phat Bricks that supports feed groups and “Skip if not agreed”']
+      : []),
     ...(isOutdated ? ['an upgrade to a version of Phat Bricks that supports Substrate chains'] : []),
     ...(about.owners === 'any' || about.owners.includes(owner) ? [] : ['this owner in its policy']),
     ...bricks

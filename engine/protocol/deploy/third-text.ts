@@ -60,9 +60,15 @@ const targetLines = (targets: DeploymentTerms['targets']): string[] =>
     ])
 
 const chainLines: Record<ChainFamily, (terms: ChainTerms) => string[]> = {
-  evm: ({ controller, keepsAll, deliveryMultiplier }) => [
+  evm: ({ controller, keepsAll, group, deliveryMultiplier }) => [
     ...(controller === ZERO_ADDRESS ? ['Nobody can move its feeds'] : ['Its feeds can be moved, after 2 days, by', controller]),
     keepsAll ? 'Its feeds store every round' : 'Its feeds store the last 16 rounds',
+    ...(group
+      ? [
+          'A feed group writes its feeds together',
+          controller === ZERO_ADDRESS ? 'Nobody can freeze the group' : 'The same account can freeze the group at once',
+        ]
+      : []),
     ...(deliveryMultiplier === undefined ? [] : [`Calls get ${deliveryMultiplier} times their gas limit`]),
   ],
   substrate: ({ controller, calls }) => [

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { judgementSchema as judgement } from './judgement'
 import { runEndSchema } from './statuses'
+import { unwrittenFeedSchema } from './unwritten-feed'
 
 const member = z.object({
   index: z.int(),
@@ -84,6 +85,7 @@ export const eventDataSchemas = {
     delivered: z.boolean(),
     /** The feed ignored the value, because it already held a newer value. */
     superseded: z.literal(true).optional(),
+    unwritten: z.array(unwrittenFeedSchema).optional(),
   }),
   'settlement.failed': failedDeliverySchema,
   /**

@@ -39,6 +39,7 @@ export const evidenceTargetSchema = z.strictObject({
   receiver: hexSchema(20),
   setVersion: z.int().min(1),
   feed: z.boolean(),
+  group: hexSchema(20).exactOptional(),
   deliveryMultiplier: z.int().min(2).exactOptional(),
 })
 

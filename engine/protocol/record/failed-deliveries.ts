@@ -4,11 +4,12 @@ import type { RunEvent, RunEventData } from './events'
 export type FailedDelivery = RunEventData<'settlement.failed'>
 
 /**
- * The failures after which the same report can never be delivered: moving a feed takes longer than any report is valid, an anchor rejects
- * an expired signer set, a report’s content is signed, and a Substrate chain executes each run once and in order.
+ * The failures after which the same report can never be delivered: moving a feed takes longer than any report is valid, a group refuses
+ * what was observed before it was unfrozen, an anchor rejects an expired signer set, a report’s content is signed, and
+ * a Substrate chain executes each run once and in order.
  */
 const PERMANENT_FAILURES = new Set([
-  ...['feed_moved', 'set_expired'],
+  ...['feed_moved', 'group_frozen', 'set_expired'],
   ...['call_refused', 'feed_unsupported', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
 ])
 

@@ -1,5 +1,6 @@
 import type { RunEvent, RunEventData } from './events'
 import type { RunEnd } from './statuses'
+import type { UnwrittenFeed } from './unwritten-feed'
 
 /** A run's stages in order; the page's strip shows one box for each. */
 export const STAGES = ['trigger', 'observe', 'agree', 'attest', 'settle', 'final'] as const
@@ -66,6 +67,7 @@ export interface InclusionView {
   gasPriceWei: string
   delivered: boolean
   superseded?: true | undefined
+  unwritten?: UnwrittenFeed[] | undefined
 }
 
 /** The fields that a slot’s transaction has in every state. */

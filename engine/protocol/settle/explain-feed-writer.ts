@@ -11,7 +11,9 @@ export interface FeedWriter {
 interface WriterContext {
   chainName: string
   receiver: string
+  /** The writer that the feed should have: the deployment’s forwarder, or with `isGroup` its feed group. */
   forwarder: Address
+  isGroup?: boolean
   /** True if the feed was created for this deployment, so that only a move can have given it another writer. */
   isOwnFeed: boolean
   /** The time of the chain’s latest block. */
@@ -23,9 +25,10 @@ const timeOf = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19
 /** Returns the error code, the message and the remedy for a feed that rejects a deployment’s write with `OnlyWriter`. */
 export function explainFeedWriter(
   { writer, controller, move }: FeedWriter,
-  { chainName, receiver, forwarder, isOwnFeed, nowMs }: WriterContext,
+  { chainName, receiver, forwarder, isGroup, isOwnFeed, nowMs }: WriterContext,
 ): { code: string; message: string; remedy: string } {
   const feed = `The feed ${receiver} on ${chainName}`
+  const role = isGroup ? 'feed group' : 'forwarder'
   const ownMove = move && isAddressEqual(move.to, forwarder) ? move : null
   if (ownMove && nowMs <= ownMove.untilMs)
     return {
@@ -36,7 +39,7 @@ export function explainFeedWriter(
           ? `Complete the move between ${timeOf(ownMove.fromMs)} and ${timeOf(ownMove.untilMs)}. Any account can call move() on the feed.`
           : `Complete the move before ${timeOf(ownMove.untilMs)}. Any account can call move() on the feed.`,
     }
-  const propose = `have its controller ${controller} propose a move to the forwarder ${forwarder}`
+  const propose = `have its controller ${controller} propose a move to the ${role} ${forwarder}`
   const hasController = controller !== zeroAddress
   if (isOwnFeed && !ownMove)
     return {
@@ -47,7 +50,7 @@ export function explainFeedWriter(
   const expired = ownMove ? ` The move to this deployment expired at ${timeOf(ownMove.untilMs)}.` : ''
   return {
     code: 'feed_moved',
-    message: `${feed} accepts writes only from ${writer}, which is not this deployment’s forwarder.${expired}`,
+    message: `${feed} accepts writes only from ${writer}, which is not this deployment’s ${role}.${expired}`,
     remedy: hasController
       ? `If the feed was moved on, close this deployment. Otherwise ${propose}, and complete it two days later.`
       : 'The feed has no controller, so it cannot be moved. Choose another target.',

@@ -14,6 +14,8 @@ export interface RevertContext {
   isMultiplierSigned?: boolean
   /** True for Feed write, which has no gas limit setting of its own. */
   isFeed: boolean
+  /** True if the receiver is a feed group, whose gas is that of all its writes. */
+  isGroup?: boolean
 }
 
 /** The highest “Gas limit” that Contract write accepts. */
@@ -63,7 +65,8 @@ export function explainRevert(revert: Revert, context: RevertContext): { code: s
         remedy: `Check what else changes the contract’s state, and that it accepts calls from a contract, the forwarder ${forwarder}.`,
       }
     default:
-      if (revert.reason === 'OutOfRange()' && context.isFeed && context.isMultiplierSigned)
+      // A group whose feeds all accept its writes only has all values rejected for their time.
+      if (revert.reason === (context.isGroup ? 'AllRejected()' : 'OutOfRange()') && context.isFeed && context.isMultiplierSigned)
         return {
           code: 'delivery_reverted',
           message: `${call} reverted: the value’s time is more than 10 minutes ahead of the chain’s latest block.`,
@@ -78,7 +81,7 @@ export function explainRevert(revert: Revert, context: RevertContext): { code: s
 }
 
 function gasRemedy(gasNeeded: number | undefined, context: RevertContext): string {
-  const { chainName, deliveryGas, deliveryMultiplier, isFeed, isMultiplierSigned } = context
+  const { chainName, deliveryGas, deliveryMultiplier, isFeed, isGroup, isMultiplierSigned } = context
   const setting = `“Gas multiplier” in the settings of ${chainName}`
   const signed = `deliveryMultiplier for ${chainName} in its terms`
   const raise = isMultiplierSigned ? `deploy a new version with a higher ${signed}` : `ask an admin to raise ${setting}`
@@ -88,7 +91,7 @@ function gasRemedy(gasNeeded: number | undefined, context: RevertContext): strin
     return isFeed
       ? sentence(raise)
       : `Check the contract for an unbounded loop. Otherwise raise “Gas limit” of Contract write, or ${raise}.`
-  const feedMultiplier = isFeed ? feedMultiplierFor(gasNeeded) : undefined
+  const feedMultiplier = isFeed && !isGroup ? feedMultiplierFor(gasNeeded) : undefined
   if (feedMultiplier !== undefined) return `${sentence(setTo(feedMultiplier))} The next run then writes the feed.`
   const wanted = gasNeeded * GAS_HEADROOM
   const multiplier = setTo(Math.ceil((wanted * deliveryMultiplier) / deliveryGas))

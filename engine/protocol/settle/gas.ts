@@ -20,6 +20,16 @@ const ONE_SIGNATURE = 5_270
 /** A round in a storage slot that was empty costs this much more than one that overwrites an older round. */
 const NEW_ROUND_SLOT = 17_100
 
+/** Measured on a feed group: the gas of its creation, of a report beyond an empty call, and of each feed whose round overwrites one or is new. */
+export const GROUP = {
+  creation: 645_000,
+  creationBytes: 1_900,
+  report: 700,
+  round: 16_830,
+  newRound: 16_830 + NEW_ROUND_SLOT,
+  feedBytes: 28,
+}
+
 /** Gas of one settlement that updates a feed, with a committee of n. A feed of 16 rounds costs this from its 17th round on. */
 export const settleGas = (n: number, { generation, keepsAll }: FeedKind = FIRST_GENERATION): number =>
   MEASURED[generation].update + ONE_SIGNATURE * quorumOf(n).q + (keepsAll ? NEW_ROUND_SLOT : 0)

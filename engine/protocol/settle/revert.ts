@@ -1,6 +1,6 @@
 import { type Abi, decodeErrorResult, type Hex, parseAbi } from 'viem'
 import { truncate } from '../../../bricks/kit'
-import { anchorAbi, feedAbi, forwarderAbi, oracleAnchorAbi, phatFeedAbi, randomnessAbi } from '../../contracts/abi.gen'
+import { anchorAbi, feedAbi, feedGroupAbi, forwarderAbi, oracleAnchorAbi, phatFeedAbi, randomnessAbi } from '../../contracts/abi.gen'
 
 /** Why a call failed in the EVM. */
 export interface Revert {
@@ -98,7 +98,7 @@ function readMessage(message: string): Decoded {
 function readData(data: Hex): Decoded {
   knownErrors ??= [
     ...parseAbi(COMMON_ERRORS.map((error) => `error ${error}`)),
-    ...[...oracleAnchorAbi, ...anchorAbi, ...forwarderAbi, ...phatFeedAbi, ...feedAbi, ...randomnessAbi].filter(
+    ...[...oracleAnchorAbi, ...anchorAbi, ...forwarderAbi, ...phatFeedAbi, ...feedAbi, ...feedGroupAbi, ...randomnessAbi].filter(
       ({ type }) => type === 'error',
     ),
   ]

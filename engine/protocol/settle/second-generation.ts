@@ -1,7 +1,7 @@
 import { type Address, concatHex, encodeDeployData, encodeFunctionData, getCreate2Address, type Hex, zeroHash } from 'viem'
-import { anchorAbi, feedAbi } from '../../contracts/abi.gen'
+import { anchorAbi, feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
-import { anchorBytecode, feedBytecode } from '../../contracts/bytecode.gen'
+import { anchorBytecode, feedBytecode, feedGroupBytecode } from '../../contracts/bytecode.gen'
 import { CREATE2_PROXY } from '../../contracts/create2-proxy'
 import type { ChainTerms } from '../deploy/act'
 import { type FeedKey, forwarderAddress } from './addresses'
@@ -12,17 +12,35 @@ import { packSignatures, packSigners } from './signers'
  * Everything that a second-generation feed’s address is derived from. Such a feed is movable: its controller can transfer it to another
  * writer.
  */
-export type MovableFeedKey = FeedKey & Pick<ChainTerms, 'controller' | 'keepsAll'>
+export type MovableFeedKey = FeedKey & Pick<ChainTerms, 'controller' | 'keepsAll' | 'group'>
+
+/** Everything that the address of a deployment’s feed group is derived from. */
+export type GroupKey = Pick<MovableFeedKey, 'deployment' | 'controller'>
 
 /** The call that creates the second-generation anchor at `ANCHOR_ADDRESS`. Any account may send it. */
 export const createAnchorCall = (): { to: Address; data: Hex } => ({ to: CREATE2_PROXY, data: concatHex([zeroHash, anchorBytecode]) })
 
-const feedInitCode = ({ deployment, controller, decimals, description, keepsAll }: MovableFeedKey): Hex =>
+const groupInitCode = ({ deployment, controller }: GroupKey): Hex =>
   encodeDeployData({
-    abi: feedAbi,
-    bytecode: feedBytecode,
-    args: [forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment }), controller, decimals, description, keepsAll === true],
+    abi: feedGroupAbi,
+    bytecode: feedGroupBytecode,
+    args: [forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment }), controller],
   })
+
+/** The call that creates a deployment’s feed group. Any account may send it. */
+export const createGroupCall = (key: GroupKey): { to: Address; data: Hex } => ({
+  to: CREATE2_PROXY,
+  data: concatHex([zeroHash, groupInitCode(key)]),
+})
+
+/** Where a deployment’s feed group is, or will be once it is created. */
+export const groupAddress = (key: GroupKey): Address =>
+  getCreate2Address({ from: CREATE2_PROXY, salt: zeroHash, bytecode: groupInitCode(key) })
+
+function feedInitCode({ deployment, controller, decimals, description, keepsAll, group }: MovableFeedKey): Hex {
+  const writer = group ? groupAddress({ deployment, controller }) : forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment })
+  return encodeDeployData({ abi: feedAbi, bytecode: feedBytecode, args: [writer, controller, decimals, description, keepsAll === true] })
+}
 
 /** The call that creates a second-generation feed. Any account may send it. */
 export const createMovableFeedCall = (key: MovableFeedKey): { to: Address; data: Hex } => ({

@@ -1,6 +1,7 @@
 // The cost model behind every estimate that a user sees: a setup’s funding, a quote, a dry run and a backtest.
 
-import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, minChargedShareOf, settleGas } from './gas'
+import { feedsPerReport } from './feed-group'
+import { CHARGED_GAS_MULTIPLIER, FEED_DELIVERY_GAS, type FeedKind, firstBytes, firstGas, GROUP, minChargedShareOf, settleGas } from './gas'
 import { type Surcharges, surchargeWei, type Work } from './surcharges'
 
 /**
@@ -63,6 +64,40 @@ export function worksOf(metering: Metering, write: Write): Record<'feed' | 'sign
     signerSet: workOf(metering, { gas: gas.signerSet, bytes: bytes.signerSet }),
     firstValue: settlement((gas.settlement + (answer?.firstGas ?? 0)) * gasRatio - assumedGas),
     value: settlement(0),
+  }
+}
+
+/**
+ * Returns what a chain charges for creating a feed group, and for its first and later reports if each writes `feeds` feeds. Creating those
+ * feeds and registering the committee cost what {@link worksOf} says. More feeds than fit in one report take several transactions.
+ */
+export function groupWorksOf(
+  metering: Metering,
+  {
+    n,
+    feeds,
+    keepsAll,
+    deliveryMultiplier = 1,
+  }: { n: number; feeds: number; keepsAll?: boolean | undefined; deliveryMultiplier?: number | undefined },
+): Record<'group' | 'firstValues' | 'values', Work> {
+  const size = feedsPerReport(deliveryMultiplier)
+  const counts = Array.from({ length: Math.ceil(feeds / size) }, (_, at) => Math.min(size, feeds - at * size))
+  const reportOf = (count: number, gasPerFeed: number) =>
+    worksOf(metering, {
+      ...{ n, generation: 2, isFeed: false, deliveryGas: count * FEED_DELIVERY_GAS * deliveryMultiplier },
+      callGas: (GROUP.report + count * gasPerFeed) * (metering.gasRatio ?? 1),
+      answer: { gas: 0, firstGas: 0, bytes: count * GROUP.feedBytes },
+    })
+  // Only the first report of all creates the forwarder.
+  const forwarderGas =
+    (firstGas(n, { generation: 2 }).settlement - settleGas(n, { generation: 2, keepsAll: true })) * (metering.gasRatio ?? 1)
+  return {
+    group: workOf(metering, { gas: GROUP.creation, bytes: GROUP.creationBytes }),
+    firstValues: sumWork([
+      ...counts.map((count) => reportOf(count, GROUP.newRound).value),
+      { gas: Math.ceil(forwarderGas), bytes: 0, transactions: 0 },
+    ]),
+    values: sumWork(counts.map((count) => reportOf(count, keepsAll ? GROUP.newRound : GROUP.round).value)),
   }
 }
 

@@ -1,4 +1,5 @@
 import type { StateSnapshot } from '../../interfaces'
+import { writesFor } from '../../protocol/attest/group-writes'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
@@ -77,7 +78,7 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   const nowMs = deps.clock.nowMs()
   let isDelivered = false
   for (const slot of await loadSlotResults(deps, id, outcome.reports)) {
-    if (!storing.includes(slot.report.node)) continue
+    if (!writesFor(slot.report, storing)) continue
     const delivery = deliveryOf(slot.report, run.prepared)
     const reader = targetReaderOf(deps, delivery.chain)
     if (!reader || slot.state === 'delivered') isDelivered ||= slot.state === 'delivered'

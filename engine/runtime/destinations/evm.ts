@@ -21,7 +21,7 @@ import { endUndelivered, joinSentences, rememberSentRun, revertedReason } from '
 import type { PreparedRun } from '../runs/load'
 import { passesTurnOnceSent } from '../runs/outbox'
 import { anchorOf } from '../runs/targets'
-import { ensureTargetReady } from '../signer-sets/ensure-target'
+import { ensureGroupReady, ensureTargetReady } from '../signer-sets/ensure-target'
 import { findLostSet } from '../signer-sets/lost-sets'
 import { ensureOperatorSet } from '../signer-sets/operator-sets'
 import { watchChains } from '../tx-monitor/watch-chains'
@@ -203,6 +203,7 @@ async function submitReport(
   const { node, targetIndex } = slotReport
   const target = loaded.run.prepared.targets[node]?.[targetIndex]
   if (!target) throw new Error(`Run ${loaded.run.id} has no target ${targetIndex} for brick ${node}.`)
+  if (slotReport.feeds) await ensureGroupReady(deps, loaded, slotReport)
   await ensureTargetReady(deps, loaded, node, target)
   const isKept = () => isKeptOnChain(chainOf(deps, slotReport.chain), slotReport)
   const submit = (isRedelivery: boolean) =>

@@ -1,6 +1,7 @@
 import type { MemberTask } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { effectsHash } from '../../protocol/attest/evaluate-tail'
+import { writesFor } from '../../protocol/attest/group-writes'
 import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
@@ -83,7 +84,7 @@ async function isDelivered(deps: RuntimeDeps, { deployment }: Sender, { run, bun
     results.push(result)
   }
   const storing = writesThatStoreState(deps.catalogue, bundle)
-  return results.every(Boolean) || outcome.reports.some(({ node }, at) => results[at] && storing.includes(node))
+  return results.every(Boolean) || outcome.reports.some((report, at) => results[at] && writesFor(report, storing))
 }
 
 /** Asks a run’s operators to sign its outcome, which proves its state and delivers nothing. */

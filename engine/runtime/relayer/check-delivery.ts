@@ -48,7 +48,8 @@ export async function checkDelivery(deps: RuntimeDeps, chain: Chain, loaded: Pre
   const { deliveryGas } = report.report
   const atMs = deps.clock.monotonicMs()
   // A feed created by the factory can only fail by running out of gas, and a gas repricing already shows in the settlement’s gas estimate.
-  const feedGas = loaded.run.prepared.targets[report.node]?.[report.targetIndex]?.feed ? call.gas : undefined
+  // A group can be frozen at any time.
+  const feedGas = !report.feeds && loaded.run.prepared.targets[report.node]?.[report.targetIndex]?.feed ? call.gas : undefined
   const checked = checkedFeeds(deps).get(feedKey(report))
   if (feedGas !== undefined && checked?.deliveryGas === deliveryGas && atMs - checked.atMs < FEED_CHECK_TTL_MS) {
     if (feedGas < checked.gas) checked.gas = feedGas

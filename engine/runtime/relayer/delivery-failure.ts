@@ -12,6 +12,7 @@ import { MAX_TRANSACTION_GAS } from '../../protocol/settle/gas'
 import type { Revert } from '../../protocol/settle/revert'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { PreparedRun } from '../runs/load'
+import { explainGroupRefusal } from './feed-group'
 import { measureFeedWrite } from './measure-feed-write'
 import { readFeedWriter, writesMovableFeed } from './movable-feed'
 import { type Delivery, simulateDelivery } from './simulate-delivery'
@@ -31,15 +32,17 @@ export async function describeFailedDelivery(
   slotReport: SlotReport,
   { sent, blocks }: { sent: boolean; blocks: readonly CallBlock[] },
 ): Promise<FailedDelivery> {
-  const { slot, node, targetIndex, anchor, receiver, payload, report } = slotReport
+  const { slot, node, targetIndex, anchor, receiver, payload, report, feeds } = slotReport
   const { deployment } = report
   const isMovableFeed = await writesMovableFeed(chain, run.prepared, slotReport).catch(() => false)
   // For a feed write, the v2 anchor contract ignores the gas limit in the signed report.
   const deliveryGas = isMovableFeed ? MOVABLE_FEED_GAS : report.deliveryGas
   const delivery = { forwarder: forwarderAddress({ anchor, deployment }), receiver, payload, deliveryGas }
   const target = run.prepared.targets[node]?.[targetIndex]
-  const revert = await findRevert(chain, delivery, blocks, target?.feed === true && !isMovableFeed)
+  const revert = await findRevert(chain, delivery, blocks, target?.feed === true && !isMovableFeed && !feeds)
   const failure = { slot, chain: chain.settings.id, receiver, sent, revert }
+  const refusal = feeds && (await explainGroupRefusal(chain, terms, slotReport).catch(() => null))
+  if (refusal) return { ...failure, ...refusal }
   if (isMovableFeed) {
     // The writer is read even if the revert is unknown, because some nodes cannot simulate a call from the forwarder.
     const [feed, head] = await Promise.all([readFeedWriter(chain, receiver), chain.head()]).catch(() => [null, null] as const)
@@ -56,6 +59,7 @@ export async function describeFailedDelivery(
     chainName: chain.settings.name,
     deliveryMultiplier: target?.deliveryMultiplier ?? 1,
     isFeed: bundle.content.settlements.some((point) => point.node === node && point.feed),
+    isGroup: feeds !== undefined,
     isMultiplierSigned: anchor === ANCHOR_ADDRESS,
   })
   // The v2 anchor contract stores a failed call that was mined, and its `redeliver` may provide more gas than the report specifies.
@@ -105,7 +109,7 @@ export const describeExpiredSet = ({ settings: { id, name } }: Chain, { slot, re
 /** Describes a delivery whose gas limit is more than a transaction can provide, so that `settle` reverts with `UnderGassed`. */
 export function describeGasAboveCap(
   { settings: { id, name } }: Chain,
-  { slot, anchor, receiver, report }: SlotReport,
+  { slot, anchor, receiver, report, feeds }: SlotReport,
   isMovableFeed: boolean,
 ): FailedDelivery {
   const [gas, cap] = [report.deliveryGas, MAX_TRANSACTION_GAS].map((amount) => amount.toLocaleString('en-US'))
@@ -123,6 +127,8 @@ export function describeGasAboveCap(
   return {
     ...failure,
     message: `The call to ${receiver} must be given ${gas} gas, which is more than a transaction on ${name} can provide.`,
-    remedy: `Lower “Gas limit” of Contract write, ${lowerMultiplierHint}. On Ethereum their product must stay below ${cap} (EIP-7825).`,
+    remedy: feeds
+      ? `Deploy a new version with fewer feeds, or a lower deliveryMultiplier for ${name} in its terms.`
+      : `Lower “Gas limit” of Contract write, ${lowerMultiplierHint}. On Ethereum their product must stay below ${cap} (EIP-7825).`,
   }
 }

@@ -6,11 +6,12 @@ import type { SlotReport } from '../../protocol/attest/attestation'
 
 /** Returns a report in the form in which it is looked up on chain. */
 export const deliveryOf = (
-  { chain, anchor, slot, receiver, node, targetIndex, report }: SlotReport,
+  { chain, anchor, slot, receiver, node, targetIndex, report, feeds }: SlotReport,
   { targets }: Pick<Prepared, 'targets'>,
 ): SignedDelivery => ({
   ...{ chain, anchor, slot, receiver },
   isFeed: targets[node]?.[targetIndex]?.feed === true,
+  ...(feeds && { isGroup: true }),
   observedAtMs: Number(report.observedAt),
   validUntilMs: Number(report.validUntil),
 })

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { writesFor } from '../../protocol/attest/group-writes'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RunEnd } from '../../protocol/record/statuses'
@@ -14,7 +15,7 @@ import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { itemsOfEnd, itemsOfLastWrite, itemsOfReports } from './open-items'
 import { usesOutbox } from './outbox'
 import { outcomeOf } from './outcome'
-import { loadSlotResults, type SlotResult } from './slot-results'
+import { failureOf, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
 import { reservesState, statesOf, withoutLateState, writesThatStoreState } from './state'
 import { whyExpired } from './why-expired'
 
@@ -79,7 +80,7 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
     return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered) }, items)
   }
   const storing = writesThatStoreState(deps.catalogue, loaded.bundle)
-  const states = delivered.some(({ report }) => storing.includes(report.node)) ? statesOf(stored, run.prepared) : {}
+  const states = delivered.some(({ report }) => writesFor(report, storing)) ? statesOf(stored, run.prepared) : {}
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', undeliveredReason(run, slots), states)
   return true
 }
@@ -120,15 +121,16 @@ export const rememberSentRun = (deps: RuntimeDeps, loaded: PreparedRun): void =>
 export async function finishSingleReport(deps: RuntimeDeps, settlement: SettlementRecord, change: Partial<RunChange>): Promise<boolean> {
   const firstAttempt = sentRuns(deps).get(settlement.run)
   sentRuns(deps).delete(settlement.run)
-  if (settlement.delivered === false) return false
+  if (settlement.delivered === false || settlement.unwritten) return false
   const loaded = firstAttempt ?? (await loadRun(deps, settlement.run, ['settling']))
   if (!loaded || !isPrepared(loaded)) return false
   const outcome = await outcomeOf(deps, loaded)
   const [report, ...others] = outcome.reports
   if (!report || others.length > 0 || outcome.code !== undefined || dueEffects(loaded.bundle, outcome.traces).length > 0) return false
-  return endRun(deps, loaded.run, 'settled', settledReason(outcome, [{ settlement }]), {
+  const slots = [{ report, settlement, state: 'delivered' }] as const
+  return endRun(deps, loaded.run, 'settled', settledReason(outcome, slots), {
     ...statesOf(firstAttempt ? outcome : await withoutLateState(deps, loaded, outcome), loaded.run.prepared),
-    ...(await itemsOfReports(deps, loaded, outcome, [{ report, settlement, state: 'delivered' }])),
+    ...(await itemsOfReports(deps, loaded, outcome, slots)),
     ...change,
   })
 }
@@ -192,13 +194,22 @@ async function endByVerdict(
   return endRun(deps, run, verdict.end, why, { ...change, ...states, ...items })
 }
 
-function settledReason({ reason }: Outcome, delivered: readonly { settlement: SettlementRecord | undefined; note?: string }[]): EndReason {
-  const notes = delivered.map(({ settlement, note = '' }) =>
-    settlement?.superseded
-      ? `The feed ${settlement.receiver} ignored this value, because it already held a value that was observed later.`
-      : note,
-  )
-  return { reason: joinSentences([reason, ...notes]) }
+/** Returns the end reason of a run whose reports were all delivered. It has a code if a feed of a group rejected its value. */
+function settledReason({ reason }: Outcome, delivered: readonly SlotResult[]): EndReason {
+  const writes = delivered.flatMap(writeResultsOf)
+  const ignored = writes.flatMap(({ report, settlement }) => (settlement?.superseded ? report.receiver : []))
+  const notes = [
+    ...(ignored.length > MAX_LISTED_FAILURES
+      ? [`${ignored.length} feeds ignored their values, because they already held values that were observed later.`]
+      : ignored.map((feed) => `The feed ${feed} ignored this value, because it already held a value that was observed later.`)),
+    ...delivered.map((slot) => ('note' in slot && !slot.settlement?.superseded ? (slot.note ?? '') : '')),
+  ]
+  const failures = writes.flatMap((write) => failureOf(write) ?? [])
+  const [first] = failures
+  if (!first) return { reason: joinSentences([reason, ...notes]) }
+  const messages = failures.slice(0, MAX_LISTED_FAILURES).map(({ message }) => message)
+  const count = `${failures.length} of ${writes.length} writes were rejected.`
+  return { reason: joinSentences([...messages, count, reason, ...notes]), code: first.code, remedy: first.remedy }
 }
 
 /** The number of failed deliveries that a run’s reason spells out. The run’s page lists them all. */

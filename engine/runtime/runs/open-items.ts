@@ -4,6 +4,7 @@ import { canonicalJson } from '../../../bricks/kit'
 import type { NewOpenItem, RunChange, RunRecord } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { writesOf } from '../../protocol/attest/group-writes'
 import { feedOrderOf, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { dueEffects } from '../../protocol/attest/tail-result'
@@ -19,7 +20,7 @@ import { deliveryOf } from './delivered'
 import { latestValueVersion } from './latest-value'
 import { type LoadedRun, loadVersion, type PreparedRun } from './load'
 import { usesOutbox } from './outbox'
-import { failureOf, type SlotResult } from './slot-results'
+import { failureOf, type SlotResult, writeResultsOf } from './slot-results'
 import { preventsRepeats, reservesState, tracksWritesOnly } from './state'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
@@ -79,7 +80,7 @@ export async function itemsOfEnd(deps: Deps, run: RunRecord, end: RunEnd, why: W
 function finishedBy({ catalogue }: Deps, bundle: Bundle, { reports, traces }: TailResult): string[] {
   const trackers = writeTrackersOf(bundle.content.plan.steps, catalogue).filter(({ writesOnce }) => writesOnce)
   if (trackers.length === 0) return []
-  const made = [...reports.map(({ node }) => node), ...dueEffects(bundle, traces)]
+  const made = [...reports.flatMap(writesOf).map(({ node }) => node), ...dueEffects(bundle, traces)]
   return trackers.flatMap(({ id, outputs }) => (outputs.some((output) => made.includes(output)) ? id : []))
 }
 
@@ -105,8 +106,8 @@ export async function itemsOfLastWrite(
 }
 
 /**
- * Returns the items of a run with reports: one for each undelivered report, and one for outputs that a failed brick has blocked. `slots`
- * are all of its reports.
+ * Returns the items of a run with reports: one for each undelivered call or feed write, and one for outputs that a failed brick has blocked.
+ * `slots` are all of its reports.
  */
 export async function itemsOfReports(
   deps: Deps,
@@ -121,7 +122,7 @@ export async function itemsOfReports(
   const isAnyDelivered = slots.some(({ state }) => state === 'delivered')
   // The next scheduled run replaces a feed’s lost value, unless a delivery to another target has ended the writing.
   const isLastWrite = isAnyDelivered && finishedBy(deps, bundle, outcome).length > 0
-  const relevant = slots.filter(({ report }) => isQueued || isLastWrite || !isFeed(report))
+  const relevant = slots.flatMap(writeResultsOf).filter(({ report }) => isQueued || isLastWrite || !isFeed(report))
   const undelivered = relevant.filter(({ state }) => state !== 'delivered')
   // Without the stored state, the workflow does not know of the call, and makes it again while it is due.
   const isRepeated =

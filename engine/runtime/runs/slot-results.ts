@@ -1,5 +1,6 @@
 import type { SettlementRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
+import { writesOf } from '../../protocol/attest/group-writes'
 import type { RunEventData } from '../../protocol/record/events'
 import { type FailedDelivery, foldFailedDeliveries } from '../../protocol/record/failed-deliveries'
 import { foldSkippedReports } from '../../protocol/record/fold-settlements'
@@ -19,6 +20,18 @@ export type SlotResult = { report: SlotReport; settlement: SettlementRecord | un
 
 /** Returns why a report’s receiver reverted, if it did. */
 export const failureOf = (slot: SlotResult): FailedDelivery | undefined => ('failure' in slot ? slot.failure : undefined)
+
+/** Splits the result of a group’s report into one for each of its feeds, which may have rejected or ignored its value. */
+export function writeResultsOf(slot: SlotResult): SlotResult[] {
+  const { settlement } = slot
+  return writesOf(slot.report).map((report): SlotResult => {
+    const unwritten = slot.state === 'delivered' && settlement?.unwritten?.find(({ feed }) => feed === report.receiver)
+    if (!settlement || !unwritten) return { ...slot, report }
+    if (!unwritten.failure) return { ...slot, report, settlement: { ...settlement, superseded: true } }
+    const failure = { slot: report.slot, chain: report.chain, receiver: report.receiver, sent: true, ...unwritten.failure }
+    return { report, settlement: { ...settlement, superseded: false }, state: 'failed', failure }
+  })
+}
 
 /** Loads the result of each of a run’s reports. The run’s events are only read if a report is neither pending nor delivered. */
 export async function loadSlotResults(

@@ -109,16 +109,16 @@ function substrateReader(chain: SubstrateChain): TargetReader {
 }
 
 /**
- * Whether a report has reached its receiver as of block `at` (default: the latest). The v2 anchor contract stores no status for a feed
- * write, so such a write counts only while it is the feed’s latest.
+ * Whether a report has reached its receiver as of block `at` (default: the latest). The v2 anchor contract stores no status for a direct
+ * write to a feed, so such a write counts only while it is the feed’s latest.
  */
 export async function isDeliveredOnEvm(
   chain: Pick<Chain, 'call'>,
   { deployment, run }: RunRef,
-  { anchor, slot, receiver, isFeed, observedAtMs }: SignedDelivery,
+  { anchor, slot, receiver, isFeed, isGroup, observedAtMs }: SignedDelivery,
   at?: BlockRef,
 ): Promise<boolean> {
-  if (!isFeed || anchor !== ANCHOR_ADDRESS) {
+  if (!isFeed || isGroup || anchor !== ANCHOR_ADDRESS) {
     const data = encodeFunctionData({ abi: anchorAbi, functionName: 'statusOf', args: [deployment, run, slot] })
     return isWord(await chain.call({ to: anchor, data }, at), DELIVERED)
   }

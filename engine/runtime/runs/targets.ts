@@ -10,7 +10,7 @@ import { feedAttributeKey, receiverOf } from '../../protocol/polkadot/feed-value
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import { type FeedKey, feedAddress } from '../../protocol/settle/encode'
 import { requestContractOf } from '../../protocol/settle/request-contract'
-import { movableFeedAddress } from '../../protocol/settle/second-generation'
+import { groupAddress, movableFeedAddress } from '../../protocol/settle/second-generation'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { createLruCache } from '../async/lru-cache'
@@ -84,9 +84,14 @@ const resolveEvmTarget: Resolver = ({ chain, contract, feed: isInherited }, { po
     throw invalidTargetFault(node, chain, 'An EVM chain takes a feed or a contract’s address, and no extrinsic.')
   const chainTerms = terms.chains?.[chain]
   const isFeed = contract === 'feed' || isInherited === true
-  // The v2 anchor contract gives a feed as much gas as it needs, so a multiplier applies to other calls only.
-  const { deliveryMultiplier = 1 } = chainTerms ? (isFeed ? {} : chainTerms) : settings.gas
-  const at = { chain, anchor: anchorOf(terms, settings), setVersion, ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }) }
+  const group = isFeed && chainTerms?.group && cachedAddress(groupAddress, { deployment, controller: chainTerms.controller })
+  // The v2 anchor contract gives a feed as much gas as it needs, so a multiplier applies only to other calls, which include a group’s.
+  const { deliveryMultiplier = 1 } = chainTerms ? (isFeed && !group ? {} : chainTerms) : settings.gas
+  const at = {
+    ...{ chain, anchor: anchorOf(terms, settings), setVersion },
+    ...(group && { group }),
+    ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }),
+  }
   if (answer) {
     if (chain !== answer.chain || contract.toLowerCase() !== answer.contract || isInherited)
       throw invalidTargetFault(

@@ -1,11 +1,10 @@
-import { encodeFunctionData } from 'viem'
-import { phatFeedAbi } from '../../contracts/abi.gen'
-import type { Chain, SignerSetRecord } from '../../interfaces'
-import type { ResolvedTarget } from '../../protocol/attest/attestation'
+import type { Hex } from 'viem'
+import type { Chain, ChainCall, SignerSetRecord } from '../../interfaces'
+import type { ResolvedTarget, SlotReport } from '../../protocol/attest/attestation'
 import { generationOf, operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { encodeCreateFeed } from '../../protocol/settle/encode'
-import { firstGasToCover } from '../../protocol/settle/gas'
-import { createMovableFeedCall } from '../../protocol/settle/second-generation'
+import { firstGas, firstGasToCover } from '../../protocol/settle/gas'
+import { createGroupCall, createMovableFeedCall } from '../../protocol/settle/second-generation'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { chainOf, type RuntimeDeps } from '../deps'
 import type { LoadedVersion } from '../runs/load'
@@ -14,7 +13,7 @@ import { encodeDrawnSet } from './handover'
 import { otherCopyRunningFault, requireRegisteredSet } from './lost-sets'
 import { invalidateOperatorSets } from './operator-sets'
 import { currentVersion, signerSetHash } from './registered-sets'
-import { sendOnce } from './send-once'
+import { sendAllOnce, sendOnce } from './send-once'
 
 const readyTargets = new WeakMap<object, Set<string>>()
 
@@ -24,38 +23,72 @@ export function invalidateReadyTargets(deps: RuntimeDeps): void {
   invalidateOperatorSets(deps)
 }
 
-/** Ensures that a target can receive a report: creates its feed and registers its signer set on chain if either is missing. */
-export async function ensureTargetReady(deps: RuntimeDeps, loaded: LoadedVersion, node: string, target: ResolvedTarget): Promise<void> {
+function readyTargetsOf(deps: RuntimeDeps): Set<string> {
   const known = readyTargets.get(deps) ?? new Set<string>()
   readyTargets.set(deps, known)
+  return known
+}
+
+/** Whether the engine creates a target’s feed. It does not if the terms name an existing one. */
+const isOwnFeed = ({ terms }: LoadedVersion, node: string, receiver: Hex): boolean =>
+  !ownEntryOf(terms.targets, node)?.some(({ contract }) => contract.toLowerCase() === receiver)
+
+/** Ensures that a target can receive a report: creates its feed and registers its signer set on chain if either is missing. */
+export async function ensureTargetReady(deps: RuntimeDeps, loaded: LoadedVersion, node: string, target: ResolvedTarget): Promise<void> {
+  const known = readyTargetsOf(deps)
   const key = `${target.chain}/${loaded.deployment.id}/${target.receiver}/${target.setVersion}`
   if (known.has(key)) return
   const chain = chainOf(deps, target.chain)
-  const isInherited = ownEntryOf(loaded.terms.targets, node)?.some(({ contract }) => contract.toLowerCase() === target.receiver)
-  if (target.feed && !isInherited) await ensureFeed(deps, chain, loaded, node, target)
+  if (target.feed && isOwnFeed(loaded, node, target.receiver)) {
+    const { feed, signerSet, settlement } = firstGasToCover(quorumOfTerms(loaded.terms).n, { generation: generationOf(loaded.terms) })
+    await sendAllOnce(deps, chain, [{ ...feedCreation(chain, loaded, node, target.receiver), followedBy: (signerSet + settlement) / feed }])
+  }
   // Named operators are registered before they observe, by `ensureOperatorSet`.
   if (!operatorsOf(loaded.terms)) await ensureSignerSet(deps, chain, loaded, target)
   known.add(key)
 }
 
-async function ensureFeed(
-  deps: RuntimeDeps,
-  chain: Chain,
-  { bundle, deployment, terms }: LoadedVersion,
-  node: string,
-  { receiver }: ResolvedTarget,
-) {
-  const feed = bundle.content.settlements.find((point) => point.node === node)?.feed
-  if (!feed) throw new Error(`Brick ${node} has no feed to create.`)
-  const exists = async () =>
-    (await chain.call({ to: receiver, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'decimals' }) })) !== null
-  const key = feedKeyOf(deployment.id, node, feed)
-  const chainTerms = terms.chains?.[chain.settings.id]
-  const { feed: ownGas, signerSet, settlement } = firstGasToCover(quorumOfTerms(terms).n, { generation: generationOf(terms) })
-  const call = async () =>
-    chainTerms ? createMovableFeedCall({ ...key, ...chainTerms }) : { to: chain.settings.feedFactory, data: encodeCreateFeed(key) }
-  await sendOnce(deps, chain, { purpose: 'feed', ref: receiver, call, followedBy: (signerSet + settlement) / ownGas }, exists)
+/** Creates a report’s feed group and the feeds that it writes, as far as they are missing. */
+export async function ensureGroupReady(deps: RuntimeDeps, loaded: LoadedVersion, slotReport: SlotReport): Promise<void> {
+  const { chain: id, receiver: group, report, feeds = [] } = slotReport
+  const { deployment, terms } = loaded
+  const known = readyTargetsOf(deps)
+  const chain = chainOf(deps, id)
+  const chainTerms = terms.chains?.[id]
+  if (!chainTerms) throw new Error(`The terms have no group on ${id}.`)
+  const creations = [
+    ...feeds.flatMap(({ node, receiver }) => (isOwnFeed(loaded, node, receiver) ? [feedCreation(chain, loaded, node, receiver)] : [])),
+    creation(chain, group, () => createGroupCall({ ...chainTerms, deployment: deployment.id })),
+  ].filter(({ ref }) => !known.has(`${id}/${ref}`))
+  const exist = await Promise.all(creations.map(({ done }) => done()))
+  const missing = creations.filter((_, at) => !exist[at])
+  // The balance must cover every transaction up to the report, or the relayer could spend it all and write nothing.
+  const { feed, signerSet, settlement } = firstGas(quorumOfTerms(terms).n, { generation: 2 })
+  const lastFollowedBy = (signerSet + settlement + report.deliveryGas / (chainTerms.deliveryMultiplier ?? 1)) / feed
+  await sendAllOnce(
+    deps,
+    chain,
+    missing.map((one, at) => ({ ...one, followedBy: missing.length - 1 - at + lastFollowedBy })),
+  )
+  for (const { ref } of creations) known.add(`${id}/${ref}`)
 }
+
+function feedCreation(chain: Chain, { bundle, deployment, terms }: LoadedVersion, node: string, receiver: Hex) {
+  return creation(chain, receiver, () => {
+    const feed = bundle.content.settlements.find((point) => point.node === node)?.feed
+    if (!feed) throw new Error(`Brick ${node} has no feed to create.`)
+    const key = feedKeyOf(deployment.id, node, feed)
+    const chainTerms = terms.chains?.[chain.settings.id]
+    return chainTerms ? createMovableFeedCall({ ...key, ...chainTerms }) : { to: chain.settings.feedFactory, data: encodeCreateFeed(key) }
+  })
+}
+
+/** The setup transaction that creates a feed or a group at `address`. */
+const creation = (chain: Chain, address: Hex, call: () => ChainCall) => ({
+  ...{ purpose: 'feed' as const, ref: address },
+  call: async () => call(),
+  done: async () => (await chain.code(address)) !== '0x',
+})
 
 async function ensureSignerSet(deps: RuntimeDeps, chain: Chain, loaded: LoadedVersion, { anchor, setVersion }: ResolvedTarget) {
   const at = { chain: chain.settings.id, anchor, deploymentId: loaded.deployment.id }

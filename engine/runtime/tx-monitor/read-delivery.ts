@@ -2,7 +2,9 @@ import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import { feedAbi, oracleAnchorAbi } from '../../contracts/abi.gen'
 import type { BlockRef, Chain, Receipt, SettlementRecord } from '../../interfaces'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
+import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import { readDeliveryEvent } from '../../protocol/settle/delivery-event'
+import { decodeGroupWrite } from '../../protocol/settle/feed-group'
 import type { RuntimeDeps } from '../deps'
 import { findEarlierAnswer } from '../relayer/check-answer'
 import { invalidateFeedCheck } from '../relayer/check-delivery'
@@ -11,12 +13,15 @@ import { FEED_WRITE_SELECTOR, writesMovableFeed } from '../relayer/movable-feed'
 import { lowerAddress } from '../relayer/relay'
 import { isPrepared, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
+import { findUnwrittenFeeds } from './read-group-writes'
 
 /** What a mined transaction did with its report. */
 export interface MinedDelivery {
   delivered: boolean
   /** The feed accepted the call and ignored its value, because the feed holds a value that was observed later. */
   superseded?: true
+  /** The feeds of a group that did not take their values. If none took its value, the report is `superseded` too. */
+  unwritten?: UnwrittenFeed[]
   failure?: FailedDelivery | undefined
   /** For a failed answer: the transaction that answered its request first. */
   answeredBy?: Hex
@@ -39,7 +44,20 @@ export async function readDelivery(
     const answeredBy = found && (await findEarlierAnswer(chain, found.loaded, found.report, receipt.blockNumber))
     return { delivered, failure, ...(answeredBy && { answeredBy }) }
   }
+  if (decodeGroupWrite(settlement.payload)) return { delivered, ...(await readGroupWrites(deps, chain, settlement, receipt)) }
   return logged && (await isIgnoredByFeed(deps, chain, settlement, receipt)) ? { delivered, superseded: true } : { delivered }
+}
+
+async function readGroupWrites(
+  deps: RuntimeDeps,
+  chain: Chain,
+  settlement: SettlementRecord,
+  receipt: Receipt,
+): Promise<Pick<MinedDelivery, 'superseded' | 'unwritten'>> {
+  const found = await loadReport(deps, settlement)
+  const unwritten = found ? await findUnwrittenFeeds(chain, found.loaded.terms, found.report, receipt) : []
+  if (unwritten.length === 0) return {}
+  return unwritten.length === found?.report.feeds?.length ? { unwritten, superseded: true } : { unwritten }
 }
 
 /**

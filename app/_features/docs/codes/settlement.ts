@@ -31,6 +31,13 @@ export const settlementCodes: CodeGroup = {
         'The account that controls the feed has proposed moving it to this deployment, but nobody has completed the move. No transaction was sent.',
       remedy: 'Complete the move in the period that the message names, which starts two days after the proposal. Any account can do that.',
     },
+    group_frozen: {
+      title: 'The feed group is frozen',
+      cause:
+        'The group’s controller has frozen it, so none of its feeds is written. After it is unfrozen, the group still refuses values that were observed until then.',
+      remedy:
+        'Find out why the controller froze the group. The deployment’s page prepares the transaction that unfreezes it, and the next run then writes new values.',
+    },
     feed_moved: {
       title: 'The feed has another writer',
       cause:

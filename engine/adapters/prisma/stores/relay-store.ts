@@ -234,7 +234,7 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
         'open_settlements',
         `select run_id as "runId", slot, chain, account, nonce, anchor, receiver, payload, report, status, tx_hash as "txHash",
            block_number as "blockNumber", block_hash as "blockHash", gas_used as "gasUsed", gas_price_wei as "gasPriceWei", delivered,
-           superseded, valid_until_ms as "validUntilMs"
+           superseded, unwritten, valid_until_ms as "validUntilMs"
          from settlement where chain = $1 and status in ('signed', 'broadcast', 'included') order by nonce`,
         [chain],
       )

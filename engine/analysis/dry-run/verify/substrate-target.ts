@@ -19,6 +19,7 @@ export const checkSubstrateTarget: TargetCheck = ({ at, target, signed: { chain,
   assertEqual(`${at}.anchor`, target.anchor, account?.address ?? zeroHash)
   assertEqual(`${at}.receiver`, target.receiver, receiverOf(account?.collection ?? 0, key))
   assertEqual(`${at}.feed`, target.feed, isFeed)
+  assertEqual(`${at}.group`, target.group ?? null, null)
   assertEqual(`${at}.setVersion`, target.setVersion, 0)
   assertEqual(`${at}.deliveryMultiplier`, target.deliveryMultiplier ?? 1, 1)
   const what = isFeed ? `feed ${key}` : `call ${call?.name}`

@@ -1,7 +1,7 @@
 import { keccak256, stringToHex } from 'viem'
 import { type ChainFamily, familyOf } from '../../../../bricks/kit/chains/chain-id'
 import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
-import { movableFeedAddress } from '../../../protocol/settle/second-generation'
+import { groupAddress, movableFeedAddress } from '../../../protocol/settle/second-generation'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { assertEqual, type Replay, type TargetCheck, termsIn, throwDifference } from './replay'
 import { checkRequestContract } from './request-contract'
@@ -22,11 +22,13 @@ const checkEvmTarget: TargetCheck = ({ at, target, signed, chainTerms, settlemen
   assertEqual(`${at}.anchor`, target.anchor, ANCHOR_ADDRESS)
   assertEqual(`${at}.receiver`, target.receiver, receiver.toLowerCase())
   assertEqual(`${at}.feed`, target.feed, isFeed)
-  assertEqual(`${at}.deliveryMultiplier`, target.deliveryMultiplier ?? 1, isFeed ? 1 : (chainTerms.deliveryMultiplier ?? 1))
+  const group = isFeed && chainTerms.group ? groupAddress({ ...chainTerms, deployment: evidence.deployment.id }).toLowerCase() : null
+  assertEqual(`${at}.group`, target.group ?? null, group)
+  assertEqual(`${at}.deliveryMultiplier`, target.deliveryMultiplier ?? 1, isFeed && !group ? 1 : (chainTerms.deliveryMultiplier ?? 1))
   // Format 4 admits version 0, which only Substrate targets have.
   if (target.setVersion < 1) throwDifference(`${at}.setVersion is 0, but signer sets count from 1.`)
   const kind = answer ? ANSWER_RECEIVERS[answer.protocol] : isInherited ? 'inherited feed' : isFeed ? 'feed' : 'contract'
-  return `${kind} ${target.receiver} on ${chain}, signer set ${target.setVersion}`
+  return `${kind} ${target.receiver}${group ? ` in the group ${group}` : ''} on ${chain}, signer set ${target.setVersion}`
 }
 
 /** The check for Substrate needs its codecs, so it loads on demand. */
