@@ -9,7 +9,7 @@ import { provideTestPrograms } from './build/test-programs.mjs'
 import { provideVersion } from './provide-version.mjs'
 
 const RELEASE = 'ea396256'
-const COMPARING_BENCHMARKS = ['burst', 'engine', 'memory', 'start', 'storage', 'webhook']
+const COMPARING_BENCHMARKS = ['burst', 'engine', 'feeds', 'memory', 'start', 'storage', 'webhook']
 
 const root = path.resolve(import.meta.dirname, '..')
 // Whether a file is a benchmark. A file with exports is shared code instead.

@@ -7,6 +7,8 @@ import type { Hex } from 'viem'
 import { startAnvil } from '../adapters/evm/anvil'
 import { defaultTimeouts } from '../runtime/deps'
 import * as fixture from '../runtime/testing/installation.fixture'
+import { secondGeneration } from '../runtime/testing/second-generation.fixture'
+import { manyFeedsGraph } from './many-feeds'
 
 const MEMBERS = 4
 const DEPLOYMENTS = 6
@@ -121,8 +123,8 @@ const deployments: Hex[] = []
 for (let i = 0; i < DEPLOYMENTS; i++) deployments.push(await fixture.deployGraph(installation, fixture.feedGraph(source.origin), MEMBERS))
 
 /** Acts are signed in advance, because signing is the wallet’s work. */
-function sign(count: number): () => Promise<Hex[]> {
-  const acts = Array.from({ length: count }, (_, i) => installation.owner.act('run', deployments[i % DEPLOYMENTS] ?? '0x'))
+function sign(count: number, among: readonly Hex[] = deployments): () => Promise<Hex[]> {
+  const acts = Array.from({ length: count }, (_, i) => installation.owner.act('run', among[i % among.length] ?? '0x'))
   return async () => {
     const started: Promise<Hex>[] = []
     for (const act of acts) {
@@ -134,8 +136,8 @@ function sign(count: number): () => Promise<Hex[]> {
   }
 }
 
-async function round(count: number): Promise<Round> {
-  const press = sign(count)
+async function round(count: number, among?: readonly Hex[]): Promise<Round> {
+  const press = sign(count, among)
   const before = await costs()
   const fromMs = Date.now()
   const ended = await untilSettled(await press(), 200)
@@ -148,6 +150,16 @@ async function round(count: number): Promise<Round> {
     includedMs: ended.map(({ included, from }) => included - from),
     memoryMb: process.memoryUsage.rss() / 1e6,
   }
+}
+
+const groups = new Map<number, Hex>()
+
+/** Runs one workflow that has the bricks of `feeds` single-feed workflows, and writes their feeds as a group. */
+async function groupRound(feeds: number): Promise<Round> {
+  const terms = { ...secondGeneration([], { group: true }), validityMs: TIMEOUT_MS }
+  const group = groups.get(feeds) ?? (await fixture.deployGraph(installation, manyFeedsGraph(source.origin, feeds), MEMBERS, terms))
+  groups.set(feeds, group)
+  return round(1, [group])
 }
 
 async function idle(seconds: number): Promise<Idle> {
@@ -167,6 +179,7 @@ console.log('{"ready":true}')
 for await (const line of createInterface({ input: process.stdin })) {
   const [what, count] = line.split(' ')
   if (what === 'round') console.log(JSON.stringify(await round(Number(count))))
+  else if (what === 'group') console.log(JSON.stringify(await groupRound(Number(count))))
   else if (what === 'idle') console.log(JSON.stringify(await idle(Number(count))))
   else break
 }
