@@ -1,5 +1,5 @@
 import { bricks } from '../../../bricks'
-import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
+import { FEED_GROUPS_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeployRequest } from '../../runtime/use-cases/deploy'
@@ -19,7 +19,7 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
       chains: needs.chains,
       secrets: needs.secrets.map((secret) => ({ ...secret, owner: act.owner })),
       owners: [act.owner],
-      features: [QUEUES_FEATURE],
+      features: [QUEUES_FEATURE, FEED_GROUPS_FEATURE],
     }
     await store.deleteOperator(operator.address)
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())

@@ -166,3 +166,16 @@ test.each(['requestsPerDay', 'totalRequestsPerDay'])(
     expect(['least', 'most'].map((estimate) => exceededLimit({ [setting]: 50 }, load, estimate)?.setting)).toEqual([undefined, setting])
   },
 )
+
+test('a feed group or an optional agreed value needs a node that knows them', () => {
+  const needsOf = (chain: object, median: object) => {
+    const planned = { plan: { steps: [step('median', median)] }, permissions: { hosts: [], chainsRead: [] } }
+    return operatorNeeds(planned, { targets: {}, chains: { 'eip155:1': chain } }, owner, catalogue)
+  }
+  const lacks = (needs, features: string[]) => missingCapabilities({ owners: 'any', bricks: { median: [1] }, chains: [], features }, needs)
+  expect(lacks(needsOf({}, { optional: false }), [])).toEqual([])
+  for (const needs of [needsOf({ group: true }, {}), needsOf({}, { optional: true })]) {
+    expect(lacks(needs, ['queues'])).toEqual([expect.stringContaining('supports feed groups')])
+    expect(lacks(needs, ['feed-groups'])).toEqual([])
+  }
+})

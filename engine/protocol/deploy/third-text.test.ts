@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ownerActSchema } from './act'
-import { checkGeneration } from './check-generation'
+import { checkChainTerms, checkGeneration } from './check-generation'
 import { deploymentIdOf } from './deployment-id'
 import { actMessage } from './message'
 import { sampleAct } from './sample-act.fixture'
@@ -247,4 +247,13 @@ test.each([
   ['Run by: 4 named operators, listed below', fourOperators],
 ])('the third text has the line “%s”', (line, act) => {
   expect(messageOf(act).split('\n')).toContain(line)
+})
+
+test('the text shows a feed group and who can freeze it, and a Substrate chain has none', () => {
+  const withGroup = (controller: string) => withTerms({ chains: { ...chains, 'eip155:84532': { controller, group: true } } })
+  const lines = 'Its feeds store the last 16 rounds\nA feed group writes its feeds together\n'
+  expect(messageOf(withGroup(address('c')))).toContain(`${address('c')}\n${lines}The same account can freeze the group at once\n`)
+  expect(messageOf(withGroup(address('0')))).toContain(`${lines}Nobody can freeze the group\n`)
+  const substrate = { [`polkadot:${'1'.repeat(32)}`]: { controller: `0x${'1'.repeat(64)}`, group: true } }
+  expect(() => checkChainTerms(substrate)).toThrow('has no feed groups')
 })

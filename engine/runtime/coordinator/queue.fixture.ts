@@ -85,11 +85,11 @@ export async function openQueue(coordinator: TestCoordinator, graph: Graph, term
       const text = { version: 2 as const, name: graph.name, address: owner.key }
       return engine.act(sign({ ...owner.act('run', id).act, action: 'retry', deployment: id, text, run, slot }))
     },
-    async upgrade(next: Graph) {
+    async upgrade(next: Graph, change: Partial<DeploymentTerms> = {}) {
       const { id: bundleId, text: bundleText } = bundleOf(next)
       const { act } = (await store.versions(id))[0]?.signedAct ?? {}
       if (!act || !('terms' in act)) throw new Error('The deployment has no terms.')
-      await engine.deploy({ signed: sign(owner.upgrade(id, { ...act.terms, bundleId }).act), bundleText, name: next.name })
+      await engine.deploy({ signed: sign(owner.upgrade(id, { ...act.terms, ...change, bundleId }).act), bundleText, name: next.name })
     },
     /** The values that a `LOGGING` receiver was called with, in order. */
     paid: async (address: Hex) => (await reader.getLogs({ address, fromBlock: 0n })).map(({ data }) => hexToNumber(slice(data, 4))),
