@@ -26,6 +26,7 @@ export const deploymentTargetSchema = z.object({
   address: evmAddress,
   /** The only caller that the target should trust. */
   forwarder: evmAddress,
+  group: evmAddress.optional().meta({ description: 'Present if a feed group writes the feed. The group must then be the feed’s writer.' }),
   answers: requestProtocolSchema.optional().meta({ description: 'Present if the step answers the requests that this contract receives.' }),
   isSampleUpkeep: z.literal(true).optional().meta({ description: 'Present if the receiver is the local chain’s sample upkeep.' }),
   feed: z

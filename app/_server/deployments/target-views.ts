@@ -38,6 +38,7 @@ export async function viewTargets(
           chainName: chain.settings.name,
           address: target.receiver,
           forwarder,
+          ...(target.group && { group: target.group }),
           ...(answer && { answers: answer.protocol }),
           ...(chain.settings.local && target.receiver === SAMPLE_CONSUMERS.upkeep.toLowerCase() && { isSampleUpkeep: true }),
           feed:
