@@ -67,7 +67,7 @@ export { NO_COLLECTION } from './protocol/polkadot/proxy-record'
 export { hideNodeHosts } from './protocol/record/hide-node-hosts'
 export { epochMs, epochOf, type Trigger, triggerOf } from './protocol/schedule/due'
 export { runsPerDayOf } from './protocol/schedule/runs-per-day'
-export { writeGapOf } from './protocol/schedule/write-gap'
+export { writeGapOf, writeGapsOf } from './protocol/schedule/write-gap'
 export { randomnessAddress } from './protocol/settle/answer-contracts'
 export { isContractSenderError, OTHER_SENDER } from './protocol/settle/contract-sender'
 export { decodeDelivery } from './protocol/settle/decode-delivery'
@@ -80,7 +80,17 @@ export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { type AnswerPoint, answerOf, requestContractOf } from './protocol/settle/request-contract'
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
-export { costWei, type Metering, repeatWork, sumWork, type Write, workOf, worksOf } from './protocol/settle/write-cost'
+export {
+  costWei,
+  groupWorksOf,
+  type Metering,
+  repeatWork,
+  shareOfWork,
+  sumWork,
+  type Write,
+  workOf,
+  worksOf,
+} from './protocol/settle/write-cost'
 export { MIN_FAILING } from './runtime/alerts/find-incidents'
 export { createLruCache, createLruCachePerDeps } from './runtime/async/lru-cache'
 export { MAX_SAMPLE_GAP_MS } from './runtime/health/sample-uptime'

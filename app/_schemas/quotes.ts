@@ -52,24 +52,29 @@ export const chainCostSchema = z.object({
   symbol: z.string(),
   local: z.boolean(),
   writesPerRun: z.int(),
+  /** For a feed in a group, this is its share of a run in which all of the group’s feeds are due. */
   gasPerWrite: z.int(),
   gasPriceWei: weiText.nullable(),
   weiPerWrite: weiText.nullable(),
-  /** Gas of all transactions of the first write: creating the feeds, registering the committee and writing the values. */
+  /** Gas of all transactions of the first write: creating the feeds and their group, registering the committee and writing the values. */
   gasPerFirstWrite: z.int(),
   weiPerFirstWrite: weiText.nullable(),
   /** The cost of registering a day’s committee, on each day with a write. Absent with named operators, who are registered once. */
   rotation: z.object({ gas: z.int(), wei: weiText.nullable() }).exactOptional(),
   weiPerDayAtMost: weiText.nullable(),
-  /** The cost of 30 days in which only the schedule and the heartbeat cause writes; null if neither guarantees a write. */
+  /** The cost of 30 days in which only the schedule and the heartbeat cause writes, which a group sends together; null if neither guarantees a write. */
   weiPerMonthAtLeast: weiText.nullable(),
-  /** The cost of 30 days in which every run writes. */
+  /** The cost of 30 days in which every run writes to every target. */
   weiPerMonthAtMost: weiText.nullable(),
   /**
    * Second generation only: the cost of one write to a feed that stores the last 16 rounds, from its 17th round on, and to one that stores
    * every round.
    */
   history: z.object({ last16: feedPriceSchema, full: feedPriceSchema }).exactOptional(),
+  /** Second generation with feeds only: the gas of each feed without a group and with one, in a run in which all are due. */
+  grouping: z.object({ separateGas: z.int(), groupedGas: z.int() }).exactOptional(),
+  /** Present if a group writes the chain’s feeds: their number, and the cost of a run in which one of them is due, or all. */
+  group: z.object({ feeds: z.int(), oneDue: feedPriceSchema, allDue: feedPriceSchema }).exactOptional(),
   /** What one coin of the chain costs in US dollars, as a decimal. */
   coinUsd: z.string().nullable(),
   relayer: z.object({ address: evmAddress, balanceWei: weiText.nullable(), low: z.boolean(), howToFund: z.string() }).nullable(),

@@ -1,7 +1,7 @@
 import { getAddress, isAddress, zeroAddress } from 'viem'
 import type { ChainInfo, SubstrateChainInfo } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
-import type { ChainTerms, DeploymentTerms } from '@/engine/core'
+import { type ChainTerms, type DeploymentTerms, MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import { feedTexts } from './feed-texts'
 import { readSubstrateTerms, type SubstrateForm } from './substrate/substrate-terms'
 
@@ -14,6 +14,8 @@ export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
 export interface ChainDraft {
   controller: string
   keepsAll: boolean
+  /** Absent until the owner chooses. {@link hasGroupOn} has the default. */
+  group?: boolean
 }
 
 /** The settings of a chain that the owner has not touched. */
@@ -41,11 +43,33 @@ export function readAccount(text: string): `0x${string}` | undefined {
 const hasFeedOn = (chain: string, targets: DeploymentTerms['targets'] = {}): boolean =>
   Object.values(targets).some((list) => list.some((target) => target.chain === chain && target.contract === 'feed'))
 
-/** Whether targets include the deployment’s own Functions router on a chain. */
-export const hasRouterOn = (
+type Targets = Readonly<Record<string, readonly { chain: string; contract: string; feed?: true }[]>>
+
+/** Counts the feeds on a chain: those that the deployment creates, and all, which include those that it takes over. */
+export function countFeedsOn(chain: string, targets: Targets): Record<'own' | 'all', number> {
+  const feeds = Object.values(targets)
+    .flat()
+    .filter((target) => target.chain === chain && (target.contract === 'feed' || target.feed))
+  return { own: feeds.filter(({ feed }) => !feed).length, all: feeds.length }
+}
+
+/**
+ * Whether a group writes the feeds of an EVM chain. It is preselected where it saves gas, but never in an upgrade, because it is part of
+ * the feeds’ addresses.
+ */
+export function hasGroupOn(
   chain: string,
-  targets: Readonly<Record<string, readonly { chain: string; contract: string }[]>> = {},
-): boolean => Object.values(targets).some((list) => list.some((target) => target.chain === chain && target.contract === 'requests'))
+  { targets, chains }: { targets: Targets; chains: Readonly<Record<string, ChainDraft>> },
+  running: DeploymentTerms | undefined,
+): boolean {
+  const { own, all } = countFeedsOn(chain, targets)
+  const preset = running ? running.chains?.[chain]?.group === true : own >= MIN_FEEDS_TO_GROUP
+  return all > 0 ? (chains[chain]?.group ?? preset) : preset
+}
+
+/** Whether targets include the deployment’s own Functions router on a chain. */
+export const hasRouterOn = (chain: string, targets: Targets = {}): boolean =>
+  Object.values(targets).some((list) => list.some((target) => target.chain === chain && target.contract === 'requests'))
 
 /** Builds the terms that the second anchor generation needs for each target chain, or says what is wrong with the form. */
 export function readChains(
@@ -64,15 +88,22 @@ export function readChains(
       chains[id] = substrateTerms.terms
       continue
     }
-    // The settings are shown only for a chain on which a feed or a router is created, so any other chain keeps those that were signed.
-    const isShown = chainTargets.some(({ contract }) => contract === 'feed' || contract === 'requests')
+    const group = hasGroupOn(id, { targets, chains: form.chains }, running)
+    // The controller is shown only for a chain on which a contract is created, so any other chain keeps the one that was signed.
+    const isShown =
+      (group && countFeedsOn(id, targets).all > 0) || chainTargets.some(({ contract }) => contract === 'feed' || contract === 'requests')
     const draft = (isShown ? form.chains : initialChains(running))[id] ?? DEFAULT_CHAIN
     const controller = readAccount(draft.controller)
     if (!controller) return { ok: false, missing: feedTexts.badController(chain?.name ?? id) }
-    const hasCalls = chainTargets.some(({ contract, feed }) => contract !== 'feed' && !feed)
+    const hasCalls = group || chainTargets.some(({ contract, feed }) => contract !== 'feed' && !feed)
     const deliveryMultiplier = Math.max(running?.chains?.[id]?.deliveryMultiplier ?? 1, hasCalls ? (chain?.deliveryMultiplier ?? 1) : 1)
     const keepsAll = hasFeedOn(id, targets) ? draft.keepsAll : running?.chains?.[id]?.keepsAll
-    chains[id] = { controller, ...(keepsAll ? { keepsAll: true } : {}), ...(deliveryMultiplier > 1 ? { deliveryMultiplier } : {}) }
+    chains[id] = {
+      controller,
+      ...(keepsAll && { keepsAll }),
+      ...(group && { group }),
+      ...(deliveryMultiplier > 1 ? { deliveryMultiplier } : {}),
+    }
   }
   return { ok: true, chains }
 }

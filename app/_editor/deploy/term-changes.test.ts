@@ -12,10 +12,11 @@ it('lists changed terms', () => {
   expect(changes({ n: 4, regions: ['Asia'] })).toEqual(['Workers: 7 → 4', 'Regions: Any region → Asia'])
 })
 
-it('lists a changed controller, history and state', () => {
-  expect(changes({ chains: { [LOCAL]: { controller: addressOfByte(9), keepsAll: true } }, state: 'empty' })).toEqual([
+it('lists a changed controller, history, group and state', () => {
+  expect(changes({ chains: { [LOCAL]: { controller: addressOfByte(9), keepsAll: true, group: true } }, state: 'empty' })).toEqual([
     `Controller on Local chain: Nobody → ${addressOfByte(9)}`,
     'History on Local chain: Last 16 rounds → Full history',
+    'Feed group on Local chain: No → Yes',
     'State: starts again from empty',
   ])
 })

@@ -64,6 +64,7 @@ function chainRows(running: DeploymentTerms, form: DeployForm, chains: readonly 
         controller === zeroAddress ? feedTexts.nobody : formatAccount(id, controller, ss58Prefix),
       ),
       row(feedTexts.history(name), ({ keepsAll }) => feedTexts.kinds[keepsAll ? 'full' : 'last16']),
+      row(feedTexts.group.term(name), ({ group }) => feedTexts.group.states[group ? 'on' : 'off']),
       row(feedTexts.multiplier(name), ({ deliveryMultiplier = 1 }) => formatCount(deliveryMultiplier)),
     ]
   })

@@ -1,17 +1,19 @@
 import type { ChainCost, ChainInfo, DeploymentTarget } from '@/app/_schemas'
-import type { BundleContent, DeploymentTerms } from '@/engine/core'
+import type { BundleContent, ChainTerms, DeploymentTerms } from '@/engine/core'
 import {
   costWei,
   deliveryGasOf,
+  groupWorksOf,
   type Metering,
   repeatWork,
   type Surcharges,
+  shareOfWork,
   sumWork,
   type Work,
   type Write,
   workOf,
   worksOf,
-  writeGapOf,
+  writeGapsOf,
   writeTrackersOf,
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -62,43 +64,73 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const metering = { id, gasRatio: inputs.gasRatios?.get(id) }
   const surcharges = inputs.surcharges.get(id)
   const weiOf = (work: Work) => (gasPriceWei === null || !surcharges ? null : String(costWei(work, BigInt(gasPriceWei), surcharges)))
-  const works = targets.map((target) => ({ target, ...worksOf(metering, writeOf(target, chain, inputs)) }))
-  const feedWorks = (keepsAll: boolean) => worksOf(metering, { n, generation: 2, keepsAll, isFeed: true, deliveryGas: 0 })
+  const priceOf = (work: Work) => ({ gasPerWrite: work.gas, weiPerWrite: weiOf(work) })
+  const terms = inputs.chains?.[id]
+  const feeds = targets.filter(({ feed }) => feed)
+  const grouped = terms?.group ? feeds : []
+  const separate = terms?.group ? targets.filter(({ feed }) => !feed) : targets
+  const keepsAll = feeds.some((target) => keepsAllOf(target, terms))
+  const groupWorks = (count: number, hasFullHistory = keepsAll) =>
+    groupWorksOf(metering, { n, feeds: count, keepsAll: hasFullHistory, deliveryMultiplier: terms?.deliveryMultiplier })
+  const feedWorks = (hasFullHistory: boolean) =>
+    worksOf(metering, { n, generation: 2, keepsAll: hasFullHistory, isFeed: true, deliveryGas: 0 })
+  const feedValue = (hasFullHistory: boolean, isGrouped = grouped.length > 0) =>
+    isGrouped ? shareOfWork(feeds.length, groupWorks(feeds.length, hasFullHistory).values) : feedWorks(hasFullHistory).value
+  const works = separate.map((target) => ({ target, ...worksOf(metering, writeOf(target, chain, inputs)) }))
   const { value, signerSet } = works.toSorted((a, b) => b.value.gas - a.value.gas)[0] ?? feedWorks(false)
-  const month = (writesPerDay: number) =>
-    repeatWork(
-      MONTH_DAYS,
-      sumWork([repeatWork(writesPerDay, value), repeatWork(inputs.hasOperators ? 0 : Math.min(writesPerDay, 1), signerSet)]),
-    )
-  const priceOf = (keepsAll: boolean) => {
-    const write = feedWorks(keepsAll).value
-    return { gasPerWrite: write.gas, weiPerWrite: weiOf(write) }
-  }
-  const first = sumWork([signerSet, ...works.flatMap(({ target, ...ofTarget }) => firstWrite(target, ofTarget, metering, inputs))])
+  const write = grouped.length > 0 && (works.length === 0 || feedValue(keepsAll).gas > value.gas) ? feedValue(keepsAll) : value
+  const newFeeds = grouped.filter((target) => isNewFeed(target, inputs)).length
+  const first = sumWork([
+    signerSet,
+    ...works.flatMap(({ target, ...ofTarget }) => firstWrite(target, ofTarget, metering, inputs)),
+    repeatWork(newFeeds, feedWorks(keepsAll).feed),
+    ...firstGroupWrite(grouped, groupWorks(grouped.length), inputs),
+  ])
   // A write behind Only once is paid for once, however many runs there are.
   const once = writeTrackersOf(inputs.content.plan.steps, catalogue).flatMap(({ writesOnce, outputs }) => (writesOnce ? outputs : []))
-  const repeated = targets.filter(({ node }) => !once.includes(node)).length
-  const atMost = (work: Work) => weiOf(repeated === 0 ? first : sumWork([work, repeatWork(targets.length - repeated, value)]))
-  const minWritesPerDay = minWritesPerDayOf(inputs)
+  const countRepeated = (list: readonly Target[]) => list.filter(({ node }) => !once.includes(node)).length
+  const [repeated, repeatedInGroup] = [countRepeated(separate), countRepeated(grouped)]
+  const paidOnce = [repeatWork(separate.length - repeated, value), groupWorks(grouped.length - repeatedInGroup).values]
+  const atMost = (work: Work) => weiOf(repeated + repeatedInGroup === 0 ? first : sumWork([work, ...paidOnce]))
+  const fullRuns = (runs: number, round = (count: number) => count) =>
+    sumWork([repeatWork(round(runs * repeated), value), repeatWork(round(runs), groupWorks(repeatedInGroup).values)])
+  const month = (day: Work) =>
+    repeatWork(MONTH_DAYS, sumWork([day, repeatWork(inputs.hasOperators ? 0 : Math.min(day.transactions, 1), signerSet)]))
+  const gapOf = writeGapsOf(inputs.content, catalogue, Date.now())
+  const [separateRates, groupRates] = [minWritesPerDayOf(separate, gapOf), minWritesPerDayOf(grouped, gapOf)]
+  // A group costs least if its feeds are due together: the runs that write a rarer feed also write all the more frequent ones.
+  const quietDay = sumWork([
+    repeatWork(
+      separateRates.reduce((sum, rate) => sum + rate, 0),
+      value,
+    ),
+    ...groupRates.map((rate, at) => repeatWork(rate - (groupRates[at + 1] ?? 0), groupWorks(at + 1).values)),
+  ])
   return {
     chain: id,
     ...{ name, symbol, local, gasPriceWei, coinUsd, relayer },
     writesPerRun: targets.length,
-    gasPerWrite: value.gas,
-    weiPerWrite: weiOf(value),
+    ...priceOf(write),
     gasPerFirstWrite: first.gas,
     weiPerFirstWrite: weiOf(first),
     ...(!inputs.hasOperators && { rotation: { gas: signerSet.gas, wei: weiOf(signerSet) } }),
-    weiPerDayAtMost: mostRunsPerDay === null ? null : atMost(repeatWork(Math.ceil(mostRunsPerDay * repeated), value)),
-    weiPerMonthAtLeast: minWritesPerDay === null ? null : weiOf(month(minWritesPerDay)),
-    weiPerMonthAtMost: runsPerDay === null ? null : atMost(month(runsPerDay * repeated)),
-    ...(inputs.chains && { history: { last16: priceOf(false), full: priceOf(true) } }),
+    weiPerDayAtMost: mostRunsPerDay === null ? null : atMost(fullRuns(mostRunsPerDay, Math.ceil)),
+    weiPerMonthAtLeast: quietDay.transactions === 0 ? null : weiOf(month(quietDay)),
+    weiPerMonthAtMost: runsPerDay === null ? null : atMost(month(fullRuns(runsPerDay))),
+    ...(inputs.chains && { history: { last16: priceOf(feedValue(false)), full: priceOf(feedValue(true)) } }),
+    ...(inputs.chains &&
+      feeds.length > 0 && { grouping: { separateGas: feedValue(keepsAll, false).gas, groupedGas: feedValue(keepsAll, true).gas } }),
+    ...(grouped.length > 0 && {
+      group: { feeds: grouped.length, oneDue: priceOf(groupWorks(1).values), allDue: priceOf(groupWorks(grouped.length).values) },
+    }),
   }
 }
 
 type Target = CostInputs['targets'][number]
 
 const answerAt = ({ node }: Target, { content }: CostInputs) => content.settlements.find((point) => point.node === node)?.answer
+
+const keepsAllOf = ({ feed }: Target, terms: ChainTerms | undefined) => (feed?.isInherited ? feed.control?.keepsAll : terms?.keepsAll)
 
 function writeOf(target: Target, chain: PricedChain, inputs: CostInputs): Write {
   const { node, feed, callGas } = target
@@ -107,7 +139,7 @@ function writeOf(target: Target, chain: PricedChain, inputs: CostInputs): Write 
   const answer = answerAt(target, inputs)
   return {
     ...{ n, callGas, isFeed: Boolean(feed), generation: chains ? 2 : 1 },
-    keepsAll: feed?.isInherited ? feed.control?.keepsAll : terms?.keepsAll,
+    keepsAll: keepsAllOf(target, terms),
     deliveryGas: (deliveryGasOf(content, catalogue, node) ?? 0) * (chains ? (terms?.deliveryMultiplier ?? 1) : chain.deliveryMultiplier),
     answer: answer && ANSWER_WORK[answer.protocol],
   }
@@ -122,13 +154,21 @@ function firstWrite(target: Target, works: ReturnType<typeof worksOf>, metering:
   const created =
     !hasRequestContract && (contract === 'requests' || contract === 'randomness') ? [workOf(metering, CREATION_WORK[contract])] : []
   if (!feed || feed.isInherited) return [...created, isUpgrade ? value : firstValue]
-  const isNew = feed.now.state === 'absent' || (feed.now.state === 'unknown' && !inputs.isUpgrade)
-  return isNew ? [newFeed, firstValue] : [value]
+  return isNewFeed(target, inputs) ? [newFeed, firstValue] : [value]
 }
 
-/** Returns the minimum number of writes per day that the schedule or a heartbeat guarantees, or null if there is none. */
-function minWritesPerDayOf({ content, targets }: CostInputs): number | null {
-  const gaps = targets.map(({ node }) => writeGapOf(content, catalogue, node, Date.now()))
-  const known = gaps.filter((gap) => gap !== null)
-  return known.length === 0 ? null : known.reduce((sum, gapMs) => sum + DAY_MS / gapMs, 0)
+const isNewFeed = ({ feed }: Target, { isUpgrade }: CostInputs): boolean =>
+  feed !== null && !feed.isInherited && (feed.now.state === 'absent' || (feed.now.state === 'unknown' && !isUpgrade))
+
+/** A group is created before its first feed, so it exists if one of the deployment’s own feeds does. */
+function firstGroupWrite(feeds: readonly Target[], works: ReturnType<typeof groupWorksOf>, inputs: CostInputs): Work[] {
+  if (feeds.length === 0) return []
+  const exists = feeds.some((target) => !target.feed?.isInherited && !isNewFeed(target, inputs))
+  return exists ? [works.values] : [works.group, works.firstValues]
+}
+
+/** Returns the writes per day that the schedule or a heartbeat guarantees for each target that has such a minimum, in descending order. */
+function minWritesPerDayOf(targets: readonly Target[], gapOf: ReturnType<typeof writeGapsOf>): number[] {
+  const gaps = targets.flatMap(({ node }) => gapOf(node) ?? [])
+  return gaps.map((gapMs) => DAY_MS / gapMs).sort((a, b) => b - a)
 }

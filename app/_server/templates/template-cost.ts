@@ -1,6 +1,6 @@
 import { zeroAddress } from 'viem'
 import type { TemplateSummary } from '@/app/_schemas'
-import type { BundleContent } from '@/engine/core'
+import { type BundleContent, MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import { NO_SURCHARGES } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { costOn } from '../estimates/costs'
@@ -14,9 +14,10 @@ const chain = { id: 'assumed', name: 'A rollup', symbol: 'ETH', local: false, re
 
 /**
  * Estimates a bundle’s cost as the deploy sheet would: on one chain at the prices of `COST_BASIS`, in the second generation with full
- * history.
+ * history, and with a group if that saves gas.
  */
 export function templateCost(content: BundleContent): NonNullable<TemplateSummary['cost']> {
+  const group = content.settlements.filter(({ feed }) => feed).length >= MIN_FEEDS_TO_GROUP
   const { writesPerRun, weiPerWrite, weiPerMonthAtLeast, weiPerMonthAtMost } = costOn(chain, {
     content,
     targets: content.settlements.map(({ node, feed }) => ({
@@ -24,7 +25,7 @@ export function templateCost(content: BundleContent): NonNullable<TemplateSummar
       chain: chain.id,
       feed: feed ? { ...feed, now: { state: 'absent' }, writeGapMs: null } : null,
     })),
-    chains: { [chain.id]: { controller: zeroAddress, keepsAll: true } },
+    chains: { [chain.id]: { controller: zeroAddress, keepsAll: true, ...(group && { group }) } },
     n: workers,
     runsPerDay: scheduleOf(content, catalogue, Date.now()).runsPerDay,
     isUpgrade: false,

@@ -37,12 +37,12 @@ function termsFor(args: string[], input: Partial<TermsInput> = {}): DeploymentTe
   return buildTerms({ ...feed, owner, choices, running: undefined, chains: [local], ...input })
 }
 
-test('every template gets the terms that the deploy sheet would sign with the short history', () => {
+test('every template gets the terms that the deploy sheet would sign with the short history and no group', () => {
   for (const file of readdirSync(templates).filter((name) => name.endsWith('.json'))) {
     const { graph, bundle, settlements } = load(file)
     const named = Object.values(graph.meta.targets).flatMap((targets) => targets.map(({ chain }) => chain))
     const chains = [local, ...named.map((id) => ({ ...local, id }))]
-    const short = Object.fromEntries(chains.map(({ id }) => [id, { controller: '', keepsAll: false }]))
+    const short = Object.fromEntries(chains.map(({ id }) => [id, { controller: '', keepsAll: false, group: false }]))
     const form = { ...initialForm(graph, settlements, chains), chains: short, signer: owner }
     const sheet = readTerms(form, { chains }, { bundleId: bundle.id })
     if (sheet.ok) expect(termsFor([], { graph, bundle, chains }), file).toEqual(sheet.terms)

@@ -10,11 +10,18 @@ const SAMPLED_DUE_TIMES = 60
  * Returns the longest time between two writes of a feed while nothing fails, ms: the heartbeat plus one interval of the schedule. Returns
  * null if writes depend on the data, or on an outside trigger.
  */
-export function writeGapOf(content: BundleContent, catalogue: Catalogue, settle: string, nowMs: number): number | null {
+export const writeGapOf = (content: BundleContent, catalogue: Catalogue, settle: string, nowMs: number): number | null =>
+  writeGapsOf(content, catalogue, nowMs)(settle)
+
+/** Returns {@link writeGapOf} as a function of the settle brick. It analyses the bundle only once, however many feeds that has. */
+export function writeGapsOf(content: BundleContent, catalogue: Catalogue, nowMs: number): (settle: string) => number | null {
   const trigger = triggerOf(content, catalogue)
   const intervalMs = trigger && longestInterval(trigger, nowMs)
-  const skipMs = writeSkipsOf(content, catalogue).get(settle)
-  return intervalMs === null || skipMs === undefined ? null : skipMs + intervalMs
+  const skips = writeSkipsOf(content, catalogue)
+  return (settle) => {
+    const skipMs = skips.get(settle)
+    return intervalMs === null || skipMs === undefined ? null : skipMs + intervalMs
+  }
 }
 
 /** Returns the longest interval between two due times, or null if no schedule starts the runs. */

@@ -30,6 +30,9 @@ export const GROUP = {
   feedBytes: 28,
 }
 
+/** A group uses less gas than separate writes from this many feeds on. */
+export const MIN_FEEDS_TO_GROUP = 2
+
 /** Gas of one settlement that updates a feed, with a committee of n. A feed of 16 rounds costs this from its 17th round on. */
 export const settleGas = (n: number, { generation, keepsAll }: FeedKind = FIRST_GENERATION): number =>
   MEASURED[generation].update + ONE_SIGNATURE * quorumOf(n).q + (keepsAll ? NEW_ROUND_SLOT : 0)

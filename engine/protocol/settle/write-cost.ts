@@ -116,6 +116,9 @@ export const repeatWork = (count: number, { gas, bytes, transactions }: Work): W
   transactions: count * transactions,
 })
 
+/** Divides work equally among `count` writes. The gas is rounded up. */
+export const shareOfWork = (count: number, work: Work): Work => ({ ...repeatWork(1 / count, work), gas: Math.ceil(work.gas / count) })
+
 /** Returns the total cost of `work`: its gas at `gasPriceWei`, and the chain’s surcharges. */
 export const costWei = (work: Work, gasPriceWei: bigint, surcharges: Surcharges): bigint =>
   gasPriceWei * BigInt(Math.ceil(work.gas)) + surchargeWei(surcharges, work)

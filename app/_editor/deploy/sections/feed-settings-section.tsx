@@ -1,6 +1,7 @@
 import { zeroAddress } from 'viem'
 import { centsOf, formatCents, formatWei } from '@/app/_format/gas'
 import type { ChainCost } from '@/app/_schemas'
+import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Field } from '@/app/_ui/controls/field'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
@@ -9,26 +10,27 @@ import { formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
 import { answerTexts } from '../answer-texts'
-import { type ChainDraft, DEFAULT_CHAIN, hasRouterOn, readAccount } from '../chain-terms'
+import { type ChainDraft, countFeedsOn, DEFAULT_CHAIN, hasGroupOn, hasRouterOn, readAccount } from '../chain-terms'
 import type { FormContext } from '../deploy-form'
 import { feedTexts as texts } from '../feed-texts'
 import type { PolicyProps } from './policy-sections'
 
 const KINDS = ['last16', 'full'] as const
 
-/** The controller of the second-generation feeds and the router that the deployment creates, and the feeds’ history, for each chain. */
+/** The controller of the second-generation feeds and the router that the deployment creates, and the feeds’ history and group, for each chain. */
 export function FeedSettingsSection({ form, change, quote, context: { chains, running } }: PolicyProps & { context: FormContext }) {
-  const ownFeeds = Object.values(form.targets).flatMap((drafts) => drafts.filter(({ contract, feed }) => contract === 'feed' && !feed))
   const shown = chains
+    .filter(({ id }) => traitsOf(id).hasContracts)
     .map(({ id, name }) => ({
       id,
       name,
-      hasFeed: traitsOf(id).hasContracts && ownFeeds.some(({ chain }) => chain === id),
+      feeds: countFeedsOn(id, form.targets),
+      hasGroup: hasGroupOn(id, form, running),
       hasRouter: hasRouterOn(id, form.targets),
     }))
-    .filter(({ hasFeed, hasRouter }) => hasFeed || hasRouter)
+    .filter(({ feeds, hasRouter }) => feeds.all > 0 || hasRouter)
   if (shown.length === 0) return null
-  const hasFeeds = shown.some(({ hasFeed }) => hasFeed)
+  const hasFeeds = shown.some(({ feeds }) => feeds.own > 0)
   const { router } = answerTexts
   const routerTitle = hasFeeds ? router.withFeeds : router.title
   return (
@@ -45,15 +47,15 @@ export function FeedSettingsSection({ form, change, quote, context: { chains, ru
           />
         ))}
       </div>
-      {hasFeeds && <p className="mt-2 text-2xs text-ink-3">{texts.historyHelp}</p>}
-      {hasFeeds && running && <p className="mt-1 text-2xs text-ink-3">{texts.firstController}</p>}
+      {hasFeeds && running && <p className="mt-2 text-2xs text-ink-3">{texts.firstController}</p>}
     </SheetSection>
   )
 }
 
 interface ChainSettingsProps {
   name: string
-  hasFeed: boolean
+  feeds: ReturnType<typeof countFeedsOn>
+  hasGroup: boolean
   hasRouter: boolean
   /** The running version has a router here, whose address depends on the controller. */
   isLocked: boolean
@@ -62,27 +64,30 @@ interface ChainSettingsProps {
   onChange: (draft: ChainDraft) => void
 }
 
-function ChainSettings({ name, hasFeed, hasRouter, isLocked, draft, cost, onChange }: ChainSettingsProps) {
+function ChainSettings({ name, feeds, hasGroup, hasRouter, isLocked, draft, cost, onChange }: ChainSettingsProps) {
+  const hasFeed = feeds.own > 0
   const controller = readAccount(draft.controller)
   const history = cost?.history
-  const help = [...(hasRouter ? [answerTexts.router] : []), ...(hasFeed ? [texts] : [])]
+  const help = [...(hasRouter ? [answerTexts.router] : []), ...(hasFeed ? [texts] : hasGroup && feeds.all > 0 ? [texts.group] : [])]
     .map(({ noController, controllerHelp }) => (controller === zeroAddress ? noController : controllerHelp))
     .join(' ')
   return (
     <div className="flex flex-col gap-3">
-      <Field
-        label={texts.controller(name)}
-        error={controller === undefined ? texts.notAnAccount : undefined}
-        help={isLocked ? answerTexts.router.locked : help}
-      >
-        <TextInput
-          mono
-          disabled={isLocked}
-          placeholder={texts.nobody}
-          value={draft.controller}
-          onChange={(event) => onChange({ ...draft, controller: event.target.value })}
-        />
-      </Field>
+      {help !== '' && (
+        <Field
+          label={texts.controller(name)}
+          error={controller === undefined ? texts.notAnAccount : undefined}
+          help={isLocked ? answerTexts.router.locked : help}
+        >
+          <TextInput
+            mono
+            disabled={isLocked}
+            placeholder={texts.nobody}
+            value={draft.controller}
+            onChange={(event) => onChange({ ...draft, controller: event.target.value })}
+          />
+        </Field>
+      )}
       {hasFeed && (
         <div className="flex flex-col gap-2">
           <p aria-hidden="true" className="font-medium text-xs">
@@ -100,10 +105,29 @@ function ChainSettings({ name, hasFeed, hasRouter, isLocked, draft, cost, onChan
               facts={KINDS.map((kind) => ({ id: kind, name: texts.kinds[kind], value: formatWriteCost(history[kind], cost), mono: true }))}
             />
           )}
+          <p className="text-2xs text-ink-3">{texts.historyHelp}</p>
+        </div>
+      )}
+      {feeds.all > 0 && (
+        <div>
+          <Checkbox
+            label={<span className="font-medium text-xs">{(feeds.all === 1 ? texts.group.labelOfOne : texts.group.label)(name)}</span>}
+            checked={hasGroup}
+            onCheckedChange={(group) => onChange({ ...draft, group })}
+          />
+          <p className="text-2xs text-ink-3">
+            {describeGroupCost(feeds.all, cost?.grouping)} {controller === zeroAddress ? texts.group.noFreeze : texts.group.freeze}
+          </p>
         </div>
       )}
     </div>
   )
+}
+
+function describeGroupCost(feeds: number, grouping: ChainCost['grouping']): string {
+  if (feeds === 1) return texts.group.costsMore(grouping && formatCount(grouping.groupedGas - grouping.separateGas))
+  const saving = grouping ? [texts.group.saves(formatCount(grouping.groupedGas), formatCount(grouping.separateGas))] : []
+  return [texts.group.together, ...saving].join(' ')
 }
 
 function formatWriteCost({ gasPerWrite, weiPerWrite }: NonNullable<ChainCost['history']>['full'], { symbol, coinUsd }: ChainCost): string {

@@ -11,6 +11,7 @@ export const signTexts = {
   noTargets: 'It writes to no chain.',
   ownFeeds: (count: number, chain: string) => `It may write to ${count === 1 ? 'a feed' : `${count} feeds`} of its own on ${chain}.`,
   existingFeed: (address: string, chain: string) => `It may write to the existing feed ${address} on ${chain}.`,
+  existingFeeds: (count: number, chain: string) => `It may write to ${count} existing feeds on ${chain}, which the exact text lists.`,
   contract: (address: string, chain: string) => `It may call the contract ${address} on ${chain}.`,
   extrinsics: (calls: readonly string[], chain: string) => `It may send ${listFormat.format(calls)} on ${chain}.`,
   answers: {
@@ -23,6 +24,8 @@ export const signTexts = {
   movable: { feed: 'feeds', requests: 'router' },
   controller: (account: string | undefined, what: readonly string[], chain: string) =>
     `${account ?? 'Nobody'} can hand its ${listFormat.format(what)} on ${chain} to another deployment${account ? ', with two days’ notice' : ''}.`,
+  group: (account: string | undefined, chain: string) =>
+    `A group writes its feeds on ${chain} together. ${account ? `${account} can freeze it at once` : 'Nobody can freeze it'}.`,
   substrateAccount: (controller: string, chain: string) =>
     `A quorum can spend what its account on ${chain} holds. ${controller} can recover that account, with two days’ notice.`,
   stateFrom: (version: number) =>
