@@ -1,0 +1,60 @@
+import fc from 'fast-check'
+import type { Address } from 'viem'
+import { expect, test } from 'vitest'
+import { decodeGroupWrite, encodeGroupWrite, feedsPerReport } from '../protocol/settle/feed-group'
+import { FEED_DELIVERY_GAS, MAX_TRANSACTION_GAS } from '../protocol/settle/gas'
+import { feedAbi } from './abi.gen'
+import { isDelivered } from './anchor-lab.fixture'
+import { measureGroup } from './gas.fixture'
+import { checkGroupGas, roundsIn } from './group-gas.fixture'
+import { createGroupLab } from './group-lab.fixture'
+import { anyAnswer, checkGroupModel } from './group-model.fixture'
+
+test('in 40 random sequences of reports, freezes and moves, a group does exactly what the model says', async () => {
+  const counts = await checkGroupModel(40)
+  const refusals = ['not the writer', 'frozen', 'observed until the unfreeze', 'all rejected']
+  for (const situation of ['delivered', 'redelivered', 'feed skipped', 'written after joining', ...refusals])
+    expect(counts[situation], situation).toBeGreaterThan(0)
+})
+
+test('every int176 survives encoding, decoding and the contract', async () => {
+  const lab = await createGroupLab()
+  const [first, second] = [await lab.deployFeed(), await lab.deployFeed()]
+  const property = fc.asyncProperty(anyAnswer, anyAnswer, async (a, b) => {
+    const entries = [
+      { feed: first, answer: a },
+      { feed: second, answer: b },
+    ]
+    expect(decodeGroupWrite(encodeGroupWrite(entries, 5n))).toEqual({ entries, observedAtMs: 5 })
+    lab.advance(1)
+    expect(isDelivered(await lab.toAnchor(lab.sign(entries).settle))).toBe(true)
+    for (const { feed, answer } of entries)
+      expect(await lab.read({ address: feed, abi: feedAbi, functionName: 'latestAnswer' })).toBe(answer)
+  })
+  await fc.assert(property, { numRuns: 25 })
+})
+
+test.each(['prague', 'amsterdam'] as const)(
+  'under the rules of %s, a report writes all accepting feeds or none, with any gas',
+  (hardfork) => checkGroupGas({ hardfork }),
+)
+
+test('the signed gas covers a first write, also of a full report within a transaction’s cap, but needs a multiplier under Amsterdam', async () => {
+  const lab = await createGroupLab()
+  const feeds: Address[] = []
+  while (feeds.length < feedsPerReport()) feeds.push(await lab.deployFeed(lab.group, true))
+  const firstWrite = (count: number, multiplier: number) => {
+    const entries = feeds.slice(0, count).map((feed) => ({ feed, answer: -1n }))
+    const { settle } = lab.sign(entries, { deliveryGas: count * FEED_DELIVERY_GAS * multiplier })
+    return lab.isolate(async () => roundsIn(await lab.toAnchor(settle, BigInt(MAX_TRANSACTION_GAS))))
+  }
+  expect([await firstWrite(1, 1), await firstWrite(100, 1)]).toEqual([1, 100])
+  await lab.fork('amsterdam')
+  // New storage costs several times as much under these rules, so the manual asks for a multiplier of 4.
+  expect([await firstWrite(1, 1), await firstWrite(1, 4), await firstWrite(feedsPerReport(4), 4)]).toEqual([0, 1, 25])
+})
+
+test('with 20 feeds, an update costs at most 22,000 gas a feed, or 39,000 with the full history', async () => {
+  expect((await measureGroup(20, false)).update / 20).toBeLessThanOrEqual(22_000)
+  expect((await measureGroup(20, true)).update / 20).toBeLessThanOrEqual(39_000)
+})
