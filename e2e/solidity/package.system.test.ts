@@ -8,8 +8,14 @@ import { encodeCall } from '../../bricks/contract-write/encode'
 import { QUICKNET, roundAfter } from '../../bricks/kit/drand/beacons'
 import { signDemoRound } from '../../bricks/kit/drand/demo'
 import { signatureOnChain } from '../../bricks/kit/drand/points'
-import { feedAbi, forwarderAbi, randomnessAbi, requestsAbi } from '../../engine/contracts/abi.gen'
-import { feedBytecode, forwarderBytecode, randomnessBytecode, requestsBytecode } from '../../engine/contracts/bytecode.gen'
+import { feedAbi, feedGroupAbi, forwarderAbi, randomnessAbi, requestsAbi } from '../../engine/contracts/abi.gen'
+import {
+  feedBytecode,
+  feedGroupBytecode,
+  forwarderBytecode,
+  randomnessBytecode,
+  requestsBytecode,
+} from '../../engine/contracts/bytecode.gen'
 import { createRandomnessCall } from '../../engine/protocol/settle/answer-contracts'
 import product from '../../package.json'
 import { createProject, type Project, snippetsIn, TOOLS } from './project.fixture'
@@ -43,6 +49,7 @@ function forgeEnvironment() {
   const ids = { deployment: zeroHash, bundle: zeroHash, run: zeroHash }
   return {
     FEED: feedBytecode,
+    FEED_GROUP: feedGroupBytecode,
     FORWARDER: forwarderBytecode,
     REQUESTS: requestsBytecode,
     RANDOMNESS: randomnessInitCode(),
@@ -77,6 +84,7 @@ test('Solidity 0.8.4 compiles every file, and each mock has the ABI of its relea
   const missingIn = (mock: string, abi: Abi) =>
     membersOf(abi).filter((member) => !membersOf(contracts[`mocks/${mock}.sol`][mock].abi).includes(member))
   expect(missingIn('MockFeed', feedAbi)).toEqual([])
+  expect(missingIn('MockFeedGroup', feedGroupAbi)).toEqual([])
   expect(missingIn('MockForwarder', forwarderAbi)).toEqual([])
   expect(missingIn('MockRequests', requestsAbi)).toEqual([])
   expect(missingIn('MockRandomness', randomnessAbi)).toEqual(['PrecompileFailed() error', 'WrongSignature() error', 'key() bytes'])
@@ -87,7 +95,7 @@ test('under Forge, the manual’s tests pass, and the mocks pass the same tests 
   const forge = require.resolve(`@foundry-rs/forge-${process.platform}-${process.arch === 'x64' ? 'amd64' : process.arch}/bin/forge`)
   const output = await project.run(forge, ['test'], forgeEnvironment())
   const suites = [...output.matchAll(/^Ran \d+ tests? for \S+:(\w+)$/gm)].map(([, name]) => name)
-  const pairs = ['Feed', 'Forwarder', 'Randomness', 'Requests'].flatMap((name) => [`Mock${name}Test`, `Released${name}Test`])
+  const pairs = ['Feed', 'FeedGroup', 'Forwarder', 'Randomness', 'Requests'].flatMap((name) => [`Mock${name}Test`, `Released${name}Test`])
   expect(suites.sort()).toEqual(['ConsumerTest', ...pairs].sort())
   expect(output).toMatch(/ tests passed, 0 failed, 0 skipped/)
 })

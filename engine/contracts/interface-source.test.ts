@@ -1,6 +1,16 @@
 import type { Abi } from 'viem'
 import { expect, test } from 'vitest'
-import { anchorAbi, feedAbi, oracleAnchorAbi, phatFeedAbi, phatReceiverAbi, poolAbi, randomnessAbi, requestsAbi } from './abi.gen'
+import {
+  anchorAbi,
+  feedAbi,
+  feedGroupAbi,
+  oracleAnchorAbi,
+  phatFeedAbi,
+  phatReceiverAbi,
+  poolAbi,
+  randomnessAbi,
+  requestsAbi,
+} from './abi.gen'
 import { compileStandardJson, standardJsonOf } from './compile'
 
 /** An ABI without what an interface cannot reproduce: the constructor, and the Solidity names of types. */
@@ -13,6 +23,7 @@ const comparable = (abi: Abi) =>
 test.each([
   ['IAnchor', anchorAbi],
   ['IFeed', feedAbi],
+  ['IFeedGroup', feedGroupAbi],
   ['IOracleAnchor', oracleAnchorAbi],
   ['IPhatFeed', phatFeedAbi],
   ['IPhatReceiver', phatReceiverAbi],

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.4;
 
-/// @title The writer and the controller of a mock feed or router. Both start as the account that creates the mock.
+/// @title The writer and the controller of a mock feed, group or router. Both start as the account that creates the mock.
 abstract contract MockMovable {
     struct Move {
         address writer;
