@@ -11,6 +11,7 @@ const SOURCES = {
   '0.8.19': [
     'automation/upkeeps/EthBalanceMonitor.sol',
     'functions/v1_0_0/example/FunctionsClientExample.sol',
+    'l2ep/test/FeedConsumer.sol',
     'operatorforwarder/Operator.sol',
     'operatorforwarder/test/testhelpers/BasicConsumer.sol',
     'shared/token/ERC677/LinkToken.sol',
@@ -18,6 +19,8 @@ const SOURCES = {
   ],
   '0.8.24': ['keystone/KeystoneFeedsConsumer.sol'],
 }
+/** Safe publishes its contracts compiled. These paths are relative to its `build/artifacts/contracts`. */
+const SAFE_ARTIFACTS = ['Safe.sol/Safe.json', 'proxies/SafeProxyFactory.sol/SafeProxyFactory.json']
 const PACKAGE_FILES = ['package.json', 'package-lock.json', '.npmrc']
 
 /** @param {string} dir */
@@ -48,6 +51,13 @@ function compile(dir, version, files) {
   })
 }
 
+/** Returns `[name, { abi, bytecode }]`. @param {string} dir @param {string} file */
+function readSafeArtifact(dir, file) {
+  const artifact = path.join(dir, 'node_modules/@safe-global/safe-smart-account/build/artifacts/contracts', file)
+  const { contractName, abi, bytecode } = JSON.parse(readFileSync(artifact, 'utf8'))
+  return [contractName, { abi, bytecode }]
+}
+
 const hash = createHash('sha256')
 for (const file of [...PACKAGE_FILES, 'build.mjs']) hash.update(readFileSync(path.join(import.meta.dirname, file)))
 const cacheDir = path.resolve(import.meta.dirname, '../../.cache/consumers')
@@ -59,7 +69,8 @@ if (!existsSync(result)) {
   try {
     install(dir)
     const contracts = Object.entries(SOURCES).flatMap(([version, files]) => compile(dir, version, files))
-    writeFileSync(path.join(dir, 'result.json'), JSON.stringify(Object.fromEntries(contracts)))
+    const safe = SAFE_ARTIFACTS.map((file) => readSafeArtifact(dir, file))
+    writeFileSync(path.join(dir, 'result.json'), JSON.stringify(Object.fromEntries([...contracts, ...safe])))
     renameSync(path.join(dir, 'result.json'), result)
   } finally {
     rmSync(dir, { recursive: true, force: true })

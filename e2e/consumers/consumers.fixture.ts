@@ -8,17 +8,19 @@ import type { Abi, Hex } from 'viem'
 export type ConsumerName =
   | 'BasicConsumer'
   | 'EthBalanceMonitor'
+  | 'FeedConsumer'
   | 'FunctionsClientExample'
   | 'KeystoneFeedsConsumer'
   | 'LinkToken'
   | 'Operator'
   | 'VRFV2PlusConsumerExample'
 
-export type Consumers = Record<ConsumerName, { abi: Abi; bytecode: Hex }>
+export type Consumers = Record<ConsumerName | 'Safe' | 'SafeProxyFactory', { abi: Abi; bytecode: Hex }>
 
 /**
- * Returns Chainlink’s example consumers, compiled from their unchanged sources. The first call in a checkout installs and compiles them,
- * which needs the npm registry and takes about 20 s. A child process does that, so that the compilers neither block nor stay in this one.
+ * Returns Chainlink’s example consumers, compiled from their unchanged sources, and Safe’s published multisig. The first call in a checkout
+ * installs and compiles them, which needs the npm registry and takes about 20 s. A child process does that, so that the compilers neither
+ * block nor stay in this one.
  */
 export async function loadConsumers(): Promise<Consumers> {
   const { stdout } = await promisify(execFile)(process.execPath, [fileURLToPath(new URL('build.mjs', import.meta.url))])
