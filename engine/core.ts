@@ -146,6 +146,7 @@ export {
   instanceName,
   instancesAround,
   outermostId,
+  rowKeyOf,
 } from './workflow/graph/custom/expand'
 export { ID_PREFIX, type Instance, innerId } from './workflow/graph/custom/inline'
 export { freeInstanceId, slugOf } from './workflow/graph/custom/instance-id'

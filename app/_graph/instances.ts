@@ -1,16 +1,16 @@
-import { type Expansion, expandGraph, type Graph, type GraphNode, outermostId } from '@/engine/core'
+import { type Expansion, expandGraph, type Graph, type GraphNode, instancesAround } from '@/engine/core'
 
 const contents = new WeakMap<Expansion, Map<string, GraphNode[]>>()
 
-/** Returns the bricks inside an instance on the canvas, at any depth and under their ids in the workflow. Empty for any other brick. */
+/** Returns the bricks inside an instance, at any depth and under their ids in the workflow. Empty for any other brick. */
 export function bricksInside(graph: Graph, id: string): readonly GraphNode[] {
   const expansion = expandGraph(graph)
   let byInstance = contents.get(expansion)
   if (!byInstance) {
     byInstance = new Map()
     for (const { node, nodes } of expansion.instances.values()) {
-      const outer = outermostId(expansion, node.id)
-      byInstance.set(outer, [...(byInstance.get(outer) ?? []), ...nodes])
+      byInstance.set(node.id, [...nodes])
+      for (const outer of instancesAround(expansion, node.id)) byInstance.get(outer.node.id)?.push(...nodes)
     }
     contents.set(expansion, byInstance)
   }

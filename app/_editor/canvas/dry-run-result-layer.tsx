@@ -1,6 +1,7 @@
 'use client'
 import { ViewportPortal } from '@xyflow/react'
 import { ErrorState } from '@/app/_ui/layout/error-state'
+import { expandGraph, rowKeyOf } from '@/engine/core'
 import { dryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
@@ -49,7 +50,9 @@ export function DryRunResultLayer() {
           <ErrorState title={texts.failed} what={run.message} remedy={run.remedy} code={run.code} onRetry={() => perform(dryRun)} />
         ) : agreed ? (
           <div className="pl-3">
-            <p className="text-ink-3 text-xs">{texts.agreedValue}</p>
+            <p className="text-ink-3 text-xs">
+              {[texts.agreedValue, rowKeyOf(expandGraph(run.graph), agreed.node)].filter(Boolean).join(' · ')}
+            </p>
             <p data-testid="agreed-value">
               <LargePortValue value={agreed.value} {...format} />
             </p>

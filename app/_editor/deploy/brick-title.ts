@@ -7,6 +7,12 @@ export function brickTitle(graph: Graph, catalogue: Catalogue, id: string | unde
   const node = expansion.instances.get(id)?.node ?? expansion.graph.nodes.find((one) => one.id === id)
   if (!node) return undefined
   return [...instancesAround(expansion, id).map((instance) => instance.node), node]
-    .map((one) => findDefinition(graph.meta.definitions, one)?.name ?? findBrick(catalogue, one.brick, one.version)?.title ?? one.brick)
+    .map(
+      (one) =>
+        expansion.parents.get(one.id)?.rows?.get(one.id)?.key ??
+        findDefinition(graph.meta.definitions, one)?.name ??
+        findBrick(catalogue, one.brick, one.version)?.title ??
+        one.brick,
+    )
     .join(' › ')
 }

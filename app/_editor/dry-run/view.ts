@@ -8,6 +8,7 @@ import {
   type GraphNode,
   INPUT_VALUES,
   instancesAround,
+  ROWS,
 } from '@/engine/core'
 import { formatSignedPercent } from '../../_ui/format'
 import { compilesIdentically } from '../state/compiles-identically'
@@ -141,6 +142,7 @@ function ownReason(ran: Graph, now: Graph, id: string): string | undefined {
   if (!after) return undefined
   if (!before) return editorTexts.dry.addedSince
   const field = before.brick === after.brick && before.version === after.version ? changedField(before, after) : 'version'
+  if (field === ROWS) return editorTexts.dry.staleRows
   if (field) return editorTexts.dry.staleSetting(field === INPUT_VALUES ? editorTexts.inspector.inputs : field)
   const inputSources = (graph: Graph) =>
     graph.wires

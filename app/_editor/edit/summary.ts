@@ -1,3 +1,4 @@
+import { withInnerIds } from '@/app/_graph/instances'
 import { type Brick, lacksRequiredSetting, readSettings } from '@/bricks/kit'
 import { chainName } from '@/bricks/kit/chains/chain-names'
 import { bypass, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
@@ -25,9 +26,16 @@ export function summariseGraph(
   n: number,
   nameChain = chainName,
 ): string[] {
-  const graph = bypass(expandGraph(canvasGraph).graph)
+  const expansion = expandGraph(canvasGraph)
+  const graph = bypass(expansion.graph)
   const views = canvasGraph.meta.definitions ? { ...result.nodes, ...outer } : outer
-  const steps = stepsOf(graph, catalogue)
+  // Only the first row of a table is described.
+  const tables = [...expansion.instances.values()].filter(({ node, rows }) => !node.disabled && rows && rows.size > 1)
+  const laterRows = withInnerIds(
+    canvasGraph,
+    tables.flatMap(({ nodes }) => nodes.slice(1).map(({ id }) => id)),
+  )
+  const steps = new Map([...stepsOf(graph, catalogue)].filter(([id]) => !laterRows.has(id)))
   const unusedDecisions = new Set(
     result.diagnostics.flatMap(({ code, node, inside }) => (code === 'unused_decision' ? [inside?.node ?? node] : [])),
   )
@@ -79,6 +87,7 @@ export function summariseGraph(
     ...(trigger || head.length > 0 ? [`${first.filter(Boolean).join(' ')}.`] : []),
     ...(agree.length > 0 ? [texts.together(join(agree), quorumOf(n).q, n)] : []),
     ...branches.map((branch, at) => (at === 0 ? texts.after(branch) : `They also ${branch}.`)),
+    ...tables.flatMap(({ node, definition, nodes }) => (laterRows.has(node.id) ? [] : texts.repeats(definition.name, nodes.length - 1))),
   ].map((sentence) => sentence.replace(/\b(?:eip155:\d+|polkadot:[0-9a-f]{32})/g, nameChain))
 }
 

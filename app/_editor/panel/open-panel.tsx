@@ -2,6 +2,7 @@
 import { ChevronDown, CircleAlert, CircleCheck, CirclePause } from 'lucide-react'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Tabs } from '@/app/_ui/controls/tabs'
+import { expandGraph, rowKeyOf } from '@/engine/core'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { agreedValue, isOutdated } from '../dry-run/view'
 import { useStepName } from '../show/step-names'
@@ -87,7 +88,7 @@ function Outcome() {
       <CircleCheck size={14} aria-hidden="true" className="shrink-0 text-ok" />
       {value && (
         <span>
-          {run.sample ? texts.sampleValue : texts.agreedOn}{' '}
+          {run.sample ? texts.sampleValue : texts.agreedOn} {rowKeyOf(expandGraph(run.graph), value.node)}{' '}
           <span className="figures">{formatPortValue(value.value, format.type, format)}</span>
         </span>
       )}

@@ -11,6 +11,7 @@ import {
   inputValues,
   type Json,
   type Parameter,
+  ROWS,
   TARGET_CHAIN,
   TARGET_CONTRACT,
   type Target,
@@ -28,6 +29,7 @@ export function proposeParameter(graph: Graph, node: GraphNode, brick: Brick, fi
   const definition = findDefinition(graph.meta.definitions, node)
   const inner = definition?.parameters.find(({ name }) => name === fieldName)
   if (inner) return propose(graph, setting, inner, value ?? inner.default)
+  if (definition?.repeat && fieldName === ROWS) return propose(graph, setting, { label: definition.repeat.label, type: 'list' }, value)
   const field = definition ? undefined : formFields(brick).find(({ name }) => name === fieldName)
   if (!field) return propose(graph, setting, { label: fieldName, type: 'json' }, value)
   const { title = fieldName, description: help, enum: choices } = field.schema

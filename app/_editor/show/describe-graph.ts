@@ -2,7 +2,7 @@ import { formatSetting } from '@/app/_format/format-setting'
 import { formatParameter } from '@/app/_graph/custom-bricks'
 import { outlineOf } from '@/app/_graph/previews/outline'
 import type { GraphDescription } from '@/app/_schemas'
-import { type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, ID_PREFIX } from '@/engine/core'
+import { type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, ID_PREFIX, ROWS } from '@/engine/core'
 import { formFields } from '../inspector/schema-fields'
 
 type Settings = GraphDescription['settings'][string]
@@ -21,6 +21,8 @@ export function describeGraph(packed: Graph, catalogue: Catalogue): GraphDescrip
     }),
     ...[...instances].map(([id, { node, definition }]) => {
       const settings = configOf(node).map(([name, value]): Settings[number] => {
+        if (name === ROWS && definition.repeat)
+          return { name, title: definition.repeat.label, text: formatSetting(value, { multiline: true }) }
         const parameter = definition.parameters.find((one) => one.name === name)
         return { name, title: parameter?.label || name, text: parameter ? formatParameter(parameter, value) : formatSetting(value) }
       })

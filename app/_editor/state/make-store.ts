@@ -14,7 +14,7 @@ import { EMPTY_COMPILED, loadedCompiler } from './lazy-compiler'
 import { reconcile } from './reconcile'
 import { wireKey } from './wire-key'
 
-/** Graphs up to this size are compiled within the keystroke; larger ones once typing pauses. */
+/** Graphs up to this size, with their custom bricks expanded, are compiled within the keystroke; larger ones once typing pauses. */
 const SYNC_COMPILE_MAX_BRICKS = 120
 const COMPILE_DEBOUNCE_MS = 120
 
@@ -55,9 +55,9 @@ export function makeStore(
             ? state.wires
             : pruneSelection(state.wires, state.wires, () => new Set(next.wires.map(wireKey))),
       })
-      if (!compilesIdentically(state.history.present, next)) recompile(next.nodes.length)
+      if (!compilesIdentically(state.history.present, next)) recompile()
     }
-    function recompile(size: number) {
+    function recompile() {
       clearTimeout(timer)
       const compileNow = () => {
         const compileGraph = compiler()
@@ -65,7 +65,7 @@ export function makeStore(
         if (compileGraph && !isCompileDeferred)
           set((state) => ({ compiled: compileGraph(state.history.present, state.catalogue, state.compiled) }))
       }
-      if (size <= SYNC_COMPILE_MAX_BRICKS) compileNow()
+      if (expandGraph(get().history.present).graph.nodes.length <= SYNC_COMPILE_MAX_BRICKS) compileNow()
       else timer = setTimeout(compileNow, COMPILE_DEBOUNCE_MS)
     }
     return {
@@ -136,7 +136,7 @@ export function makeStore(
         for (const [name, brick] of catalogueOf(definitions)) catalogue.set(name, brick)
         set((state) => ({ bricks: state.bricks.map((brick) => findBrick(catalogue, brick.id, brick.version) ?? brick) }))
         // A diagnostic may now have a fix that uses a newly loaded brick.
-        if (isCompileDeferred || (hadPlaceholders && !get().compiled.result.ok)) recompile(get().history.present.nodes.length)
+        if (isCompileDeferred || (hadPlaceholders && !get().compiled.result.ok)) recompile()
       },
       set: (change) => set(change),
     }

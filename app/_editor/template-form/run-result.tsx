@@ -11,6 +11,9 @@ import { timestampTexts } from './timestamp-texts'
 
 const texts = formTexts.dry
 
+/** With more outputs than this, a feed that is written takes one line. */
+const MAX_LARGE_OUTPUTS = 4
+
 interface ResultProps {
   runnable: Runnable
   result: DryRunOutcome
@@ -34,6 +37,7 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
   })
   const lacksTimestamp = steps.some(({ id, brick }) => brick === 'max-age' && result.steps[id]?.fault?.code === 'timestamp_missing')
   const hasOutput = outputs.some(({ trace }) => trace.state === 'ok')
+  const isCompact = outputs.length > MAX_LARGE_OUTPUTS
   const agreed = agreedValue(result)
 
   function verdict(): [Tone, string] {
@@ -55,7 +59,7 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
         <p className="text-ink-2">{ok ? reason.message : `${reason.message} ${lacksTimestamp ? timestampTexts.remedy : reason.remedy}`}</p>
       )}
       {ok && outputs.length > 0 && (
-        <ul aria-label={texts.outputs} className="flex flex-col gap-3">
+        <ul aria-label={texts.outputs} className={isCompact ? 'grid gap-x-6 gap-y-1 lg:grid-cols-2' : 'flex flex-col gap-3'}>
           {outputs.map(({ step, trace }) => (
             <Output
               key={step.id}
@@ -64,6 +68,7 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
               trace={trace}
               compiled={runnable.compiled}
               shownReason={reason?.message}
+              isCompact={isCompact}
             />
           ))}
         </ul>
@@ -112,9 +117,10 @@ interface OutputProps {
   compiled: Runnable['compiled']
   /** The run’s reason, which is not repeated. */
   shownReason: string | undefined
+  isCompact: boolean
 }
 
-function Output({ title, step, trace, compiled, shownReason }: OutputProps) {
+function Output({ title, step, trace, compiled, shownReason, isCompact }: OutputProps) {
   const isWrite = trace.state === 'ok' && step.kind === 'settle'
   const point = compiled.settlements.find(({ node }) => node === step.id)
   const target = point?.answer ? undefined : (point?.feed?.description ?? point?.call?.name ?? point?.interface)
@@ -126,8 +132,15 @@ function Output({ title, step, trace, compiled, shownReason }: OutputProps) {
       ? [{ name: port, value: trace.inputs[port], type: compiled.types[`${from.node}.${from.port}`] }]
       : [],
   )
+  if (isCompact && point?.feed && values[0])
+    return (
+      <li className="figures flex justify-between gap-2">
+        <span className="text-ink-2">{target}</span>
+        <WrittenValue {...values[0]} />
+      </li>
+    )
   return (
-    <li>
+    <li className="col-span-full">
       <p className="text-ink-3">
         {trace.state !== 'ok' ? texts.skipped : isWrite ? texts.writes : texts.sends} · {title}
         {target && ` · ${target}`}

@@ -15,6 +15,8 @@ export const cardTexts = {
   nextRun: 'Next',
   neverRuns: 'never',
   ready: 'Ready',
+  rowsReady: (count: number) => (count === 1 ? '1 row ready' : `${count} rows ready`),
+  rowsFailed: ([first, ...others]: readonly string[]) => `${first}${others.length > 0 ? ` and ${others.length} more` : ''} failed`,
   items: (count: number) => `${count}\u00a0${count === 1 ? 'item' : 'items'}`,
   notRun: 'Not run',
   skipped: 'Skipped',
@@ -35,6 +37,8 @@ export const cardTexts = {
     takePart: 'take part',
     together: (acts: string, q: number, n: number) => `Together they ${acts}; ${q} of ${n} must agree.`,
     on: (signal: string) => `on “${signal}”`,
+    repeats: (name: string, rows: number) =>
+      `${name} repeats its steps for ${rows} more ${rows === 1 ? 'row' : 'rows'}, each with its own values.`,
     after: (acts: string) => `Then they ${acts}.`,
   },
   contracts: (n: number) => (n === 1 ? '1 contract' : `${n} contracts`),

@@ -36,6 +36,7 @@ export const dryRunTexts = {
     stop: 'Stop',
     staleUpstream: 'Outdated: an earlier brick changed',
     staleSetting: (setting: string) => `Outdated: “${setting}” changed`,
+    staleRows: 'Outdated: its table changed',
     staleWires: 'Outdated: its wires changed',
     addedSince: 'Added after the run',
     commands: {

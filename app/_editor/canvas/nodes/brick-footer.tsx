@@ -14,6 +14,7 @@ import type { CompletedDryRun, DryRun } from '../../state/dry-run'
 import { cardTexts } from '../../texts/cards'
 import { dryRunPanelTexts } from '../../texts/dry-run-panels'
 import { type BrickOutcome, outcomeOf, sourceOf, stepIdsOf } from './brick-outcome'
+import { rowOutcomesOf } from './row-outcomes'
 
 /** Shows a brick’s progress during a dry run, and afterwards its outcome, value and duration. */
 export function BrickFooter({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) {
@@ -81,7 +82,11 @@ function Outcome({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) 
   const isPartlyRun = pause && brickLayout.isCustom && steps.some((step) => pause.ran.has(step))
   if (pause && !steps.every((step) => pause.ran.has(step)) && !(isPartlyRun && state === 'fault'))
     return <PendingFooter next={steps.includes(pause.next)} />
-  const [succeeded, failed] = [state === 'ok', state === 'fault']
+  const rows = rowOutcomesOf(run, catalogue, id, seenBy)
+  const failedRows = rows?.filter((row) => row.state === 'fault').map(({ key }) => key) ?? []
+  const [succeeded, failed] = [state === 'ok', state === 'fault' || failedRows.length > 0]
+  const rowsText =
+    rows && (failedRows.length > 0 ? cardTexts.rowsFailed(failedRows) : succeeded ? cardTexts.rowsReady(rows.length) : undefined)
   // Every target of a brick has a slot, and the first one’s gas is shown.
   const writes = slots.filter((slot) => slots.find(({ node }) => node === slot.node) === slot && traitsOf(slot.chain).hasGas)
   const gas = writes.reduce((sum, { deliveryGas }) => sum + deliveryGas, 0)
@@ -94,11 +99,11 @@ function Outcome({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) 
     >
       <Icon size={13} aria-hidden="true" className={cx('shrink-0', tone)} />
       <span className={cx('figures min-w-0 flex-1 truncate text-xs', stale && 'text-ink-3')}>
-        {shortfall ? dryRunPanelTexts.refused : formatOutcome(brickLayout, outcome, prefix)}
+        {shortfall ? dryRunPanelTexts.refused : (rowsText ?? formatOutcome(brickLayout, outcome, prefix))}
       </span>
       {stale !== undefined ? (
         <span className="shrink-0 text-2xs text-ink-3">{dryRunPanelTexts.stale}</span>
-      ) : writes.length > 0 ? (
+      ) : rows ? null : writes.length > 0 ? (
         <span className="figures text-2xs text-ink-3">{gas.toLocaleString('en-US')} gas</span>
       ) : (
         trace?.ms !== undefined && <span className="figures text-2xs text-ink-3">{formatElapsed(trace.ms)}</span>

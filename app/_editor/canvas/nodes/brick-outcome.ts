@@ -1,5 +1,15 @@
 import { bricksInside } from '@/app/_graph/instances'
-import { type Catalogue, expandGraph, findBrick, type Graph, innerOutput, isCustom, type PortRef, type TraceView } from '@/engine/core'
+import {
+  type Catalogue,
+  expandGraph,
+  findBrick,
+  type Graph,
+  innerOutput,
+  isCustom,
+  type PortRef,
+  rowKeyOf,
+  type TraceView,
+} from '@/engine/core'
 import { traceOf } from '../../dry-run/view'
 import type { CompletedDryRun } from '../../state/dry-run'
 
@@ -54,6 +64,8 @@ export function outcomeOf({ graph, result }: CompletedDryRun, catalogue: Catalog
     return value === undefined ? [] : [{ name, value, items: trace?.items }]
   })
   const fault = failed?.trace?.fault
+  // A step in a table is named by its row’s key.
+  const nameOf = (step = '') => rowKeyOf(expansion, step) ?? step
   const items = outputs[0]?.items
   const times = steps.flatMap(({ trace }) => trace?.ms ?? [])
   return {
@@ -63,8 +75,8 @@ export function outcomeOf({ graph, result }: CompletedDryRun, catalogue: Catalog
       inputs: {},
       outputs: Object.fromEntries(outputs.map(({ name, value }) => [name, value])),
       ...(items ? { items } : {}),
-      ...(fault ? { fault: { ...fault, message: `${failed?.step}: ${fault.message}` } } : {}),
-      ...(skipped ? { reason: `${skipped.step}: ${skipped.trace?.reason ?? 'It did not run.'}` } : {}),
+      ...(fault ? { fault: { ...fault, message: `${nameOf(failed?.step)}: ${fault.message}` } } : {}),
+      ...(skipped ? { reason: `${nameOf(skipped.step)}: ${skipped.trace?.reason ?? 'It did not run.'}` } : {}),
       ...(times.length > 0 ? { ms: times.reduce((sum, ms) => sum + ms) } : {}),
     },
     slots: steps.flatMap(({ slots }) => slots),

@@ -5,7 +5,7 @@ import { RequireRole } from '@/app/_client/require-role'
 import { Button } from '@/app/_ui/controls/button'
 import { toast } from '@/app/_ui/overlays/toast'
 import { Window } from '@/app/_ui/overlays/window'
-import { type BrickDefinition, expandGraph, type Graph, type Instance, instancesAround } from '@/engine/core'
+import { type BrickDefinition, expandGraph, type Graph, type Instance, instanceName, instancesAround } from '@/engine/core'
 import { lazyComponent } from '../../../_ui/lazy-component'
 import { useCommandContext } from '../../commands/use-run'
 import { useEditor, useEditorStore } from '../../state/context'
@@ -107,27 +107,28 @@ export function CustomBrickView() {
 
 function Breadcrumb({ around, instance }: { around: readonly Instance[]; instance: Instance }) {
   const store = useEditorStore()
+  const expansion = expandGraph(useEditor((state) => state.history.present))
   const version = <span className="whitespace-nowrap text-ink-3 text-xs">{texts.version(instance.definition.version)}</span>
   if (around.length === 0) return version
   return (
     <nav aria-label={texts.path} className="flex min-w-0 flex-wrap items-center gap-1 text-xs">
-      {around.map(({ node, definition }, at) => (
-        <span key={node.id} className="flex min-w-0 items-center gap-1">
+      {around.map((outer, at) => (
+        <span key={outer.node.id} className="flex min-w-0 items-center gap-1">
           <Button
             size="sm"
             variant="ghost"
             className="min-w-0"
             onClick={() =>
-              store.getState().set({ overlay: { kind: 'custom-inside', node: node.id, inner: (around[at + 1] ?? instance).node.id } })
+              store.getState().set({ overlay: { kind: 'custom-inside', node: outer.node.id, inner: (around[at + 1] ?? instance).node.id } })
             }
           >
-            <span className="max-w-40 truncate">{definition.name}</span>
+            <span className="max-w-40 truncate">{instanceName(expansion, outer)}</span>
           </Button>
           <ChevronRight size={12} aria-hidden="true" className="shrink-0 text-ink-3" />
         </span>
       ))}
       <span aria-current="location" className="mr-2 max-w-40 truncate font-medium">
-        {instance.definition.name}
+        {instanceName(expansion, instance)}
       </span>
       {version}
     </nav>

@@ -4,7 +4,6 @@ import {
   emptyGraph,
   expandGraph,
   type Graph,
-  innerId,
   instancesAround,
   type PortRef,
   withReusables,
@@ -22,14 +21,13 @@ export function instanceGraph(graph: Graph, id: string): Graph {
   const expansion = expandGraph(graph)
   const instance = expansion.instances.get(id)
   if (!instance) return emptyGraph()
-  const { node, definition, nodes, inputs, parameters } = instance
-  const rename = (ref: PortRef): PortRef => ({ ...ref, node: innerId(node, ref.node) })
+  const { definition, nodes, inputs, parameters } = instance
   const entering = [...inputs.values()].flat().flatMap((to) => {
     const end = innerInput(expansion, to)
     const wire = expansion.graph.wires.find((one) => one.to.node === end.node && one.to.port === end.port)
     return wire ? [{ from: wire.from, to }] : []
   })
-  const wires = [...definition.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) })), ...entering]
+  const wires = [...instance.wires, ...entering]
   const meta = { ...emptyGraph().meta, targets: expansion.graph.meta.targets, ...(graph.meta.pins ? { pins: graph.meta.pins } : {}) }
   return withReusables({ ...emptyGraph(definition.name), nodes, wires, meta }, { parameters, definitions: graph.meta.definitions ?? [] })
 }

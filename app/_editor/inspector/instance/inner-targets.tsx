@@ -1,5 +1,5 @@
 'use client'
-import { expandGraph, findBrick, type GraphNode, instancesAround, outermostId, TARGET_CHAIN } from '@/engine/core'
+import { expandGraph, findBrick, type GraphNode, groupBy, instancesAround, outermostId, TARGET_CHAIN } from '@/engine/core'
 import { lazyComponent } from '../../../_ui/lazy-component'
 import { useChainName } from '../../show/use-chains'
 import { useEditor } from '../../state/context'
@@ -22,17 +22,24 @@ export function InnerTargets({ node }: { node: GraphNode }) {
       parameters.some(({ settings }) => settings.some((binding) => binding.node === id && binding.path[0] === TARGET_CHAIN)),
     )
   if (settling.length === 0) return null
+  // The rows of a table share a line, unless each has a choice of its own.
+  const isInTable = expansion.instances.get(node.id)?.rows !== undefined
+  const lines = groupBy(settling, ({ inner, title }) =>
+    isInTable && hasParameter(inner.id) ? JSON.stringify([title, expansion.graph.meta.targets[inner.id]]) : inner.id,
+  )
   return (
     <section className="mt-3 text-xs">
       <h3 className="mb-1 font-medium text-ink-2">{instanceTexts.targets}</h3>
       <ul className="flex flex-col gap-1">
-        {settling.map(({ inner, title, settle }) => {
+        {[...lines.values()].map(([first, ...others]) => {
+          if (!first) return null
+          const { inner, title, settle } = first
           const chains = expansion.graph.meta.targets[inner.id]?.map(({ chain }) => chainName(chain)) ?? []
           const fallback = settle.answers || settle.extrinsic ? instanceTexts.target.fixed : instanceTexts.target.standard
           return (
             <li key={inner.id} className="flex flex-col gap-1">
               <p className="flex justify-between gap-2">
-                <span className="shrink-0">{title}</span>
+                <span className="shrink-0">{instanceTexts.times(title, others.length + 1)}</span>
                 <span className="truncate text-ink-3">{chains.join(', ') || fallback}</span>
               </p>
               {settle.feed && !hasParameter(inner.id) && <FeedTargets node={inner} />}

@@ -1,6 +1,16 @@
 'use client'
 import type { Brick } from '@/bricks/kit'
-import { type BrickDefinition, type Diagnostic, expandGraph, fixesOf, type GraphNode, valueAt } from '@/engine/core'
+import {
+  type BrickDefinition,
+  type Diagnostic,
+  expandGraph,
+  fixesOf,
+  type GraphNode,
+  type Parameter,
+  ROWS,
+  repeatOf,
+  valueAt,
+} from '@/engine/core'
 import { commitSetting } from '../../parameters/commit-setting'
 import { ParameterField } from '../../parameters/fields/parameter-field'
 import { messagesOf } from '../../parameters/fields/parameter-problems'
@@ -11,6 +21,9 @@ import { useEditor, useEditorStore } from '../../state/context'
 import { FixButtons } from '../fix-buttons'
 import { ShowInside } from '../problems'
 import { instanceTexts } from './texts'
+
+/** How many of a field’s problems offer their fixes at a time. A table can have one in every row. */
+const MAX_FIXED_PROBLEMS = 5
 
 interface InstanceFormProps {
   node: GraphNode
@@ -27,15 +40,25 @@ export function InstanceForm({ node, brick, definition, diagnostics }: InstanceF
   // The catalogue is mutated in place as bricks load, but `bricks` is replaced. Subscribing to it re-renders the form with their widgets.
   useEditor((state) => state.bricks)
   // A widget may read other settings of its brick, so it gets the inner bricks with this instance’s values.
-  const instance = expandGraph(graph).instances.get(node.id)
-  const { nodes, parameters } = instance ?? definition
+  const { instances } = expandGraph(graph)
+  const repeat = repeatOf(node, definition)
+  const { nodes, parameters } = instances.get(repeat ? (instances.get(node.id)?.nodes[0]?.id ?? '') : node.id) ?? definition
   if (parameters.length === 0) return <p className="text-ink-3 text-xs">{instanceTexts.noSettings}</p>
+  const fields = definition.parameters.flatMap((parameter, at) =>
+    parameter.name === repeat?.key
+      ? []
+      : [{ parameter, resolved: resolveField({ ...graph, nodes }, catalogue, { ...parameter, settings: parameters[at]?.settings ?? [] }) }],
+  )
+  if (repeat) {
+    const parameter: Parameter = { name: ROWS, label: repeat.label, type: 'list', settings: [{ node: node.id, path: [ROWS] }] }
+    fields.unshift({ parameter, resolved: resolveField(graph, catalogue, parameter) })
+  }
   return (
     <form className="flex flex-col gap-2" onSubmit={(event) => event.preventDefault()} onBlur={() => store.getState().endUndoStep()}>
-      {definition.parameters.map((parameter, at) => {
+      {fields.map(({ parameter, resolved }) => {
         const { name } = parameter
         const setting = { node: node.id, path: [name] }
-        const problems = diagnostics.filter(({ path }) => path === name)
+        const problems = diagnostics.filter(({ path }) => path?.split('.')[0] === name)
         const inner = problems.find(({ inside }) => inside)
         return (
           <div key={name} data-field={name} className="min-w-0">
@@ -43,13 +66,14 @@ export function InstanceForm({ node, brick, definition, diagnostics }: InstanceF
               {(action) => (
                 <ParameterField
                   clearsToDefault
-                  resolved={resolveField({ ...graph, nodes }, catalogue, { ...parameter, settings: parameters[at]?.settings ?? [] })}
+                  resolved={resolved}
+                  problems={problems}
                   value={valueAt(node.config, [name])}
                   {...messagesOf(problems)}
                   action={action}
                   below={
                     <>
-                      <FixButtons fixes={problems.flatMap(fixesOf)} className="mt-1" />
+                      <FixButtons fixes={problems.slice(0, MAX_FIXED_PROBLEMS).flatMap(fixesOf)} className="mt-1" />
                       {inner && <ShowInside diagnostic={inner} />}
                     </>
                   }

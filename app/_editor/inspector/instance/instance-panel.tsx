@@ -1,7 +1,7 @@
 'use client'
 import { Button } from '@/app/_ui/controls/button'
 import type { Brick } from '@/bricks/kit'
-import { type BrickDefinition, type Diagnostic, type GraphNode, INPUT_VALUES } from '@/engine/core'
+import { type BrickDefinition, type Diagnostic, type GraphNode, INPUT_VALUES, ROWS, repeatOf } from '@/engine/core'
 import { openCustomBrick, unpack } from '../../commands/custom'
 import { useRun } from '../../commands/use-run'
 import { UpdateOffer } from '../../custom/update/update-offer'
@@ -10,6 +10,7 @@ import { Problems } from '../problems'
 import { openInputs, TypedInputs } from '../typed-inputs'
 import { InnerTargets } from './inner-targets'
 import { InstanceForm } from './instance-form'
+import { RowResults } from './row-results'
 import { instanceTexts as texts } from './texts'
 
 interface InstancePanelProps {
@@ -25,12 +26,15 @@ export function InstancePanel({ node, brick, definition, diagnostics }: Instance
   const readOnly = useEditor((state) => state.readOnly)
   const view = useEditor((state) => state.compiled.views[node.id])
   const wires = useEditor((state) => state.history.present.wires)
+  const repeat = repeatOf(node, definition)
   const paths = new Set([
-    ...definition.parameters.map(({ name }) => name),
+    ...definition.parameters.flatMap(({ name }) => (name === repeat?.key ? [] : [name])),
     ...openInputs(node, brick.kind, view, { wires }).map(({ port }) => `${INPUT_VALUES}.${port}`),
   ])
+  const hasField = ({ path = '' }: Diagnostic) => paths.has(path) || (repeat !== undefined && path.split('.')[0] === ROWS)
   return (
     <div className="min-w-0 px-4 pb-4">
+      {repeat && <RowResults node={node.id} />}
       <div className="mb-3 flex flex-col gap-2">
         {definition.help !== '' && <p className="whitespace-pre-line text-ink-2 text-xs [overflow-wrap:anywhere]">{definition.help}</p>}
         <div className="flex gap-1.5">
@@ -50,7 +54,7 @@ export function InstancePanel({ node, brick, definition, diagnostics }: Instance
         <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />
         <InnerTargets node={node} />
       </fieldset>
-      <Problems diagnostics={diagnostics.filter(({ path }) => !paths.has(path ?? ''))} />
+      <Problems diagnostics={diagnostics.filter((one) => !hasField(one))} />
     </div>
   )
 }

@@ -4,6 +4,13 @@ export const instanceTexts = {
   unpack: 'Unpack',
   noSettings: 'This custom brick has no parameters.',
   showInside: 'Show the brick inside',
+  results: {
+    title: 'Dry run by row',
+    stale: 'Changed since the run',
+    failed: (count: number) => `${count} failed`,
+    states: { ok: 'passed', skipped: 'skipped', fault: 'failed' },
+  },
+  times: (title: string, count: number) => (count === 1 ? title : `${title} × ${count}`),
   targets: 'Writes to',
   target: {
     chain: 'Target chain',

@@ -20,6 +20,7 @@ interface ParameterFieldsProps {
 
 /** One field for each parameter, with the widget of the setting that it fills. It needs no editor around it. */
 export function ParameterFields({ parameters, fields, values, diagnostics, onChange }: ParameterFieldsProps) {
+  const problemsOf = (parameter: Parameter) => diagnostics.filter((diagnostic) => isAboutParameter(diagnostic, parameter))
   return (
     <div className="flex flex-col gap-3" aria-busy={!fields}>
       {parameters.map((parameter, at) => (
@@ -28,7 +29,8 @@ export function ParameterFields({ parameters, fields, values, diagnostics, onCha
             <ParameterField
               resolved={fields[at]}
               value={valueAt(values, [parameter.name])}
-              {...messagesOf(diagnostics.filter((diagnostic) => isAboutParameter(diagnostic, parameter)))}
+              {...messagesOf(problemsOf(parameter))}
+              problems={problemsOf(parameter)}
               onChange={(value) => onChange(parameter.name, value)}
             />
           ) : (

@@ -2,6 +2,7 @@ import type { Widget } from '@/bricks/kit'
 import { familyOf, LOCAL_CHAIN } from '@/bricks/kit/chains/chain-id'
 import {
   type Binding,
+  type BrickDefinition,
   type Catalogue,
   findBrick,
   findDefinition,
@@ -9,12 +10,14 @@ import {
   type GraphNode,
   MAX_CUSTOM_DEPTH,
   type Parameter,
+  ROWS,
   TARGET_CHAIN,
   TARGET_CONTRACT,
   valueAt,
 } from '@/engine/core'
 import { isPlaceholderBrick } from '../../catalogue/brick-metadata'
 import { defaultsOf, type FieldSchema, type FormField, formFields, widgetFor } from '../../inspector/schema-fields'
+import type { TableColumn, TableColumns } from '../table/table-columns'
 
 /** The field that edits a parameter, and the built-in brick whose other settings its widget may read. */
 export interface ResolvedField {
@@ -25,11 +28,23 @@ export interface ResolvedField {
   isTarget: boolean
   /** No widget fits, and the value is edited as JSON text. */
   isJson: boolean
+  /** Set if the parameter fills the table of a custom brick. */
+  columns?: TableColumns
 }
 
 /** Widgets that change or read several settings of their brick at once, so that they only work in its own form. */
 const COUPLED_WIDGETS = new Set<Widget>(['substrate-entry', 'substrate-arguments', 'substrate-amounts'])
 const CONTRACT_FIELD: FormField = { name: 'contract', widget: 'contract', schema: { type: 'string' } }
+const COLUMN_KINDS: Record<Parameter['type'], TableColumn['kind']> = {
+  text: 'text',
+  choice: 'text',
+  chain: 'text',
+  decimal: 'decimal',
+  number: 'number',
+  boolean: 'json',
+  list: 'json',
+  json: 'json',
+}
 const NO_NODE: GraphNode = { id: '', brick: '', version: 1, config: {}, position: { x: 0, y: 0 } }
 
 /** Returns the type of a parameter that fills a whole field. */
@@ -45,7 +60,7 @@ export function parameterTypeOf({ widget, schema }: FormField): Parameter['type'
 
 /** Chooses a parameter’s field: that of the first whole setting that it fills, or else a plain one for its type. */
 export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Parameter): ResolvedField {
-  const { node = NO_NODE, path = [] } = builtInSetting(graph, graph.nodes, parameter, 0) ?? {}
+  const { node = NO_NODE, path = [], repeated } = builtInSetting(graph, graph.nodes, parameter, 0) ?? {}
   const found = findBrick(catalogue, node.brick, node.version)
   const brick = found && !isPlaceholderBrick(found) ? found : undefined
   const isContract = path[0] === TARGET_CONTRACT
@@ -53,6 +68,7 @@ export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Para
   const fitting = own && fits(own, parameter) ? own : undefined
   const { widget, schema } = fitting ?? plainField(parameter)
   const isTarget = path[0] === TARGET_CHAIN
+  const columns = repeated && columnsOf(graph, catalogue, node, repeated)
   return {
     field: {
       name: parameter.name,
@@ -71,24 +87,49 @@ export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Para
     defaults: brick ? defaultsOf(brick) : {},
     isTarget,
     isJson: !fitting && (parameter.type === 'json' || parameter.type === 'list'),
+    ...(columns && { columns }),
   }
 }
 
-/** Follows a parameter through the instances that it sets, down to a setting of a built-in brick. */
+function columnsOf(
+  graph: Graph,
+  catalogue: Catalogue,
+  instance: GraphNode,
+  { repeat, nodes, parameters }: BrickDefinition,
+): TableColumns | undefined {
+  const [key, ...overrides] = (repeat ? [repeat.key, ...repeat.overrides] : []).flatMap((name): TableColumn[] => {
+    const parameter = parameters.find((one) => one.name === name)
+    if (!parameter) return []
+    const { label, type } = parameter
+    // A column that fills another table is not resolved, because a custom brick that contains itself would recurse without end.
+    const field = builtInSetting(graph, nodes, parameter, 0)?.repeated
+      ? undefined
+      : resolveField({ ...graph, nodes }, catalogue, parameter).field
+    const widget = field?.widget
+    const kind = widget === 'pair' || widget === 'duration' ? widget : COLUMN_KINDS[type]
+    const shared = name === repeat?.key ? undefined : (valueAt(instance.config, [name]) ?? parameter.default)
+    return [{ name, label: label || name, kind, unit: kind === 'duration' ? undefined : field?.schema.unit, shared }]
+  })
+  return key && [key, ...overrides]
+}
+
+/** Follows a parameter through the instances that it sets, down to a setting of a built-in brick, or to the table of a `repeated` one. */
 function builtInSetting(
   graph: Graph,
   nodes: readonly GraphNode[],
   { settings }: Parameter,
   depth: number,
-): { node: GraphNode; path: Binding['path'] } | undefined {
+): { node: GraphNode; path: Binding['path']; repeated?: BrickDefinition } | undefined {
   const binding = settings.find(({ text }) => text === undefined)
   const node = nodes.find(({ id }) => id === binding?.node)
   if (!binding || !node || depth > MAX_CUSTOM_DEPTH) return undefined
   const definition = findDefinition(graph.meta.definitions, node)
   if (!definition) return { node, path: binding.path }
   const [name, ...rest] = binding.path
+  if (name === ROWS && rest.length === 0) return { node, path: [], repeated: definition }
   const inner = definition.parameters.find((parameter) => parameter.name === name)
   const found = inner && builtInSetting(graph, definition.nodes, inner, depth + 1)
+  if (found?.repeated) return rest.length === 0 ? found : undefined
   return found && { node: found.node, path: [...found.path, ...rest] }
 }
 

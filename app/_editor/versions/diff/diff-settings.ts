@@ -18,9 +18,24 @@ export function diffSettings(before: Json | undefined, after: Json | undefined, 
     const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
     return keys.flatMap((key) => diffSettings(getOwn(before, key), getOwn(after, key), [...path, key]))
   }
-  if (Array.isArray(before) && Array.isArray(after) && before.length === after.length)
-    return before.flatMap((item, at) => diffSettings(item, after[at], [...path, at]))
-  return [{ path, before, after }]
+  if (!Array.isArray(before) || !Array.isArray(after)) return [{ path, before, after }]
+  if (before.length === after.length) return before.flatMap((item, at) => diffSettings(item, after[at], [...path, at]))
+  return diffRows(before, after, path) ?? [{ path, before, after }]
+}
+
+/** A list of records that keeps at least this many is too long to show twice. */
+const MIN_KEPT_ROWS = 5
+
+/** Returns only the removed and added records of a long list, such as a custom brick’s table, if the others kept their order. */
+function diffRows(before: Json[], after: Json[], path: SettingChange['path']): SettingChange[] | undefined {
+  if (![...before, ...after].every(isRecord)) return undefined
+  const keptIn = (list: Json[], other: Json[]) => list.filter((item) => other.some((one) => same(one, item)))
+  const [old, now] = [keptIn(before, after), keptIn(after, before)]
+  if (old.length < MIN_KEPT_ROWS || !same(old, now)) return undefined
+  const unless = (kept: Json[], item: Json | undefined) => (item !== undefined && kept.includes(item) ? undefined : item)
+  return (before.length > after.length ? before : after).flatMap((_, at) =>
+    diffSettings(unless(old, before[at]), unless(now, after[at]), [...path, at]),
+  )
 }
 
 const getOwn = (record: { [key: string]: Json }, key: string): Json | undefined => (Object.hasOwn(record, key) ? record[key] : undefined)

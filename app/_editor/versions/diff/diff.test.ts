@@ -61,6 +61,8 @@ describe('the difference of two graphs', () => {
   })
 
   it('names settings where they differ, deep inside', () => {
+    const rows = [...'abcdefg'].map((key) => ({ key }))
+    expect(diffSettings(rows, rows.toSpliced(1, 1))).toEqual([{ path: [1], before: { key: 'b' }, after: undefined }])
     expect(diffSettings({ a: { b: [1, 2] }, c: 1 }, { a: { b: [1, 3] } })).toEqual([
       { path: ['a', 'b', 1], before: 2, after: 3 },
       { path: ['c'], before: 1, after: undefined },

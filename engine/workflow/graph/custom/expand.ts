@@ -72,6 +72,10 @@ export function instancesAround({ parents }: Pick<Expansion, 'parents'>, id: str
 export const instanceName = ({ parents }: Pick<Expansion, 'parents'>, { node, definition }: Instance): string =>
   truncate(parents.get(node.id)?.rows?.get(node.id)?.key ?? definition.name, 60)
 
+/** Returns the key of the row that contains a brick, or undefined if the brick is in no table. */
+export const rowKeyOf = (expansion: Pick<Expansion, 'parents'>, id: string): string | undefined =>
+  instancesAround(expansion, id).flatMap(({ node }) => expansion.parents.get(node.id)?.rows?.get(node.id)?.key ?? [])[0]
+
 /** Returns the id of the brick on the canvas that is, or contains, a brick of the bundle. */
 export const outermostId = (expansion: Pick<Expansion, 'parents'>, id: string): string => instancesAround(expansion, id)[0]?.node.id ?? id
 

@@ -18,6 +18,7 @@ import * as readText from '@/engine/importers/job/read-text'
 import * as definitions from '@/engine/workflow/graph/custom/definitions'
 import * as inline from '@/engine/workflow/graph/custom/inline'
 import * as graph from '@/engine/workflow/graph/graph'
+import * as rows from '@/engine/workflow/graph/rows'
 import * as share from '@/engine/workflow/graph/share'
 import { bytes, count, duration, type LimitTables, maxOf } from '../values'
 
@@ -29,6 +30,7 @@ export const workflowLimits: LimitTables = {
     ['size of a workflow file', bytes(graph.MAX_GRAPH_BYTES), '`too_large`'],
     ['bricks in a workflow', count(graph.MAX_NODES), '`too_many_nodes`'],
     ['nesting of [custom bricks](reuse.md#custom-bricks)', count(definitions.MAX_CUSTOM_DEPTH, 'levels'), '`custom_too_deep`'],
+    ['rows in the [table](reuse.md#many-feeds-from-one-table) of a custom brick', count(rows.MAX_ROWS), '`bad_rows`'],
     ['bricks in a workflow, including those inside custom bricks', count(graph.MAX_NODES), '`expansion_too_large`'],
     ['wires in a workflow, including those inside custom bricks', count(maxOf(graph.graphSchema.shape.wires)), '`expansion_too_large`'],
     ['size of all settings, including those inside custom bricks', bytes(graph.MAX_GRAPH_BYTES), '`expansion_too_large`'],

@@ -1,0 +1,51 @@
+import { formatSetting } from '@/app/_format/format-setting'
+import { parseNumberCandidates } from '@/bricks/kit'
+import { parseDurations } from '@/bricks/kit/fixes/durations'
+import { graphNodeSchema, isRow, type Json, valueAt } from '@/engine/core'
+import { readNumber } from '../../inspector/widgets/numbers'
+import type { TableColumn } from './table-columns'
+
+/** Returns a cell’s value. An item of the table that is no row has none. */
+export const cellOf = (row: Json, { name }: TableColumn): Json | undefined => (isRow(row) ? valueAt(row, [name]) : undefined)
+
+/** Returns the text of a cell, which {@link readCell} reads back as the same value. */
+export function formatCell({ kind }: TableColumn, value: Json | undefined): string {
+  if (value === undefined || typeof value === 'string') return value ?? ''
+  return kind === 'duration' ? formatSetting(value, { schema: { widget: 'duration' } }).replace('\u00a0', ' ') : JSON.stringify(value)
+}
+
+/** Reads a text as a value of a column. Returns undefined if it is none, or if it has several meanings, as `1,000` has. */
+export function parseCell({ kind, unit }: TableColumn, text: string): Json | undefined {
+  const only = <T>(candidates: readonly T[]) => (candidates.length === 1 ? candidates[0] : undefined)
+  switch (kind) {
+    case 'text':
+      return text
+    case 'pair':
+      return text.toUpperCase().replace(/\s*\/\s*/, '/')
+    case 'duration':
+      return only(parseDurations(text))
+    case 'decimal':
+      return /^\d+(\.\d+)?$/.test(text) ? text : only(parseNumberCandidates(text, { unit }))
+    case 'number':
+      return only(parseNumberCandidates(text, { unit }).map(readNumber))
+    case 'json':
+      try {
+        return graphNodeSchema.shape.config.valueType.parse(JSON.parse(text))
+      } catch {
+        return undefined
+      }
+  }
+}
+
+/** Returns what a typed text stores; an empty cell stores nothing. A text that is no value is kept as typed, and the compiler reports it. */
+export function readCell(column: TableColumn, typed: string): Json | undefined {
+  const text = typed.trim()
+  return text === '' ? undefined : (parseCell(column, text) ?? text)
+}
+
+/** Returns a row with one cell set to a typed text. */
+export function withCell(row: Json, column: TableColumn, typed: string): Json {
+  const { [column.name]: _, ...others } = isRow(row) ? row : {}
+  const value = readCell(column, typed)
+  return value === undefined ? others : { ...(isRow(row) ? row : {}), [column.name]: value }
+}

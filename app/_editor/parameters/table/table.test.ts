@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest'
+import { bricks } from '@/bricks'
+import { applyParameters, catalogueOf, compile, type Json, MAX_ROWS } from '@/engine/core'
+import { shippedTemplate } from '../../template-form/template.fixture'
+import { resolveField } from '../fields/resolve-field'
+import { addRows } from './add-rows'
+import { formatCell, readCell, withCell } from './cells'
+import { splitProblems } from './row-problems'
+
+const catalogue = catalogueOf(bricks)
+const template = shippedTemplate('price-feeds-demo')
+const { columns } = resolveField(template, catalogue, template.meta.parameters[0])
+const [pair, threshold, heartbeat, decimals] = columns
+const [ETH, BTC] = [{ pair: 'ETH/USD' }, { pair: 'BTC/USD' }]
+
+it('takes its columns from the custom brick, with the instance’s shared values', () => {
+  expect(columns.map((column) => [column.label, column.kind, formatCell(column, column.shared)])).toEqual([
+    ['Pair', 'pair', ''],
+    ['Threshold', 'decimal', '0.1'],
+    ['Heartbeat', 'duration', '5 min'],
+    ['Decimals', 'number', '8'],
+  ])
+})
+
+it.each([
+  [pair, ' eth / usd ', 'ETH/USD'],
+  [threshold, '0,5 %', '0.5'],
+  [threshold, '0.125', '0.125'],
+  [threshold, '1,000', '1,000'],
+  [heartbeat, '1h 30m', 5_400_000],
+  [heartbeat, '61234 ms', 61_234],
+  [heartbeat, '3600', '3600'],
+  [decimals, '18', 18],
+])('reads case %# without guessing, and shows it as a text that means the same', (column, text, value) => {
+  expect(readCell(column, text)).toBe(value)
+  expect(readCell(column, formatCell(column, value))).toBe(value)
+})
+
+it('removes the override of an emptied cell', () => expect(withCell({ ...ETH, threshold: '1' }, threshold, ' ')).toEqual(ETH))
+
+describe('adding rows', () => {
+  it.each<[string, Json[]]>([
+    ['eth/usd\r\nBTC/USD\r\n\r\n', [ETH, BTC]],
+    ['ETH/USD, BTC/USD,', [ETH, BTC]],
+    ['ETH/USD\t1INCH/USD\tBTC/USD', [ETH, { pair: '1INCH/USD' }, BTC]],
+    [
+      'ETH/USD\t0,5%\t1 h\nBTC/USD\t\t\t18',
+      [
+        { ...ETH, threshold: '0.5', heartbeatMs: 3_600_000 },
+        { ...BTC, decimals: 18 },
+      ],
+    ],
+    ['"ETH/USD",,3600', [{ ...ETH, heartbeatMs: '3600' }]],
+    ['Decimals;Threshold (%);pair\n6;2;ETH/USD\n', [{ ...ETH, threshold: '2', decimals: 6 }]],
+  ])('reads %j', (text, rows) => expect(addRows([], columns, text)).toEqual({ ok: true, rows, message: expect.stringMatching(/^Added/) }))
+
+  it('keeps a row that is already listed, and says so', () =>
+    expect(addRows([ETH], columns, 'ETH/USD\t5\nBTC/USD')).toEqual({
+      ok: true,
+      rows: [ETH, BTC],
+      message: 'Added 1 row. ETH/USD is already listed, and was not changed.',
+    }))
+
+  it.each([
+    ['BTC/USD\nSOL/USD,1,1 h,8,extra', 'line 2 has more cells'],
+    ['Pair\tAddress\nBTC/USD\t0x1', 'no column “Address”'],
+    [Array.from({ length: MAX_ROWS }, (_, at) => `C${at}/USD`).join(), `the limit is ${MAX_ROWS}`],
+  ])('adds nothing in case %#', (text, message) =>
+    expect(addRows([ETH], columns, text)).toEqual({ ok: false, message: expect.stringContaining(message) }),
+  )
+})
+
+it('shows the compiler’s problems at their cells, errors first', () => {
+  const rows = [{ pair: 'MATIC/USD' }, { ...ETH, heartbeatMs: '3600' }, { pair: 'BTC' }, ETH]
+  const { diagnostics } = compile(applyParameters(template, { pairs: rows }).graph, catalogue)
+  expect(splitProblems(diagnostics, rows, columns).ofRows).toMatchObject([
+    { at: 1, column: 'heartbeatMs', message: 'Row 2: Enter “Heartbeat” with a unit, such as 5 min or 1 h.' },
+    { at: 2, column: 'pair', message: expect.stringMatching(/^Row 3: Use a pair such as ETH\/USD\.[^(]*$/) },
+    { at: 3, column: 'pair', message: 'Row 4 repeats “ETH/USD” of row 2. Remove one of the two.' },
+    { at: 0, severity: 'warning' },
+  ])
+})
