@@ -96,8 +96,12 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
 const shorten = (text: string, maxLength: number): string => (text.length > maxLength ? `${truncate(text, maxLength - 1)}…` : text)
 
 /** Formats a parameter’s value like the first setting that it fills entirely. */
-export const formatParameter = ({ settings }: Pick<Parameter, 'settings'>, value: unknown, schema?: SettingSchema): string =>
-  formatSetting(value, { schema, path: settings.find(({ text }) => text === undefined)?.path })
+export function formatParameter({ settings }: Pick<Parameter, 'settings'>, value: unknown, schema?: SettingSchema): string {
+  const path = settings.find(({ text }) => text === undefined)?.path
+  // A table’s row that overrides nothing is shown as its key.
+  const keyOrRow = (row: unknown) => (Object.keys(Object(row)).length === 1 ? Object.values(Object(row))[0] : row)
+  return formatSetting(path?.at(-1) === ROWS && Array.isArray(value) ? value.map(keyOrRow) : value, { schema, path })
+}
 
 /** Replaces the custom bricks in a catalogue with those of a graph, in place. */
 export function setCustomBricks(catalogue: Map<string, Brick>, { meta: { definitions = [] } }: Graph): void {

@@ -15,8 +15,8 @@ test('a table of pairs is filled in a template’s form, edited by keyboard, and
   await page.getByRole('button', { name: 'Open in editor' }).click()
   await page.waitForURL(/\/w\//)
 
-  await expect(brick(page, 'feeds')).toContainText('22 rows')
-  await brick(page, 'feeds').click({ position: { x: 60, y: 20 } })
+  await expect(brick(page, 'Price feeds')).toContainText('22 rows')
+  await brick(page, 'Price feeds').click({ position: { x: 60, y: 20 } })
   await expect(cell('Heartbeat, row 21')).toHaveValue('10 min')
   await expect(cell('Heartbeat, row 1')).toHaveAttribute('placeholder', '5 min')
   await cell('Pair, row 2').fill('btc/usd')
@@ -30,7 +30,7 @@ test('a table of pairs is filled in a template’s form, edited by keyboard, and
   await expect(page.getByText('Compiles')).toBeVisible()
 
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(brick(page, 'feeds')).toContainText('NOSUCH/USD failed')
+  await expect(brick(page, 'Price feeds')).toContainText('NOSUCH/USD failed')
   const results = page.getByRole('list', { name: 'Dry run by row' }).getByRole('listitem')
   await expect(results).toHaveCount(21)
   await expect(results.first()).toContainText(/NOSUCH\/USD.*failed/)

@@ -134,7 +134,7 @@ function Output({ title, step, trace, compiled, shownReason, isCompact }: Output
   )
   if (isCompact && point?.feed && values[0])
     return (
-      <li className="figures flex justify-between gap-2">
+      <li className="figures flex items-baseline justify-between gap-2">
         <span className="text-ink-2">{target}</span>
         <WrittenValue {...values[0]} />
       </li>

@@ -2,11 +2,14 @@
 import { useMemo, useState } from 'react'
 import type { GraphDescription } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
+import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { Graph } from '@/engine/core'
 import { PreviewBackground } from '../previews/graph-preview'
 import { layoutPreview, PREVIEW_BRICK } from '../previews/preview-layout'
-import { BrickSettings } from './brick-settings'
 import { deployedGraphTexts as texts } from './texts'
+
+// The settings need the code that expands custom bricks, which the picture does not.
+const BrickSettings = lazyComponent(() => import('./brick-settings').then((module) => module.BrickSettings))
 
 /** The range of the scale relative to a preview. The minimum keeps names readable; a graph that does not fit then scrolls. */
 const SCALE_RANGE = { least: 2.9, most: 3.6 }
@@ -50,7 +53,7 @@ export function NamedGraph({ graph, description, label }: { graph: Graph; descri
           ))}
         </div>
       </section>
-      <BrickSettings graph={graph} description={description} id={selectedId} />
+      {selectedId !== undefined && <BrickSettings graph={graph} description={description} id={selectedId} />}
     </>
   )
 }

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import type { z } from 'zod'
 import { MAX_OUTSIDE_BYTES, type OutsideLine, outsideBatchSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { compile } from '@/engine/core'
+import { type CompileResult, compile, type Graph } from '@/engine/core'
 import { permitOnly } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { readJson } from '../http/body'
@@ -18,6 +18,15 @@ type Http = Pick<DryRunIo['http'], 'request'>
 /** The largest committee of a dry run. Each member may make as many requests as the bundle allows. */
 const MAX_MEMBERS = 31
 
+let lastCompiled: { text: string; result: CompileResult } | undefined
+
+/** Every batch of a dry run carries the same graph. Compiling a large one for each batch would make the workers miss their deadline. */
+function compileCached(graph: Graph): CompileResult {
+  const text = JSON.stringify(graph)
+  if (lastCompiled?.text !== text) lastCompiled = { text, result: compile(graph, catalogue) }
+  return lastCompiled.result
+}
+
 /**
  * Proxies the HTTP requests of a dry run in a browser, and streams each reply as it arrives. Requests are limited to what the submitted
  * graph’s bundle permits, and use the signed-in owner’s secrets. @throws {Fault} `does_not_compile`, `dry_runs_busy`, and those of reading
@@ -25,14 +34,14 @@ const MAX_MEMBERS = 31
  */
 export async function streamOutside(request: Request): Promise<Response> {
   const batch = parse(outsideBatchSchema, await readJson(request, MAX_OUTSIDE_BYTES), 'body')
-  const { compiled, diagnostics } = compile(batch.graph, catalogue)
+  const { compiled, diagnostics } = compileCached(batch.graph)
   if (!compiled)
     throw new Refusal('does_not_compile', 'The workflow does not compile.', 'Fix the errors that the editor lists under Problems.', {
       diagnostics,
     })
-  const secrets = await secretsFor(batch.graph, request)
-  const { outside, leave } = joinDryRun(batch.rehearsal)
   const { permissions, limits } = compiled
+  const secrets = permissions.secrets ? await secretsFor(batch.graph, request) : []
+  const { outside, leave } = joinDryRun(batch.rehearsal)
   const batchLimits = { ...limits, requests: limits.requests * MAX_MEMBERS, bytes: limits.bytes * MAX_MEMBERS }
   const http = permitOnly(withRelayedSecrets(outside.http, secrets, outside.clock.nowMs, request.signal), {
     permissions,

@@ -44,7 +44,7 @@ export function rowOutcomesOf(
       key,
       state,
       step,
-      reason: state === 'ok' ? undefined : (trace?.fault?.message ?? trace?.reason ?? result.reason?.message),
+      reason: state === 'ok' ? undefined : (trace?.fault?.message ?? trace?.reason ?? (failed && result.reason?.message)),
       agreed,
     }
   })

@@ -63,16 +63,17 @@ export function InstanceViewer({ instance, inner }: { instance: Instance; inner:
 }
 
 /** The instance’s values, and where its ports lead. */
-function Overview({ instance: { definition, parameters, inputs, outputs } }: { instance: Instance }) {
+function Overview({ instance: { definition, parameters, inputs, outputs, rows } }: { instance: Instance }) {
   const nameOf = useStepName()
+  const shown = parameters.filter(({ name }) => !rows || name !== definition.repeat?.key)
   const endOf = (ref: PortRef | undefined) => (ref ? `${nameOf(ref.node)}: ${ref.port}` : '')
   return (
     <div className="flex flex-col gap-4 px-4 py-3 text-xs [overflow-wrap:anywhere]">
       {definition.help !== '' && <p className="whitespace-pre-wrap text-ink-2">{definition.help}</p>}
-      <Facts title={texts.values} rows={parameters.map((one) => ({ ...one, text: formatParameter(one, one.default) || texts.notSet }))} />
+      <Facts title={texts.values} rows={shown.map((one) => ({ ...one, text: formatParameter(one, one.default) || texts.notSet }))} />
       <Facts
         title={texts.inputs}
-        rows={definition.inputs.map((one) => ({ ...one, text: (inputs.get(one.name) ?? []).map(endOf).join(', ') }))}
+        rows={definition.inputs.map((one) => ({ ...one, text: [...new Set((inputs.get(one.name) ?? []).map(endOf))].join(', ') }))}
       />
       <Facts title={texts.outputs} rows={definition.outputs.map((one) => ({ ...one, text: endOf(outputs.get(one.name)) }))} />
       <p className="text-ink-3">{texts.select}</p>

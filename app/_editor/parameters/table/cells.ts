@@ -5,11 +5,15 @@ import { graphNodeSchema, isRow, type Json, valueAt } from '@/engine/core'
 import { readNumber } from '../../inspector/widgets/numbers'
 import type { TableColumn } from './table-columns'
 
+/** A point is always the decimal separator here, as it is in a number’s own field. */
+const PLAIN_DECIMAL = /^\d+(\.\d+)?$/
+
 /** Returns a cell’s value. An item of the table that is no row has none. */
 export const cellOf = (row: Json, { name }: TableColumn): Json | undefined => (isRow(row) ? valueAt(row, [name]) : undefined)
 
 /** Returns the text of a cell, which {@link readCell} reads back as the same value. */
-export function formatCell({ kind }: TableColumn, value: Json | undefined): string {
+export function formatCell({ kind, unit }: TableColumn, value: Json | undefined): string {
+  if (kind === 'decimal' && unit && typeof value === 'string' && PLAIN_DECIMAL.test(value)) return `${value} ${unit}`
   if (value === undefined || typeof value === 'string') return value ?? ''
   return kind === 'duration' ? formatSetting(value, { schema: { widget: 'duration' } }).replace('\u00a0', ' ') : JSON.stringify(value)
 }
@@ -24,8 +28,10 @@ export function parseCell({ kind, unit }: TableColumn, text: string): Json | und
       return text.toUpperCase().replace(/\s*\/\s*/, '/')
     case 'duration':
       return only(parseDurations(text))
-    case 'decimal':
-      return /^\d+(\.\d+)?$/.test(text) ? text : only(parseNumberCandidates(text, { unit }))
+    case 'decimal': {
+      const number = unit && text.endsWith(unit) ? text.slice(0, -unit.length).trim() : text
+      return PLAIN_DECIMAL.test(number) ? number : only(parseNumberCandidates(text, { unit }))
+    }
     case 'number':
       return only(parseNumberCandidates(text, { unit }).map(readNumber))
     case 'json':

@@ -34,7 +34,7 @@ export const TableRow = memo(function TableRow(props: TableRowProps) {
   const { row, at, columns, isActive, actions } = props
   return (
     <tr className="group border-line border-t" onFocus={() => actions.activate(at)}>
-      <th scope="row" className="figures pr-1 text-right font-normal text-2xs text-ink-3">
+      <th scope="row" className="figures text-right font-normal text-2xs text-ink-3">
         {at + 1}
       </th>
       {columns.map((column) => (

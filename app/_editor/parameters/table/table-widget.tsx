@@ -89,13 +89,13 @@ export function TableWidget({
           <table aria-label={title} className="w-full table-fixed border-collapse">
             <thead className="sticky top-0 bg-panel text-2xs text-ink-2">
               <tr>
-                <td className="w-6" />
+                <td className="w-5.5" />
                 {columns.map((column) => (
                   <th
                     key={column.name}
                     scope="col"
-                    title={column.unit && `${column.label} (${column.unit})`}
-                    className={cx('h-6 truncate px-0.5 font-medium', column === key ? 'w-[28%] pl-1 text-left' : 'text-right')}
+                    title={column.label}
+                    className={cx('h-6 truncate font-normal tracking-tight', column === key ? 'w-[26%] pl-1 text-left' : 'pr-1 text-right')}
                   >
                     {column.label}
                   </th>

@@ -16,7 +16,7 @@ const [ETH, BTC] = [{ pair: 'ETH/USD' }, { pair: 'BTC/USD' }]
 it('takes its columns from the custom brick, with the instance’s shared values', () => {
   expect(columns.map((column) => [column.label, column.kind, formatCell(column, column.shared)])).toEqual([
     ['Pair', 'pair', ''],
-    ['Threshold', 'decimal', '0.1'],
+    ['Threshold', 'decimal', '0.1 %'],
     ['Heartbeat', 'duration', '5 min'],
     ['Decimals', 'number', '8'],
   ])
@@ -25,7 +25,7 @@ it('takes its columns from the custom brick, with the instance’s shared values
 it.each([
   [pair, ' eth / usd ', 'ETH/USD'],
   [threshold, '0,5 %', '0.5'],
-  [threshold, '0.125', '0.125'],
+  [threshold, '1.125', '1.125'],
   [threshold, '1,000', '1,000'],
   [heartbeat, '1h 30m', 5_400_000],
   [heartbeat, '61234 ms', 61_234],
