@@ -1,4 +1,4 @@
-import { type Catalogue, expandGraph, findBrick, findDefinition, type Graph, instancesAround } from '@/engine/core'
+import { type Catalogue, expandGraph, findBrick, type Graph, instanceName, instancesAround } from '@/engine/core'
 
 /** A brick’s title, after the names of the custom bricks that contain it: “Guarded price › Bound”. `id` may be an expanded id. */
 export function brickTitle(graph: Graph, catalogue: Catalogue, id: string | undefined): string | undefined {
@@ -6,13 +6,7 @@ export function brickTitle(graph: Graph, catalogue: Catalogue, id: string | unde
   const expansion = expandGraph(graph)
   const node = expansion.instances.get(id)?.node ?? expansion.graph.nodes.find((one) => one.id === id)
   if (!node) return undefined
-  return [...instancesAround(expansion, id).map((instance) => instance.node), node]
-    .map(
-      (one) =>
-        expansion.parents.get(one.id)?.rows?.get(one.id)?.key ??
-        findDefinition(graph.meta.definitions, one)?.name ??
-        findBrick(catalogue, one.brick, one.version)?.title ??
-        one.brick,
-    )
-    .join(' › ')
+  const instance = expansion.instances.get(id)
+  const title = instance ? instanceName(expansion, instance) : (findBrick(catalogue, node.brick, node.version)?.title ?? node.brick)
+  return [...instancesAround(expansion, id).map((outer) => instanceName(expansion, outer)), title].join(' › ')
 }
