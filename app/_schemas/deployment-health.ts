@@ -16,6 +16,12 @@ const heldValueSchema = z.object({
 })
 export type HeldValue = z.output<typeof heldValueSchema>
 
+const failingFeedSchema = z.object({
+  node: z.string().meta({ description: 'The id of the brick that writes the feed.' }),
+  description: z.string(),
+  sinceMs: timeMs,
+})
+
 /** The statuses of runs that did not succeed. */
 export const failureStatusSchema = runStatusSchema.extract(['failed', 'refused', 'partly_settled'])
 export type FailureStatus = z.output<typeof failureStatusSchema>
@@ -57,6 +63,10 @@ export const deploymentHealthSchema = z.object({
     .array(heldValueSchema)
     .optional()
     .meta({ description: 'The values that Jump limit bricks hold. Absent if there are none.' }),
+  failingFeeds: z
+    .array(failingFeedSchema)
+    .optional()
+    .meta({ description: 'The feeds that are not being updated while others are, the longest failing first. Absent if there are none.' }),
 })
 export type DeploymentHealth = z.output<typeof deploymentHealthSchema>
 

@@ -10,6 +10,7 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   trigger_missing: 'An admin can install a release that has the brick, or the owner can deploy a version with another trigger.',
   feed_not_moved: 'Only the feed’s controller can move it to this deployment. See the Integration tab.',
   runs_failing: 'Open the last run to see the reason.',
+  feeds_failing: 'Open the last run to see the reason.',
   backlog_full: 'Senders must send them again. An admin can add engines, or raise PHAT_MAX_BACKLOG.',
   queue_full: 'Senders must send them again when the queue has room.',
   messages_throttled: 'Senders must send them again. The list of messages shows which limit to raise.',

@@ -47,6 +47,7 @@ const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set([
   'queue_delayed',
   'open_items',
   'value_held',
+  'feeds_failing',
 ])
 
 interface Props {

@@ -6,7 +6,10 @@ import type { Database } from '../database'
 const streakSchema = z.object({ id: z.string(), runs: z.int(), statuses: z.array(failureStatusSchema) })
 type Streak = z.output<typeof streakSchema>
 
-/** Finds which statuses the runs of each deployment’s failure streak have, newest first. Each status takes one index lookup. */
+/**
+ * Finds which statuses the runs of each deployment’s failure streak have, newest first. Each status takes one index lookup.
+ * For a deployment of which only some feeds fail, it is the status of the last run.
+ */
 export async function findFailureStreaks(db: Database, ids: readonly string[]): Promise<Map<string, Streak>> {
   const streaks = streakSchema.array().parse(
     await db.$queryRaw`select f.deployment_id as id, f.runs, array(
@@ -16,7 +19,10 @@ export async function findFailureStreaks(db: Database, ids: readonly string[]): 
         ) as newest
         where newest.number >= f.first_run_number order by newest.number desc limit f.runs
       ) as statuses
-      from failing f where f.deployment_id = any(${[...ids]})`,
+      from (
+        select deployment_id, runs, first_run_number from failing
+        union all select deployment_id, 1, last_run_number from failing_feeds ff where not exists (select from failing where deployment_id = ff.deployment_id)
+      ) f where f.deployment_id = any(${[...ids]})`,
   )
   return new Map(streaks.map((streak) => [streak.id, streak]))
 }

@@ -57,7 +57,8 @@ async function describeForeignFeeds(
  * writer keeps the value fresh.
  */
 export function withForeignFeed(health: DeploymentHealth, message: string | undefined): DeploymentHealth {
-  const hasOtherFailure = health.state === 'failing' && !['runs_failing', 'value_held', 'open_items'].includes(health.problem?.cause ?? '')
+  const hasOtherFailure =
+    health.state === 'failing' && !['runs_failing', 'feeds_failing', 'value_held', 'open_items'].includes(health.problem?.cause ?? '')
   if (message === undefined || hasOtherFailure) return health
   return { ...health, state: 'failing', problem: { cause: 'feed_not_moved', message, sinceMs: null } }
 }

@@ -87,7 +87,7 @@ function runMetrics(
     ['phat_schedules_overdue', 'Schedules that are due and have no run yet.', overdue.count],
     ['phat_schedule_late_seconds', 'How long the oldest overdue schedule has waited.', secondsSince(overdue.oldestMs, nowMs)],
     ['phat_deployments', 'Deployments.', byStatus('status', deploymentStatusSchema.options, deployments)],
-    ['phat_deployments_failing', 'Running deployments whose last five runs failed.', failing],
+    ['phat_deployments_failing', 'Running deployments whose last five runs failed, entirely or for one of their feeds.', failing],
     ['phat_open_items', 'Accepted work that was not carried out, in deployments that are not closed.', openItems],
     [
       'phat_deployments_throttled',

@@ -65,9 +65,15 @@ export const agreementRest = z.object({
   setHash: hex,
   nowMs: z.int(),
   values: z.record(z.string(), z.record(z.string(), z.json())),
+  absent: z
+    .array(z.object({ node: z.string(), got: z.int(), blocks: z.array(z.string()), message: z.string(), remedy: z.string() }))
+    .exactOptional(),
   judgements: z.record(z.string(), z.array(judgement)),
   left: z.array(z.object({ worker: z.string(), reason: z.string(), isExcused: z.boolean().exactOptional() })),
 })
+
+/** The schema of the column `failing_feeds.streaks`. */
+export const feedStreaksSchema = z.record(z.string(), z.object({ runs: z.int(), sinceMs: z.int() }))
 
 /** The schema of the column `effect.recipients`. */
 export const recipientProgressSchema = z.object({

@@ -84,3 +84,30 @@ test('transactions that end runs of the same deployments in another order do not
   const { rows } = await client.query('select deployment_id, runs from failing where deployment_id <> $1 order by deployment_id', ['years'])
   expect(rows).toEqual([{ deployment_id: 'stuck', runs: 4 }])
 })
+
+test('a run that only leaves out some feeds counts against those, unless a later run has ended first', async () => {
+  const { client } = database
+  async function end(number: number, how: string, blockedFeeds?: string[]) {
+    await client.query(
+      `with ended as (insert into run (id, number, deployment_id, version, trigger_key, input, due_ms, epoch, status, created_ms, ended_ms)
+          values ($1, $2, 'new', 1, $1, '{}', 0, 0, $3, 0, 0))
+        insert into agreement (run_id, set_hash, agreement, created_ms) values ($1, '', '{}', 0)`,
+      [`new/${number}`, number, how],
+    )
+    const event = [`new/${number}`, { end: how, blockedFeeds }, number]
+    await client.query(`insert into event (run_id, seq, type, data, at_ms) values ($1, 1, 'run.ended', $2, $3)`, event)
+    const { rows } = await client.query(
+      `select (select runs from failing where deployment_id = 'new'), (select streaks from failing_feeds)`,
+    )
+    return [rows[0].runs, rows[0].streaks]
+  }
+  const since = (sinceMs: number, runs: number) => ({ sinceMs, runs })
+  expect(await end(1, 'partly_settled', ['a'])).toEqual([null, { a: since(1, 1) }])
+  expect(await end(2, 'refused')).toEqual([1, { a: since(1, 1) }])
+  expect(await end(3, 'failed', ['a', 'b'])).toEqual([null, { a: since(1, 2), b: since(3, 1) }])
+  expect(await end(6, 'failed', ['b'])).toEqual([null, { b: since(3, 2) }])
+  expect(await end(4, 'partly_settled', ['a'])).toEqual([null, { b: since(3, 2) }])
+  expect(await end(5, 'settled')).toEqual([null, { b: since(3, 2) }])
+  expect(await end(8, 'skipped')).toEqual([null, null])
+  expect(await end(7, 'partly_settled', ['b'])).toEqual([null, null])
+})

@@ -1,6 +1,6 @@
 import { type Fault, formatDuration, type QuorumPolicy } from '../../../bricks/kit'
 import { splitReason } from '../../../bricks/kit/warning'
-import type { Shortfall } from '../../protocol/agree/agreement'
+import type { Agreement, Shortfall } from '../../protocol/agree/agreement'
 import { commonCause, headFailures, headlineOf, type WorkerFailure } from '../../protocol/agree/common-cause'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { own } from '../../protocol/evaluate/inputs'
@@ -58,6 +58,15 @@ export function withStepWarnings(result: DryRunResult): DryRunResult {
   })
   return warnings.length === 0 ? result : { ...result, diagnostics: [...result.diagnostics, ...warnings] }
 }
+
+/** Returns a warning for each optional value that is absent, because a run that writes the others has no reason to show it in. */
+export const absenceWarnings = ({ absent = [] }: Agreement): DryRunResult['diagnostics'] =>
+  absent.map(({ node, message, remedy }) => ({
+    severity: 'warning',
+    code: 'agreement_shortfall',
+    node,
+    message: `The workers did not agree on this value, so the bricks after it were skipped. ${message} ${remedy}`,
+  }))
 
 /** Returns the remedy for a run that wrote nothing. If a brick failed, that may be the cause. */
 export function remedyForSkip(steps: DryRunResult['steps']): string {

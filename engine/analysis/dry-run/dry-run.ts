@@ -1,7 +1,10 @@
 import { Fault } from '../../../bricks/kit'
+import { explainAbsences } from '../../protocol/agree/absences'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { evaluateTail } from '../../protocol/attest/evaluate-tail'
+import { isBlockedSkip } from '../../protocol/attest/tail-failures'
 import { quorumOf } from '../../protocol/committee/committee'
+import { own } from '../../protocol/evaluate/inputs'
 import { type Hex, hashOf, inputHash, runIdOf, stateHash } from '../../protocol/observe/witness'
 import type { DryRunResult } from '../../protocol/record/dry-run'
 import { triggerOf } from '../../protocol/schedule/due'
@@ -16,6 +19,7 @@ import { targetsOf, triggerInput } from './dry-defaults'
 import type { DryRunInput } from './dry-input'
 import { type DryRunOutcome, outcomeOf } from './dry-outcome'
 import {
+  absenceWarnings,
   doesNotCompile,
   explainErrorAnswer,
   explainShortfall,
@@ -32,7 +36,7 @@ import { describeStartInput } from './dry-start'
 import { headView, presentAll, reportOf, tracesOf, viewOf } from './dry-view'
 import { isEquivocating, isSigned, observeAsMember } from './observe-as-member'
 import { checkOverrides } from './overrides'
-import { faultTrace, markPinned, refusedTraces, withoutFrontier, withPins } from './pinned-agreement'
+import { absenceTraces, faultTrace, markPinned, refusedTraces, withoutFrontier, withPins } from './pinned-agreement'
 import { sampleDueMs } from './sample/sample-draw'
 import { watchSources } from './source-errors'
 import { assignSourceFaults } from './source-faults'
@@ -126,12 +130,15 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
     return { ...observedResult, quorum: { needed: policy.q, got }, steps: example ? tracesOf(example.traces) : headSteps, reason }
   }
 
-  const agreement = withPins(verdict.agreement, bundle, given)
+  const heads = memberResults.map(({ traces }) => traces)
+  const agreement = withPins(explainAbsences(verdict.agreement, steps, heads, policy), bundle, given)
+  const absent = absenceTraces(agreement)
   for (const [node, outputs] of Object.entries(agreement.values))
-    onStep?.({ worker: undefined, node, trace: { state: 'ok', inputs: {}, outputs } })
-  const agreedSteps = markPinned(headSteps, bundle, given)
+    onStep?.({ worker: undefined, node, trace: own(absent, node) ?? { state: 'ok', inputs: {}, outputs } })
+  const agreedSteps = { ...markPinned(headSteps, bundle, given), ...tracesOf(absent) }
   const quorum = { needed: policy.q, got: observations.filter(({ judged: how }) => how === 'inlier').length }
-  const agreed = { ...observedResult, quorum, agreed: presentAll(agreement.values) }
+  const diagnostics = [...base.diagnostics, ...absenceWarnings(agreement)]
+  const agreed = { ...observedResult, diagnostics, quorum, agreed: presentAll(agreement.values) }
   if (end?.part === 'frontier') return { ...agreed, steps: agreedSteps, stoppedAt: end.id, reason: stoppedAfter(end.id) }
 
   const stage = stageOf({ ...stageOptions, kept: {}, worker: undefined })
@@ -169,7 +176,7 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
   }
   return {
     ...agreed,
-    ok: tail.kind !== 'fail',
+    ok: tail.kind !== 'fail' && !isBlockedSkip(tail),
     report: reportOf(tail, agreement, bundle),
     steps: allSteps,
     ...(tail.kind === 'settle'

@@ -1,4 +1,4 @@
-import type { Fault, PortValues } from '../../../bricks/kit'
+import { Fault, type PortValues } from '../../../bricks/kit'
 import type { Agreement } from '../../protocol/agree/agreement'
 import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { DryRunResult } from '../../protocol/record/dry-run'
@@ -9,6 +9,10 @@ import type { CheckedOverrides } from './overrides'
 
 /** Returns the trace of a brick that a fault kept from running. */
 export const faultTrace = (fault: Fault): StepTrace => ({ state: 'fault', inputs: {}, outputs: {}, fault: fault.toJSON() })
+
+/** Returns a failed trace for each agree brick whose optional value is absent. */
+export const absenceTraces = ({ absent = [] }: Agreement): Record<string, StepTrace> =>
+  Object.fromEntries(absent.map(({ node, message, remedy }) => [node, faultTrace(new Fault('agreement_shortfall', message, { remedy }))]))
 
 /** Returns a failed trace for each brick with an invalid override. */
 export const refusedTraces = ({ refused }: CheckedOverrides): Record<string, StepTrace> =>

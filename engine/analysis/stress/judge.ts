@@ -64,6 +64,8 @@ export function createJudge(run: (scenario: Scenario) => Promise<Run>, clean: Ru
   /** Whether the result rests on the aged reply: the workflow needs the source, or a slightly different old number changes the result. */
   async function usesOldData(actual: Run, { target, down, corruption, withOldNumbers }: Case): Promise<boolean> {
     if (!withOldNumbers) return false
+    // The workflow has rejected the reply, and only wrote what does not need the source.
+    if (!hasAllOutputs(actual) && isEqual(actual, await runWithout(target, down))) return false
     const runWith = (change: (value: Exact) => Exact) => run({ down: sourcesOf(down), bodies: withOldNumbers(change) })
     const changesResult = async (change: (value: Exact) => Exact) => !isEqual(actual, await runWith(change))
     // A reply with a stopped series also has fresh data, on which the result may rest instead.

@@ -2,6 +2,7 @@ import { type HttpReply, type HttpRequest, type PortValues, plainValues, seriali
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { evaluateTail } from '../../protocol/attest/evaluate-tail'
 import { holdersOf } from '../../protocol/attest/holders'
+import { isBlockedSkip } from '../../protocol/attest/tail-failures'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { ObservationBody } from '../../protocol/observe/observation'
@@ -77,7 +78,7 @@ export function createRunner(graph: Graph, compiled: Compiled, { catalogue, nowM
     const tail = await evaluateTail({ ...shared, state, deployment: ID, validityMs: 600_000, targets, agreement, staging })
     kept ??= Object.fromEntries(holders.map((id) => [id, anyJson.parse(ownEntryOf(tail.state, id) ?? null)]))
     const run = { outputs: outputsOf(bundle, catalogue, tail), agreed: agreement.values, traces: tail.traces }
-    return tail.kind === 'fail' || tail.reportsFailure ? { ...run, failure: tail.reason } : run
+    return tail.kind === 'fail' || isBlockedSkip(tail) || tail.reportsFailure ? { ...run, failure: tail.reason } : run
   }
 
   // Most cases observe the same values as an earlier one, and then share its agreement and tail.

@@ -2,12 +2,14 @@ import * as z from 'zod'
 import type { InputTypes, Judgement, PortValues, QuorumPolicy, Vote } from '../../../bricks/kit'
 import { canonicalJson } from '../../../bricks/kit'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
+import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
+import { outputsOf } from '../evaluate/outputs-of'
 import { missingBrick } from '../evaluate/run-step'
 import { type Observation, observationBodySchema, type SettledRead } from '../observe/observation'
 import { checkVoteSize, explainInvalidVote } from '../observe/vote'
 import { type Hex, hashOf, observationHash } from '../observe/witness'
-import type { Agreement, Shortfall } from './agreement'
+import type { Absence, Agreement, Shortfall } from './agreement'
 import { conditionsOf } from './conditions-of'
 import { fitsWindow, inlierTime, lowerMedian, MAX_SKEW_MS, type RunWindow, spansOutage, timesOf } from './observation-times'
 
@@ -34,6 +36,9 @@ export interface AgreeInput {
   window?: RunWindow
 }
 
+const DISAGREEMENT_REMEDY = 'Raise the tolerance of the Agree brick, or use sources that differ less.'
+const NO_VALUE_REMEDY = 'The run’s page shows why each worker had no value. Add a fallback source, or use a larger committee.'
+
 export type AgreeResult = { ok: true; agreement: Agreement } | { ok: false; shortfall: Shortfall }
 
 /** Hash of a set: the observation hashes of its members in ascending order of address. */
@@ -44,8 +49,9 @@ export const setHashOf = (set: readonly Observation[]): Hex =>
   )
 
 /**
- * Runs every agree brick of the plan on one set of observations; all must reach the quorum over the same set. The set is every observation
- * within 30 s of the median time, in ascending order of address; see `window` for the exception.
+ * Runs every agree brick of the plan on one set of observations; all must reach the quorum over the same set, except optional ones while
+ * any other does. The set is every observation within 30 s of the median time, in ascending order of address; see `window` for the
+ * exception.
  */
 export function agreeOn({ bundle, catalogue, run, observations, policy, basis, window }: AgreeInput): AgreeResult {
   const sorted = observations.toSorted((a, b) => (a.body.worker < b.body.worker ? -1 : 1))
@@ -79,9 +85,10 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
   const mayLackValues = bundle.content.settlements.some(({ answer }) => answer?.protocol === 'functions')
   const values: Record<string, PortValues> = {}
   const { steps } = bundle.content.plan
-  const deferred: { id: string; message: string; got: number }[] = []
-  for (const step of steps) {
-    if (step.part !== 'frontier') continue
+  const frontier = steps.filter(({ part }) => part === 'frontier')
+  const optional = optionalValuesOf(steps, catalogue)
+  const deferred: { id: string; message: string; got: number; voters: number }[] = []
+  for (const step of frontier) {
     const brick = findBrick(catalogue, step.brick, step.version)
     if (!brick?.agree) throw missingBrick(step)
     const allVotes: Vote[] = set.flatMap(({ body }) => {
@@ -99,15 +106,22 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
     const verdict = brick.agree(votes, step.config, policy, types)
     judgements[step.id] = [...verdict.judgements, ...invalidVotes.map(({ worker }) => ({ worker, inlier: false, offPercent: null }))]
     if (verdict.ok) values[step.id] = verdict.outputs
-    else if (conditionsOf(step.id, steps, catalogue)) deferred.push({ id: step.id, ...verdict })
+    else if (optional.has(step.id) || conditionsOf(step.id, steps, catalogue))
+      deferred.push({ id: step.id, voters: votes.length, ...verdict })
     else return shortfallResult(verdict.message, verdict.got, step.id)
   }
-  // A value that is only used once a condition is met may be missing until then, as the score of a match that has not begun is.
-  for (const { id, message, got } of deferred) {
-    if (!conditionsOf(id, steps, catalogue)?.every(({ node, port }) => values[node]?.[port] === null))
-      return shortfallResult(message, got, id)
+  const absent: Absence[] = []
+  for (const { id, message, got, voters } of deferred) {
+    const skipped = optional.get(id)
+    // A value that is only used once a condition is met may be missing until then, as the score of a match that has not begun is.
+    const mayBeMissing = skipped
+      ? deferred.length < frontier.length
+      : conditionsOf(id, steps, catalogue)?.every(({ node, port }) => values[node]?.[port] === null)
+    if (!mayBeMissing) return shortfallResult(message, got, id)
     values[id] = {}
     judgements[id] = []
+    const remedy = voters >= policy.q ? DISAGREEMENT_REMEDY : NO_VALUE_REMEDY
+    if (skipped) absent.push({ node: id, got, blocks: outputsOf(steps).filter((output) => skipped.has(output)), message, remedy })
   }
   return {
     ok: true,
@@ -117,6 +131,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
       setHash: setHashOf(set),
       nowMs: isResumed ? inlierTime(set, judgements, policy.q) : lowerMedian(timesOf(set)),
       values,
+      ...(absent.length > 0 && { absent }),
       settled: sharedBasis.settled,
       judgements,
       left,

@@ -1,6 +1,18 @@
 import type { Judgement, PortValues } from '../../../bricks/kit'
 import type { Observation, SettledRead } from '../observe/observation'
 
+/** An optional value that has no quorum, and why. No signature covers the texts. */
+export interface Absence {
+  /** The agree brick. */
+  node: string
+  /** The number of members whose values agree. */
+  got: number
+  /** The writes and effects that are skipped without the value. */
+  blocks: string[]
+  message: string
+  remedy: string
+}
+
 /** The value computed from one set of observations, and how each member was judged. */
 export interface Agreement {
   run: string
@@ -12,6 +24,8 @@ export interface Agreement {
   nowMs: number
   /** Agree brick → its outputs. */
   values: Record<string, PortValues>
+  /** Set if optional values have no quorum. Their bricks have no outputs, and judge no member. */
+  absent?: Absence[]
   settled: Record<string, SettledRead>
   /** Agree brick → its verdict on each member. */
   judgements: Record<string, Judgement[]>

@@ -24,6 +24,8 @@ export interface Choice {
   expired: Observation[]
 }
 
+const countAbsent = (result: AgreeResult): number => (result.ok ? (result.agreement.absent?.length ?? 0) : Number.POSITIVE_INFINITY)
+
 /**
  * Chooses the set that the coordinator proposes. A member observes a run only once, so after an outage the set combines the observations
  * from before and after it. Observations by wrong clocks never justify such a set: they are left out as in an uninterrupted run.
@@ -38,7 +40,11 @@ export function chooseSet({ observations, window, createdMs, askedMs, nowMs, wro
   // its observation to fake one, and spare every member a strike.
   const gapMs = nowMs - createdMs > MAX_SKEW_MS && spansOutage(current) ? spanOf(current) : 0
   const combined = gapMs > 0 ? agreeOn({ ...input, observations: current, window }) : undefined
-  const closest = combined?.ok ? combined : agreeOn({ ...input, observations: observations.filter((one) => !expired.includes(one)) })
+  const recent =
+    combined && countAbsent(combined) === 0
+      ? combined
+      : agreeOn({ ...input, observations: observations.filter((one) => !expired.includes(one)) })
+  const closest = combined?.ok && countAbsent(combined) <= countAbsent(recent) ? combined : recent
   if (!closest.ok) {
     // Up to f members can backdate their observations, so the outage is only blamed if it explains the shortfall.
     const { f, q } = input.policy

@@ -26,9 +26,13 @@ export interface CommonCause {
   example: number
 }
 
-/** Returns the reasons why one worker’s head gave no value to an agree brick. Empty if every agree brick got its values. */
-export function headFailures(steps: readonly BundleStep[], traces: Readonly<Record<string, StepTrace>>): WorkerFailure[] {
-  const blocked = steps.flatMap(({ id, part }) => (part === 'frontier' && own(traces, id)?.state !== 'ok' ? [id] : []))
+/** Returns the reasons why one worker’s head gave no value to an agree brick. Empty if all that are `relevant` got their values. */
+export function headFailures(
+  steps: readonly BundleStep[],
+  traces: Readonly<Record<string, StepTrace>>,
+  relevant: (agreeStep: string) => boolean = () => true,
+): WorkerFailure[] {
+  const blocked = steps.flatMap(({ id, part }) => (part === 'frontier' && relevant(id) && own(traces, id)?.state !== 'ok' ? [id] : []))
   const failures = rootFailures(steps, traces, blocked)
   if (failures.length > 0) return failures
   return blocked.flatMap((node) => {

@@ -60,6 +60,8 @@ export interface Outcome {
   /** The code and remedy of the fault that failed the tail, or that blocked some outputs of a `settle`. No signature covers them. */
   code?: string
   remedy?: string
+  /** Set if the failures only keep some of several feeds from being written: the steps that write those. */
+  blockedFeeds?: string[] | undefined
   reports: SlotReport[]
   /** Stateful step → its stored state. */
   state: Record<string, unknown>

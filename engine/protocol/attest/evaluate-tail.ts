@@ -28,7 +28,7 @@ export interface TailInput {
   validityMs: number
   /** Settle step → its targets, in the owner’s order. */
   targets: Readonly<Record<string, readonly ResolvedTarget[]>>
-  agreement: Pick<Agreement, 'setHash' | 'nowMs' | 'values' | 'settled'>
+  agreement: Pick<Agreement, 'setHash' | 'nowMs' | 'values' | 'absent' | 'settled'>
   /** The trigger’s input. */
   trigger: Value
   state: { version: number; values: Record<string, Value> }
@@ -170,9 +170,9 @@ function buildOutcome(
   return {
     kind,
     ...(kind === 'fail'
-      ? whyFailed(bundle, traces)
+      ? whyFailed(bundle, traces, input.agreement.absent)
       : stopped === undefined
-        ? withBlockedOutputs(bundle, traces, input.agreement.values, reasonOf(bundle, traces, kind))
+        ? withBlockedOutputs(bundle, traces, input.agreement.values, reasonOf(bundle, traces, kind), input.agreement.absent)
         : { reason: stopped }),
     reports,
     state: nextState,

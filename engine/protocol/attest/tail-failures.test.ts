@@ -3,7 +3,7 @@ import { whyFailed, whyReported, withBlockedOutputs } from './tail-failures'
 
 const step = (id, kind, from) => ({ id, kind, inputs: from ? { value: { node: from, port: 'value' } } : {} })
 const steps = [step('agree', 'agree'), step('round', 'transform', 'agree'), step('write', 'settle', 'round')]
-const bundle = { content: { plan: { steps } } }
+const bundle = { content: { plan: { steps }, settlements: [] } }
 const skipped = { state: 'skipped', inputs: {}, outputs: {} }
 
 test('a write that is skipped because a quorum had no value gives the run an error code', () => {
@@ -50,6 +50,11 @@ test.each([
 ])('if a failure blocks a %s step, a run that continues has the code %s', (kind, code) => {
   const plan = { steps: [step('a', 'transform'), step('last', kind, 'a')] }
   expect(
-    withBlockedOutputs({ content: { plan } }, { a: failed('a'), last: { ...skipped, because: failed('a').fault } }, {}, 'Written.').code,
+    withBlockedOutputs(
+      { content: { plan, settlements: [] } },
+      { a: failed('a'), last: { ...skipped, because: failed('a').fault } },
+      {},
+      'Written.',
+    ).code,
   ).toBe(code)
 })

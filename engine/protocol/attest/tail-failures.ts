@@ -1,20 +1,25 @@
 import type { FaultData } from '../../../bricks/kit'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import type { Agreement } from '../agree/agreement'
+import type { Absence, Agreement } from '../agree/agreement'
 import { own } from '../evaluate/inputs'
+import { outputsOf } from '../evaluate/outputs-of'
 import { rootFailures, type StepFailure } from '../evaluate/root-failures'
 import type { StepTrace } from '../evaluate/trace'
 import type { Outcome } from './attestation'
 
 type Traces = Readonly<Record<string, StepTrace>>
+type Why = Pick<Outcome, 'reason' | 'code' | 'remedy' | 'blockedFeeds'>
 
 const MAX_LISTED = 3
+const ABSENCE_CODE = 'agreement_shortfall'
 
 /** Explains a failed tail by the failures that blocked its writes and effects. No signature covers this text. */
-export function whyFailed(bundle: Bundle, traces: Traces): Pick<Outcome, 'reason' | 'code' | 'remedy'> {
-  const blocking = rootFailures(bundle.content.plan.steps, traces, outputsOf(bundle))
+export function whyFailed(bundle: Bundle, traces: Traces, absent: readonly Absence[] = []): Why {
+  const { steps } = bundle.content.plan
+  const blocking = rootFailures(steps, traces, outputsOf(steps))
   const failures = blocking.length > 0 ? blocking : Object.entries(traces).flatMap(([node, { fault }]) => (fault ? [{ node, fault }] : []))
-  return { reason: describe(failures), ...codeAndRemedy(failures) }
+  const why = explain(bundle, absencesBefore(absent, outputsOf(steps)), failures)
+  return { ...why, ...(blocking.length > 0 && blockedFeedsOf(bundle, traces, absent)) }
 }
 
 /** Adds the failures that blocked some writes or effects to the reason of a run that goes ahead. It has a code only if there are any. */
@@ -23,20 +28,59 @@ export function withBlockedOutputs(
   traces: Traces,
   values: Agreement['values'],
   reason: string,
-): Pick<Outcome, 'reason' | 'code' | 'remedy'> {
-  const blocked = whyBlocked(bundle, traces, values, outputsOf(bundle))
-  return blocked ? { ...blocked, reason: `Part of the workflow failed. ${blocked.reason} The rest went ahead: ${reason}` } : { reason }
+  absent: readonly Absence[] = [],
+): Why {
+  const blocked = whyBlocked(bundle, traces, { values, absent }, outputsOf(bundle.content.plan.steps))
+  if (!blocked) return { reason }
+  const text = `Part of the workflow failed. ${blocked.reason} The rest went ahead: ${reason}`
+  return { ...blocked, reason: text, ...blockedFeedsOf(bundle, traces, absent) }
 }
 
 /** Explains which failures kept some of the steps `ids` from running. Returns undefined if each one ran, or a condition skipped it. */
 export function whyBlocked(
   bundle: Bundle,
   traces: Traces,
-  values: Agreement['values'],
+  { values, absent = [] }: { values: Agreement['values']; absent?: readonly Absence[] },
   ids: readonly string[],
-): Pick<Outcome, 'reason' | 'code' | 'remedy'> | undefined {
-  const blocking = [...rootFailures(bundle.content.plan.steps, traces, ids), ...missingValues(bundle, traces, values, ids)]
-  return blocking.length === 0 ? undefined : { reason: describe(blocking), ...codeAndRemedy(blocking) }
+): Why | undefined {
+  const missing = missingValues(bundle, traces, values, ids).filter(({ node }) => !absent.some((absence) => absence.node === node))
+  const failures = [...rootFailures(bundle.content.plan.steps, traces, ids), ...missing]
+  const absences = absencesBefore(absent, ids)
+  return failures.length + absences.length === 0 ? undefined : explain(bundle, absences, failures)
+}
+
+/**
+ * Whether a run had nothing to write, apart from what an absent value has blocked. Members sign it as a skip, so that its state is stored,
+ * but it has not succeeded.
+ */
+export const isBlockedSkip = ({ kind, code }: Pick<Outcome, 'kind' | 'code'>): boolean => kind === 'skip' && code === ABSENCE_CODE
+
+const absencesBefore = (absent: readonly Absence[], ids: readonly string[]): Absence[] =>
+  absent.filter(({ blocks }) => blocks.some((id) => ids.includes(id)))
+
+/** Names every feed that an absent value has blocked, but only the first few causes. */
+function explain({ content }: Bundle, absences: readonly Absence[], failures: readonly StepFailure[]): Why {
+  const namesOf = (some: readonly Absence[]) => {
+    const names = some.flatMap(({ blocks }) =>
+      blocks.map((id) => content.settlements.find(({ node }) => node === id)?.feed?.description ?? id),
+    )
+    return new Intl.ListFormat('en-GB').format(new Set(names))
+  }
+  const listed = absences.slice(0, MAX_LISTED).map((absence) => `${namesOf([absence])} got no value. ${absence.message}`)
+  const others = absences.length > MAX_LISTED ? `${namesOf(absences.slice(MAX_LISTED))} got no value either.` : ''
+  const faults = absences.map(({ node, message, remedy }) => ({ node, fault: { code: ABSENCE_CODE, message, remedy, retry: false } }))
+  return { reason: [...listed, others, describe(failures)].filter(Boolean).join(' '), ...codeAndRemedy([...faults, ...failures]) }
+}
+
+/** Lists the blocked feeds, provided that another feed goes on, and that no failure concerns only calls or effects. */
+function blockedFeedsOf({ content }: Bundle, traces: Traces, absent: readonly Absence[]): Pick<Outcome, 'blockedFeeds'> {
+  const { steps } = content.plan
+  const feeds = content.settlements.flatMap(({ node, feed }) => (feed ? node : []))
+  const withoutValue = new Set(absent.flatMap(({ blocks }) => blocks))
+  const blockedFeeds = feeds.filter((id) => withoutValue.has(id) || (own(traces, id)?.fault ?? own(traces, id)?.because))
+  if (blockedFeeds.length === 0 || blockedFeeds.length === feeds.length) return {}
+  const countCauses = (ids: readonly string[]) => rootFailures(steps, traces, ids).length + absencesBefore(absent, ids).length
+  return countCauses(blockedFeeds) === countCauses(outputsOf(steps)) ? { blockedFeeds } : {}
 }
 
 /** Explains a run whose call reports a failure to its receiver, together with the steps that failed. */
@@ -50,9 +94,6 @@ function codeAndRemedy(failures: readonly StepFailure[]): Pick<Outcome, 'code' |
   const remedies = new Set(failures.slice(0, MAX_LISTED).map(({ fault }) => fault.remedy))
   return failures[0] ? { code: failures[0].fault.code, remedy: [...remedies].join(' ') } : {}
 }
-
-const outputsOf = ({ content: { plan } }: Bundle): string[] =>
-  plan.steps.flatMap(({ id, kind }) => (kind === 'settle' || kind === 'effect' ? [id] : []))
 
 const NO_VALUE = {
   code: 'no_response',

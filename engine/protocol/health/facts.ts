@@ -1,5 +1,6 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentStatus } from '../record/statuses'
+import type { FeedStreak, Streak } from './failing-feeds'
 import type { HeldAt } from './held-values'
 
 /** A chain that a deployment writes to, or that triggers it. */
@@ -45,8 +46,8 @@ export interface ActivityFacts {
   hasSucceeded: boolean
   /** Whether the deployment was upgraded, and no run of its newest version has succeeded yet. */
   isUpgradeUntested?: boolean
-  /** The current streak of failed runs, of any length. */
-  failures: { runs: number; sinceMs: number } | null
+  /** The current streak of failed runs, of any length. A run that only left out some of several feeds does not count. */
+  failures: Streak | null
   /** The active runs, except those that are still in the queue. */
   openRuns: readonly OpenRun[]
   openItems?: Outstanding | null
@@ -68,6 +69,7 @@ export interface HealthFacts extends ActivityFacts {
   /** The messages and chain events whose runs have not started. */
   queue?: Outstanding | null
   heldValues?: HeldAt[]
+  feedStreaks?: readonly FeedStreak[]
   chains: readonly ChainFacts[]
   /**
    * `poll`: a check on a schedule decides whether a run starts. `chain`: events, thresholds or blocks start runs. `missing`: this

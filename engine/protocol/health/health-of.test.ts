@@ -119,3 +119,25 @@ describe('the heartbeat', () => {
     expect(health({ nextDue: afterWeekend, ...written(DAY) })).toMatchObject({ state, heartbeatMs: HOUR, writeDueMs: NOW + DAY + MINUTE })
   })
 })
+
+describe('feeds that fail while others go on', () => {
+  const streak = (description: string, runs: number, ageMs: number) => ({ node: description, description, runs, sinceMs: NOW - ageMs })
+
+  it('are named by the first, and all listed', () => {
+    const feedStreaks = [streak('BTC/USD', 9, HOUR), streak('ETH/USD', 2, MINUTE), streak('SOL/USD', 2, MINUTE)]
+    const problem = { cause: 'feeds_failing', message: 'BTC/USD and 2 more feeds are not being updated.', sinceMs: NOW - HOUR }
+    expect(health({ feedStreaks, openItems })).toMatchObject({ state: 'failing', problem })
+    expect(health({ feedStreaks }).failingFeeds).toEqual(feedStreaks.map(({ runs: _, ...feed }) => feed))
+    expect(health({ feedStreaks, failures: { runs: 2, sinceMs: NOW } })).toMatchObject({
+      problem: { cause: 'runs_failing' },
+      failingFeeds: { length: 3 },
+    })
+  })
+
+  it('may each fail once, if the schedule retries soon', () => {
+    const feedStreaks = [streak('BTC/USD', 1, 1000)]
+    expect(health({ feedStreaks }).failingFeeds).toBeUndefined()
+    expect(shownHealthOf(health({ feedStreaks }))).toBe('last_run_failed')
+    expect(health({ feedStreaks, nextDue: every(DAY) }).problem?.message).toBe('BTC/USD is not being updated.')
+  })
+})

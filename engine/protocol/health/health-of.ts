@@ -1,6 +1,7 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { HealthState, LastOutcome } from '../record/statuses'
 import type { ChainFacts, HealthFacts, Outstanding } from './facts'
+import { describeFailingFeeds, type FailingFeed, type Streak } from './failing-feeds'
 import type { HeldAt } from './held-values'
 import { describeOpenItems } from './open-items'
 import { THROTTLED_FOR_MS } from './throttling'
@@ -19,6 +20,7 @@ export type HealthCause =
   | 'backlog_full'
   | 'queue_full'
   | 'messages_throttled'
+  | 'feeds_failing'
   | 'value_held'
   | 'open_items'
   | 'run_stuck'
@@ -54,6 +56,8 @@ export interface DeploymentHealth {
   openItems: Outstanding | null
   /** The values that bricks hold, whichever problem is reported. Absent if there are none. */
   heldValues?: HeldAt[]
+  /** The feeds that are not being updated while others are, whichever problem is reported. Absent if there are none. */
+  failingFeeds?: FailingFeed[]
 }
 
 /** The time that a run may need from its due time to its block, apart from the chain’s own block time. */
@@ -72,8 +76,8 @@ const TRIGGER_RETRY_MS = 30_000
 export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   const graceMs = GRACE_MS + Math.max(0, ...facts.chains.map(({ blockTimeMs, writeMs = 0 }) => GRACE_BLOCKS * blockTimeMs + writeMs))
   const { heartbeatMs, writeDueMs } = expectedWrite(facts, nowMs)
-  const lastOutcome: LastOutcome = facts.failures ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
-  const { queue = null, openItems = null, heldValues = [] } = facts
+  const { queue = null, openItems = null, heldValues = [], feedStreaks = [] } = facts
+  const lastOutcome: LastOutcome = facts.failures || feedStreaks.length > 0 ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
   const base = {
     queue,
     openItems,
@@ -85,10 +89,17 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   }
   if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null }
   const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
+  const failingFeeds = feedStreaks.filter((streak) => !isTolerated(streak, facts, nowMs)).map(({ runs: _, ...feed }) => feed)
   // Open items come last, because they can stay for days and would hide a problem that is happening now.
-  const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs) ?? findHold(heldValues) ?? findOpenItems(facts)
+  const failure =
+    findFailure(facts, nowMs) ??
+    findThrottling(facts, nowMs) ??
+    findFailingFeeds(failingFeeds) ??
+    findHold(heldValues) ??
+    findOpenItems(facts)
   const problem = failure ?? findDelay(facts, staleSinceMs, graceMs, nowMs)
-  return { ...base, state: failure ? 'failing' : problem ? 'late' : 'healthy', problem, writeDueMs, staleSinceMs }
+  const state = failure ? 'failing' : problem ? 'late' : 'healthy'
+  return { ...base, ...(failingFeeds.length > 0 && { failingFeeds }), state, problem, writeDueMs, staleSinceMs }
 }
 
 /** A write is due at the schedule’s first time after the heartbeat has expired, so a weekday schedule is not late on Sunday. */
@@ -121,7 +132,7 @@ const CHAIN_FAILURES: Record<NonNullable<ChainFacts['problem']>, { cause: Health
 }
 
 function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
-  const { isEngineUp, chains, triggerErrorSinceMs, triggerErrorCode, failures, trigger, nextDue } = facts
+  const { isEngineUp, chains, triggerErrorSinceMs, triggerErrorCode, failures, trigger } = facts
   if (!isEngineUp) return { cause: 'engine_down', message: 'No engine is running, so no run starts.', sinceMs: null }
   for (const { name, problem, family = 'evm' } of chains)
     if (problem)
@@ -130,13 +141,19 @@ function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
     return { cause: 'trigger_missing', message: 'This installation does not have the trigger’s brick, so no run starts.', sinceMs: null }
   if (triggerErrorSinceMs !== null && nowMs - triggerErrorSinceMs > TRIGGER_RETRY_MS)
     return { cause: 'trigger_failing', message: describeTriggerProblem(triggerErrorCode).text, sinceMs: triggerErrorSinceMs }
-  if (!failures) return null
+  if (!failures || isTolerated(failures, facts, nowMs)) return null
   const { runs, sinceMs } = failures
-  // A single failure is tolerated if the schedule retries within minutes.
-  const isRetriedSoon = runs === 1 && trigger === 'schedule' && (nextDue(sinceMs) ?? Number.POSITIVE_INFINITY) - sinceMs <= MAX_WAIT_MS
-  if (isRetriedSoon && nowMs - sinceMs <= MAX_WAIT_MS + GRACE_MS) return null
   return { cause: 'runs_failing', message: `The last ${runs === 1 ? 'run' : `${runs} runs`} did not succeed.`, sinceMs }
 }
+
+/** A single failure is tolerated if the schedule retries within minutes. */
+function isTolerated({ runs, sinceMs }: Streak, { trigger, nextDue }: HealthFacts, nowMs: number): boolean {
+  const isRetriedSoon = runs === 1 && trigger === 'schedule' && (nextDue(sinceMs) ?? Number.POSITIVE_INFINITY) - sinceMs <= MAX_WAIT_MS
+  return isRetriedSoon && nowMs - sinceMs <= MAX_WAIT_MS + GRACE_MS
+}
+
+const findFailingFeeds = ([first, ...others]: readonly FailingFeed[]): Finding | null =>
+  first ? { cause: 'feeds_failing', message: describeFailingFeeds(first, others.length), sinceMs: first.sinceMs } : null
 
 function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding | null {
   if (!lastThrottled || Math.abs(nowMs - lastThrottled.atMs) > THROTTLED_FOR_MS) return null

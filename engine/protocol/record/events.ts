@@ -131,7 +131,14 @@ export const eventDataSchemas = {
   }),
   /** The reports of these slots are sent again after they failed, by the owner or, with `isAutomatic`, by the engine. */
   'run.reopened': z.object({ slots: z.array(z.int()), isAutomatic: z.literal(true).optional() }),
-  'run.ended': z.object({ end: runEndSchema, reason: z.string(), code: z.string().optional(), remedy: z.string().optional() }),
+  'run.ended': z.object({
+    end: runEndSchema,
+    reason: z.string(),
+    code: z.string().optional(),
+    remedy: z.string().optional(),
+    /** Set if the run’s only failure is that it left out some of several feeds: the bricks that write those. */
+    blockedFeeds: z.array(z.string()).optional(),
+  }),
 } as const
 
 export type RunEventType = keyof typeof eventDataSchemas

@@ -87,8 +87,9 @@ function statusOf(events: readonly RunEvent[], settlements: readonly SettlementV
     case 'partly_settled': {
       const [first, ...rest] = settlements
       if (first) return { kind: 'ended', end, reason, endedMs, settlements: [first, ...rest], code, remedy }
+      const hasOnlyEffects = end === 'settled' || code === 'agreement_shortfall'
       const isSkipped = foldSkippedReports(events).length > 0
-      return isSkipped || code === 'effect_failed' || (end === 'settled' && events.some(({ type }) => type === 'effect.done'))
+      return isSkipped || code === 'effect_failed' || (hasOnlyEffects && events.some(({ type }) => type === 'effect.done'))
         ? { kind: 'ended', end, reason, endedMs, settlements: [], code, remedy }
         : { kind: 'gapped', end, reason }
     }

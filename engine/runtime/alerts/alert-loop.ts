@@ -11,6 +11,7 @@ import { isDue, keyOf, markAlertSent, nextAlertState } from './alert-state'
 import { chainIncidents } from './chain-incidents'
 import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
+import { feedIncidentsOf } from './feed-incidents'
 import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
 import { holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
@@ -81,13 +82,13 @@ export function createAlertScanner(deps: AlertDeps) {
   const scanSubstrate = watchSubstrate(deps)
   const scanCommittees = watchCommittees(deps)
 
-  /** Returns the incidents that concern a whole deployment, or its open items, and with `withHolds` its held values. */
-  async function findOwnIncidents(watched: readonly WatchedDeployment[], { withHolds = false } = {}): Promise<OpenIncident[]> {
+  /** Returns the incidents that concern a whole deployment, or its open items, and with `isFullScan` its held values and failing feeds. */
+  async function findOwnIncidents(watched: readonly WatchedDeployment[], { isFullScan = false } = {}): Promise<OpenIncident[]> {
     const health = await assessDeployments(deps, { ids: watched.map(({ id }) => id), isEngineUp: true })
     return watched.flatMap((one) => {
       const own = health.get(one.id)
-      const holds = withHolds ? holdIncidentsOf(one.id, own?.heldValues) : []
-      return [incidentOf(one, own, clock.nowMs()), openItemsIncidentOf(one, own), ...holds].filter((found) => found !== undefined)
+      const ofBricks = isFullScan ? [...holdIncidentsOf(one.id, own?.heldValues), ...feedIncidentsOf(one, own, clock.nowMs())] : []
+      return [incidentOf(one, own, clock.nowMs()), openItemsIncidentOf(one, own), ...ofBricks].filter((found) => found !== undefined)
     })
   }
 
@@ -194,7 +195,7 @@ export function createAlertScanner(deps: AlertDeps) {
       // The Substrate scan comes first, because it records the stalls that the other checks report.
       const onSubstrate = await scanSubstrate(alerts)
       const open = [
-        ...(await findOwnIncidents(watched, { withHolds: true })),
+        ...(await findOwnIncidents(watched, { isFullScan: true })),
         ...(await findSourceIncidents(watched, alerts)),
         ...(await scanCommittees(watched, alerts)),
         ...[...onSubstrate, ...(await chainIncidents(store, nowMs))].filter(({ deploymentId }) => running.has(deploymentId)),

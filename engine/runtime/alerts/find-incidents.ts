@@ -7,7 +7,7 @@ import { describeOpenItems, formatCapped, OPEN_ITEMS_SUBJECT } from '../../proto
 /** The number of consecutive runs that must fail before the owner is alerted, unless the owner chooses another number. */
 export const MIN_FAILING = 5
 /** How long a write, a trigger’s check or a queued run must be overdue to raise an alert. The deployment’s page shows it as late much sooner. */
-const OVERDUE_MS = 600_000
+export const OVERDUE_MS = 600_000
 /** How long a message must have been retried to raise an alert. Its run only fails hours later, when it is given up. */
 const RETRYING_MS = 300_000
 

@@ -5,6 +5,7 @@ import type { Agreement } from '../../protocol/agree/agreement'
 import { commonCause } from '../../protocol/agree/common-cause'
 import type { Attestation, Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { isBlockedSkip } from '../../protocol/attest/tail-failures'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { isOperator } from '../../protocol/committee/committee'
 import type { NewRunEvent } from '../../protocol/record/events'
@@ -178,8 +179,13 @@ async function conclude(
 ): Promise<AttestedRun | null> {
   const { run, bundle } = loaded
   const effects = outcome.kind === 'fail' ? {} : effectsOf(dueEffects(bundle, outcome.traces))
-  const { reason, code, remedy } = outcome
-  const why = { reason, ...(code === undefined ? {} : { code }), ...(remedy === undefined ? {} : { remedy }) }
+  const { reason, code, remedy, blockedFeeds } = outcome
+  const why = {
+    reason,
+    ...(code === undefined ? {} : { code }),
+    ...(remedy === undefined ? {} : { remedy }),
+    ...(blockedFeeds && { blockedFeeds }),
+  }
   if (outcome.kind === 'fail') {
     await endRun(deps, run, 'failed', why, change)
     return null
@@ -193,6 +199,6 @@ async function conclude(
     ])
     return stored && { ...stored, task: effectTask }
   }
-  await endRun(deps, run, 'skipped', why, { ...change, ...statesOf(outcome, run.prepared) })
+  await endRun(deps, run, isBlockedSkip(outcome) ? 'failed' : 'skipped', why, { ...change, ...statesOf(outcome, run.prepared) })
   return null
 }

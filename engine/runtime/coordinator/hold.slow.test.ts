@@ -1,37 +1,14 @@
-import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { createHttp } from '../../adapters/http'
-import { startLoopback } from '../../adapters/http/loopback.fixture'
-import { secretVault } from '../../adapters/vault/secret-keys'
-import { createAlertScanner } from '../alerts/alert-loop'
+import { afterAll, expect, test } from 'vitest'
 import { assessDeployments } from '../health/assess-deployments'
 import { revertingWith } from '../testing/receivers.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
-import { alertCases } from '../use-cases/alerts'
 import { deviation, feedWrite, LOGGING, openQueue, pay, rowGraph } from './queue.fixture'
 import { OPERATORS, openQueueSuite } from './queue-suite.fixture'
 
-const { coordinator, openItems, openOrders } = await openQueueSuite()
+const { coordinator, openItems, openOrders, watchAlerts } = await openQueueSuite()
 afterAll(() => coordinator.close())
 
 const limit = (config = {}) => ({ id: 'limit', brick: 'jump-limit', version: 1, config: { percent: '10', ...config } })
-
-/** Gives the owner an alert channel. The returned function scans for incidents, and returns the messages sent so far, without their links. */
-async function watchAlerts() {
-  const messages: string[] = []
-  const hook = await startLoopback(async (request, response) => {
-    messages.push(JSON.parse((await request.toArray()).join('')).message.replace(/\n[^\n]*$/, ''))
-    response.end('{}')
-  })
-  const http = createHttp({ clock: coordinator.deps.clock, allow: () => true })
-  onTestFinished(() => Promise.all([hook.close(), http.close()]).then(() => {}))
-  const secrets = secretVault(() => [`0x${'77'.repeat(32)}`])
-  const deps = { ...coordinator.deps, secrets, http, mail: { send: async () => {} }, log: () => {} }
-  await alertCases(deps, secrets).putDestination(coordinator.installation.owner.key, null, { channel: 'webhook', url: hook.origin })
-  return async () => {
-    await createAlertScanner(deps).fullScan()
-    return messages.filter((message) => /^(Alert|Recovered):/.test(message))
-  }
-}
 
 test('nodes hold a jump until the owner has signed its acceptance, and the owner is alerted once', async () => {
   const graphWith = (config?: object) => rowGraph(limit(config), deviation, feedWrite)

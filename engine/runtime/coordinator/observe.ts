@@ -1,4 +1,5 @@
 import type { MemberObservation } from '../../interfaces'
+import { canComplete, explainAbsences } from '../../protocol/agree/absences'
 import type { Agreement, Shortfall } from '../../protocol/agree/agreement'
 import { type Choice, chooseSet } from '../../protocol/agree/choose-set'
 import { commonCause, headFailures, type WorkerFailure } from '../../protocol/agree/common-cause'
@@ -33,7 +34,8 @@ const SECRET_USE_PRECISION_MS = 10_000
 
 /**
  * Steps 2 to 4 of a run: requests an observation from every member and computes the agreement. It tries once all have responded, once a
- * quorum has and `graceMs` has passed, or at the deadline. The agreement is stored before any member sees it, so a process that takes over
+ * quorum has and `graceMs` has passed, or at the deadline. An optional value without a quorum is awaited while the remaining members could
+ * complete it. The agreement is stored before any member sees it, so a process that takes over
  * proposes the same one. A run whose members wait for a chain or a database is postponed, for as long as its report would be valid.
  * Returns null if there is no agreement or the run cannot continue here.
  */
@@ -70,19 +72,31 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   const times = { window, createdMs: run.createdMs, askedMs }
   const setInput = { bundle, catalogue: deps.catalogue, run: run.id, policy: { n, f, q }, basis, ...times }
 
-  async function listFailures(): Promise<Map<string, WorkerFailure[]>> {
+  const { steps } = bundle.content.plan
+
+  async function listRecords() {
     const earlier = stored.length > 0 ? await deps.store.observationRecords(run.id) : []
-    const records = [...earlier.filter(({ body }) => received.has(body.worker)), ...responses.answers.map(({ answer }) => answer)]
-    return new Map(records.map(({ body, trace }) => [body.worker, headFailures(bundle.content.plan.steps, trace)]))
+    return [...earlier.filter(({ body }) => received.has(body.worker)), ...responses.answers.map(({ answer }) => answer)]
+  }
+
+  const listFailures = async (relevant?: (agreeStep: string) => boolean): Promise<Map<string, WorkerFailure[]>> =>
+    new Map((await listRecords()).map(({ body, trace }) => [body.worker, headFailures(steps, trace, relevant)]))
+
+  async function propose(agreement: Agreement, gapMs: number): Promise<PreparedRun | null> {
+    const remarks = [await explainMissingValues(agreement), gapMs > 0 ? interruptionNote(gapMs) : '']
+    const traces = agreement.absent ? (await listRecords()).map(({ trace }) => trace) : []
+    const explained = explainAbsences(agreement, steps, traces, committee)
+    return progress.agreed(withExcusedMembers(explained, waitingMembers(responses.transientErrors)), joinSentences(remarks))
   }
 
   /** Names the failure for which members agreed that there is no value. The tail cannot know it. */
-  async function explainMissingValues({ values }: Agreement): Promise<string> {
-    if (Object.values(values).every((outputs) => Object.keys(outputs).length > 0)) return ''
+  async function explainMissingValues({ values, absent = [] }: Agreement): Promise<string> {
+    const isUnexplained = (id: string) => !absent.some(({ node }) => node === id)
+    if (!Object.entries(values).some(([id, outputs]) => Object.keys(outputs).length === 0 && isUnexplained(id))) return ''
     // The tail repeats the steps that follow from the trigger alone, and names their failures itself.
-    const derived = new Set(derivedSteps(bundle.content.plan.steps, deps.catalogue).map(({ id }) => id))
+    const derived = new Set(derivedSteps(steps, deps.catalogue).map(({ id }) => id))
     const isRootFailure = ({ node = '', fault }: WorkerFailure) => fault.code !== 'skipped' && !derived.has(node)
-    const failures = [...(await listFailures()).values()].map((own) => own.filter(isRootFailure))
+    const failures = [...(await listFailures(isUnexplained)).values()].map((own) => own.filter(isRootFailure))
     return commonCause(failures, committee)?.message ?? ''
   }
 
@@ -112,6 +126,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
 
   let quorumMs: number | undefined
   let evaluatedCount = 0
+  let isAwaitingValues = false
   try {
     for (;;) {
       const observations = [...stored, ...responses.answers.map(({ answer: { body, signature } }) => ({ body, signature }))]
@@ -143,20 +158,20 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
       // Stored observations start no grace period: the other members were only just requested, and must get their time to respond.
       if (observations.length >= q && (isLate || responses.answers.length >= q)) quorumMs ??= atMs
       const graceMs = quorumMs === undefined ? Number.POSITIVE_INFINITY : quorumMs + gracePeriodMs - atMs
-      if (isFinished || (graceMs <= 0 && observations.length > evaluatedCount)) {
+      if (isFinished || isAwaitingValues || (graceMs <= 0 && observations.length > evaluatedCount)) {
         evaluatedCount = observations.length
         const choice = chooseSet({ ...setInput, observations, nowMs: atMs, wrongClocks: wrongClocks(responses.answers) })
         const { result, gapMs } = choice
         if (result.ok) {
-          const remarks = [await explainMissingValues(result.agreement), gapMs > 0 ? interruptionNote(gapMs) : '']
-          return await progress.agreed(
-            withExcusedMembers(result.agreement, waitingMembers(responses.transientErrors)),
-            joinSentences(remarks),
-          )
+          // The wait for one value must leave the reports of the others enough time to reach their chains.
+          const hasTime = !isFinished && atMs < result.agreement.nowMs + terms.validityMs / 2
+          isAwaitingValues = hasTime && canComplete(result.agreement, countPendingMembers(responses), q)
+          if (!isAwaitingValues) return await propose(result.agreement, gapMs)
+        } else if (isFinished) {
+          const canRecover = mayPostpone && waiting.length > 0 && result.shortfall.got + waiting.length >= q
+          if (canRecover) return await progress.postpone(whyPostponed(waiting, committee))
+          return await endWithoutAgreement(result.shortfall, choice, atMs)
         }
-        const canRecover = mayPostpone && waiting.length > 0 && result.shortfall.got + waiting.length >= q
-        if (isFinished && canRecover) return await progress.postpone(whyPostponed(waiting, committee))
-        if (isFinished) return await endWithoutAgreement(result.shortfall, choice, atMs)
       }
       const nextSaveMs = await progress.show(atMs)
       if (nextSaveMs === null) return null

@@ -30,7 +30,7 @@ export async function uploadBeforeSettling(deps: RuntimeDeps, loaded: AttestedRu
   // Someone else may have delivered the reports without waiting.
   if ((await loadSlotResults(deps, run.id, outcome.reports)).every(({ state }) => state === 'delivered')) return null
   // An error response to a contract’s request names no content, and must still reach that contract.
-  const blocked = !outcome.reportsFailure && whyBlocked(bundle, outcome.traces, (await agreementOf(deps, run.id)).values, steps)
+  const blocked = !outcome.reportsFailure && whyBlocked(bundle, outcome.traces, await agreementOf(deps, run.id), steps)
   if (blocked) return failRun(deps, loaded, { ...blocked, reason: joinSentences([NOT_ATTEMPTED, blocked.reason]) })
 
   const validUntilMs = Math.min(...outcome.reports.map(({ report }) => Number(report.validUntil)))

@@ -2,11 +2,13 @@ import type { DeploymentActivity } from '../../adapters/prisma/store'
 import { type Holder, holdersOf } from '../../protocol/attest/holders'
 import { MAX_QUEUE_WAIT_MS } from '../../protocol/chain-watch/sighting'
 import type { HealthFacts } from '../../protocol/health/facts'
+import { feedStreaksOf } from '../../protocol/health/failing-feeds'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
 import { heldValuesOf } from '../../protocol/health/held-values'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
 import { maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
+import type { BundleContent } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
@@ -32,6 +34,7 @@ type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & {
   watchedChain: string | undefined
   backfillMs: number
   holders: Holder[]
+  settlements: BundleContent['settlements']
 }
 
 const plans = createLruCachePerDeps<Promise<PlanFacts>>(20_000)
@@ -64,7 +67,8 @@ export async function assessDeployments(
       const chains = chainIds.map((chain) => chainFactsOf(chain, activity))
       const queue = queueOf(activity, plan, nowMs)
       const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {})
-      return [activity.id, healthOf({ ...activity, ...plan, chains, queue, heldValues, isEngineUp: engines > 0 }, nowMs)]
+      const feedStreaks = activity.blockedFeeds ? feedStreaksOf(plan.settlements, activity.blockedFeeds) : []
+      return [activity.id, healthOf({ ...activity, ...plan, chains, queue, heldValues, feedStreaks, isEngineUp: engines > 0 }, nowMs)]
     }),
   )
 }
@@ -94,6 +98,7 @@ async function loadPlan({ store, catalogue }: HealthDeps, { id, bundleId }: Depl
     watchedChain: trigger?.watch?.chain,
     backfillMs: trigger?.watch?.backfillMs ?? 0,
     holders: holdersOf(content.plan.steps, catalogue),
+    settlements: content.settlements,
   }
 }
 

@@ -46,6 +46,15 @@ test.each(['chain_unreachable', 'http_timeout'])(
   },
 )
 
+test('a member waits for the chain of an optional value only if it has no other value', async () => {
+  const { deps, observed } = await observeFailing('chain_unreachable')
+  const optional = new Map(bundle.content.plan.steps.map(({ id }) => [id, new Set()]))
+  const withOther = { ...observed, body: { ...observed.body, values: { other: { value: '1' } } } }
+  await expect(deferIfChainIsDown('one', bundle, withOther, deps, optional)).resolves.toBeUndefined()
+  await expect(deferIfChainIsDown('one', bundle, withOther, deps)).rejects.toMatchObject({ code: 'chain_unreachable' })
+  await expect(deferIfChainIsDown('one', bundle, observed, deps, optional)).rejects.toMatchObject({ code: 'chain_unreachable' })
+})
+
 test('a member abstains if only its request timed out, and the node is up', async () => {
   const { deps, observed } = await observeFailing('http_timeout')
   deps.http.request.mockResolvedValue(BLOCK_NUMBER)

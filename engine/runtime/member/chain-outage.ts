@@ -21,11 +21,20 @@ type ProbeDeps = Pick<MemberDeps, 'http' | 'clock'>
 
 /**
  * Throws if the head has no value because a chain is down. A signed observation is final, so signing this one would lose the run. No value
- * leaves the member, so the retry gives the coordinator nothing to choose from. `key` identifies the run and the member.
+ * leaves the member, so the retry gives the coordinator nothing to choose from. `key` identifies the run and the member. The
+ * `optional` values are not waited for if the member has another value.
  * @throws {Fault} `chain_unreachable`, which is retryable.
  */
-export async function deferIfChainIsDown(key: string, bundle: Bundle, observed: Observed, deps: ProbeDeps): Promise<void> {
-  if (!headFailures(bundle.content.plan.steps, observed.traces).some(({ fault }) => NO_RESPONSE_CODES.includes(fault.code))) return
+export async function deferIfChainIsDown(
+  key: string,
+  bundle: Bundle,
+  observed: Observed,
+  deps: ProbeDeps,
+  optional: ReadonlyMap<string, unknown> = new Map(),
+): Promise<void> {
+  const hasValue = Object.keys(observed.body.values).length > 0
+  const failures = headFailures(bundle.content.plan.steps, observed.traces, (id) => !hasValue || !optional.has(id))
+  if (!failures.some(({ fault }) => NO_RESPONSE_CODES.includes(fault.code))) return
   const unanswered = observed.exchanges.filter(({ fault }) => fault && NO_RESPONSE_CODES.includes(fault.code))
   for (const chain of new Set(unanswered.flatMap(({ request }) => chainOfUrl(request.url) ?? []))) {
     // A node that responds to the probe is up. The request itself was too heavy for it then, and waiting would not help.

@@ -5,10 +5,12 @@ import { observationBodySchema } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
 import { withQueueBudget } from '../../protocol/observe/queue-budget'
 import { withSecrets } from '../../protocol/observe/secrets'
-import { isStorable } from '../../protocol/observe/storable'
+import { isStorable, toStorableJson } from '../../protocol/observe/storable'
+import { unstorableReplyFault, withStorableReplies } from '../../protocol/observe/storable-replies'
 import { observationHash, signObservation } from '../../protocol/observe/witness'
 import { distortAll, shiftOf } from '../../simulator/faults'
 import type { Bundle } from '../../workflow/bundle/bundle'
+import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { crashAfter } from '../runs/crash-point'
 import { checkAwaitedChain, deferIfChainIsDown } from './chain-outage'
 import { checkActs, refuseOlderActs } from './check-acts'
@@ -49,6 +51,10 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   const startedMs = deps.clock.monotonicMs()
   const baseHttp = await httpWithSecrets(task, bundle, deps)
   const http = withQueueBudget(baseHttp, bundle.content.limits.timeMs, () => deps.clock.monotonicMs())
+  const cachedHttp = deps.cache ? deps.cache.of(`${worker.address}/${task.deployment.id}`, http) : http
+  const optional = optionalValuesOf(bundle.content.plan.steps, catalogue)
+  // With optional values, a response that cannot be stored must cost only the value that depends on it.
+  const isolatesSources = optional.size > 0
   const observing = observe({
     bundle,
     catalogue,
@@ -58,7 +64,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
     state: { version: state.version, values: state.values },
     settled,
     nowMs: deps.clock.nowMs(),
-    http: deps.cache ? deps.cache.of(`${worker.address}/${task.deployment.id}`, http) : http,
+    http: isolatesSources ? withStorableReplies(cachedHttp) : cachedHttp,
     tick: () => deps.clock.monotonicMs(),
   })
   const timed = withTimeLimit(deps.clock, bundle.content.limits.timeMs, observing).then((observed) => ({
@@ -66,8 +72,10 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
     tookMs: Math.round((deps.clock.monotonicMs() - startedMs) * 10) / 10,
   }))
   const { observed, tookMs } = await finishTogether(prepared, deps.clock, timed)
-  const { body, exchanges, traces } = observed
-  await deferIfChainIsDown(key, bundle, observed, deps)
+  const { body, exchanges } = observed
+  const traces: typeof observed.traces =
+    isolatesSources && !isStorable(observed.traces) ? JSON.parse(toStorableJson(observed.traces)) : observed.traces
+  await deferIfChainIsDown(key, bundle, observed, deps, optional)
   if (fault?.kind === 'lag') await deps.clock.sleep(fault.lagMs)
   const reportedBody =
     fault?.kind === 'lie' || fault?.kind === 'collude'
@@ -75,7 +83,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
       : body
   const signed = await signObservation(reportedBody, (digest) => signer.sign(digest))
   const observation = { ...signed, worker: worker.address, hash: observationHash(reportedBody), exchanges, trace: traces, tookMs }
-  refuseUnstorable(observation)
+  if (!isStorable(observation)) throw unstorableReplyFault()
   const { said, seen } = await deps.journal.observe(task.deployment.id, observation, deps.clock.nowMs())
   crashAfter('worker.observed')
   refuseOlderActs(task, seen)
@@ -98,10 +106,3 @@ export const simulatedCrashFault = (): Fault =>
   new Fault('worker_silent', 'The worker is not responding.', {
     remedy: 'No action is needed: the committee tolerates up to f missing workers.',
   })
-
-function refuseUnstorable(observation: MemberObservation) {
-  if (isStorable(observation)) return
-  throw new Fault('reply_unstorable', 'A response contains a NUL character or a lone surrogate, which is not valid text.', {
-    remedy: 'Use a source that responds with text or JSON.',
-  })
-}

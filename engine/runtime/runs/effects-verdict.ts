@@ -1,5 +1,6 @@
 import type { EffectRecord } from '../../adapters/prisma/store'
 import type { Outcome } from '../../protocol/attest/attestation'
+import { isBlockedSkip } from '../../protocol/attest/tail-failures'
 
 /** What a run’s effects mean for the run, once none of its reports is outstanding. */
 export type EffectsVerdict =
@@ -31,8 +32,10 @@ export function judgeEffects(
   const done = effects.filter(({ status }) => status === 'done')
   const results = hasOwnResult ? [reason] : done.map(({ detail }) => detail)
   // The outcome has a code if a failed brick blocked some of the workflow’s writes or effects.
-  if (failed.length === 0 && code !== undefined)
-    return { kind: 'failed', end: 'partly_settled', details: results, code, remedy, storesState: true }
+  if (failed.length === 0 && code !== undefined) {
+    const end = isBlockedSkip({ kind, code }) ? 'failed' : 'partly_settled'
+    return { kind: 'failed', end, details: results, code, remedy, storesState: true }
+  }
   if (failed.length === 0) return { kind: 'done', end: isSkip ? 'skipped' : 'settled', details: results }
   const hasAcceptedRecipients = failed.some(({ recipients }) => recipients !== null && recipients.accepted.length > 0)
   const isPartial = !isSkip && (reports.length > 0 || hasAcceptedRecipients || done.some(({ step }) => !answers.includes(step)))

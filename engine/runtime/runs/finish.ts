@@ -10,6 +10,7 @@ import { findBrick } from '../../workflow/compile/resolve'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from './advance'
+import { blockedFeedsAfter } from './blocked-feeds'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { itemsOfEnd, itemsOfLastWrite, itemsOfReports } from './open-items'
@@ -25,6 +26,9 @@ export interface EndReason {
   code?: string
   remedy?: string
 }
+
+/** With `blockedFeeds`, health counts a run’s failure against those feeds, and not against the deployment. */
+type RecordedEnd = EndReason & Pick<Outcome, 'blockedFeeds'>
 
 /** Joins texts with spaces and drops empty ones. A part such as “moved 0.1 % < 0.5 %” gets a full stop if another part follows it. */
 export const joinSentences = (parts: readonly string[]): string =>
@@ -44,7 +48,7 @@ export async function endRun(
   deps: RuntimeDeps,
   run: RunRecord,
   end: RunEnd,
-  why: EndReason,
+  why: RecordedEnd,
   change: Partial<RunChange> = {},
 ): Promise<boolean> {
   const note = run.prepared?.note ?? (run.status === 'due' ? run.reason : '')
@@ -75,13 +79,15 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
   if (slots.some(({ state }) => state === 'unsent' || state === 'pending')) return false
   const delivered = slots.filter(({ state }) => state === 'delivered')
   const stored = await withoutLateState(deps, loaded, outcome)
+  const blockedFeeds = blockedFeedsAfter(loaded.bundle, outcome, slots)
   if (delivered.length === slots.length) {
     const items = await itemsOfReports(deps, loaded, outcome, slots)
-    return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered) }, items)
+    return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered), blockedFeeds }, items)
   }
   const storing = writesThatStoreState(deps.catalogue, loaded.bundle)
   const states = delivered.some(({ report }) => writesFor(report, storing)) ? statesOf(stored, run.prepared) : {}
-  await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', undeliveredReason(run, slots), states)
+  const why = { ...undeliveredReason(run, slots), ...(blockedFeeds && { blockedFeeds }) }
+  await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', why, states)
   return true
 }
 
@@ -90,7 +96,7 @@ export async function endUndelivered(
   deps: RuntimeDeps,
   loaded: PreparedRun,
   end: RunEnd,
-  why: EndReason,
+  why: RecordedEnd,
   change: Partial<RunChange>,
 ): Promise<void> {
   const outcome = await outcomeOf(deps, loaded)
@@ -188,7 +194,11 @@ async function endByVerdict(
 ): Promise<boolean> {
   const { run } = loaded
   const reason = joinSentences(verdict.details)
-  const why = verdict.kind === 'failed' ? { reason, code: verdict.code, remedy: verdict.remedy } : { reason }
+  const { code, blockedFeeds } = outcome
+  const why =
+    verdict.kind === 'failed'
+      ? { reason, code: verdict.code, remedy: verdict.remedy, ...(blockedFeeds && verdict.code === code && { blockedFeeds }) }
+      : { reason }
   const states = verdict.kind === 'done' || verdict.storesState ? statesToStore(run, outcome) : {}
   const items = verdict.kind === 'failed' ? await itemsOfLastWrite(deps, loaded, outcome, why, verdict.storesState) : {}
   return endRun(deps, run, verdict.end, why, { ...change, ...states, ...items })

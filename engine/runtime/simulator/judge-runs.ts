@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { JudgedRun, RunToJudge, WorkerRecordStore } from '../../adapters/prisma/store'
 import type { NetworkWork } from '../../interfaces'
+import { hasDisputedAbsence } from '../../protocol/agree/absences'
 import { isOperator } from '../../protocol/committee/committee'
 import type { ObservationBody } from '../../protocol/observe/observation'
 import { type Basis, judgeAgreement } from '../../protocol/offences/judge-agreement'
@@ -41,7 +42,8 @@ async function judgeRun(run: RunToJudge, replay: ReplayRun, log: JudgeOptions['l
   const addresses = members.map(({ address }) => address)
   const strikes = new Map(judgeAgreement(agreement, addresses, basis).map((strike) => [strike.worker, strike]))
   // An outlier gets no strike in a set that spans an outage, but a replay still exposes a liar.
-  const isSuspect = Object.values(agreement.judgements).some((all) => all.some(({ inlier }) => !inlier))
+  const hasOutlier = Object.values(agreement.judgements).some((all) => all.some(({ inlier }) => !inlier))
+  const isSuspect = hasOutlier || hasDisputedAbsence(agreement)
   const offencesByWorker = isSuspect ? await replayOffences(id, replay, log) : new Map<Hex, Strike>()
   return {
     id,

@@ -13,6 +13,7 @@ import { checkFinalityLag } from './checks/check-finality-lag'
 import { checkHeartbeats } from './checks/check-heartbeats'
 import { checkHosts } from './checks/check-hosts'
 import { checkLooksBack } from './checks/check-looks-back'
+import { checkOptionalValues } from './checks/check-optional-values'
 import { checkPartialTotals } from './checks/check-partial-totals'
 import { checkReadBeforeCall } from './checks/check-read-before-call'
 import { checkRowTimes } from './checks/check-row-times'
@@ -149,6 +150,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     ...checkReadBeforeCall(validNodes, original.meta.targets),
     ...checkStoppedReference(resolved),
     ...checkUntrackedWrites(resolved),
+    ...checkOptionalValues(validNodes, loops.of),
     ...checkUnused(resolved),
   )
 

@@ -18,6 +18,12 @@ export const runCodes: CodeGroup = {
       cause: 'The feed has not been updated for longer than the workflow’s schedule and heartbeat allow.',
       remedy: 'Check the latest runs. The engine may be stopped, the chain unreachable, or the relayer out of funds.',
     },
+    feeds_failing: {
+      title: 'Some feeds are not being updated',
+      cause:
+        'The workers do not agree on a feed’s value, a brick before its Feed write fails, or the feed rejects the value. The workflow’s other feeds go on.',
+      remedy: 'The last run names the cause. Fix the feed’s sources or settings, or remove the feed, and deploy the new version.',
+    },
     value_held: {
       title: 'A value is held',
       cause: 'The new value differs from the last written value by more than the Jump limit brick allows, so it is not written.',

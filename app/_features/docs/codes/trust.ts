@@ -28,6 +28,13 @@ export const trustCodes: CodeGroup = {
       cause: 'Workers could take different branches here, so their observations would not be comparable.',
       remedy: 'Merge the branches before the Agree brick, or move the Condition after it.',
     },
+    optional_value_unsafe: {
+      title: 'A missing value could change the result',
+      cause:
+        'A Median with “Skip if not agreed” leads to a brick that runs without its value, such as Fallback, Merge or On failure, or to a Stop. The engine selects which observations count, so it could withhold the value to choose what the workflow does.',
+      remedy:
+        'Turn off “Skip if not agreed”, or disconnect that brick. To use a second source if the first fails, put Fallback before Median.',
+    },
     observe_after_agree: {
       title: 'Source after consensus',
       cause:

@@ -3,10 +3,11 @@ import * as z from 'zod'
 import type { RecipientProgress } from '../../../../bricks/kit'
 import type { Notice } from '../../../../prisma/client/client'
 import type { Incident, OpenIncident } from '../../../interfaces'
+import type { Streak } from '../../../protocol/health/failing-feeds'
 import { type Exchange, exchangeSchema } from '../../../protocol/observe/observation'
 import { type AdminStop, operatorStopSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
-import { hex, recipientProgressSchema } from '../column-schemas'
+import { feedStreaksSchema, hex, recipientProgressSchema } from '../column-schemas'
 import { type CommitteeMember, readCommitteeMembers } from '../queries/committee-members'
 import { recordIncidents } from '../queries/record-incidents'
 import { readPacked } from '../retention/read-packed'
@@ -60,6 +61,8 @@ export interface WatchedDeployment {
   /** The newest run that has ended. */
   lastRun: { id: Hex; reason: string } | null
   failing: { runs: number; code: string; reason: string; remedy: string; sinceMs: number; lastRunId: Hex } | null
+  /** The feeds that runs leave out while others go on, by the step that writes them, and the reason of the last such run. */
+  failingFeeds: { streaks: Record<string, Streak>; reason: string; remedy: string } | null
   /** How many consecutive failed runs raise an alert, or null for the default. */
   alertAfter: number | null
 }
@@ -130,6 +133,7 @@ const watchedSchema = z.array(
     failing: z
       .object({ runs: z.int(), code: z.string(), reason: z.string(), remedy: z.string(), sinceMs: z.int(), lastRunId: hex })
       .nullable(),
+    failingFeeds: z.object({ streaks: feedStreaksSchema, reason: z.string(), remedy: z.string() }).nullable(),
     alertAfter: z.int().nullable(),
   }),
 )
@@ -165,6 +169,7 @@ export function createAlertStore(db: Database): AlertStore {
             exists (select 1 from chain_cursor where deployment_id = d.id) as "hasChainTrigger",
             (select to_jsonb(f) from (select runs, code, reason, remedy, since_ms as "sinceMs", last_run_id as "lastRunId"
               from failing where deployment_id = d.id) f) as failing,
+            (select to_jsonb(f) from (select streaks, reason, remedy from failing_feeds where deployment_id = d.id) f) as "failingFeeds",
             coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
               order by created_ms, number limit 1), '') as "queueReason",
             (select jsonb_build_object('runNumber', run_number, 'reason', reason) from open_item

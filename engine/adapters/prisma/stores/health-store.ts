@@ -1,11 +1,12 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
+import type { Streak } from '../../../protocol/health/failing-feeds'
 import { MAX_COUNTED } from '../../../protocol/health/open-items'
 import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
-import { hex } from '../column-schemas'
+import { feedStreaksSchema, hex } from '../column-schemas'
 import { recordHeartbeat, uptimeStatements } from '../queries/record-uptime'
 
 /** A deployment with its recorded activity. */
@@ -17,6 +18,8 @@ export interface DeploymentActivity extends ActivityFacts {
   targetChains: string[]
   /** The gas that its last delivered write used on each chain, if known. */
   lastGas: Record<string, number>
+  /** The feeds that its last run left out while others went on, by the step that writes them. An upgrade may have removed some. */
+  blockedFeeds: Record<string, Streak> | null
   /** The runs of messages and chain events that have not started. */
   queuedRuns: Outstanding | null
   /** The chain events that have no run yet, and the earliest time at which one of them becomes too old. */
@@ -68,6 +71,7 @@ const activitySchema = z.array(
     hasSucceeded: z.boolean(),
     isUpgradeUntested: z.boolean(),
     failures: z.object({ runs: z.int(), sinceMs: time }).nullable(),
+    blockedFeeds: feedStreaksSchema.nullable(),
     openRuns: z.array(z.object({ phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time })),
     openItems: outstandingSchema,
     queuedRuns: outstandingSchema,
@@ -138,6 +142,7 @@ export function createHealthStore(db: Database): HealthStore {
             ${hasSucceededSince(Prisma.sql`1`)} as "hasSucceeded",
             d.version > 1 and not ${hasSucceededSince(Prisma.sql`d.version`)} as "isUpgradeUntested",
             (select jsonb_build_object('runs', runs, 'sinceMs', since_ms) from failing where deployment_id = d.id) as failures,
+            (select streaks from failing_feeds where deployment_id = d.id) as "blockedFeeds",
             (select coalesce(jsonb_agg(oldest), '[]') from (${OPEN_RUNS}) oldest) as "openRuns",
             ${OUTSTANDING},
             (select jsonb_build_object('code', code, 'atMs', at_ms) from received_message

@@ -64,7 +64,8 @@ const METRICS_SQL = `select
   (select json_build_object('count', count(*), 'oldestMs', min(least(c.next_ms, c.waits_ms)))
     from trigger_cursor c join deployment d on d.id = c.deployment_id where d.status = 'running' and c.next_ms <= $1) as overdue,
   ${jsonArray('select status, count(*) from deployment group by 1')} as deployments,
-  (select count(*)::int from failing f join deployment d on d.id = f.deployment_id where d.status = 'running' and f.runs >= $2) as failing,
+  (select count(*)::int from deployment where status = 'running' and id in (select deployment_id from failing where runs >= $2
+    union all select deployment_id from failing_feeds, jsonb_each(streaks) feed where (feed.value->>'runs')::int >= $2)) as failing,
   (select count(*)::int from open_item i join deployment d on d.id = i.deployment_id
     where i.closed_ms is null and d.status <> 'closed') as "openItems",
   (select count(*)::int from incident i join deployment d on d.id = i.deployment_id
