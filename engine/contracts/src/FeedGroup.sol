@@ -13,7 +13,7 @@ contract FeedGroup is Movable {
 
     // These share the slot of `writer`.
     bool public isFrozen;
-    /// When the group was last unfrozen, or zero. A value that was observed until then is never written.
+    /// When the group was last unfrozen, or zero. Values that are dated until then are refused.
     uint40 public unfrozenAtS;
 
     event Frozen(bool isFrozen);

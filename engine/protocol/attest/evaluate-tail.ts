@@ -126,7 +126,7 @@ function callsOf(
   if (refused && !input.allowLossyCalls) throw refused
   const calls = (ownEntryOf(input.targets, step.id) ?? []).map((target, targetIndex) => ({
     ...{ node: step.id, slot: slot * 256 + targetIndex, targetIndex, target, payload: data },
-    deliveryGas: Math.min(deliveryGas * (target.deliveryMultiplier ?? 1), MAX_GAS),
+    deliveryGas: deliveryGas * (target.deliveryMultiplier ?? 1),
   }))
   return { calls, failure }
 }
@@ -144,7 +144,7 @@ function reportOf(input: TailInput, { target, payload, deliveryGas, ...place }: 
     slot: place.slot,
     receiver,
     payloadHash: keccak256(payload),
-    deliveryGas,
+    deliveryGas: Math.min(deliveryGas, MAX_GAS),
     setHash: agreement.setHash,
     observedAt: BigInt(reportTimeOf(input)),
     validUntil: BigInt(agreement.nowMs + validityMs),

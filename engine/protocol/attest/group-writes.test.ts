@@ -54,7 +54,8 @@ test('grouping keeps every due write once, on its chain, and a report’s slot d
         expect(feeds !== undefined).toBe(target.group !== undefined)
         if (!feeds) continue
         const entries = feeds.map(({ receiver, slot }) => ({ feed: receiver, answer: all[slot >> 8].answer }))
-        expect([receiver, decodeGroupWrite(payload), deliveryGas]).toEqual([target.group, { entries, observedAtMs: NOW }, 7 * feeds.length])
+        const gas = 60_000 * (target.deliveryMultiplier ?? 1) + 7 * feeds.length
+        expect([receiver, decodeGroupWrite(payload), deliveryGas]).toEqual([target.group, { entries, observedAtMs: NOW }, gas])
         expect(everything.find((one) => one.slot === slot).feeds).toEqual(expect.arrayContaining(feeds))
         expect([writesFor(report, [feeds.at(-1).node]), writesFor(report, ['other'])]).toEqual([true, false])
       }

@@ -99,6 +99,7 @@ export const eventDataSchemas = {
     hash: z.string(),
     isAnswered: z.literal(true).optional(),
     isRelayed: z.literal(true).optional(),
+    unwritten: z.array(unwrittenFeedSchema).optional(),
   }),
   'settlement.final': z.object({ slot: z.int(), hash: z.string(), block: z.int() }),
   'settlement.reorged': z.object({ slot: z.int(), hash: z.string(), block: z.int() }),

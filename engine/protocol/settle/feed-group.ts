@@ -21,6 +21,9 @@ const MAX_FEEDS_PER_REPORT = 100
  */
 export const feedsPerReport = (deliveryMultiplier = 1): number => Math.max(Math.floor(MAX_FEEDS_PER_REPORT / deliveryMultiplier), 1)
 
+/** The gas that a report gives the group itself, beyond that of its writes and before the `deliveryMultiplier`. It must never change either. */
+export const GROUP_OWN_GAS = 60_000
+
 export const GROUP_WRITE_SIGNATURE = 'write(bytes entries, uint64 observedAtMs)'
 const SELECTOR = '0x6db10323'
 const ANSWER_BITS = 176

@@ -99,8 +99,11 @@ export async function checkUndelivered(deps: RuntimeDeps, loaded: PreparedRun, s
     try {
       const hash = slot.state === 'pending' ? null : await destinationOf(chain).findDelivery(deps, loaded, slot)
       const retry = hash === null ? await decideRetry(deps, loaded, slot) : 'never'
-      if (hash !== null)
-        findings.events.push({ type: 'settlement.skipped', data: { slot: number, chain, receiver, hash, isRelayed: true } })
+      if (hash !== null) {
+        const unwritten = slot.report.feeds && (await destinationOf(chain).findUnwritten?.(deps, loaded, slot.report, hash))
+        const data = { slot: number, chain, receiver, hash, isRelayed: true as const, ...(unwritten?.length && { unwritten }) }
+        findings.events.push({ type: 'settlement.skipped', data })
+      }
       if (retry === 'now') retried.push(number)
       findings.isWaiting ||= retry === 'later'
     } catch (error) {

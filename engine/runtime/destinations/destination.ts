@@ -3,6 +3,7 @@ import type { ChainId, RunChange, SignedDelivery } from '../../interfaces'
 import type { Attestation, SlotReport } from '../../protocol/attest/attestation'
 import type { Committee } from '../../protocol/committee/committee'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
+import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { RuntimeDeps } from '../deps'
 import type { LoadedRun, PreparedRun } from '../runs/load'
 import type { SlotResult } from '../runs/slot-results'
@@ -48,6 +49,8 @@ export interface Destination {
    * empty string if the hash cannot be found, or null if there is no such delivery.
    */
   findDelivery(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult): Promise<string | null>
+  /** Finds the feeds that did not take their values from a group’s report, which `findDelivery` has found in the transaction `hash`. */
+  findUnwritten?(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport, hash: string): Promise<UnwrittenFeed[]>
   /** Whether an undelivered call can no longer be executed. Later runs wait for that, so it may act to bring it about. */
   confirmExpiry(deps: RuntimeDeps, run: Hex, delivery: SignedDelivery): Promise<boolean>
   /** Present if the engine can find out by simulation when a reverted call is worth sending again. */

@@ -1,3 +1,4 @@
+import { isHash } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { ChainCall, RunChange, SettlementRecord } from '../../interfaces'
@@ -24,6 +25,7 @@ import { anchorOf } from '../runs/targets'
 import { ensureGroupReady, ensureTargetReady } from '../signer-sets/ensure-target'
 import { findLostSet } from '../signer-sets/lost-sets'
 import { ensureOperatorSet } from '../signer-sets/operator-sets'
+import { findUnwrittenFeeds } from '../tx-monitor/read-group-writes'
 import { watchChains } from '../tx-monitor/watch-chains'
 import type { DeliveryAttemptFailure, Destination } from './destination'
 
@@ -117,6 +119,11 @@ export const evmDestination: Destination = {
   },
 
   findDelivery,
+
+  async findUnwritten(deps, { terms }, report, hash) {
+    const chain = chainOf(deps, report.chain)
+    return findUnwrittenFeeds(chain, terms, report, isHash(hash) ? await chain.receipt(hash) : null)
+  },
 
   async confirmExpiry(deps, run, { chain: id, validUntilMs }) {
     const chain = chainOf(deps, id)

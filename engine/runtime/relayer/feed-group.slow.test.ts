@@ -5,10 +5,13 @@ import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import { sealEvidence } from '../../protocol/record/evidence'
+import { encodeSettle } from '../../protocol/settle/encode'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { CHAIN, deviation, feedWrite, openQueue, rowGraph } from '../coordinator/queue.fixture'
 import { OPERATORS, openQueueSuite } from '../coordinator/queue-suite.fixture'
 import { chainOf } from '../deps'
+import { drawnRun } from '../member/drive.fixture'
+import { outcomeOf } from '../runs/outcome'
 import { bundleOf, readerOf, termsOf } from '../testing/installation.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
@@ -89,13 +92,25 @@ const answerOf = async (address: Hex) =>
 const evidenceOf = async (run: Hex) => JSON.parse(JSON.stringify(await suite.coordinator.installation.engine.getEvidence(run)))
 const failedChecks = async (evidence) => (await verifyEvidence(evidence, catalogue)).checks.filter(({ ok }) => !ok)
 
+/** Submits the newest run’s signed report from a stranger’s account. */
+async function submitNewest(queue, signed) {
+  const { deps } = suite.coordinator
+  const { id } = (await queue.runs()).at(-1)
+  const [{ slot, report, payload }] = (await outcomeOf(deps, await drawnRun(deps, id))).reports
+  const signatures = signed
+    .filter((one) => one.run === id && one.slot === slot)
+    .map(({ worker, signature }) => ({ signer: worker, signature }))
+  const signers = OPERATORS.map(({ address }) => address)
+  await sendFrom(STRANGER, ANCHOR_ADDRESS, encodeSettle({ report, payload, signers, signatures }))
+}
+
 test('four nodes write the due feeds with one report, whose evidence verifies, and a new feed changes no other address', async () => {
   const { queue, group, feeds, targets, write, answers } = await openGroup()
   expect(await write({ a: 10, b: -20, c: 30 })).toMatchObject({ end: 'settled', settlements: [{ slot: 0, receiver: group }] })
   expect(await answers()).toEqual([10, -20, 30])
 
   const second = await write({ a: 10, b: -20, c: 60 })
-  expect(second).toMatchObject({ end: 'settled', settlements: [{ slot: 0, report: { deliveryGas: 120_000 } }] })
+  expect(second).toMatchObject({ end: 'settled', settlements: [{ slot: 0, report: { deliveryGas: 180_000 } }] })
   expect(await answers()).toEqual([10, -20, 60])
   const evidence = await evidenceOf(second.id)
   expect(await failedChecks(evidence)).toEqual([])
@@ -170,4 +185,26 @@ test('a feed that was moved away stops no other, whoever submits the report, and
   expect(await answers()).toEqual([40, 20, 120])
 
   expect(await write({ a: 40, b: 160, c: 120 })).toMatchObject({ end: 'failed', code: 'feed_moved', settlements: [] })
+})
+
+test('a feed that is missing when someone else submits the report is not taken for written, even if the engine sends nothing', async () => {
+  const { coordinator } = suite
+  const { queue, write, openFeeds } = await openGroup(graphOf(['a']))
+  await write({ a: 1 })
+  const chain = chainOf(coordinator.deps, CHAIN)
+  const { simulate } = chain
+  for (const [at, isSent] of [true, false].entries()) {
+    const fields = ['a', 'b', 'c'].slice(0, at + 2)
+    await queue.upgrade(graphOf(fields), { targets: termsOf(bundleOf(graphOf(fields)), 4).targets })
+    const attest = vi.spyOn(coordinator.deps.nodes, 'attest')
+    // The stranger submits the report just before the engine creates the new feed.
+    vi.spyOn(chain, 'simulate').mockImplementation(async (call) => {
+      if (call.to !== ANCHOR_ADDRESS) await submitNewest(queue, (await Promise.all(attest.mock.results.map(({ value }) => value))).flat())
+      return isSent || call.to !== ANCHOR_ADDRESS ? simulate(call) : { ok: false, reason: 'Down', data: '0x' }
+    })
+    const run = await write(Object.fromEntries(fields.map((field) => [field, 10 * (at + 1)])))
+    expect(run).toMatchObject({ end: 'partly_settled', code: 'feed_not_written', settlements: { length: Number(isSent) } })
+    expect(await openFeeds()).toEqual([`feed ${at + 1}`])
+    vi.restoreAllMocks()
+  }
 })

@@ -207,7 +207,7 @@ async function endByVerdict(
 /** Returns the end reason of a run whose reports were all delivered. It has a code if a feed of a group rejected its value. */
 function settledReason({ reason }: Outcome, delivered: readonly SlotResult[]): EndReason {
   const writes = delivered.flatMap(writeResultsOf)
-  const ignored = writes.flatMap(({ report, settlement }) => (settlement?.superseded ? report.receiver : []))
+  const ignored = writes.flatMap(({ report, isIgnored }) => (isIgnored ? report.receiver : []))
   const notes = [
     ...(ignored.length > MAX_LISTED_FAILURES
       ? [`${ignored.length} feeds ignored their values, because they already held values that were observed later.`]
@@ -218,7 +218,7 @@ function settledReason({ reason }: Outcome, delivered: readonly SlotResult[]): E
   const [first] = failures
   if (!first) return { reason: joinSentences([reason, ...notes]) }
   const messages = failures.slice(0, MAX_LISTED_FAILURES).map(({ message }) => message)
-  const count = `${failures.length} of ${writes.length} writes were rejected.`
+  const count = `${failures.length} of ${writes.length} writes failed.`
   return { reason: joinSentences([...messages, count, reason, ...notes]), code: first.code, remedy: first.remedy }
 }
 

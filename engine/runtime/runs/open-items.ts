@@ -153,7 +153,7 @@ export async function itemsOfReports(
   const isBlocked = outcome.code !== undefined && !outcome.reportsFailure
   const blocked = isBlocked && (isQueued || isLastWrite) ? [isLastWrite ? lastWriteItem(outcome) : triggerItem(outcome)] : []
   // A feed that ignored the value may hold one that is older than an open item’s.
-  const keys = relevant.flatMap(({ report, settlement }) => (settlement?.superseded ? [] : (keyOf(report) ?? [])))
+  const keys = relevant.flatMap(({ report, isIgnored }) => (isIgnored ? [] : (keyOf(report) ?? [])))
   const openKeys = new Set(items.map(({ key }) => key))
   const supersedes = keys.filter((key) => openKeys.has(key) || !undelivered.some(({ report }) => keyOf(report) === key))
   const isRequeued = isQueued && /:v\d+$/.test(run.triggerKey)

@@ -4,6 +4,7 @@ import { writesOf } from '../../protocol/attest/group-writes'
 import type { RunEventData } from '../../protocol/record/events'
 import { type FailedDelivery, foldFailedDeliveries } from '../../protocol/record/failed-deliveries'
 import { foldSkippedReports } from '../../protocol/record/fold-settlements'
+import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { RuntimeDeps } from '../deps'
 
 /**
@@ -14,22 +15,26 @@ import type { RuntimeDeps } from '../deps'
 export type SlotResult = { report: SlotReport; settlement: SettlementRecord | undefined } & (
   | { state: 'unsent' | 'expired' }
   | { state: 'pending'; failure?: FailedDelivery }
-  | { state: 'delivered'; note?: string }
+  | { state: 'delivered'; note?: string; unwritten?: UnwrittenFeed[] | undefined }
   | { state: 'failed'; failure: FailedDelivery }
 )
 
 /** Returns why a report’s receiver reverted, if it did. */
 export const failureOf = (slot: SlotResult): FailedDelivery | undefined => ('failure' in slot ? slot.failure : undefined)
 
-/** Splits the result of a group’s report into one for each of its feeds, which may have rejected or ignored its value. */
-export function writeResultsOf(slot: SlotResult): SlotResult[] {
+/**
+ * Returns the result of each write of a report, of which a group’s report has several. A feed may have rejected its value, or ignored it
+ * because it held a newer one.
+ */
+export function writeResultsOf(slot: SlotResult): (SlotResult & { isIgnored: boolean })[] {
   const { settlement } = slot
-  return writesOf(slot.report).map((report): SlotResult => {
-    const unwritten = slot.state === 'delivered' && settlement?.unwritten?.find(({ feed }) => feed === report.receiver)
-    if (!settlement || !unwritten) return { ...slot, report }
-    if (!unwritten.failure) return { ...slot, report, settlement: { ...settlement, superseded: true } }
-    const failure = { slot: report.slot, chain: report.chain, receiver: report.receiver, sent: true, ...unwritten.failure }
-    return { report, settlement: { ...settlement, superseded: false }, state: 'failed', failure }
+  if (!slot.report.feeds) return [{ ...slot, isIgnored: settlement?.superseded === true }]
+  const unwritten = slot.state === 'delivered' ? (slot.unwritten ?? settlement?.unwritten) : undefined
+  return writesOf(slot.report).map((report) => {
+    const found = unwritten?.find(({ feed }) => feed === report.receiver)
+    if (!found?.failure) return { ...slot, report, isIgnored: found !== undefined }
+    const failure = { slot: report.slot, chain: report.chain, receiver: report.receiver, sent: true, ...found.failure }
+    return { report, settlement, state: 'failed', failure, isIgnored: false }
   })
 }
 
@@ -57,7 +62,14 @@ export async function loadSlotResults(
     // report is valid.
     if (settlement?.status === 'included' && (skipEvent || failure || isExpired))
       return { report, settlement, state: 'pending', ...(failure && !skipEvent && { failure }) }
-    if (skipEvent) return { report, settlement, state: 'delivered', note: describeSkippedReport(skipEvent, settlement !== undefined) }
+    if (skipEvent)
+      return {
+        report,
+        settlement,
+        state: 'delivered',
+        unwritten: skipEvent.unwritten,
+        note: describeSkippedReport(skipEvent, settlement !== undefined),
+      }
     if (failure) return { report, settlement, state: 'failed', failure }
     return { report, settlement, state: isExpired ? 'expired' : 'unsent' }
   })

@@ -11,15 +11,16 @@ const REJECTED = toEventSelector(getAbiItem({ abi: feedGroupAbi, name: 'Rejected
 
 /**
  * Finds the feeds that did not take their values from a group’s delivered report. A feed without an event in the receipt is read, because
- * someone else’s transaction may have delivered the report.
+ * another transaction may have delivered the report. Without a receipt, every feed is read as it is now.
  * @throws {Fault} `chain_unreachable`.
  */
 export async function findUnwrittenFeeds(
   chain: Chain,
   terms: DeploymentTerms,
   { receiver: group, report, feeds = [] }: SlotReport,
-  { logs, blockHash }: Receipt,
+  receipt: Receipt | null,
 ): Promise<UnwrittenFeed[]> {
+  const logs = receipt?.logs ?? []
   const updated = new Set(logs.map(({ address }) => lowerAddress(address)))
   const rejections = logs.filter(({ address, topics }) => lowerAddress(address) === group && topics[0] === REJECTED)
   const rejected = new Set(rejections.map(({ topics }) => lowerAddress(`0x${topics[1]?.slice(-40)}`)))
@@ -28,16 +29,18 @@ export async function findUnwrittenFeeds(
     if (updated.has(feed)) return []
     const call = { from: chain.relayer, to: feed, data: encodeFunctionData({ abi: feedAbi, functionName: 'latestObservedAtMs' }) }
     // A node that lacks the state of that block is asked for the latest.
-    const latest = await chain.tryCall(call, { hash: blockHash }).catch(() => chain.tryCall(call))
-    if (!rejected.has(feed) && latest.ok && hexToBigInt(latest.data) === report.observedAt) return []
-    const failure = (await explainRejection(chain, terms, group, write)) ?? (rejected.has(feed) ? rejectedEarlier(chain, feed) : null)
-    return [failure ? { feed, failure } : { feed }]
+    const latest = await chain.tryCall(call, receipt ? { hash: receipt.blockHash } : 'latest').catch(() => chain.tryCall(call))
+    const heldMs = latest.ok && !rejected.has(feed) ? hexToBigInt(latest.data) : 0n
+    if (heldMs === report.observedAt) return []
+    const failure = await explainRejection(chain, terms, group, write)
+    return [!failure && heldMs > report.observedAt ? { feed } : { feed, failure: failure ?? missedValue(chain, feed) }]
   })
   return (await Promise.all(found)).flat()
 }
 
-const rejectedEarlier = ({ settings: { name } }: Chain, feed: string) => ({
-  code: 'delivery_reverted',
-  message: `The feed ${feed} on ${name} rejected its value, but accepts its group’s writes by now.`,
-  remedy: 'The next run writes a new value.',
+/** The feed may have been created or moved after the report was delivered. After a restore, the run’s slot may have had another report. */
+const missedValue = ({ settings: { name } }: Chain, feed: string) => ({
+  code: 'feed_not_written',
+  message: `The feed ${feed} on ${name} does not hold this run’s value, although the run’s report was delivered.`,
+  remedy: 'The feed accepts its group’s writes by now, so the next run can write it.',
 })

@@ -31,6 +31,13 @@ export const settlementCodes: CodeGroup = {
         'The account that controls the feed has proposed moving it to this deployment, but nobody has completed the move. No transaction was sent.',
       remedy: 'Complete the move in the period that the message names, which starts two days after the proposal. Any account can do that.',
     },
+    feed_not_written: {
+      title: 'A feed of a group was not written',
+      cause:
+        'The group’s report was delivered, but one of its feeds does not hold the value. Someone may have submitted the report before that feed was created or moved to the group, or the run was repeated after a restore.',
+      remedy:
+        'The next run can write the feed. If the value came from a message, check the feed, and send the message again if it is still needed.',
+    },
     group_frozen: {
       title: 'The feed group is frozen',
       cause:
