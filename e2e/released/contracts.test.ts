@@ -7,7 +7,7 @@ import { handoverDigest, reportDigest, signerSetDigest } from '@/engine/protocol
 import { feedAddress, forwarderAddress } from '@/engine/protocol/settle/addresses'
 import { randomnessAddress, routerAddress } from '@/engine/protocol/settle/answer-contracts'
 import { joinDigest, poolAddress } from '@/engine/protocol/settle/pool'
-import { movableFeedAddress } from '@/engine/protocol/settle/second-generation'
+import { groupAddress, movableFeedAddress } from '@/engine/protocol/settle/second-generation'
 
 // These contracts are on users’ chains. One changed byte moves every running feed, so fix the code and never these constants.
 const word = (byte: string): Hex => `0x${byte.repeat(32)}`
@@ -88,6 +88,11 @@ test.each([
     '0x0b6cfc4aaed59f5f36b5d27b3df2ad0182b4a34cc983dd3b33ea986e5635679d',
     '0xd56e7f5110ca0f742600e4ce789d4f8b1b9bd318f6e3d8afc46f6f0943c2bad7',
   ],
+  [
+    'feedGroup',
+    '0x055823e7db30ef43006b92bb8487f0605fea4a7923b637a4531d1d6c3f05edc5',
+    '0xaced524641b11fb1ed850f9232688a4133e2fcc30197f906673969b004f1f702',
+  ],
 ] as const)('the contract %s keeps its creation code and its runtime code', (name, creationHash, runtimeHash) => {
   expect(keccak256(creationCodes[`${name}Bytecode`])).toBe(creationHash)
   expect(keccak256(runtimeCodes[`${name}Deployed`].code)).toBe(runtimeHash)
@@ -123,6 +128,12 @@ describe('the second generation keeps', () => {
     expect(reportDigest(report, domain)).toBe('0x3c3b7a03537c92701fcca301f310806e03d5e27ef21e15f6134ea598d46e3ef7')
     expect(handoverDigest(handover, domain)).toBe('0x78ad613d434362b498a0383e55e1615f20c6fb2bd36fcb38e5aa8f55d2279bd2')
   })
+})
+
+test('feed groups and their feeds keep their addresses', () => {
+  const grouped = { ...feed, controller: address('dd'), group: true } as const
+  expect(groupAddress(grouped)).toBe('0xc481aEE6E3a037837cDff88e7B7d254c008FE232')
+  expect(movableFeedAddress(grouped)).toBe('0xE6421eAFF7AA6D93B3614a8a809DE579A1A0d998')
 })
 
 test('pools keep their addresses and the digest for joining', () => {

@@ -17,8 +17,7 @@ import { publicKeyToAddress } from 'viem/accounts'
 import { handoverDigest, type ReportBody, reportDigest } from '../protocol/attest/report-digest'
 import { quorumOf } from '../protocol/committee/committee'
 import { encodeFeedWrite, encodeSettle, forwarderAddress, signersHash } from '../protocol/settle/encode'
-import { encodeGroupWrite, GROUP_OWN_GAS, type GroupEntry } from '../protocol/settle/feed-group'
-import { FEED_DELIVERY_GAS } from '../protocol/settle/gas'
+import { encodeGroupWrite, type GroupEntry, groupDeliveryGas } from '../protocol/settle/feed-group'
 import {
   createGroupCall,
   createMovableFeedCall,
@@ -156,7 +155,7 @@ export async function createAnchorLab(options: { hardfork?: Hardfork; code?: Anc
     },
     /** Returns the calldata of `settle` for a group’s values, observed now. */
     attestGroup: (keys: Keys, fields: ReportFields, entries: readonly GroupEntry[]) =>
-      attest(keys, encodeGroupWrite(entries, nowMs()), { deliveryGas: GROUP_OWN_GAS + entries.length * FEED_DELIVERY_GAS, ...fields }),
+      attest(keys, encodeGroupWrite(entries, nowMs()), { deliveryGas: groupDeliveryGas(entries.length), ...fields }),
     latestRound: (address: Address) => chain.read({ address, abi: feedAbi, functionName: 'latestRound' }),
     proposeMove: (to: Address, writer: Address, controller: Address = SENDER, from: Address = SENDER) =>
       chain.send({ from, to, data: encodeFunctionData({ abi: feedAbi, functionName: 'proposeMove', args: [writer, controller] }) }),

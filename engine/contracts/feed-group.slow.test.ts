@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import type { Address } from 'viem'
 import { expect, test } from 'vitest'
-import { decodeGroupWrite, encodeGroupWrite, feedsPerReport } from '../protocol/settle/feed-group'
-import { FEED_DELIVERY_GAS, MAX_TRANSACTION_GAS } from '../protocol/settle/gas'
+import { decodeGroupWrite, encodeGroupWrite, feedsPerReport, groupDeliveryGas } from '../protocol/settle/feed-group'
+import { MAX_TRANSACTION_GAS } from '../protocol/settle/gas'
 import { feedAbi } from './abi.gen'
 import { isDelivered } from './anchor-lab.fixture'
 import { measureGroup } from './gas.fixture'
@@ -39,19 +39,18 @@ test.each(['prague', 'amsterdam'] as const)(
   (hardfork) => checkGroupGas({ hardfork }),
 )
 
-test('the signed gas covers a first write, also of a full report within a transaction’s cap, but needs a multiplier under Amsterdam', async () => {
+test('the signed gas covers a first write, also of a full report within a transaction’s cap, under Prague’s and Amsterdam’s rules', async () => {
   const lab = await createGroupLab()
   const feeds: Address[] = []
   while (feeds.length < feedsPerReport()) feeds.push(await lab.deployFeed(lab.group, true))
-  const firstWrite = (count: number, multiplier: number) => {
+  const firstWrite = (count: number, multiplier = 1) => {
     const entries = feeds.slice(0, count).map((feed) => ({ feed, answer: -1n }))
-    const { settle } = lab.sign(entries, { deliveryGas: count * FEED_DELIVERY_GAS * multiplier })
+    const { settle } = lab.sign(entries, { deliveryGas: groupDeliveryGas(count, multiplier) })
     return lab.isolate(async () => roundsIn(await lab.toAnchor(settle, BigInt(MAX_TRANSACTION_GAS))))
   }
-  expect([await firstWrite(1, 1), await firstWrite(100, 1)]).toEqual([1, 100])
+  expect([await firstWrite(1), await firstWrite(100)]).toEqual([1, 100])
   await lab.fork('amsterdam')
-  // New storage costs several times as much under these rules, so the manual asks for a multiplier of 4.
-  expect([await firstWrite(1, 1), await firstWrite(1, 4), await firstWrite(feedsPerReport(4), 4)]).toEqual([0, 1, 25])
+  expect([await firstWrite(1), await firstWrite(100), await firstWrite(feedsPerReport(4), 4)]).toEqual([1, 100, 25])
 })
 
 test('with 20 feeds, an update costs at most 22,000 gas a feed, or 39,000 with the full history', async () => {

@@ -1,7 +1,6 @@
 import { type Address, encodeDeployData, encodeFunctionData, type Hex, keccak256 } from 'viem'
 import { encodeRedeliver } from '../protocol/settle/encode'
-import { encodeGroupWrite, type GroupEntry } from '../protocol/settle/feed-group'
-import { FEED_DELIVERY_GAS } from '../protocol/settle/gas'
+import { encodeGroupWrite, type GroupEntry, groupDeliveryGas } from '../protocol/settle/feed-group'
 import { feedAbi, feedGroupAbi } from './abi.gen'
 import { createAnchorLab, deploymentOf, hashOfName, keysOf, VALIDITY_S } from './anchor-lab.fixture'
 import { feedBytecode, feedGroupBytecode } from './bytecode.gen'
@@ -44,7 +43,7 @@ export async function createGroupLab({ hardfork = 'prague', code = feedGroupByte
       lab.send({ from, to: group, data: encodeFunctionData({ abi: feedGroupAbi, functionName: 'setFrozen', args: [value] }) }),
     /** Signs a new run’s report to the group. Returns the calldata of `settle` and of `redeliver`. */
     sign(entries: readonly GroupEntry[], options: ReportOptions = {}) {
-      const { deployment = MAIN, aheadMs = 0, validityS = VALIDITY_S, deliveryGas = entries.length * FEED_DELIVERY_GAS } = options
+      const { deployment = MAIN, aheadMs = 0, validityS = VALIDITY_S, deliveryGas = groupDeliveryGas(entries.length) } = options
       const observedAt = BigInt(lab.nowS() * 1_000 + aheadMs)
       const payload = encodeGroupWrite(entries, observedAt)
       const report = {

@@ -54,7 +54,7 @@ test('grouping keeps every due write once, on its chain, and a report’s slot d
         expect(feeds !== undefined).toBe(target.group !== undefined)
         if (!feeds) continue
         const entries = feeds.map(({ receiver, slot }) => ({ feed: receiver, answer: all[slot >> 8].answer }))
-        const gas = 60_000 * (target.deliveryMultiplier ?? 1) + 7 * feeds.length
+        const gas = (30_000 + 150_000 * feeds.length) * (target.deliveryMultiplier ?? 1)
         expect([receiver, decodeGroupWrite(payload), deliveryGas]).toEqual([target.group, { entries, observedAtMs: NOW }, gas])
         expect(everything.find((one) => one.slot === slot).feeds).toEqual(expect.arrayContaining(feeds))
         expect([writesFor(report, [feeds.at(-1).node]), writesFor(report, ['other'])]).toEqual([true, false])

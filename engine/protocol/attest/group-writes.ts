@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import { encodeGroupWrite, feedsPerReport, GROUP_OWN_GAS } from '../settle/feed-group'
+import { encodeGroupWrite, feedsPerReport, groupDeliveryGas } from '../settle/feed-group'
 import type { ResolvedTarget, SlotReport } from './attestation'
 
 type Targets = Readonly<Record<string, readonly ResolvedTarget[]>>
@@ -12,10 +12,7 @@ export interface DueCall extends Pick<SlotReport, 'slot' | 'node' | 'targetIndex
   deliveryGas: number
 }
 
-/**
- * Replaces the writes to a group’s feeds with one call to the group, and returns all calls ascending by slot. The group’s call gets the sum
- * of their gas limits, and some gas of its own.
- */
+/** Replaces the writes to a group’s feeds with one call to the group, and returns all calls ascending by slot. */
 export function groupWrites(calls: readonly DueCall[], content: BundleContent, targets: Targets, observedAtMs: number): readonly DueCall[] {
   if (!calls.some(({ target }) => target.group)) return calls
   const slots = groupSlotsOf(content, targets)
@@ -41,7 +38,7 @@ export function groupWrites(calls: readonly DueCall[], content: BundleContent, t
       ...{ slot, node: first.node, targetIndex: first.targetIndex, feeds },
       target: { ...first.target, receiver: first.target.group },
       payload: encodeGroupWrite(entries, BigInt(observedAtMs)),
-      deliveryGas: writes.reduce((sum, { deliveryGas }) => sum + deliveryGas, GROUP_OWN_GAS * (first.target.deliveryMultiplier ?? 1)),
+      deliveryGas: groupDeliveryGas(writes.length, first.target.deliveryMultiplier),
     }
   })
   return merged.sort((a, b) => a.slot - b.slot)

@@ -10,7 +10,7 @@ export interface GroupEntry {
 }
 
 /**
- * The max number of feeds in one report. Each gets the gas of a feed write, which adds up to 12 million, below a transaction’s cap
+ * The max number of feeds in one report. Their gas adds up to 15 million, which is below a transaction’s cap
  * (EIP-7825). Members compute reports with it, so it must never change.
  */
 const MAX_FEEDS_PER_REPORT = 100
@@ -21,8 +21,11 @@ const MAX_FEEDS_PER_REPORT = 100
  */
 export const feedsPerReport = (deliveryMultiplier = 1): number => Math.max(Math.floor(MAX_FEEDS_PER_REPORT / deliveryMultiplier), 1)
 
-/** The gas that a report gives the group itself, beyond that of its writes and before the `deliveryMultiplier`. It must never change either. */
-export const GROUP_OWN_GAS = 60_000
+/**
+ * Returns the gas that a report with this many feeds gives its group. A round in a new storage slot needs 34,000 under Prague’s rules, and
+ * 129,000 under Glamsterdam’s. Members sign the result, so it must never change.
+ */
+export const groupDeliveryGas = (feeds: number, deliveryMultiplier = 1): number => (30_000 + 150_000 * feeds) * deliveryMultiplier
 
 export const GROUP_WRITE_SIGNATURE = 'write(bytes entries, uint64 observedAtMs)'
 const SELECTOR = '0x6db10323'

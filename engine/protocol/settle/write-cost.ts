@@ -1,7 +1,7 @@
 // The cost model behind every estimate that a user sees: a setup’s funding, a quote, a dry run and a backtest.
 
-import { feedsPerReport, GROUP_OWN_GAS } from './feed-group'
-import { CHARGED_GAS_MULTIPLIER, FEED_DELIVERY_GAS, type FeedKind, firstBytes, firstGas, GROUP, minChargedShareOf, settleGas } from './gas'
+import { feedsPerReport, groupDeliveryGas } from './feed-group'
+import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, GROUP, minChargedShareOf, settleGas } from './gas'
 import { type Surcharges, surchargeWei, type Work } from './surcharges'
 
 /**
@@ -84,7 +84,7 @@ export function groupWorksOf(
   const counts = Array.from({ length: Math.ceil(feeds / size) }, (_, at) => Math.min(size, feeds - at * size))
   const reportOf = (count: number, gasPerFeed: number) =>
     worksOf(metering, {
-      ...{ n, generation: 2, isFeed: false, deliveryGas: (GROUP_OWN_GAS + count * FEED_DELIVERY_GAS) * deliveryMultiplier },
+      ...{ n, generation: 2, isFeed: false, deliveryGas: groupDeliveryGas(count, deliveryMultiplier) },
       callGas: (GROUP.report + count * gasPerFeed) * (metering.gasRatio ?? 1),
       answer: { gas: 0, firstGas: 0, bytes: count * GROUP.feedBytes },
     })
