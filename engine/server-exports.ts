@@ -9,6 +9,7 @@ export {
   anchorAbi,
   feedAbi,
   feedFactoryAbi,
+  feedGroupAbi,
   oracleAnchorAbi,
   phatFeedAbi,
   randomnessAbi,
@@ -53,7 +54,6 @@ export { sourceStepsOf } from './protocol/health/source-plan'
 export { type ObservationDigest, type SourceSample, samplesOf } from './protocol/health/source-samples'
 export { sourceStatisticsOf } from './protocol/health/source-statistics'
 export { UNVERIFIED_KEY_SUFFIX } from './protocol/health/throttling'
-export { maxSkipMsOf } from './protocol/health/write-schedule'
 export { chainOverHttp } from './protocol/observe/chain-reads'
 export { permitOnly } from './protocol/observe/permit'
 export { withSecrets } from './protocol/observe/secrets'
@@ -68,6 +68,7 @@ export { hideNodeHosts } from './protocol/record/hide-node-hosts'
 export { epochMs, epochOf, type Trigger, triggerOf } from './protocol/schedule/due'
 export { runsPerDayOf } from './protocol/schedule/runs-per-day'
 export { writeGapOf, writeGapsOf } from './protocol/schedule/write-gap'
+export { writeSkipsOf } from './protocol/schedule/write-skip'
 export { randomnessAddress } from './protocol/settle/answer-contracts'
 export { isContractSenderError, OTHER_SENDER } from './protocol/settle/contract-sender'
 export { decodeDelivery } from './protocol/settle/decode-delivery'
@@ -97,7 +98,7 @@ export { MAX_SAMPLE_GAP_MS } from './runtime/health/sample-uptime'
 export { measureFeedWrite } from './runtime/relayer/measure-feed-write'
 export { type Delivery, type DeliverySimulation, intrinsicGas, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { surchargesOf } from './runtime/relayer/surcharges-of'
-export { anchorOf, feedKeyOf, resolveTargets } from './runtime/runs/targets'
+export { anchorOf, feedKeyOf, type GroupedFeed, groupedFeedsOf, resolveTargets } from './runtime/runs/targets'
 export { hasInstantFinality } from './runtime/tx-monitor/watch-pace'
 export { checkAnswerTerms } from './runtime/use-cases/checks/check-answers'
 export { checkBeacon } from './runtime/use-cases/checks/check-beacon'

@@ -30,13 +30,18 @@ export const transactionPurposeSchema = z.discriminatedUnion('purpose', [
     run: z.object({ id: hex32, number: z.int(), slot: z.int() }),
     deployment: z.object({ id: hex32, name: z.string() }),
     delivered: z.boolean().nullable(),
+    unwrittenFeeds: z.int().optional().meta({ description: 'How many feeds of a group did not store their values. Absent if all did.' }),
   }),
   z.object({
     purpose: z.literal('signer_set'),
     deployment: z.object({ id: hex32, name: z.string() }).nullable(),
     version: z.int().nullable(),
   }),
-  z.object({ purpose: z.literal('feed'), feed: z.string() }),
+  z.object({
+    purpose: z.literal('feed'),
+    feed: z.string(),
+    isGroup: z.literal(true).optional().meta({ description: 'Present if `feed` is a feed group.' }),
+  }),
   z.object({
     purpose: z.literal('request_contract'),
     contract: z.enum(['router', 'randomness']),

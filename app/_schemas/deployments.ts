@@ -3,7 +3,14 @@ import { committeePolicySchema, ownerKeySchema, signedActSchema } from '@/engine
 import { deploymentStatusSchema, healthStateSchema, operatorStopSchema } from '@/engine/protocol/record/statuses'
 import { permissionsSchema } from './compile'
 import { deploymentHealthSchema, gasSpentSchema } from './deployment-health'
-import { abandonedFeedsSchema, feedControlSchema, feedStateSchema, seenValueSchema, substrateFeedStateSchema } from './feeds'
+import {
+  abandonedFeedsSchema,
+  feedControlSchema,
+  feedGroupSchema,
+  feedStateSchema,
+  seenValueSchema,
+  substrateFeedStateSchema,
+} from './feeds'
 import { chainId, contentId, evmAddress, evmChainId, hex32, substrateChainId, timeMs, weiText, workflowId } from './ids'
 import { noticeSchema } from './notices'
 import { usageScopeQuery } from './operator'
@@ -14,6 +21,10 @@ import { runSummarySchema } from './runs'
 import { requestProtocolSchema, watchSchema, wokenBySchema } from './watches'
 
 export const deploymentParams = z.object({ id: hex32 })
+
+const staleAtSchema = timeMs
+  .optional()
+  .meta({ description: 'From when the value is older than the feed’s heartbeat allows. Absent without either.' })
 
 /** A feed or receiver contract that a deployment writes to. */
 export const deploymentTargetSchema = z.object({
@@ -36,6 +47,7 @@ export const deploymentTargetSchema = z.object({
       now: feedStateSchema,
       /** The longest gap between two writes to the feed while nothing fails; null if neither a schedule nor a heartbeat bounds the gap. */
       writeGapMs: z.int().nullable(),
+      staleAtMs: staleAtSchema,
       /** Second generation only: whether this is an existing feed that the deployment takes over. */
       isInherited: z.boolean().exactOptional(),
       /** Second generation only. Null if the feed does not exist yet, or the chain did not respond. */
@@ -61,6 +73,7 @@ export const substrateTargetSchema = z.object({
       description: z.string(),
       now: substrateFeedStateSchema,
       writeGapMs: z.int().nullable(),
+      staleAtMs: staleAtSchema,
     })
     .nullable(),
 })
@@ -223,6 +236,10 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   /** The targets on EVM chains. */
   targets: z.array(deploymentTargetSchema),
   substrateTargets: z.array(substrateTargetSchema),
+  feedGroups: z
+    .array(feedGroupSchema)
+    .optional()
+    .meta({ description: 'One entry for each chain whose feeds a group writes. Absent if there is none.' }),
   abandonedFeeds: abandonedFeedsSchema,
   /** One entry for each Substrate target chain, and for each earlier one on which the deployment has an account. */
   substrateAccounts: z.array(substrateAccountSchema),

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { chainId, evmAddress, hex32, timeMs } from './ids'
+import { chainId, evmAddress, evmChainId, hex32, timeMs } from './ids'
 
 /**
  * The current on-chain state of a feed. `absent`: not created yet (the first settlement creates it). `empty`: created but never written.
@@ -52,7 +52,7 @@ const pendingMoveSchema = z.object({
 
 /** Who controls a second-generation feed now: its writer, and the controller that may move it to another writer. */
 export const feedControlSchema = z.object({
-  /** The only account that may write the feed. It differs from the target’s forwarder before a takeover, and after a move away. */
+  /** The only account that may write the feed. It differs from the target’s group or forwarder before a takeover, and after a move away. */
   writer: evmAddress,
   /** The account that may propose a new writer. Null if the writer is permanent. */
   controller: evmAddress.nullable(),
@@ -68,12 +68,29 @@ export type FeedControl = z.output<typeof feedControlSchema>
 export const movableControlSchema = feedControlSchema.pick({ writer: true, controller: true, pendingMove: true })
 export type MovableControl = z.output<typeof movableControlSchema>
 
+/** The contract that writes all of a deployment’s feeds on one chain, with one report for each run. */
+export const feedGroupSchema = z.object({
+  chain: evmChainId,
+  chainName: z.string(),
+  address: evmAddress,
+  forwarder: evmAddress.meta({ description: 'The writer that the group must have to accept this deployment’s reports.' }),
+  state: z
+    .enum(['absent', 'active', 'frozen', 'unknown'])
+    .meta({ description: '`absent`: the first report has not created it yet. `unknown`: the chain did not respond.' }),
+  firstController: evmAddress.nullable().meta({ description: 'The controller in the signed terms. Null if they name none.' }),
+  control: movableControlSchema.nullable().meta({ description: 'Null if the group does not exist yet, or the chain did not respond.' }),
+})
+export type FeedGroup = z.output<typeof feedGroupSchema>
+
 /** A number that a run agreed on, as a decimal. */
 export const seenValueSchema = z.object({ runId: hex32, atMs: timeMs, amount: z.string() })
 export type SeenValue = z.output<typeof seenValueSchema>
 
 /** `GET deployments/{id}/values`. `limit` is the number of the newest settled runs to read. */
-export const feedValuesQuery = z.object({ limit: z.coerce.number().int().min(1).max(200).default(100) })
+export const feedValuesQuery = z.object({
+  limit: z.coerce.number().int().min(1).max(200).default(100),
+  node: z.string().optional().meta({ description: 'Only the feeds that the brick with this id writes.' }),
+})
 
 /** One chart series: values written to the same feed, with the same pair or unit. */
 const feedLine = z.object({

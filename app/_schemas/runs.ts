@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { hexSchema } from '@/bricks/kit/chains/hex'
-import { failedDeliverySchema, ownerKeySchema, type RunEvent } from '@/engine/core'
+import { failedDeliverySchema, ownerKeySchema, type RunEvent, unwrittenFeedSchema } from '@/engine/core'
 import { effectStatusSchema, runStatusSchema, settlementStatusSchema } from '@/engine/protocol/record/statuses'
 import { chainId, contentId, evmAddress, hex32, hexBytes, timeMs } from './ids'
 import { pageQuery } from './pages'
@@ -78,6 +78,19 @@ export const reportJsonSchema = z.object({
 })
 export type ReportJson = z.output<typeof reportJsonSchema>
 
+const groupFeedSchema = z.object({
+  node: z.string(),
+  address: evmAddress,
+  description: z.string(),
+  decimals: z.int(),
+  amount: z.string(),
+  outcome: z.enum(['pending', 'written', 'ignored', 'rejected', 'undelivered']).meta({
+    description: '`ignored`: the feed had a newer value. `rejected`: see `failure`. `undelivered`: the report reverted or expired.',
+  }),
+  failure: unwrittenFeedSchema.shape.failure,
+})
+export type GroupFeed = z.output<typeof groupFeedSchema>
+
 const settlement = z.object({
   slot: z.int(),
   chain: chainId,
@@ -89,6 +102,7 @@ const settlement = z.object({
     .array(z.object({ name: z.string(), type: z.string(), value: z.string() }))
     .optional()
     .meta({ description: 'Present for a Functions or Any API answer: its response values or its error, decoded from `payload`.' }),
+  feeds: z.array(groupFeedSchema).optional().meta({ description: 'Present if the receiver is a feed group: the values in `payload`.' }),
   report: reportJsonSchema,
   status: settlementStatusSchema,
   txHash: hex32.nullable(),

@@ -51,7 +51,10 @@ const uint64Text = z.string().regex(/^\d{1,20}$/)
 export const feedProofSchema = z.object({
   runNumber: z.int(),
   anchor: hexBytes,
-  payload: hexBytes.meta({ description: 'The calldata of `write(int256 answer, uint64 observedAtMs)`.' }),
+  payload: hexBytes.meta({
+    description:
+      'The calldata of `write(int256 answer, uint64 observedAtMs)`, or of a group’s `write(bytes entries, uint64 observedAtMs)`.',
+  }),
   report: z.object({
     deployment: hex32,
     bundle: hex32,
@@ -76,6 +79,7 @@ const publicFeedSchema = z.object({
   chain: chainId,
   chainName: z.string(),
   address: feedAddressSchema.meta({ description: 'The contract, or on a Substrate chain the attribute’s key.' }),
+  group: evmAddress.optional().meta({ description: 'Present if a feed group writes the feed. The group is the receiver of its reports.' }),
   substrate: z.object({ collection: z.int().nullable(), pallet: z.enum(['Nfts', 'Uniques']).nullable() }).nullable(),
   state: publicStateSchema,
   isRead: z.boolean().meta({ description: 'False if the chain did not respond.' }),

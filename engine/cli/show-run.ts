@@ -3,7 +3,7 @@ import type { ReplyOf } from '../sdk/client'
 import { bundleSchema } from '../workflow/bundle/bundle'
 import { EXIT } from './command'
 import { hasEnded, poll } from './follow-runs'
-import { actionLines, demoDataLines, describeWrite } from './outcome/describe-actions'
+import { actionLines, demoDataLines, describeGroupWrite, describeWrite } from './outcome/describe-actions'
 import { formatAmount } from './outcome/format-value'
 import { statusWord } from './outcome/status-word'
 import type { Remote } from './remote'
@@ -33,10 +33,12 @@ async function describe(run: ReplyOf<'getRun'>): Promise<string[]> {
   return [
     `Run ${run.number} of “${run.deploymentName}”, version ${run.version}: ${statusWord(run)}`,
     ...settlements.flatMap((settlement) => {
-      const { chain, receiver, status, txHash, delivered, superseded } = settlement
-      const { action, details } = content
-        ? describeWrite(settlement, content, catalogue)
-        : { action: `write to ${receiver} on ${chain}`, details: [] }
+      const { chain, receiver, status, txHash, delivered, superseded, feeds } = settlement
+      const { action, details } = feeds
+        ? describeGroupWrite(settlement, feeds)
+        : content
+          ? describeWrite(settlement, content, catalogue)
+          : { action: `write to ${receiver} on ${chain}`, details: [] }
       const outcome = superseded ? 'ignored, because the feed has a newer value' : delivered === false ? 'not delivered' : status
       const delivery = `Transaction${txHash ? ` ${txHash}` : ''}: ${outcome}`
       return actionLines('The committee agreed to', { action, details: [...details, delivery] })

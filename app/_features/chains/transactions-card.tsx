@@ -123,6 +123,7 @@ export function PurposeLink({ purpose }: { purpose: TransactionPurpose }) {
             {purpose.deployment.name}
           </TextLink>
           {purpose.delivered === false && <span className="text-warn">{texts.notDelivered}</span>}
+          {purpose.unwrittenFeeds !== undefined && <span className="text-warn">{texts.unwritten(purpose.unwrittenFeeds)}</span>}
         </span>
       )
     case 'signer_set':
@@ -143,7 +144,7 @@ export function PurposeLink({ purpose }: { purpose: TransactionPurpose }) {
     case 'withdrawal':
       return (
         <span className="flex flex-wrap items-baseline gap-x-1.5">
-          <span className="font-medium">{texts[purpose.purpose]}</span>
+          <span className="font-medium">{purpose.purpose === 'feed' && purpose.isGroup ? texts.group : texts[purpose.purpose]}</span>
           <span className="figures text-ink-3">{shortenId(purpose.purpose === 'feed' ? purpose.feed : purpose.to, 8, 4)}</span>
         </span>
       )

@@ -63,6 +63,9 @@ export function Permissions({
 }) {
   const texts = deploymentTexts.permissions
   const reads = [...permissions.hosts, ...permissions.chainsRead.map((id) => chainName(id, chains))]
+  const calls = new Map<string, { call: string; name: string; count: number }>()
+  for (const { chain, interface: call, chainName: name } of targets)
+    calls.set(`${chain} ${call}`, { call, name, count: (calls.get(`${chain} ${call}`)?.count ?? 0) + 1 })
   return (
     <FactsSection title={texts.title}>
       <p className="text-ink-3 text-xs">{texts.reads}</p>
@@ -78,9 +81,9 @@ export function Permissions({
         <>
           <p className="text-ink-3 text-xs">{texts.writes}</p>
           <ul className="text-xs">
-            {targets.map(({ node, slot, interface: call, chainName: name }) => (
-              <li key={`${node}/${slot}`}>
-                <span className="figures break-all">{call}</span> <span className="text-ink-3">{name}</span>
+            {[...calls].map(([key, { call, name, count }]) => (
+              <li key={key}>
+                <span className="figures break-all">{call}</span> <span className="text-ink-3">{`${name}${texts.times(count)}`}</span>
               </li>
             ))}
           </ul>

@@ -8,6 +8,8 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   account_not_open: 'The engine keeps trying. Check the relayer’s balance on that chain, and that the founders’ nodes are running.',
   budget_spent: 'Runs are skipped until 00:00 UTC, or until an admin raises the budget.',
   trigger_missing: 'An admin can install a release that has the brick, or the owner can deploy a version with another trigger.',
+  group_frozen: 'Only the group’s controller can unfreeze it.',
+  group_moved: 'Only the group’s controller can move it back to this deployment.',
   feed_not_moved: 'Only the feed’s controller can move it to this deployment. See the Integration tab.',
   runs_failing: 'Open the last run to see the reason.',
   feeds_failing: 'Open the last run to see the reason.',

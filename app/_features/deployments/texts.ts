@@ -105,6 +105,7 @@ export const deploymentTexts = {
   feed: {
     title: 'Use this feed',
     hint: 'Any contract may read it; only this deployment’s forwarder may write it.',
+    hintGrouped: 'Any contract may read it; only this deployment’s feed group may write it.',
     hintMovable: 'Any contract may read it; only its writer may write it.',
     address: 'Address',
     solidity: 'Solidity',
@@ -154,6 +155,7 @@ export const deploymentTexts = {
     writes: 'Allowed contract calls',
     extrinsics: 'Allowed extrinsics',
     feedUpdate: 'feed update',
+    times: (count: number) => (count === 1 ? '' : `, ${count} targets`),
     secrets: 'Secrets',
     gateway: 'The workflow trusts the gateway for its trigger.',
   },

@@ -1,5 +1,5 @@
 import { Archive, Lock } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { RunPublications } from '@/app/_features/settings/publishing/lazy'
 import { RunGraphCard } from '@/app/_graph/deployed/graph-card'
 import type { ChainInfo, Run, SubstrateChainInfo } from '@/app/_schemas'
@@ -10,6 +10,7 @@ import type { RunView, SettlementView } from '@/engine/core'
 import { AgreedCard } from './cards/agreed-card'
 import type { Confirmations } from './cards/confirmations'
 import { EffectsPanel } from './cards/effects-panel'
+import { GroupFeeds } from './cards/lazy-group-feeds'
 import { SettlementPanel } from './cards/settlement-panel'
 import { EndNotice } from './end-notice'
 import { FactsStrip } from './facts-strip'
@@ -39,7 +40,8 @@ export function ClearedRun({
   const view = { ...last, agreement: readAgreed(run) }
   const texts = run.withheld ? runTexts.withheld : { ...runTexts.cleared, title: runTexts.cleared.title(formatUtc(run.clearedMs ?? 0)) }
   const Icon = run.withheld ? Lock : Archive
-  const brick = mainBrick(view, (candidate) => firstAmount(view.agreement?.values[candidate]) !== undefined)
+  const [chosenBrick, setBrick] = useState<string>()
+  const brick = chosenBrick ?? mainBrick(view, (candidate) => firstAmount(view.agreement?.values[candidate]) !== undefined)
   return (
     <PageBody
       facts={
@@ -61,6 +63,7 @@ export function ClearedRun({
       </section>
       {!run.withheld && <RunPublications run={run} hasEnded />}
       <EndNotice view={view} messageOnly={run.messageOnly} />
+      <GroupFeeds run={run} chains={chains} />
       {view.agreement && (
         <section className="overflow-hidden rounded-3 border border-line bg-panel">
           <AgreedCard
@@ -68,6 +71,7 @@ export function ClearedRun({
             brick={brick}
             format={formatOf(readBundleParts(run.bundle), brick, substrateChains)}
             hasOperators={isRunByOperators(run)}
+            onBrickChange={setBrick}
           />
           <FactsStrip view={view} chains={chains} substrateChains={substrateChains} confirmationsOf={confirmationsOf} />
         </section>

@@ -4,7 +4,7 @@ import { cx } from '@/app/_ui/cx'
 import { docsHref } from '@/app/_ui/docs-href'
 import { uiTexts } from '@/app/_ui/texts'
 import type { RunView } from '@/engine/core'
-import { capitaliseReason } from './reason-text'
+import { LongReason } from './long-reason'
 import { labelOfStatus } from './status-labels'
 
 const STATUS_STYLES = {
@@ -28,7 +28,9 @@ export function EndNotice({ view: { status }, messageOnly }: { view: RunView; me
         <div className="flex flex-wrap items-baseline justify-between gap-x-4">
           <p className="text-sm">
             <span className={cx('font-strong', tone)}>{labelOfStatus(status.end, messageOnly).text}.</span>{' '}
-            <span className="wrap-anywhere inline-block">{capitaliseReason(status.reason)}</span>
+            <span className="wrap-anywhere inline-block">
+              <LongReason reason={status.reason} />
+            </span>
           </p>
           {code !== undefined && (
             <TextLink href={docsHref(code)} className="figures font-normal text-2xs" title={uiTexts.aboutCode}>

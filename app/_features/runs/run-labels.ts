@@ -182,9 +182,14 @@ export function orderMembers(members: RunView['members']): RunView['members'] {
 
 /** Returns the agree brick whose value the page features: the first with a numeric value, or else the first. */
 export function mainBrick(view: RunView, hasAmount: (brick: string) => boolean): string | undefined {
-  const bricks = [
-    ...Object.keys(view.agreement?.values ?? view.refusal?.judgements ?? {}),
-    ...view.members.flatMap(({ sight }) => ('observation' in sight && sight.observation ? Object.keys(sight.observation.values) : [])),
-  ]
+  const bricks = agreeBricksOf(view)
   return bricks.find(hasAmount) ?? bricks[0]
 }
+
+/** Lists the agree bricks that have an agreed or an observed value. */
+export const agreeBricksOf = (view: RunView): string[] => [
+  ...new Set([
+    ...Object.keys(view.agreement?.values ?? view.refusal?.judgements ?? {}),
+    ...view.members.flatMap(({ sight }) => ('observation' in sight && sight.observation ? Object.keys(sight.observation.values) : [])),
+  ]),
+]

@@ -1,5 +1,6 @@
 'use client'
 import { Columns2, Download, RotateCcw, Workflow } from 'lucide-react'
+import { useMemo, useState } from 'react'
 import { routes } from '@/app/_client/api'
 import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
@@ -29,6 +30,7 @@ import { CommitteeCard } from './cards/committee-card'
 import { countConfirmations } from './cards/confirmations'
 import { EffectsPanel } from './cards/effects-panel'
 import { EventsPanel } from './cards/events-panel'
+import { GroupFeeds } from './cards/lazy-group-feeds'
 import { ObservationsChart } from './cards/observations-chart'
 import { SettlementPanel } from './cards/settlement-panel'
 import { ClearedRun } from './cleared-run'
@@ -114,9 +116,10 @@ export function RunBody({
   verified: Verified
   checks: ReturnType<typeof useChecks>
 }) {
-  const bundle = readBundleParts(run.bundle)
+  const bundle = useMemo(() => readBundleParts(run.bundle), [run.bundle])
+  const [chosenBrick, setBrick] = useState<string>()
   const hasOperators = isRunByOperators(run)
-  const brick = mainBrick(view, (candidate) => hasAmount(view, candidate))
+  const brick = chosenBrick ?? mainBrick(view, (candidate) => hasAmount(view, candidate))
   const format = formatOf(bundle, brick, substrateChains)
   const confirmationsOf = (settlement: SettlementView) =>
     countConfirmations(
@@ -161,6 +164,7 @@ export function RunBody({
       <MissingNotice run={run} />
       <StageStrip view={view} messageOnly={run.messageOnly} confirmations={pendingSettlement && confirmationsOf(pendingSettlement)} />
       {run.sighting && <SightingCard sighting={run.sighting} chains={chains} substrateChains={substrateChains} />}
+      <GroupFeeds run={run} chains={chains} />
       {/* A phone shows the agreed value first, unless that would push a failure off the screen. */}
       <section
         className={cx(
@@ -169,7 +173,7 @@ export function RunBody({
         )}
       >
         <div>
-          <AgreedCard view={view} brick={brick} format={format} hasOperators={hasOperators} />
+          <AgreedCard view={view} brick={brick} format={format} hasOperators={hasOperators} onBrickChange={setBrick} />
           <FactsStrip view={view} chains={chains} substrateChains={substrateChains} confirmationsOf={confirmationsOf} />
         </div>
         <div className="min-w-0 border-line p-4 max-xl:border-t xl:border-l">

@@ -112,7 +112,9 @@ const Reason = ({ run: { status, reason, sighting, retryOf, queued } }: Row) => 
     {retryOf && <span className="block">{runTexts.retryOf(retryOf.number)}</span>}
     {/* The reason of a settled retry only repeats the line above. */}
     {!(retryOf && status === 'settled') && (
-      <span className="block text-ink-2">{queued && reason === '' ? runTexts.queued : capitaliseReason(reason)}</span>
+      <span className="line-clamp-3 text-ink-2 max-sm:line-clamp-4" title={reason}>
+        {queued && reason === '' ? runTexts.queued : capitaliseReason(reason)}
+      </span>
     )}
   </div>
 )

@@ -98,6 +98,7 @@ export const runTexts = {
   },
   agreed: {
     title: 'Agreed value',
+    choose: 'Value to show',
     none: 'No agreement',
     waiting: 'Not agreed yet',
     trigger: 'Trigger accepted',
@@ -159,6 +160,8 @@ export const runTexts = {
     transaction: 'Transaction',
     block: 'Block',
     receiver: 'Written to',
+    group: 'Feed group',
+    feeds: 'Feeds written',
     answer: (name: string, type: string) => (name === 'error' ? 'Error' : `${name === 'response' ? 'Response' : name} (${type})`),
     mark: 'Replay protection',
     newerOnly: 'newer values only',

@@ -73,7 +73,7 @@ function Value({ feed: { value, substrate, isRead }, isStale }: { feed: PublicFe
   )
 }
 
-function factsOf({ heartbeatMs, deviation, value, staleAtMs, chain, address, substrate }: PublicFeed): Fact[] {
+function factsOf({ heartbeatMs, deviation, value, staleAtMs, chain, address, group, substrate }: PublicFeed): Fact[] {
   const fact = (name: string, content: Fact['value']): Fact => ({ id: name, name, value: content, mono: true })
   return [
     fact(texts.heartbeat, heartbeatMs === null ? texts.none : formatHeartbeat(heartbeatMs)),
@@ -82,5 +82,6 @@ function factsOf({ heartbeatMs, deviation, value, staleAtMs, chain, address, sub
     fact(texts.chain, chain),
     ...(substrate && substrate.collection !== null ? [fact(texts.collection, substrate.collection)] : []),
     fact(substrate ? texts.key : texts.address, <MonoId id={address} head={10} tail={8} />),
+    ...(group ? [fact(texts.group, <MonoId id={group} head={10} tail={8} />)] : []),
   ]
 }

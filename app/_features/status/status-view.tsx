@@ -8,7 +8,7 @@ import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { Card } from '@/app/_ui/layout/card'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { CommitteeCard } from './committee-card'
-import { FeedCard } from './feed-card'
+import { Feeds } from './feeds'
 import { IncidentsCard } from './incidents-card'
 import { feedStateAt, isExpired, STATES, stateAt } from './state'
 import { StateBadge } from './state-badge'
@@ -49,14 +49,7 @@ export function StatusView({ slug, status, nowMs, isUnreachable, children }: Pro
       {status.abandonedFeeds && <AbandonedNotice feeds={status.abandonedFeeds} />}
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_22rem]">
         <div className="flex min-w-0 flex-col gap-4">
-          {status.feeds.map((feed) => (
-            <FeedCard
-              key={`${feed.chain} ${feed.address}`}
-              feed={feed}
-              nowMs={nowMs}
-              state={isUnreachable ? 'unknown' : feedStateAt(status, feed, nowMs)}
-            />
-          ))}
+          <Feeds feeds={status.feeds} nowMs={nowMs} stateOf={(feed) => (isUnreachable ? 'unknown' : feedStateAt(status, feed, nowMs))} />
           <Card>
             <dl>
               <Uptime days={status.days} />

@@ -46,6 +46,7 @@ export const statusTexts = {
     none: 'None',
     chain: 'Chain id',
     address: 'Address',
+    group: 'Feed group',
     key: 'Attribute key',
     collection: 'Collection',
     code: 'Code sample',

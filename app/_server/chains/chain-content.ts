@@ -1,3 +1,4 @@
+import { zeroHash } from 'viem'
 import * as z from 'zod'
 import { hex32, type RouteCall, type RouteResult, type relayedSchema, type routes, type transactionPurposeSchema } from '@/app/_schemas'
 import { quorumOf, readBundle } from '@/engine/core'
@@ -176,15 +177,17 @@ interface SettlementRow {
   runId: string
   slot: number
   delivered: boolean | null
+  unwritten: unknown
   run: { number: number; deployment: { id: string; name: string } }
 }
 
 function purposeOf(
-  { chain, purpose, ref, nonce, address, to }: Nonce,
+  { chain, purpose, ref, nonce, address, to, data }: Nonce,
   settlements: readonly SettlementRow[],
   names: ReadonlyMap<string, string>,
 ): z.input<typeof transactionPurposeSchema> | undefined {
-  if (purpose === 'feed') return { purpose, feed: ref.split('#')[0] ?? ref }
+  // A group is created with a salt of zero, and a feed with its brick’s key.
+  if (purpose === 'feed') return { purpose, feed: ref.split('#')[0] ?? ref, ...(data.startsWith(zeroHash) && { isGroup: true }) }
   if (purpose === 'withdrawal') return { purpose, to }
   if (purpose === 'signer_set') {
     const [id = '', version] = ref.split(/[/#]/)
@@ -201,5 +204,6 @@ function purposeOf(
   if (purpose !== 'settlement' || !settled) return undefined
   const { runId, slot, run } = settled
   const delivered = settled.nonce === nonce && settled.account === address ? settled.delivered : null
-  return { purpose, run: { id: runId, number: run.number, slot }, deployment: run.deployment, delivered }
+  const unwritten = delivered && Array.isArray(settled.unwritten) && { unwrittenFeeds: settled.unwritten.length }
+  return { purpose, run: { id: runId, number: run.number, slot }, deployment: run.deployment, delivered, ...unwritten }
 }

@@ -6,13 +6,13 @@ import { createLruCachePerDeps, feedAttributeKey, forwarderAddress, resolveTarge
 import { bundleFacts } from '../bundles/bundles'
 import type { Database } from '../database'
 import { installation } from '../installation'
+import { readWriter } from '../queries/control-reads'
 import { readFeed } from '../queries/feed-state'
-import { readWriter } from './feed-view'
 
 type Version = Pick<DeploymentTerms, 'bundleId' | 'targets' | 'chains'> & { n: number; createdMs: number }
 
 /** A feed that one version writes. A feed on a Substrate chain has no anchor contract. */
-type Feed = Pick<AbandonedFeed, 'chain' | 'address' | 'description' | 'decimals'> & { node: string; anchor?: Hex }
+type Feed = Pick<AbandonedFeed, 'chain' | 'address' | 'description' | 'decimals'> & { node: string; anchor?: Hex; group?: Hex | undefined }
 
 const keyOf = ({ chain, address }: Feed) => `${chain} ${address.toLowerCase()}`
 
@@ -29,10 +29,10 @@ export async function findAbandonedFeeds(db: Database, deployment: Hex, versions
     feeds: feedsOf(facts.get(version.bundleId)?.settlements ?? [], version, deployment),
   }))
   const dropped = listDroppedFeeds(history)
-  const areFrozen = await Promise.all(dropped.map((feed) => isFrozen(feed, deployment)))
+  const areAbandoned = await Promise.all(dropped.map((feed) => isAbandoned(feed, deployment)))
   return dropped
-    .filter((_, index) => areFrozen[index])
-    .map(({ node: _, anchor: __, ...feed }) => ({
+    .filter((_, index) => areAbandoned[index])
+    .map(({ node: _, anchor: __, group: ___, ...feed }) => ({
       ...feed,
       chainName: (chains.get(feed.chain) ?? substrateChains.get(feed.chain))?.settings.name ?? feed.chain,
     }))
@@ -73,28 +73,29 @@ function feedsOf(settlements: BundleContent['settlements'], { targets, ...terms 
       if (familyOf(target.chain) === 'substrate') return [{ ...named, address: feedAttributeKey(node, feed) }]
       if (!chains.has(target.chain)) return []
       const [found] = resolveTargets({ settlements: [point] }, { ...terms, targets: { [node]: [target] } }, deployment, chains)[node] ?? []
-      return found?.feed ? [{ ...named, address: found.receiver, anchor: found.anchor }] : []
+      return found?.feed ? [{ ...named, address: found.receiver, anchor: found.anchor, group: found.group }] : []
     })
   })
 }
 
 /** A move takes two days, so a feed’s writer need not be read at every poll of the page. */
 const VERDICT_TTL_MS = 60_000
-const verdictsOf = createLruCachePerDeps<{ isFrozen: boolean; readAtMs: number }>(10_000)
+const verdictsOf = createLruCachePerDeps<{ isAbandoned: boolean; readAtMs: number }>(10_000)
 
-/** A dropped feed is frozen unless its chain shows that it was never created, or that it has another writer. */
-async function isFrozen({ chain: id, address, decimals, anchor }: Feed, deployment: Hex): Promise<boolean> {
+/** A dropped feed is abandoned unless its chain shows that it was never created, or that it or its group has another writer. */
+async function isAbandoned({ chain: id, address, decimals, anchor, group }: Feed, deployment: Hex): Promise<boolean> {
   const chain = installation().chains.get(id)
   if (!chain || !anchor) return true
   const [verdicts, key] = [verdictsOf(chain), `${deployment} ${address}`]
   const known = verdicts.get(key)
-  if (known && Date.now() - known.readAtMs < VERDICT_TTL_MS) return known.isFrozen
+  if (known && Date.now() - known.readAtMs < VERDICT_TTL_MS) return known.isAbandoned
   const [{ state }, writer] = await Promise.all([readFeed(chain, address, decimals), readWriter(chain, address)])
   // An unreachable chain proves nothing, so the last verdict holds.
-  if (state === 'unknown') return known?.isFrozen ?? true
+  if (state === 'unknown') return known?.isAbandoned ?? true
   // A run of the earlier version may still create the feed, so its absence is not cached.
   if (state === 'absent') return false
-  const verdict = { isFrozen: !writer || isAddressEqual(writer, forwarderAddress({ anchor, deployment })), readAtMs: Date.now() }
+  const sender = writer && group && isAddressEqual(writer, group) ? await readWriter(chain, group) : writer
+  const verdict = { isAbandoned: !sender || isAddressEqual(sender, forwarderAddress({ anchor, deployment })), readAtMs: Date.now() }
   verdicts.set(key, verdict)
-  return verdict.isFrozen
+  return verdict.isAbandoned
 }

@@ -12,6 +12,7 @@ import { findFailing } from '../queries/failing'
 import { findFirstQueuedRun } from '../queries/run-rows'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
 import { findAbandonedFeeds } from './abandoned-feeds'
+import { viewFeedGroups } from './feed-view'
 import { viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
 import { findAccounts, viewSubstrateAccounts, viewSubstrateTargets } from './substrate-views'
@@ -57,11 +58,13 @@ export async function getDeployment({
     ),
     findAbandonedFeeds(db, id, signedTerms),
   ])
+  const feedGroups = await viewFeedGroups(targets, terms, chains)
   return {
     ...summary,
     instance,
     targets,
     substrateTargets,
+    ...(feedGroups.length > 0 && { feedGroups }),
     ...(abandonedFeeds.length > 0 && { abandonedFeeds }),
     substrateAccounts,
     policy: policyViewOf(terms),

@@ -1,12 +1,13 @@
+import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { RouteCall, RouteResult, routes } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
-import { type BundleContent, readBundle } from '@/engine/core'
-import { feedAttributeKey } from '@/engine/server'
+import { readBundle, signedActSchema, unwrittenFeedSchema } from '@/engine/core'
+import { createLruCache, feedAttributeKey } from '@/engine/server'
 import { bundleTexts } from '../bundles/bundles'
 import { type Database, database } from '../database'
-import { deploymentUnknown } from '../queries/deployment-rows'
-import { readFeedWrite } from '../queries/feed-write'
+import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
+import { versionFeedsOf } from '../queries/feed-write'
 import { withAmounts } from '../queries/run-amounts'
 import { findRuns, summaryColumns, toRunSummary } from '../queries/run-rows'
 import { deviationThresholdOf, toFeedSeries, unitOf, type WrittenValue } from './feed-lines'
@@ -18,13 +19,14 @@ const rowSchema = z.object({
   slot: z.int(),
   chain: z.string(),
   receiver: z.string(),
-  payload: z.templateLiteral(['0x', z.string()]),
+  payload: z.string(),
+  unwritten: z.array(unwrittenFeedSchema).nullable(),
 })
 
 /** Returns the values that a deployment’s newest runs wrote to feeds, decoded from their calldata. @throws {Fault} `deployment_unknown`. */
 export async function getFeedValues({
   params: { id },
-  query: { limit },
+  query: { limit, node },
 }: RouteCall<typeof routes.getFeedValues>): Promise<RouteResult<typeof routes.getFeedValues>> {
   const db = database()
   if (!(await db.deployment.findUnique({ where: { id }, select: { id: true } }))) throw deploymentUnknown(id)
@@ -33,22 +35,23 @@ export async function getFeedValues({
     findRuns(db, { deployment: id, status: 'partly_settled', limit }),
   ])
   const rows = rowSchema.array().parse(
-    await db.$queryRaw`select s.run_id, r.version, r.due_ms, s.slot, s.chain, s.receiver, s.payload
+    await db.$queryRaw`select s.run_id, r.version, r.due_ms, s.slot, s.chain, s.receiver, s.payload, s.unwritten
       from settlement s join run r on r.id = s.run_id
       where s.run_id = any(${[...settled, ...partly]}) and s.delivered and not s.superseded order by r.created_ms desc`,
   )
-  const contents = await contentsOf(db, id, [...new Set(rows.map(({ version }) => version))])
+  const versions = await loadVersions(db, id, [...new Set(rows.map(({ version }) => version))])
   const skipped = await findRuns(db, { deployment: id, status: 'skipped', limit })
   return {
     skipped: await amountsOf(db, skipped),
     feeds: toFeedSeries(
-      rows.flatMap(({ run_id: runId, version, due_ms: atMs, slot, chain, receiver, payload }): WrittenValue[] => {
-        const content = contents.get(version)
-        const write = content && readFeedWrite(content.settlements, { slot, payload })
-        if (!write) return []
-        const [unit, band] = [unitOf(content, write.node), deviationThresholdOf(content, write.node)]
-        const address = familyOf(chain) === 'substrate' ? feedAttributeKey(write.node, write) : receiver
-        return [{ ...write, chain, address, unit, band, version, runId, atMs }]
+      rows.flatMap(({ run_id: runId, version, due_ms: atMs, chain, ...report }): WrittenValue[] => {
+        const loaded = versions.get(version)
+        if (!loaded) return []
+        const writes = loaded.feeds.written(report).filter((write) => node === undefined || write.node === node)
+        return writes.map((write) => {
+          const address = familyOf(chain) === 'substrate' ? feedAttributeKey(write.node, write) : write.address
+          return { ...write, ...loaded.describe(write.node), chain, address, version, runId, atMs }
+        })
       }),
     ),
   }
@@ -61,20 +64,26 @@ async function amountsOf(db: Database, ids: readonly string[]) {
   return runs.flatMap(({ id: runId, dueMs: atMs, amount }) => (amount === undefined ? [] : [{ runId, atMs, amount }]))
 }
 
-/** The bundles of some versions of a deployment. */
-async function contentsOf(db: Database, deploymentId: string, versions: readonly number[]): Promise<Map<number, BundleContent>> {
+/** Loads the feeds of some versions of a deployment. `describe` returns the unit and the deviation threshold of a step. */
+async function loadVersions(db: Database, deploymentId: Hex, versions: readonly number[]) {
   const rows = await db.deploymentVersion.findMany({
     where: { deploymentId, n: { in: [...versions] } },
-    select: { n: true, bundleCid: true },
+    select: { n: true, bundleCid: true, signedAct: true },
   })
   const texts = await bundleTexts(
     db,
     rows.map(({ bundleCid }) => bundleCid),
   )
   return new Map(
-    rows.flatMap(({ n, bundleCid }) => {
+    rows.flatMap(({ n, bundleCid, signedAct }) => {
       const text = texts.get(bundleCid)
-      return text === undefined ? [] : [[n, readBundle(text, bundleCid).content] as const]
+      if (text === undefined) return []
+      const { content } = readBundle(text, bundleCid)
+      const { terms } = withTerms(signedActSchema.parse(signedAct).act, deploymentId)
+      const known = createLruCache<Pick<WrittenValue, 'unit' | 'band'>>(content.settlements.length)
+      const describe = (node: string) =>
+        known.once(node, () => ({ unit: unitOf(content, node), band: deviationThresholdOf(content, node) }))
+      return [[n, { feeds: versionFeedsOf(deploymentId, content.settlements, terms), describe }] as const]
     }),
   )
 }

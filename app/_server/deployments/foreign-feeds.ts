@@ -1,13 +1,13 @@
-import { isAddressEqual, zeroAddress } from 'viem'
+import { type Address, isAddressEqual, zeroAddress } from 'viem'
 import * as z from 'zod'
 import { type DeploymentHealth, hex32 } from '@/app/_schemas'
-import { type BundleContent, type DeploymentTerms, deploymentTermsSchema, readBundle } from '@/engine/core'
-import { forwarderAddress, resolveTargets } from '@/engine/server'
-import { bundleTexts } from '../bundles/bundles'
+import { type BundleContent, type DeploymentTerms, deploymentTermsSchema } from '@/engine/core'
+import { type Chain, forwarderAddress, resolveTargets } from '@/engine/server'
+import { bundleFacts } from '../bundles/bundles'
 import type { Database } from '../database'
 import { installation } from '../installation'
+import { controlAgeMsOf, readGroupState, readWriter } from '../queries/control-reads'
 import { evmPartOf } from './evm-part'
-import { readWriter } from './feed-view'
 
 const rowSchema = z.object({ id: hex32, terms: deploymentTermsSchema })
 /**
@@ -16,49 +16,76 @@ const rowSchema = z.object({ id: hex32, terms: deploymentTermsSchema })
  */
 const HAS_MOVABLE_FEED = `$.act.terms ? (exists(@.chains.* ? (@.controller != "${zeroAddress}")) || exists(@.targets.*[*].feed))`
 
-/** Finds the running deployments with a feed whose writer is not their forwarder. Returns a sentence about that feed, by deployment. */
-export async function findForeignFeeds(db: Database, ids: readonly string[]): Promise<Map<string, string>> {
+/** Why a feed does not take a deployment’s values. The message names only what is on a chain, so it may be public. */
+interface Blockage {
+  cause: 'feed_not_moved' | 'group_frozen' | 'group_moved'
+  message: string
+}
+
+/** Finds the running deployments with a feed that has another writer, or whose group is frozen or has another writer. */
+export async function findForeignFeeds(db: Database, ids: readonly string[]): Promise<Map<string, Blockage>> {
   const rows = rowSchema.array().parse(
     await db.$queryRaw`select d.id, v.signed_act -> 'act' -> 'terms' as terms
       from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
       where d.id = any(${[...ids]}) and d.status = 'running' and jsonb_path_exists(v.signed_act, ${HAS_MOVABLE_FEED}::jsonpath)`,
   )
   if (rows.length === 0) return new Map()
-  const texts = await bundleTexts(db, [...new Set(rows.map(({ terms }) => terms.bundleId))])
+  const facts = await bundleFacts(db, [...new Set(rows.map(({ terms }) => terms.bundleId))])
   const found = await Promise.all(
     rows.map(async ({ id, terms }) => {
-      const text = texts.get(terms.bundleId)
-      const [message] = text === undefined ? [] : await describeForeignFeeds(id, evmPartOf(readBundle(text, terms.bundleId).content, terms))
-      return message === undefined ? [] : [[id, message] as const]
+      const bundle = facts.get(terms.bundleId)
+      const blockage = bundle && (await findBlockage(id, evmPartOf(bundle, terms)))
+      return blockage ? [[id, blockage] as const] : []
     }),
   )
   return new Map(found.flat())
 }
 
-async function describeForeignFeeds(
+async function findBlockage(
   deployment: `0x${string}`,
-  { content, terms }: { content: BundleContent; terms: DeploymentTerms },
-): Promise<string[]> {
+  { content, terms }: { content: Pick<BundleContent, 'settlements'>; terms: DeploymentTerms },
+): Promise<Blockage | undefined> {
   const { chains } = installation()
   // A removed chain is a health problem of its own.
-  if (Object.keys(terms.chains ?? {}).some((chain) => !chains.has(chain))) return []
-  const targets = Object.values(resolveTargets(content, terms, deployment, chains)).flat()
-  const messages = targets.map(async ({ chain: id, anchor, receiver, feed }) => {
-    const chain = chains.get(id)
-    const writer = feed && chain && (await readWriter(chain, receiver))
-    if (!writer || isAddressEqual(writer, forwarderAddress({ anchor, deployment }))) return []
-    return [`The feed ${receiver} on ${chain.settings.name} has another writer, so it rejects this deployment’s values.`]
-  })
-  return (await Promise.all(messages)).flat()
+  if (Object.keys(terms.chains ?? {}).some((chain) => !chains.has(chain))) return undefined
+  const feeds = Object.values(resolveTargets(content, terms, deployment, chains))
+    .flat()
+    .flatMap(({ chain: id, anchor, receiver, feed, group }) => {
+      const chain = chains.get(id)
+      return feed && chain ? [{ chain, receiver, group, forwarder: forwarderAddress({ anchor, deployment }) }] : []
+    })
+  const groups = [...new Map(feeds.map((feed) => [feed.chain, feed])).values()]
+  const [blockedGroups, writers] = await Promise.all([
+    Promise.all(groups.map(async ({ chain, group, forwarder }) => group && checkGroup(chain, group, forwarder))),
+    Promise.all(feeds.map(({ chain, receiver }) => readWriter(chain, receiver, controlAgeMsOf(feeds.length)))),
+  ])
+  const [first, ...others] = feeds.filter(({ group, forwarder }, at) => writers[at] && !isAddressEqual(writers[at], group ?? forwarder))
+  const blockedGroup = blockedGroups.find(Boolean)
+  if (blockedGroup || !first) return blockedGroup
+  const more = others.length === 0 ? '' : others.length === 1 ? ' So does 1 more feed.' : ` So do ${others.length} more feeds.`
+  return {
+    cause: 'feed_not_moved',
+    message: `The feed ${first.receiver} on ${first.chain.settings.name} has another writer, so it rejects this deployment’s values.${more}`,
+  }
 }
 
+async function checkGroup(chain: Chain, group: Address, forwarder: Address): Promise<Blockage | undefined> {
+  const [state, writer] = await Promise.all([readGroupState(chain, group), readWriter(chain, group)])
+  const subject = `The feed group ${group} on ${chain.settings.name}`
+  if (writer && !isAddressEqual(writer, forwarder))
+    return { cause: 'group_moved', message: `${subject} has another writer, which can write all of its feeds.` }
+  return state === 'frozen' ? { cause: 'group_frozen', message: `${subject} is frozen, so none of its feeds is updated.` } : undefined
+}
+
+/** The causes that a blocked feed explains, or that are less urgent than it. */
+const LESSER_CAUSES = ['runs_failing', 'feeds_failing', 'value_held', 'open_items']
+
 /**
- * Marks a deployment as failing if one of its feeds has another writer. Its runs need not show that: they may be skipped, because that
- * writer keeps the value fresh.
+ * Marks a deployment as failing if one of its feeds does not take its values. Its runs need not show that: they may be skipped, because the
+ * value has not changed, or because another writer keeps it fresh.
  */
-export function withForeignFeed(health: DeploymentHealth, message: string | undefined): DeploymentHealth {
-  const hasOtherFailure =
-    health.state === 'failing' && !['runs_failing', 'feeds_failing', 'value_held', 'open_items'].includes(health.problem?.cause ?? '')
-  if (message === undefined || hasOtherFailure) return health
-  return { ...health, state: 'failing', problem: { cause: 'feed_not_moved', message, sinceMs: null } }
+export function withForeignFeed(health: DeploymentHealth, blockage: Blockage | undefined): DeploymentHealth {
+  const hasOtherFailure = health.state === 'failing' && !LESSER_CAUSES.includes(health.problem?.cause ?? '')
+  if (!blockage || hasOtherFailure) return health
+  return { ...health, state: 'failing', problem: { ...blockage, sinceMs: null } }
 }

@@ -13,10 +13,11 @@ import {
   readFeedValue,
   receiverOf,
   type SubstrateChain,
-  writeGapOf,
+  writeGapsOf,
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
+import { staleTimeOf } from '../queries/feed-schedule'
 import { withDecimals } from '../queries/feed-state'
 
 type Chains = ReadonlyMap<string, SubstrateChain>
@@ -55,13 +56,22 @@ export function viewSubstrateTargets(
   accounts: readonly AccountRow[],
   chains: Chains,
 ): Promise<SubstrateTarget[]> {
-  const views = listSubstrateTargets(content, terms).map(async ({ node, slot, feed, call, chain: id }): Promise<SubstrateTarget> => {
+  const listed = listSubstrateTargets(content, terms)
+  if (listed.length === 0) return Promise.resolve([])
+  const gapOf = writeGapsOf(content, catalogue, Date.now())
+  const views = listed.map(async ({ node, slot, feed, call, chain: id }): Promise<SubstrateTarget> => {
     const chain = chains.get(id)
     const target = { node, slot, chain: id, chainName: chain?.settings.name ?? id, call: call?.name ?? null }
     if (!feed) return { ...target, feed: null }
     const key = feedAttributeKey(node, feed)
     const now = await readFeedState(chain, accounts.find((account) => account.chain === id)?.collection ?? null, key)
-    return { ...target, feed: { ...feed, key, now, writeGapMs: writeGapOf(content, catalogue, node, Date.now()) } }
+    const writeGapMs = gapOf(node)
+    const { staleAtMs } = staleTimeOf(
+      content,
+      { node, family: 'substrate', writeGapMs },
+      now.state === 'live' ? now.updatedAtMs : undefined,
+    )
+    return { ...target, feed: { ...feed, key, now, writeGapMs, ...(staleAtMs !== null && { staleAtMs }) } }
   })
   return Promise.all(views)
 }

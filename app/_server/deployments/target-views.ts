@@ -1,7 +1,9 @@
 import type { DeploymentTarget } from '@/app/_schemas'
 import type { BundleContent, DeploymentTerms } from '@/engine/core'
-import { type Chain, forwarderAddress, resolveTargets, SAMPLE_CONSUMERS, writeGapOf } from '@/engine/server'
+import { type Chain, forwarderAddress, resolveTargets, SAMPLE_CONSUMERS, writeGapsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
+import { controlAgeMsOf } from '../queries/control-reads'
+import { staleTimeOf } from '../queries/feed-schedule'
 import { viewFeed } from './feed-view'
 
 /** Like `viewTargets`, but leaves out the targets on chains that have been removed from the installation. */
@@ -22,13 +24,29 @@ export async function viewTargets(
   chains: ReadonlyMap<string, Chain>,
 ): Promise<DeploymentTarget[]> {
   const resolved = resolveTargets(content, terms, deployment, chains)
+  const maxAgeMs = controlAgeMsOf(
+    Object.values(resolved)
+      .flat()
+      .filter(({ feed }) => feed).length,
+  )
+  const gapOf = writeGapsOf(content, catalogue, Date.now())
   const views = content.settlements.flatMap(({ node, slot, interface: method, feed, answer }) =>
     (resolved[node] ?? []).map(async (target, index): Promise<DeploymentTarget[]> => {
       const chain = chains.get(target.chain)
       if (!chain) return []
       const forwarder = forwarderAddress({ anchor: target.anchor, deployment })
       const isInherited = terms.targets[node]?.[index]?.feed === true
-      const feedLocation = { address: target.receiver, forwarder, isInherited, signed: terms.chains?.[target.chain] }
+      const feedLocation = {
+        address: target.receiver,
+        writer: target.group ?? forwarder,
+        isInherited,
+        signed: terms.chains?.[target.chain],
+        maxAgeMs,
+      }
+      const view = target.feed && feed && (await viewFeed(chain, { ...feedLocation, ...feed }))
+      const writeGapMs = gapOf(node)
+      const writtenMs = view && view.now.state === 'live' ? view.now.updatedAtMs : undefined
+      const { staleAtMs } = staleTimeOf(content, { node, family: 'evm', writeGapMs }, writtenMs)
       return [
         {
           node,
@@ -41,14 +59,7 @@ export async function viewTargets(
           ...(target.group && { group: target.group }),
           ...(answer && { answers: answer.protocol }),
           ...(chain.settings.local && target.receiver === SAMPLE_CONSUMERS.upkeep.toLowerCase() && { isSampleUpkeep: true }),
-          feed:
-            target.feed && feed
-              ? {
-                  ...feed,
-                  ...(await viewFeed(chain, { ...feedLocation, ...feed })),
-                  writeGapMs: writeGapOf(content, catalogue, node, Date.now()),
-                }
-              : null,
+          feed: feed && view ? { ...feed, ...view, writeGapMs, ...(staleAtMs !== null && { staleAtMs }) } : null,
         },
       ]
     }),

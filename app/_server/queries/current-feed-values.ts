@@ -1,19 +1,27 @@
 import * as z from 'zod'
+import { hex32 } from '@/app/_schemas'
+import { type DeploymentTerms, deploymentTermsSchema, unwrittenFeedSchema } from '@/engine/core'
+import { groupedFeedsOf } from '@/engine/server'
 import { bundleFacts } from '../bundles/bundles'
 import type { Database } from '../database'
-import { readFeedWrite, slotsOfFirstFeed } from './feed-write'
+import { SLOTS_PER_STEP, versionFeedsOf } from './feed-write'
 
 const rowSchema = z.object({
-  deployment_id: z.string(),
+  deployment_id: hex32,
   run_id: z.string(),
   due_ms: z.coerce.number(),
-  bundle_cid: z.string(),
+  /** Null if the run is of the newest version. */
+  earlier_terms: deploymentTermsSchema.nullable(),
   slot: z.int(),
-  payload: z.templateLiteral(['0x', z.string()]),
+  receiver: z.string(),
+  payload: z.string(),
+  unwritten: z.array(unwrittenFeedSchema).nullable(),
 })
 
 /** The number of runs searched for a feed’s last write. Newer runs may have written only other feeds. */
 const MAX_SEARCHED_RUNS = 200
+/** The length of the calldata of a write to one feed, in hex with its prefix. That of a group’s report is longer. */
+const SINGLE_WRITE_LENGTH = 138
 
 /** A feed’s current value, with the run that wrote it and that run’s due time. */
 export interface CurrentFeedValue {
@@ -23,47 +31,65 @@ export interface CurrentFeedValue {
 }
 
 /**
- * Returns the value last written to each deployment’s first feed. `bundles` maps each deployment to its newest version’s bundle. A version
- * that changed the feed has no value until its first write.
+ * Returns the value last written to each deployment’s first feed. `versions` maps each deployment to its newest version. A version that
+ * changed the feed has no value until its first write.
  */
-export async function findCurrentFeedValues(db: Database, bundles: ReadonlyMap<string, string>): Promise<Map<string, CurrentFeedValue>> {
-  const current = await bundleFacts(db, [...bundles.values()])
-  const feeds = [...bundles].flatMap(([id, bundle]) => {
-    const slots = slotsOfFirstFeed(current.get(bundle)?.settlements ?? [])
-    return slots ? [{ id, ...slots }] : []
+export async function findCurrentFeedValues(
+  db: Database,
+  versions: ReadonlyMap<string, { n: number; bundleId: string; act: { terms: DeploymentTerms } }>,
+): Promise<Map<string, CurrentFeedValue>> {
+  const current = await bundleFacts(
+    db,
+    [...versions.values()].map(({ bundleId }) => bundleId),
+  )
+  const feeds = [...versions].flatMap(([id, { n, bundleId, act }]) => {
+    const [first] = (current.get(bundleId)?.settlements ?? []).filter(({ feed }) => feed).sort((a, b) => a.slot - b.slot)
+    if (!first) return []
+    const addresses = groupedFeedsOf([first], act.terms, hex32.parse(id)).map(({ address }) => address)
+    return [{ id, n, from: first.slot * SLOTS_PER_STEP, addresses, pattern: addresses.map((address) => address.slice(2)).join('|') }]
   })
-  // For each status in which a run may have written, find the newest run that wrote this particular feed.
+  // For each status in which a run may have written, find the newest run that wrote this particular feed. A group’s report has the feed’s
+  // slot even if it does not contain the feed.
   const rows = rowSchema.array().parse(
-    await db.$queryRaw`select r.deployment_id, r.id as run_id, r.due_ms, v.bundle_cid, r.slot, r.payload
-      from unnest(${feeds.map(({ id }) => id)}::text[], ${feeds.map(({ from }) => from)}::int[], ${feeds.map(({ to }) => to)}::int[])
-        as wanted(id, first_slot, last_slot)
+    await db.$queryRaw`select r.deployment_id, r.id as run_id, r.due_ms, r.slot, r.receiver, r.payload, r.unwritten,
+        case when v.n <> wanted.n then v.signed_act -> 'act' -> 'terms' end as earlier_terms
+      from unnest(${feeds.map(({ id }) => id)}::text[], ${feeds.map(({ n }) => n)}::int[], ${feeds.map(({ from }) => from)}::int[],
+        ${feeds.map(({ pattern }) => pattern)}::text[]) as wanted(id, n, first_slot, pattern)
       cross join unnest(array['settled', 'partly_settled', 'settling']) as ended(status)
       cross join lateral (
-        select run.*, written.slot, written.payload from (
+        select run.*, written.* from (
           select id, deployment_id, version, due_ms, created_ms from run
           where deployment_id = wanted.id and status = ended.status order by created_ms desc limit ${MAX_SEARCHED_RUNS}
         ) as run
         cross join lateral (
-          select slot, payload from settlement
-          where run_id = run.id and delivered and not superseded and slot between wanted.first_slot and wanted.last_slot order by slot limit 1
+          select slot, receiver, payload, unwritten from settlement
+          where run_id = run.id and delivered and not superseded and slot >= wanted.first_slot and slot < wanted.first_slot + ${SLOTS_PER_STEP}::int
+            and (length(payload) = ${SINGLE_WRITE_LENGTH}::int
+              or (payload ~ wanted.pattern and coalesce(jsonb_path_query_array(unwritten, '$[*].feed')::text, '') !~ wanted.pattern))
+          order by slot limit 1
         ) as written
         order by run.created_ms desc limit 1
       ) as r
       join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
       order by r.created_ms desc`,
   )
-  const facts = await bundleFacts(
+  const earlier = await bundleFacts(
     db,
-    rows.map(({ bundle_cid }) => bundle_cid),
+    rows.flatMap(({ earlier_terms }) => earlier_terms?.bundleId ?? []),
   )
+  const groupedAddresses = new Map(feeds.map(({ id, addresses }) => [id, new Set<string>(addresses)]))
   const feedValues = new Map<string, CurrentFeedValue>()
-  for (const { deployment_id: id, run_id: runId, due_ms: atMs, bundle_cid, slot, payload } of rows) {
-    const written = readFeedWrite(facts.get(bundle_cid)?.settlements ?? [], { slot, payload })
-    const newest = current.get(bundles.get(id) ?? '')?.settlements ?? []
+  for (const { deployment_id: id, run_id: runId, due_ms: atMs, earlier_terms, ...report } of rows) {
+    const version = versions.get(id)
+    if (!version || feedValues.has(id)) continue
+    const newest = current.get(version.bundleId)?.settlements ?? []
+    const settlements = earlier_terms ? (earlier.get(earlier_terms.bundleId)?.settlements ?? []) : newest
+    const { groupAt, written } = versionFeedsOf(id, settlements, earlier_terms ?? version.act.terms)
+    const value = written(report).find(({ address }) => !groupAt(report.slot) || groupedAddresses.get(id)?.has(address))
     const isSame = newest.some(
-      ({ node, feed }) => node === written?.node && feed?.decimals === written.decimals && feed.description === written.description,
+      ({ node, feed }) => node === value?.node && feed?.decimals === value.decimals && feed.description === value.description,
     )
-    if (written && isSame && !feedValues.has(id)) feedValues.set(id, { runId, atMs, amount: written.amount })
+    if (value && isSame) feedValues.set(id, { runId, atMs, amount: value.amount })
   }
   return feedValues
 }

@@ -64,7 +64,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
   const ids = rows.map(({ id }) => id)
   const [versions, runs, failing] = await Promise.all([newestVersions(db, ids), newestRuns(db, ids), findFailing(db, ids)])
   const bundles = new Map([...versions].map(([id, { bundleId }]) => [id, bundleId]))
-  const [facts, feedValues] = await Promise.all([bundleFacts(db, [...bundles.values()]), findCurrentFeedValues(db, bundles)])
+  const [facts, feedValues] = await Promise.all([bundleFacts(db, [...bundles.values()]), findCurrentFeedValues(db, versions)])
   // After an upgrade to real sources, a feed keeps its generated value until the next write.
   const demoWrites = await findDemoRuns(
     db,

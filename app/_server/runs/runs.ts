@@ -17,19 +17,21 @@ import { findBrick, foldFailedDeliveries, missingReports, parseRunEvent, readBun
 import { mergeAttestations, mergeEvents, readPacked, unknownRun } from '@/engine/server'
 import type { Effect } from '@/prisma/client/client'
 import { hiddenDeployments } from '../access/hidden'
+import { bundleFacts } from '../bundles/bundles'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { findVersionGraph } from '../deployments/version-graphs'
 import { pageOf, readCursor } from '../http/pagination'
 import { findDemoRuns } from '../queries/demo-runs'
 import { withTerms } from '../queries/deployment-rows'
-import { SLOTS_PER_STEP } from '../queries/feed-write'
+import { SLOTS_PER_STEP, versionFeedsOf } from '../queries/feed-write'
 import { areAllMessages } from '../queries/message-only'
 import { findRetriedCalls } from '../queries/retried-calls'
 import { findRuns, summaryColumns, toRunSummaries, toRunSummary } from '../queries/run-rows'
 import { viewSighting } from '../queries/run-sightings'
 import { findChainTrigger } from '../queries/version-trigger'
 import { failedStepOf } from './failed-step'
+import { describeGroupFeeds } from './group-feeds'
 import { withoutOvertaken } from './overtaken-reports'
 import { hasLargeEvidence } from './run-size'
 
@@ -118,9 +120,17 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
   const summary = toRunSummary(run)
   const effects = run.effects.map(toRunEffect)
   const failedDeliveries = foldFailedDeliveries(events)
-  const slots = [...failedDeliveries, ...run.settlements.filter(({ delivered }) => !delivered)].map(({ slot }) => slot)
+  const { terms } = withTerms(act, run.deploymentId)
+  const facts = (await bundleFacts(db, [version.bundleCid])).get(version.bundleCid)
+  const versionFeeds = versionFeedsOf(hex32.parse(run.deploymentId), facts?.settlements ?? [], terms)
+  const groupFeeds = run.settlements.map((row) => describeGroupFeeds(versionFeeds, row))
+  // The slot of a group’s report does not name a step, because the failure is that of all its feeds.
+  const slots = [...failedDeliveries, ...run.settlements.filter(({ delivered }) => !delivered)].flatMap(({ slot }) =>
+    versionFeeds.groupAt(slot) ? [] : slot,
+  )
+  const rejected = groupFeeds.flat().find((feed) => feed?.outcome === 'rejected')?.node
   const failedStep = isFailureStatus(summary.status)
-    ? failedStepOf(readBundle(version.bundle.text, version.bundleCid).content, { reason: run.reason, slots, effects })
+    ? (rejected ?? failedStepOf(readBundle(version.bundle.text, version.bundleCid).content, { reason: run.reason, slots, effects }))
     : undefined
   return {
     ...summary,
@@ -131,7 +141,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     sighting,
     retryOf: (await findRetriedCalls(db, [run])).get(id),
     owner: run.deployment.ownerKey,
-    missing: await withoutOvertaken(db, missingReports(events, withTerms(act, run.deploymentId).terms.validityMs), run.settlements),
+    missing: await withoutOvertaken(db, missingReports(events, terms.validityMs), run.settlements),
     failedDeliveries,
     triggerKey: run.triggerKey,
     input: z.json().parse(run.input),
@@ -157,13 +167,14 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     attestations: mergeAttestations(run.attestations, packed)
       .sort((a, b) => a.slot - b.slot)
       .map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
-    settlements: run.settlements.map((row) => ({
+    settlements: run.settlements.map((row, index) => ({
       slot: row.slot,
       chain: row.chain,
       anchor: row.anchor,
       receiver: row.receiver,
       payload: row.payload,
       answer: trigger?.watch.kind === 'event' && trigger.watch.requests ? describeAnswer(version.bundle, row) : undefined,
+      feeds: groupFeeds[index],
       report: reportJsonSchema.parse(row.report),
       status: settlementStatusSchema.parse(row.status),
       txHash: row.txHash,

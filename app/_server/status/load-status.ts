@@ -43,14 +43,15 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
   ])
   const state = deploymentStateOf(health.state, incidents)
   const listed = listFeeds(deployment, readBundle(deployment.bundle, deployment.bundleId).content, state, asOfMs)
-  const receivers = listed.flatMap(({ receiver }) => receiver ?? [])
-  const writes = await findRecentWrites(db, id, receivers)
+  const writes = await findRecentWrites(db, id, listed)
   const shownWrites = listed.map((feed) => findShownWrite(writes, feed))
-  const proofs = await Promise.all(shownWrites.map((write) => write && loadProof(db, write)))
+  // The feeds of a group share their reports.
+  const reports = [...new Set(shownWrites)].flatMap((write) => write ?? [])
+  const proofs = new Map(await Promise.all(reports.map(async (write) => [write, await loadProof(db, write)] as const)))
   // After an upgrade to real sources, a feed keeps its generated value until the next write.
   const demoWrites = await findDemoRuns(
     db,
-    shownWrites.flatMap((write) => (write ? [{ id: write.run }] : [])),
+    reports.map(({ run }) => ({ id: run })),
   )
   const newest = writes.find((write) => shownWrites.includes(write))
   const allowed = privateReason ? [] : writes.filter(({ version }) => version === evidenceVersion)
@@ -69,7 +70,7 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     lastOutcome: health.lastOutcome,
     failureStatuses: health.failureStatuses,
     usesDemoData: deployment.usesDemoData === true || demoWrites.size > 0,
-    feeds: listed.map(({ feed }, index) => ({ ...feed, proof: proofs[index] ?? null })),
+    feeds: listed.map(({ feed }, index) => ({ ...feed, proof: (shownWrites[index] && proofs.get(shownWrites[index])) ?? null })),
     abandonedFeeds: deployment.abandonedFeeds,
     committee: committeeOf({ ...deployment, accounts, signers: signersByVersion(deployment.versions) }),
     days: days.map(({ startMs, upMs, downMs }) => ({ startMs, upMs, downMs })),

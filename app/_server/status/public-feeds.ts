@@ -1,18 +1,13 @@
 import { worstState } from '@/app/_features/status/state'
 import type { Deployment, DeploymentTarget, HealthState, PublicFeed, PublicIncident, PublicState, SubstrateTarget } from '@/app/_schemas'
+import type { ChainFamily } from '@/bricks/kit/chains/chain-id'
 import type { BundleContent } from '@/engine/core'
 import { receiverOf } from '@/engine/server'
-import { resumeTimeOf, updateGuaranteeOf } from './update-guarantee'
+import { staleTimeOf } from '../queries/feed-schedule'
+import { updateGuaranteeOf } from './update-guarantee'
 
 /**
- * The time that a due write may need to appear on its chain. For EVM chains it equals the smallest staleness margin of the sample Solidity
- * consumer, so that the page never calls a value healthy that the sample rejects. A Substrate feed needs longer: its age counts from the
- * observation, and it is read only once final.
- */
-const GRACE_MS = { evm: 60_000, substrate: 300_000 }
-
-/**
- * A feed without its proof, and the receiver address that reports use for it. A Substrate feed has no receiver until its collection exists.
+ * A feed without its proof, and the address by which reports name it. A Substrate feed has none until its collection exists.
  */
 export interface ListedFeed {
   feed: Omit<PublicFeed, 'proof'>
@@ -27,14 +22,12 @@ export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<
 
 /** Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`. */
 export function listFeeds(deployment: Targets, content: BundleContent, deploymentState: PublicState, nowMs: number): ListedFeed[] {
-  function describe(target: DeploymentTarget | SubstrateTarget, feed: NonNullable<typeof target.feed>, graceMs: number) {
+  function describe(target: DeploymentTarget | SubstrateTarget, feed: NonNullable<typeof target.feed>, family: ChainFamily) {
     const { description, decimals, now } = feed
     const updateGuarantee = updateGuaranteeOf(content, target.node, feed.writeGapMs)
     const value = now.state === 'live' ? { answer: now.answer, amount: now.amount, updatedAtMs: now.updatedAtMs } : null
     const { writeGapMs } = updateGuarantee
-    const usualDueMs = value && writeGapMs !== null ? value.updatedAtMs + writeGapMs : null
-    const resumesAtMs = value && writeGapMs !== null ? resumeTimeOf(content, target.node, value.updatedAtMs, writeGapMs) : null
-    const staleAtMs = usualDueMs === null ? null : (resumesAtMs ?? usualDueMs) + graceMs
+    const { staleAtMs, resumesAtMs } = staleTimeOf(content, { node: target.node, family, writeGapMs }, value?.updatedAtMs)
     const state = worstState([deploymentState, ownStateOf(now.state, staleAtMs, nowMs)])
     const { chain, chainName } = target
     return {
@@ -52,14 +45,19 @@ export function listFeeds(deployment: Targets, content: BundleContent, deploymen
   }
   const onEvm = deployment.targets.flatMap((target): ListedFeed[] => {
     if (!target.feed) return []
-    const { address } = target
-    return [{ feed: { ...describe(target, target.feed, GRACE_MS.evm), address, substrate: null }, receiver: address.toLowerCase() }]
+    const { address, group } = target
+    return [
+      {
+        feed: { ...describe(target, target.feed, 'evm'), address, ...(group && { group }), substrate: null },
+        receiver: address.toLowerCase(),
+      },
+    ]
   })
   const onSubstrate = deployment.substrateTargets.flatMap((target): ListedFeed[] => {
     if (!target.feed) return []
     const { key } = target.feed
     const { collection = null, pallet = null } = deployment.substrateAccounts.find(({ chain }) => chain === target.chain) ?? {}
-    const feed = { ...describe(target, target.feed, GRACE_MS.substrate), address: key, substrate: { collection, pallet } }
+    const feed = { ...describe(target, target.feed, 'substrate'), address: key, substrate: { collection, pallet } }
     return [{ feed, receiver: collection === null ? undefined : receiverOf(collection, key) }]
   })
   return [...onEvm, ...onSubstrate]

@@ -1,6 +1,7 @@
 import * as z from 'zod'
-import { decodeWrite, matchesTime } from '@/app/_features/status/feed-write'
+import { matchesTime } from '@/app/_features/status/feed-write'
 import { evmAddress, type FeedProof, feedProofSchema, hex32, hexBytes } from '@/app/_schemas'
+import { type FeedWrite, storedFeedWrites, unwrittenFeedSchema } from '@/engine/core'
 import { mergeAttestations, readPacked } from '@/engine/server'
 import type { Database } from '../database'
 import { findRuns } from '../queries/run-rows'
@@ -17,37 +18,46 @@ const writeSchema = z.object({
   chain: z.string(),
   receiver: z.string(),
   payload: hexBytes,
+  unwritten: z.array(unwrittenFeedSchema).nullable(),
   validUntil: z.string(),
 })
 
-/** A report that was delivered to a feed. */
-export type FeedWrite = z.output<typeof writeSchema>
+/** A report that was delivered to a feed or a group, with the values that were stored, by feed. */
+export type DeliveredReport = z.output<typeof writeSchema> & { values: ReadonlyMap<string, FeedWrite> }
 
-/** Returns the newest writes of a deployment to these receivers, newest first. Runs that were pruned have no signatures, and are left out. */
-export async function findRecentWrites(db: Database, deployment: `0x${string}`, receivers: readonly string[]): Promise<FeedWrite[]> {
+/** Adds the stored values to a report. */
+export const withValues = (report: z.output<typeof writeSchema>): DeliveredReport => ({
+  ...report,
+  values: new Map(storedFeedWrites(report).map((write) => [write.feed, write])),
+})
+
+/** Returns the newest writes of a deployment to these feeds, newest first. Runs that were pruned have no signatures, and are left out. */
+export async function findRecentWrites(db: Database, deployment: `0x${string}`, feeds: readonly ListedFeed[]): Promise<DeliveredReport[]> {
+  const receivers = new Set(feeds.flatMap(({ feed, receiver }) => feed.group ?? receiver ?? []))
   const statuses = ['settling', 'settled', 'partly_settled'] as const
   const runs = await Promise.all(statuses.map((status) => findRuns(db, { deployment, status, limit: MAX_SEARCHED_RUNS })))
-  return writeSchema.array().parse(
-    await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload,
+  const reports = writeSchema.array().parse(
+    await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload, s.unwritten,
         s.report ->> 'validUntil' as "validUntil"
       from settlement s join run r on r.id = s.run_id
       where s.run_id = any(${runs.flat()}) and s.delivered and not s.superseded and r.cleared_ms is null
         and lower(s.receiver) = any(${[...receivers]})
       order by r.number desc`,
   )
+  return reports.map(withValues).filter(({ values }) => values.size > 0)
 }
 
 /** Returns the newest of `writes` that explains a feed’s value and its time. */
-export const findShownWrite = (writes: readonly FeedWrite[], { feed, receiver }: ListedFeed): FeedWrite | undefined =>
+export const findShownWrite = (writes: readonly DeliveredReport[], { feed, receiver }: ListedFeed): DeliveredReport | undefined =>
   writes.find((write) => {
-    const signed = write.chain === feed.chain && write.receiver === receiver && decodeWrite(write.payload, write.validUntil)
-    return signed && String(signed.answer) === feed.value?.answer && matchesTime(signed, feed)
+    const signed = write.chain === feed.chain && write.receiver === (feed.group ?? receiver) && write.values.get(receiver ?? '')
+    return signed && String(signed.answer) === feed.value?.answer && matchesTime(signed, write, feed)
   })
 
 const preparedSchema = z.object({ committee: z.object({ members: z.array(z.object({ address: evmAddress })) }) })
 
 /** Loads the report of a write with its committee and signatures. Returns null if the run has been pruned in the meantime. */
-export async function loadProof(db: Database, { run: runId, slot, number, payload }: FeedWrite): Promise<FeedProof | null> {
+export async function loadProof(db: Database, { run: runId, slot, number, payload }: DeliveredReport): Promise<FeedProof | null> {
   const [settlement, attestations] = await Promise.all([
     db.settlement.findUnique({
       where: { runId_slot: { runId, slot } },

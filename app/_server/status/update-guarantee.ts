@@ -1,15 +1,9 @@
 import type { PublicFeed } from '@/app/_schemas'
 import { type BundleContent, type BundleStep, findBrick } from '@/engine/core'
-import { maxSkipMsOf, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
+import { skipMsOf } from '../queries/feed-schedule'
 
 type UpdateGuarantee = Pick<PublicFeed, 'heartbeatMs' | 'writeGapMs' | 'deviation'>
-
-/** How far a block’s time may lie before the run that wrote into it. Some chains date a block by the start of its slot. */
-const BLOCK_TIME_LAG_MS = 15_000
-
-const skipMsOf = (content: BundleContent, node: string): number | null =>
-  maxSkipMsOf({ ...content, settlements: content.settlements.filter((point) => point.node === node) }, catalogue)
 
 /** Returns how often the step `node` is guaranteed to write its feed. `writeGapMs` is the longest gap that its schedule allows. */
 export function updateGuaranteeOf(content: BundleContent, node: string, writeGapMs: number | null): UpdateGuarantee {
@@ -18,16 +12,6 @@ export function updateGuaranteeOf(content: BundleContent, node: string, writeGap
   if (skipMs === null || writeGapMs === null) return { heartbeatMs: null, writeGapMs: null, deviation }
   // A heartbeat that is shorter than the schedule’s interval cannot be met, so the interval is the guarantee.
   return { heartbeatMs: Math.max(skipMs, writeGapMs - skipMs), writeGapMs, deviation }
-}
-
-/**
- * Returns when the write after the one at `writtenMs` is due, if a break in the schedule, such as a weekend, delays it beyond `writeGapMs`.
- * That gap is measured on the upcoming due times, so it does not include a break that has already begun.
- */
-export function resumeTimeOf(content: BundleContent, node: string, writtenMs: number, writeGapMs: number): number | null {
-  const fromMs = writtenMs + BLOCK_TIME_LAG_MS
-  const dueMs = triggerOf(content, catalogue)?.next(fromMs + (skipMsOf(content, node) ?? 0)) ?? null
-  return dueMs !== null && dueMs > fromMs + writeGapMs ? dueMs : null
 }
 
 /**

@@ -51,6 +51,31 @@ async function openControlled({ page, fixtures }: Stage): Promise<void> {
   await expect(page.getByText(/^Pending move/)).toBeVisible()
 }
 
+/** Opens the demo feed’s page as if a group wrote it and 19 more feeds, of which one is late and one was moved away. */
+async function openGroup({ page, fixtures }: Stage, state: 'active' | 'frozen'): Promise<void> {
+  const group = `0x${'44'.repeat(20)}`
+  await page.route(`**/api/v1/deployments/${fixtures.deployment}`, async (route) => {
+    const deployment: Deployment = await (await route.fetch()).json()
+    const targets = deployment.targets.flatMap(({ feed, ...target }) =>
+      Array.from({ length: 20 }, (_, at) => ({
+        ...{ ...target, group },
+        ...(at > 0 && { node: `feed-${at}`, address: `0x${String(at + 50).repeat(20)}` }),
+        feed: {
+          ...{ ...feed, description: at === 0 ? feed?.description : `ASSET${at} / USD`, staleAtMs: at === 3 ? 1 : Date.now() + DAY_MS },
+          control: { ...feed?.control, writer: at === 7 ? CONTROLLER : group, controller: CONTROLLER, pendingMove: null },
+        },
+      })),
+    )
+    const feedGroups = deployment.targets.map(({ chain, chainName, forwarder }) => ({
+      ...{ chain, chainName, forwarder, address: group, state, firstController: CONTROLLER },
+      control: { writer: forwarder, controller: CONTROLLER, pendingMove: null },
+    }))
+    await route.fulfill({ json: { ...deployment, targets, feedGroups } })
+  })
+  await open(page, `/deployments/${fixtures.deployment}`)
+  await expect(page.getByRole('table', { name: 'Feeds' })).toBeVisible()
+}
+
 /** Who runs a deployment, and who controls its feed. */
 export const runByStates: readonly State[] = [
   {
@@ -77,6 +102,15 @@ export const runByStates: readonly State[] = [
       await sheet.getByRole('slider', { name: 'Operators to draw' }).press('Home')
       await sheet.getByRole('button', { name: 'Draw operators' }).click()
       await sheet.getByRole('list', { name: 'Operators', exact: true }).scrollIntoViewIfNeeded()
+    },
+  },
+  { name: 'deployment-feed-group', steps: (stage) => openGroup(stage, 'active') },
+  {
+    name: 'deployment-unfreeze-group',
+    steps: async (stage) => {
+      await openGroup(stage, 'frozen')
+      await stage.page.getByRole('button', { name: 'Unfreeze' }).click()
+      await expect(stage.page.getByRole('dialog')).toContainText('setFrozen')
     },
   },
   { name: 'deployment-operators', as: 'owner', steps: openControlled },

@@ -77,8 +77,12 @@ async function follow(client: Client, { status, ...scope }: Filter, limit: numbe
   }
 }
 
+/** A run with many feeds gives a reason for each. `show` and `--json` print all of it. */
+const MAX_LISTED_REASON_LENGTH = 600
+
 function formatRun(run: RunSummary): string {
-  const { id, createdMs, status, deploymentName, number, amount, reason } = run
+  const { id, createdMs, status, deploymentName, number, amount } = run
+  const reason = run.reason.length > MAX_LISTED_REASON_LENGTH ? `${run.reason.slice(0, MAX_LISTED_REASON_LENGTH)}…` : run.reason
   const time = `${new Date(createdMs).toISOString().slice(0, 19)}Z`
   const detail = [status === 'settled' && amount && formatAmount(amount), reason].filter(Boolean).join(' · ')
   return oneLine(`${id}  ${time}  ${statusWord(run).padEnd(14)}  ${deploymentName} #${number}${detail && `: ${detail}`}`)

@@ -27,6 +27,9 @@ export function explainRun(run: ReplyOf<'getRun'>) {
     : run.clearedMs !== null
       ? 'The run’s details were pruned.'
       : undefined
+  const unwrittenFeeds = run.settlements.flatMap(({ chain, feeds = [] }) =>
+    feeds.flatMap((feed) => (feed.outcome === 'rejected' || feed.outcome === 'ignored' ? [{ chain, ...feed }] : [])),
+  )
   return {
     run: run.id,
     deployment: run.deploymentName,
@@ -35,6 +38,7 @@ export function explainRun(run: ReplyOf<'getRun'>) {
     observations: run.observations.length,
     brickFaults: [...faults.values()],
     failedDeliveries: run.failedDeliveries,
+    ...(unwrittenFeeds.length > 0 && { unwrittenFeeds }),
     undeliveredEffects: run.effects
       .filter(({ tries, status }) => tries > 0 || status === 'failed')
       .map(({ step, status, detail, remedy }) => ({ step, status, detail, remedy })),

@@ -4,8 +4,10 @@ import { PLACEHOLDER_ADDRESS } from '../../analysis/dry-run/dry-defaults'
 import { describeCall, formatArgument } from '../../protocol/attest/describe-call'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { decodePayload } from '../../protocol/attest/example-call'
+import { writesOf } from '../../protocol/attest/group-writes'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { inputTypesOf } from '../../protocol/evaluate/program'
+import type { ReplyOf } from '../../sdk/client'
 import { isDemoHost, usesDemoData } from '../../simulator/market/demo-data'
 import type { Bundle, BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -29,10 +31,26 @@ interface Write {
 /** Longer content would push the rest of a report off the screen. */
 const MAX_CONTENT_LENGTH = 2_000
 
+const describeChain = (chain: string) => (chainName(chain) === chain ? `on ${chain}` : `on ${chainName(chain)} (${chain})`)
+
+type GroupFeeds = NonNullable<ReplyOf<'getRun'>['settlements'][number]['feeds']>
+
+const GROUP_OUTCOMES = { ignored: 'ignored, because the feed has a newer value', rejected: 'rejected', undelivered: 'not delivered' }
+
+/** Describes a report to a feed group, with one line for each value. */
+export const describeGroupWrite = ({ chain, receiver }: Write, feeds: GroupFeeds): Action => ({
+  action: `write ${feeds.length === 1 ? '1 feed' : `${feeds.length} feeds`} through the group ${receiver} ${describeChain(chain)}`,
+  details: feeds.map(({ description, address, amount, outcome, failure }) => {
+    const value = `“${description}” at ${address}: ${formatAmount(amount)}`
+    if (outcome === 'written' || outcome === 'pending') return value
+    return `${value}, ${GROUP_OUTCOMES[outcome]}${failure ? `. ${failure.message} ${failure.remedy}` : ''}`
+  }),
+})
+
 /** Describes a write by decoding its payload, so that it shows the value after scaling and rounding. */
 export function describeWrite({ slot, chain, receiver, payload }: Write, content: BundleContent, catalogue: Catalogue): Action {
   const point = content.settlements.find((one) => one.slot === Math.floor(slot / 256))
-  const onChain = chainName(chain) === chain ? `on ${chain}` : `on ${chainName(chain)} (${chain})`
+  const onChain = describeChain(chain)
   const isKnown = receiver.length === PLACEHOLDER_ADDRESS.length && receiver !== PLACEHOLDER_ADDRESS
   const at = isKnown ? ` at ${receiver}` : ''
   const stored = point?.feed && describeCall(point.interface, payload)?.args[0]?.value
@@ -61,11 +79,12 @@ export function describeActions(tail: TailResult, bundle: Bundle, catalogue: Cat
   if (tail.kind === 'fail') return []
   const { content } = bundle
   const due = dueEffects(bundle, tail.traces)
+  const writes = tail.reports.flatMap(writesOf)
   return content.plan.steps.flatMap((step): Action[] => {
     const effect = findBrick(catalogue, step.brick, step.version)?.effect
     const inputs = ownEntryOf(tail.traces, step.id)?.inputs
     if (!effect || !inputs || !due.includes(step.id))
-      return tail.reports.filter(({ node }) => node === step.id).map((report) => describeWrite(report, content, catalogue))
+      return writes.filter(({ node }) => node === step.id).map((report) => describeWrite(report, content, catalogue))
     const { action, content: text } = effect.describe({ config: step.config, inputs, inputTypes: inputTypesOf(step, content.types) })
     if (text.length > MAX_CONTENT_LENGTH)
       return [{ action, details: [`The content has ${text.length.toLocaleString('en-US')} characters.`] }]

@@ -41,6 +41,7 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
     case 'settlement.broadcast':
       return description('Broadcast', slotOf(event.data.slot))
     case 'settlement.included':
+      if (event.data.unwritten) return description('Included, not every feed written', count(event.data.block), 'warn')
       return event.data.delivered
         ? description('Included in a block', count(event.data.block), 'ok')
         : description('Included, delivery failed', count(event.data.block), 'bad')

@@ -71,6 +71,32 @@ export function resolveTargets(
   return resolved
 }
 
+/** A feed that a group writes. `slot` is the one that its report would have without the group. */
+export interface GroupedFeed {
+  node: string
+  slot: number
+  chain: ChainId
+  address: Address
+  decimals: number
+  description: string
+}
+
+/** Lists the feeds that a version’s groups write. Their addresses follow from the terms, so this works for a removed chain too. */
+export const groupedFeedsOf = (
+  settlements: BundleContent['settlements'],
+  terms: Pick<DeploymentTerms, 'targets' | 'chains'>,
+  deployment: Hex,
+): GroupedFeed[] =>
+  settlements.flatMap(({ node, slot, feed }) =>
+    (ownEntryOf(terms.targets, node) ?? []).flatMap(({ chain, contract, feed: isInherited }, index) => {
+      const chainTerms = terms.chains?.[chain]
+      if (!feed || !chainTerms?.group || (contract !== 'feed' && !isInherited)) return []
+      const key = feedKeyOf(deployment, node, feed)
+      const address = contract === 'feed' ? cachedAddress(movableFeedAddress, { ...key, ...chainTerms }) : lower(contract)
+      return [{ node, slot: slot * 256 + index, chain, address, decimals: feed.decimals, description: feed.description }]
+    }),
+  )
+
 /** Builds the fault for a target on a chain that the installation does not have. */
 export const unknownChainFault = (chain: ChainId): Fault =>
   new Fault('chain_unknown', `This installation has no chain ${chain}.`, {

@@ -23,6 +23,7 @@ export const controlTexts = {
     kinds: { last16: 'last 16 rounds', full: 'every round' },
     nobody: 'nobody',
     thisDeployment: 'this deployment',
+    thisGroup: 'this deployment’s feed group',
     noController: 'Nobody can move this feed, so it ends with its committee.',
     notYet: 'This deployment is not the feed’s writer, so the feed rejects its values. The value above comes from another writer.',
     noLonger:
@@ -42,7 +43,8 @@ export const controlTexts = {
     proposeHow: (controller: string) =>
       `Only the controller, ${controller}, can send this. It replaces any earlier proposal, so proposing the current writer and controller withdraws one.`,
     writer: 'New writer',
-    writerHelp: 'The forwarder of the deployment that takes the feed over. Its deploy sheet shows this address.',
+    writerHelp:
+      'The feed group or, without one, the forwarder of the deployment that takes the feed over. Its deploy sheet shows this address.',
     noWriter: 'With the zero address, nobody can write the feed.',
     controller: 'New controller',
     controllerHelp: 'It can move the feed again later.',
@@ -66,6 +68,11 @@ export const controlTexts = {
     walletError: 'The wallet returned an error. Try again, or send the transaction in another way.',
   },
 } as const
+
+/** The texts of the move dialog, which differ for a feed, a group and a router. */
+export type MoveTexts = {
+  [Key in keyof typeof controlTexts.move]: (typeof controlTexts.move)[Key] extends string ? string : (typeof controlTexts.move)[Key]
+}
 
 /** The texts of the move dialog for a Functions router. */
 export const routerMoveTexts = {

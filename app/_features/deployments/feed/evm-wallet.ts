@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { controlTexts } from './control-texts'
 import type { MoveCall } from './move-calls'
-import { isSameAccount } from './pending-move'
+import { isSameAccount } from './writers'
 
 const texts = controlTexts.move
 

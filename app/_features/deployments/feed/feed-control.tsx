@@ -6,7 +6,7 @@ import { MonoId } from '@/app/_ui/display/mono'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { controlTexts } from './control-texts'
-import { isSameAccount } from './pending-move'
+import { isSameAccount, writerOf } from './writers'
 
 const texts = controlTexts.feed
 
@@ -19,7 +19,7 @@ const MoveDialog = lazyComponent(() => import('./move-dialog').then(({ MoveDialo
 export function FeedControlPanel({ target, control, rpcUrl }: { target: DeploymentTarget; control: FeedControl; rpcUrl: string | null }) {
   const [isMoving, setMoving] = useState(false)
   const { writer, controller, keepsAll } = control
-  const isWriter = isSameAccount(writer, target.forwarder)
+  const isWriter = isSameAccount(writer, writerOf(target))
   return (
     <section aria-label={texts.title} className="mt-4 flex flex-col gap-2 border-line border-t pt-3 text-xs">
       <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
@@ -27,7 +27,8 @@ export function FeedControlPanel({ target, control, rpcUrl }: { target: Deployme
           <div>
             <dt className="text-ink-3">{texts.writer}</dt>
             <dd>
-              <MonoId id={writer} head={8} tail={6} /> {isWriter && <span className="text-ink-3">{texts.thisDeployment}</span>}
+              <MonoId id={writer} head={8} tail={6} />{' '}
+              {isWriter && <span className="text-ink-3">{target.group ? texts.thisGroup : texts.thisDeployment}</span>}
             </dd>
           </div>
           <div>

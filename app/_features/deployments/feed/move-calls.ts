@@ -1,10 +1,10 @@
 import { type Address, encodeFunctionData, type Hex, parseAbi } from 'viem'
 
-const abi = parseAbi(['function proposeMove(address writer, address controller)', 'function move()'])
+const abi = parseAbi(['function proposeMove(address writer, address controller)', 'function move()', 'function setFrozen(bool value)'])
 
-/** A transaction that proposes or completes a move: the transfer of a feed to a new writer and controller. */
+/** A transaction that proposes or completes a move, which transfers a feed to a new writer and controller, or that freezes a group. */
 export interface MoveCall {
-  name: 'proposeMove' | 'move'
+  name: 'proposeMove' | 'move' | 'setFrozen'
   /** The chain’s number, in decimal. */
   chainId: string
   to: Address
@@ -32,6 +32,13 @@ export const moveCall = (feed: MovedFeed): MoveCall => ({
   name: 'move',
   data: encodeFunctionData({ abi, functionName: 'move' }),
   ...addressTo(feed, `'move()'`),
+})
+
+/** The transaction by which a group’s controller freezes or unfreezes it. */
+export const setFrozenCall = (group: MovedFeed, isFrozen: boolean): MoveCall => ({
+  name: 'setFrozen',
+  data: encodeFunctionData({ abi, functionName: 'setFrozen', args: [isFrozen] }),
+  ...addressTo(group, `'setFrozen(bool)' ${isFrozen}`),
 })
 
 function addressTo({ address, chain, rpcUrl }: MovedFeed, call: string) {

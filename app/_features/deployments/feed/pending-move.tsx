@@ -2,17 +2,11 @@ import type { MovableControl } from '@/app/_schemas'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatUtc } from '@/app/_ui/format'
 import { controlTexts } from './control-texts'
+import { isSameAccount, proposedMove } from './writers'
 
 const texts = controlTexts.feed
 
-/** Whether two addresses are the same, whatever their case. */
-export const isSameAccount = (a: string | null, b: string | null): boolean => a?.toLowerCase() === b?.toLowerCase()
-
-/** Returns a feed’s proposed move. A proposal of the current writer and controller is a withdrawal, and counts as none. */
-export const proposedMove = ({ writer, controller, pendingMove: move }: MovableControl): MovableControl['pendingMove'] =>
-  move && isSameAccount(move.writer, writer) && isSameAccount(move.controller, controller) ? null : move
-
-/** Says what a feed’s proposed move changes, and when it can be completed. */
+/** Says what a feed’s proposed move changes, and when it can be completed. `forwarder` is the writer that means this deployment. */
 export function PendingMove({ control, forwarder }: { control: MovableControl; forwarder: string }) {
   const move = proposedMove(control)
   if (!move) return null

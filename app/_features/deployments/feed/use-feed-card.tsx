@@ -29,7 +29,9 @@ export function UseFeedCard({ target, chain }: { target: DeploymentTarget; chain
             <MonoId id={address} head={10} tail={8} />
             <p className="text-2xs text-ink-3">{chainName}</p>
           </div>
-          <p className="text-ink-3 text-xs">{control?.controller || feed.isInherited ? texts.hintMovable : texts.hint}</p>
+          <p className="text-ink-3 text-xs">
+            {control?.controller || feed.isInherited ? texts.hintMovable : target.group ? texts.hintGrouped : texts.hint}
+          </p>
         </div>
         <Tabs
           value={tab}

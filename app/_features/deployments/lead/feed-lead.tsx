@@ -8,6 +8,7 @@ import { ToneText } from '@/app/_ui/display/tone-text'
 import { Card } from '@/app/_ui/layout/card'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { ValueCharts } from '../feed/value-chart'
+import { isSameAccount, writerOf } from '../feed/writers'
 import { TabLink } from '../tabs/tab-link'
 import { leadTexts } from './texts'
 import { Waiting } from './waiting'
@@ -51,8 +52,8 @@ export function FeedLead({ deployment, target, lines, skipped }: Props) {
           )}
           {now.state === 'unknown' && <ToneText tone="warn">{texts.unknown}</ToneText>}
           {(now.state === 'absent' || now.state === 'empty') && <Waiting deployment={deployment} kind="value" />}
-          {control && control.writer.toLowerCase() !== evm.forwarder.toLowerCase() && <ToneText tone="bad">{texts.otherWriter}</ToneText>}
-          {evm && control?.pendingMove && <PendingMove control={control} forwarder={evm.forwarder} />}
+          {control && !isSameAccount(control.writer, writerOf(evm)) && <ToneText tone="bad">{texts.otherWriter}</ToneText>}
+          {evm && control?.pendingMove && <PendingMove control={control} forwarder={writerOf(evm)} />}
           <div className="mt-auto flex flex-wrap items-center gap-x-3">
             {evm && <MonoId id={evm.address} head={10} tail={8} />}
             <TabLink tab="integration">{texts.use}</TabLink>

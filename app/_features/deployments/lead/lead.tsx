@@ -1,10 +1,10 @@
 'use client'
 import { routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
-import type { ChainInfo, Deployment } from '@/app/_schemas'
-import { cx } from '@/app/_ui/cx'
+import type { ChainInfo, Deployment, DeploymentTarget, SubstrateTarget } from '@/app/_schemas'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { lazyComponent } from '@/app/_ui/lazy-component'
+import { feedKeyOf, useSelectedFeed } from '../feed/use-selected-feed'
 import { FeedLead } from './feed-lead'
 
 const REFRESH_MS = 4000
@@ -12,37 +12,53 @@ const REFRESH_MS = 4000
 const onDemand = { rare: true, fallback: <Skeleton className="h-24" /> }
 const LastResult = lazyComponent(() => import('./last-result').then(({ LastResult }) => LastResult), onDemand)
 const LastRequest = lazyComponent(() => import('../requests/last-request').then(({ LastRequest }) => LastRequest), onDemand)
+const FeedsLead = lazyComponent(() => import('./feeds-lead').then(({ FeedsLead }) => FeedsLead), onDemand)
+const GroupCard = lazyComponent(() => import('../feed/group-card').then(({ GroupCard }) => GroupCard), onDemand)
 
 /** What a deployment is for: its last request, the values of its feeds, or else its last call or message. */
 export function Lead({ deployment, chains }: { deployment: Deployment; chains: readonly ChainInfo[] }) {
-  const { id, targets, substrateTargets, wokenBy } = deployment
-  const feeds = [...targets, ...substrateTargets].filter(({ feed }) => feed)
-  const values = useQuery(routes.getFeedValues, { params: { id } }, { refreshMs: REFRESH_MS, enabled: feeds.length > 0 })
-  const history = values.state === 'ready' ? values.data : undefined
-  const linesOf = (target: { node: string; chain: string }) =>
-    values.state === 'loading'
-      ? undefined
-      : (history?.feeds.find(({ node, chain }) => node === target.node && chain === target.chain)?.lines ?? [])
+  const { feeds, selected } = useSelectedFeed(deployment)
+  const isOnlyBrick = feeds.every(({ node }) => node === selected?.node)
+  const details = selected && <FeedWithHistory deployment={deployment} target={selected} isOnlyBrick={isOnlyBrick} />
   return (
     <>
-      {wokenBy?.protocol ? (
+      {deployment.wokenBy?.protocol ? (
         <LastRequest deployment={deployment} chains={chains} />
       ) : (
-        feeds.length === 0 && <LastResult deployment={deployment} />
+        !selected && <LastResult deployment={deployment} />
       )}
-      {feeds.length > 0 && (
-        <div className={cx('grid grid-cols-1 gap-4', feeds.length > 1 && 'lg:grid-cols-2')}>
-          {feeds.map((target) => (
-            <FeedLead
-              key={`${target.node}/${target.slot}/${target.chain}`}
-              deployment={deployment}
-              target={target}
-              lines={linesOf(target)}
-              skipped={history?.skipped ?? []}
-            />
-          ))}
-        </div>
+      {deployment.feedGroups?.map((group) => (
+        <GroupCard key={group.chain} group={group} rpcUrl={chains.find(({ id }) => id === group.chain)?.publicRpcUrl ?? null} />
+      ))}
+      {selected && feeds.length > 1 ? (
+        <FeedsLead deployment={deployment} selectedKey={feedKeyOf(selected)}>
+          {details}
+        </FeedsLead>
+      ) : (
+        details
       )}
     </>
+  )
+}
+
+interface FeedProps {
+  deployment: Deployment
+  target: DeploymentTarget | SubstrateTarget
+  /** Whether no other brick writes a feed. Otherwise the value of a skipped run may be that of another feed. */
+  isOnlyBrick: boolean
+}
+
+function FeedWithHistory({ deployment, target, isOnlyBrick }: FeedProps) {
+  const input = { params: { id: deployment.id }, ...(!isOnlyBrick && { query: { node: target.node } }) }
+  const values = useQuery(routes.getFeedValues, input, { refreshMs: REFRESH_MS })
+  const history = values.state === 'ready' ? values.data : undefined
+  const lines = history?.feeds.find(({ node, chain }) => node === target.node && chain === target.chain)?.lines ?? []
+  return (
+    <FeedLead
+      deployment={deployment}
+      target={target}
+      lines={values.state === 'loading' ? undefined : lines}
+      skipped={isOnlyBrick && history ? history.skipped : []}
+    />
   )
 }

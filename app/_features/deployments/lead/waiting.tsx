@@ -5,7 +5,7 @@ import { DueIn } from '../due-in'
 import { TabLink } from '../tabs/tab-link'
 import { type ResultKind, leadTexts as texts } from './texts'
 
-/** Stands in for a deployment’s first result, and says what has to happen for it. */
+/** Takes the place of a deployment’s first result, and says what has to happen for it. */
 export function Waiting({ deployment, kind }: { deployment: Deployment; kind: ResultKind }) {
   const { status, lastRun } = deployment
   return (
@@ -14,7 +14,7 @@ export function Waiting({ deployment, kind }: { deployment: Deployment; kind: Re
         {(status === 'running' ? texts.waitingFor : texts.none)[kind]}
       </p>
       {lastRun?.status === 'skipped' && (
-        <p className="wrap-anywhere">{texts.next.skipped(formatCount(lastRun.number), capitaliseReason(lastRun.reason))}</p>
+        <p className="wrap-anywhere line-clamp-4">{texts.next.skipped(formatCount(lastRun.number), capitaliseReason(lastRun.reason))}</p>
       )}
       {status === 'running' && (
         <p>

@@ -1,6 +1,7 @@
 'use client'
 import { CircleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { LongReason } from '@/app/_features/runs/long-reason'
 import { capitaliseReason } from '@/app/_features/runs/reason-text'
 import { describeStreak } from '@/app/_features/runs/status-labels'
 import { useRuns } from '@/app/_features/runs/use-runs'
@@ -37,7 +38,9 @@ export function FailureNotice({ deployment: { id, version, graph, health, role }
       </h2>
       <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-1">
         {names.length > 0 && <Row name={texts.source(names.length)}>{names.join(', ')}</Row>}
-        <Row name={texts.cause}>{capitaliseReason(failure.reason)}</Row>
+        <Row name={texts.cause}>
+          <LongReason reason={failure.reason} />
+        </Row>
         {earlier && (
           <Row name={texts.earlier}>
             <span className="line-clamp-3">{capitaliseReason(earlier.reason)}</span>

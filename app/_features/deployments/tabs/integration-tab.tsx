@@ -1,5 +1,6 @@
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { UseFeedCard } from '../feed/use-feed-card'
+import { useSelectedFeed } from '../feed/use-selected-feed'
 import type { TabProps } from './tab-props'
 
 const rare = { rare: true }
@@ -7,14 +8,16 @@ const MessageCard = lazyComponent(() => import('../messages/message-card').then(
 const ContractCard = lazyComponent(() => import('../requests/contract-panel').then(({ ContractCard }) => ContractCard), rare)
 const SubstrateCards = lazyComponent(() => import('../substrate/cards').then(({ SubstrateCards }) => SubstrateCards), rare)
 
-/** The addresses and code with which senders, contracts and scripts connect to a deployment. */
+/** The addresses and code with which senders, contracts and scripts connect to a deployment. Of its feeds, only those of the selected brick are shown. */
 export function IntegrationTab({ deployment, chains, substrateChains }: TabProps) {
+  const { selected } = useSelectedFeed(deployment)
+  const isShown = ({ feed, node }: { feed: object | null; node: string }) => !feed || node === selected?.node
   return (
     <>
       {deployment.hook && <MessageCard deployment={deployment} hook={deployment.hook} />}
       {deployment.wokenBy?.protocol && <ContractCard deployment={deployment} chains={chains} />}
       {deployment.targets
-        .filter(({ answers }) => !answers)
+        .filter((target) => !target.answers && isShown(target))
         .map((target) => (
           <UseFeedCard
             key={`${target.node}/${target.chain}/${target.address}`}
@@ -22,7 +25,12 @@ export function IntegrationTab({ deployment, chains, substrateChains }: TabProps
             chain={chains.find(({ id }) => id === target.chain)}
           />
         ))}
-      {deployment.substrateAccounts.length > 0 && <SubstrateCards deployment={deployment} chains={substrateChains} />}
+      {deployment.substrateAccounts.length > 0 && (
+        <SubstrateCards
+          deployment={{ ...deployment, substrateTargets: deployment.substrateTargets.filter(isShown) }}
+          chains={substrateChains}
+        />
+      )}
     </>
   )
 }

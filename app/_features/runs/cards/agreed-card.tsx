@@ -2,12 +2,15 @@ import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import { ZoneMark } from '@/app/_graph/marks/zone-mark'
 import { cx } from '@/app/_ui/cx'
 import { largeValueClass, NumberValue } from '@/app/_ui/display/number-value'
+import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { RunView } from '@/engine/core'
 import { amountFieldName, firstNumber, formatPorts, type PortFormat, priceUnit } from '../figures'
+import { LongReason } from '../long-reason'
 import { operatorTexts } from '../operator-texts'
-import { capitaliseReason } from '../reason-text'
-import { memberMarkers } from '../run-labels'
+import { agreeBricksOf, memberMarkers } from '../run-labels'
 import { runTexts } from '../texts'
+
+const BrickSelect = lazyComponent(() => import('./brick-select').then(({ BrickSelect }) => BrickSelect), { rare: true })
 
 /** The agreed value, why it was or was not written, and the committee compared with its quorum. */
 export function AgreedCard({
@@ -15,11 +18,13 @@ export function AgreedCard({
   brick,
   format,
   hasOperators,
+  onBrickChange,
 }: {
   view: RunView
   brick: string | undefined
   format: PortFormat
   hasOperators: boolean
+  onBrickChange: (brick: string) => void
 }) {
   const { agreement, refusal, committee, status } = view
   const ports = brick === undefined ? undefined : agreement?.values[brick]
@@ -27,6 +32,7 @@ export function AgreedCard({
   const number = firstNumber(ports, format)
   const unit = priceUnit(ports) ?? amountFieldName(ports, format)
   const reason = status.kind === 'ended' || status.kind === 'gapped' ? status.reason : undefined
+  const isLeftOut = brick !== undefined && agreement !== undefined && ports === undefined
   const isExplainedAbove = status.kind === 'ended' && status.end === 'refused'
   return (
     <div className="flex min-w-0 flex-col gap-3 p-4 xl:h-full">
@@ -35,16 +41,21 @@ export function AgreedCard({
         {runTexts.agreed.title}
         {unit !== undefined && `, ${unit}`}
       </p>
+      {agreeBricksOf(view).length > 1 && <BrickSelect view={view} brick={brick} onChange={onBrickChange} />}
       <div className="min-w-0">
         {valueText === undefined ? (
-          <p className={cx('font-strong text-lg', refusal ? 'text-bad' : 'text-ink-3')}>{noValueReason(view, hasOperators)}</p>
+          <p className={cx('font-strong text-lg', refusal || isLeftOut ? 'text-bad' : 'text-ink-3')}>
+            {isLeftOut ? runTexts.agreed.none : noValueReason(view, hasOperators)}
+          </p>
         ) : (
           <p data-agreed="">
             {number ? <NumberValue large {...number} /> : <span className={largeValueClass(valueText)}>{valueText}</span>}
           </p>
         )}
         {!isExplainedAbove && (
-          <p className="wrap-anywhere mt-1.5 text-ink-2 text-xs">{capitaliseReason(reason ?? describeProgress(view, hasOperators))}</p>
+          <p className="wrap-anywhere mt-1.5 text-ink-2 text-xs">
+            <LongReason reason={reason ?? describeProgress(view, hasOperators)} />
+          </p>
         )}
       </div>
       {committee && (

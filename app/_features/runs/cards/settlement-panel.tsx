@@ -147,16 +147,17 @@ function factsOf(settlement: SettlementView, run: Run | undefined, row: RunSettl
       ? undefined
       : {
           id: 'to',
-          name: inclusion?.delivered === false ? texts.called : texts.receiver,
+          name: row?.feeds ? texts.group : inclusion?.delivered === false ? texts.called : texts.receiver,
           value: <MonoId id={settlement.receiver} head={6} tail={4} />,
         },
+    row?.feeds && inclusion?.delivered ? feedsFact(row.feeds.length, inclusion.unwritten?.length ?? 0) : undefined,
     ...(row?.answer ?? []).map(({ name, type, value }) => ({
       id: `answer:${name}`,
       name: texts.answer(name, type),
       value: <span className="wrap-anywhere">{value}</span>,
       mono: true,
     })),
-    run && writesSecondGenerationFeed(run, settlement.slot)
+    run && !row?.feeds && writesSecondGenerationFeed(run, settlement.slot)
       ? { id: 'mark', name: texts.mark, value: texts.newerOnly }
       : {
           id: 'mark',
@@ -183,10 +184,19 @@ function factsOf(settlement: SettlementView, run: Run | undefined, row: RunSettl
     inclusion && !inclusion.delivered
       ? { id: 'delivered', name: texts.delivered, value: <span className="text-bad">{texts.no}</span> }
       : undefined,
-    inclusion?.superseded && { id: 'superseded', name: texts.stored, value: <span className="text-warn">{texts.superseded}</span> },
+    row?.feeds
+      ? undefined
+      : inclusion?.superseded && { id: 'superseded', name: texts.stored, value: <span className="text-warn">{texts.superseded}</span> },
   ]
   return facts.filter((fact) => fact !== undefined)
 }
+
+const feedsFact = (count: number, unwritten: number): Fact => ({
+  id: 'feeds',
+  name: texts.feeds,
+  value: <span className={unwritten > 0 ? 'text-warn' : undefined}>{texts.of(count - unwritten, count)}</span>,
+  mono: true,
+})
 
 /** A transaction’s cost to five significant digits, with all digits in a tooltip, and in dollars at the coin’s current price. */
 function Cost({ wei, chain }: { wei: bigint; chain: ChainInfo | undefined }) {

@@ -1,7 +1,17 @@
-import { keccak256, recoverAddress } from 'viem'
+import { keccak256, parseUnits, recoverAddress } from 'viem'
 import type { Run, RunSettlement } from '@/app/_schemas'
 import { canonicalJson } from '@/bricks/kit'
-import { digestOfReport, OUTCOME_SLOT, observationHash, observationSchema, type RunView, runIdOf, verifyObservation } from '@/engine/core'
+import {
+  decodeFeedWrites,
+  digestOfReport,
+  type FeedReport,
+  OUTCOME_SLOT,
+  observationHash,
+  observationSchema,
+  type RunView,
+  runIdOf,
+  verifyObservation,
+} from '@/engine/core'
 import { attestationKey } from './attestation-key'
 
 /** The result of verifying one signature in the browser. */
@@ -76,9 +86,10 @@ async function checkAttestation(
   }
 }
 
-function reportMismatch(digest: string, run: Run, { report, payload, chain, anchor }: RunSettlement): string | undefined {
+function reportMismatch(digest: string, run: Run, { report, payload, chain, anchor, feeds }: RunSettlement): string | undefined {
   if (report.run !== run.id || report.run !== runIdOf(run.deploymentId, run.triggerKey)) return 'The report belongs to another run.'
   if (keccak256(payload) !== report.payloadHash) return 'The report is for a different payload.'
+  if (feeds && !matchesPayload(feeds, { receiver: report.receiver, payload })) return 'The feeds shown are not those in the report.'
   const body = {
     deployment: report.deployment,
     bundle: report.bundle,
@@ -94,4 +105,14 @@ function reportMismatch(digest: string, run: Run, { report, payload, chain, anch
   }
   const computedDigest = digestOfReport(body, { chain, anchor })
   return computedDigest === digest ? undefined : 'The signature is for a different report.'
+}
+
+function matchesPayload(feeds: NonNullable<RunSettlement['feeds']>, report: FeedReport): boolean {
+  const shown = feeds.map(({ address, amount, decimals }) => `${address} ${parseUnits(amount, decimals)}`)
+  return (
+    shown.join() ===
+    decodeFeedWrites(report)
+      .map(({ feed, answer }) => `${feed} ${answer}`)
+      .join()
+  )
 }

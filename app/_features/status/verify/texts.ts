@@ -1,3 +1,7 @@
+import type { PublicFeed } from '@/app/_schemas'
+
+const MAX_NAMED_FEEDS = 3
+
 /** The texts of the verification on a status page. */
 export const verifyTexts = {
   title: 'Verification',
@@ -15,10 +19,14 @@ export const verifyTexts = {
     incomplete: 'Only partly verified',
     failed: 'Verification failed',
   },
+  nameOf(feeds: readonly PublicFeed[]): string {
+    const named = feeds.slice(0, MAX_NAMED_FEEDS).map(({ description, chainName }) => `${description} on ${chainName}`)
+    return `${named.join(', ')}${feeds.length > named.length ? ` and ${feeds.length - named.length} more` : ''}`
+  },
   passed: 'passed',
   failed: 'failed',
   value: {
-    title: (run: number) => `The report of run ${run} contains the value shown`,
+    title: (run: number, feeds: number) => `The report of run ${run} contains the ${feeds === 1 ? 'value' : `${feeds} values`} shown`,
     otherFeed: 'The report is for another feed or deployment.',
     otherPayload: 'The report is for a different payload.',
     otherValue: (amount: string) => `The report contains ${amount}.`,

@@ -1,6 +1,6 @@
 import { toProblem } from '@/app/_client/api'
-import type { PublicFeed, PublicStatus } from '@/app/_schemas'
-import { type CheckLine, checkProof, digestOfProof } from './check-proof'
+import type { PublicStatus } from '@/app/_schemas'
+import { type CheckLine, checkProofs, digestOfProof } from './check-proof'
 import { verifyTexts } from './texts'
 
 const texts = verifyTexts.notChecked
@@ -8,23 +8,19 @@ const texts = verifyTexts.notChecked
 /** What the browser found about a status page. */
 export interface StatusVerification {
   verdict: keyof typeof verifyTexts.verdicts
-  /** The checks of each feed that has a proof. */
+  /** The checks of each report. The feeds of a group share one. */
   feeds: { name: string; lines: CheckLine[] }[]
   replay: CheckLine | undefined
   /** Sentences that state which checks were not made, and why. */
   notChecked: string[]
 }
 
-const nameOf = ({ description, chainName }: PublicFeed) => `${description} on ${chainName}`
-
 /** Verifies the signatures behind each value of a status page, and replays the newest run if its evidence is public. */
 export async function verifyStatus(status: PublicStatus, loadEvidence: (run: string) => Promise<unknown>): Promise<StatusVerification> {
   const proven = status.feeds.flatMap((feed) => (feed.proof ? [{ feed, proof: feed.proof }] : []))
   const unproven = status.feeds.filter(({ value, proof }) => value && !proof)
-  const feeds = await Promise.all(
-    proven.map(async ({ feed, proof }) => ({ name: nameOf(feed), lines: await checkProof(status, feed, proof) })),
-  )
-  const notChecked = unproven.map((feed) => texts.noProof(nameOf(feed)))
+  const feeds = await checkProofs(status, proven)
+  const notChecked = unproven.length > 0 ? [texts.noProof(verifyTexts.nameOf(unproven))] : []
   const { evidence } = status
   let replay: CheckLine | undefined
   if (evidence.state === 'withheld') notChecked.push(texts.replay(texts.why[evidence.reason]))
@@ -37,7 +33,7 @@ export async function verifyStatus(status: PublicStatus, loadEvidence: (run: str
       notChecked.push(texts.replay(toProblem(error).detail))
     }
   const earlier = evidence.state === 'public' ? proven.filter(({ proof }) => proof.report.run !== evidence.run) : []
-  notChecked.push(...earlier.map(({ feed }) => texts.earlierRun(nameOf(feed))))
+  if (earlier.length > 0) notChecked.push(texts.earlierRun(verifyTexts.nameOf(earlier.map(({ feed }) => feed))))
   notChecked.push(texts.chain, ...(status.committee.kind === 'simulated' ? [texts.simulated] : []))
   const hasFailed = replay?.ok === false || feeds.some(({ lines }) => lines.some(({ ok }) => !ok))
   const isIncomplete = feeds.length === 0 || unproven.length > 0 || (evidence.state === 'public' && !replay)

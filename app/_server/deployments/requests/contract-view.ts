@@ -3,7 +3,7 @@ import type { RequestContract } from '@/app/_schemas'
 import type { Hex } from '@/bricks/kit'
 import { beaconOfChain } from '@/bricks/kit/drand/beacons'
 import { ANCHOR_ADDRESS, type Chain, forwarderAddress, SAMPLE_CONSUMERS } from '@/engine/server'
-import { readMovable } from '../feed-view'
+import { readMovable } from '../../queries/control-reads'
 import { orOnFault } from './chain-view'
 import type { RequestWatch } from './request-watch'
 

@@ -1,0 +1,50 @@
+import type { Deployment, DeploymentTarget, FeedGroup, SubstrateTarget } from '@/app/_schemas'
+import type { Tone } from '@/app/_ui/display/badge'
+import { isSameAccount, proposedMove, writerOf } from './writers'
+
+/** The states of a feed in a deployment’s table. A feed whose state is a problem is listed first. */
+export const FEED_STATES = {
+  moved: { label: 'Moved away', tone: 'bad' },
+  not_moved: { label: 'Not moved here', tone: 'bad' },
+  group_moved: { label: 'Group moved', tone: 'bad' },
+  frozen: { label: 'Frozen', tone: 'bad' },
+  failing: { label: 'Failing', tone: 'bad' },
+  moving: { label: 'Move pending', tone: 'warn' },
+  late: { label: 'Late', tone: 'warn' },
+  unknown: { label: 'Unknown', tone: 'warn' },
+  absent: { label: 'Not created yet', tone: 'idle' },
+  empty: { label: 'No value yet', tone: 'idle' },
+  paused: { label: 'Paused', tone: 'idle' },
+  closed: { label: 'Closed', tone: 'idle' },
+  on_demand: { label: 'No heartbeat', tone: 'neutral' },
+  current: { label: 'Up to date', tone: 'ok' },
+} as const satisfies Record<string, { label: string; tone: Tone }>
+
+type Context = Pick<Deployment, 'status' | 'health' | 'feedGroups'>
+
+/** Whether a group’s controller has given it another writer than the deployment. */
+export const isGroupMoved = ({ control, forwarder }: FeedGroup): boolean => control !== null && !isSameAccount(control.writer, forwarder)
+
+/** Returns the most urgent state of a feed. It is `current` only if the chain shows a value within the feed’s own heartbeat. */
+export function feedStateOf(
+  { status, health, feedGroups }: Context,
+  target: DeploymentTarget | SubstrateTarget,
+  nowMs: number,
+): keyof typeof FEED_STATES {
+  const { feed } = target
+  if (!feed || feed.now.state === 'unknown') return 'unknown'
+  const evm = 'address' in target ? target : undefined
+  const control = evm?.feed?.control
+  if (control && !isSameAccount(control.writer, writerOf(evm))) return evm.feed?.isInherited ? 'not_moved' : 'moved'
+  const group = evm?.group && feedGroups?.find(({ chain }) => chain === evm.chain)
+  if (group && isGroupMoved(group)) return 'group_moved'
+  if (group && group.state === 'frozen') return 'frozen'
+  if (health.failingFeeds?.some(({ node }) => node === target.node)) return 'failing'
+  const move = control && proposedMove(control)
+  if (move && move.state !== 'expired') return 'moving'
+  if (status !== 'running') return status
+  if (feed.now.state !== 'live') return feed.now.state
+  if (feed.staleAtMs !== undefined && nowMs >= feed.staleAtMs) return 'late'
+  if (group && group.state === 'unknown') return 'unknown'
+  return feed.staleAtMs === undefined ? 'on_demand' : 'current'
+}

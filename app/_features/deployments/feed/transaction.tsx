@@ -1,0 +1,50 @@
+'use client'
+import { useState } from 'react'
+import { refreshQueries } from '@/app/_client/use-query'
+import { Button } from '@/app/_ui/controls/button'
+import { CodeBlock } from '@/app/_ui/display/code-block'
+import { Mono } from '@/app/_ui/display/mono'
+import { ToneText } from '@/app/_ui/display/tone-text'
+import { controlTexts } from './control-texts'
+import { findEvmWallet, sendWithWallet } from './evm-wallet'
+import type { MoveCall } from './move-calls'
+
+/** A transaction as calldata for a multisig and as a command, with a button that sends it if the browser has a wallet. */
+export function Transaction({ call, sender, disabledReason }: { call: MoveCall; sender?: string; disabledReason?: string | undefined }) {
+  const texts = controlTexts.move
+  const [isBusy, setBusy] = useState(false)
+  const [result, setResult] = useState<Awaited<ReturnType<typeof sendWithWallet>>>()
+  const wallet = findEvmWallet()
+
+  async function send() {
+    if (!wallet) return
+    setBusy(true)
+    setResult(await sendWithWallet(wallet, call, sender))
+    setBusy(false)
+    void refreshQueries('deployments')
+  }
+
+  return (
+    <>
+      <p className="text-ink-3">
+        {texts.to} <Mono className="break-all text-ink">{call.to}</Mono>
+      </p>
+      <CodeBlock wrap small title={texts.calldata} label={texts.calldataOf(call.name)} text={call.data} />
+      <CodeBlock wrap small title={texts.cast} label={texts.castOf(call.name)} text={call.cast} />
+      {wallet && (
+        <Button className="self-start" busy={isBusy} disabledReason={disabledReason} onClick={() => void send()}>
+          {texts.send(call.name)}
+        </Button>
+      )}
+      {result && !isBusy && (
+        <p role="status" className="[overflow-wrap:anywhere]">
+          {'hash' in result ? (
+            <ToneText tone="neutral">{texts.sent(result.hash)}</ToneText>
+          ) : (
+            <ToneText tone="bad">{texts.failed(result.error)}</ToneText>
+          )}
+        </p>
+      )}
+    </>
+  )
+}

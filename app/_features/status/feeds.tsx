@@ -1,0 +1,33 @@
+'use client'
+import { useRef, useState } from 'react'
+import { FeedTable } from '@/app/_features/deployments/feed/feed-table'
+import type { PublicFeed } from '@/app/_schemas'
+import { FeedCard } from './feed-card'
+import { type ShownState, STATES } from './state'
+
+const keyOf = ({ chain, address }: PublicFeed) => `${chain}/${address}`
+
+/** The feeds of a status page: a table if there are several, and the details of one. */
+export function Feeds({ feeds, nowMs, stateOf }: { feeds: readonly PublicFeed[]; nowMs: number; stateOf(feed: PublicFeed): ShownState }) {
+  const [chosenKey, setChosenKey] = useState<string>()
+  const details = useRef<HTMLDivElement>(null)
+  const selected = feeds.find((feed) => keyOf(feed) === chosenKey) ?? feeds[0]
+  if (!selected) return null
+  function onChange(key: string) {
+    setChosenKey(key)
+    details.current?.scrollIntoView({ block: 'nearest' })
+  }
+  return (
+    <>
+      {feeds.length > 1 && (
+        <FeedTable
+          rows={feeds.map((feed) => ({ ...feed, key: keyOf(feed), state: STATES[stateOf(feed)] }))}
+          selection={{ key: keyOf(selected), onChange }}
+        />
+      )}
+      <div ref={details} className="scroll-mb-4">
+        <FeedCard feed={selected} nowMs={nowMs} state={stateOf(selected)} />
+      </div>
+    </>
+  )
+}
