@@ -80,6 +80,7 @@ export { FEED_DELIVERY_GAS } from './protocol/settle/gas'
 export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { type AnswerPoint, answerOf, requestContractOf } from './protocol/settle/request-contract'
+export { groupAddress } from './protocol/settle/second-generation'
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
 export {
   costWei,
@@ -95,6 +96,7 @@ export {
 export { MIN_FAILING } from './runtime/alerts/find-incidents'
 export { createLruCache, createLruCachePerDeps } from './runtime/async/lru-cache'
 export { MAX_SAMPLE_GAP_MS } from './runtime/health/sample-uptime'
+export { readGroup } from './runtime/relayer/feed-group'
 export { measureFeedWrite } from './runtime/relayer/measure-feed-write'
 export { type Delivery, type DeliverySimulation, intrinsicGas, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { surchargesOf } from './runtime/relayer/surcharges-of'

@@ -192,11 +192,12 @@ export const quoteSchema = z.object({
   stateVersion: z.int().nullable(),
   permissions: permissionsSchema,
   settlements: z.array(settlementPointSchema),
-  /** Addresses of feeds and routers are null while no owner is named, since they depend on the owner. Only contracts have a `check`; feeds do not. */
+  /** Addresses of feeds, groups and routers are null while no owner is named, since they depend on the owner. Only contracts have a `check`; feeds do not. */
   targets: z.array(
     deploymentTargetSchema.extend({
       address: evmAddress.nullable(),
       forwarder: evmAddress.nullable(),
+      group: evmAddress.nullable().optional(),
       check: targetCheckSchema.optional(),
     }),
   ),

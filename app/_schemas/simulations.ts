@@ -42,6 +42,8 @@ export const simulatedSlotSchema = z.object({
   revertData: hexBytes.optional(),
   /** True if the first write would create the feed, so the simulation assumed that it exists. */
   created: z.boolean().optional(),
+  /** Set if a group writes the feed: its number of feeds. Gas and fee are then this feed’s share of a run in which all are due. */
+  groupFeeds: z.int().optional(),
   gas: z.int().nullable(),
   /** The gas that the receiver’s own call uses. */
   callGas: z.int().nullable(),

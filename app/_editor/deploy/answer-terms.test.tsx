@@ -74,7 +74,7 @@ it.each([
   [OPERATOR, new RegExp(`Any API Operator.*${OPERATOR.contract}`)],
 ])('shows the target of $protocol in words, without a choice', (answer, words) => {
   const shared = { change: () => {}, chains, quote: undefined, problem: undefined }
-  const html = render(<TargetsSection {...shared} form={formOf(answer)} settlements={[pointOf(answer)]} isQuoted />)
+  const html = render(<TargetsSection graph={emptyGraph()} {...shared} form={formOf(answer)} settlements={[pointOf(answer)]} isQuoted />)
   expect(html).toMatch(words)
   expect(html).not.toMatch(/<input|<button/)
 })

@@ -4,9 +4,11 @@ import {
   type CommitteeTerms,
   type DeploymentTerms,
   expandGraph,
+  findSiblingFeed,
   type Generation,
   type Graph,
   generationOf,
+  newFeedsOn,
   type Operator,
   operatorsOf,
   policyOf,
@@ -78,6 +80,7 @@ const hasPresetChain = (graph: Graph, node: string): boolean =>
 /**
  * The form a sheet opens with: the terms in force for an upgrade, else the graph’s own targets, else the first chain. A preset chain is never
  * replaced by another: if it has changed since `runningGraph`, it overrides the terms, and if it is not offered, the owner must choose.
+ * A feed that an upgrade adds to a custom brick gets the chains of that brick’s other feeds.
  */
 export function initialForm(
   graph: Graph,
@@ -90,6 +93,8 @@ export function initialForm(
     const { node, feed, call, answer } = point
     if (answer) return [{ chain: answer.chain, contract: answer.contract }]
     if (call) return [{ chain: call.chain, contract: 'call' }]
+    const sibling = terms && findSiblingFeed(graph, settlements, point, terms.targets)
+    if (sibling) return newFeedsOn(targetsOf(sibling))
     const chains = chainsFor(point, offered).map(({ id }) => id)
     const graphTargets = expandGraph(graph).graph.meta.targets[node] ?? []
     const preset = hasPresetChain(graph, node) ? graphTargets[0]?.chain : undefined

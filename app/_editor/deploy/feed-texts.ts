@@ -26,6 +26,13 @@ export const feedTexts = {
     saves: (grouped: string, separate: string) => `If all are due, each takes ${grouped} gas instead of ${separate}.`,
     together: 'A run writes all feeds that are due in one transaction.',
     costsMore: (gas: string | undefined) => `With one feed, each update costs ${gas === undefined ? '' : `${gas} `}more gas.`,
+    cost: {
+      first: 'First run',
+      oneDue: 'Run with 1 feed due',
+      allDue: (count: number) => `Run with all ${count} due`,
+      most: 'The maximum assumes that every feed is due in every run.',
+      share: 'For a group, a later write is one feed’s share of a run in which all are due. The maximum assumes such runs.',
+    },
     freeze: 'The controller can freeze the group at once.',
     noFreeze: 'Without a controller nobody can freeze the group, and adding one later gives the feeds new addresses.',
     controllerHelp: 'This account can freeze the group, and move it to another deployment with two days’ notice.',
@@ -41,10 +48,36 @@ export const feedTexts = {
   notWriter: 'The feed rejects this deployment’s values until it is moved.',
   immovable: 'This feed has no controller, so it can never be moved to this deployment.',
   otherDescription: (onChain: string, written: string) => `The feed is described as “${onChain}”, but this brick writes “${written}”.`,
-  howToMove: (controller: string) =>
-    `After you sign, its controller, ${controller}, calls proposeMove with this forwarder as the writer. Two days later, anyone can call move. Move feed on the deployment’s page prepares both.`,
-  forwarder: 'Forwarder for proposeMove',
-  forwarderLater: 'Connect to see the forwarder.',
-  forwarderMayChange:
-    'A new deployment’s forwarder depends on the signing account and on who runs it, so propose the move only after signing.',
+  chooseFeeds: (count: number) => `Choose among ${count} feeds`,
+  /** What an existing feed is moved to, by the kind of its new writer. */
+  writers: {
+    forwarder: {
+      name: 'forwarder',
+      label: 'Forwarder for proposeMove',
+      later: 'Connect to see the forwarder.',
+      mayChange: 'A new deployment’s forwarder depends on the signing account and on who runs it, so propose the move only after signing.',
+    },
+    group: {
+      name: 'group',
+      label: 'Group for proposeMove',
+      later: 'Connect to see the group.',
+      mayChange:
+        'A group’s address depends on its controller. In a new deployment it also depends on the signing account and on who runs it, so propose the move only after signing.',
+    },
+  },
+  howToMove: (controller: string, writer: string) =>
+    `After you sign, its controller, ${controller}, calls proposeMove with this ${writer} as the writer. Two days later, anyone can call move. Move feed on the deployment’s page prepares both.`,
+  shared: {
+    title: (brick: string, count: number) => `${count} feeds of ${brick}`,
+    created: (absent: number, count: number) =>
+      absent === 0 ? 'All exist' : absent === count ? 'Created by the first write' : `${absent} new, created by the first write`,
+    show: 'Show the feeds',
+  },
+  changes: {
+    kept: (count: number) => `${count} feeds keep their addresses`,
+    changed: (count: number) => `${count} feeds are added, removed or get another address`,
+    writes: (count: number) => `${count} feeds`,
+    rows: (brick: string, keys: readonly string[], sign: string) => `${brick}: ${keys.join(', ')} ${sign}`,
+    inRows: (brick: string, inner: string, count: number) => `${brick}: ${inner} changed in ${count} rows`,
+  },
 } as const

@@ -181,9 +181,7 @@ export function FormSheet(props: FormSheetProps) {
           )}
           {quote?.change && <FeedsSection feeds={quote.change.feeds} />}
           {compiled && <PermissionsSection compiled={compiled} quote={quote} chains={chains} />}
-          {settlements.length > 0 && (
-            <TargetsSection {...policy} settlements={settlements} chains={chains} isQuoted={isQuoted} problem={quoteProblem} />
-          )}
+          {settlements.length > 0 && <TargetsSection {...policy} {...{ graph, settlements, chains, isQuoted }} problem={quoteProblem} />}
           {!isReplacing && runBy}
           {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />}
           <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />

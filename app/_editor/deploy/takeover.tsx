@@ -8,10 +8,11 @@ import { feedTexts as texts } from './feed-texts'
  * Shows what an existing feed needs before it accepts this deployment’s values. It renders nothing if the feed is the deployment’s own, and
  * the deployment is already its writer.
  */
-export function Takeover({ target: { feed, forwarder } }: { target: Quote['targets'][number] }) {
+export function Takeover({ target: { feed, forwarder, group } }: { target: Quote['targets'][number] }) {
   if (!feed?.control) return null
   const { writer, controller, description } = feed.control
-  const isWriter = forwarder !== null && isAddressEqual(writer, forwarder)
+  const [newWriter, words] = group === undefined ? [forwarder, texts.writers.forwarder] : [group, texts.writers.group]
+  const isWriter = newWriter !== null && isAddressEqual(writer, newWriter)
   if (isWriter && !feed.isInherited) return null
   return (
     <div role="status" className="flex min-w-0 basis-full flex-col gap-1.5 pb-1 [overflow-wrap:anywhere]">
@@ -23,9 +24,9 @@ export function Takeover({ target: { feed, forwarder } }: { target: Quote['targe
       {!isWriter && controller && (
         <>
           <ToneText tone="warn">{texts.notWriter}</ToneText>
-          <p className="text-ink-2">{texts.howToMove(controller)}</p>
-          {forwarder && <CodeBlock wrap small text={forwarder} label={texts.forwarder} title={texts.forwarder} />}
-          <p className="text-2xs text-ink-3">{forwarder ? texts.forwarderMayChange : texts.forwarderLater}</p>
+          <p className="text-ink-2">{texts.howToMove(controller, words.name)}</p>
+          {newWriter && <CodeBlock wrap small text={newWriter} label={words.label} title={words.label} />}
+          <p className="text-2xs text-ink-3">{newWriter ? words.mayChange : words.later}</p>
         </>
       )}
     </div>

@@ -3,6 +3,7 @@ import { formatDuration, readSettings } from '@/bricks/kit'
 import { type BundleStep, type Catalogue, emptyGraph, expandGraph, findBrick, type Graph, type GraphNode } from '@/engine/core'
 import { diffGraphs } from '../versions/diff/diff-graphs'
 import { type Change, createBrickNamer, listChanges } from '../versions/diff/diff-words'
+import { mergeRowChanges, splitOffRows } from './sections/row-changes'
 
 const configSchema = z.record(z.string(), z.json())
 const fieldSchema = z.object({ title: z.string(), widget: z.string(), unit: z.string() }).partial()
@@ -10,12 +11,15 @@ const fieldsSchema = z.object({ properties: z.record(z.string(), fieldSchema) })
 
 /**
  * Lists the edits that change what runs: bricks, settings and wires. Settings are named by their labels. Custom bricks are expanded, so an
- * edit inside one is listed, and packing or unpacking is not.
+ * edit inside one is listed, and packing or unpacking is not. An added or removed row of a table is listed by its key, without its bricks.
  */
 export function listWorkflowChanges(before: Graph, after: Graph, catalogue: Catalogue): Change[] {
-  const [running, next] = [expandGraph(before).graph, expandGraph(after).graph]
+  const [old, expansion] = [expandGraph(before), expandGraph(after)]
+  const { graph: running, changes: removedRows } = splitOffRows(old, expansion.graph, 'removed')
+  const { graph: next, changes: addedRows } = splitOffRows(expansion, old.graph, 'added')
   const diff = diffGraphs(normalize(running, catalogue), normalize(next, catalogue))
-  return listChanges(diff, createBrickNamer(catalogue, running, next)).map((change) => {
+  const changes = mergeRowChanges(listChanges(diff, createBrickNamer(catalogue, running, next)), expansion, catalogue)
+  return [...addedRows, ...removedRows, ...changes].map((change) => {
     const node = change.settings.length > 0 ? next.nodes.find(({ id }) => id === change.bricks[0]) : undefined
     if (!node) return change
     const fields = settingFields(node, catalogue)

@@ -116,6 +116,7 @@ function Verdict({ found }: { found: SimulatedSlot }) {
         {found.feeWei !== null && (
           <span className="figures">{formatFee(found.feeWei, found.nativeSymbol, found.feeUsd, found.nativeDecimals)}</span>
         )}
+        {found.groupFeeds !== undefined && <span className="text-ink-3">{texts.groupShare(found.groupFeeds)}</span>}
       </p>
       {found.reason !== undefined && (
         <p className="mt-1 text-ink-2">

@@ -10,7 +10,10 @@ export type Simulation =
   | { state: 'failed'; problem: Problem; again: () => void }
   | { state: 'done'; slots: readonly SimulatedSlot[] }
 
-/** Caches one request per result, which all components share. */
+/** The most slots that the API simulates at once. */
+const SLOTS_PER_REQUEST = 32
+
+/** Caches one simulation per result, which all components share. */
 const simulationCache = new WeakMap<DryRunResult, Promise<readonly SimulatedSlot[]>>()
 
 function fetchSimulation(result: DryRunResult, graph: Graph): Promise<readonly SimulatedSlot[]> {
@@ -25,7 +28,15 @@ function fetchSimulation(result: DryRunResult, graph: Graph): Promise<readonly S
   if (slots.length === 0) return Promise.resolve([])
   const cached = simulationCache.get(result)
   if (cached) return cached
-  const answer = callApi(routes.simulate, { body: { graph, slots, committee: result.committee.n } }).then((reply) => reply.slots)
+  async function simulateAll() {
+    const simulated: SimulatedSlot[] = []
+    for (let start = 0; start < slots.length; start += SLOTS_PER_REQUEST) {
+      const body = { graph, slots: slots.slice(start, start + SLOTS_PER_REQUEST), committee: result.committee.n }
+      simulated.push(...(await callApi(routes.simulate, { body })).slots)
+    }
+    return simulated
+  }
+  const answer = simulateAll()
   simulationCache.set(result, answer)
   answer.catch(() => simulationCache.delete(result))
   return answer

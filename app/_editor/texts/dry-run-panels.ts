@@ -87,6 +87,7 @@ export const dryRunPanelTexts = {
     message: 'This call sends a message to another chain. The run reports it as sent, which does not show that it arrived.',
     created: 'Deploying creates the feed.',
     gas: (gas: string) => `${gas} gas`,
+    groupShare: (feeds: number) => (feeds === 1 ? 'through a group' : `as one of ${feeds} feeds that a group writes together`),
     argument: 'Argument',
     type: 'Type',
     value: 'Value',

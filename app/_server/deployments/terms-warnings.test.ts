@@ -100,3 +100,11 @@ test('a target on Polkadot Hub is called untested in both generations', () => {
   expect(codesOf(versionOn(hub.id, { settings: null }), undefined, [hub])).toEqual(['untested_chain', 'first_generation'])
   expect(codesOf(versionOn(BASE), undefined, [base, hub])).toEqual([])
 })
+
+test('a new group is warned of its settings, and a feed that joins a running group is not', () => {
+  const grouped = versionOn(BASE, { settings: { controller: zeroAddress, group: true } })
+  const targets = { ...grouped.terms.targets, added: [{ chain: BASE, contract: 'feed' }] }
+  expect(codesOf(grouped, versionOn(BASE, { settings: { controller: zeroAddress } }))).toEqual(['no_controller!', 'short_history'])
+  expect(termsWarnings(grouped, undefined, chains)[0]?.message).toContain('Nobody can freeze it')
+  expect(codesOf({ ...grouped, terms: { ...grouped.terms, targets } }, grouped)).toEqual([])
+})

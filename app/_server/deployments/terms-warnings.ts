@@ -25,14 +25,20 @@ export interface ChainFacts {
 const MAX_NAMED = 3
 
 /**
- * Warns about terms that are valid, but probably not what the owner wants. A feed’s controller, history and generation cannot change, so
+ * Warns about terms that are valid, but probably not what the owner wants. A feed’s controller, history, group and generation cannot change, so
  * they are only mentioned for feeds that `running` does not have.
  */
 export function termsWarnings(next: Version, running: Version | undefined, chains: readonly ChainFacts[]): DeploymentWarning[] {
   const targets = Object.values(next.terms.targets).flat()
   const targetChains = chains.filter(({ id }) => targets.some(({ chain }) => chain === id))
   const existing = new Set(running && ownContractsOf(running).map(({ key }) => key))
-  const created = ownContractsOf(next).filter(({ key }) => !existing.has(key))
+  const own = ownContractsOf(next)
+  // A feed that joins a running group has no choice of settings: other ones would give all of the group’s feeds new addresses.
+  const joinsGroup = ({ chain, contract }: (typeof own)[number]) =>
+    contract === 'feed' &&
+    next.terms.chains?.[chain]?.group &&
+    own.some((one) => one.chain === chain && one.contract === 'feed' && existing.has(one.key))
+  const created = own.filter((one) => !existing.has(one.key) && !joinsGroup(one))
   const createsOn = (id: string, kind: string) => created.some(({ chain, contract }) => chain === id && contract === kind)
   const general = [...demoWarnings(next, targetChains, chains), ...untestedChainWarnings(targetChains)]
   if (!next.terms.chains) return [...general, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
@@ -47,9 +53,9 @@ function ownContractsOf({ content, terms }: Version) {
   return Object.entries(terms.targets).flatMap(([node, targets]) =>
     targets.flatMap(({ chain, contract }) => {
       if (!traitsOf(chain).hasContracts || (contract !== 'feed' && contract !== 'requests')) return []
-      const { controller, keepsAll } = terms.chains?.[chain] ?? {}
+      const { controller, keepsAll, group } = terms.chains?.[chain] ?? {}
       const feed = content.settlements.find((settlement) => settlement.node === node)?.feed
-      const feedKeyParts = contract === 'feed' ? [node, feed?.decimals, feed?.description, keepsAll] : []
+      const feedKeyParts = contract === 'feed' ? [node, feed?.decimals, feed?.description, keepsAll, group] : []
       return { chain, contract, key: JSON.stringify([chain, controller, ...feedKeyParts]) }
     }),
   )
@@ -91,7 +97,8 @@ function settingWarnings(
   hasFeed: boolean,
   hasRouter: boolean,
 ): DeploymentWarning[] {
-  const { controller, keepsAll } = terms.chains?.[id] ?? {}
+  const { controller, keepsAll, group } = terms.chains?.[id] ?? {}
+  const feed = group ? 'feed group' : 'feed'
   const warnings: DeploymentWarning[] = []
   // The local chain disappears together with the installation and its simulated workers, so a controller matters there only if named
   // operators lose their keys.
@@ -99,7 +106,7 @@ function settingWarnings(
     warnings.push({
       code: 'no_controller',
       chain: id,
-      message: `The ${hasFeed ? 'feed' : 'router'} on ${name} has no controller. If ${operatorsOf(terms) ? 'too many of its operators leave or lose their keys' : 'this installation or the committee’s keys are lost'}, nobody can ever write to it again.`,
+      message: `The ${hasFeed ? feed : 'router'} on ${name} has no controller. If ${operatorsOf(terms) ? 'too many of its operators leave or lose their keys' : 'this installation or the committee’s keys are lost'}, nobody can ever write to it again.${hasFeed && group ? ' Nobody can freeze it either.' : ''}`,
       remedy: `Adding one later changes the address, so name it now: in the deploy sheet, in terms.chains, or with --controller ${id}=ADDRESS. To do without, pass --controller ${id}=none.`,
       ...(!local && { needsConfirmation: true }),
     })
@@ -107,7 +114,7 @@ function settingWarnings(
     warnings.push({
       code: 'short_history',
       chain: id,
-      message: `The feed on ${name} stores only its last 16 rounds. A consumer that reads older rounds, as for a TWAP, reverts or gets a wrong result.`,
+      message: `${group ? 'Each' : 'The'} feed on ${name} stores only its last 16 rounds. A consumer that reads older rounds, as for a TWAP, reverts or gets a wrong result.`,
       remedy: `Changing that later changes the address, so choose now: Full history in the deploy sheet, keepsAll in terms.chains, or --history ${id}=full. To save gas instead, pass --history ${id}=last16.`,
     })
   return warnings

@@ -13,7 +13,8 @@ import { compile, emptyGraph, type Graph, graphSchema, makeBundle } from '@/engi
 import type { Chain, ChainSettings } from '@/engine/interfaces'
 import { encodeCreateFeed, encodeFeedWrite } from '@/engine/protocol/settle/encode'
 import { settleGas } from '@/engine/protocol/settle/gas'
-import { createMovableFeedCall, movableFeedAddress } from '@/engine/protocol/settle/second-generation'
+import { createGroupCall, createMovableFeedCall, groupAddress, movableFeedAddress } from '@/engine/protocol/settle/second-generation'
+import { groupWorksOf } from '@/engine/protocol/settle/write-cost'
 import { feedKeyOf } from '@/engine/runtime/runs/targets'
 import { catalogue } from '../catalogue'
 import { checkTarget } from '../estimates/check-target'
@@ -123,6 +124,19 @@ describe('a write as its chain would take it', () => {
     expect(await simulateSlot(write, contextOf(calling(address), { deployment: idOf('heir'), terms }))).toMatchObject({
       reason: 'The call reverted: OnlyWriter().',
       remedy: expect.stringContaining('Its controller must move it'),
+    })
+  })
+  it('is sent by the group to a grouped feed, at the price of a group’s report', async () => {
+    const deployment = idOf('deployment with a group')
+    const signed = { controller: NOWHERE, group: true } as const
+    const context = contextOf(feed, { deployment, terms: { targets: {}, chains: { [settings.id]: signed } } })
+    const point = context.content.settlements[0]?.feed
+    if (!point) throw new Error('The graph writes no feed.')
+    const key = { ...feedKeyOf(deployment, 'write', point), ...signed }
+    for (const { to, data } of [createGroupCall(key), createMovableFeedCall(key)]) await lab.send(to, data)
+    expect(await simulateSlot(slotOf(encodeFeedWrite(5n, 1_000_000n)), context)).toMatchObject({
+      ...{ state: 'accepted', groupFeeds: 1, from: groupAddress(key).toLowerCase(), to: movableFeedAddress(key).toLowerCase() },
+      gas: groupWorksOf(settings, { n: 7, feeds: 1 }).values.gas,
     })
   })
   it('is refused by a feed that cannot hold the number, in the feed’s own words', async () => {

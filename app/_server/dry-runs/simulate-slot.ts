@@ -2,19 +2,23 @@ import type { z } from 'zod'
 import type { SimulatedSlot, simulationRequestSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { RequestProtocol } from '@/bricks/kit/requests/protocol'
-import type { BundleContent, DeploymentTerms, Graph } from '@/engine/core'
+import { type BundleContent, type DeploymentTerms, type Graph, MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import {
   anchorOf,
   type Chain,
   costWei,
   feedDeployed,
   forwarderAddress,
+  groupAddress,
+  groupWorksOf,
   hasAnchorV2,
   intrinsicGas,
   NO_SURCHARGES,
   phatFeedDeployed,
+  readGroup,
   requestContractOf,
   resolveTargets,
+  shareOfWork,
   surchargesOf,
   type Write,
   worksOf,
@@ -75,12 +79,35 @@ const UNSIMULATED_ANSWER = {
   remedy: 'Check the arguments, then deploy the workflow and send a request from a consumer.',
 } as const
 
+const FROZEN_GROUP = {
+  state: 'reverted',
+  reason: 'The feed’s group is frozen, so it writes no value.',
+  remedy: 'Its controller can unfreeze it on the deployment’s page.',
+} as const
+
+/** Wraps a read of a chain, so that all slots of a request share it. */
+function oncePerRequest<T>(read: (chain: Chain, context: SimulationContext) => Promise<T>): typeof read {
+  const reads = new WeakMap<SimulationContext, Map<Chain, Promise<T>>>()
+  return (chain, context) => {
+    const byChain = reads.get(context) ?? new Map<Chain, Promise<T>>()
+    const result = byChain.get(chain) ?? read(chain, context)
+    reads.set(context, byChain.set(chain, result))
+    return result
+  }
+}
+
+const readPrices = oncePerRequest((chain) => Promise.all([chain.gasPriceWei(), surchargesOf(chain)]))
+
 /** Reads a chain’s prices, and returns a function that prices a write as a quote does. */
-async function readWritePricer(chain: Chain, { committee: n, gasRatios }: SimulationContext) {
+async function readWritePricer(chain: Chain, context: SimulationContext) {
+  const { committee: n, gasRatios } = context
   const { id } = chain.settings
-  const [gasPriceWei, surcharges] = await Promise.all([chain.gasPriceWei(), surchargesOf(chain)])
-  return (write: Omit<Write, 'n'>) => {
-    const { value } = worksOf({ id, gasRatio: gasRatios?.get(id) }, { ...write, n })
+  const metering = { id, gasRatio: gasRatios?.get(id) }
+  const [gasPriceWei, surcharges] = await readPrices(chain, context)
+  return (write: Omit<Write, 'n'>, group?: ChainTerms & { feeds: number }) => {
+    const value = group
+      ? shareOfWork(group.feeds, groupWorksOf(metering, { ...group, n }).values)
+      : worksOf(metering, { ...write, n }).value
     return { gas: value.gas, feeWei: String(costWei(value, gasPriceWei, surcharges ?? NO_SURCHARGES)) }
   }
 }
@@ -99,9 +126,11 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   const signed = await chainTermsOf(chain, context)
   const terms = signed ? { chains: { [slot.chain]: signed } } : {}
   const { to, isFeed } = receiverOf(slot, terms, context)
-  const from = forwarderAddress({ anchor: anchorOf(terms, chain.settings), deployment: deployment ?? NO_DEPLOYMENT })
+  const group = isFeed && signed?.group ? { ...signed, feeds: Math.max(countFeedsOn(slot.chain, context), 1) } : undefined
+  const key = { deployment: deployment ?? NO_DEPLOYMENT }
+  const from = group ? groupAddress({ ...key, ...group }) : forwarderAddress({ ...key, anchor: anchorOf(terms, chain.settings) })
   const priceOf = await readWritePricer(chain, context)
-  const baseFields = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to) }
+  const baseFields = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to), ...(group && { groupFeeds: group.feeds }) }
   const data = slot.payload
   const baseGas = intrinsicGas(data)
   const deliveryGas = slot.deliveryGas * ((signed ?? chain.settings.gas).deliveryMultiplier ?? 1)
@@ -109,7 +138,7 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   // The second-generation anchor does not limit the gas of a write to a feed, whether the target is `feed` or the feed’s address.
   const isSecondGenerationFeed = signed !== undefined && (isFeed || (isDeployed && (await chain.code(to)) === feedDeployed.code))
   const write = { generation: signed ? 2 : 1, keepsAll: signed?.keepsAll, isFeed: isFeed || isSecondGenerationFeed, deliveryGas } as const
-  const costFields = (callGas: number | null) => ({ ...priceOf({ ...write, callGas }), callGas })
+  const costFields = (callGas: number | null) => ({ ...priceOf({ ...write, callGas }, group), callGas })
   const call = isSecondGenerationFeed ? { to, data } : { to, data, gas: BigInt(deliveryGas + baseGas) }
   if (!isDeployed && !isFeed && !Object.hasOwn(context.graph.meta.targets, slot.node))
     return {
@@ -127,6 +156,7 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
       reason: `There is no contract at ${to} on ${chain.settings.name}, so the run would fail.`,
       remedy: 'Check the address and the chain, or deploy the contract first.',
     }
+  if (group && isDeployed && (await readGroup(chain, from))?.isFrozen) return { ...baseFields, ...costFields(null), ...FROZEN_GROUP }
   const result = isDeployed ? await chain.simulate(call, from) : await simulateUncreated(chain, call)
   if (result === undefined)
     return {
@@ -154,10 +184,24 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
 }
 
 /** Returns the second-generation terms that apply on a chain, or undefined in the first generation. */
-async function chainTermsOf(chain: Chain, { terms }: SimulationContext): Promise<ChainTerms | undefined> {
+const chainTermsOf = oncePerRequest(async (chain, context): Promise<ChainTerms | undefined> => {
+  const { terms } = context
   const { id, gas } = chain.settings
   if (!(terms ? terms.chains : await hasAnchorV2(chain))) return undefined
-  return terms?.chains?.[id] ?? { controller: ZERO_ADDRESS, keepsAll: true, deliveryMultiplier: gas.deliveryMultiplier ?? 1 }
+  const group = !terms && countFeedsOn(id, context) >= MIN_FEEDS_TO_GROUP
+  const preselected = { controller: ZERO_ADDRESS, keepsAll: true, ...(group && { group }) } as const
+  return terms?.chains?.[id] ?? { ...preselected, deliveryMultiplier: gas.deliveryMultiplier ?? 1 }
+})
+
+/** Counts the workflow’s feeds on a chain. A feed write without a target is on the chain that the dry run has assumed. */
+function countFeedsOn(chain: string, { graph, content, terms }: SimulationContext): number {
+  const isOnChain = (node: string) => {
+    const targets: DeploymentTerms['targets'][string] | undefined = [terms?.targets ?? {}, graph.meta.targets].find((all) =>
+      Object.hasOwn(all, node),
+    )?.[node]
+    return targets?.some((target) => target.chain === chain && (target.contract === 'feed' || target.feed)) ?? true
+  }
+  return content.settlements.filter(({ node, feed }) => feed && isOnChain(node)).length
 }
 
 /** Returns the address that a slot is written to. A feed’s address is derived from the deployment, and any other comes from the graph. */

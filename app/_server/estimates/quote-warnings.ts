@@ -1,49 +1,9 @@
-import { isAddressEqual } from 'viem'
-import type { ChainCost, DeploymentTarget, FeedChange, HostLoad, Quote } from '@/app/_schemas'
-import { type Generation, quorumOf } from '@/engine/core'
+import type { ChainCost, HostLoad, Quote } from '@/app/_schemas'
+import { quorumOf } from '@/engine/core'
 
 type Warning = Quote['warnings'][number]
 
-/**
- * Warns about feeds that a new version stops updating, and about existing feeds that would reject its values or have another description.
- */
-export function feedWarnings(changes: readonly FeedChange[], targets: readonly DeploymentTarget[], generation: Generation): Warning[] {
-  const parts = generation === 1 ? 'decimals, description and brick' : 'decimals, description, brick, controller and history'
-  const abandonedFeeds = changes.flatMap(({ chainName, was, now }) => {
-    if (!was || was.address === now?.address) return []
-    return {
-      code: 'feed_left',
-      message: `The feed ${was.address} on ${chainName} will no longer be updated. Consumers keep reading its last value, which goes stale.`,
-      remedy: now
-        ? `Point consumers to the new address ${now.address}, or keep the old ${parts}.`
-        : 'Keep the brick and chain that write the feed, or notify its consumers.',
-    }
-  })
-  return [...abandonedFeeds, ...targets.flatMap(existingFeedWarnings)]
-}
-
-function existingFeedWarnings({ address, chainName, forwarder, feed }: DeploymentTarget): Warning[] {
-  if (!feed?.control) return []
-  const { writer, controller, description } = feed.control
-  const warnings: Warning[] = []
-  if (!isAddressEqual(writer, forwarder))
-    warnings.push({
-      code: 'feed_not_moved',
-      message: `The feed ${address} on ${chainName} has another writer, and rejects this deployment’s values until it is moved.`,
-      remedy: controller
-        ? `Its controller, ${controller}, must call proposeMove with this deployment’s forwarder. Anyone can call move two days later.`
-        : 'It has no controller, so it can never be moved. Write to a new feed instead.',
-    })
-  if (description !== feed.description)
-    warnings.push({
-      code: 'feed_description_differs',
-      message: `The feed ${address} on ${chainName} is described as “${description.slice(0, 80)}”, but the brick writes “${feed.description}”.`,
-      remedy: 'Check that the workflow computes the values that the feed’s consumers expect.',
-    })
-  return warnings
-}
-
-/** Warns about rate limits that would be exceeded, and about gas accounts that are nearly empty. */
+/** Warns about rate limits that would be exceeded, and about gas accounts that are nearly empty or cannot pay for a group’s first run. */
 export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly ChainCost[]): Warning[] => [
   ...hosts.flatMap(({ host, limit, over }) =>
     over && limit
@@ -54,9 +14,12 @@ export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly Cha
         }
       : [],
   ),
-  ...costs.flatMap(({ name, relayer }) =>
-    relayer?.low ? { code: 'relayer_low', message: `The gas account on ${name} is nearly empty.`, remedy: relayer.howToFund } : [],
-  ),
+  ...costs.flatMap(({ name, relayer, group, weiPerFirstWrite }) => {
+    if (!relayer) return []
+    const isShort = group && relayer.balanceWei !== null && BigInt(relayer.balanceWei) < BigInt(weiPerFirstWrite ?? 0)
+    const state = relayer.low ? 'is nearly empty' : isShort && 'cannot pay for the first run, which creates the missing feeds'
+    return state ? { code: 'relayer_low', message: `The gas account on ${name} ${state}.`, remedy: relayer.howToFund } : []
+  }),
 ]
 
 /** Warns if the installation allows fewer runs per minute than a webhook trigger’s own limit. */

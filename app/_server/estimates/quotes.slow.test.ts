@@ -1,12 +1,14 @@
+import { readFileSync } from 'node:fs'
 import { type Address, createTestClient, type Hex, http, publicActions, walletActions, zeroAddress } from 'viem'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { type MoveCall, moveCall, proposeMoveCall } from '@/app/_features/deployments/feed/move-calls'
 import type { Deployment, Problem, Quote, RouteReply, routes } from '@/app/_schemas'
 import { handlers } from '@/app/_server/api/handlers'
-import { type DeploymentTerms, deployedName, deploymentIdOf, type Graph } from '@/engine/core'
-import { feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { type DeploymentTerms, deployedName, deploymentIdOf, type Graph, graphSchema } from '@/engine/core'
+import { bundleOf, feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { secondGeneration, testOperators } from '@/engine/runtime/testing/second-generation.fixture'
 import { database } from '../database'
+import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
 
@@ -197,4 +199,27 @@ test('a feed is taken over with the dialog’s transactions, and only its writer
   await send(CONTROLLER, moveCall(feed))
   expect(await controlOf()).toMatchObject({ writer: heir.forwarder, controller: null, pendingMove: null })
   expect(await causes()).toEqual([true, false])
+})
+
+test('200 feeds in a group are quoted with a few reads of the chain, and can be signed', async () => {
+  const template = graphSchema.parse(JSON.parse(readFileSync('public/templates/price-feeds-demo.json', 'utf8')))
+  const $rows = Array.from({ length: 200 }, (_, at) => ({ pair: `COIN${at}/USD` }))
+  const nodes = template.nodes.map((node) =>
+    node.id === 'feeds' ? { ...node, config: { ...node.config, $rows } } : { ...node, config: { expression: '0 0 29 2 *' } },
+  )
+  const table = { ...template, name: graph.name, nodes }
+  const targets = Object.fromEntries(bundleOf(table).content.settlements.map(({ node }) => [node, FIRST.targets.write]))
+  const terms = { ...FIRST, targets, chains: { [CHAIN]: { controller: CONTROLLER, group: true as const } } }
+  const chain = served().chains.get(CHAIN)
+  const reads = chain && vi.spyOn(chain, 'call')
+  const quoted = await quote({ ...terms, graph: table })
+  expect(reads?.mock.calls.length).toBeLessThan(10)
+  expect(quoted.costs).toMatchObject([{ writesPerRun: 200, group: { feeds: 200 } }])
+  expect(new Set(quoted.targets.map(({ address }) => address)).size).toBe(200)
+  expect(codesOf(quoted)).toEqual(['short_history'])
+  const signed = alice.sign({
+    ...{ action: 'deploy', founders: quoted.founders ?? [], ...commonOf(quoted, 3) },
+    terms: { ...terms, bundleId: quoted.bundleId, stakePha: 10, validityMs: 120_000 },
+  })
+  expect((await ask(deploy, { method: 'POST', body: { graph: table, signed } })).body).toMatchObject({ id: quoted.deployment })
 })

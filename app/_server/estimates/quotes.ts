@@ -37,10 +37,12 @@ import { checkQuotedAnswer, checkQuotedTerms } from './check-quoted-terms'
 import { checkTarget, measureCallGas } from './check-target'
 import { costsOf } from './costs'
 import { loadOf, scheduleOf } from './estimate'
+import { feedWarnings } from './feed-warnings'
 import { quoteOperators } from './quote-operators'
-import { feedWarnings, operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
+import { operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 import { quoteWatch } from './quote-watch'
 import { viewReach } from './reach'
+import { skipAbsentFeeds } from './skip-absent-feeds'
 import { compareSubstrateFeeds, quoteSubstrate } from './substrate/quote-substrate'
 
 const ZERO_KEY = `0x${'00'.repeat(32)}` as const
@@ -73,7 +75,7 @@ export async function quote(
   const known = deployment ?? (owner ? deploymentIdOf({ instance, owner: owner.key, nonce: owner.nextNonce, founders }) : null)
   const evm = evmPartOf(content, terms)
   const [views, { chains }, substrateChains, othersPha, nodes, stateVersion, chainFacts] = await Promise.all([
-    viewTargets(evm.content, evm.terms, known ?? ZERO_KEY, engine.chains),
+    viewTargets(evm.content, evm.terms, known ?? ZERO_KEY, before ? engine.chains : skipAbsentFeeds(engine.chains, terms.targets)),
     listChains(PRICE_MS),
     // A quote without Substrate targets does not wait for any Substrate node.
     [terms.targets, running?.terms.targets].some(hasSubstrateTarget) ? listSubstrateChains() : [],
@@ -152,6 +154,7 @@ export async function quote(
       ...view,
       ...(known === null && {
         forwarder: null,
+        ...(view.group && { group: null }),
         address: view.feed || (view === answerTarget && answered?.answer?.contract === 'requests') ? null : view.address,
       }),
       check: checks[index],
@@ -190,7 +193,7 @@ export async function quote(
       ...(watchQuote?.watch.warnings ?? []),
       ...overspent.flat(),
       ...substrateCosts.flatMap(({ warnings }) => warnings),
-      ...feedWarnings(feeds, views, generation),
+      ...feedWarnings(feeds, views, { was: running?.terms.chains, now: terms.chains }),
       ...resourceWarnings(hosts, costs),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
       ...nodes.warnings,

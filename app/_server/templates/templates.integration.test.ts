@@ -61,7 +61,7 @@ test('few need anything, and they say what', () => {
 // A write takes 101,150 gas and a day’s committee 126,750; a million gas are 3 cents.
 test.each([
   ['interest-rate', '$0.20 a month'], // 30 × 227,900
-  ['dex-best-route', '$4.48 a month'], // 30 × (48 × 101,150 + 126,750)
+  ['dex-best-route', '$3.66 a month'], // 30 × (24 × 164,210 + 126,750), with two feeds in a group
   ['sports-result', 'up to $2.29 a month'], // 24 writes a day
   ['eth-usd-feed', '$2.26–$131 a month'], // every 61 minutes, and every minute
   ['http-json-feed', '$0.30 for 100 runs'],

@@ -39,6 +39,14 @@ test('a month’s cost has each target’s writes, a committee a day, and a roll
   expect(hub).toMatchObject({ writes: 100, gas: 0, coins: expect.closeTo(10), usd: null })
 })
 
+test('a group pays for one report in each run that writes, and for each feed in it', () => {
+  const run = (gas: number) => ({ gasPerWrite: gas, weiPerWrite: String(2n * GWEI * BigInt(gas)) })
+  const cost = { ...evm, ...run(60_000), chain: 'eip155:1', name: '', group: { feeds: 2, oneDue: run(103_000), allDue: run(120_000) } }
+  const targets = ['a', 'b'].map((node) => ({ node, chain: cost.chain, group: null }))
+  const [month] = monthlyCosts({ perMonth: { a: 100, b: 50 } }, quotedPrices({ ...quote, targets, costs: [cost] }))
+  expect(month).toMatchObject({ writes: 150, gas: 50 * 120_000 + 50 * 103_000, coins: expect.closeTo(0.0223, 6) })
+})
+
 test('there is no total unless every chain has a price', () => {
   const costs = (changed: QuotedCosts) => monthlyCosts({ perMonth: { a: 100, b: 50 } }, quotedPrices(changed))
   const priced = { ...quote, substrateCosts: [] }

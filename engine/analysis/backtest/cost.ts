@@ -25,6 +25,8 @@ export interface ChainPrice {
   /** True if one transaction carries all of a run’s writes, as on a Substrate chain. */
   isBatched: boolean
   write: Fee
+  /** Set if a group writes the feeds of these bricks: the fee for each of its reports, and for each feed in one. */
+  group?: { nodes: readonly string[]; report: Fee; feed: Fee }
   /** The fee for registering a day’s committee, which is paid before that day’s first write. */
   rotation: Fee
   gasPriceGwei: number | null
@@ -43,14 +45,26 @@ const MONTH_DAYS = 30
 
 /** Returns what a setting costs in 30 days on each chain, without the one-time cost of creating a feed. */
 export function monthlyCosts({ perMonth }: Pick<BacktestPoint, 'perMonth'>, prices: readonly ChainPrice[]): MonthlyCost[] {
-  return prices.map(({ chain, name, symbol, nodes, isBatched, write, rotation, gasPriceGwei, coinUsd }) => {
-    const perNode = nodes.map((node) => ownEntryOf(perMonth, node) ?? 0)
-    const writes = isBatched ? Math.max(0, ...perNode) : perNode.reduce((sum, count) => sum + count, 0)
-    const rotations = Math.min(writes, MONTH_DAYS)
-    const gas = writes * write.gas + rotations * rotation.gas
+  return prices.map(({ chain, name, symbol, nodes, isBatched, write, group, rotation, gasPriceGwei, coinUsd }) => {
+    const countsOf = (ids: readonly string[]) => ids.map((node) => ownEntryOf(perMonth, node) ?? 0)
+    const sumOf = (counts: readonly number[]) => counts.reduce((sum, count) => sum + count, 0)
+    const writes = isBatched ? Math.max(0, ...countsOf(nodes)) : sumOf(countsOf(nodes))
+    const grouped = countsOf(group?.nodes ?? [])
+    // A backtest has one history, so a group’s feeds are taken to be due in the same runs as its most frequent one.
+    const fees = [
+      { ...write, count: writes - sumOf(grouped) },
+      { ...rotation, count: Math.min(writes, MONTH_DAYS) },
+      ...(group
+        ? [
+            { ...group.report, count: Math.max(0, ...grouped) },
+            { ...group.feed, count: sumOf(grouped) },
+          ]
+        : []),
+    ]
+    const gas = sumOf(fees.map((fee) => fee.count * fee.gas))
     const gasCoins = write.gas === 0 ? 0 : gasPriceGwei === null ? null : (gas * gasPriceGwei) / 1e9
-    const isPriced = gasCoins !== null && write.coins !== null && rotation.coins !== null
-    const coins = isPriced ? gasCoins + writes * (write.coins ?? 0) + rotations * (rotation.coins ?? 0) : null
+    const isPriced = gasCoins !== null && fees.every((fee) => fee.coins !== null)
+    const coins = isPriced ? gasCoins + sumOf(fees.map((fee) => fee.count * (fee.coins ?? 0))) : null
     return { chain, name, symbol, writes, gas, coins, usd: coins === null || coinUsd === null ? null : coins * coinUsd }
   })
 }
@@ -89,7 +103,7 @@ type Amount = string | null
 
 /** The fields of an installation’s quote that prices come from. */
 export interface QuotedCosts {
-  targets: readonly { node: string; chain: string }[]
+  targets: readonly { node: string; chain: string; group?: string | null | undefined }[]
   substrateTargets: readonly { node: string; chain: string }[]
   costs: readonly {
     chain: string
@@ -97,6 +111,7 @@ export interface QuotedCosts {
     symbol: string
     gasPerWrite: number
     weiPerWrite: Amount
+    group?: { feeds: number } & Record<'oneDue' | 'allDue', { gasPerWrite: number; weiPerWrite: Amount }>
     rotation?: { gas: number; wei: Amount }
     gasPriceWei: Amount
     coinUsd: Amount
@@ -109,16 +124,26 @@ export interface QuotedCosts {
   }[]
 }
 
+/** Derives the fees of a group’s report and of each feed in it from those of a run with one feed due, and with all. */
+function splitGroupFee(one: Fee, all: Fee, feeds: number): Record<'report' | 'feed', Fee> {
+  const [oneCoins, allCoins, others] = [one.coins ?? 0, all.coins ?? 0, Math.max(feeds - 1, 1)]
+  const feed = { gas: Math.round((all.gas - one.gas) / others), coins: (allCoins - oneCoins) / others }
+  return { feed, report: { gas: one.gas - feed.gas, coins: oneCoins - feed.coins } }
+}
+
 /** Returns the prices in a quote: today’s gas price and coin price of each target chain. */
 export function quotedPrices(quote: QuotedCosts): ChainPrice[] {
   const nodesOn = (chain: string) => [...quote.targets, ...quote.substrateTargets].flatMap((one) => (one.chain === chain ? [one.node] : []))
-  const evm = quote.costs.map(({ chain, name, symbol, gasPerWrite, weiPerWrite, rotation, gasPriceWei, coinUsd }): ChainPrice => {
+  const evm = quote.costs.map(({ chain, name, symbol, gasPerWrite, weiPerWrite, group, rotation, gasPriceWei, coinUsd }): ChainPrice => {
     const feeOf = (gas: number, wei: Amount): Fee => ({
       gas,
       coins: wei === null || gasPriceWei === null ? 0 : Number(BigInt(wei) - BigInt(gas) * BigInt(gasPriceWei)) / 1e18,
     })
+    const [one, all] = [group?.oneDue, group?.allDue].map((run) => run && feeOf(run.gasPerWrite, run.weiPerWrite))
+    const grouped = quote.targets.flatMap((target) => (target.chain === chain && target.group !== undefined ? [target.node] : []))
     return {
       ...{ chain, name, symbol, nodes: nodesOn(chain), isBatched: false },
+      ...(one && all && { group: { nodes: grouped, ...splitGroupFee(one, all, grouped.length) } }),
       write: feeOf(gasPerWrite, weiPerWrite),
       rotation: feeOf(rotation?.gas ?? 0, rotation?.wei ?? null),
       // A write has no price if the chain’s gas price or its data fee is unknown.

@@ -65,6 +65,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
 These options set the deployment’s terms, which are the settings that the owner signs. If you leave one out, an upgrade keeps its current value.
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
                                  CHAIN/feed:ADDRESS moves an existing feed to this deployment
+                                 A custom brick’s id sets the chain of all its feeds
   --committee N                  the number of simulated workers, up to 31 (default: 7)
   --confidence LEVEL             the worst confidence level that a worker may have, from 1 (best) to 5 (default: 3)
   --region REGION                where workers may be; repeatable (default: any)
@@ -74,6 +75,7 @@ These options set the deployment’s terms, which are the settings that the owne
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
                                  (default: none on an EVM chain, the owner on a Substrate chain)
   --history CHAIN=full|last16    whether feeds store all their values or the last 16 (default: last16, with a warning)
+  --group CHAIN=on|off           whether one transaction writes all of a chain’s feeds; the controller can freeze it (default: off)
   --state-from stored|empty|N    continue from an older or empty state, as a last resort; the workflow may repeat what it has done
                                  It signs a new version even if nothing else changes, so keep it out of CI
 

@@ -14,6 +14,7 @@ import { type Graph, graphSchema } from '../../workflow/graph/graph'
 import { buildTerms, type TermsInput } from './build-terms'
 import { formatChange, listChanges } from './list-changes'
 import { readTermsOverrides, TERMS_OPTIONS } from './options'
+import { suggestGroups } from './plan-deployment'
 
 const LOCAL = 'eip155:31337'
 const ADDRESS = `0x${'11'.repeat(20)}` as const
@@ -73,6 +74,35 @@ test('an upgrade keeps the terms that are left out, except stateFrom', () => {
   expect(() => termsFor(['--committee', '4'], { running })).toThrow('cannot go back')
 })
 
+test('--group signs a group with the chain’s multiplier, and an upgrade keeps it', () => {
+  const running = termsFor(['--group', `${LOCAL}=on`])
+  expect(running.chains).toEqual({ [LOCAL]: { controller: zeroAddress, group: true, deliveryMultiplier: 2 } })
+  expect(termsFor([], { running })).toEqual(running)
+  const version = { name: 'Feed', bundle: feed.bundle }
+  const terms = termsFor(['--group', `${LOCAL}=off`], { running })
+  expect(listChanges({ ...version, terms: running }, { ...version, terms }).map(formatChange)).toEqual([
+    `- term       feed group on ${LOCAL}: on`,
+  ])
+  expect(() => termsFor(['--group', `${LOCAL}=on`, '--target', `${node}=${LOCAL}/${ADDRESS}`])).toThrow('writes no feed')
+})
+
+test('a group is suggested only where it saves gas, and the command line has not decided', () => {
+  const costs = [21_000, 103_000, 21_000].map((groupedGas, at) => ({
+    chain: `eip155:${at}`,
+    grouping: { groupedGas, separateGas: 73_500 },
+  }))
+  expect(suggestGroups(costs, { group: new Map([['eip155:2', false]]) })).toEqual([expect.stringContaining('--group eip155:0=on')])
+})
+
+test('a custom brick’s id sets the chain of all its feeds, and a pair that is added later gets that chain', () => {
+  const table = load('price-feeds-demo.json')
+  const terms = termsFor(['--target', 'feeds=eip155:1'], table)
+  expect(Object.values(terms.targets)).toEqual(Array(20).fill([{ chain: 'eip155:1', contract: 'feed' }]))
+  const running = { ...terms, targets: Object.fromEntries(Object.entries(terms.targets).slice(1)) }
+  expect(termsFor([], { ...table, running })).toEqual(terms)
+  expect(() => termsFor(['--target', `feeds=eip155:1/${ADDRESS}`], table)).toThrow('takes only a chain')
+})
+
 test('the server’s list of chains never chooses a target', () => {
   const graph = { ...feed.graph, meta: { ...feed.graph.meta, targets: {} } }
   const chains = [{ ...local, id: 'eip155:1' }]
@@ -105,6 +135,8 @@ test.each([
   ['--history', 'eip155:5=full'],
   ['--operator', `Ada=${zeroAddress}`],
   ['--stake', '0.5'],
+  ['--group', 'eip155:5=on'],
+  ['--group', `${LOCAL}=yes`],
 ])('%s %s is a usage error', (...args) => {
   expect(() => termsFor(args)).toThrow(expect.objectContaining({ name: 'UsageError' }))
 })

@@ -3,10 +3,11 @@ import { Fault } from '../../../bricks/kit'
 import { familyOf, hasSubstrateTarget, LOCAL_CHAIN, traitsOf } from '../../../bricks/kit/chains/chain-id'
 import type { ChainTerms, CommitteeTerms, DeploymentTerms } from '../../protocol/deploy/act'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
+import { findSiblingFeed, newFeedsOn } from '../../protocol/deploy/sibling-feed'
 import { generationOf } from '../../protocol/deploy/terms'
 import type { ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { expandGraph } from '../../workflow/graph/custom/expand'
+import { expandGraph, outermostId } from '../../workflow/graph/custom/expand'
 import type { Graph } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { UsageError } from '../command'
@@ -36,19 +37,30 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
   const { bundle, choices, running } = input
   const { settlements } = bundle.content
   const nodes = settlements.map(({ node }) => node)
-  const unknownNode = [...choices.targets.keys()].find((node) => !nodes.includes(node))
-  if (unknownNode !== undefined)
-    throw new UsageError(`--target names ${unknownNode}, which writes to no chain. The bricks that do: ${nodes.join(', ') || 'none'}.`)
+  const withFeeds = settlements.flatMap(({ node, feed }) => (feed ? [outermostId(expandGraph(input.graph), node)] : []))
+  const writers = [...new Set([...withFeeds.filter((id) => !nodes.includes(id)), ...nodes])]
+  for (const [node, chosen] of choices.targets) {
+    if (!writers.includes(node))
+      throw new UsageError(`--target names ${node}, which writes to no chain. The bricks that do: ${writers.join(', ') || 'none'}.`)
+    if (!nodes.includes(node) && chosen.some(({ contract }) => contract !== 'feed'))
+      throw new UsageError(
+        `--target ${node} takes only a chain, because it is a custom brick. Give an address to one of the bricks inside.`,
+      )
+  }
   const targets = Object.fromEntries(settlements.map((settlement) => [settlement.node, targetsOf(settlement, input)]))
   const all = Object.values(targets).flat()
   const chainIds = [...new Set(all.map(({ chain }) => chain))]
   const unused = [...choices.controllers.keys(), ...choices.keepsAll.keys()].find((chain) => !chainIds.includes(chain))
   if (unused !== undefined) throw new UsageError(`--controller or --history names ${unused}, which is not a target chain.`)
+  for (const [chain, isOn] of choices.group)
+    if (!all.some((target) => target.chain === chain && (!isOn || target.contract === 'feed' || target.feed)))
+      throw new UsageError(`--group names ${chain}, on which the workflow writes no feed.`)
   const hasAnswer = settlements.some(({ answer }) => answer)
   const needsSecondGeneration =
     hasAnswer ||
     choices.operators !== undefined ||
     choices.controllers.size + choices.keepsAll.size > 0 ||
+    [...choices.group.values()].includes(true) ||
     all.some(({ feed }) => feed) ||
     hasSubstrateTarget(targets)
   return {
@@ -63,12 +75,15 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
   }
 }
 
-function targetsOf({ node, feed, call, answer }: Settlement, { graph, choices, running, chains }: TermsInput): TermsTarget[] {
-  const chosen = choices.targets.get(node)
+function targetsOf(settlement: Settlement, { graph, bundle, choices, running, chains }: TermsInput): TermsTarget[] {
+  const { node, feed, call, answer } = settlement
+  const chosen = choices.targets.get(node) ?? (feed && choices.targets.get(outermostId(expandGraph(graph), node)))
   const fixed = answer ? { chain: answer.chain, contract: answer.contract } : call && { chain: call.chain, contract: 'call' }
   if (fixed && chosen) throw new UsageError(`The target of ${node} follows from the workflow’s settings. Remove --target ${node}.`)
   if (fixed) return [fixed]
-  const current = (running && ownEntryOf(running.targets, node)) ?? []
+  const signed = running?.targets ?? {}
+  const sibling = findSiblingFeed(graph, bundle.content.settlements, settlement, signed)
+  const current = sibling ? newFeedsOn(ownEntryOf(signed, sibling.node) ?? []) : (ownEntryOf(signed, node) ?? [])
   // A workflow file cannot set a target’s `feed` flag, which marks an existing feed, so the running version’s flag is kept.
   const inFile = (ownEntryOf(expandGraph(graph).graph.meta.targets, node) ?? []).map(
     (target) => current.find((one) => targetKey(one) === targetKey(target)) ?? target,
@@ -110,7 +125,7 @@ function committeeOf({ operators, n, minConfidence, regions }: TermsOverrides, r
  */
 function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { running, chains }: TermsInput): boolean {
   const needs =
-    'Operators, answers, controllers, full history, existing feeds and Substrate targets need the second generation of contracts'
+    'Operators, answers, controllers, full history, feed groups, existing feeds and Substrate targets need the second generation of contracts'
   if (running) {
     if (generationOf(running) === 2 || !isNeeded) return generationOf(running) === 2
     throw new Fault('act_unfit', `${needs}. This deployment uses the first, which an upgrade cannot change.`, {
@@ -141,12 +156,14 @@ function chainTermsOf(chain: string, targets: readonly TermsTarget[], { bundle, 
     const calls = [...new Set(bundle.content.settlements.flatMap(({ call }) => (call?.chain === chain ? [call.name] : [])))].sort()
     return { controller: controller ?? owner, ...(calls.length > 0 && { calls }) }
   }
-  const hasCalls = targets.some((target) => target.chain === chain && target.contract !== 'feed' && !target.feed)
+  const group = choices.group.get(chain) ?? current?.group
+  const hasCalls = group || targets.some((target) => target.chain === chain && target.contract !== 'feed' && !target.feed)
   const needed = (hasCalls && chains.find(({ id }) => id === chain)?.deliveryMultiplier) || 1
   const deliveryMultiplier = Math.max(current?.deliveryMultiplier ?? 1, needed)
   return {
     controller: controller ?? zeroAddress,
     ...((choices.keepsAll.get(chain) ?? current?.keepsAll) && { keepsAll: true }),
+    ...(group && { group }),
     ...(deliveryMultiplier > 1 && { deliveryMultiplier }),
   }
 }

@@ -86,9 +86,10 @@ function entriesOf({ name, bundle, terms }: Version): VersionEntry[] {
 /** `stateFrom` is left out: it applies once, so a version that had it equals one without. */
 function termsOf(terms: DeploymentTerms): Record<string, string> {
   const { committee } = terms
-  const chains = Object.entries(terms.chains ?? {}).flatMap(([chain, { controller, keepsAll, deliveryMultiplier }]) => [
+  const chains = Object.entries(terms.chains ?? {}).flatMap(([chain, { controller, keepsAll, group, deliveryMultiplier }]) => [
     [`controller on ${chain}`, controller === zeroAddress ? 'none' : formatAccount(chain, controller)],
     ...(traitsOf(chain).hasFeedHistory ? [[`history on ${chain}`, keepsAll ? 'full' : 'last16']] : []),
+    ...(group ? [[`feed group on ${chain}`, 'on']] : []),
     ...(deliveryMultiplier ? [[`gas multiplier on ${chain}`, String(deliveryMultiplier)]] : []),
   ])
   return {

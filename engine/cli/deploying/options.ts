@@ -19,6 +19,7 @@ export const TERMS_OPTIONS = {
   validity: stringOption,
   controller: repeatedOption,
   history: repeatedOption,
+  group: repeatedOption,
   'state-from': stringOption,
 } as const
 
@@ -27,7 +28,7 @@ export type TermsTarget = DeploymentTerms['targets'][string][number]
 
 /** The terms that the command line sets. What is undefined or absent keeps its current value, or gets the default. */
 export interface TermsOverrides {
-  /** By brick id. */
+  /** By brick id. A custom brick’s id sets the chains of all its feeds. */
   targets: Map<string, TermsTarget[]>
   n: number | undefined
   minConfidence: number | undefined
@@ -39,6 +40,8 @@ export interface TermsOverrides {
   controllers: Map<string, `0x${string}`>
   /** By chain. */
   keepsAll: Map<string, boolean>
+  /** By chain. */
+  group: Map<string, boolean>
   /** The version that the workflow’s state may go back to. `stored` is the installation’s newest one, which the quote names. */
   stateFrom: number | 'stored' | undefined
 }
@@ -61,6 +64,9 @@ export function readTermsOverrides(values: Values): TermsOverrides {
     controllers: byChain(values.controller, '--controller CHAIN=ADDRESS', (text, chain) => CONTROLLER_READERS[familyOf(chain)](text)),
     keepsAll: byChain(values.history, '--history CHAIN=full or CHAIN=last16', (text, chain) =>
       traitsOf(chain).hasFeedHistory && ['full', 'last16'].includes(text) ? text === 'full' : undefined,
+    ),
+    group: byChain(values.group, '--group CHAIN=on or CHAIN=off', (text, chain) =>
+      traitsOf(chain).hasContracts && ['on', 'off'].includes(text) ? text === 'on' : undefined,
     ),
     stateFrom: readStateFrom(values['state-from']),
   }

@@ -35,6 +35,8 @@ export interface Plan {
   terms: DeploymentTerms
   changes: Change[]
   warnings: Warning[]
+  /** Advice about terms that cannot be changed later. */
+  hints?: string[]
   /** The action to sign; undefined if nothing changes. */
   act: OwnerAct | undefined
 }
@@ -88,8 +90,20 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
       remedy: 'Check the options, and use the same version of phat-bricks as the installation.',
     })
   }
-  return { ...plan, terms, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
+  const hints = running ? [] : suggestGroups(quote.costs, choices)
+  return { ...plan, terms, hints, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
 }
+
+/** Suggests a feed group for each chain on which it would save gas, unless the command line has decided. */
+export const suggestGroups = (
+  costs: readonly Pick<ReplyOf<'quote'>['costs'][number], 'chain' | 'grouping'>[],
+  { group }: Pick<TermsOverrides, 'group'>,
+): string[] =>
+  costs.flatMap(({ chain, grouping }) =>
+    grouping && grouping.groupedGas < grouping.separateGas && !group.has(chain)
+      ? `With --group ${chain}=on, one transaction writes the feeds on that chain. If all are due, each takes ${grouping.groupedGas} gas instead of ${grouping.separateGas}. Adding it later changes their addresses.`
+      : [],
+  )
 
 /** `stored` is the quote’s state version, which only an upgrade on the second generation has. @throws {Fault} `act_unfit`. */
 function resolveStateFrom({ stateFrom }: TermsOverrides, stored: number | null): number | undefined {

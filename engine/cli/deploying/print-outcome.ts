@@ -27,12 +27,12 @@ interface Outcome extends Subject {
 
 /** Prints what a plan changes, and its warnings. With `json` it prints only the prominent warnings, which a CI log would otherwise lack. */
 export function printPlan(
-  plan: Pick<Plan, 'deployment' | 'changes' | 'warnings'>,
+  plan: Pick<Plan, 'deployment' | 'changes' | 'warnings' | 'hints'>,
   diagnostics: readonly Diagnostic[],
   { name, owner, url }: Subject,
   json: boolean,
 ): void {
-  const { deployment, changes, warnings } = plan
+  const { deployment, changes, warnings, hints = [] } = plan
   const action = deployment ? `Upgrade “${name}” from version ${deployment.version}` : `Deploy “${name}”`
   if (!json && changes.length > 0)
     console.log([oneLine(`${action} on ${url}, as ${owner}:`), ...changes.map((change) => `  ${formatChange(change)}`), ''].join('\n'))
@@ -42,6 +42,7 @@ export function printPlan(
   ]
   if (!json && all.length > 0) console.error(countWarnings(all.map(({ harm }) => harm)))
   for (const harm of HARMS) for (const warning of all) if (warning.harm === harm) console.error(warning.text)
+  if (!json) for (const hint of hints) console.error(oneLine(`hint: ${hint}`))
 }
 
 const isProminent = ({ code, needsConfirmation }: Warning): boolean =>
@@ -100,19 +101,22 @@ export function printOutcome({ plan, deployment, name, owner, url, diagnostics, 
 }
 
 /** A target as one line. */
-export function formatTarget({ node, chain, kind, address, forwarder, key }: ReturnType<typeof targetsOf>[number]): string {
-  const detail = key ? `, key ${key}` : kind === 'contract' ? `, called by ${forwarder}` : ''
+export function formatTarget(target: ReturnType<typeof targetsOf>[number]): string {
+  const { node, chain, kind, address, forwarder, key } = target
+  const group = 'group' in target ? `, written by the group ${target.group}` : ''
+  const detail = key ? `, key ${key}` : kind === 'contract' ? `, called by ${forwarder}` : group
   return `${node}: ${kind} on ${chain} at ${address ?? 'an account that is being opened'}${detail}`
 }
 
 /** On a Substrate chain, `address` is the deployment’s account and `key` is the feed’s attribute. */
 export const targetsOf = ({ targets, substrateTargets, substrateAccounts }: Deployment) => [
-  ...targets.map(({ node, chain, feed, address, forwarder }) => ({
+  ...targets.map(({ node, chain, feed, address, forwarder, group }) => ({
     node,
     chain,
     kind: feed ? 'feed' : 'contract',
     address,
     forwarder,
+    ...(group && { group }),
     key: null,
   })),
   ...substrateTargets.map(({ node, chain, feed }) => ({

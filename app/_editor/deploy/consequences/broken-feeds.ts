@@ -1,7 +1,8 @@
+import { zeroAddress } from 'viem'
 import type { FeedChange } from '@/app/_schemas'
 import { shortenId } from '@/app/_ui/format'
-import { type BundleContent, type BundleStep, type ChainTerms, writeGapOf } from '@/engine/core'
-import type { Consequence } from './consequence'
+import { type BundleContent, type BundleStep, type ChainTerms, writeGapsOf } from '@/engine/core'
+import type { Consequence, NamedFeed } from './consequence'
 import { consequenceTexts } from './texts'
 import {
   brickOf,
@@ -16,17 +17,22 @@ import {
   type Versions,
 } from './version'
 
-const texts = consequenceTexts.feed
+const { feed: texts, feeds: many } = consequenceTexts
 
 type Feed = NonNullable<FeedChange['now']>
 type ChainSettings = Readonly<Record<string, ChainTerms>> | undefined
 
+const nameFeed = ({ address, description }: Feed, chainName: string): NamedFeed => ({
+  ...{ description, chainName },
+  name: texts.name(shortenId(address), chainName),
+})
+
 /** Names the running feeds that an upgrade keeps, by the id of the step that will write to them. */
-export function nameKeptFeeds(feeds: readonly FeedChange[]): Map<string, string> {
-  const names = new Map<string, string>()
+export function nameKeptFeeds(feeds: readonly FeedChange[]): Map<string, NamedFeed> {
+  const names = new Map<string, NamedFeed>()
   for (const { node, chain, chainName, now } of feeds)
     if (now && !names.has(node) && feeds.some((other) => other.chain === chain && other.was?.address === now.address))
-      names.set(node, texts.name(shortenId(now.address), chainName))
+      names.set(node, nameFeed(now, chainName))
   return names
 }
 
@@ -36,53 +42,66 @@ export function listBrokenFeeds(
   versions: Versions | undefined,
   chains: Record<'was' | 'now', ChainSettings>,
 ): Consequence[] {
+  const gaps = versions && { was: longestGapsOf(versions.was), now: longestGapsOf(versions.now) }
   return feeds.flatMap((change): Consequence[] => {
     const { was, node, chain, chainName } = change
     if (!was) return []
-    const name = texts.name(shortenId(was.address), chainName)
+    const feed = nameFeed(was, chainName)
     const kept = feeds.find((other) => other.chain === chain && other.now?.address === was.address)
     if (!kept?.now) {
       const successor = change.now ? change : feeds.find((other) => other.chain === chain && !other.was)
       const isWriteKept = versions?.now.settlements.some((point) => point.node === node && point.feed)
-      const words = successor?.now
-        ? texts.moves(shortenId(successor.now.address), listMoveCauses(was, successor.now, successor.node === node, chain, chains))
-        : isWriteKept
-          ? texts.targetRemoved(chainName)
-          : texts.writeRemoved
-      return [{ harm: 'consumers', code: 'feed_left', result: texts.abandoned(name), ...words }]
+      const move = successor?.now && describeMove(was, successor.now, successor.node === node, chains.was?.[chain], chains.now?.[chain])
+      const words = move?.one ?? (isWriteKept ? texts.targetRemoved(chainName) : texts.writeRemoved)
+      const text = (names: string) => ({ result: many.abandoned(names), ...(change.now && move ? move.many : many.removed) })
+      return [{ harm: 'consumers', code: 'feed_left', result: texts.abandoned(feed.name), ...words, summary: { feed, text } }]
     }
     if (was.values !== kept.now.values)
-      return [{ harm: 'consumers', output: node, ...texts.otherMeaning(name, plain(was.values), plain(kept.now.values)) }]
-    return versions ? compareGaps(name, versions, node, kept.node) : []
+      return [{ harm: 'consumers', output: node, ...texts.otherMeaning(feed.name, plain(was.values), plain(kept.now.values)) }]
+    return versions && gaps ? compareGaps(feed, versions, [node, gaps.was(node)], [kept.node, gaps.now(kept.node)]) : []
   })
 }
 
 /** Turns a type such as `price(ETH/USD)` into words. */
 const plain = (type: string): string => type.replace(/^(?:price|decimal)\((.+)\)$/, '$1 values').replace(/^decimal$/, texts.noUnit)
 
-function listMoveCauses(was: Feed, now: Feed, isSameBrick: boolean, chain: string, chains: Record<'was' | 'now', ChainSettings>): string[] {
-  const [before, after] = [chains.was?.[chain], chains.now?.[chain]]
+/** Says why a feed gets another address, and what to do instead: for this feed alone, and for many. */
+function describeMove(was: Feed, now: Feed, isSameBrick: boolean, before: ChainTerms | undefined, after: ChainTerms | undefined) {
   const { causes } = texts
+  const isRegrouped = before && after && before.group !== after.group
   const found = [
     was.decimals !== now.decimals && causes.decimals(was.decimals, now.decimals),
     was.description !== now.description && causes.description(was.description, now.description),
     !isSameBrick && causes.brick,
     before && after && before.keepsAll !== after.keepsAll && causes.history,
+    isRegrouped && causes.group(after.group === true),
     before && after && before.controller !== after.controller && causes.controller,
   ].filter((cause) => typeof cause === 'string')
-  return found.length > 0 ? found : [causes.target]
+  const all = found.length > 0 ? found : [causes.target]
+  const one = {
+    ...texts.moves(shortenId(now.address), all),
+    ...(isRegrouped && { remedy: texts.regrouped(after.group === true, before.controller !== zeroAddress) }),
+  }
+  return { one, many: { ...one, cause: many.moves(all) } }
 }
 
-/** `writeGapOf` samples only the first due times, so it misses later pauses of the schedule. */
-function longestGapOf(content: BundleContent, node: string): number | null {
-  const gapMs = writeGapOf(content, catalogue, node, SCHEDULE_START_MS)
+/** `writeGapsOf` samples only the first due times, so it misses later pauses of the schedule. */
+function longestGapsOf(content: BundleContent): (node: string) => number | null {
+  const gapOf = writeGapsOf(content, catalogue, SCHEDULE_START_MS)
   const trigger = content.plan.steps.find(({ kind }) => kind === 'trigger')
-  return gapMs === null || !trigger ? gapMs : Math.max(gapMs, longestPauseOf(trigger))
+  let pauseMs: number | undefined
+  return (node) => {
+    const gapMs = gapOf(node)
+    if (gapMs === null || !trigger) return gapMs
+    pauseMs ??= longestPauseOf(trigger)
+    return Math.max(gapMs, pauseMs)
+  }
 }
+
+type Gap = [node: string, longestMs: number | null]
 
 /** Compares the longest time between two writes, on which consumers base their staleness checks. */
-function compareGaps(name: string, { was, now }: Versions, wasNode: string, nowNode: string): Consequence[] {
-  const [before, after] = [longestGapOf(was, wasNode), longestGapOf(now, nowNode)]
+function compareGaps(feed: NamedFeed, { was, now }: Versions, [wasNode, before]: Gap, [nowNode, after]: Gap): Consequence[] {
   if (before === null || (after !== null && after <= before)) return []
   const timing = (steps: BundleStep[]) => steps.filter((step) => step.kind === 'trigger' || step.kind === 'flow' || step.kind === 'state')
   const { pairs, removed, added } = matchSteps(timing(stepsBefore(was, wasNode)), timing(stepsBefore(now, nowNode)))
@@ -95,5 +114,6 @@ function compareGaps(name: string, { was, now }: Versions, wasNode: string, nowN
     ...removed.filter(({ kind }) => kind === 'trigger').map((step) => consequenceTexts.brickRemoved(titleOf(step))),
     ...added.map((step) => consequenceTexts.brickAdded(titleOf(step))),
   ]
-  return [{ harm: 'consumers', ...texts.slower(name, before, after), cause: consequenceTexts.firstOf(causes) }]
+  const words = { ...texts.slower(feed.name, before, after), cause: consequenceTexts.firstOf(causes) }
+  return [{ harm: 'consumers', ...words, summary: { feed, text: (names) => ({ ...words, result: many.slower(names, before, after) }) } }]
 }

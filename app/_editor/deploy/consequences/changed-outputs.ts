@@ -1,6 +1,6 @@
 import { canonicalJson, inputPorts } from '@/bricks/kit'
 import { type BundleContent, type BundleStep, sourcesOf } from '@/engine/core'
-import type { Consequence, ConsequenceText } from './consequence'
+import type { Consequence, ConsequenceText, NamedFeed } from './consequence'
 import { GUARDS, isGuard, joinsSources, judgeSetting, onlyFilters } from './known-changes'
 import { consequenceTexts as texts } from './texts'
 import {
@@ -27,7 +27,7 @@ type Wire = BundleStep['inputs'][string]
 export function listChangedOutputs(
   { was, now }: Versions,
   listed: readonly Consequence[],
-  feedNames: ReadonlyMap<string, string>,
+  feedNames: ReadonlyMap<string, NamedFeed>,
 ): Consequence[] {
   const outputsOf = ({ plan }: BundleContent) => plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect')
   const { removed: deleted } = matchSteps(was.plan.steps, now.plan.steps)
@@ -57,11 +57,16 @@ export function listChangedOutputs(
     const cause = causeOf(ranked.filter((change) => !isApart(change)))
     if (worst?.breaksConsumers) return [{ harm: 'consumers', ...texts.outputs.otherEncoding(name), cause }, ...others]
     if (next.kind === 'settle' && isRescaled(before, after))
-      return [{ harm: 'consumers', ...(feed ? texts.feed.rescaled(feed) : texts.outputs.rescaled(name)), cause }, ...others]
+      return [{ harm: 'consumers', ...(feed ? describeFeed('rescaled', feed, cause) : texts.outputs.rescaled(name)), cause }, ...others]
     if (worst?.result) return [{ harm: 'data', result: worst.result, cause, remedy: worst.remedy }, ...others]
-    return [{ harm: 'data', ...(feed ? texts.feed.otherValues(feed) : texts.outputs.otherBehaviour(name)), cause }]
+    return [{ harm: 'data', ...(feed ? describeFeed('otherValues', feed, cause) : texts.outputs.otherBehaviour(name)), cause }]
   })
   return [...changed, ...listRepeatedCalls(outputs)]
+}
+
+function describeFeed(harm: 'rescaled' | 'otherValues', feed: NamedFeed, cause: string): Omit<Consequence, 'harm'> {
+  const words = texts.feed[harm](feed.name)
+  return { ...words, summary: { feed, text: (names) => ({ ...words, cause, result: texts.feeds[harm](names) }) } }
 }
 
 const isFeed = (output: BundleStep): boolean => brickOf(output)?.settle?.feed !== undefined

@@ -8,6 +8,9 @@ export interface ConsequenceText {
   remedy?: string | undefined
 }
 
+/** A running feed. `name` has its address and its chain. */
+export type NamedFeed = Record<'name' | 'description' | 'chainName', string>
+
 /** One thing that signing would bring about, and that the owner should know first. */
 export interface Consequence extends ConsequenceText {
   harm: Harm
@@ -17,6 +20,8 @@ export interface Consequence extends ConsequenceText {
   code?: string
   /** The checkbox of a warning that must be confirmed although its harm is a lesser one, and what the sign button says until then. */
   confirmation?: { label: string; missing: string }
+  /** Set if many feeds may have the same consequence. `text` words it for all of them. */
+  summary?: { feed: NamedFeed; text: (feeds: string) => ConsequenceText }
   fix?: { kind: 'carry-state'; rename: BrickRename } | { kind: 'validity'; minutes: number } | { kind: 'secrets' }
 }
 

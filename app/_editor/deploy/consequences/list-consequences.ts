@@ -19,6 +19,7 @@ import { type Consequence, type ConsequenceText, consequenceKey } from './conseq
 import { listLostState } from './lost-state'
 import { listDiagnostics, listQuotedWarnings, listThrowawayControllers } from './other-warnings'
 import { listRehearsedDifference, listWeakCommittee } from './risky-data'
+import { summarizeFeeds } from './summarize-feeds'
 import { consequenceTexts as texts } from './texts'
 import { catalogue } from './version'
 
@@ -51,7 +52,7 @@ export function listConsequences(facts: ConsequenceFacts): Consequence[] {
     ...(content && dependsOnOneSource(content, catalogue) ? [texts.data.oneSource] : []),
   ]
   const all = [
-    ...listUpgradeConsequences(facts),
+    ...summarizeFeeds(listUpgradeConsequences(facts)),
     ...risks.map((text): Consequence => ({ harm: 'data', ...text })),
     ...(quote ? listQuotedWarnings(quote) : []),
     ...(facts.isThrowaway ? listThrowawayControllers(form, facts.chains) : []),

@@ -66,9 +66,14 @@ export const consequenceTexts = {
       description: (was: string, now: string) => `the description changes from “${was}” to “${now}”`,
       brick: 'the Feed write brick is renamed or replaced',
       history: 'the history setting changes',
+      group: (isAdded: boolean) => `the feed group is ${isAdded ? 'added' : 'removed'}`,
       controller: 'the controller changes',
       target: 'the target changes',
     },
+    regrouped: (isAdded: boolean, hasController: boolean) =>
+      hasController
+        ? `Undo that change, or keep each address: select “Take over an existing feed” under Advanced, and have the controller move the feed to the ${isAdded ? 'group' : 'forwarder'} that Targets then shows.`
+        : 'Undo that change, or point every consumer to the new address. A feed without a controller cannot be moved to another writer.',
     targetRemoved: (chain: string) => ({
       cause: `The feed on ${chain} is no longer a target.`,
       remedy: 'Keep it under Targets, or move its consumers to another feed first.',
@@ -89,9 +94,21 @@ export const consequenceTexts = {
       remedy: 'Check that it still means what they expect.',
     }),
     slower: (feed: string, wasMs: number, nowMs: number | null) => ({
-      result: `Contracts may reject the feed ${feed} as stale: it can go ${nowMs === null ? 'any length of time' : formatGap(nowMs)} without an update, instead of ${formatGap(wasMs)}.`,
+      result: `Contracts may reject the feed ${feed} as stale: it ${goesWithout(wasMs, nowMs)}.`,
       remedy: 'Undo that change, or first raise the max age that consumers accept.',
     }),
+  },
+  /** The same consequences for many feeds at once. */
+  feeds: {
+    name: (some: readonly string[], count: number, chain: string) =>
+      `${count} feeds on ${chain} (${some.join(', ')} and ${count - some.length} more)`,
+    abandoned: (feeds: string) => `Contracts that read ${feeds} will keep their last values forever.`,
+    moves: (causes: readonly string[]) => `Each of them gets a new address, because ${listFormat.format(causes)}.`,
+    removed: { cause: 'They are no longer written.', remedy: 'Keep them, or move their consumers to other feeds first.' },
+    rescaled: (feeds: string) => `Contracts that read ${feeds} may get values that are off by a power of ten.`,
+    otherValues: (feeds: string) => `Contracts that read ${feeds} will get values that are fetched or computed differently.`,
+    slower: (feeds: string, wasMs: number, nowMs: number | null) =>
+      `Contracts may reject ${feeds} as stale: each ${goesWithout(wasMs, nowMs)}.`,
   },
   outputs: {
     call: (signature: string) => `The call ${signature}`,
@@ -262,6 +279,9 @@ export const consequenceTexts = {
     short_history: 'Choose Full history below. Changing that later changes the address.',
   },
 } as const
+
+const goesWithout = (wasMs: number, nowMs: number | null): string =>
+  `can go ${nowMs === null ? 'any length of time' : formatGap(nowMs)} without an update, instead of ${formatGap(wasMs)}`
 
 function clip(text: string): string {
   return text.length > 120 ? `${text.slice(0, 119)}…` : text

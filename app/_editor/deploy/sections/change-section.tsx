@@ -6,7 +6,9 @@ import { formatBytes, formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { SettingValues } from '../../versions/compare/setting-values'
 import type { Change } from '../../versions/diff/diff-words'
+import { feedTexts } from '../feed-texts'
 import { deployTexts as texts } from '../texts'
+import { Folded, MAX_LISTED } from './folded'
 
 interface ChangeSectionProps {
   change: NonNullable<Quote['change']>
@@ -33,12 +35,9 @@ export function ChangeSection({ change: { permissions, same }, edits, chains }: 
         </div>
       )}
       {kept.length > 0 && (
-        <details className="mt-2 text-xs">
-          <summary className="w-fit cursor-pointer rounded-1 py-1 text-ink-2 hover:text-ink pointer-coarse:py-3">
-            {texts.changeKept(kept.length)}
-          </summary>
+        <Folded summary={texts.changeKept(kept.length)} className="mt-2">
           <Lines state="kept" permissions={kept} />
-        </details>
+        </Folded>
       )}
     </SheetSection>
   )
@@ -74,12 +73,20 @@ const STATE_STYLES = {
   kept: { row: '', mark: null, text: 'text-ink-2' },
 } as const
 
+/** Replaces a long list of writes to feeds with their number. The section Feeds lists them. */
+function countFeedWrites(permissions: readonly PermissionChange[]): readonly PermissionChange[] {
+  const writes = permissions.filter(({ kind, what }) => kind === 'write' && what.includes(': feed.'))
+  const [first] = writes
+  if (!first || writes.length <= MAX_LISTED) return permissions
+  return [{ ...first, what: feedTexts.changes.writes(writes.length) }, ...permissions.filter((one) => !writes.includes(one))]
+}
+
 function Lines({ state, permissions }: { state: PermissionChange['state']; permissions: readonly PermissionChange[] }) {
   if (permissions.length === 0) return null
   const stateStyle = STATE_STYLES[state]
   return (
     <ul aria-label={texts.changeStates[state]} className="not-first:border-line not-first:border-t">
-      {permissions.map((permission) => (
+      {countFeedWrites(permissions).map((permission) => (
         <li
           key={`${permission.kind} ${permission.what}`}
           className={`grid grid-cols-[1rem_6.5rem_minmax(0,1fr)] items-baseline gap-x-2 px-2.5 py-1 text-xs ${stateStyle.row}`}

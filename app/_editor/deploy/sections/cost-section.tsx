@@ -5,6 +5,7 @@ import { MonoId } from '@/app/_ui/display/mono'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { answerTexts } from '../answer-texts'
+import { feedTexts } from '../feed-texts'
 import { operatorTexts } from '../operator-texts'
 import { deployTexts as texts } from '../texts'
 
@@ -26,6 +27,9 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
         <div className="-mx-4 md:-mx-5">
           <Table caption={texts.cost} columns={columns} rows={costs} rowKey={({ chain }) => chain} />
         </div>
+      )}
+      {costs.some(({ group }) => group && group.feeds > 1) && (
+        <p className="mt-2 text-2xs text-ink-3">{costs.length === 1 ? feedTexts.group.cost.most : feedTexts.group.cost.share}</p>
       )}
       {/* A consumer chooses its callback’s gas, so the estimate gives no maximum for answers. */}
       {isAnswer.includes(true) ? <p className="mt-2 text-2xs text-ink-3">{answerTexts.cost.callback}</p> : <MaxDailyCost costs={costs} />}
@@ -92,7 +96,15 @@ function Amount({ wei, cost: { symbol, coinUsd } }: { wei: string | null; cost: 
 function factsOf(cost: ChainCost, labels: { first: string; next: string }): Fact[] {
   if (cost.weiPerWrite === null) return [{ id: 'price', name: cost.name, value: texts.noPrice }]
   const amount = (id: string, name: string, wei: string | null): Fact => ({ id, name, value: <Amount wei={wei} cost={cost} />, mono: true })
-  return [amount('first', labels.first, cost.weiPerFirstWrite), amount('next', labels.next, cost.weiPerWrite)]
+  const { group, writesPerRun, weiPerFirstWrite, weiPerWrite } = cost
+  const { first, oneDue, allDue } = feedTexts.group.cost
+  if (!group || writesPerRun === 1) return [amount('first', labels.first, weiPerFirstWrite), amount('next', labels.next, weiPerWrite)]
+  return [
+    amount('first', first, weiPerFirstWrite),
+    amount('one', oneDue, group.oneDue.weiPerWrite),
+    ...(group.feeds > 1 ? [amount('all', allDue(group.feeds), group.allDue.weiPerWrite)] : []),
+    ...(writesPerRun > group.feeds ? [amount('next', labels.next, weiPerWrite)] : []),
+  ]
 }
 
 /** A table cell with an amount above its dollar value. The coin’s symbol is shown with the chain’s name instead. */

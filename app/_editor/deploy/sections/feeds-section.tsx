@@ -1,23 +1,47 @@
 import type { FeedChange } from '@/app/_schemas'
 import { MonoId } from '@/app/_ui/display/mono'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
+import { feedTexts } from '../feed-texts'
 import { deployTexts as texts } from '../texts'
+import { Folded, MAX_LISTED } from './folded'
 
 type Feed = NonNullable<FeedChange['now']>
 
 /** Shows the feeds’ addresses before and after an upgrade. What that means for their readers is in the list of consequences. */
 export function FeedsSection({ feeds }: { feeds: readonly FeedChange[] }) {
   if (feeds.length === 0) return null
+  const [kept, changed] = [feeds.filter(isKept), feeds.filter((change) => !isKept(change))]
+  const foldIfLong = (list: readonly FeedChange[], summary: string) =>
+    list.length > MAX_LISTED ? (
+      <Folded summary={summary}>
+        <FeedList feeds={list} />
+      </Folded>
+    ) : (
+      list.length > 0 && <FeedList feeds={list} />
+    )
   return (
     <SheetSection title={texts.feeds} hint={summarizeFeedChanges(feeds)}>
-      <ul aria-label={texts.feeds} className="overflow-hidden rounded-3 border border-line-strong text-xs">
-        {feeds.map((change) => (
-          <li key={`${change.chain} ${change.node}`} className="flex flex-col gap-2 border-line px-3 py-2.5 not-first:border-t">
-            <Change {...change} />
-          </li>
-        ))}
-      </ul>
+      {feeds.length > MAX_LISTED ? (
+        <div className="flex flex-col gap-2">
+          {foldIfLong(changed, feedTexts.changes.changed(changed.length))}
+          {foldIfLong(kept, feedTexts.changes.kept(kept.length))}
+        </div>
+      ) : (
+        <FeedList feeds={feeds} />
+      )}
     </SheetSection>
+  )
+}
+
+function FeedList({ feeds }: { feeds: readonly FeedChange[] }) {
+  return (
+    <ul aria-label={texts.feeds} className="overflow-hidden rounded-3 border border-line-strong text-xs">
+      {feeds.map((change) => (
+        <li key={`${change.chain} ${change.node}`} className="flex flex-col gap-2 border-line px-3 py-2.5 not-first:border-t">
+          <Change {...change} />
+        </li>
+      ))}
+    </ul>
   )
 }
 

@@ -1,6 +1,6 @@
 import { Plus, X } from 'lucide-react'
 import type { Problem } from '@/app/_client/api'
-import type { FeedState, Quote, SubstrateTarget, TargetCheck } from '@/app/_schemas'
+import type { Quote, SubstrateTarget, TargetCheck } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Combo } from '@/app/_ui/controls/combo'
 import { IconButton } from '@/app/_ui/controls/icon-button'
@@ -9,11 +9,10 @@ import { Mono } from '@/app/_ui/display/mono'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
-import { formatNumber } from '@/app/_ui/format-number'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { familyOf, splitByFamily } from '@/bricks/kit/chains/chain-id'
-import type { SettlementPoint } from '@/engine/core'
+import type { Graph, SettlementPoint } from '@/engine/core'
 import { AnswerTarget } from '../answer-target'
 import type { OfferedChain } from '../chain-terms'
 import { chainsFor, type DeployForm, type TargetDraft } from '../deploy-form'
@@ -21,11 +20,15 @@ import { feedTexts } from '../feed-texts'
 import { substrateTexts } from '../substrate/substrate-texts'
 import { Takeover } from '../takeover'
 import { deployTexts } from '../texts'
+import { CurrentFeedState } from './feed-state'
+import { shareTargets } from './share-targets'
+import { SharedFeedsList, SharedFeedsSummary } from './shared-feeds'
 
 const ROW = 'flex flex-wrap items-center gap-x-4 gap-y-1 border-line border-t px-3 py-2 text-xs first:border-t-0'
 
 /** The targets of each settle brick: the chain, the address, and what is currently at that address. */
 export function TargetsSection({
+  graph,
   form,
   change,
   settlements,
@@ -34,6 +37,7 @@ export function TargetsSection({
   isQuoted,
   problem,
 }: {
+  graph: Graph
   form: DeployForm
   change: (part: Partial<DeployForm>) => void
   settlements: readonly SettlementPoint[]
@@ -44,12 +48,15 @@ export function TargetsSection({
   /** Why the quote failed. A rejected takeover is repeated here, because the top of the sheet may be out of view. */
   problem: Problem | undefined
 }) {
-  const set = (node: string, drafts: TargetDraft[]) => change({ targets: { ...form.targets, [node]: drafts } })
+  const hasManyFeeds = settlements.filter(({ feed }) => feed).length > 1
   const noAddress = isQuoted ? deployTexts.afterOwner : feedTexts.afterForm
   return (
     <SheetSection title={deployTexts.where}>
       <div className="flex flex-col gap-3">
-        {settlements.map((point) => {
+        {shareTargets(graph, settlements, form.targets).map(({ id, name, points }) => {
+          const [point] = points
+          const set = (drafts: TargetDraft[]) =>
+            change({ targets: { ...form.targets, ...Object.fromEntries(points.map(({ node }) => [node, drafts])) } })
           if (point.answer) {
             const { chain } = point.answer
             const target = isQuoted ? quote?.targets.find(({ node }) => node === point.node) : undefined
@@ -73,12 +80,21 @@ export function TargetsSection({
           const addableChains = usable.filter(({ id }) => !point.feed || !drafts.some(({ chain }) => chain === id))
           // A quote lists each family’s targets separately.
           const evmIndexOf = (index: number) => splitByFamily(drafts.slice(0, index)).evm.length
-          const removerOf = (index: number) => (drafts.length > 1 ? () => set(point.node, drafts.toSpliced(index, 1)) : undefined)
+          const removerOf = (index: number) => (drafts.length > 1 ? () => set(drafts.toSpliced(index, 1)) : undefined)
           return (
             <div key={point.node}>
-              <ul aria-label={`${deployTexts.where}: ${point.node}`} className="rounded-3 border border-line-strong">
+              {name === undefined && hasManyFeeds && point.feed && <p className="mb-1 text-ink-2 text-xs">{point.feed.description}</p>}
+              <ul aria-label={`${deployTexts.where}: ${id}`} className="rounded-3 border border-line-strong">
                 {drafts.map((draft, index) =>
-                  familyOf(draft.chain) === 'substrate' ? (
+                  name !== undefined ? (
+                    <SharedRow
+                      key={draft.chain}
+                      feeds={{ name, points, chain: draft.chain, quote: isQuoted ? quote : undefined }}
+                      chainName={chains.find(({ id }) => id === draft.chain)?.name ?? draft.chain}
+                      noAddress={noAddress}
+                      onRemove={removerOf(index)}
+                    />
+                  ) : familyOf(draft.chain) === 'substrate' ? (
                     <SubstrateRow
                       key={draft.chain}
                       name={chains.find(({ id }) => id === draft.chain)?.name ?? draft.chain}
@@ -100,7 +116,7 @@ export function TargetsSection({
                       target={isQuoted ? quote?.targets.filter(({ node }) => node === point.node)[evmIndexOf(index)] : undefined}
                       noAddress={noAddress}
                       isLoading={isQuoted && !quote}
-                      onChange={(next) => set(point.node, drafts.with(index, next))}
+                      onChange={(next) => set(drafts.with(index, next))}
                       onRemove={removerOf(index)}
                     />
                   ),
@@ -118,7 +134,7 @@ export function TargetsSection({
                   entries={addableChains.map(({ id, name }) => ({
                     id,
                     label: name,
-                    onSelect: () => set(point.node, [...drafts, { chain: id, contract: point.feed ? 'feed' : '' }]),
+                    onSelect: () => set([...drafts, { chain: id, contract: point.feed ? 'feed' : '' }]),
                   }))}
                 />
               )}
@@ -201,6 +217,24 @@ function TargetRow({
   )
 }
 
+interface SharedRowProps {
+  feeds: Parameters<typeof SharedFeedsSummary>[0]
+  chainName: string
+  noAddress: string
+  onRemove: (() => void) | undefined
+}
+
+function SharedRow({ feeds, chainName, noAddress, onRemove }: SharedRowProps) {
+  return (
+    <li className={ROW}>
+      <span className="min-w-24 font-medium">{chainName}</span>
+      <SharedFeedsSummary {...feeds} />
+      {onRemove && <RemoveButton name={chainName} onClick={onRemove} />}
+      <SharedFeedsList {...feeds} noAddress={noAddress} />
+    </li>
+  )
+}
+
 interface SubstrateRowProps {
   name: string
   /** The brick’s extrinsic, or undefined for a feed. */
@@ -241,19 +275,6 @@ function CheckResult({ check: { state, message, remedy } }: { check: TargetCheck
 }
 
 /** Describes what is currently at a target’s address. */
-export function CurrentTargetState({ target: { feed } }: { target: Quote['targets'][number] }) {
+function CurrentTargetState({ target: { feed } }: { target: Quote['targets'][number] }) {
   return feed ? <CurrentFeedState now={feed.now} /> : <span className="text-ink-3">{deployTexts.receiver}</span>
-}
-
-function CurrentFeedState({ now }: { now: FeedState | NonNullable<SubstrateTarget['feed']>['now'] }) {
-  switch (now.state) {
-    case 'absent':
-      return <span className="text-ink-3">{deployTexts.feedAbsent}</span>
-    case 'empty':
-      return <ToneText tone="ok">{deployTexts.feedEmpty}</ToneText>
-    case 'live':
-      return <ToneText tone="ok">{deployTexts.feedLive(formatNumber(now.amount))}</ToneText>
-    case 'unknown':
-      return <ToneText tone="warn">{deployTexts.feedUnknown}</ToneText>
-  }
 }

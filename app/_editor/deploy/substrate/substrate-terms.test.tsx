@@ -98,7 +98,7 @@ test('a call’s target has no contract field, and no other chain can be added',
   const props = { settlements, chains, change: () => {}, quote: undefined, problem: undefined, isQuoted: false }
   const html = renderToStaticMarkup(
     <TooltipProvider>
-      <TargetsSection {...props} form={initialForm(emptyGraph(), settlements, chains)} />
+      <TargetsSection graph={emptyGraph()} {...props} form={initialForm(emptyGraph(), settlements, chains)} />
     </TooltipProvider>,
   )
   expect(html).toContain('Balances.transfer_keep_alive')

@@ -228,8 +228,8 @@ export const ownerCodes: CodeGroup = {
     feed_left: {
       title: 'The feed’s address will change',
       cause:
-        'The new version changes a setting that determines the feed’s address. It therefore writes to a new feed, and the old feed keeps its last value. The address depends on the deployment, the brick, the decimals and the description. On the newer (second-generation) contracts, it also depends on the feed’s first controller and its history setting.',
-      remedy: 'Give the new address to the old feed’s consumers, or undo the change. For a different pair, create a new deployment.',
+        'The new version changes a setting that determines the feed’s address. It therefore writes to a new feed, and the old feed keeps its last value. The address depends on the deployment, the brick, the decimals and the description. On the newer (second-generation) contracts, it also depends on the feed’s first controller, its history setting and whether a group writes it.',
+      remedy: 'Give consumers the new address, undo the change, or take the old feed over. For a different pair, create a new deployment.',
     },
     state_discarded: {
       title: 'The upgrade discards state that guards a call',

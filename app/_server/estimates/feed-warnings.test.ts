@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { feedWarnings } from './feed-warnings'
+
+const CHAIN = 'eip155:10'
+const addressOf = (byte: number) => `0x${String(byte).repeat(20)}` as const
+const [controller, forwarder, group] = [addressOf(70), addressOf(80), addressOf(90)]
+const place = { chain: CHAIN, chainName: 'Optimism' }
+const chains = { was: { [CHAIN]: { controller } }, now: { [CHAIN]: { controller, group: true as const } } }
+const feedsOf = (count: number) =>
+  Array.from({ length: count }, (_, at) => ({ address: addressOf(10 + at), decimals: 8, description: `F${at}` }))
+const targetsOf = (count: number, writer: typeof group) =>
+  feedsOf(count).map(({ address, ...feed }) => {
+    const control = { writer, controller, keepsAll: false, description: feed.description, pendingMove: null }
+    return { ...place, address, forwarder, group, feed: { ...feed, now: { state: 'empty' as const }, writeGapMs: null, control } }
+  })
+
+test('a grouped feed needs the group as its writer, and many feeds share the warning', () => {
+  const messagesOf = (count: number, writer: typeof group) =>
+    feedWarnings([], targetsOf(count, writer), chains).map(({ message }) => message)
+  expect(messagesOf(3, group)).toEqual([])
+  expect(messagesOf(3, forwarder)).toHaveLength(3)
+  expect(messagesOf(20, forwarder)).toEqual([expect.stringContaining('20 feeds on Optimism (F0, F1, F2 and 17 more) have another writer')])
+})
+
+test('adding a group abandons the feeds, unless they are moved to it', () => {
+  const changes = feedsOf(20).map((feed) => {
+    const now = { ...feed, values: '' }
+    return { ...place, node: feed.description, was: { ...now, address: addressOf(60) }, now }
+  })
+  expect(feedWarnings(changes, targetsOf(20, group), chains)).toEqual([
+    { code: 'feed_left', message: expect.stringMatching(/^20 feeds/), remedy: expect.stringContaining(`move it to the group ${group}`) },
+  ])
+})
