@@ -43,14 +43,16 @@ test('the signed gas covers a first write, also of a full report within a transa
   const lab = await createGroupLab()
   const feeds: Address[] = []
   while (feeds.length < feedsPerReport()) feeds.push(await lab.deployFeed(lab.group, true))
-  const firstWrite = (count: number, multiplier = 1) => {
+  const firstWrite = (count: number, multiplier = 1, gas = BigInt(MAX_TRANSACTION_GAS)) => {
     const entries = feeds.slice(0, count).map((feed) => ({ feed, answer: -1n }))
     const { settle } = lab.sign(entries, { deliveryGas: groupDeliveryGas(count, multiplier) })
-    return lab.isolate(async () => roundsIn(await lab.toAnchor(settle, BigInt(MAX_TRANSACTION_GAS))))
+    return lab.isolate(async () => roundsIn(await lab.toAnchor(settle, gas)))
   }
   expect([await firstWrite(1), await firstWrite(100)]).toEqual([1, 100])
   await lab.fork('amsterdam')
-  expect([await firstWrite(1), await firstWrite(100), await firstWrite(feedsPerReport(4), 4)]).toEqual([1, 100, 25])
+  // Gas beyond the cap pays for new state there, here for the forwarder, which a deployment’s first report creates.
+  const gas = 18_000_000n
+  expect([await firstWrite(1), await firstWrite(100, 1, gas), await firstWrite(feedsPerReport(4), 4, gas)]).toEqual([1, 100, 25])
 })
 
 test('with 20 feeds, an update costs at most 22,000 gas a feed, or 39,000 with the full history', async () => {
