@@ -6,5 +6,12 @@ export interface Signer {
   sign(digest: Hex): Hex
 }
 
+/** A signature that a `Signer` of this process has made, with exactly the digest that it signed. */
+export interface OwnSignature {
+  address: Hex
+  digest: Hex
+  signature: Hex
+}
+
 /** Recovers the lower-case address that signed a digest. Returns null if the signature is malformed. */
 export type RecoverSigner = (digest: Hex, signature: Hex) => Hex | null

@@ -1,19 +1,32 @@
 import { keccak_256 } from '@noble/hashes/sha3.js'
 import secp256k1 from 'secp256k1'
 import { type Hex, hexToBytes } from 'viem'
-import type { RecoverSigner, Signer } from '../../interfaces'
+import type { OwnSignature, RecoverSigner, Signer } from '../../interfaces'
 
 /** Half the curve order. Signatures with a higher s are rejected, because each is a malleable copy of a low-s signature (EIP-2). */
 const MAX_S = '7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0'
 const DIGEST = /^0x[0-9a-fA-F]{64}$/
 const SIGNATURE = /^0x[0-9a-f]{128}1[bc]$/
-const MAX_OWN_SIGNATURES = 2_000
+const SIGNATURES_PER_GENERATION = 1_000
 
 /**
- * The newest signatures that this thread has made, with their digests and signers. Recovering exactly such a pair can only give that signer,
- * so the curve arithmetic is skipped. Any other signature, or the same one for another digest, is recovered.
+ * The newest signatures that this process has made. Recovering exactly such a signature with its digest can only give its signer, so the
+ * curve arithmetic is skipped. Any other signature, or the same one for another digest, is recovered. The cache has two generations,
+ * because dropping the older one is cheaper than evicting entries one by one.
  */
-const ownSignatures = new Map<Hex, { digest: Hex; address: Hex }>()
+let [newer, older] = [new Map<Hex, OwnSignature>(), new Map<Hex, OwnSignature>()]
+let onSigned: ((made: OwnSignature) => void) | undefined
+
+/** Caches a signature for `recoverSigner`. It must come from `watchSignatures` in a thread of this process, never from outside. */
+export function rememberSignature(made: OwnSignature): void {
+  if (newer.size >= SIGNATURES_PER_GENERATION) [newer, older] = [new Map(), newer]
+  newer.set(made.signature, made)
+}
+
+/** Calls `listener` with every signature that this thread makes from now on. */
+export function watchSignatures(listener: (made: OwnSignature) => void): void {
+  onSigned = listener
+}
 
 const toDigits = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const addressOfPoint = (uncompressed: Uint8Array): Hex => `0x${toDigits(keccak_256(uncompressed.subarray(1))).slice(24)}`
@@ -30,9 +43,9 @@ export function signerOf(privateKey: Hex): Signer {
     sign(digest) {
       const { signature: bytes, recid } = secp256k1.ecdsaSign(digestBytes(digest), key, undefined, Buffer.allocUnsafe(64))
       const signature: Hex = `0x${toDigits(bytes)}${(27 + recid).toString(16)}`
-      // Clearing is cheaper than evicting one by one, and only costs the runs in progress a recovery.
-      if (ownSignatures.size >= MAX_OWN_SIGNATURES) ownSignatures.clear()
-      ownSignatures.set(signature, { digest, address })
+      const made = { address, digest, signature }
+      rememberSignature(made)
+      onSigned?.(made)
       return signature
     },
   }
@@ -40,9 +53,9 @@ export function signerOf(privateKey: Hex): Signer {
 
 /** Recovers the address that signed a digest. Returns null for a malformed or high-s signature. */
 export const recoverSigner: RecoverSigner = (digest, signature) => {
-  if (!SIGNATURE.test(signature) || signature.slice(66, 130) > MAX_S) return null
-  const own = ownSignatures.get(signature)
+  const own = newer.get(signature) ?? older.get(signature)
   if (own?.digest === digest) return own.address
+  if (!SIGNATURE.test(signature) || signature.slice(66, 130) > MAX_S) return null
   try {
     const bytes = Buffer.from(signature.slice(2, 130), 'hex')
     const recid = signature.endsWith('b') ? 0 : 1

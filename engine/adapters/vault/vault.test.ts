@@ -4,8 +4,9 @@ import path from 'node:path'
 import fc from 'fast-check'
 import { bytesToHex, hexToBytes, keccak256, stringToHex } from 'viem'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import type { OwnSignature } from '../../interfaces'
 import { addressOfKey, recoverSigner as recoverNoble, signDigest } from '../../protocol/observe/signature'
-import { openVault, recoverSigner, rotateSecretsKey, signerOf } from '.'
+import { openVault, recoverSigner, rememberSignature, rotateSecretsKey, signerOf, watchSignatures } from '.'
 
 let dir: string
 beforeEach(() => {
@@ -35,6 +36,24 @@ test('a signature that another process made is recovered, and one of this thread
     expect(recoverSigner(digest, signature)).toBe(recoverNoble(digest, signature))
   })
   fc.assert(property, { numRuns: 20 })
+})
+
+test('a signature from another thread only counts for its own digest, and one that was evicted is recovered', () => {
+  const made: OwnSignature[] = []
+  watchSignatures((one) => made.push(one))
+  const signer = signerOf(key)
+  const signature = signer.sign(digest)
+  watchSignatures(() => {})
+  expect(made).toEqual([{ address: signer.address, digest, signature }])
+
+  // The wrong address shows whether an answer comes from the cache.
+  rememberSignature({ address: '0xcafe', digest, signature })
+  expect(recoverSigner(digest, signature)).toBe('0xcafe')
+  expect(recoverSigner(keccak256(digest), signature)).toBe(recoverNoble(keccak256(digest), signature))
+  const altered = `0x${signature.slice(2, -1)}${signature.endsWith('b') ? 'c' : 'b'}` as const
+  expect(recoverSigner(digest, altered)).toBe(recoverNoble(digest, altered))
+  for (let n = 0; n < 2_000; n++) rememberSignature({ address: '0xcafe', digest: '0x', signature: `0x${n}` })
+  expect(recoverSigner(digest, signature)).toBe(signer.address)
 })
 
 test('a signature that is cut, altered or turned to its high twin belongs to nobody or somebody else', () => {

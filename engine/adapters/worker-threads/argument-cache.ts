@@ -64,5 +64,8 @@ export function createArgumentUnpacker(): (args: readonly Packed[]) => unknown[]
   return (args) => args.map(unpack)
 }
 
-const mapFields = <From, To>(object: Record<string, From> | object, map: (value: From) => To): Record<string, To> =>
-  Object.fromEntries(Object.entries(object).map(([name, value]) => [name, map(value)]))
+function mapFields<From, To>(object: Record<string, From> | object, map: (value: From) => To): Record<string, To> {
+  const mapped: Record<string, To> = {}
+  for (const name of Object.keys(object)) mapped[name] = map(Reflect.get(object, name))
+  return mapped
+}

@@ -1,11 +1,18 @@
 import { parentPort } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
+import type { OwnSignature } from '../../interfaces'
 import { createArgumentUnpacker } from './argument-cache'
 import { batchByTick } from './batch-by-tick'
 import type { Call, Ping, Reply, ThreadMessage } from './messages'
 
-/** Runs inside a worker thread and dispatches calls from the main thread to the methods of `served`. Calls run concurrently. */
-export function serveCalls<Service>(service: Omit<Service, 'stop'>): void {
+/**
+ * Runs inside a worker thread and dispatches calls from the main thread to the methods of `service`. Calls run concurrently. The signatures
+ * that `watchSignatures` reports reach the main thread before the replies that contain them.
+ */
+export function serveCalls<Service>(
+  service: Omit<Service, 'stop'>,
+  watchSignatures?: (listener: (made: OwnSignature) => void) => void,
+): void {
   const port = parentPort
   if (port === null) throw new Error('This module runs in a worker thread.')
   const post = (message: ThreadMessage) => port.postMessage(message)
@@ -16,7 +23,10 @@ export function serveCalls<Service>(service: Omit<Service, 'stop'>): void {
       post([{ id: reply.id, fault: Fault.from(error).toJSON() }])
     }
   }
+  const signatures: OwnSignature[] = []
+  watchSignatures?.((made) => signatures.push(made))
   const reply = batchByTick<Reply>((replies) => {
+    if (signatures.length > 0) post({ signatures: signatures.splice(0) })
     try {
       post(replies)
     } catch {

@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
+import type { OwnSignature } from '../../interfaces'
 import { createArgumentPacker } from './argument-cache'
 import { batchByTick } from './batch-by-tick'
 import type { Call, Ping, Reply, ThreadMessage } from './messages'
@@ -14,6 +15,8 @@ export interface ThreadOptions {
   callTimeoutMs: number
   /** The heartbeat interval. A thread with pending calls is pinged this often, and is terminated if it stays silent for one interval. */
   heartbeatIntervalMs: number
+  /** Called with each signature that the thread reports as its own. */
+  onSignature?(made: OwnSignature): void
 }
 
 type UnpackedCall = Omit<Call, 'args'> & { args: unknown[] }
@@ -94,12 +97,13 @@ export class Thread {
   }
 
   #start(): Promise<StartedWorker> {
-    const { entry, settings } = this.#options
+    const { entry, settings, onSignature } = this.#options
     const worker = new Worker(entry, { workerData: { settings }, execArgv: [] })
     this.#running = worker
     return new Promise((resolve, reject) => {
       worker.on('message', (message: ThreadMessage) => {
         if (Array.isArray(message)) for (const reply of message) this.#settle(reply)
+        else if ('signatures' in message) for (const made of message.signatures) onSignature?.(made)
         else if ('ready' in message) resolve({ worker, enqueue: this.#createQueue(worker) })
       })
       this.#watch(worker)

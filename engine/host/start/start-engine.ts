@@ -6,7 +6,7 @@ import { createHttp, guardedSocket, hostRateOf, longestWaitMs, shareHostLimits }
 import { createMail } from '../../adapters/mail'
 import { createNodes } from '../../adapters/nodes/create-nodes'
 import type { TemporalSettings } from '../../adapters/temporal/settings'
-import { openVault, recoverSigner, signerOf } from '../../adapters/vault'
+import { openVault, recoverSigner, rememberSignature, signerOf } from '../../adapters/vault'
 import { callInThread, createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../../adapters/worker-threads'
 import { judgeEvidence } from '../../analysis/offences/judge-evidence'
 import type { Chain, Clock, NetworkPlayer, OpenTaskQueue, RunWatcher, SubstrateChain } from '../../interfaces'
@@ -58,6 +58,7 @@ const workerThreads: ThreadFactory = {
       callTimeoutMs: 300_000,
       heartbeatIntervalMs: 20_000,
       isCpuBound: createScriptCheck(catalogue),
+      onSignature: rememberSignature,
     }),
   startNetworkPlayer: () => createNetworkPlayer(program('network')),
 }
