@@ -1,5 +1,5 @@
 import { encodeAbiParameters, parseAbiParameters } from 'viem'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import example from '../../../bricks/deviation/example.json' with { type: 'json' }
 import { CHAIN, catalogue, NOW_MS, nodeDeps, STRANGER, verdictOf } from './fake-deps.fixture'
 import { observeAsMember } from './observe'
@@ -44,6 +44,17 @@ test.each([
   ['empty if the state does not record that write', 'unknown', [gate], null],
 ])('while a queued write is not final, a feed counts as %s', async (_, pendingWrite, steps, value) => {
   expect(await read({ queue: { startedMs: NOW_MS, pendingWrite } }, { steps })).toEqual({ 'write/0': value, 'write/1': value })
+})
+
+test('members that share a task find the block once and read each feed once, and another run reads again', async () => {
+  const deps = depsWithFeeds()
+  const [finalAt, call] = [vi.spyOn(deps.chain, 'finalAt'), vi.spyOn(deps.chain, 'call')]
+  const verified = { bundle: { content: { plan: { steps: [gate] }, settlements } }, catalogue }
+  const task = { run: { dueMs: NOW_MS }, prepared: { targets }, state }
+  await Promise.all([1, 2, 3, 4].map((worker) => readSettled({ ...task, worker }, verified, deps)))
+  expect([finalAt.mock.calls.length, call.mock.calls.length]).toEqual([1, 2])
+  const later = await readSettled({ ...task, run: { dueMs: NOW_MS + 1_000 } }, verified, deps)
+  expect(later['write/0']).toEqual({ amount: '1.5', updatedAtMs: NOW_MS + 1_000 })
 })
 
 test('a member refuses a guarded feed on a chain that it cannot read, or that the bundle does not write', async () => {

@@ -17,10 +17,13 @@ interface RunRef {
   run: Hex
 }
 
+/** Returns a feed’s value in one block, or null if it has none. */
+export type ReadFeed = (target: ResolvedTarget, decimals: number) => Promise<SettledRead>
+
 /** The read-only part of a `Destination`, which committee members use too. It reads what has been written to one chain. */
 export interface TargetReader {
-  /** Returns a feed’s value in the newest final block at or before `timeMs`, or null if it has none. */
-  readFeed(target: ResolvedTarget, decimals: number, timeMs: number): Promise<SettledRead>
+  /** Finds the newest final block at or before `timeMs`, and returns a function that reads feeds in it. */
+  feedsAt(timeMs: number): Promise<ReadFeed>
   /** Whether a report has reached its receiver as of the latest block. */
   isDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
   /** Whether a report has reached its receiver in a final block. */
@@ -45,13 +48,16 @@ export function targetReaderOf(
 }
 
 const evmReader = (chain: Chain): TargetReader => ({
-  async readFeed({ receiver }, decimals, timeMs) {
+  async feedsAt(timeMs) {
+    const block = await chain.finalAt(timeMs)
     const data = encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' })
-    // `latestRoundData` reverts on a feed that has no round yet.
-    const result = await chain.call({ to: receiver, data }, await chain.finalAt(timeMs)).catch(nullIfReverted)
-    if (result === null) return null
-    const [, answer, , updatedAtS] = decodeFunctionResult({ abi: phatFeedAbi, functionName: 'latestRoundData', data: result })
-    return { amount: writeDecimal({ coefficient: answer, scale: decimals }), updatedAtMs: Number(updatedAtS) * 1000 }
+    return async ({ receiver }, decimals) => {
+      // `latestRoundData` reverts on a feed that has no round yet.
+      const result = await chain.call({ to: receiver, data }, block).catch(nullIfReverted)
+      if (result === null) return null
+      const [, answer, , updatedAtS] = decodeFunctionResult({ abi: phatFeedAbi, functionName: 'latestRoundData', data: result })
+      return { amount: writeDecimal({ coefficient: answer, scale: decimals }), updatedAtMs: Number(updatedAtS) * 1000 }
+    }
   },
   isDelivered: (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery),
   isDeliveryFinal: async (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery, await chain.final()),
@@ -82,12 +88,14 @@ function substrateReader(chain: SubstrateChain): TargetReader {
   }
 
   return {
-    async readFeed({ anchor, receiver }, _decimals, timeMs) {
+    async feedsAt(timeMs) {
       const { hash } = await chain.finalAt(timeMs)
-      // The coordinator names the collection, and could name one of its own.
-      if ((await readCollectionOwner(chain, parseReceiver(receiver).collection, hash)) !== anchor) return null
-      const value = await readFeedValue(chain, receiver, hash)
-      return value && { amount: writeDecimal({ coefficient: value.answer, scale: value.decimals }), updatedAtMs: value.observedAtMs }
+      return async ({ anchor, receiver }) => {
+        // The coordinator names the collection, and could name one of its own.
+        if ((await readCollectionOwner(chain, parseReceiver(receiver).collection, hash)) !== anchor) return null
+        const value = await readFeedValue(chain, receiver, hash)
+        return value && { amount: writeDecimal({ coefficient: value.answer, scale: value.decimals }), updatedAtMs: value.observedAtMs }
+      }
     },
     isDelivered: async ({ run }, delivery) => (await markAt(delivery, (await chain.head()).hash))?.run === run,
     isDeliveryFinal: async ({ run }, delivery) => (await markAt(delivery, (await chain.final()).hash))?.run === run,
