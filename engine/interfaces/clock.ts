@@ -8,6 +8,8 @@ export interface WallClock {
 export interface SleepOptions {
   /** Ends the sleep early. The sleep then resolves; it never rejects. */
   signal?: AbortSignal | undefined
+  /** Ends the sleep early when this promise settles. It costs far less CPU time than creating a signal for one sleep. */
+  until?: Promise<unknown>
   /**
    * Identifies the long-running loop that sleeps, by the signal that stops the loop. A test clock treats the loop as busy from the end of
    * one sleep until its next sleep or its stop, and so can wait until every loop is idle.

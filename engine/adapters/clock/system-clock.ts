@@ -7,7 +7,7 @@ const MAX_TIMEOUT_MS = 2 ** 31 - 1
 export const systemClock: Clock = {
   nowMs: () => Date.now(),
   monotonicMs: () => performance.now(),
-  sleep: (ms, { signal } = {}) =>
+  sleep: (ms, { signal, until } = {}) =>
     new Promise((resolve) => {
       if (signal?.aborted) return resolve()
       const wake = () => {
@@ -17,5 +17,6 @@ export const systemClock: Clock = {
       }
       const timer = setTimeout(wake, Math.min(Math.max(ms, 0), MAX_TIMEOUT_MS))
       signal?.addEventListener('abort', wake)
+      until?.then(wake, wake)
     }),
 }

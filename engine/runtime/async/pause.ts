@@ -11,19 +11,20 @@ export interface Pause {
 /** Creates a pause. `loop` is the stop signal of the loop that takes it: once that is aborted, every pause ends immediately. */
 export function createPause(clock: Clock, loop?: AbortSignal): Pause {
   let isEnded = false
-  let current: AbortController | undefined
+  let wake = () => {}
   function end() {
     isEnded = true
-    // Abort with an explicit reason. Without one, `abort` would build a DOMException with a stack trace for every wake-up.
-    current?.abort('ended')
+    wake()
   }
   loop?.addEventListener('abort', end)
   return {
     end,
     async take(ms) {
       if (!isEnded && !loop?.aborted) {
-        current = new AbortController()
-        await clock.sleep(ms, { signal: current.signal, loop })
+        const until = new Promise<void>((resolve) => {
+          wake = resolve
+        })
+        await clock.sleep(ms, { until, loop })
       }
       isEnded = false
     },

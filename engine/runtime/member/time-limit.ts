@@ -18,16 +18,9 @@ export async function withTimeLimit<Result>(
   work: Promise<Result>,
   slackMs = TIME_SLACK_MS,
 ): Promise<Result> {
-  const finished = new AbortController()
-  const timeout = clock.sleep(limitMs + slackMs, { signal: finished.signal }).then(() => {
-    if (finished.signal.aborted) return work
-    throw timeExceeded(limitMs)
-  })
-  try {
-    return await Promise.race([work, timeout])
-  } finally {
-    finished.abort('finished')
-  }
+  const finished = await Promise.race([work.then((result) => ({ result })), clock.sleep(limitMs + slackMs, { until: work })])
+  if (finished) return finished.result
+  throw timeExceeded(limitMs)
 }
 
 const timeExceeded = (limitMs: number): Fault =>

@@ -65,11 +65,11 @@ function createTestClock(startMs: number | null): TestClock {
   return {
     nowMs: () => shiftedMs + (startMs === null ? systemClock.nowMs() : startMs + Math.floor(advancedMs)),
     monotonicMs,
-    sleep: (ms, { signal, loop } = {}) =>
+    sleep: (ms, { signal, until, loop } = {}) =>
       new Promise((resolve) => {
         if (signal?.aborted) return resolve()
         const wake = () => {
-          timers.delete(timer)
+          if (!timers.delete(timer)) return
           signal?.removeEventListener('abort', wake)
           if (loop) busyLoops.add(loop)
           scheduleRealTimer()
@@ -79,6 +79,7 @@ function createTestClock(startMs: number | null): TestClock {
         if (loop) busyLoops.delete(loop)
         timers.add(timer)
         signal?.addEventListener('abort', wake)
+        until?.then(wake, wake)
         scheduleRealTimer()
       }),
     async advance(ms) {

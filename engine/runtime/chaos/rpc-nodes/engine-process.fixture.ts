@@ -30,7 +30,7 @@ export function createEngineProcess(engine: ModelEngine, settings: ChainSettings
   const clock: Clock = {
     nowMs: () => Date.now(),
     monotonicMs: () => performance.now(),
-    sleep: (ms, { signal } = {}) =>
+    sleep: (ms, { signal, until } = {}) =>
       new Promise((resolve) => {
         const wake = () => {
           sleepers.delete(wake)
@@ -40,6 +40,7 @@ export function createEngineProcess(engine: ModelEngine, settings: ChainSettings
         if (signal?.aborted) return resolve()
         sleepers.set(wake, performance.now() + ms)
         signal?.addEventListener('abort', wake)
+        until?.then(wake, wake)
       }),
   }
 
