@@ -7,6 +7,7 @@ import type { Agreement } from '../agree/agreement'
 import { tailProgram } from '../evaluate/bundle-programs'
 import { evaluate, type StepTrace } from '../evaluate/evaluate'
 import { offChainSteps } from '../evaluate/off-chain-steps'
+import { stepsById } from '../evaluate/per-plan'
 import type { Staging } from '../evaluate/staging'
 import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
@@ -75,7 +76,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   const calls: DueCall[] = []
   let reported: Fault | undefined
   for (const point of bundle.content.settlements) {
-    const step = steps.find(({ id }) => id === point.node)
+    const step = stepsById(steps, catalogue).get(point.node)
     const trace = traces[point.node]
     if (!step || trace?.state !== 'ok') continue
     try {

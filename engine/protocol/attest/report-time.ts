@@ -12,7 +12,7 @@ export function isReadAtTrigger(
   steps: readonly BundleStep[],
   catalogue: Catalogue,
 ): boolean {
-  const hasOtherTime = steps.some(({ id, part }) => id === inputs.at?.node && part !== 'trigger')
+  const hasOtherTime = inputs.at !== undefined && steps.some(({ id, part }) => id === inputs.at?.node && part !== 'trigger')
   return !hasOtherTime && (findBrick(catalogue, brick, version)?.source?.readsAtTrigger?.(config) ?? false)
 }
 

@@ -4,6 +4,7 @@ import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import type { PortRef } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { Agreement } from '../agree/agreement'
+import { stepsById } from '../evaluate/per-plan'
 import type { ResolvedTarget } from './attestation'
 
 type Targets = Readonly<Record<string, readonly ResolvedTarget[]>>
@@ -19,11 +20,12 @@ export function settledFor(
   catalogue: Catalogue,
 ): Record<string, readonly SettledValue[]> {
   const settled: Record<string, readonly SettledValue[]> = {}
+  const feeds = new Map(settlements.map(({ node, feed }) => [node, feed]))
   for (const step of steps) {
     if (!step.guards || settledKeys(step.guards, targets).length === 0) continue
     settled[step.id] = step.guards.flatMap((node) => {
-      const decimals = settlements.find((point) => point.node === node)?.feed?.decimals
-      const written = steps.find(({ id }) => id === node)?.inputs.value
+      const decimals = feeds.get(node)?.decimals
+      const written = stepsById(steps, catalogue).get(node)?.inputs.value
       const otherValue = findBrick(catalogue, step.brick, step.version)?.flow?.hold
         ? originOf(written, steps, catalogue) !== originOf(step.inputs.value, steps, catalogue)
         : !isValueOf(step, written)
@@ -40,7 +42,7 @@ const isValueOf = ({ id, inputs }: BundleStep, written: PortRef | undefined): bo
 
 /** Names the output that a value comes from, looking through the bricks that pass it on unchanged. */
 function originOf(ref: PortRef | undefined, steps: readonly BundleStep[], catalogue: Catalogue): string {
-  const source = ref?.port === 'value' ? steps.find(({ id }) => id === ref.node) : undefined
+  const source = ref?.port === 'value' ? stepsById(steps, catalogue).get(ref.node) : undefined
   const brick = source && findBrick(catalogue, source.brick, source.version)
   const isUnchanged = source && (brick?.flow?.gate || brick?.flow?.hold || brick?.flow?.passesValue?.(source.config))
   return isUnchanged ? originOf(source.inputs.value, steps, catalogue) : `${ref?.node}.${ref?.port}`

@@ -1,7 +1,8 @@
 import type { Brick, Value } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
-import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
+import { findBrick } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
+import { cachePerPlan } from '../evaluate/per-plan'
 
 /** A step whose brick declares `state.afterWrite`. */
 export interface WriteTracker {
@@ -13,8 +14,8 @@ export interface WriteTracker {
 }
 
 /** Returns the steps of a plan that must know what was written. `steps` are in run order. */
-export function writeTrackersOf(steps: readonly BundleStep[], catalogue: Catalogue): WriteTracker[] {
-  return steps.flatMap((step) => {
+export const writeTrackersOf = cachePerPlan((steps, catalogue): readonly WriteTracker[] =>
+  steps.flatMap((step) => {
     const { afterWrite, writesOnce = false } = findBrick(catalogue, step.brick, step.version)?.state ?? {}
     if (!afterWrite) return []
     const after = new Set([step.id])
@@ -22,8 +23,8 @@ export function writeTrackersOf(steps: readonly BundleStep[], catalogue: Catalog
     const idsOf = (wanted: BundleStep['kind']) => steps.flatMap(({ id, kind }) => (kind === wanted && after.has(id) ? id : []))
     const writes = idsOf('settle')
     return [{ id: step.id, afterWrite, writesOnce, outputs: writes.length > 0 ? writes : idsOf('effect') }]
-  })
-}
+  }),
+)
 
 /**
  * Tells each tracker whose value reaches one of the writes and effects in `made`, and returns the run’s new state. A brick cannot know
@@ -35,10 +36,11 @@ export function withWrites(
   made: readonly string[],
   timeMs: number,
 ): Record<string, Value> {
-  let next = remembered
+  const next = { ...remembered }
+  const written = new Set(made)
   for (const { id, afterWrite, outputs } of trackers) {
     const state = ownEntryOf(remembered, id)
-    if (state !== undefined && outputs.some((output) => made.includes(output))) next = { ...next, [id]: afterWrite(state, timeMs) }
+    if (state !== undefined && outputs.some((output) => written.has(output))) next[id] = afterWrite(state, timeMs)
   }
   return next
 }

@@ -32,8 +32,8 @@ export function recordExchanges(http: HttpLike): { http: HttpLike; exchanges: Ex
   const startOrder: number[] = []
   let count = 0
   const insertInStartOrder = (number: number, exchange: Exchange) => {
-    const later = startOrder.findIndex((other) => other > number)
-    const at = later < 0 ? startOrder.length : later
+    // The search starts at the end, because requests tend to complete in the order in which they started.
+    const at = startOrder.findLastIndex((other) => other < number) + 1
     startOrder.splice(at, 0, number)
     exchanges.splice(at, 0, exchange)
   }

@@ -5,6 +5,7 @@ import type { Prepared, RunChange, SignedDelivery, StateSnapshot } from '../../i
 import { OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
 import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { operatorsOf } from '../../protocol/deploy/terms'
+import { cachePerPlan } from '../../protocol/evaluate/per-plan'
 import { anyJson } from '../../protocol/observe/storable'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -19,8 +20,11 @@ export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
 /** The fields of a state’s proof that only a drawn committee needs. */
 export const NO_DRAW = { epoch: 0, randomness: '0x', epochBlock: '0', draw: null } as const
 
-const statefulBricks = (catalogue: Catalogue, { content }: Bundle) =>
-  content.plan.steps.flatMap(({ brick, version }) => findBrick(catalogue, brick, version) ?? []).filter(({ stateful }) => stateful)
+const statefulBricksOf = cachePerPlan((steps, catalogue) =>
+  steps.flatMap(({ brick, version }) => findBrick(catalogue, brick, version) ?? []).filter(({ stateful }) => stateful),
+)
+
+const statefulBricks = (catalogue: Catalogue, { content }: Bundle) => statefulBricksOf(content.plan.steps, catalogue)
 
 /** Whether a workflow remembers anything between runs. */
 export const isStateful = (catalogue: Catalogue, bundle: Bundle): boolean => statefulBricks(catalogue, bundle).length > 0
