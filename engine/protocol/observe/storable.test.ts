@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toStorableJson } from './storable'
+import { isStorable, toStorableJson } from './storable'
 
 test.each([
   ['a\u0000b', 'a\ufffdb'],
@@ -10,4 +10,5 @@ test.each([
   ['quotes " and\nlines', 'quotes " and\nlines'],
 ])('%j is stored as %j', (text, stored) => {
   expect(JSON.parse(toStorableJson({ [text]: [text] }))).toEqual({ [stored]: [stored] })
+  for (const value of [text, { [text]: 1 }, { list: [null, { text }] }]) expect(isStorable(value)).toBe(stored === text)
 })

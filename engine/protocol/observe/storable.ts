@@ -8,10 +8,12 @@ const UNSTORABLE_ESCAPE = /\\u(?:0000|d[89a-f][0-9a-f]{2})/
 /** Matches every escape, so that an escaped backslash is not mistaken for the start of another one. */
 const ESCAPES = /\\(?:u[0-9a-f]{4}|.)/g
 
-/** Whether a value can be stored and read back unchanged. */
+/** Whether a plain JSON value can be stored and read back unchanged. */
 export function isStorable(value: unknown): boolean {
-  const text = JSON.stringify(value)
-  return !UNSTORABLE_ESCAPE.test(text) || !text.match(ESCAPES)?.some((one) => UNSTORABLE_ESCAPE.test(one))
+  if (typeof value === 'string') return value.isWellFormed() && !value.includes('\0')
+  if (typeof value !== 'object' || value === null) return true
+  if (Array.isArray(value)) return value.every(isStorable)
+  return Object.keys(value).every(isStorable) && Object.values(value).every(isStorable)
 }
 
 /**

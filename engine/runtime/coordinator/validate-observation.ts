@@ -6,7 +6,7 @@ import { exchangeSchema, type ObservationBody, observationSchema } from '../../p
 import { isStorable } from '../../protocol/observe/storable'
 import { MAX_VOTE_BYTES } from '../../protocol/observe/vote'
 import { exchangesHash, observationHash } from '../../protocol/observe/witness'
-import { eventDataSchemas, type NewRunEvent } from '../../protocol/record/events'
+import type { NewRunEvent } from '../../protocol/record/events'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { RuntimeDeps } from '../deps'
 import type { basisOf } from '../runs/basis'
@@ -92,14 +92,14 @@ export function observationReceivedEvent({
   atMs,
 }: MemberResponse<MemberObservation>): NewRunEvent {
   const faults = Object.entries(trace).flatMap(([step, { fault }]) => (fault ? [[step, fault.message] as const] : []))
-  const data = eventDataSchemas['observation.received'].parse({
+  const data = {
     worker,
     observedAtMs: body.observedAtMs,
     tookMs,
     hash,
     values: body.values,
     ...(faults.length > 0 ? { faults: Object.fromEntries(faults) } : {}),
-  })
+  }
   return { type: 'observation.received', data, atMs }
 }
 

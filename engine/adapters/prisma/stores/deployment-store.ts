@@ -3,13 +3,13 @@ import * as z from 'zod'
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { Epoch } from '../../../../prisma/client/client'
 import type { ActChange, DeploymentRecord, EpochSeal, SignerSetRecord, StopChange, VersionRecord } from '../../../interfaces'
-import { type OwnerAct, ownerActSchema, type SignedAct, signedActSchema, signedTransferSchema } from '../../../protocol/deploy/act'
+import { type OwnerAct, ownerActSchema, type SignedAct, signedTransferSchema } from '../../../protocol/deploy/act'
 import { setStatusSchema } from '../../../protocol/record/statuses'
 import type { Database, Transaction } from '../client'
 import { hex } from '../column-schemas'
-import { groupCommit } from '../group-commit'
 import { applyAct, startingBalancePha } from '../queries/apply-act'
 import { applyStop } from '../queries/apply-admin-stop'
+import { createNewestActReader } from '../queries/newest-act'
 import { createRunStarts, type RunStarts } from '../queries/start-runs'
 import { toDeployment, toHex, toVersion } from '../rows'
 import type { Sql } from '../sql'
@@ -130,19 +130,6 @@ const epochOver = (epoch: number, chain: string) =>
 
 /** Implements `DeploymentStore` in Postgres. */
 export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
-  const newestAct = groupCommit<Hex, SignedAct | null>({
-    async write(ids) {
-      const rows = await sql.ask<{ id: string; act: unknown; signature: string }>(
-        'newest_acts',
-        `select d.id, a.act, a.signature from deployment d join owner_act a on a.owner_key = d.owner_key and a.nonce = d.act_nonce
-         where d.id = any($1)`,
-        [ids],
-      )
-      const found = new Map(rows.map(({ id, act, signature }) => [id, signedActSchema.parse({ act, signature })]))
-      return ids.map((id) => found.get(id) ?? null)
-    },
-    orderOf: (id) => id,
-  })
   const versionRelations = { deployment: { include: { cursor: true } }, bundle: true } as const
   return {
     async owner(owner) {
@@ -185,7 +172,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       const row = await db.deploymentVersion.findUnique({ where: { deploymentId_n: { deploymentId: id, n } }, include: versionRelations })
       return row && { deployment: toDeployment(row.deployment), version: toVersion(row) }
     },
-    newestAct,
+    newestAct: createNewestActReader(sql),
     async transferOf(id) {
       const [row] = await sql.ask<{ instance: string; transfer: unknown }>(
         'transfer_of',
