@@ -68,6 +68,9 @@ async function measure(workloads: readonly WebhookWorkload[], committeeSize: num
   printRatio('runs a second', throughput, '')
   printRatio('CPU time a run', cpu('total'), 'ms', 1)
   for (const part of ['engine', 'postgres', 'web'] as const) printRatio(`… of ${part}`, cpu(part), 'ms', 1)
+  console.log(
+    'CPU time counts every process of the installation, also the supervisor and the idle chain, but not the sender or the source.',
+  )
 }
 
 const workloads: WebhookWorkload[] = []
