@@ -71,8 +71,8 @@ export const chainCostSchema = z.object({
    * every round.
    */
   history: z.object({ last16: feedPriceSchema, full: feedPriceSchema }).exactOptional(),
-  /** Second generation with feeds only: the gas of each feed without a group and with one, in a run in which all are due. */
-  grouping: z.object({ separateGas: z.int(), groupedGas: z.int() }).exactOptional(),
+  /** Second generation with feeds only: each feed’s gas without a group and with one, and a group’s transactions, if all feeds are due. */
+  grouping: z.object({ separateGas: z.int(), groupedGas: z.int(), transactions: z.int() }).exactOptional(),
   /** Present if a group writes the chain’s feeds: their number, and the cost of a run in which one of them is due, or all. */
   group: z.object({ feeds: z.int(), oneDue: feedPriceSchema, allDue: feedPriceSchema }).exactOptional(),
   /** What one coin of the chain costs in US dollars, as a decimal. */

@@ -24,7 +24,8 @@ export const feedTexts = {
     term: (chain: string) => `Feed group on ${chain}`,
     states: { on: 'Yes', off: 'No' },
     saves: (grouped: string, separate: string) => `If all are due, each takes ${grouped} gas instead of ${separate}.`,
-    together: 'A run writes all feeds that are due in one transaction.',
+    together: (transactions: number) =>
+      `A run writes all feeds that are due in ${transactions === 1 ? 'one transaction' : `up to ${transactions} transactions`}.`,
     costsMore: (gas: string | undefined) => `With one feed, each update costs ${gas === undefined ? '' : `${gas} `}more gas.`,
     cost: {
       first: 'First run',
@@ -68,7 +69,7 @@ export const feedTexts = {
   howToMove: (controller: string, writer: string) =>
     `After you sign, its controller, ${controller}, calls proposeMove with this ${writer} as the writer. Two days later, anyone can call move. Move feed on the deployment’s page prepares both.`,
   shared: {
-    title: (brick: string, count: number) => `${count} feeds of ${brick}`,
+    title: (brick: string, count: number) => `${brick}: ${count} feeds`,
     created: (absent: number, count: number) =>
       absent === 0 ? 'All exist' : absent === count ? 'Created by the first write' : `${absent} new, created by the first write`,
     show: 'Show the feeds',

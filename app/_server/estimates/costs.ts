@@ -70,8 +70,10 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const grouped = terms?.group ? feeds : []
   const separate = terms?.group ? targets.filter(({ feed }) => !feed) : targets
   const keepsAll = feeds.some((target) => keepsAllOf(target, terms))
+  // A group that is only compared would be signed with the chain’s multiplier.
+  const { deliveryMultiplier } = terms?.group ? terms : chain
   const groupWorks = (count: number, hasFullHistory = keepsAll) =>
-    groupWorksOf(metering, { n, feeds: count, keepsAll: hasFullHistory, deliveryMultiplier: terms?.deliveryMultiplier })
+    groupWorksOf(metering, { n, feeds: count, keepsAll: hasFullHistory, deliveryMultiplier })
   const feedWorks = (hasFullHistory: boolean) =>
     worksOf(metering, { n, generation: 2, keepsAll: hasFullHistory, isFeed: true, deliveryGas: 0 })
   const feedValue = (hasFullHistory: boolean, isGrouped = grouped.length > 0) =>
@@ -119,7 +121,13 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     weiPerMonthAtMost: runsPerDay === null ? null : atMost(month(fullRuns(runsPerDay))),
     ...(inputs.chains && { history: { last16: priceOf(feedValue(false)), full: priceOf(feedValue(true)) } }),
     ...(inputs.chains &&
-      feeds.length > 0 && { grouping: { separateGas: feedValue(keepsAll, false).gas, groupedGas: feedValue(keepsAll, true).gas } }),
+      feeds.length > 0 && {
+        grouping: {
+          separateGas: feedValue(keepsAll, false).gas,
+          groupedGas: feedValue(keepsAll, true).gas,
+          transactions: groupWorks(feeds.length).values.transactions,
+        },
+      }),
     ...(grouped.length > 0 && {
       group: { feeds: grouped.length, oneDue: priceOf(groupWorks(1).values), allDue: priceOf(groupWorks(grouped.length).values) },
     }),

@@ -214,7 +214,7 @@ test('200 feeds in a group are quoted with a few reads of the chain, and can be 
   const reads = chain && vi.spyOn(chain, 'call')
   const quoted = await quote({ ...terms, graph: table })
   expect(reads?.mock.calls.length).toBeLessThan(10)
-  expect(quoted.costs).toMatchObject([{ writesPerRun: 200, group: { feeds: 200 } }])
+  expect(quoted.costs).toMatchObject([{ writesPerRun: 200, group: { feeds: 200 }, grouping: { transactions: 2 } }])
   expect(new Set(quoted.targets.map(({ address }) => address)).size).toBe(200)
   expect(codesOf(quoted)).toEqual(['short_history'])
   const signed = alice.sign({

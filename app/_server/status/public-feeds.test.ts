@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { DeploymentTarget, FeedState, SubstrateAccount, SubstrateTarget } from '@/app/_schemas'
 import { compile, type Graph, graphSchema, makeBundle } from '@/engine/core'
-import { writeGapOf } from '@/engine/server'
+import { writeGapsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { deploymentStateOf, listFeeds } from './public-feeds'
 import { updateGuaranteeOf } from './update-guarantee'
@@ -55,7 +55,7 @@ test.each([
   const weekdays = contentWith({ heartbeatMs: HOUR }, demo.wires, { brick: 'cron', version: 1, config: { expression: '*/5 * * * 1-5' } })
   const nowMs = Date.parse(now)
   const read = { ...live(NOW - Date.parse(written)), roundId: '1' }
-  const target = { ...onEvm('eip155:1', read), feed: { ...feed, now: read, writeGapMs: writeGapOf(weekdays, catalogue, node, nowMs) } }
+  const target = { ...onEvm('eip155:1', read), feed: { ...feed, now: read, writeGapMs: writeGapsOf(weekdays, catalogue, nowMs)(node) } }
   const listed = listFeeds({ targets: [target], substrateTargets: [], substrateAccounts: [] }, weekdays, 'healthy', nowMs)
   expect(listed).toMatchObject([{ feed: { state } }])
 })

@@ -89,7 +89,7 @@ test('--group signs a group with the chain’s multiplier, and an upgrade keeps 
 test('a group is suggested only where it saves gas, and the command line has not decided', () => {
   const costs = [21_000, 103_000, 21_000].map((groupedGas, at) => ({
     chain: `eip155:${at}`,
-    grouping: { groupedGas, separateGas: 73_500 },
+    grouping: { groupedGas, separateGas: 73_500, transactions: 1 },
   }))
   expect(suggestGroups(costs, { group: new Map([['eip155:2', false]]) })).toEqual([expect.stringContaining('--group eip155:0=on')])
 })

@@ -101,7 +101,7 @@ export const suggestGroups = (
 ): string[] =>
   costs.flatMap(({ chain, grouping }) =>
     grouping && grouping.groupedGas < grouping.separateGas && !group.has(chain)
-      ? `With --group ${chain}=on, one transaction writes the feeds on that chain. If all are due, each takes ${grouping.groupedGas} gas instead of ${grouping.separateGas}. Adding it later changes their addresses.`
+      ? `With --group ${chain}=on, a run writes the feeds on that chain together. If all are due, each takes ${grouping.groupedGas} gas instead of ${grouping.separateGas}. Adding it later changes their addresses.`
       : [],
   )
 

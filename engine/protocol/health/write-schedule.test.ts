@@ -4,7 +4,7 @@ import { graphOf } from '../../analysis/rehearse/record.fixture'
 import { bundleOf, feedGraph, guardedGraph } from '../../runtime/testing/installation.fixture'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { writeGapOf } from '../schedule/write-gap'
+import { writeGapsOf } from '../schedule/write-gap'
 import { maxSkipMsOf } from './write-schedule'
 
 const catalogue = catalogueOf(bricks)
@@ -44,5 +44,5 @@ it.each<[Parameters<typeof graphOf>[0], string, boolean]>([
 ])('promises a write after a Counter and %j, wired as %s: %s', (nodes, wires, isPromised) => {
   const all: typeof nodes = { tick: ['interval', { everyMs: 15_000 }], a: ['counter'], write: ['feed-write'], ...nodes }
   const { content } = bundleOf(graphOf(all, `tick.run>a.run ${wires} b.value>write.value`))
-  expect([maxSkipMsOf(content, catalogue), writeGapOf(content, catalogue, 'write', 0)]).toEqual(isPromised ? [0, 15_000] : [null, null])
+  expect([maxSkipMsOf(content, catalogue), writeGapsOf(content, catalogue, 0)('write')]).toEqual(isPromised ? [0, 15_000] : [null, null])
 })

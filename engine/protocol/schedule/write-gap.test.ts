@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { bricks } from '../../../bricks'
 import { bundleOf, feedGraph, guardedGraph } from '../../runtime/testing/installation.fixture'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { writeGapOf } from './write-gap'
+import { writeGapsOf } from './write-gap'
 
 const catalogue = catalogueOf(bricks)
 
@@ -10,7 +10,7 @@ const MINUTE = 60_000
 const nowMs = 1_795_357_920_214
 type Trigger = Parameters<typeof feedGraph>[1]
 const cron = (expression: string): Trigger => ({ brick: 'cron', config: { expression } })
-const gapOf = (graph: ReturnType<typeof feedGraph>) => writeGapOf(bundleOf(graph).content, catalogue, 'write', nowMs)
+const gapOf = (graph: ReturnType<typeof feedGraph>) => writeGapsOf(bundleOf(graph).content, catalogue, nowMs)('write')
 
 it('is the heartbeat and a turn of the schedule, or the longest turn of one without a heartbeat', () => {
   expect(gapOf(guardedGraph('https://api.example.com', cron('*/5 * * * *')))).toBe(65 * MINUTE)

@@ -7,13 +7,9 @@ import { writeSkipsOf } from './write-skip'
 const SAMPLED_DUE_TIMES = 60
 
 /**
- * Returns the longest time between two writes of a feed while nothing fails, ms: the heartbeat plus one interval of the schedule. Returns
- * null if writes depend on the data, or on an outside trigger.
+ * Returns a function that gives the longest time between two writes of a feed while nothing fails, ms: the heartbeat plus one interval of
+ * the schedule. It gives null if writes depend on the data, or on an outside trigger.
  */
-export const writeGapOf = (content: BundleContent, catalogue: Catalogue, settle: string, nowMs: number): number | null =>
-  writeGapsOf(content, catalogue, nowMs)(settle)
-
-/** Returns {@link writeGapOf} as a function of the settle brick. It analyses the bundle only once, however many feeds that has. */
 export function writeGapsOf(content: BundleContent, catalogue: Catalogue, nowMs: number): (settle: string) => number | null {
   const trigger = triggerOf(content, catalogue)
   const intervalMs = trigger && longestInterval(trigger, nowMs)

@@ -24,8 +24,8 @@ export function DetailsSection({
     fact(texts.bundle, <MonoId id={bundleId} />),
     ...(revision === undefined ? [] : [fact(texts.revision, `r${revision}`)]),
     fact(texts.generation, generation),
-    ...costs.flatMap(({ name, symbol, gasPerFirstWrite, gasPerWrite, weiPerMonthAtLeast, relayer }) => [
-      fact(`${texts.gas}, ${name}`, texts.gasOf(formatCount(gasPerFirstWrite), formatCount(gasPerWrite))),
+    ...costs.flatMap(({ name, symbol, gasPerFirstWrite, gasPerWrite, group, weiPerMonthAtLeast, relayer }) => [
+      fact(`${texts.gas}, ${name}`, texts.gasOf(formatCount(gasPerFirstWrite), formatCount(group?.allDue.gasPerWrite ?? gasPerWrite))),
       ...(weiPerMonthAtLeast === null ? [] : [fact(`${texts.monthLeast}, ${name}`, `${formatWei(weiPerMonthAtLeast)} ${symbol}`)]),
       ...(relayer ? relayerFacts(name, relayer.address, relayer.balanceWei && `${formatWei(relayer.balanceWei)} ${symbol}`) : []),
     ]),

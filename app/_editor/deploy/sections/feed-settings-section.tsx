@@ -127,7 +127,7 @@ function ChainSettings({ name, feeds, hasGroup, hasRouter, isLocked, draft, cost
 function describeGroupCost(feeds: number, grouping: ChainCost['grouping']): string {
   if (feeds === 1) return texts.group.costsMore(grouping && formatCount(grouping.groupedGas - grouping.separateGas))
   const saving = grouping ? [texts.group.saves(formatCount(grouping.groupedGas), formatCount(grouping.separateGas))] : []
-  return [texts.group.together, ...saving].join(' ')
+  return [texts.group.together(grouping?.transactions ?? 1), ...saving].join(' ')
 }
 
 function formatWriteCost({ gasPerWrite, weiPerWrite }: NonNullable<ChainCost['history']>['full'], { symbol, coinUsd }: ChainCost): string {
