@@ -22,7 +22,7 @@ const catalogue = catalogueOf(bricks)
 /** Part of an address → what is answered there instead; null for 404. */
 type Instead = Record<string, unknown>
 
-const graphOf = (slug: string) => expandGraph(graphSchema.parse(JSON.parse(readFileSync(`public/templates/${slug}.json`, 'utf8')))).graph
+const graphOf = (slug: string) => graphSchema.parse(JSON.parse(readFileSync(`public/templates/${slug}.json`, 'utf8')))
 
 /** Responds with sample data, except where `instead` says otherwise. */
 const sourcesFor = (instead: Instead = {}) => ({
@@ -54,7 +54,7 @@ async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
   expect(result.sourceErrors?.causes.filter(({ cause }) => cause !== 'HTTP 404') ?? []).toEqual([])
   // The first argument of each call, as a contract reads it.
   const written = (result.report?.slots ?? []).map(({ node, payload }) => {
-    const { decimals = 0, signature, mode, protocol, report } = graph.nodes.find(({ id }) => id === node)?.config ?? {}
+    const { decimals = 0, signature, mode, protocol, report } = expandGraph(graph).graph.nodes.find(({ id }) => id === node)?.config ?? {}
     if (protocol) return answerIn(payload, Number(decimals))
     if (mode === 'onReport') return reportIn(payload, String(report))
     // A `bytes` argument’s content is at the end of the call.
@@ -191,8 +191,14 @@ it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test', async
   const { verdict, reached, oneSource, limited } = await stressTest({ graph, catalogue, http: sourcesFor(), nowMs })
   const findings = reached.map(({ corruption, field, value }) => `${corruption} ${field} gives ${value}`)
   expect(findings.filter((finding) => !(oneSource && plausible[slug]?.test(finding)))).toEqual([])
-  const hasSources = graph.nodes.some(({ brick }) => bricks.some(({ id, kind }) => id === brick && kind === 'observe'))
+  const hasSources = expandGraph(graph).graph.nodes.some(({ brick }) => bricks.some(({ id, kind }) => id === brick && kind === 'observe'))
   expect({ verdict, limited }).toEqual({ verdict: hasSources ? (slug in plausible ? 'reached' : 'safe') : 'no-sources', limited: false })
+})
+
+it('stress-tests the first row of a table, and says so', async () => {
+  const result = await stressTest({ graph: graphOf('price-feeds-demo'), catalogue, http: sourcesFor(), nowMs: NOW_MS })
+  expect(result).toMatchObject({ incomplete: true, summary: expect.stringContaining('Not tested: the other rows of a table') })
+  expect(result.notes[0]).toContain('Only the row “BTC/USD”')
 })
 
 it('corrupts the integers in a Substrate chain’s replies', async () => {

@@ -10,6 +10,7 @@ import type { Case, Target } from './cases'
 import { resultsOf } from './compare'
 import { confirmedReadersOf } from './confirmed-readers'
 import { summarizeStress } from './describe'
+import { withFirstRows } from './first-rows'
 import { findGaps, type Gap } from './gaps'
 import { findGuards } from './guards/find-guards'
 import { createJudge, type Outcome } from './judge'
@@ -41,9 +42,11 @@ export interface StressInput {
  * const { reached } = await stressTest({ graph, catalogue, http: replayExchanges(exchanges), nowMs })
  * reached[0] // => { source: 'api.example.com', corruption: 'zero', field: '$.price', value: '0', expected: '3000', guard, … }
  */
-export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
+export async function stressTest({ graph: whole, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
   const untested = { tried: 0, same: 0, refused: 0, reached: [], limited: false, incomplete: false, oneSource: false, notes: [] }
-  const { compiled, diagnostics } = compile(graph, catalogue)
+  const { graph, gaps: rowGaps } = withFirstRows(whole)
+  const checked = compile(whole, catalogue)
+  const { compiled, diagnostics } = checked.ok && graph !== whole ? compile(graph, catalogue) : checked
   if (!compiled) {
     const errors = diagnostics.filter(({ severity }) => severity === 'error')
     return withSummary({ verdict: 'inconclusive', ...untested, reason: 'The workflow does not compile.', diagnostics: errors })
@@ -97,7 +100,7 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
     return guard ? { ...finding, guard } : finding
   })
   const limited = probesLimited || cases.length > limit
-  const gaps = findGaps({ sources, targets, limit: limited ? limit : undefined, unrecorded, nowMs })
+  const gaps = [...rowGaps, ...findGaps({ sources, targets, limit: limited ? limit : undefined, unrecorded, nowMs })]
   const notes = [...gaps.map(({ note }) => note), ...warningsOf(clean)]
   for (const { step } of holdersOf(runner.bundle.content.plan.steps, catalogue))
     notes.push(`${step.id} compared each case with the clean run’s value. It does not check a deployment’s first value.`)

@@ -185,7 +185,10 @@ function instantiateRows(
   const table = readRows(node, definition, repeat)
   const misfits = checkOwnValues(node, definition, values)
   if (!node.disabled) diagnostics.push(...misfits, ...table.diagnostics, ...checkTargets(node, { nodes: [], targets: {} }, chosenTargets))
-  const shared = Object.fromEntries(Object.entries(values).filter(([name]) => !misfits.some(({ path }) => path === name)))
+  const fitting = Object.fromEntries(Object.entries(values).filter(([name]) => !misfits.some(({ path }) => path === name)))
+  const filled = withDefaults(definition.parameters, fitting)
+  // Defaults are written too, because unpacking turns them into parameters of the workflow, which must match their settings.
+  const shared = Object.fromEntries(filled.flatMap(({ name, default: value }) => (value === undefined ? [] : [[name, value] as const])))
   const rows = new Map<string, Row>()
   const nodes = table.rows.map((row): GraphNode => {
     const id = innerId(node, idOfKey(row.key))
@@ -194,7 +197,7 @@ function instantiateRows(
     const position = { x: node.position.x + column * ROW_GRID.x, y: node.position.y + line * ROW_GRID.y }
     return { ...node, id, config: { ...shared, ...row.values, ...(typed === undefined ? {} : { [INPUT_VALUES]: typed }) }, position }
   })
-  const parameters = withDefaults(definition.parameters, shared).map(({ name, ...parameter }) => ({
+  const parameters = filled.map(({ name, ...parameter }) => ({
     ...parameter,
     name,
     settings: [...rows].flatMap(([id, row]) => (Object.hasOwn(row.values, name) ? [] : [{ node: id, path: [name] }])),

@@ -123,6 +123,7 @@ it('keeps the bundle when a table is reordered, shared, packed, unpacked or rebu
   expect([graph.format, link.slice(0, 3)]).toEqual(['phat.graph/3', 'v3.'])
   const unpacked = unwrap(unpackBrick(graph, 'feeds'))
   expect(unpacked.nodes).toEqual(['feeds-ETH_USD', 'feeds-BTC_USD'])
+  expect(expandGraph(unpacked.graph).diagnostics).toEqual([])
   const packed = pack(graph, ['feeds']).graph
   expect(instancesAround(expandGraph(packed), 'feeds-ETH_USD-feed')).toHaveLength(3)
   const { compiled } = compile(graph, catalogue)
