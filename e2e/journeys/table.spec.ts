@@ -31,6 +31,7 @@ test('a table of pairs is filled in a template’s form, edited by keyboard, and
 
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(brick(page, 'Price feeds')).toContainText('NOSUCH/USD failed')
+  await brick(page, 'Price feeds').click({ position: { x: 40, y: 15 } })
   const results = page.getByRole('list', { name: 'Dry run by row' }).getByRole('listitem')
   await expect(results).toHaveCount(21)
   await expect(results.first()).toContainText(/NOSUCH\/USD.*failed/)
