@@ -22,6 +22,7 @@ export const runSummarySchema = z.object({
   reason: z.string(),
   /** The agreed number as a decimal, for lists and charts; absent when the run agreed on none. */
   amount: z.string().optional(),
+  agreedValues: z.int().optional().meta({ description: 'Present if `amount` is one of several agreed numbers: how many there are.' }),
   /** Absent unless a chain triggered the run, and once its details are pruned. */
   sighting: runSightingSchema.optional(),
   dueMs: timeMs,

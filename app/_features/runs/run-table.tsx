@@ -33,7 +33,13 @@ type Row = { run: RunSummary }
 export function RunTable({ runs, showDeployment = false, owner }: RunTableProps) {
   const isPhone = useIsPhone()
   const amounts = formatAmounts(runs)
-  const amountOf = ({ id }: RunSummary) => amounts.get(id)
+  const amountOf = ({ id, agreedValues }: RunSummary) =>
+    amounts.has(id) ? (
+      <>
+        {amounts.get(id)}
+        {agreedValues && <span className="block font-sans text-2xs text-ink-3">{texts.oneOf(agreedValues)}</span>}
+      </>
+    ) : undefined
   const cancelButton = ({ id, status }: RunSummary) => owner && CANCELLABLE.includes(status) && <CancelIconButton run={{ id, owner }} />
   const stacked: Column<RunSummary> = {
     id: 'run',

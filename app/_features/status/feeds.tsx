@@ -3,7 +3,7 @@ import { useRef, useState } from 'react'
 import { FeedTable } from '@/app/_features/deployments/feed/feed-table'
 import type { PublicFeed } from '@/app/_schemas'
 import { FeedCard } from './feed-card'
-import { type ShownState, STATES } from './state'
+import { isStale, type ShownState, STATES } from './state'
 
 const keyOf = ({ chain, address }: PublicFeed) => `${chain}/${address}`
 
@@ -13,6 +13,8 @@ export function Feeds({ feeds, nowMs, stateOf }: { feeds: readonly PublicFeed[];
   const details = useRef<HTMLDivElement>(null)
   const selected = feeds.find((feed) => keyOf(feed) === chosenKey) ?? feeds[0]
   if (!selected) return null
+  // A problem of the deployment is the state of all its feeds, which would hide the stale ones.
+  const noteOf = (feed: PublicFeed) => (isStale(feed, nowMs) && stateOf(feed) !== 'stale' ? STATES.stale.label : undefined)
   function onChange(key: string) {
     setChosenKey(key)
     details.current?.scrollIntoView({ block: 'nearest' })
@@ -21,7 +23,7 @@ export function Feeds({ feeds, nowMs, stateOf }: { feeds: readonly PublicFeed[];
     <>
       {feeds.length > 1 && (
         <FeedTable
-          rows={feeds.map((feed) => ({ ...feed, key: keyOf(feed), state: STATES[stateOf(feed)] }))}
+          rows={feeds.map((feed) => ({ ...feed, key: keyOf(feed), state: STATES[stateOf(feed)], note: noteOf(feed) }))}
           selection={{ key: keyOf(selected), onChange }}
         />
       )}

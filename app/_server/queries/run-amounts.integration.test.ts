@@ -60,6 +60,14 @@ test('a run’s summary carries the agreed number, of a price or a decimal, and 
   expect((await withAmounts(database(), runs)).map(({ amount }) => amount)).toEqual(['3482.24', '4.2', undefined, undefined, '-0.5'])
 })
 
+test('a summary says if its number is one of several', async () => {
+  const runs = [
+    await runWith(6, { same: { value: true }, rain: { value: '4.2', spread: '0.1' } }),
+    await runWith(7, { eth: { value: price }, rain: { value: '4.2' } }),
+  ]
+  expect((await withAmounts(database(), runs)).map(({ agreedValues }) => agreedValues)).toEqual([undefined, 2])
+})
+
 test('no runs ask nothing of the database', async () => {
   expect(await withAmounts(database(), [])).toEqual([])
 })

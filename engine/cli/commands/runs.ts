@@ -81,9 +81,14 @@ async function follow(client: Client, { status, ...scope }: Filter, limit: numbe
 const MAX_LISTED_REASON_LENGTH = 600
 
 function formatRun(run: RunSummary): string {
-  const { id, createdMs, status, deploymentName, number, amount } = run
+  const { id, createdMs, status, deploymentName, number, amount, agreedValues } = run
   const reason = run.reason.length > MAX_LISTED_REASON_LENGTH ? `${run.reason.slice(0, MAX_LISTED_REASON_LENGTH)}…` : run.reason
   const time = `${new Date(createdMs).toISOString().slice(0, 19)}Z`
-  const detail = [status === 'settled' && amount && formatAmount(amount), reason].filter(Boolean).join(' · ')
+  const detail = [
+    status === 'settled' && amount && `${formatAmount(amount)}${agreedValues ? ` (1 of ${agreedValues} values)` : ''}`,
+    reason,
+  ]
+    .filter(Boolean)
+    .join(' · ')
   return oneLine(`${id}  ${time}  ${statusWord(run).padEnd(14)}  ${deploymentName} #${number}${detail && `: ${detail}`}`)
 }

@@ -37,9 +37,9 @@ interface Props {
   selection?: { key: string; onChange(key: string): void }
 }
 
-const rankOf = ({ state: { tone } }: FeedRow) => (tone === 'bad' ? 0 : tone === 'warn' ? 1 : 2)
+const rankOf = ({ state: { tone }, value, note }: FeedRow) => (tone === 'bad' ? 0 : tone === 'warn' ? 2 : 4) + (value && !note ? 1 : 0)
 
-/** Several feeds in a table of limited height. Feeds with a problem come first, so that none is scrolled out of view. */
+/** Several feeds in a table of limited height. Feeds with a problem, a note or no value come first, so that none is scrolled out of view. */
 export function FeedTable({ rows, selection }: Props) {
   const isPhone = useIsPhone()
   const sorted = rows.toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -50,7 +50,12 @@ export function FeedTable({ rows, selection }: Props) {
     { id: 'feed', head: texts.feed, cell: name },
     { id: 'value', head: texts.value, numeric: true, cell: (row) => <Value row={row} /> },
     ...(hasAges ? [{ id: 'age', head: texts.age, numeric: true, cell: (row: FeedRow) => <Age row={row} /> }] : []),
-    { id: 'address', head: texts.address, className: 'whitespace-nowrap', cell: (row) => <Address row={row} /> },
+    {
+      id: 'address',
+      head: <span className="pl-4">{texts.address}</span>,
+      className: 'whitespace-nowrap pl-6',
+      cell: (row) => <Address row={row} />,
+    },
     { id: 'state', head: texts.state, cell: (row) => <State row={row} /> },
   ]
   const stacked: Column<FeedRow> = {
@@ -73,8 +78,9 @@ export function FeedTable({ rows, selection }: Props) {
     ),
   }
   return (
-    <Card flush title={texts.title} hint={chainNames.length === 1 ? chainNames[0] : undefined} end={<StateCounts rows={sorted} />}>
-      <div className="[&>section]:max-h-[26.5rem] [&_th]:sticky [&_th]:top-0 [&_th]:z-1 [&_th]:bg-panel max-sm:[&_thead]:hidden">
+    <Card flush title={texts.title} hint={`${rows.length} on ${chainNames.join(', ')}`} end={<StateCounts rows={sorted} />}>
+      {/* The height cuts through a row, which shows that the table scrolls. */}
+      <div className="[&>section]:max-h-[25.5rem] max-sm:[&>section]:max-h-[24.5rem] [&_th]:sticky [&_th]:top-0 [&_th]:z-1 [&_th]:bg-panel max-sm:[&_thead]:hidden">
         <Table
           caption={texts.title}
           columns={isPhone ? [stacked] : columns}

@@ -32,8 +32,10 @@ export function AgreedCard({
   const number = firstNumber(ports, format)
   const unit = priceUnit(ports) ?? amountFieldName(ports, format)
   const reason = status.kind === 'ended' || status.kind === 'gapped' ? status.reason : undefined
-  const isLeftOut = brick !== undefined && agreement !== undefined && ports === undefined
-  const isExplainedAbove = status.kind === 'ended' && status.end === 'refused'
+  const hasSeveral = agreeBricksOf(view).length > 1
+  const isLeftOut = hasSeveral && agreement !== undefined && valueText === undefined
+  // Below one of several values, the run’s reason would seem to be about that value.
+  const isExplainedAbove = status.kind === 'ended' && (status.end === 'refused' || (hasSeveral && status.end !== 'settled'))
   return (
     <div className="flex min-w-0 flex-col gap-3 p-4 xl:h-full">
       <p className="flex items-center gap-2 text-ink-3 text-xs">
@@ -41,11 +43,11 @@ export function AgreedCard({
         {runTexts.agreed.title}
         {unit !== undefined && `, ${unit}`}
       </p>
-      {agreeBricksOf(view).length > 1 && <BrickSelect view={view} brick={brick} onChange={onBrickChange} />}
+      {hasSeveral && <BrickSelect view={view} brick={brick} onChange={onBrickChange} />}
       <div className="min-w-0">
         {valueText === undefined ? (
-          <p className={cx('font-strong text-lg', refusal || isLeftOut ? 'text-bad' : 'text-ink-3')}>
-            {isLeftOut ? runTexts.agreed.none : noValueReason(view, hasOperators)}
+          <p className={cx('font-strong text-lg', refusal ? 'text-bad' : 'text-ink-3')}>
+            {isLeftOut ? runTexts.agreed.noValue : noValueReason(view, hasOperators)}
           </p>
         ) : (
           <p data-agreed="">

@@ -8,11 +8,11 @@ import { runTexts } from '../texts'
 export function BrickSelect({ view, brick, onChange }: { view: RunView; brick: string | undefined; onChange: (brick: string) => void }) {
   const { agreement, members } = view
   const observed = (id: string) => members.map(({ sight }) => ('observation' in sight ? sight.observation?.values[id] : undefined))
-  const units = agreeBricksOf(view).map((id) => ({ id, unit: priceUnit(agreement?.values[id] ?? observed(id).find(Boolean)) }))
+  const units = agreeBricksOf(view).map((id) => ({ id, unit: [agreement?.values[id], ...observed(id)].map(priceUnit).find(Boolean) }))
   const options = units.map(({ id, unit }) => ({
     value: id,
     label: unit !== undefined && units.every((other) => other.id === id || other.unit !== unit) ? unit : id,
-    note: agreement && !agreement.values[id] ? runTexts.agreed.none : undefined,
+    note: agreement && Object.keys(agreement.values[id] ?? {}).length === 0 ? runTexts.agreed.noValue : undefined,
   }))
   return (
     <Select
