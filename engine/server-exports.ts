@@ -2,6 +2,7 @@
 
 export { isReviveChain, REVIVE_WARNING } from './adapters/evm/revive'
 export { createHttp } from './adapters/http'
+export { feedStreaksSchema } from './adapters/prisma/column-schemas'
 export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/retention/read-packed'
 export { unknownRun } from './adapters/prisma/retention/unknown-run'
 export type { AlertRecord, SecretRecord } from './adapters/prisma/store'

@@ -333,15 +333,17 @@ BEGIN
     DELETE FROM "failing_feeds" WHERE "deployment_id" = deployment AND "last_run_number" <= run_number;
   ELSIF NOT EXISTS (SELECT 1 FROM "run" r WHERE r."deployment_id" = deployment AND r."number" > run_number
       AND r."status" IN ('settled', 'skipped') AND EXISTS (SELECT 1 FROM "agreement" WHERE "run_id" = r."id")) THEN
-    INSERT INTO "failing_feeds" AS kept ("deployment_id", "streaks", "reason", "remedy", "last_run_number")
+    -- A feed that has no streak yet continues that of the whole deployment, in which it was not written either.
+    INSERT INTO "failing_feeds" AS kept ("deployment_id", "streaks", "code", "reason", "remedy", "last_run_id", "last_run_number")
       SELECT deployment, jsonb_object_agg(node, jsonb_build_object(
-          'runs', COALESCE((known."streaks"->node->>'runs')::int, 0) + 1,
-          'sinceMs', COALESCE((known."streaks"->node->>'sinceMs')::bigint, NEW."at_ms"))),
-        COALESCE(NEW."data"->>'reason', ''), COALESCE(NEW."data"->>'remedy', ''), run_number
+          'runs', COALESCE((known."streaks"->node->>'runs')::int, whole."runs", 0) + 1,
+          'sinceMs', COALESCE((known."streaks"->node->>'sinceMs')::bigint, whole."since_ms", NEW."at_ms"))),
+        COALESCE(NEW."data"->>'code', ''), COALESCE(NEW."data"->>'reason', ''), COALESCE(NEW."data"->>'remedy', ''), NEW."run_id", run_number
       FROM jsonb_array_elements_text(blocked_feeds) AS node LEFT JOIN "failing_feeds" known ON known."deployment_id" = deployment
+        LEFT JOIN "failing" whole ON whole."deployment_id" = deployment AND ends_streak
       ON CONFLICT ("deployment_id") DO UPDATE SET
-        "streaks" = EXCLUDED."streaks", "reason" = EXCLUDED."reason", "remedy" = EXCLUDED."remedy",
-        "last_run_number" = EXCLUDED."last_run_number"
+        "streaks" = EXCLUDED."streaks", "code" = EXCLUDED."code", "reason" = EXCLUDED."reason", "remedy" = EXCLUDED."remedy",
+        "last_run_id" = EXCLUDED."last_run_id", "last_run_number" = EXCLUDED."last_run_number"
         WHERE kept."last_run_number" < EXCLUDED."last_run_number";
   END IF;
   IF ends_streak THEN

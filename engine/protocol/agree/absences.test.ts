@@ -29,9 +29,9 @@ function agree(votes, { members = 4, of = bundle } = {}) {
 }
 
 const HOLDS_100 = Object.fromEntries(PAIRS.map((pair) => [`${pair}-feed/0`, { amount: '100', updatedAtMs: 500 }]))
-const tailOf = ({ agreement }, settled = {}) =>
+const tailOf = ({ agreement }, settled = {}, of = bundle) =>
   evaluateTail({
-    ...{ bundle, catalogue, deployment: run, run, validityMs: 60_000, targets: targetsOf(graph, bundle), trigger: { pressedAtMs: 0 } },
+    ...{ bundle: of, catalogue, deployment: run, run, validityMs: 60_000, targets: targetsOf(graph, bundle), trigger: { pressedAtMs: 0 } },
     agreement: { ...agreement, setHash: run, settled, nowMs: 1_000 },
     state: { version: 0, values: {} },
   })
@@ -100,7 +100,19 @@ test('a run names the feeds without a value, also if no other is due', async () 
 test('a feed whose write fails is blocked like one without a value', async () => {
   const result = agree({ btc: SAME.map(() => 0.0001), eth: SAME, sol: SAME })
   expect(await tailOf(result)).toMatchObject({ kind: 'settle', code: 'value_lost', blockedFeeds: ['btc-feed'] })
-  expect(await tailOf(result, HOLDS_100)).toMatchObject({ kind: 'fail', code: 'value_lost', blockedFeeds: ['btc-feed'] })
+  const alone = await tailOf(result, HOLDS_100)
+  expect([alone, isBlockedSkip(alone)]).toMatchObject([{ kind: 'skip', code: 'value_lost', blockedFeeds: ['btc-feed'] }, true])
+})
+
+test('without optional values such a run fails, and counts against the feed only if no other brick loses its state', async () => {
+  const nodes = Object.fromEntries(PAIRS.map((pair) => [pair, ['median']]))
+  const tailWith = (more) => {
+    const of = bundleOf(pairsGraph(more))
+    return tailOf(agree({ btc: SAME.map(() => 0.0001), eth: SAME, sol: SAME }, { of }), HOLDS_100, of)
+  }
+  expect(await tailWith({ nodes })).toMatchObject({ kind: 'fail', blockedFeeds: ['btc-feed'] })
+  const counted = await tailWith({ nodes: { ...nodes, sum: ['counter', { count: 'sum' }] }, wires: 'eth.value>sum.value' })
+  expect([counted.kind, counted.blockedFeeds]).toEqual(['fail', undefined])
 })
 
 describe.each([
@@ -108,6 +120,11 @@ describe.each([
   ['Merge', { bad: ['merge'] }, 'btc-gate.value>bad.value1 eth.value>bad.value2'],
   ['On failure', { bad: ['on-failure'] }, 'btc.value>bad.value'],
   ['a reset', { bad: ['counter', { count: 'sum' }] }, 'eth.value>bad.value btc-gate.pass>bad.reset'],
+  [
+    'a write behind another value’s state',
+    { bad: ['deviation'], write: ['feed-write'] },
+    'eth.value>bad.value bad.pass>write.run btc.value>write.value',
+  ],
   ['Stop', { bad: ['stop'] }, 'btc-gate.pass>bad.run'],
   [
     'the end of a loop',

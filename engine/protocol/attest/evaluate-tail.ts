@@ -1,6 +1,7 @@
 import { keccak256 } from 'viem'
 import { Fault, inAgreedOrder, type PortValues, type Value } from '../../../bricks/kit'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
+import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { Agreement } from '../agree/agreement'
@@ -167,14 +168,10 @@ function buildOutcome(
   const nextHash = stateHash(stateVersion, nextState)
   const effects = dueEffects(bundle, traces).length > 0 ? { effects: effectsHash(bundle.digest, input.agreement.setHash) } : {}
   const terms = input.termsNonce === undefined ? {} : { termsNonce: input.termsNonce }
-  const kind = kindOf(bundle, traces, reports.length > 0, stopped)
+  const { kind, ...why } = stopped === undefined ? classify(input, traces, reports) : { kind: 'skip' as const, reason: stopped }
   return {
     kind,
-    ...(kind === 'fail'
-      ? whyFailed(bundle, traces, input.agreement.absent)
-      : stopped === undefined
-        ? withBlockedOutputs(bundle, traces, input.agreement.values, reasonOf(bundle, traces, kind), input.agreement.absent)
-        : { reason: stopped }),
+    ...why,
     reports,
     state: nextState,
     stateVersion,
@@ -182,6 +179,28 @@ function buildOutcome(
     ...terms,
     outcomeDigest: outcomeDigestOf({ deployment, run, kind, stateVersion, stateHash: nextHash, ...effects, ...terms }),
   }
+}
+
+/** Decides how a run that was not stopped ends, and why. */
+function classify(
+  { bundle, catalogue, agreement: { values, absent } }: TailInput,
+  traces: Record<string, StepTrace>,
+  reports: readonly SlotReport[],
+): Pick<Outcome, 'kind' | 'reason' | 'code' | 'remedy' | 'blockedFeeds'> {
+  const { steps } = bundle.content.plan
+  const goAhead = (kind: 'settle' | 'skip') => ({
+    kind,
+    ...withBlockedOutputs(bundle, traces, values, reasonOf(bundle, traces, kind), absent),
+  })
+  const kind = kindOf(bundle, traces, reports.length > 0, undefined)
+  if (kind !== 'fail') return goAhead(kind)
+  const { blockedFeeds, ...why } = whyFailed(bundle, traces, absent)
+  if (!blockedFeeds) return { kind, ...why }
+  // A failed run stores no state and performs no effect. With optional values, one feed’s failure must not cost the others those.
+  if (optionalValuesOf(steps, catalogue).size > 0) return goAhead('skip')
+  const bricks = steps.map(({ brick, version }) => findBrick(catalogue, brick, version))
+  const holdsUpOthers = dueEffects(bundle, traces).length > 0 || bricks.some((brick) => brick?.stateful && brick.state?.reads !== 'settled')
+  return { kind, ...why, ...(!holdsUpOthers && { blockedFeeds }) }
 }
 
 /** Hashes the inputs that determine a run’s effects. State and trigger input are covered by each observation of the set. */

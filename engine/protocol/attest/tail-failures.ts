@@ -50,10 +50,11 @@ export function whyBlocked(
 }
 
 /**
- * Whether a run had nothing to write, apart from what an absent value has blocked. Members sign it as a skip, so that its state is stored,
+ * Whether a run had nothing to write, apart from what an absent value or one feed’s failure has blocked. Members sign it as a skip, so that its state is stored,
  * but it has not succeeded.
  */
-export const isBlockedSkip = ({ kind, code }: Pick<Outcome, 'kind' | 'code'>): boolean => kind === 'skip' && code === ABSENCE_CODE
+export const isBlockedSkip = ({ kind, code, blockedFeeds }: Pick<Outcome, 'kind' | 'code' | 'blockedFeeds'>): boolean =>
+  kind === 'skip' && (code === ABSENCE_CODE || blockedFeeds !== undefined)
 
 const absencesBefore = (absent: readonly Absence[], ids: readonly string[]): Absence[] =>
   absent.filter(({ blocks }) => blocks.some((id) => ids.includes(id)))

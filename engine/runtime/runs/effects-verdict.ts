@@ -17,7 +17,14 @@ export type EffectsVerdict =
  * partly successful.
  */
 export function judgeEffects(
-  { kind, reason, code, remedy = '', reports }: Pick<Outcome, 'kind' | 'reason' | 'code' | 'remedy'> & { reports: readonly unknown[] },
+  {
+    kind,
+    reason,
+    code,
+    remedy = '',
+    reports,
+    blockedFeeds,
+  }: Pick<Outcome, 'kind' | 'reason' | 'code' | 'remedy' | 'blockedFeeds'> & { reports: readonly unknown[] },
   effects: readonly Pick<EffectRecord, 'step' | 'status' | 'tries' | 'detail' | 'remedy' | 'recipients'>[],
   answers: readonly string[],
 ): EffectsVerdict {
@@ -33,7 +40,7 @@ export function judgeEffects(
   const results = hasOwnResult ? [reason] : done.map(({ detail }) => detail)
   // The outcome has a code if a failed brick blocked some of the workflow’s writes or effects.
   if (failed.length === 0 && code !== undefined) {
-    const end = isBlockedSkip({ kind, code }) ? 'failed' : 'partly_settled'
+    const end = isBlockedSkip({ kind, code, blockedFeeds }) ? 'failed' : 'partly_settled'
     return { kind: 'failed', end, details: results, code, remedy, storesState: true }
   }
   if (failed.length === 0) return { kind: 'done', end: isSkip ? 'skipped' : 'settled', details: results }

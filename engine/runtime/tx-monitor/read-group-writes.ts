@@ -7,6 +7,7 @@ import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import { explainRejection } from '../relayer/feed-group'
 import { lowerAddress } from '../relayer/relay'
 
+const UPDATED = toEventSelector(getAbiItem({ abi: feedAbi, name: 'AnswerUpdated' }))
 const REJECTED = toEventSelector(getAbiItem({ abi: feedGroupAbi, name: 'Rejected' }))
 
 /**
@@ -21,12 +22,12 @@ export async function findUnwrittenFeeds(
   receipt: Receipt | null,
 ): Promise<UnwrittenFeed[]> {
   const logs = receipt?.logs ?? []
-  const updated = new Set(logs.map(({ address }) => lowerAddress(address)))
+  const updated = new Set(logs.filter(({ topics }) => topics[0] === UPDATED).map(({ address }) => lowerAddress(address)))
   const rejections = logs.filter(({ address, topics }) => lowerAddress(address) === group && topics[0] === REJECTED)
   const rejected = new Set(rejections.map(({ topics }) => lowerAddress(`0x${topics[1]?.slice(-40)}`)))
   const found = feeds.map(async (write): Promise<UnwrittenFeed[]> => {
     const feed = write.receiver
-    if (updated.has(feed)) return []
+    if (updated.has(feed) && !rejected.has(feed)) return []
     const call = { from: chain.relayer, to: feed, data: encodeFunctionData({ abi: feedAbi, functionName: 'latestObservedAtMs' }) }
     // A node that lacks the state of that block is asked for the latest.
     const latest = await chain.tryCall(call, receipt ? { hash: receipt.blockHash } : 'latest').catch(() => chain.tryCall(call))

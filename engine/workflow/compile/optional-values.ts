@@ -14,7 +14,10 @@ export interface OptionalValue {
   node: string
   /** The steps that are skipped. */
   skipped: ReadonlySet<string>
-  /** A step through which the absence would do more than skip work: it runs without the value, or it could have stopped the run. */
+  /**
+   * A step through which the absence would do more than skip work: it runs without the value, it could have stopped the run, or it stores
+   * state for work that is then skipped.
+   */
   affected: WiredStep | undefined
 }
 
@@ -26,6 +29,7 @@ export function traceOptionalValues(steps: readonly WiredStep[]): OptionalValue[
   for (const step of steps)
     for (const source of new Set([step.loop, ...Object.values(step.inputs).map(({ node }) => node)]))
       readers.get(source)?.push(step) ?? readers.set(source, [step])
+  const byId = new Map(steps.map((step) => [step.id, step]))
   return optional.map(({ id: node }) => {
     const empty = new Set([node])
     const reached = new Set<WiredStep>()
@@ -34,7 +38,13 @@ export function traceOptionalValues(steps: readonly WiredStep[]): OptionalValue[
         reached.add(reader)
         if (isSkipped(reader, empty)) empty.add(reader.id)
       }
-    const affected = [...reached].find((step) => !isSkipped(step, empty) || step.brick?.flow?.stopsRun)
+    // A Set’s iterator also visits what is added during the loop.
+    const upstream = new Set(reached)
+    for (const { inputs } of upstream)
+      for (const source of Object.values(inputs).flatMap((ref) => byId.get(ref.node) ?? [])) upstream.add(source)
+    const affected =
+      [...reached].find((step) => !isSkipped(step, empty) || step.brick?.flow?.stopsRun) ??
+      [...upstream].find((step) => step.brick?.stateful && !empty.has(step.id))
     empty.delete(node)
     return { node, skipped: empty, affected }
   })

@@ -31,7 +31,7 @@ export const trustCodes: CodeGroup = {
     optional_value_unsafe: {
       title: 'A missing value could change the result',
       cause:
-        'A Median with “Skip if not agreed” leads to a brick that runs without its value, such as Fallback, Merge or On failure, or to a Stop. The engine selects which observations count, so it could withhold the value to choose what the workflow does.',
+        'A Median with “Skip if not agreed” leads to a brick that runs without its value, such as Fallback, Merge or On failure, or to a Stop. Or the bricks after it also depend on one that stores state, such as Hysteresis. The engine selects which observations count, so it could withhold the value to choose what the workflow does.',
       remedy:
         'Turn off “Skip if not agreed”, or disconnect that brick. To use a second source if the first fails, put Fallback before Median.',
     },

@@ -7,6 +7,9 @@ const runsSchema = z.array(z.object({ id: z.string(), deployment: z.string() }))
 
 /** The number of the newest settled run of deployment `d`, which holds its last write. */
 const LAST_SETTLED = Prisma.sql`(select number from run where deployment_id = d.id and status = 'settled' order by created_ms desc limit 1)`
+/** The number of the newest partly settled run of deployment `d` that has delivered a write. */
+const LAST_PARTLY_SETTLED = Prisma.sql`(select number from run where deployment_id = d.id and status = 'partly_settled'
+  and exists (select from settlement where run_id = run.id and delivered and not superseded) order by created_ms desc limit 1)`
 /** The number of the run that produced the newest state of deployment `d`. */
 const LAST_STATE_MAKER = Prisma.sql`(select (select number from run where id = s.run_id) from state s
   where s.deployment_id = d.id order by s.version desc limit 1)`
@@ -14,13 +17,14 @@ const LAST_STATE_MAKER = Prisma.sql`(select (select number from run where id = s
 /**
  * SQL condition: run `r` of deployment `d`, with usage row `u`, may be deleted. The newest run stays because the next one’s number follows
  * from it. A run whose reports may be undelivered stays until a later run has settled and, if there is a state, has replaced it. Nothing can
- * use those reports once the run is pruned, but a partly settled run may still hold the last write.
+ * use those reports once the run is pruned, but the newest partly settled run may still hold the last write.
  */
 const isDeletable = (beforeMs: number, nowMs: number) => Prisma.sql`
   r.deployment_id = d.id and r.created_ms < ${beforeMs} and r.ended_ms < ${beforeMs} and not r.pinned and r.number < u.counted
   and r.number is distinct from ${LAST_SETTLED}
   and (r.status in ('settled', 'skipped', 'refused') or r.number < ${LAST_SETTLED} and r.number < coalesce(${LAST_STATE_MAKER}, r.number + 1)
-    or r.cleared_ms is not null and r.status <> 'partly_settled' or not exists (select from agreement where run_id = r.id))
+    or r.cleared_ms is not null and (r.status <> 'partly_settled' or r.number < ${LAST_PARTLY_SETTLED})
+    or not exists (select from agreement where run_id = r.id))
   and ${isCounted} and not ${isNeeded(nowMs)}
   and (d.status = 'closed' or not exists (select from open_item where run_id = r.id and closed_ms is null))
   and not exists (select from settlement s join nonce n on (n.chain, n.address, n.nonce) = (s.chain, s.account, s.nonce)

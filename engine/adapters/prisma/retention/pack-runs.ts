@@ -57,11 +57,19 @@ export async function packRuns(tx: Transaction, nowMs: number, limit: number, ne
   return candidates.length
 }
 
+/** SQL condition: run `r` only failed for some of its feeds, and all of its reports were delivered. One failing feed makes every run end so. */
+const hasOnlyBlockedFeeds = Prisma.sql`(r.status in ('failed', 'partly_settled')
+  and exists (select from event where run_id = r.id and type = 'run.ended' and data->'blockedFeeds' is not null)
+  and not exists (select from attestation a where run_id = r.id and slot >= 0
+    and not exists (select from settlement where run_id = r.id and slot = a.slot and status = 'final' and delivered))
+  and not exists (select from effect where run_id = r.id and status <> 'done'))`
+
 /** Runs that may have undelivered reports stay in rows, because resending and the search for such runs query their details. */
 async function lockPackable(tx: Transaction, candidates: readonly string[]): Promise<string[]> {
   const locked = z.array(z.object({ id: z.string() })).parse(
     await tx.$queryRaw`select r.id from run r join usage u on u.deployment_id = r.deployment_id
-      where r.id = any(${candidates}) and r.status in ('settled', 'skipped', 'refused') and r.prepared is not null and ${isCounted}
+      where r.id = any(${candidates}) and (r.status in ('settled', 'skipped', 'refused') or ${hasOnlyBlockedFeeds})
+        and r.prepared is not null and ${isCounted}
         and not exists (select from packed_run where run_id = r.id)
         and (select coalesce(sum(pg_column_size(body) + pg_column_size(exchanges) + pg_column_size(trace)), 0) from observation
           where run_id = r.id) <= ${MAX_STORED_BYTES} order by r.id collate "C" for update of r`,

@@ -193,6 +193,19 @@ test('a deployment that never settles loses its failed runs once they are pruned
   expect(await numbers('select number as n from run order by 1')).toEqual([2, 4])
 })
 
+test('one feed that fails in every run keeps no run from being packed or deleted, unless its report is undelivered', async () => {
+  await addRuns('feeds', 5, 40 * day)
+  await client.query(`update run set status = 'partly_settled'; update agreement set judged = true; update attestation set slot = 0;
+    update event set data = '{"blockedFeeds": ["a"]}' where type = 'run.ended';
+    update settlement set delivered = false where nonce in (2, 5)`)
+  await store.countUsage()
+  await store.packRuns(nowMs, 20, 0)
+  expect(await numbers('select number as n from run join packed_run on run_id = id order by 1')).toEqual([1, 3, 4])
+  await clearAll({ days: 30, runs: null })
+  await store.deleteRuns(10, nowMs, 20)
+  expect(await numbers('select number as n from run order by 1')).toEqual([4, 5])
+})
+
 test('a state that a recent run started from outlives its own run, also when recovered states follow it', async () => {
   const feed = await addRuns('feed', 3, 8 * day)
   await client.query(`update run set prepared = '{"stateVersion": 2}' where number = 3; update agreement set judged = true`)

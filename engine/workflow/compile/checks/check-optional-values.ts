@@ -12,14 +12,15 @@ export function checkOptionalValues(nodes: readonly ResolvedNode[], loops: Reado
   )
   return traceOptionalValues(steps).flatMap(({ node, affected }): Diagnostic[] => {
     if (!affected) return []
-    const consequence = affected.brick?.flow?.stopsRun ? 'could not stop the run' : 'would still run'
+    const { flow, stateful } = affected.brick ?? {}
+    const consequence = flow?.stopsRun ? 'could not stop the run' : stateful ? 'would still run and store its state' : 'would still run'
     return [
       {
         severity: 'error',
         code: 'optional_value_unsafe',
         node,
         path: 'optional',
-        message: `Without this value, ${affected.id} ${consequence}, so whoever selects the workers’ observations could change the result. Turn off “Skip if not agreed”, or disconnect ${affected.id} from this value.`,
+        message: `Without this value, ${affected.id} ${consequence}, so whoever selects the workers’ observations could change the result. Turn off “Skip if not agreed”, or separate ${affected.id} from the bricks that use this value.`,
       },
     ]
   })
