@@ -18,6 +18,7 @@ import type { ReportBody } from './report-digest'
 import { requireRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
 import { whyFailed, whyReported, withBlockedOutputs } from './tail-failures'
+import { reasonOf } from './tail-reason'
 import { callOf, dueEffects, kindOf, stopReasonOf } from './tail-result'
 import { withWrites, writeTrackersOf } from './write-trackers'
 
@@ -216,13 +217,3 @@ export const outcomeDigestOf = (outcome: {
   effects?: Hex
   termsNonce?: number
 }): Hex => hashOf('phat.outcome/1', { ...outcome })
-
-function reasonOf(bundle: Bundle, traces: Record<string, StepTrace>, kind: 'settle' | 'skip'): string {
-  const explained = bundle.content.plan.steps.flatMap(({ id, kind: what }) => {
-    const trace = what === 'effect' ? undefined : traces[id]
-    return trace?.state === 'ok' && trace.reason ? [trace.reason] : []
-  })
-  if (explained.length > 0) return explained.join('; ')
-  if (kind === 'settle') return bundle.content.settlements.length === 0 ? 'Every run sends.' : 'Every run writes.'
-  return bundle.content.settlements.length === 0 ? 'The workflow writes nothing.' : 'No branch reached a write.'
-}
