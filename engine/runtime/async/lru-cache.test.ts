@@ -39,3 +39,15 @@ test('a member whose 1,000 deployments run in turn draws each committee once', (
   const first = drawAll()
   expect(drawAll().every((drawn, n) => drawn === first[n])).toBe(true)
 })
+
+test('a large value evicts as many others as its size needs, and stays even if it exceeds the limit', () => {
+  const cache = createLruCache<number>(4)
+  const held = () => ['a', 'b', 'c', 'd', 'e'].filter((key) => cache.get(key))
+  for (const key of ['a', 'b', 'c']) cache.set(key, 1)
+  cache.once('d', () => 1, 3)
+  expect(held()).toEqual(['c', 'd'])
+  cache.set('e', 1, 5)
+  expect(held()).toEqual(['e'])
+  for (const key of ['a', 'b', 'c', 'd']) cache.set(key, 1)
+  expect(held()).toEqual(['a', 'b', 'c', 'd'])
+})

@@ -1,41 +1,55 @@
-/** An LRU cache: it holds a limited number of values and evicts the least recently used first. */
+/**
+ * An LRU cache: it holds values up to a total size, and evicts the least recently used first. A value’s `size` is 1 by default. The newest
+ * value always stays.
+ */
 export interface LruCache<T> {
   get(key: string): T | undefined
-  set(key: string, value: T): void
+  set(key: string, value: T, size?: number): void
   delete(key: string): void
   clear(): void
   /**
    * Returns the cached value, or else caches and returns the result of `make`, which must depend on the key alone. If `make` throws or its
    * promise rejects, nothing stays cached.
    */
-  once(key: string, make: () => T): T
+  once(key: string, make: () => T, size?: number): T
 }
 
 export function createLruCache<T>(maxSize: number): LruCache<T> {
   // A Map iterates in insertion order, so its first key is the least recently used.
-  const entries = new Map<string, T>()
+  const entries = new Map<string, { value: T; size: number }>()
+  let totalSize = 0
   const cache: LruCache<T> = {
     get(key) {
-      const value = entries.get(key)
-      if (value === undefined) return undefined
+      const entry = entries.get(key)
+      if (!entry) return undefined
       entries.delete(key)
-      entries.set(key, value)
-      return value
+      entries.set(key, entry)
+      return entry.value
     },
-    set(key, value) {
+    set(key, value, size = 1) {
+      cache.delete(key)
+      totalSize += size
+      if (totalSize > maxSize)
+        for (const oldest of entries.keys()) {
+          cache.delete(oldest)
+          if (totalSize <= maxSize) break
+        }
+      entries.set(key, { value, size })
+    },
+    delete(key) {
+      totalSize -= entries.get(key)?.size ?? 0
       entries.delete(key)
-      entries.set(key, value)
-      const oldest = entries.keys().next()
-      if (entries.size > maxSize && !oldest.done) entries.delete(oldest.value)
     },
-    delete: (key) => void entries.delete(key),
-    clear: () => entries.clear(),
-    once(key, make) {
+    clear() {
+      entries.clear()
+      totalSize = 0
+    },
+    once(key, make, size) {
       const known = cache.get(key)
       if (known !== undefined) return known
       const created = make()
-      cache.set(key, created)
-      if (created instanceof Promise) created.catch(() => entries.get(key) === created && entries.delete(key))
+      cache.set(key, created, size)
+      if (created instanceof Promise) created.catch(() => entries.get(key)?.value === created && cache.delete(key))
       return created
     },
   }

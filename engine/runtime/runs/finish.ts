@@ -15,7 +15,7 @@ import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { itemsOfEnd, itemsOfLastWrite, itemsOfReports } from './open-items'
 import { usesOutbox } from './outbox'
-import { outcomeOf } from './outcome'
+import { cacheSizeOf, outcomeOf } from './outcome'
 import { failureOf, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
 import { reservesState, statesOf, withoutLateState, writesThatStoreState } from './state'
 import { whyExpired } from './why-expired'
@@ -118,7 +118,7 @@ const sentRuns = createLruCachePerDeps<PreparedRun>(1_000)
  * fields that no longer change, and its write checks the run’s status.
  */
 export const rememberSentRun = (deps: RuntimeDeps, loaded: PreparedRun): void =>
-  sentRuns(deps).set(loaded.run.id, { ...loaded, run: { ...loaded.run, status: 'settling' } })
+  sentRuns(deps).set(loaded.run.id, { ...loaded, run: { ...loaded.run, status: 'settling' } }, cacheSizeOf(loaded))
 
 /**
  * Fast path for a run whose only report is delivered and final: ends the run and stores `change` in one write. Returns false if the run does not

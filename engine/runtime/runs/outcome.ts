@@ -12,39 +12,46 @@ import { loadState } from './state'
 const outcomes = createLruCachePerDeps<Promise<TailResult>>(1_000)
 const agreements = createLruCachePerDeps<Promise<Agreement>>(1_000)
 
+/** Returns a run’s size in a cache. Its data grows with its workflow, so one with hundreds of bricks counts as many runs. */
+export const cacheSizeOf = ({ bundle }: PreparedRun): number => Math.ceil((bundle.content.plan.steps.length + 1) / 10)
+
 /** Loads a run’s agreement. It never changes once stored, so it is cached. */
 export const agreementOf = (deps: Pick<RuntimeDeps, 'store'>, run: Hex): Promise<Agreement> =>
   agreements(deps).once(run, async () => {
     const agreement = await deps.store.agreement(run)
-    if (agreement) return agreement
-    throw new Error(`Run ${run} has no agreement.`)
+    if (!agreement) throw new Error(`Run ${run} has no agreement.`)
+    // The agreement’s size is only known now.
+    rememberAgreement(deps, run, agreement)
+    return agreement
   })
 
 /** Puts an agreement that has just been stored into the cache, which saves reading it back. */
-export const rememberAgreement = (deps: RuntimeDeps, run: Hex, agreement: Agreement): void =>
-  agreements(deps).set(run, Promise.resolve(agreement))
+export const rememberAgreement = (deps: Pick<RuntimeDeps, 'store'>, run: Hex, agreement: Agreement): void =>
+  agreements(deps).set(run, Promise.resolve(agreement), Math.ceil((Object.keys(agreement.values).length + 1) / 3))
 
 /**
  * Evaluates the workflow’s tail for a run’s agreement, once per process. The coordinator’s result has no authority of its own: it only
  * counts where the members’ signatures match it.
  */
 export const outcomeOf = (deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> =>
-  outcomes(deps).once(loaded.run.id, async () => {
-    const { run, deployment, bundle, terms } = loaded
-    const agreement = await agreementOf(deps, run.id)
-    const { version, values } = await loadState(deps.store, deployment.id, run.prepared)
-    const input = {
-      bundle,
-      catalogue: deps.catalogue,
-      deployment: deployment.id,
-      run: run.id,
-      validityMs: terms.validityMs,
-      targets: run.prepared.targets,
-      agreement,
-      trigger: run.input,
-      state: { version, values },
-      notAfterMs: run.prepared.queue?.notAfterMs,
-      termsNonce: termsNonceOf(loaded.version.signedAct.act),
-    }
-    return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)
-  })
+  outcomes(deps).once(loaded.run.id, () => evaluateRun(deps, loaded), cacheSizeOf(loaded))
+
+async function evaluateRun(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> {
+  const { run, deployment, bundle, terms } = loaded
+  const agreement = await agreementOf(deps, run.id)
+  const { version, values } = await loadState(deps.store, deployment.id, run.prepared)
+  const input = {
+    bundle,
+    catalogue: deps.catalogue,
+    deployment: deployment.id,
+    run: run.id,
+    validityMs: terms.validityMs,
+    targets: run.prepared.targets,
+    agreement,
+    trigger: run.input,
+    state: { version, values },
+    notAfterMs: run.prepared.queue?.notAfterMs,
+    termsNonce: termsNonceOf(loaded.version.signedAct.act),
+  }
+  return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)
+}
