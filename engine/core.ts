@@ -151,7 +151,7 @@ export {
   outermostId,
   rowKeyOf,
 } from './workflow/graph/custom/expand'
-export { ID_PREFIX, type Instance, innerId } from './workflow/graph/custom/inline'
+export { ID_PREFIX, type Instance } from './workflow/graph/custom/inline'
 export { freeInstanceId, slugOf } from './workflow/graph/custom/instance-id'
 export { type BrickHeader, type CustomPorts, packBrick, proposePorts } from './workflow/graph/custom/pack'
 export { unpackBrick } from './workflow/graph/custom/unpack'
@@ -174,7 +174,7 @@ export {
   targetFieldOf,
 } from './workflow/graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './workflow/graph/parse-graph'
-export { isRow, MAX_ROWS, type Repeat, ROWS, repeatOf } from './workflow/graph/rows'
+export { isRow, MAX_ROWS, ROWS, repeatOf } from './workflow/graph/rows'
 export { type Json, pathIn, valueAt, withValueAt } from './workflow/graph/settings-path'
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './workflow/graph/share'
 export { applyUpgrades, upgradeFixOf } from './workflow/graph/upgrade'

@@ -1,6 +1,6 @@
 import type { DryRunOverrides, DryRunResult, Graph, TraceView } from '@/engine/core'
 import { downstreamOf, type PlanSteps } from './plan-order'
-import { staleReason } from './view'
+import { staleReason } from './stale-reason'
 
 /**
  * Returns each worker’s outputs of the steps in `keep`, for reuse in the next dry run. A step that did not succeed is left out, so it runs

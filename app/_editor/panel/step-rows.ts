@@ -1,5 +1,6 @@
 import { type DryRunResult, expandGraph, type Graph, type TraceView } from '@/engine/core'
-import { staleReason, traceOf } from '../dry-run/view'
+import { staleReason } from '../dry-run/stale-reason'
+import { traceOf } from '../dry-run/view'
 
 /** A brick of a dry run as the list of steps shows it. */
 export interface StepRow {

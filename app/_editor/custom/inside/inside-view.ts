@@ -8,7 +8,7 @@ import {
   type PortRef,
   withReusables,
 } from '@/engine/core'
-import { staleReason } from '../../dry-run/view'
+import { staleReason } from '../../dry-run/stale-reason'
 import type { Compiled } from '../../state/compiled'
 import type { DryRun } from '../../state/dry-run'
 import { withDiagnostics } from './with-diagnostics'

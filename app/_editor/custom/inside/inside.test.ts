@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile, graphOfDefinition } from '@/engine/core'
-import { staleReason } from '../../dry-run/view'
+import { staleReason } from '../../dry-run/stale-reason'
 import { stepName } from '../../show/step-names'
 import { compileGraph } from '../../state/compiled'
 import { catalogue, fetcher, node, wire, workflowWith, wrapper } from '../custom.fixture'
