@@ -1,3 +1,5 @@
+const MAX_KEYS = 10
+
 /** Texts of the deploy sheet about second-generation feeds. */
 export const feedTexts = {
   title: 'Feed settings',
@@ -63,11 +65,13 @@ export const feedTexts = {
       label: 'Group for proposeMove',
       later: 'Connect to see the group.',
       mayChange:
-        'A group’s address depends on its controller. In a new deployment it also depends on the signing account and on who runs it, so propose the move only after signing.',
+        'A group’s address depends on its controller. In a new deployment it also depends on the signing account and on who runs it.',
     },
   },
   howToMove: (controller: string, writer: string) =>
     `After you sign, its controller, ${controller}, calls proposeMove with this ${writer} as the writer. Two days later, anyone can call move. Move feed on the deployment’s page prepares both.`,
+  howToMoveInUpgrade: (controller: string, writer: string) =>
+    `Its controller, ${controller}, calls proposeMove with this ${writer} as the writer. Two days later, anyone can call move. This version cannot update the feed until then, so propose the move two days before you sign.`,
   shared: {
     title: (brick: string, count: number) => `${brick}: ${count} feeds`,
     created: (absent: number, count: number) =>
@@ -78,7 +82,8 @@ export const feedTexts = {
     kept: (count: number) => `${count} feeds keep their addresses`,
     changed: (count: number) => `${count} feeds are added, removed or get another address`,
     writes: (count: number) => `${count} feeds`,
-    rows: (brick: string, keys: readonly string[], sign: string) => `${brick}: ${keys.join(', ')} ${sign}`,
+    rows: (brick: string, keys: readonly string[], sign: string) =>
+      `${brick}: ${keys.slice(0, MAX_KEYS).join(', ')}${keys.length > MAX_KEYS ? ` and ${keys.length - MAX_KEYS} more` : ''} ${sign}`,
     inRows: (brick: string, inner: string, count: number) => `${brick}: ${inner} changed in ${count} rows`,
   },
 } as const

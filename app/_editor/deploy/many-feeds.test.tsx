@@ -92,9 +92,9 @@ it('names the group as the writer that a feed must be moved to', () => {
     const control = { writer, controller: CONTROLLER, keepsAll: false, description: '', pendingMove: null }
     const feed = { decimals: 8, description: '', now: { state: 'empty' as const }, writeGapMs: null, isInherited: true, control }
     const target = { node: 'a', slot: 0, interface: '', chain: LOCAL, chainName: '', address: addressOfByte(1), forwarder, group, feed }
-    return renderToStaticMarkup(<Takeover target={target} />)
+    return renderToStaticMarkup(<Takeover target={target} isUpgrade />)
   }
-  expect(htmlOf(forwarder)).toMatch(new RegExp(`with this group as the writer.*${group}`))
+  expect(htmlOf(forwarder)).toMatch(new RegExp(`with this group as the writer.*two days before you sign.*${group}`))
   expect(htmlOf(forwarder)).not.toContain(forwarder)
   expect(htmlOf(group)).toContain('This deployment is the feed’s writer.')
 })

@@ -8,7 +8,7 @@ import { feedTexts as texts } from './feed-texts'
  * Shows what an existing feed needs before it accepts this deployment’s values. It renders nothing if the feed is the deployment’s own, and
  * the deployment is already its writer.
  */
-export function Takeover({ target: { feed, forwarder, group } }: { target: Quote['targets'][number] }) {
+export function Takeover({ target: { feed, forwarder, group }, isUpgrade }: { target: Quote['targets'][number]; isUpgrade: boolean }) {
   if (!feed?.control) return null
   const { writer, controller, description } = feed.control
   const [newWriter, words] = group === undefined ? [forwarder, texts.writers.forwarder] : [group, texts.writers.group]
@@ -24,9 +24,9 @@ export function Takeover({ target: { feed, forwarder, group } }: { target: Quote
       {!isWriter && controller && (
         <>
           <ToneText tone="warn">{texts.notWriter}</ToneText>
-          <p className="text-ink-2">{texts.howToMove(controller, words.name)}</p>
+          <p className="text-ink-2">{(isUpgrade ? texts.howToMoveInUpgrade : texts.howToMove)(controller, words.name)}</p>
           {newWriter && <CodeBlock wrap small text={newWriter} label={words.label} title={words.label} />}
-          <p className="text-2xs text-ink-3">{newWriter ? words.mayChange : words.later}</p>
+          {(!isUpgrade || group) && <p className="text-2xs text-ink-3">{newWriter ? words.mayChange : words.later}</p>}
         </>
       )}
     </div>

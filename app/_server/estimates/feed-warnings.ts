@@ -37,7 +37,7 @@ function abandonedFeedWarnings({ chain, chainName, was, now }: FeedChange, targe
   const target = targets.find((one) => one.chain === chain && one.feed)
   const takeover =
     isRegrouped && target && before.controller !== zeroAddress
-      ? ` To keep an address instead, name it as an existing feed (--target BRICK=CHAIN/feed:ADDRESS), and have its controller move it to ${target.group ? `the group ${target.group}` : `the forwarder ${target.forwarder}`}.`
+      ? ` To keep an address instead, name it as an existing feed (--target BRICK=CHAIN/feed:ADDRESS), and have its controller move it to ${target.group ? `the group ${target.group}` : `the forwarder ${target.forwarder}`}. Propose that move two days before you sign.`
       : ''
   const remedyFor = (address: string) =>
     now

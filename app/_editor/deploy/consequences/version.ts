@@ -22,12 +22,23 @@ export function contentOf(graph: Graph): BundleContent | undefined {
 export const brickOf = ({ brick, version }: BundleStep): Brick | undefined => findBrick(catalogue, brick, version)
 export const titleOf = (step: BundleStep): string => brickOf(step)?.title ?? step.brick
 
+/** Caches a function by its arguments. The sheet compares the same two versions after every keystroke, once for each of up to 200 feeds. */
+function memoize<First extends object, Second, Result>(compute: (first: First, second: Second) => Result): typeof compute {
+  const results = new WeakMap<First, Map<Second, Result>>()
+  return (first, second) => {
+    const known = results.get(first) ?? new Map<Second, Result>()
+    const result = known.get(second) ?? compute(first, second)
+    results.set(first, known.set(second, result))
+    return result
+  }
+}
+
 /** Returns the steps that a step depends on, in run order. The trigger and a step that stops the run affect every write. */
-export function stepsBefore({ plan: { steps } }: BundleContent, id: string): BundleStep[] {
+export const stepsBefore = memoize(({ plan: { steps } }: BundleContent, id: string): BundleStep[] => {
   const needed = new Set([id, ...steps.filter((step) => step.kind === 'trigger' || brickOf(step)?.flow?.stopsRun).map((step) => step.id)])
   for (const step of steps.toReversed()) if (needed.has(step.id)) for (const { node } of Object.values(step.inputs)) needed.add(node)
   return steps.filter((step) => step.id !== id && needed.has(step.id))
-}
+})
 
 /** Pairs the steps of two versions that have the same brick: by id, then by settings, then in order. A renamed step thus finds its successor. */
 export function matchSteps(was: readonly BundleStep[], now: readonly BundleStep[]) {
@@ -40,7 +51,7 @@ export function matchSteps(was: readonly BundleStep[], now: readonly BundleStep[
   ]
   for (const fits of tests)
     for (const old of was.filter((step) => !successors.has(step))) {
-      const next = [...added].find((step) => step.brick === old.brick && fits(old, step))
+      const next = now.find((step) => step.brick === old.brick && added.has(step) && fits(old, step))
       if (!next) continue
       successors.set(old, next)
       added.delete(next)
@@ -55,11 +66,11 @@ export function isInUse(step: BundleStep, key: string): boolean {
 }
 
 /** Returns the settings in use whose values differ. A setting that only one of two brick versions has counts if it is not at its default. */
-export function changedSettings(was: BundleStep, now: BundleStep): string[] {
+export const changedSettings = memoize((was: BundleStep, now: BundleStep): string[] => {
   const read = (step: BundleStep, other: BundleStep, key: string) =>
     canonicalJson(step.config[key] ?? brickOf(other)?.config.shape[key]?.safeParse(undefined).data ?? null)
   return Object.keys({ ...was.config, ...now.config }).filter((key) => isInUse(now, key) && read(was, now, key) !== read(now, was, key))
-}
+})
 
 const numbersSchema = z.record(z.string(), z.number())
 

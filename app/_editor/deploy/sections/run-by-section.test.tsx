@@ -85,7 +85,7 @@ it('gives the forwarder for a takeover, and flags a feed that cannot move or has
       isInherited: true,
       control: { writer: addressOfByte(1), description: 'ETH / USD', ...control },
     }
-    return textOf(<Takeover target={{ forwarder: addressOfByte(2), feed } as Quote['targets'][number]} />)
+    return textOf(<Takeover target={{ forwarder: addressOfByte(2), feed } as Quote['targets'][number]} isUpgrade={false} />)
   }
   expect(takeover({ controller: addressOfByte(3) })).toContain(`Forwarder for proposeMove ${addressOfByte(2)}`)
   expect(takeover({ controller: null, description: 'BTC / USD' })).toMatch(/described as “BTC \/ USD”.*can never be moved/)

@@ -116,6 +116,7 @@ export function TargetsSection({
                       target={isQuoted ? quote?.targets.filter(({ node }) => node === point.node)[evmIndexOf(index)] : undefined}
                       noAddress={noAddress}
                       isLoading={isQuoted && !quote}
+                      isUpgrade={Boolean(quote?.change)}
                       onChange={(next) => set(drafts.with(index, next))}
                       onRemove={removerOf(index)}
                     />
@@ -158,6 +159,7 @@ function TargetRow({
   target,
   noAddress,
   isLoading,
+  isUpgrade,
   onChange,
   onRemove,
 }: {
@@ -168,6 +170,7 @@ function TargetRow({
   /** Shown while a feed’s address is not known. */
   noAddress: string
   isLoading: boolean
+  isUpgrade: boolean
   onChange: (draft: TargetDraft) => void
   onRemove: (() => void) | undefined
 }) {
@@ -212,7 +215,7 @@ function TargetRow({
       {target && (isCurrent || !draft.feed) && <CurrentTargetState target={target} />}
       {onRemove && <RemoveButton name={chain?.name ?? draft.chain} onClick={onRemove} />}
       {target?.check && isCurrent && <CheckResult check={target.check} />}
-      {target && (isCurrent || draft.contract === 'feed') && <Takeover target={target} />}
+      {target && (isCurrent || draft.contract === 'feed') && <Takeover target={target} isUpgrade={isUpgrade} />}
     </li>
   )
 }
