@@ -111,6 +111,16 @@ test('warns about a history or a controller that is left open, and not about one
   expect(chosen).toMatchObject({ code: 0, text: expect.not.stringMatching(/no_controller|short_history/) })
 })
 
+test('many feeds get a hint to use --group, which an upgrade keeps and cannot remove unnoticed', async () => {
+  const many = (...args: string[]) =>
+    phat('deploy', 'public/templates/price-feeds-demo.json', '--name', graph.name, '--key-file', keyFile, ...args)
+  expect((await many('--dry-run')).text).toContain('hint: With --group eip155:31337=on')
+  const { text } = await phat(...deployArgs(), '--group', 'eip155:31337=on')
+  expect(text).toMatch(/feed group on eip155:31337: on[\s\S]*written by the group 0x/)
+  expect(await deploy()).toMatchObject({ action: 'none' })
+  expect(await deploy('--group', 'eip155:31337=off')).toMatchObject({ code: 3, fault: { code: 'feed_left' } })
+})
+
 test('--state-from signs a new version of an unchanged workflow, and is not inherited', async () => {
   expect(await deploy('--state-from', 'empty')).toMatchObject({ code: 3, fault: { code: 'act_unfit' } })
   const { id } = (await deploy()).deployment
