@@ -60,7 +60,7 @@ export function AgreedCard({
           </p>
         )}
       </div>
-      {committee && (
+      {committee && !isLeftOut && (
         <WorkerSquares
           className="mt-auto pt-2"
           workers={memberMarkers(view, brick)}

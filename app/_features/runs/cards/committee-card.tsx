@@ -185,8 +185,9 @@ function Observed({ member, brick, format, among }: ObservedProps) {
   )
 }
 
-/** An operator’s node may be offline or may refuse, and neither is a timeout. */
+/** A member may have observed only other values, and an operator’s node may be offline or may refuse. None of these is a timeout. */
 function noValueReason({ operator, sight }: MemberView): string {
+  if ('observation' in sight && Object.keys(sight.observation?.values ?? {}).length > 0) return texts.nothing
   if (operator === undefined) return texts.none
   return sight.state === 'rejected' ? runTexts.saw.rejected : sight.state === 'silent' ? operatorTexts.silent : texts.nothing
 }
