@@ -1,6 +1,6 @@
 'use client'
 import { useRef, useState } from 'react'
-import { FeedTable } from '@/app/_features/deployments/feed/feed-table'
+import { FeedTable } from '@/app/_features/runs/feed-table'
 import type { PublicFeed } from '@/app/_schemas'
 import { FeedCard } from './feed-card'
 import { isStale, type ShownState, STATES } from './state'

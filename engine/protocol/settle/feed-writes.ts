@@ -1,4 +1,3 @@
-import type { UnwrittenFeed } from '../record/unwritten-feed'
 import { decodeGroupWrite } from './feed-group'
 
 /** One feed’s value in a report. */
@@ -14,7 +13,7 @@ export interface FeedWrite {
 export interface FeedReport {
   receiver: string
   payload: string
-  unwritten?: readonly UnwrittenFeed[] | null | undefined
+  unwritten?: readonly { feed: string }[] | null | undefined
 }
 
 /** The calldata of a feed’s `write(int256 answer, uint64 observedAtMs)`. */

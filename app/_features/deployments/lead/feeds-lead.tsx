@@ -1,9 +1,9 @@
 'use client'
 import { type ReactNode, useMemo, useRef } from 'react'
+import { type FeedRow, FeedTable } from '@/app/_features/runs/feed-table'
 import type { Deployment, DeploymentTarget, SubstrateTarget } from '@/app/_schemas'
 import { useNow } from '@/app/_ui/use-now'
 import { FEED_STATES, feedStateOf } from '../feed/feed-state'
-import { type FeedRow, FeedTable } from '../feed/feed-table'
 import { feedKeyOf, selectFeed } from '../feed/use-selected-feed'
 
 /** States are judged at this interval, so that a long table is not rendered again every second. */

@@ -1,6 +1,6 @@
-import { type FeedRow, FeedTable } from '@/app/_features/deployments/feed/feed-table'
 import type { NamedChains } from '@/app/_format/chain-names'
 import type { GroupFeed, Run } from '@/app/_schemas'
+import { type FeedRow, FeedTable } from '../feed-table'
 
 const STATES: Record<GroupFeed['outcome'], FeedRow['state']> = {
   pending: { label: 'Pending', tone: 'run' },
