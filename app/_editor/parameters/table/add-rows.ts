@@ -29,6 +29,12 @@ export function addRows(table: readonly Json[], columns: TableColumns, text: str
   const header = lines.find((cells) => cells.some((cell) => named(cell) === key))
   const unknown = header?.find((cell) => cell !== '' && !named(cell))
   if (unknown !== undefined) return { ok: false, message: texts.unknownColumn(truncate(unknown, 40), labels) }
+  // A header such as “Threshold (bps)” must not have its numbers read in the column’s own unit.
+  for (const cell of header ?? []) {
+    const [column, unit] = [named(cell), /\((.*)\)$/.exec(cell)?.[1]?.trim()]
+    if (unit !== undefined && (column?.kind === 'decimal' || column?.kind === 'number') && unit !== column.unit)
+      return { ok: false, message: texts.otherUnit(column.label, truncate(unit, 40), column.unit) }
+  }
   const order: readonly (TableColumn | undefined)[] = header?.map(named) ?? columns
 
   const parsed: Json[] = []

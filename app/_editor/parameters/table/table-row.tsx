@@ -13,6 +13,7 @@ export interface RowActions {
   setCell(at: number, column: TableColumn, text: string): void
   remove(at: number): void
   add(text: string): void
+  refuse(message: string): void
   /** Focuses a cell. Below the last row is the field that adds rows. */
   focus(at: number, column: string): void
   activate(at: number): void
@@ -92,9 +93,11 @@ function Cell({ row, at, columns, column, isActive, invalid, actions }: TableRow
       onKeyDown={handleKeyDown}
       onPaste={(event) => {
         const text = event.clipboardData.getData('text')
-        if (!isKey || !isList(text)) return
+        // An input joins pasted lines with spaces, so that a column of durations would be read as their sum.
+        if (isKey ? !isList(text) : !/[\n\r\t]/.test(text.trim())) return
         event.preventDefault()
-        actions.add(text)
+        if (isKey) actions.add(text)
+        else actions.refuse(texts.severalCells)
       }}
       className={cx(
         'figures block h-6.5 w-full scroll-mt-7 rounded-2 border border-transparent bg-transparent px-1 text-xs outline-none hover:border-line-strong focus:border-accent aria-invalid:border-bad aria-invalid:bg-bad-soft pointer-coarse:h-11 pointer-coarse:text-touch',

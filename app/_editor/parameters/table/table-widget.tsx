@@ -51,6 +51,7 @@ export function TableWidget({
     return {
       focus,
       activate: setActive,
+      refuse: (message) => setNotice({ ok: false, message }),
       setCell(at, column, text) {
         setNotice(undefined)
         latest.current.onChange(latest.current.rows.map((row, index) => (index === at ? withCell(row, column, text) : row)))

@@ -21,6 +21,9 @@ export const tableTexts = {
     `Nothing was added: line ${line} has more cells than the columns ${columns.join(', ')}.`,
   unknownColumn: (name: string, columns: readonly string[]) =>
     `Nothing was added: there is no column “${name}”. The columns are ${columns.join(', ')}.`,
+  otherUnit: (column: string, given: string, unit: string | undefined) =>
+    `Nothing was added: “${column}” is given in “${given}”. Convert it to ${unit ?? 'a plain number'}, and change the header.`,
+  severalCells: 'Nothing was pasted: a cell takes one value. To add rows with their values, paste whole rows into the first column.',
   needsUnit: (column: string) => `Enter “${column}” with a unit, such as 5 min or 1 h.`,
   problem: (row: number, message: string) => `Row ${row}: ${message}`,
   moreProblems: (count: number) => `${count} more in other cells.`,
