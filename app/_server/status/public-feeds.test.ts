@@ -44,6 +44,15 @@ test('each chain’s feed has a state of its own, and none is better than the de
   expect(states('late')).toEqual(['late', 'stale', 'unknown', 'late'])
 })
 
+test('a failing feed does not make the deployment’s other feeds fail', () => {
+  const targets = [onEvm('eip155:1', { ...live(HOUR), roundId: '1' })]
+  const stateWith = (failing: string, cause = 'feeds_failing') => {
+    const health = { problem: { cause }, failingFeeds: [{ node: failing }] }
+    return listFeeds({ targets, substrateTargets: [], substrateAccounts: [], health }, content, 'failing', NOW)[0].feed.state
+  }
+  expect([stateWith('other'), stateWith(node), stateWith('other', 'chain_down')]).toEqual(['healthy', 'failing', 'failing'])
+})
+
 test.each([
   ['healthy', 'on Saturday', '2027-01-15T23:55:04Z', '2027-01-16T12:00:00Z'],
   ['healthy', 'on Saturday if its block is dated before its run', '2027-01-15T22:54:55Z', '2027-01-16T12:00:00Z'],

@@ -14,21 +14,25 @@ export interface ListedFeed {
   receiver: string | undefined
 }
 
-type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccounts'>
+type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccounts'> & Partial<Pick<Deployment, 'health'>>
 
 /** Returns the state that all feeds of a deployment share. Some incidents, such as a source that is gone, do not affect its health. */
 export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<PublicIncident, 'endedMs'>[]): PublicState =>
   worstState([health, incidents.some(({ endedMs }) => endedMs === null) ? 'degraded' : 'healthy'])
 
-/** Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`. */
+/** Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`, unless only other feeds cause that. */
 export function listFeeds(deployment: Targets, content: BundleContent, deploymentState: PublicState, nowMs: number): ListedFeed[] {
+  const { problem, failingFeeds = [], heldValues, openItems } = deployment.health ?? {}
+  const areOnlyFeedsFailing = problem?.cause === 'feeds_failing' && !heldValues && !openItems
   function describe(target: DeploymentTarget | SubstrateTarget, feed: NonNullable<typeof target.feed>, family: ChainFamily) {
     const { description, decimals, now } = feed
     const updateGuarantee = updateGuaranteeOf(content, target.node, feed.writeGapMs)
     const value = now.state === 'live' ? { answer: now.answer, amount: now.amount, updatedAtMs: now.updatedAtMs } : null
     const { writeGapMs } = updateGuarantee
     const { staleAtMs, resumesAtMs } = staleTimeOf(content, { node: target.node, family, writeGapMs }, value?.updatedAtMs)
-    const state = worstState([deploymentState, ownStateOf(now.state, staleAtMs, nowMs)])
+    const ownState = ownStateOf(now.state, staleAtMs, nowMs)
+    const isUnaffected = areOnlyFeedsFailing && !failingFeeds.some(({ node }) => node === target.node)
+    const state = isUnaffected ? ownState : worstState([deploymentState, ownState])
     const { chain, chainName } = target
     return {
       description,
