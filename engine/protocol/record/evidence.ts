@@ -12,12 +12,15 @@ import {
 } from '../attest/report-schema'
 import { sealedDrawSchema } from '../committee/epoch-seal'
 import {
+  chainTermsSchema,
   committeePolicySchema,
   deploymentActSchema,
   deploymentIdSchema,
+  deploymentTermsSchema,
   foundersSchema,
   operatorSchema,
   ownerKeySchema,
+  retryActSchema,
   signedActSchema,
 } from '../deploy/act'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
@@ -39,7 +42,6 @@ export const evidenceTargetSchema = z.strictObject({
   receiver: hexSchema(20),
   setVersion: z.int().min(1),
   feed: z.boolean(),
-  group: hexSchema(20).exactOptional(),
   deliveryMultiplier: z.int().min(2).exactOptional(),
 })
 
@@ -51,7 +53,13 @@ export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: R
   validUntil: String(validUntil),
 })
 
-const signedDeploymentActSchema = signedActSchema.extend({ act: deploymentActSchema })
+// Earlier verifiers refuse a field that they do not know, so the terms in formats 1 to 5 have no feed group.
+const terms = deploymentTermsSchema.extend({
+  chains: z.record(deploymentTermsSchema.shape.chains.unwrap().keyType, chainTermsSchema.omit({ group: true })).exactOptional(),
+})
+const [deployAct, upgradeAct, ...otherActs] = deploymentActSchema.options
+const acts = [deployAct.extend({ terms }), upgradeAct.extend({ terms }), ...otherActs] as const
+const signedDeploymentActSchema = signedActSchema.extend({ act: z.discriminatedUnion('action', acts) })
 
 const deploymentSchema = z.strictObject({
   id: deploymentIdSchema,
@@ -174,7 +182,9 @@ export const substrateEvidenceSchema = secondGenerationSchema.extend({
 
 const queuedShape = {
   format: z.literal('phat.evidence/5'),
-  run: firstGenerationSchema.shape.run.extend({ act: signedActSchema.nullable() }),
+  run: firstGenerationSchema.shape.run.extend({
+    act: signedActSchema.extend({ act: z.discriminatedUnion('action', [...acts, retryActSchema]) }).nullable(),
+  }),
 }
 
 /**
@@ -187,12 +197,33 @@ const queuedSchema = z.discriminatedUnion('base', [
   substrateEvidenceSchema.extend({ ...queuedShape, base: substrateEvidenceSchema.shape.format }),
 ])
 
+const groupedShape = {
+  format: z.literal('phat.evidence/6'),
+  deployment: secondGenerationSchema.shape.deployment.extend({ signedAct: signedActSchema.extend({ act: deploymentActSchema }) }),
+  run: queuedShape.run,
+}
+const group = hexSchema(20).exactOptional()
+
+/** Format 6 is for deployments with a feed group. It adds the group to the terms and targets of format 5, whether or not the run was queued. */
+const groupedSchema = z.discriminatedUnion('base', [
+  secondGenerationSchema.extend({
+    ...groupedShape,
+    base: secondGenerationSchema.shape.format,
+    targets: z.record(z.string(), z.array(evidenceTargetSchema.extend({ group }))),
+  }),
+  substrateEvidenceSchema.extend({
+    ...groupedShape,
+    base: substrateEvidenceSchema.shape.format,
+    targets: z.record(z.string(), z.array(substrateEvidenceSchema.shape.targets.valueType.element.extend({ group }))),
+  }),
+])
+
 /** Everything about one run that a replay needs; secrets are masked by name. Times are Unix ms, wei and PHA decimal or whole. */
 export const evidenceSchema = z.discriminatedUnion(
   'format',
-  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema],
+  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema, groupedSchema],
   {
-    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/5.' : undefined),
+    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/6.' : undefined),
   },
 )
 

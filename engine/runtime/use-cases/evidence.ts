@@ -144,7 +144,8 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   }
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
-  const format = isFormat5 ? { format: 'phat.evidence/5', base: parts.format } : {}
+  const hasGroup = Object.values(act.terms.chains ?? {}).some(({ group }) => group)
+  const format = hasGroup || isFormat5 ? { format: hasGroup ? 'phat.evidence/6' : 'phat.evidence/5', base: parts.format } : {}
   return evidenceSchema.parse({ ...parts, ...format, contentHash: `0x${'00'.repeat(32)}` })
 }
 

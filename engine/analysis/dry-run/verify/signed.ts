@@ -50,7 +50,7 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   const trigger = triggerOf(bundle.content, catalogue, deployment.id, await checkRequestContract(replay))
   if (!trigger) return throwDifference('The bundle has no trigger.')
   const isTimed = !isQueuedTrigger(trigger)
-  replay.isQueued = replay.evidence.format === 'phat.evidence/5' && (!isTimed || isRetry(run))
+  replay.isQueued = 'base' in evidence && (!isTimed || isRetry(run))
   if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
   if (isTimed) assertEqual('run.input', run.input, trigger.input(run.dueMs))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)

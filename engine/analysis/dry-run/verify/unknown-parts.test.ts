@@ -61,5 +61,6 @@ test('a released format of evidence keeps its fields', () => {
     '0x8d5b95f2a79ea826',
     '0xc4d7da4f5d103b03',
     '0x1f92702c0c7d13ef',
+    '0x68908ee71cf1f7e7',
   ])
 })
