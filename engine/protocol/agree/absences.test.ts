@@ -115,6 +115,15 @@ test('without optional values such a run fails, and counts against the feed only
   expect([counted.kind, counted.blockedFeeds]).toEqual(['fail', undefined])
 })
 
+test('a failed write is not skipped if a brick before it would store it as done', async () => {
+  const nodes = { sum: ['counter', { count: 'sum' }], total: ['feed-write', { decimals: 0 }] }
+  const counting = pairsGraph({ nodes, wires: 'eth.value>sum.value sum.value>total.value' })
+  const of = bundleOf(counting)
+  const held = { ...HOLDS_100, 'eth-feed/0': { amount: '0.4', updatedAtMs: 500 } }
+  const tail = await tailOf(agree({ btc: SAME, eth: SAME.map(() => 0.4), sol: SAME }, { of }), held, of)
+  expect([tail.kind, tail.code, tail.blockedFeeds]).toEqual(['fail', 'value_lost', undefined])
+})
+
 describe.each([
   ['Fallback', { bad: ['fallback'] }, 'btc.value>bad.value1 eth.value>bad.value2'],
   ['Merge', { bad: ['merge'] }, 'btc-gate.value>bad.value1 eth.value>bad.value2'],

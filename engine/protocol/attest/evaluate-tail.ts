@@ -197,10 +197,19 @@ function classify(
   if (kind !== 'fail') return goAhead(kind)
   const { blockedFeeds, ...why } = whyFailed(bundle, traces, absent)
   if (!blockedFeeds) return { kind, ...why }
-  // A failed run stores no state and performs no effect. With optional values, one feed’s failure must not cost the others those.
-  if (optionalValuesOf(steps, catalogue).size > 0) return goAhead('skip')
-  const bricks = steps.map(({ brick, version }) => findBrick(catalogue, brick, version))
-  const holdsUpOthers = dueEffects(bundle, traces).length > 0 || bricks.some((brick) => brick?.stateful && brick.state?.reads !== 'settled')
+  // The state of Deviation only records what a feed shows anyway.
+  const stateful = steps.filter(({ brick, version }) => {
+    const { stateful, state } = findBrick(catalogue, brick, version) ?? {}
+    return stateful && (state?.reads !== 'settled' || state.afterWrite)
+  })
+  // A failed run stores no state and performs no effect. With optional values, one feed’s failure must not cost the others those, unless
+  // its own bricks would then count the failed write as done.
+  if (optionalValuesOf(steps, catalogue).size > 0) {
+    const upstream = new Set(blockedFeeds.filter((id) => !absent?.some(({ blocks }) => blocks.includes(id))))
+    for (const { id, inputs } of steps.toReversed()) if (upstream.has(id)) for (const { node } of Object.values(inputs)) upstream.add(node)
+    if (!stateful.some(({ id }) => upstream.has(id))) return goAhead('skip')
+  }
+  const holdsUpOthers = stateful.length > 0 || dueEffects(bundle, traces).length > 0
   return { kind, ...why, ...(!holdsUpOthers && { blockedFeeds }) }
 }
 
