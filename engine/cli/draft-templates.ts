@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { SearchableTemplate } from '../importers/sentence'
 import { compareTemplates, templateKeywords } from '../importers/template-listings'
+import { expandGraph } from '../workflow/graph/custom/expand'
 import { parseGraphText } from '../workflow/graph/parse-graph'
 
 /** The folder of the templates: in a clone, in an installed package, or next to this source file. */
@@ -16,9 +17,9 @@ export async function readTemplates(folder: string): Promise<SearchableTemplate[
     files.map(async (file) => {
       const parsed = parseGraphText(await readFile(path.join(folder, file), 'utf8'))
       if (!parsed.ok) return []
-      const { name, meta, nodes } = parsed.graph
+      const { name, meta } = parsed.graph
       const slug = path.basename(file, '.json')
-      const brickIds = nodes.map(({ brick }) => brick)
+      const brickIds = expandGraph(parsed.graph).graph.nodes.map(({ brick }) => brick)
       return [{ slug, name, summary: meta.summary, tags: meta.tags, keywords: templateKeywords(slug, brickIds) }]
     }),
   )

@@ -14,10 +14,10 @@ import {
   zeroHash,
 } from 'viem'
 import { publicKeyToAddress } from 'viem/accounts'
+import { encodeGroupWrite, type GroupEntry, groupDeliveryGas } from '../protocol/attest/group-call'
 import { handoverDigest, type ReportBody, reportDigest } from '../protocol/attest/report-digest'
 import { quorumOf } from '../protocol/committee/committee'
 import { encodeFeedWrite, encodeSettle, forwarderAddress, signersHash } from '../protocol/settle/encode'
-import { encodeGroupWrite, type GroupEntry, groupDeliveryGas } from '../protocol/settle/feed-group'
 import {
   createGroupCall,
   createMovableFeedCall,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Address } from 'viem'
 import { expect, test } from 'vitest'
-import { decodeGroupWrite, encodeGroupWrite, feedsPerReport, groupDeliveryGas } from '../protocol/settle/feed-group'
+import { decodeGroupWrite, encodeGroupWrite, feedsPerReport, groupDeliveryGas } from '../protocol/attest/group-call'
 import { MAX_TRANSACTION_GAS } from '../protocol/settle/gas'
 import { feedAbi } from './abi.gen'
 import { isDelivered } from './anchor-lab.fixture'

@@ -1,6 +1,6 @@
 import { type Address, encodeDeployData, encodeFunctionData, type Hex, keccak256 } from 'viem'
+import { encodeGroupWrite, type GroupEntry, groupDeliveryGas } from '../protocol/attest/group-call'
 import { encodeRedeliver } from '../protocol/settle/encode'
-import { encodeGroupWrite, type GroupEntry, groupDeliveryGas } from '../protocol/settle/feed-group'
 import { feedAbi, feedGroupAbi } from './abi.gen'
 import { createAnchorLab, deploymentOf, hashOfName, keysOf, VALIDITY_S } from './anchor-lab.fixture'
 import { feedBytecode, feedGroupBytecode } from './bytecode.gen'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { type Address, getAddress, type Hex, zeroAddress } from 'viem'
 import { expect } from 'vitest'
-import { encodeGroupWrite, type GroupEntry } from '../protocol/settle/feed-group'
+import { encodeGroupWrite, type GroupEntry } from '../protocol/attest/group-call'
 import { feedAbi, feedGroupAbi } from './abi.gen'
 import { DAY_S, keyOf, VALIDITY_S } from './anchor-lab.fixture'
 import { createGroupLab, type GroupLab, MAIN, OPERATORS, OTHER } from './group-lab.fixture'

@@ -3,7 +3,7 @@ import { encodeFunctionData } from 'viem'
 import { expect, test } from 'vitest'
 import { feedGroupAbi } from '../../contracts/abi.gen'
 import { encodeFeedWrite } from '../settle/encode'
-import { decodeGroupWrite, encodeGroupWrite, feedsPerReport } from '../settle/feed-group'
+import { decodeGroupWrite, encodeGroupWrite, feedsPerReport } from './group-call'
 import { groupWrites, writesFor, writesOf } from './group-writes'
 
 const NOW = 1_795_357_920_000

@@ -1,8 +1,8 @@
 import type { Hex } from 'viem'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import { encodeGroupWrite, feedsPerReport, groupDeliveryGas } from '../settle/feed-group'
 import type { ResolvedTarget, SlotReport } from './attestation'
+import { encodeGroupWrite, feedsPerReport, groupDeliveryGas } from './group-call'
 
 type Targets = Readonly<Record<string, readonly ResolvedTarget[]>>
 

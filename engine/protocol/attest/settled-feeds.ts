@@ -20,7 +20,7 @@ export function settledFor(
   catalogue: Catalogue,
 ): Record<string, readonly SettledValue[]> {
   const settled: Record<string, readonly SettledValue[]> = {}
-  const feeds = new Map(settlements.map(({ node, feed }) => [node, feed]))
+  const feeds = new Map(settlements.toReversed().map(({ node, feed }) => [node, feed]))
   for (const step of steps) {
     if (!step.guards || settledKeys(step.guards, targets).length === 0) continue
     settled[step.id] = step.guards.flatMap((node) => {

@@ -13,5 +13,7 @@ export function cachePerPlan<Result>(compute: (steps: readonly BundleStep[], cat
   }
 }
 
-/** Indexes a plan’s steps by id. */
-export const stepsById = cachePerPlan((steps): ReadonlyMap<string, BundleStep> => new Map(steps.map((step) => [step.id, step])))
+/** Indexes a plan’s steps by id. Of several steps with one id, which the compiler never makes, the first counts. */
+export const stepsById = cachePerPlan(
+  (steps): ReadonlyMap<string, BundleStep> => new Map(steps.toReversed().map((step) => [step.id, step])),
+)

@@ -1,7 +1,7 @@
 import { type Address, encodeFunctionData, getAbiItem, type Hex, toFunctionSelector } from 'viem'
 import { feedFactoryAbi, oracleAnchorAbi, phatFeedAbi, phatReceiverAbi } from '../../contracts/abi.gen'
+import { encodeAddress, encodeBytes, encodeBytes32, encodeUint } from '../attest/abi-words'
 import type { ReportBody } from '../attest/report-digest'
-import { encodeAddress, encodeBytes, encodeBytes32, encodeUint } from './abi-words'
 import type { FeedKey } from './addresses'
 import { type MemberSignature, packSignatures, packSigners } from './signers'
 

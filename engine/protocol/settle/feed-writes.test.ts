@@ -1,7 +1,7 @@
 import { encodeFunctionData } from 'viem'
 import { expect, test } from 'vitest'
 import { feedAbi } from '../../contracts/abi.gen'
-import { encodeGroupWrite } from './feed-group'
+import { encodeGroupWrite } from '../attest/group-call'
 import { decodeFeedWrites, storedFeedWrites } from './feed-writes'
 
 const [a, b, c, group] = ['aa', 'bb', 'cc', 'dd'].map((byte) => `0x${byte.repeat(20)}` as const)

@@ -1,4 +1,4 @@
-import { decodeGroupWrite } from './feed-group'
+import { decodeGroupWrite } from '../attest/group-call'
 
 /** One feed’s value in a report. */
 export interface FeedWrite {

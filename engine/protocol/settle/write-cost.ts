@@ -1,6 +1,6 @@
 // The cost model behind every estimate that a user sees: a setup’s funding, a quote, a dry run and a backtest.
 
-import { feedsPerReport, groupDeliveryGas } from './feed-group'
+import { feedsPerReport, groupDeliveryGas } from '../attest/group-call'
 import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, GROUP, minChargedShareOf, settleGas } from './gas'
 import { type Surcharges, surchargeWei, type Work } from './surcharges'
 

@@ -32,7 +32,7 @@ async function readFeeds(
       // With several gates before a feed, the state does not say which of them wrote last.
       lastPasses.set(key, lastPasses.has(key) ? null : (passed ?? null))
     }
-  const feeds = new Map(bundle.content.settlements.map(({ node, feed }) => [node, feed]))
+  const feeds = new Map(bundle.content.settlements.toReversed().map(({ node, feed }) => [node, feed]))
   // Finding the block takes several requests, so it is done once for each chain.
   const readers = new Map<string, Promise<ReadFeed> | undefined>()
   const entries = [...lastPasses].map(async ([key, passed]) => {

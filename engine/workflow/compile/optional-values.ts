@@ -1,5 +1,4 @@
 import { type Brick, inputPorts } from '../../../bricks/kit'
-import type { BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick } from './catalogue'
 import type { Step } from './plan'
 
@@ -59,16 +58,17 @@ function isSkipped({ brick, config, inputs, loop }: WiredStep, empty: ReadonlySe
   return Object.entries(inputs).some(([port, { node }]) => empty.has(node) && ports?.[port]?.absent !== 'omit')
 }
 
+type PlanStep = Omit<WiredStep, 'brick'> & Pick<Step, 'brick' | 'version' | 'part'>
 type SkippedSteps = ReadonlyMap<string, ReadonlySet<string>>
 
-const cache = new WeakMap<readonly BundleStep[], { catalogue: Catalogue; optional: SkippedSteps }>()
+const cache = new WeakMap<readonly PlanStep[], { catalogue: Catalogue; optional: SkippedSteps }>()
 
 /**
  * Returns the agree steps of a plan whose value may be absent, each with the steps that are then skipped. The coordinator can cause an
  * absence by its choice of observations, so a value whose absence would do more than skip work is required, whatever its setting says. The
  * compiler refuses such a workflow, but a bundle need not come from it.
  */
-export function optionalValuesOf(steps: readonly BundleStep[], catalogue: Catalogue): SkippedSteps {
+export function optionalValuesOf(steps: readonly PlanStep[], catalogue: Catalogue): SkippedSteps {
   const cached = cache.get(steps)
   if (cached?.catalogue === catalogue) return cached.optional
   // With a repeated id, a wire would not name one step.

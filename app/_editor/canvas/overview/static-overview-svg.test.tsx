@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
+import { withCustomBricks } from '@/app/_graph/custom-bricks'
 import { bricks } from '@/bricks'
 import { catalogueOf, type Graph, type Group, parseGraphText } from '@/engine/core'
 import { compileGraph } from '../../state/compiled'
@@ -23,8 +24,9 @@ it('takes bricks for what the compiler will say of them', () => {
     const sized = new Set(graph.nodes.map(({ brick }) => graph.nodes.find((node) => node.brick === brick)?.id))
     const look = (brickLayouts: ReturnType<typeof estimateBrickLayouts>) =>
       [...brickLayouts].map(([id, { zone, width, height }]) => ({ id, zone, ...(sized.has(id) && { width, height }) }))
-    const drawn = new BrickLayoutCache(catalogue).brickLayoutsOf(graph, compileGraph(graph, catalogue), false)
-    expect(look(estimateBrickLayouts(graph, catalogue)), graph.name).toEqual(look(drawn))
+    const known = withCustomBricks(catalogue, graph)
+    const drawn = new BrickLayoutCache(known).brickLayoutsOf(graph, compileGraph(graph, catalogue), false)
+    expect(look(estimateBrickLayouts(graph, known)), graph.name).toEqual(look(drawn))
   }
 })
 

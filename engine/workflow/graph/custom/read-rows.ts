@@ -29,8 +29,8 @@ export function idOfKey(key: string): string {
 /** Reads an instance’s table. A row without a usable key is left out, and so is an invalid value. Codes: `bad_rows`, `bad_parameter`. */
 export function readRows(node: GraphNode, { parameters }: BrickDefinition, repeat: Repeat): { rows: Row[]; diagnostics: Diagnostic[] } {
   const diagnostics: Diagnostic[] = []
-  const report = (path: string, message: string, code = 'bad_rows') =>
-    void diagnostics.push({ severity: 'error', code, node: node.id, path, message })
+  const report = (path: string, message: string, isValue = false) =>
+    void diagnostics.push({ severity: 'error', code: isValue ? 'bad_parameter' : 'bad_rows', node: node.id, path, message })
   const table = node.config[ROWS]
   const keyLabel = parameters.find(({ name }) => name === repeat.key)?.label || repeat.key
   const columns = [repeat.key, ...repeat.overrides]
@@ -57,7 +57,7 @@ export function readRows(node: GraphNode, { parameters }: BrickDefinition, repea
       parameters.flatMap((parameter) => {
         const value = columns.includes(parameter.name) ? ownEntryOf(item, parameter.name) : undefined
         const misfit = value !== undefined && explainMisfit(parameter, value)
-        if (misfit) report(`${path}.${parameter.name}`, `${name}: ${misfit}`, 'bad_parameter')
+        if (misfit) report(`${path}.${parameter.name}`, `${name}: ${misfit}`, true)
         return value === undefined || misfit ? [] : [[parameter.name, value] as const]
       }),
     )
