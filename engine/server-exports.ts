@@ -86,6 +86,7 @@ export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/sur
 export {
   costWei,
   groupWorksOf,
+  isGroupCostly,
   type Metering,
   repeatWork,
   shareOfWork,

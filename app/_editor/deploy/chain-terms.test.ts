@@ -33,6 +33,11 @@ it('follows the owner’s choice, unless the chain has no feed', () => {
   expect(termsOf({ a: [{ chain: LOCAL, contract: addressOfByte(9) }] }, undefined, { group: true })).not.toHaveProperty('group')
 })
 
+it('preselects no group on a chain where it can cost more', () => {
+  const read = readChains({ a: own, b: own }, formOf(), { chains: [{ ...localChain, isGroupCostly: true }] })
+  expect(read.chains[LOCAL]).not.toHaveProperty('group')
+})
+
 it('gives a group of existing feeds the controller that was entered', () => {
   const controller = addressOfByte(7)
   expect(termsOf({ a: takenOver }, runningTerms, { controller, group: true })).toMatchObject({ controller, group: true })

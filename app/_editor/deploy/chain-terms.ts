@@ -7,7 +7,7 @@ import { readSubstrateTerms, type SubstrateForm } from './substrate/substrate-te
 
 /** A chain of this installation, as far as the terms depend on it. The optional fields exist in one family only. */
 export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
-  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'samples' | 'local'>> &
+  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'isGroupCostly' | 'samples' | 'local'>> &
   Partial<Pick<SubstrateChainInfo, 'ss58Prefix' | 'isWritable'>>
 
 /** The feed settings of one chain, as they are typed. An empty controller means nobody. */
@@ -58,12 +58,12 @@ export function countFeedsOn(chain: string, targets: Targets): Record<'own' | 'a
  * the feeds’ addresses.
  */
 export function hasGroupOn(
-  chain: string,
+  { id: chain, isGroupCostly }: Pick<OfferedChain, 'id' | 'isGroupCostly'>,
   { targets, chains }: { targets: Targets; chains: Readonly<Record<string, ChainDraft>> },
   running: DeploymentTerms | undefined,
 ): boolean {
   const { own, all } = countFeedsOn(chain, targets)
-  const preset = running ? running.chains?.[chain]?.group === true : own >= MIN_FEEDS_TO_GROUP
+  const preset = running ? running.chains?.[chain]?.group === true : own >= MIN_FEEDS_TO_GROUP && !isGroupCostly
   return all > 0 ? (chains[chain]?.group ?? preset) : preset
 }
 
@@ -88,7 +88,7 @@ export function readChains(
       chains[id] = substrateTerms.terms
       continue
     }
-    const group = hasGroupOn(id, { targets, chains: form.chains }, running)
+    const group = hasGroupOn(chain ?? { id }, { targets, chains: form.chains }, running)
     // The controller is shown only for a chain on which a contract is created, so any other chain keeps the one that was signed.
     const isShown =
       (group && countFeedsOn(id, targets).all > 0) || chainTargets.some(({ contract }) => contract === 'feed' || contract === 'requests')

@@ -37,7 +37,8 @@ export const feedTexts = {
       share: 'For a group, a later write is one feed’s share of a run in which all are due. The maximum assumes such runs.',
     },
     freeze: 'The controller can freeze the group at once.',
-    noFreeze: 'Without a controller nobody can freeze the group, and adding one later gives the feeds new addresses.',
+    noFreeze:
+      'Without a controller nobody can freeze the group, and adding one later creates another group, with new addresses for its own feeds.',
     controllerHelp: 'This account can freeze the group, and move it to another deployment with two days’ notice.',
     noController: 'Without a controller, only a move of each feed can give it another writer.',
   },

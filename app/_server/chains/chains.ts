@@ -1,6 +1,6 @@
 import type { ChainInfo } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { ANCHOR_ADDRESS, type Chain, hasAnchorV2 } from '@/engine/server'
+import { ANCHOR_ADDRESS, type Chain, hasAnchorV2, isGroupCostly } from '@/engine/server'
 import { database } from '../database'
 import { installation } from '../installation'
 import { coinPriceOf } from './coin-prices'
@@ -89,6 +89,7 @@ async function viewChain(
     feedFactory,
     secondAnchor: isSecondGeneration ? ANCHOR_ADDRESS : null,
     deliveryMultiplier: gas.deliveryMultiplier ?? 1,
+    ...(isGroupCostly(id, gas.deliveryMultiplier) && { isGroupCostly: true }),
     samples: samplesOf(chain.settings),
     // Other chains’ URLs may hold an access key.
     publicRpcUrl: local ? (rpcUrls[0] ?? null) : null,

@@ -101,6 +101,13 @@ test('a target on Polkadot Hub is called untested in both generations', () => {
   expect(codesOf(versionOn(BASE), undefined, [base, hub])).toEqual([])
 })
 
+test('a group of existing feeds is warned that nobody can freeze it', () => {
+  const { content, terms } = versionOn(BASE, { settings: { controller: zeroAddress, group: true } })
+  const targets = { write: [{ chain: BASE, contract: ACCOUNT, feed: true }] }
+  const heir = { content, terms: { ...terms, targets } }
+  expect([codesOf(heir), codesOf(heir, heir)]).toEqual([['no_controller!'], []])
+})
+
 test('a new group is warned of its settings, and a feed that joins a running group is not', () => {
   const grouped = versionOn(BASE, { settings: { controller: zeroAddress, group: true } })
   const targets = { ...grouped.terms.targets, added: [{ chain: BASE, contract: 'feed' }] }

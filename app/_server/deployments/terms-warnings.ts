@@ -42,21 +42,22 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
   const createsOn = (id: string, kind: string) => created.some(({ chain, contract }) => chain === id && contract === kind)
   const general = [...demoWarnings(next, targetChains, chains), ...untestedChainWarnings(targetChains)]
   if (!next.terms.chains) return [...general, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
-  return [
-    ...general,
-    ...targetChains.flatMap((chain) => settingWarnings(chain, next.terms, createsOn(chain.id, 'feed'), createsOn(chain.id, 'requests'))),
-  ]
+  return [...general, ...targetChains.flatMap((chain) => settingWarnings(chain, next.terms, (kind) => createsOn(chain.id, kind)))]
 }
 
-/** The EVM feeds and routers that a version creates. `key` holds what their addresses depend on within one deployment. */
+/** The EVM feeds, groups and routers that a version creates. `key` holds what their addresses depend on within one deployment. */
 function ownContractsOf({ content, terms }: Version) {
   return Object.entries(terms.targets).flatMap(([node, targets]) =>
-    targets.flatMap(({ chain, contract }) => {
-      if (!traitsOf(chain).hasContracts || (contract !== 'feed' && contract !== 'requests')) return []
+    targets.flatMap(({ chain, contract, feed: isInherited }): { chain: string; contract: string; key: string }[] => {
       const { controller, keepsAll, group } = terms.chains?.[chain] ?? {}
+      const ownGroup =
+        group && (isInherited || contract === 'feed')
+          ? [{ chain, contract: 'group', key: JSON.stringify([chain, controller, 'group']) }]
+          : []
+      if (!traitsOf(chain).hasContracts || (contract !== 'feed' && contract !== 'requests')) return ownGroup
       const feed = content.settlements.find((settlement) => settlement.node === node)?.feed
       const feedKeyParts = contract === 'feed' ? [node, feed?.decimals, feed?.description, keepsAll, group] : []
-      return { chain, contract, key: JSON.stringify([chain, controller, ...feedKeyParts]) }
+      return [...ownGroup, { chain, contract, key: JSON.stringify([chain, controller, ...feedKeyParts]) }]
     }),
   )
 }
@@ -94,19 +95,18 @@ function untestedChainWarnings(targetChains: readonly ChainFacts[]): DeploymentW
 function settingWarnings(
   { id, name, local }: ChainFacts,
   terms: Version['terms'],
-  hasFeed: boolean,
-  hasRouter: boolean,
+  creates: (kind: 'feed' | 'group' | 'requests') => boolean,
 ): DeploymentWarning[] {
+  const [hasFeed, hasGroup, hasRouter] = [creates('feed'), creates('group'), creates('requests')]
   const { controller, keepsAll, group } = terms.chains?.[id] ?? {}
-  const feed = group ? 'feed group' : 'feed'
   const warnings: DeploymentWarning[] = []
   // The local chain disappears together with the installation and its simulated workers, so a controller matters there only if named
   // operators lose their keys.
-  if ((hasFeed || hasRouter) && controller === zeroAddress && (!local || operatorsOf(terms)))
+  if ((hasFeed || hasGroup || hasRouter) && controller === zeroAddress && (!local || operatorsOf(terms)))
     warnings.push({
       code: 'no_controller',
       chain: id,
-      message: `The ${hasFeed ? feed : 'router'} on ${name} has no controller. If ${operatorsOf(terms) ? 'too many of its operators leave or lose their keys' : 'this installation or the committee’s keys are lost'}, nobody can ever write to it again.${hasFeed && group ? ' Nobody can freeze it either.' : ''}`,
+      message: `The ${hasGroup ? 'feed group' : hasFeed ? 'feed' : 'router'} on ${name} has no controller. If ${operatorsOf(terms) ? 'too many of its operators leave or lose their keys' : 'this installation or the committee’s keys are lost'}, nobody can ever write to it again.${hasGroup ? ' Nobody can freeze it either.' : ''}`,
       remedy: `Adding one later changes the address, so name it now: in the deploy sheet, in terms.chains, or with --controller ${id}=ADDRESS. To do without, pass --controller ${id}=none.`,
       ...(!local && { needsConfirmation: true }),
     })

@@ -13,6 +13,7 @@ import {
   groupWorksOf,
   hasAnchorV2,
   intrinsicGas,
+  isGroupCostly,
   NO_SURCHARGES,
   phatFeedDeployed,
   readGroup,
@@ -188,7 +189,7 @@ const chainTermsOf = oncePerRequest(async (chain, context): Promise<ChainTerms |
   const { terms } = context
   const { id, gas } = chain.settings
   if (!(terms ? terms.chains : await hasAnchorV2(chain))) return undefined
-  const group = !terms && countFeedsOn(id, context) >= MIN_FEEDS_TO_GROUP
+  const group = !terms && countFeedsOn(id, context) >= MIN_FEEDS_TO_GROUP && !isGroupCostly(id, gas.deliveryMultiplier)
   const preselected = { controller: ZERO_ADDRESS, keepsAll: true, ...(group && { group }) } as const
   return terms?.chains?.[id] ?? { ...preselected, deliveryMultiplier: gas.deliveryMultiplier ?? 1 }
 })

@@ -17,7 +17,10 @@ const MAX_NAMED = 3
  * Warns about feeds that a new version stops updating, and about existing feeds that would reject its values or have another description.
  */
 export function feedWarnings(changes: readonly FeedChange[], targets: readonly Target[], chains: Chains): Warning[] {
-  const all = [...changes.flatMap((change) => abandonedFeedWarnings(change, targets, chains)), ...targets.flatMap(existingFeedWarnings)]
+  const all = [
+    ...changes.flatMap((change) => abandonedFeedWarnings(change, targets, chains)),
+    ...targets.flatMap((target) => existingFeedWarnings(target, chains)),
+  ]
   const kinds = all.map(({ summary, chainName }, at) => (summary ? JSON.stringify(summary(chainName)) : at))
   return all.flatMap(({ code, message, remedy, chainName, summary }, at) => {
     const alike = all.filter((_, index) => kinds[index] === kinds[at]).map(({ description }) => description)
@@ -56,15 +59,27 @@ function abandonedFeedWarnings({ chain, chainName, was, now }: FeedChange, targe
   ]
 }
 
-function existingFeedWarnings({ address, chainName, forwarder, group, feed }: Target): FeedWarning[] {
+function existingFeedWarnings({ chain, address, chainName, forwarder, group, feed }: Target, chains: Chains): FeedWarning[] {
   if (!feed?.control) return []
-  const { writer, controller, description } = feed.control
+  const { writer, controller, description, pendingMove } = feed.control
   const named = { chainName, description: feed.description }
   const remedy = controller
     ? `Its controller, ${controller}, must call proposeMove with this deployment’s ${group ? 'feed group' : 'forwarder'}. Anyone can call move two days later.`
     : 'It has no controller, so it can never be moved. Write to a new feed instead.'
   const warnings: FeedWarning[] = []
-  if (!isAddressEqual(writer, group ?? forwarder))
+  const wanted = group ?? forwarder
+  const [before, after] = [chains.was?.[chain], chains.now?.[chain]]
+  const changesWriter = before && after && (before.group !== after.group || (after.group && before.controller !== after.controller))
+  const isMoveReady = pendingMove?.state === 'ready' && isAddressEqual(pendingMove.writer, wanted)
+  if (!isAddressEqual(writer, wanted) && changesWriter && !isMoveReady) {
+    const cause = 'because the new version changes the group or its controller'
+    const advice = `Keep those settings. Otherwise each feed’s controller must propose a move to ${wanted} two days before you sign.`
+    warnings.push({
+      ...{ ...named, code: 'feed_writer_changed', remedy: advice },
+      message: `The feed ${address} on ${chainName} will not be updated until it is moved, ${cause}.`,
+      summary: (feeds) => ({ message: `${feeds} will not be updated until they are moved, ${cause}.`, remedy: advice }),
+    })
+  } else if (!isAddressEqual(writer, wanted))
     warnings.push({
       ...{ ...named, code: 'feed_not_moved', remedy },
       message: `The feed ${address} on ${chainName} has another writer, and rejects this deployment’s values until it is moved.`,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { webhookLimitWarnings } from './quote-warnings'
+import { resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 
 test('a quote warns of the installation’s limits that are lower than the webhook’s, and names them', () => {
   const limits = { perDeployment: 600, perOwner: 1_200 }
@@ -12,4 +12,10 @@ test('a quote warns of the installation’s limits that are lower than the webho
     },
   ])
   expect(webhookLimitWarnings(6_000, limits)[0]?.remedy).toContain('PHAT_DEPLOYMENT_RUNS and PHAT_OWNER_RUNS')
+})
+
+test('a group’s first run needs a balance that covers its gas limits at the max fee', () => {
+  const codesOf = (balanceWei: string, group?: object) =>
+    resourceWarnings([], [{ group, weiPerFirstWrite: '100', relayer: { low: false, balanceWei } }]).map(({ code }) => code)
+  expect([codesOf('299', {}), codesOf('300', {}), codesOf('299')]).toEqual([['relayer_low'], [], []])
 })

@@ -37,7 +37,7 @@ export async function deployWorkflow(
     const applied = sent.get(plan.signature ?? '')
     if (applied) return applied
     await onPlan(plan)
-    const abandonedFeedWarning = plan.warnings.find(({ code }) => code === 'feed_left')
+    const abandonedFeedWarning = plan.warnings.find(({ code }) => code === 'feed_left' || code === 'feed_writer_changed')
     if (abandonedFeedWarning && !mayAbandonFeeds)
       throw new Fault('feed_left', `The upgrade was refused, because it would abandon a feed. ${abandonedFeedWarning.message}`, {
         remedy: `${abandonedFeedWarning.remedy} To upgrade anyway, add --abandon-feeds.`,

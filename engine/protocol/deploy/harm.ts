@@ -4,7 +4,7 @@ export type Harm = (typeof HARMS)[number]
 
 /** The codes of the compiler’s and the quote’s warnings, by their harm. */
 const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
-  consumers: ['feed_left', 'router_moved'],
+  consumers: ['feed_left', 'feed_writer_changed', 'router_moved'],
   state: ['state_discarded', 'deduplication_changed'],
   data: [
     ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs', 'insecure_url'],

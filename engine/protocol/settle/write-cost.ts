@@ -1,7 +1,7 @@
 // The cost model behind every estimate that a user sees: a setup’s funding, a quote, a dry run and a backtest.
 
 import { feedsPerReport, groupDeliveryGas } from '../attest/group-call'
-import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, GROUP, minChargedShareOf, settleGas } from './gas'
+import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, GROUP, MIN_FEEDS_TO_GROUP, minChargedShareOf, settleGas } from './gas'
 import { type Surcharges, surchargeWei, type Work } from './surcharges'
 
 /**
@@ -100,6 +100,13 @@ export function groupWorksOf(
     values: sumWork(counts.map((count) => reportOf(count, keepsAll ? GROUP.newRound : GROUP.round).value)),
   }
 }
+
+/**
+ * Whether a group can cost more gas than separate writes on a chain, however many feeds it has. That is so if the chain charges for the
+ * unused part of the group’s gas limit, or if a report has room for only one feed.
+ */
+export const isGroupCostly = (chain: string, deliveryMultiplier?: number): boolean =>
+  minChargedShareOf(chain) > 0 || feedsPerReport(deliveryMultiplier) < MIN_FEEDS_TO_GROUP
 
 /** Adds up the work of several transactions. */
 export const sumWork = (works: readonly Work[]): Work =>

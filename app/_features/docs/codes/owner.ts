@@ -231,6 +231,12 @@ export const ownerCodes: CodeGroup = {
         'The new version changes a setting that determines the feed’s address. It therefore writes to a new feed, and the old feed keeps its last value. The address depends on the deployment, the brick, the decimals and the description. On the newer (second-generation) contracts, it also depends on the feed’s first controller, its history setting and whether a group writes it.',
       remedy: 'Give consumers the new address, undo the change, or take the old feed over. For a different pair, create a new deployment.',
     },
+    feed_writer_changed: {
+      title: 'An existing feed will need another writer',
+      cause:
+        'The new version adds or removes the feed group, or changes its controller. A feed that was taken over keeps its address, but rejects the values until it is moved to the new writer.',
+      remedy: 'Undo the change, or have the feed’s controller propose the move two days before you sign.',
+    },
     state_discarded: {
       title: 'The upgrade discards state that guards a call',
       cause:
