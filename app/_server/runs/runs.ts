@@ -123,7 +123,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
   const { terms } = withTerms(act, run.deploymentId)
   const facts = (await bundleFacts(db, [version.bundleCid])).get(version.bundleCid)
   const versionFeeds = versionFeedsOf(hex32.parse(run.deploymentId), facts?.settlements ?? [], terms)
-  const groupFeeds = run.settlements.map((row) => describeGroupFeeds(versionFeeds, row))
+  const groupFeeds = run.settlements.map((row) => describeGroupFeeds(versionFeeds, row, events))
   // The slot of a group’s report does not name a step, because the failure is that of all its feeds.
   const slots = [...failedDeliveries, ...run.settlements.filter(({ delivered }) => !delivered)].flatMap(({ slot }) =>
     versionFeeds.groupAt(slot) ? [] : slot,
