@@ -11,6 +11,11 @@ const withGroup = (change: object) => ({
   feedGroups: [{ chain: 'a', forwarder, state: 'active', control: { writer: forwarder }, ...change }],
 })
 const failing = (node: string) => ({ health: { failingFeeds: [{ node }] } })
+const failsWith = (cause: string, chains = ['a'], failureStatuses = ['failed']) => ({
+  health: { state: 'failing', problem: { cause }, failureStatuses },
+  targets: chains.map((chain) => ({ chain })),
+  substrateTargets: [],
+})
 
 test.each<[string, string, object, object?]>([
   ['current', 'within its heartbeat', {}],
@@ -29,6 +34,12 @@ test.each<[string, string, object, object?]>([
   ['group_moved', 'if its group has another writer', {}, withGroup({ control: { writer: other } })],
   ['failing', 'if health names it, even before it exists', { now: { state: 'absent' }, control: null }, failing('btc')],
   ['current', 'if health names another feed', {}, failing('eth')],
+  ['stopped', 'while every run fails', {}, failsWith('runs_failing')],
+  ['stopped', 'on every chain while no engine runs', {}, failsWith('engine_down', ['a', 'b'])],
+  ['stopped', 'while the relayer of the only chain has no funds', {}, failsWith('relayer_unfunded')],
+  ['at_risk', 'while one of several chains fails', {}, failsWith('relayer_unfunded', ['a', 'b'])],
+  ['at_risk', 'while runs settle in part', {}, failsWith('runs_failing', ['a'], ['partly_settled'])],
+  ['current', 'while only other feeds fail', {}, failsWith('feeds_failing')],
   ['paused', 'instead of late', { staleAtMs: NOW }, { status: 'paused' }],
 ])('a feed is %s %s', (state, _, change, part = {}) => {
   const feed = { now: { state: 'live' }, staleAtMs: NOW + 1, control, ...change }

@@ -9,8 +9,10 @@ export const FEED_STATES = {
   group_moved: { label: 'Group moved', tone: 'bad' },
   frozen: { label: 'Frozen', tone: 'bad' },
   failing: { label: 'Failing', tone: 'bad' },
+  stopped: { label: 'Not being updated', tone: 'bad' },
   moving: { label: 'Move pending', tone: 'warn' },
   late: { label: 'Late', tone: 'warn' },
+  at_risk: { label: 'May be affected', tone: 'warn' },
   unknown: { label: 'Unknown', tone: 'warn' },
   absent: { label: 'Not created yet', tone: 'idle' },
   empty: { label: 'No value yet', tone: 'idle' },
@@ -20,17 +22,28 @@ export const FEED_STATES = {
   current: { label: 'Up to date', tone: 'ok' },
 } as const satisfies Record<string, { label: string; tone: Tone }>
 
-type Context = Pick<Deployment, 'status' | 'health' | 'feedGroups'>
+type Context = Pick<Deployment, 'status' | 'health' | 'feedGroups' | 'targets' | 'substrateTargets'>
+
+/** The causes of failure that concern only some feeds, which have states of their own, or no feed. */
+const NARROW_CAUSES = ['feeds_failing', 'feed_not_moved', 'group_frozen', 'group_moved', 'value_held', 'open_items']
+const RUN_CAUSES = ['engine_down', 'trigger_missing', 'trigger_failing']
+const CHAIN_CAUSES = ['chain_removed', 'chain_down', 'chain_stalled', 'relayer_unfunded', 'account_not_open', 'budget_spent']
+
+/** Returns what a deployment’s failure means for its feeds on `chain`. Health tells neither which chain fails, nor which part of a run. */
+function failureStateOf({ health, targets, substrateTargets }: Context, chain: string): 'stopped' | 'at_risk' | undefined {
+  const cause = health.state === 'failing' ? health.problem?.cause : undefined
+  if (cause === undefined || NARROW_CAUSES.includes(cause)) return undefined
+  if (cause === 'runs_failing') return health.failureStatuses?.includes('partly_settled') ? 'at_risk' : 'stopped'
+  const isOnlyChain = [...targets, ...substrateTargets].every((target) => target.chain === chain)
+  return RUN_CAUSES.includes(cause) || (CHAIN_CAUSES.includes(cause) && isOnlyChain) ? 'stopped' : 'at_risk'
+}
 
 /** Whether a group’s controller has given it another writer than the deployment. */
 export const isGroupMoved = ({ control, forwarder }: FeedGroup): boolean => control !== null && !isSameAccount(control.writer, forwarder)
 
-/** Returns the most urgent state of a feed. It is `current` only if the chain shows a value within the feed’s own heartbeat. */
-export function feedStateOf(
-  { status, health, feedGroups }: Context,
-  target: DeploymentTarget | SubstrateTarget,
-  nowMs: number,
-): keyof typeof FEED_STATES {
+/** Returns the most urgent state of a feed. It is `current` only if its value is within its heartbeat, and nothing stops the next write. */
+export function feedStateOf(deployment: Context, target: DeploymentTarget | SubstrateTarget, nowMs: number): keyof typeof FEED_STATES {
+  const { status, health, feedGroups } = deployment
   const { feed } = target
   if (!feed || feed.now.state === 'unknown') return 'unknown'
   const evm = 'address' in target ? target : undefined
@@ -44,7 +57,10 @@ export function feedStateOf(
   if (move && move.state !== 'expired') return 'moving'
   if (status !== 'running') return status
   if (feed.now.state !== 'live') return feed.now.state
+  const failure = failureStateOf(deployment, target.chain)
+  if (failure === 'stopped') return failure
   if (feed.staleAtMs !== undefined && nowMs >= feed.staleAtMs) return 'late'
+  if (failure) return failure
   if (group && group.state === 'unknown') return 'unknown'
   return feed.staleAtMs === undefined ? 'on_demand' : 'current'
 }

@@ -44,6 +44,10 @@ it('shows what the last run wrote where there is no feed', () => {
   expect(show({ lastRun: { ...run, status: 'settled' } })).toContain('3,438.04')
 })
 
+it('shows no value of a run that agreed on several, because it may be another feed’s', () => {
+  expect(show({ lastRun: { ...run, status: 'settled', agreedValues: 20 } })).not.toContain('3,438.04')
+})
+
 it('shows a running deployment’s health with its problem, heartbeat and gas', () => {
   const problem = { cause: 'write_overdue', message: 'The next write is overdue.', sinceMs: 1 }
   const html = show({

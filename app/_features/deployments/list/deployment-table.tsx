@@ -67,9 +67,11 @@ export function DeploymentTable({ deployments, chains, selection, empty }: Props
   return <Table caption={texts.title} columns={shown} rows={deployments} rowKey={({ id }) => id} empty={empty} />
 }
 
-/** The feed’s value or, without a feed, what the last run wrote. A value that a run saw but did not write is not shown. */
+/**
+ * The feed’s value or, without a feed, what the last run wrote. A value that may not have been written, or is one of several, is not shown.
+ */
 function lastValue({ feedValue, lastRun }: DeploymentSummary): string | undefined {
-  const amount = feedValue?.amount ?? (lastRun?.status === 'settled' ? lastRun.amount : undefined)
+  const amount = feedValue?.amount ?? (lastRun?.status === 'settled' && !lastRun.agreedValues ? lastRun.amount : undefined)
   return amount && formatNumber(amount)
 }
 
