@@ -67,6 +67,9 @@ export const deploymentHealthSchema = z.object({
     .array(failingFeedSchema)
     .optional()
     .meta({ description: 'The feeds that are not being updated while others are, the longest failing first. Absent if there are none.' }),
+  otherFeedsState: healthStateSchema
+    .optional()
+    .meta({ description: 'Present with `failingFeeds`: the state of the runs without those feeds. It ignores the age of each value.' }),
 })
 export type DeploymentHealth = z.output<typeof deploymentHealthSchema>
 

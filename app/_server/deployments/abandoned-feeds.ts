@@ -63,7 +63,11 @@ function replacementOf(old: Feed, added: readonly Feed[]): AbandonedFeed['replac
 }
 
 /** Lists a version’s feeds. Those on an EVM chain that was removed from the installation are left out, because their address is unknown. */
-function feedsOf(settlements: BundleContent['settlements'], { targets, ...terms }: Version, deployment: Hex): Feed[] {
+export function feedsOf(
+  settlements: BundleContent['settlements'],
+  { targets, ...terms }: Pick<Version, 'targets' | 'chains'>,
+  deployment: Hex,
+): Feed[] {
   const { chains } = installation()
   return settlements.flatMap((point) => {
     const { node, feed } = point

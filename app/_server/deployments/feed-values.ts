@@ -6,10 +6,14 @@ import { readBundle, signedActSchema, unwrittenFeedSchema } from '@/engine/core'
 import { createLruCache, feedAttributeKey } from '@/engine/server'
 import { bundleTexts } from '../bundles/bundles'
 import { type Database, database } from '../database'
+import { installation } from '../installation'
 import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
+import { readFeed } from '../queries/feed-state'
 import { versionFeedsOf } from '../queries/feed-write'
+import { findLastWriteRuns, type WrittenFeed } from '../queries/last-writes'
 import { withAmounts } from '../queries/run-amounts'
 import { findRuns, summaryColumns, toRunSummary } from '../queries/run-rows'
+import { feedsOf } from './abandoned-feeds'
 import { deviationThresholdOf, toFeedSeries, unitOf, type WrittenValue } from './feed-lines'
 
 const rowSchema = z.object({
@@ -29,32 +33,60 @@ export async function getFeedValues({
   query: { limit, node },
 }: RouteCall<typeof routes.getFeedValues>): Promise<RouteResult<typeof routes.getFeedValues>> {
   const db = database()
-  if (!(await db.deployment.findUnique({ where: { id }, select: { id: true } }))) throw deploymentUnknown(id)
+  const deployment = await db.deployment.findUnique({ where: { id }, select: { version: true } })
+  if (!deployment) throw deploymentUnknown(id)
   const [settled, partly] = await Promise.all([
     findRuns(db, { deployment: id, status: 'settled', limit }),
     findRuns(db, { deployment: id, status: 'partly_settled', limit }),
   ])
-  const rows = rowSchema.array().parse(
-    await db.$queryRaw`select s.run_id, r.version, r.due_ms, s.slot, s.chain, s.receiver, s.payload, s.unwritten
-      from settlement s join run r on r.id = s.run_id
-      where s.run_id = any(${[...settled, ...partly]}) and s.delivered and not s.superseded order by r.created_ms desc`,
-  )
-  const versions = await loadVersions(db, id, [...new Set(rows.map(({ version }) => version))])
+  const recent = await loadValues(db, id, [...settled, ...partly], node)
+  const quiet = node === undefined ? [] : await findQuietFeeds(db, id, { version: deployment.version, node }, recent)
+  const older = await loadValues(db, id, await findLastWriteRuns(db, id, quiet), node)
   const skipped = await findRuns(db, { deployment: id, status: 'skipped', limit })
   return {
     skipped: await amountsOf(db, skipped),
-    feeds: toFeedSeries(
-      rows.flatMap(({ run_id: runId, version, due_ms: atMs, chain, ...report }): WrittenValue[] => {
-        const loaded = versions.get(version)
-        if (!loaded) return []
-        const writes = loaded.feeds.written(report).filter((write) => node === undefined || write.node === node)
-        return writes.map((write) => {
-          const address = familyOf(chain) === 'substrate' ? feedAttributeKey(write.node, write) : write.address
-          return { ...write, ...loaded.describe(write.node), chain, address, version, runId, atMs }
-        })
-      }),
-    ),
+    feeds: toFeedSeries([...recent, ...older.filter((value) => quiet.some((feed) => isValueOf(feed, value)))]),
   }
+}
+
+const isValueOf = ({ chain, address }: Pick<WrittenFeed, 'chain' | 'address'>, value: WrittenValue) =>
+  value.chain === chain && value.address.toLowerCase() === address.toLowerCase()
+
+/** Returns a step’s EVM feeds that hold a value, although the `recent` runs wrote only other feeds. */
+async function findQuietFeeds(
+  db: Database,
+  id: Hex,
+  { version, node }: { version: number; node: string },
+  recent: readonly WrittenValue[],
+): Promise<WrittenFeed[]> {
+  const found = (await loadVersions(db, id, [version])).get(version)?.feedsOfStep(node) ?? []
+  const reads = found.map(async (feed) => {
+    const chain = installation().chains.get(feed.chain)
+    if (!chain || recent.some((value) => isValueOf(feed, value))) return []
+    const now = await readFeed(chain, feed.address, feed.decimals)
+    return now.state === 'live' ? [{ ...feed, updatedAtMs: now.updatedAtMs }] : []
+  })
+  return (await Promise.all(reads)).flat()
+}
+
+/** Decodes the values that these runs wrote, newest first. */
+async function loadValues(db: Database, id: Hex, runs: readonly string[], node: string | undefined): Promise<WrittenValue[]> {
+  if (runs.length === 0) return []
+  const rows = rowSchema.array().parse(
+    await db.$queryRaw`select s.run_id, r.version, r.due_ms, s.slot, s.chain, s.receiver, s.payload, s.unwritten
+      from settlement s join run r on r.id = s.run_id
+      where s.run_id = any(${[...runs]}) and s.delivered and not s.superseded order by r.created_ms desc`,
+  )
+  const versions = await loadVersions(db, id, [...new Set(rows.map(({ version }) => version))])
+  return rows.flatMap(({ run_id: runId, version, due_ms: atMs, chain, ...report }): WrittenValue[] => {
+    const loaded = versions.get(version)
+    if (!loaded) return []
+    const writes = loaded.feeds.written(report).filter((write) => node === undefined || write.node === node)
+    return writes.map((write) => {
+      const address = familyOf(chain) === 'substrate' ? feedAttributeKey(write.node, write) : write.address
+      return { ...write, ...loaded.describe(write.node), chain, address, version, runId, atMs }
+    })
+  })
 }
 
 /** Returns the numbers that runs agreed on, oldest first. Runs without an agreed number are left out. */
@@ -83,7 +115,13 @@ async function loadVersions(db: Database, deploymentId: Hex, versions: readonly 
       const known = createLruCache<Pick<WrittenValue, 'unit' | 'band'>>(content.settlements.length)
       const describe = (node: string) =>
         known.once(node, () => ({ unit: unitOf(content, node), band: deviationThresholdOf(content, node) }))
-      return [[n, { feeds: versionFeedsOf(deploymentId, content.settlements, terms), describe }] as const]
+      const feedsOfStep = (node: string) =>
+        feedsOf(
+          content.settlements.filter((point) => point.node === node),
+          terms,
+          deploymentId,
+        )
+      return [[n, { feeds: versionFeedsOf(deploymentId, content.settlements, terms), describe, feedsOfStep }] as const]
     }),
   )
 }

@@ -46,11 +46,13 @@ test('each chain’s feed has a state of its own, and none is better than the de
 
 test('a failing feed does not make the deployment’s other feeds fail', () => {
   const targets = [onEvm('eip155:1', { ...live(HOUR), roundId: '1' })]
-  const stateWith = (failing: string, cause = 'feeds_failing') => {
-    const health = { problem: { cause }, failingFeeds: [{ node: failing }] }
-    return listFeeds({ targets, substrateTargets: [], substrateAccounts: [], health }, content, 'failing', NOW)[0].feed.state
+  const stateWith = (failing: string, cause = 'feeds_failing', otherFeedsState = 'healthy', incidents = []) => {
+    const health = { problem: { cause }, failingFeeds: [{ node: failing }], otherFeedsState }
+    return listFeeds({ targets, substrateTargets: [], substrateAccounts: [], health }, content, 'failing', NOW, incidents)[0].feed.state
   }
   expect([stateWith('other'), stateWith(node), stateWith('other', 'chain_down')]).toEqual(['healthy', 'failing', 'failing'])
+  expect(stateWith('other', 'feeds_failing', 'late')).toBe('late')
+  expect(stateWith('other', 'feeds_failing', 'healthy', [{ endedMs: null }])).toBe('degraded')
 })
 
 test.each([

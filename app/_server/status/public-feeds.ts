@@ -20,10 +20,20 @@ type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccou
 export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<PublicIncident, 'endedMs'>[]): PublicState =>
   worstState([health, incidents.some(({ endedMs }) => endedMs === null) ? 'degraded' : 'healthy'])
 
-/** Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`, unless only other feeds cause that. */
-export function listFeeds(deployment: Targets, content: BundleContent, deploymentState: PublicState, nowMs: number): ListedFeed[] {
-  const { problem, failingFeeds = [], heldValues, openItems } = deployment.health ?? {}
-  const areOnlyFeedsFailing = problem?.cause === 'feeds_failing' && !heldValues && !openItems
+/**
+ * Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`, unless failing feeds cause that. The others
+ * then share the state that remains without them, to which `otherIncidents` count.
+ */
+export function listFeeds(
+  deployment: Targets,
+  content: BundleContent,
+  deploymentState: PublicState,
+  nowMs: number,
+  otherIncidents: readonly Pick<PublicIncident, 'endedMs'>[] = [],
+): ListedFeed[] {
+  const { problem, failingFeeds = [], otherFeedsState } = deployment.health ?? {}
+  const othersState =
+    problem?.cause === 'feeds_failing' && otherFeedsState ? deploymentStateOf(otherFeedsState, otherIncidents) : deploymentState
   function describe(target: DeploymentTarget | SubstrateTarget, feed: NonNullable<typeof target.feed>, family: ChainFamily) {
     const { description, decimals, now } = feed
     const updateGuarantee = updateGuaranteeOf(content, target.node, feed.writeGapMs)
@@ -31,8 +41,8 @@ export function listFeeds(deployment: Targets, content: BundleContent, deploymen
     const { writeGapMs } = updateGuarantee
     const { staleAtMs, resumesAtMs } = staleTimeOf(content, { node: target.node, family, writeGapMs }, value?.updatedAtMs)
     const ownState = ownStateOf(now.state, staleAtMs, nowMs)
-    const isUnaffected = areOnlyFeedsFailing && !failingFeeds.some(({ node }) => node === target.node)
-    const state = isUnaffected ? ownState : worstState([deploymentState, ownState])
+    const isFailing = failingFeeds.some(({ node }) => node === target.node)
+    const state = worstState([isFailing ? deploymentState : othersState, ownState])
     const { chain, chainName } = target
     return {
       description,

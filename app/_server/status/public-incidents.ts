@@ -47,3 +47,12 @@ export async function findPublicIncidents(
     failedRuns: runs,
   }))
 }
+
+/** Finds an ongoing incident that is not about a failing feed. The public list may lack it, because each failing feed has an incident. */
+export async function findOtherIncidents(db: Database, deploymentId: string): Promise<Pick<PublicIncident, 'endedMs'>[]> {
+  const found = await db.incident.findFirst({
+    where: { deploymentId, endedMs: null, kind: { not: 'feeds_failing' } },
+    select: { kind: true },
+  })
+  return found ? [{ endedMs: null }] : []
+}

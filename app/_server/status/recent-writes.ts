@@ -4,10 +4,11 @@ import { evmAddress, type FeedProof, feedProofSchema, hex32, hexBytes } from '@/
 import { type FeedWrite, storedFeedWrites, unwrittenFeedSchema } from '@/engine/core'
 import { mergeAttestations, readPacked } from '@/engine/server'
 import type { Database } from '../database'
+import { findLastWriteRuns } from '../queries/last-writes'
 import { findRuns } from '../queries/run-rows'
 import type { ListedFeed } from './public-feeds'
 
-/** The number of runs of each status that are searched for the write behind a feed’s value. */
+/** The number of runs of each status that are searched first for the writes behind the feeds’ values. */
 export const MAX_SEARCHED_RUNS = 100
 
 const writeSchema = z.object({
@@ -31,16 +32,32 @@ export const withValues = (report: z.output<typeof writeSchema>): DeliveredRepor
   values: new Map(storedFeedWrites(report).map((write) => [write.feed, write])),
 })
 
-/** Returns the newest writes of a deployment to these feeds, newest first. Runs that were pruned have no signatures, and are left out. */
+/**
+ * Returns the newest writes of a deployment to these feeds, and the last write of each feed that is quieter, newest first. Runs that were
+ * pruned have no signatures, and are left out.
+ */
 export async function findRecentWrites(db: Database, deployment: `0x${string}`, feeds: readonly ListedFeed[]): Promise<DeliveredReport[]> {
-  const receivers = new Set(feeds.flatMap(({ feed, receiver }) => feed.group ?? receiver ?? []))
   const statuses = ['settling', 'settled', 'partly_settled'] as const
   const runs = await Promise.all(statuses.map((status) => findRuns(db, { deployment, status, limit: MAX_SEARCHED_RUNS })))
+  const recent = await loadWrites(db, runs.flat(), feeds)
+  const quiet = feeds.flatMap((listed) => {
+    const { chain, group, value } = listed.feed
+    const { receiver: address } = listed
+    return value && address && !findShownWrite(recent, listed) ? [{ chain, group, address, updatedAtMs: value.updatedAtMs }] : []
+  })
+  const searched = new Set(runs.flat())
+  const older = (await findLastWriteRuns(db, deployment, quiet)).filter((run) => !searched.has(run))
+  return [...recent, ...(await loadWrites(db, older, feeds))].sort((a, b) => b.number - a.number)
+}
+
+async function loadWrites(db: Database, runs: readonly string[], feeds: readonly ListedFeed[]): Promise<DeliveredReport[]> {
+  if (runs.length === 0) return []
+  const receivers = new Set(feeds.flatMap(({ feed, receiver }) => feed.group ?? receiver ?? []))
   const reports = writeSchema.array().parse(
     await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload, s.unwritten,
         s.report ->> 'validUntil' as "validUntil"
       from settlement s join run r on r.id = s.run_id
-      where s.run_id = any(${runs.flat()}) and s.delivered and not s.superseded and r.cleared_ms is null
+      where s.run_id = any(${[...runs]}) and s.delivered and not s.superseded and r.cleared_ms is null
         and lower(s.receiver) = any(${[...receivers]})
       order by r.number desc`,
   )

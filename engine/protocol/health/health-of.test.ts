@@ -127,6 +127,9 @@ describe('feeds that fail while others go on', () => {
     const feedStreaks = [streak('BTC/USD', 9, HOUR), streak('ETH/USD', 2, MINUTE), streak('SOL/USD', 2, MINUTE)]
     const problem = { cause: 'feeds_failing', message: 'BTC/USD and 2 more feeds are not being updated.', sinceMs: NOW - HOUR }
     expect(health({ feedStreaks, openItems })).toMatchObject({ state: 'failing', problem })
+    const others = [{}, written(DAY), { nextDueMs: NOW - HOUR }, { openItems }, { isEngineUp: false }]
+    const states = others.map((change) => health({ feedStreaks, ...change }).otherFeedsState)
+    expect(states).toEqual(['healthy', 'healthy', 'late', 'failing', 'failing'])
     expect(health({ feedStreaks }).failingFeeds).toEqual(feedStreaks.map(({ runs: _, ...feed }) => feed))
     expect(health({ feedStreaks, failures: { runs: 2, sinceMs: NOW } })).toMatchObject({
       problem: { cause: 'runs_failing' },

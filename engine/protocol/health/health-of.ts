@@ -58,6 +58,8 @@ export interface DeploymentHealth {
   heldValues?: HeldAt[]
   /** The feeds that are not being updated while others are, whichever problem is reported. Absent if there are none. */
   failingFeeds?: FailingFeed[]
+  /** The state without the failing feeds, whose problem hides lesser ones. Present only with `failingFeeds`. */
+  otherFeedsState?: HealthState
 }
 
 /** The time that a run may need from its due time to its block, apart from the chain’s own block time. */
@@ -91,15 +93,16 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
   const failingFeeds = feedStreaks.filter((streak) => !isTolerated(streak, facts, nowMs)).map(({ runs: _, ...feed }) => feed)
   // Open items come last, because they can stay for days and would hide a problem that is happening now.
-  const failure =
-    findFailure(facts, nowMs) ??
-    findThrottling(facts, nowMs) ??
-    findFailingFeeds(failingFeeds) ??
-    findHold(heldValues) ??
-    findOpenItems(facts)
+  const urgent = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs)
+  const lasting = findHold(heldValues) ?? findOpenItems(facts)
+  const failure = urgent ?? findFailingFeeds(failingFeeds) ?? lasting
   const problem = failure ?? findDelay(facts, staleSinceMs, graceMs, nowMs)
   const state = failure ? 'failing' : problem ? 'late' : 'healthy'
-  return { ...base, ...(failingFeeds.length > 0 && { failingFeeds }), state, problem, writeDueMs, staleSinceMs }
+  const health: DeploymentHealth = { ...base, state, problem, writeDueMs, staleSinceMs }
+  if (failingFeeds.length === 0) return health
+  // An overdue write is left out, because it may be that of a failing feed. Each feed is checked against its own heartbeat.
+  const otherFeedsState = urgent || lasting ? 'failing' : findDelay(facts, null, graceMs, nowMs) ? 'late' : 'healthy'
+  return { ...health, failingFeeds, otherFeedsState }
 }
 
 /** A write is due at the schedule’s first time after the heartbeat has expired, so a weekday schedule is not late on Sunday. */

@@ -141,7 +141,7 @@ export const deploymentLimits: LimitTables = {
     [
       'recent successful runs that a status page searches for the signatures of a feed’s value',
       count(recentWrites.MAX_SEARCHED_RUNS),
-      'the value cannot be verified',
+      'the runs at the time of the value are searched',
     ],
     ['runs whose evidence a status page serves', count(loadStatus.MAX_PUBLIC_RUNS), '409 `evidence_private`'],
     [
