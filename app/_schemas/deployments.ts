@@ -240,6 +240,9 @@ export const deploymentSchema = deploymentSummarySchema.extend({
     .array(feedGroupSchema)
     .optional()
     .meta({ description: 'One entry for each chain whose feeds a group writes. Absent if there is none.' }),
+  earlierFeedGroups: z.array(feedGroupSchema).optional().meta({
+    description: 'The groups that only earlier versions used, except those never created or moved away. Absent if there is none.',
+  }),
   abandonedFeeds: abandonedFeedsSchema,
   /** One entry for each Substrate target chain, and for each earlier one on which the deployment has an account. */
   substrateAccounts: z.array(substrateAccountSchema),

@@ -99,7 +99,10 @@ const publicFeedSchema = z.object({
     .nullable()
     .optional()
     .meta({ description: 'When the next write is due, if a pause in the schedule delays it beyond `writeGapMs`.' }),
-  proof: feedProofSchema.nullable().meta({ description: 'Null if no recent run wrote the value, or the run has been pruned.' }),
+  proof: feedProofSchema
+    .nullable()
+    .meta({ description: 'Null if the run that wrote the value was not found or has been pruned, and for a feed of a group.' }),
+  groupProof: z.int().optional().meta({ description: 'For a feed of a group: the index of its proof in `groupProofs`, if it has one.' }),
 })
 export type PublicFeed = z.output<typeof publicFeedSchema>
 
@@ -129,6 +132,10 @@ export const publicStatusSchema = z.object({
   failureStatuses: failureStatusesSchema,
   usesDemoData: z.boolean(),
   feeds: z.array(publicFeedSchema),
+  groupProofs: z
+    .array(feedProofSchema)
+    .optional()
+    .meta({ description: 'The reports of feed groups, each once. Absent if there are none.' }),
   abandonedFeeds: abandonedFeedsSchema,
   committee: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('simulated'), ...quorum }),

@@ -12,7 +12,7 @@ import { findFailing } from '../queries/failing'
 import { findFirstQueuedRun } from '../queries/run-rows'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
 import { findAbandonedFeeds } from './abandoned-feeds'
-import { viewFeedGroups } from './feed-view'
+import { viewEarlierGroups, viewFeedGroups } from './feed-view'
 import { viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
 import { findAccounts, viewSubstrateAccounts, viewSubstrateTargets } from './substrate-views'
@@ -58,13 +58,17 @@ export async function getDeployment({
     ),
     findAbandonedFeeds(db, id, signedTerms),
   ])
-  const feedGroups = await viewFeedGroups(targets, terms, chains)
+  const [feedGroups, earlierFeedGroups] = await Promise.all([
+    viewFeedGroups(targets, terms, chains),
+    viewEarlierGroups(id, signedTerms, targets, chains),
+  ])
   return {
     ...summary,
     instance,
     targets,
     substrateTargets,
     ...(feedGroups.length > 0 && { feedGroups }),
+    ...(earlierFeedGroups.length > 0 && { earlierFeedGroups }),
     ...(abandonedFeeds.length > 0 && { abandonedFeeds }),
     substrateAccounts,
     policy: policyViewOf(terms),

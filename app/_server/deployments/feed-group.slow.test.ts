@@ -9,10 +9,12 @@ import { showRun } from '@/engine/cli/show-run'
 import { emptyRunView, foldRun } from '@/engine/core'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
+import { database } from '../database'
 import { installation as served } from '../installation'
 import { loadStatus } from '../status/load-status'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+import { viewEarlierGroups } from './feed-view'
 
 const CHAIN = 'eip155:31337'
 const CONTROLLER = `0x${'c0'.repeat(20)}` as const
@@ -43,6 +45,9 @@ async function runWith(price: string): Promise<Run> {
 }
 
 const read = async () => (await ask<Deployment>(handlers.getDeployment, { params: { id } })).body
+const termsWith = (controller: Hex) => secondGeneration([], { controller, group: true })
+const earlierGroups = (...controllers: Hex[]) =>
+  viewEarlierGroups(id, [secondGeneration(), ...controllers.map(termsWith)], [], served().chains)
 const on = (address: Hex) => ({ address, chain: CHAIN, rpcUrl: null })
 
 async function historyOf(query = '') {
@@ -98,10 +103,11 @@ test('the values of a feed that was moved out of its group are not shown as writ
   )
 
   const { status } = await loadStatus({ deploymentId: id, evidenceVersion: null, slug: '' })
-  expect(status.feeds.map(({ value, proof }) => [Number(value?.amount), proof?.runNumber])).toEqual([
-    [100, 1],
-    [200, 2],
-    [200, 2],
+  expect(status.groupProofs).toMatchObject([{ runNumber: 1 }, { runNumber: 2 }])
+  expect(status.feeds.map(({ value, proof, groupProof }) => [Number(value?.amount), proof, groupProof])).toEqual([
+    [100, null, 0],
+    [200, null, 1],
+    [200, null, 1],
   ])
   const verify = (feeds = status.feeds) => verifyStatus({ ...status, feeds }, () => Promise.reject(new Error('There is no evidence.')))
   expect(await verify()).toMatchObject({ verdict: 'signed', feeds: { length: 2 } })
@@ -121,6 +127,30 @@ test('the values of a feed that was moved out of its group are not shown as writ
   const purposes = body.transactions.map((transaction) => transaction.for)
   expect(purposes[0]).toMatchObject({ purpose: 'settlement', unwrittenFeeds: 1 })
   expect(purposes.filter((purpose) => 'isGroup' in purpose)).toMatchObject([{ feed: group.address }])
+})
+
+test('a feed has its proof and its last value, however many runs have passed it by', async () => {
+  const db = database()
+  const { version, epoch, createdMs } = await db.run.findFirstOrThrow({ where: { deploymentId: id, number: 2 } })
+  const later = Array.from({ length: 200 }, (_, at) => {
+    const atMs = createdMs + BigInt((at + 1) * 60_000)
+    return {
+      ...{ id: pad(toHex(at + 1)), number: at + 3, deploymentId: id, version, epoch, triggerKey: `later ${at}`, input: {} },
+      ...{ status: at % 2 === 0 ? 'settled' : 'partly_settled', dueMs: atMs, createdMs: atMs, endedMs: atMs },
+    }
+  })
+  await db.run.createMany({ data: later })
+  const { status } = await loadStatus({ deploymentId: id, evidenceVersion: null, slug: '' })
+  expect(status.feeds.map(({ groupProof }) => status.groupProofs?.[groupProof]?.runNumber)).toEqual([1, 2, 2])
+  expect(await historyOf('?node=write')).toEqual({ write: [100] })
+  expect((await historyOf('?node=x')).x.at(-1)).toBe(200)
+  await db.run.deleteMany({ where: { id: { in: later.map((run) => run.id) } } })
+})
+
+test('the group of an earlier version is listed once, if it exists and is not the current one', async () => {
+  const { feedGroups, targets } = await read()
+  expect(await earlierGroups(CONTROLLER, STRANGER, CONTROLLER)).toMatchObject([{ address: feedGroups[0].address, state: 'active' }])
+  expect(await viewEarlierGroups(id, [CONTROLLER, CONTROLLER].map(termsWith), targets, served().chains)).toEqual([])
 })
 
 test('a repeated poll reads only each feed’s value', async () => {
@@ -143,4 +173,5 @@ test('a frozen or moved group fails the deployment without a run', async () => {
   expect(await read()).toMatchObject({ feedGroups: [{ state: 'active' }], health: { problem: { cause: 'feed_not_moved' } } })
   await send(moveCall(on(address)))
   expect(await read()).toMatchObject({ feedGroups: [{ control: { writer: STRANGER } }], health: { problem: { cause: 'group_moved' } } })
+  expect(await earlierGroups(CONTROLLER)).toEqual([])
 })

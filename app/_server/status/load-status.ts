@@ -11,7 +11,7 @@ import type { PublishedPage } from './find-page'
 import { findPrivateReason } from './private-reason'
 import { committeeOf, signersByVersion } from './public-committee'
 import { deploymentStateOf, listFeeds } from './public-feeds'
-import { findPublicIncidents } from './public-incidents'
+import { findOtherIncidents, findPublicIncidents } from './public-incidents'
 import { findRecentWrites, findShownWrite, loadProof } from './recent-writes'
 
 /** How long a reply may be trusted. It covers the caches, a slow chain and the page’s polling interval. */
@@ -35,19 +35,22 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
   const { health, status, updatedMs } = deployment
   const row = { id, status, updatedMs: BigInt(updatedMs) }
   const bundleIds = deployment.versions.map(({ bundleId }) => bundleId)
-  const [days, incidents, privateReason, accounts] = await Promise.all([
+  const [days, incidents, otherIncidents, privateReason, accounts] = await Promise.all([
     findDays(db, row),
     findPublicIncidents(db, row),
+    health.failingFeeds ? findOtherIncidents(db, id) : [],
     findPrivateReason(db, bundleIds),
     findAccounts(db, id),
   ])
   const state = deploymentStateOf(health.state, incidents)
-  const listed = listFeeds(deployment, readBundle(deployment.bundle, deployment.bundleId).content, state, asOfMs)
+  const listed = listFeeds(deployment, readBundle(deployment.bundle, deployment.bundleId).content, state, asOfMs, otherIncidents)
   const writes = await findRecentWrites(db, id, listed)
   const shownWrites = listed.map((feed) => findShownWrite(writes, feed))
   // The feeds of a group share their reports.
   const reports = [...new Set(shownWrites)].flatMap((write) => write ?? [])
   const proofs = new Map(await Promise.all(reports.map(async (write) => [write, await loadProof(db, write)] as const)))
+  const proven = listed.map(({ feed }, index) => ({ ...feed, proof: (shownWrites[index] && proofs.get(shownWrites[index])) ?? null }))
+  const groupProofs = [...new Set(proven.flatMap(({ group, proof }) => (group && proof ? [proof] : [])))]
   // After an upgrade to real sources, a feed keeps its generated value until the next write.
   const demoWrites = await findDemoRuns(
     db,
@@ -70,7 +73,8 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     lastOutcome: health.lastOutcome,
     failureStatuses: health.failureStatuses,
     usesDemoData: deployment.usesDemoData === true || demoWrites.size > 0,
-    feeds: listed.map(({ feed }, index) => ({ ...feed, proof: (shownWrites[index] && proofs.get(shownWrites[index])) ?? null })),
+    feeds: proven.map((feed) => (feed.group && feed.proof ? { ...feed, proof: null, groupProof: groupProofs.indexOf(feed.proof) } : feed)),
+    ...(groupProofs.length > 0 && { groupProofs }),
     abandonedFeeds: deployment.abandonedFeeds,
     committee: committeeOf({ ...deployment, accounts, signers: signersByVersion(deployment.versions) }),
     days: days.map(({ startMs, upMs, downMs }) => ({ startMs, upMs, downMs })),

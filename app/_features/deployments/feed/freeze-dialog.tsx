@@ -10,23 +10,34 @@ interface Props {
   /** Fixed when the dialog opens, so that its calldata never turns into the opposite while someone copies it. */
   action: 'freeze' | 'unfreeze'
   group: FeedGroup
+  /** The current controller, or the first one if the group’s `control` could not be read. */
   controller: string
   rpcUrl: string | null
   onClose: () => void
 }
 
 /** Shows the transaction by which a group’s controller freezes or unfreezes it. */
-export function FreezeDialog({ action, group, controller, rpcUrl, onClose }: Props) {
-  const texts = groupTexts[action]
-  const isDone = group.state === (action === 'freeze' ? 'frozen' : 'active')
+export function FreezeDialog({ onClose, ...props }: Props) {
+  const { title, text } = groupTexts[props.action]
   return (
-    <Window wide title={texts.title} text={texts.text} onClose={onClose}>
-      <div className="flex flex-col gap-2 text-xs">
-        {action === 'unfreeze' && <ToneText tone="warn">{groupTexts.unfreezeRisk}</ToneText>}
-        <p className="wrap-anywhere text-ink-2">{groupTexts.sender(controller, group.chainName)}</p>
-        <Transaction call={setFrozenCall({ ...group, rpcUrl }, action === 'freeze')} sender={controller} />
-        <p role="status">{isDone && <ToneText tone="ok">{texts.done}</ToneText>}</p>
-      </div>
+    <Window wide title={title} text={text} onClose={onClose}>
+      <FreezeSteps {...props} />
     </Window>
+  )
+}
+
+/** The content of the dialog. It restricts the sender only to a controller that the chain has confirmed. */
+export function FreezeSteps({ action, group, controller, rpcUrl }: Omit<Props, 'onClose'>) {
+  const texts = groupTexts[action]
+  const { state, control, chainName } = group
+  const isDone = state === (action === 'freeze' ? 'frozen' : 'active')
+  return (
+    <div className="flex flex-col gap-2 text-xs">
+      {action === 'unfreeze' && <ToneText tone="warn">{groupTexts.unfreezeRisk}</ToneText>}
+      {(state === 'unknown' || state === 'absent') && <ToneText tone="warn">{groupTexts.unconfirmed(action === 'freeze')}</ToneText>}
+      <p className="wrap-anywhere text-ink-2">{(control ? groupTexts.sender : groupTexts.unknownSender)(controller, chainName)}</p>
+      <Transaction call={setFrozenCall({ ...group, rpcUrl }, action === 'freeze')} {...(control && { sender: controller })} />
+      <p role="status">{isDone && <ToneText tone="ok">{texts.done}</ToneText>}</p>
+    </div>
   )
 }

@@ -18,32 +18,40 @@ const FreezeDialog = lazyComponent(() => import('./freeze-dialog').then(({ Freez
 
 const TONES = { absent: 'idle', active: 'ok', frozen: 'bad', unknown: 'warn', moved: 'bad' } as const
 
+interface Props {
+  group: FeedGroup
+  rpcUrl: string | null
+  /** Whether only earlier versions used the group. Its freeze is then no problem of the deployment. */
+  isEarlier: boolean
+}
+
 /** A feed group’s state and controller, and the transactions that freeze or move it. */
-export function GroupCard({ group, rpcUrl }: { group: FeedGroup; rpcUrl: string | null }) {
+export function GroupCard({ group, rpcUrl, isEarlier }: Props) {
   const [dialog, setDialog] = useState<'freeze' | 'unfreeze' | 'move'>()
   const { address, chainName, forwarder, state, control } = group
   const controller = control ? control.controller : group.firstController
   const isMoved = isGroupMoved(group)
   const shown = isMoved ? 'moved' : state
+  const tone = isEarlier && shown !== 'unknown' ? 'neutral' : TONES[shown]
+  const title = isEarlier ? texts.earlier.title : texts.title
+  // An existing group may have been moved to another controller, unless it never had one.
+  const mayHaveChanged = !control && controller !== null && state !== 'absent'
   const move = control && proposedMove(control)
   const toggle = state === 'frozen' ? 'unfreeze' : 'freeze'
   const close = () => setDialog(undefined)
   return (
     <section
-      aria-label={texts.title}
-      className={cx(
-        'flex flex-col gap-1.5 rounded-3 border bg-panel px-4 py-2.5 text-xs',
-        TONES[shown] === 'bad' ? 'border-bad' : 'border-line',
-      )}
+      aria-label={title}
+      className={cx('flex flex-col gap-1.5 rounded-3 border bg-panel px-4 py-2.5 text-xs', tone === 'bad' ? 'border-bad' : 'border-line')}
     >
       <div className="flex flex-wrap items-center gap-x-6 gap-y-2">
         <h2 className="flex flex-wrap items-center gap-x-2 font-strong text-sm">
-          {texts.title} <span className="font-normal text-ink-3 text-xs">{chainName}</span>
-          <Badge tone={TONES[shown]}>{texts.states[shown]}</Badge>
+          {title} <span className="font-normal text-ink-3 text-xs">{chainName}</span>
+          <Badge tone={tone}>{texts.states[shown]}</Badge>
         </h2>
         <dl className="flex flex-1 flex-wrap gap-x-6 gap-y-2 max-sm:basis-full">
           <Account name={texts.address} address={address} />
-          <Account name={controlTexts.feed.controller} address={controller} />
+          <Account name={mayHaveChanged ? texts.firstController : controlTexts.feed.controller} address={controller} />
         </dl>
         {/* A freeze is urgent, so its transaction is also offered while the chain does not respond. */}
         {controller && state !== 'absent' && (
@@ -59,7 +67,8 @@ export function GroupCard({ group, rpcUrl }: { group: FeedGroup; rpcUrl: string 
           </div>
         )}
       </div>
-      {state === 'frozen' && <ToneText tone="bad">{texts.frozen}</ToneText>}
+      {isEarlier && <p className="text-ink-2">{state === 'frozen' ? texts.earlier.frozen : texts.earlier.text}</p>}
+      {state === 'frozen' && !isEarlier && <ToneText tone="bad">{texts.frozen}</ToneText>}
       {state === 'unknown' && <ToneText tone="warn">{texts.unknown}</ToneText>}
       {control && isMoved && (
         <ToneText tone="bad" className="wrap-anywhere">

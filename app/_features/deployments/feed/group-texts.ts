@@ -4,9 +4,17 @@ import { controlTexts } from './control-texts'
 export const groupTexts = {
   title: 'Feed group',
   address: 'Address',
+  firstController: 'First controller',
+  earlier: {
+    title: 'Earlier feed group',
+    text: 'Only an earlier version used this group, but this deployment’s committee can still write its feeds until it is frozen too.',
+    frozen: 'Only an earlier version used this group. It is frozen, and its feeds keep their last values.',
+  },
   states: { absent: 'Not created yet', active: 'Active', frozen: 'Frozen', unknown: 'Unknown', moved: 'Moved away' },
   absent: 'The first report creates the group, so it cannot be frozen yet.',
-  unknown: 'The chain did not respond, so it is not known whether the group is frozen.',
+  unknown: 'The chain did not respond, so it is not known whether the group exists or is frozen.',
+  unconfirmed: (isFrozen: boolean) =>
+    `The group may not exist yet. This transaction would then succeed and change nothing. It has worked only if the group’s isFrozen() returns ${isFrozen}.`,
   frozen: 'The group is frozen. Its feeds keep their last values, and runs that would write them fail.',
   noController: 'The group has no controller, so nobody can freeze or move it.',
   staysFrozen: 'The group has no controller, so nobody can unfreeze it.',
@@ -26,6 +34,8 @@ export const groupTexts = {
   },
   unfreezeRisk: 'Do not unfreeze a group whose committee you no longer trust: it could write any value again.',
   sender: (controller: string, chain: string) => `Only the controller, ${controller}, can send this on ${chain}.`,
+  unknownSender: (first: string, chain: string) =>
+    `Only the current controller can send this on ${chain}, and it could not be read. The first controller was ${first}.`,
 } as const
 
 /** The texts of the move dialog for a feed group. */

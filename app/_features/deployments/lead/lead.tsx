@@ -18,6 +18,7 @@ const GroupCard = lazyComponent(() => import('../feed/group-card').then(({ Group
 /** What a deployment is for: its last request, the values of its feeds, or else its last call or message. */
 export function Lead({ deployment, chains }: { deployment: Deployment; chains: readonly ChainInfo[] }) {
   const { feeds, selected } = useSelectedFeed(deployment)
+  const { feedGroups = [], earlierFeedGroups = [] } = deployment
   const isOnlyBrick = feeds.every(({ node }) => node === selected?.node)
   const details = selected && <FeedWithHistory deployment={deployment} target={selected} isOnlyBrick={isOnlyBrick} />
   return (
@@ -27,8 +28,13 @@ export function Lead({ deployment, chains }: { deployment: Deployment; chains: r
       ) : (
         !selected && <LastResult deployment={deployment} />
       )}
-      {deployment.feedGroups?.map((group) => (
-        <GroupCard key={group.chain} group={group} rpcUrl={chains.find(({ id }) => id === group.chain)?.publicRpcUrl ?? null} />
+      {[...feedGroups, ...earlierFeedGroups].map((group) => (
+        <GroupCard
+          key={`${group.chain}/${group.address}`}
+          group={group}
+          isEarlier={earlierFeedGroups.includes(group)}
+          rpcUrl={chains.find(({ id }) => id === group.chain)?.publicRpcUrl ?? null}
+        />
       ))}
       {selected && feeds.length > 1 ? (
         <FeedsLead deployment={deployment} selectedKey={feedKeyOf(selected)}>

@@ -1,5 +1,5 @@
 import { toProblem } from '@/app/_client/api'
-import type { PublicStatus } from '@/app/_schemas'
+import type { PublicFeed, PublicStatus } from '@/app/_schemas'
 import { type CheckLine, checkProofs, digestOfProof } from './check-proof'
 import { verifyTexts } from './texts'
 
@@ -17,8 +17,12 @@ export interface StatusVerification {
 
 /** Verifies the signatures behind each value of a status page, and replays the newest run if its evidence is public. */
 export async function verifyStatus(status: PublicStatus, loadEvidence: (run: string) => Promise<unknown>): Promise<StatusVerification> {
-  const proven = status.feeds.flatMap((feed) => (feed.proof ? [{ feed, proof: feed.proof }] : []))
-  const unproven = status.feeds.filter(({ value, proof }) => value && !proof)
+  const proofOf = ({ proof, groupProof }: PublicFeed) => (groupProof === undefined ? proof : status.groupProofs?.[groupProof])
+  const proven = status.feeds.flatMap((feed) => {
+    const proof = proofOf(feed)
+    return proof ? [{ feed, proof }] : []
+  })
+  const unproven = status.feeds.filter((feed) => feed.value && !proofOf(feed))
   const feeds = await checkProofs(status, proven)
   const notChecked = unproven.length > 0 ? [texts.noProof(verifyTexts.nameOf(unproven))] : []
   const { evidence } = status
