@@ -21,8 +21,8 @@ export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<
   worstState([health, incidents.some(({ endedMs }) => endedMs === null) ? 'degraded' : 'healthy'])
 
 /**
- * Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`, unless failing feeds cause that. The others
- * then share the state that remains without them, to which `otherIncidents` count.
+ * Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`, unless failing feeds cause that. The other
+ * feeds then get the state without the failing ones, including `otherIncidents`.
  */
 export function listFeeds(
   deployment: Targets,

@@ -11,8 +11,8 @@ const withGroup = (change: object) => ({
   feedGroups: [{ chain: 'a', forwarder, state: 'active', control: { writer: forwarder }, ...change }],
 })
 const failing = (node: string) => ({ health: { failingFeeds: [{ node }] } })
-const failsWith = (cause: string, chains = ['a'], failureStatuses = ['failed']) => ({
-  health: { state: 'failing', problem: { cause }, failureStatuses },
+const failsWith = (cause: string, chains = ['a'], failureStatuses = ['failed'], more = {}) => ({
+  health: { state: 'failing', problem: { cause }, lastOutcome: 'failed', failureStatuses, ...more },
   targets: chains.map((chain) => ({ chain })),
   substrateTargets: [],
 })
@@ -40,6 +40,11 @@ test.each<[string, string, object, object?]>([
   ['at_risk', 'while one of several chains fails', {}, failsWith('relayer_unfunded', ['a', 'b'])],
   ['at_risk', 'while runs settle in part', {}, failsWith('runs_failing', ['a'], ['partly_settled'])],
   ['current', 'while only other feeds fail', {}, failsWith('feeds_failing')],
+  ['current', 'while only another feed waits for its move', {}, failsWith('feed_not_moved', ['a'], ['partly_settled'])],
+  ['at_risk', 'if whole runs fail while another feed waits', {}, failsWith('feed_not_moved', ['a'], ['failed', 'partly_settled'])],
+  ['at_risk', 'while a value is held', {}, failsWith('value_held')],
+  ['at_risk', 'while failing feeds hide a held value', {}, failsWith('feeds_failing', ['a'], [], { heldValues: [{}] })],
+  ['at_risk', 'after a chain was removed, which its targets do not list', {}, failsWith('chain_removed')],
   ['paused', 'instead of late', { staleAtMs: NOW }, { status: 'paused' }],
 ])('a feed is %s %s', (state, _, change, part = {}) => {
   const feed = { now: { state: 'live' }, staleAtMs: NOW + 1, control, ...change }

@@ -25,14 +25,19 @@ export const FEED_STATES = {
 type Context = Pick<Deployment, 'status' | 'health' | 'feedGroups' | 'targets' | 'substrateTargets'>
 
 /** The causes of failure that concern only some feeds, which have states of their own, or no feed. */
-const NARROW_CAUSES = ['feeds_failing', 'feed_not_moved', 'group_frozen', 'group_moved', 'value_held', 'open_items']
+const NARROW_CAUSES = ['feeds_failing', 'open_items']
+/** These also concern only some feeds, but health reports them in place of `runs_failing`. */
+const BLOCKAGE_CAUSES = ['feed_not_moved', 'group_frozen', 'group_moved']
 const RUN_CAUSES = ['engine_down', 'trigger_missing', 'trigger_failing']
-const CHAIN_CAUSES = ['chain_removed', 'chain_down', 'chain_stalled', 'relayer_unfunded', 'account_not_open', 'budget_spent']
+const CHAIN_CAUSES = ['chain_down', 'chain_stalled', 'relayer_unfunded', 'account_not_open', 'budget_spent']
 
 /** Returns what a deployment’s failure means for its feeds on `chain`. Health tells neither which chain fails, nor which part of a run. */
 function failureStateOf({ health, targets, substrateTargets }: Context, chain: string): 'stopped' | 'at_risk' | undefined {
   const cause = health.state === 'failing' ? health.problem?.cause : undefined
-  if (cause === undefined || NARROW_CAUSES.includes(cause)) return undefined
+  if (cause === undefined) return undefined
+  const didLastRunWriteNothing = health.lastOutcome === 'failed' && health.failureStatuses?.[0] !== 'partly_settled'
+  const isNarrow = NARROW_CAUSES.includes(cause) || (BLOCKAGE_CAUSES.includes(cause) && !didLastRunWriteNothing)
+  if (isNarrow) return health.heldValues ? 'at_risk' : undefined
   if (cause === 'runs_failing') return health.failureStatuses?.includes('partly_settled') ? 'at_risk' : 'stopped'
   const isOnlyChain = [...targets, ...substrateTargets].every((target) => target.chain === chain)
   return RUN_CAUSES.includes(cause) || (CHAIN_CAUSES.includes(cause) && isOnlyChain) ? 'stopped' : 'at_risk'

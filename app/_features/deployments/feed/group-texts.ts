@@ -7,7 +7,7 @@ export const groupTexts = {
   firstController: 'First controller',
   earlier: {
     title: 'Earlier feed group',
-    text: 'Only an earlier version used this group, but this deployment’s committee can still write its feeds until it is frozen too.',
+    text: 'Only an earlier version used this group, but this deployment’s committee can still write its feeds.',
     frozen: 'Only an earlier version used this group. It is frozen, and its feeds keep their last values.',
   },
   states: { absent: 'Not created yet', active: 'Active', frozen: 'Frozen', unknown: 'Unknown', moved: 'Moved away' },
