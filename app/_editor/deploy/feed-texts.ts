@@ -38,7 +38,7 @@ export const feedTexts = {
     },
     freeze: 'The controller can freeze the group at once.',
     noFreeze:
-      'Without a controller nobody can freeze the group, and adding one later creates another group, with new addresses for its own feeds.',
+      'Without a controller nobody can freeze the group. Adding one later creates another group, and gives the feeds new addresses.',
     controllerHelp: 'This account can freeze the group, and move it to another deployment with two days’ notice.',
     noController: 'Without a controller, only a move of each feed can give it another writer.',
   },

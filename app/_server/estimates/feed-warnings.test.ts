@@ -22,12 +22,22 @@ test('a grouped feed needs the group as its writer, and many feeds share the war
   expect(messagesOf(20, forwarder)).toEqual([expect.stringContaining('20 feeds on Optimism (F0, F1, F2 and 17 more) have another writer')])
 })
 
+const kept = feedsOf(1).map((feed) => ({ ...place, node: 'btc', was: feed, now: feed }))
+
 test('an upgrade that gives taken-over feeds another writer harms their consumers, unless the move is ready', () => {
-  const codesOf = (was, move = null) => feedWarnings([], targetsOf(1, forwarder, move), { ...chains, was }).map(({ code }) => code)
+  const codesOf = (was, move = null) => feedWarnings(kept, targetsOf(1, forwarder, move), { ...chains, was }).map(({ code }) => code)
   expect(codesOf(chains.was)).toEqual(['feed_writer_changed'])
   expect(codesOf({ [CHAIN]: { controller: addressOf(71), group: true } })).toEqual(['feed_writer_changed'])
   expect(codesOf(chains.was, { writer: group, state: 'waiting' })).toEqual(['feed_writer_changed'])
   expect([codesOf(chains.was, { writer: group, state: 'ready' }), codesOf(chains.now)]).toEqual([['feed_not_moved'], ['feed_not_moved']])
+})
+
+test('a changed writer is reported for each feed of the running version, also if it is unreadable or cannot be moved', () => {
+  const [target] = targetsOf(1, forwarder)
+  const warningsOf = (changes, control) => feedWarnings(changes, [{ ...target, feed: { ...target.feed, control } }], chains)
+  expect(warningsOf(kept, null)).toMatchObject([{ code: 'feed_writer_changed' }])
+  expect(warningsOf(kept, { ...target.feed.control, controller: null })).toMatchObject([{ remedy: expect.stringContaining('never') }])
+  expect(warningsOf([{ ...kept[0], was: null }], target.feed.control)).toMatchObject([{ code: 'feed_not_moved' }])
 })
 
 test('adding a group abandons the feeds, unless they are moved to it', () => {

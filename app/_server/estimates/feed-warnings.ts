@@ -19,7 +19,7 @@ const MAX_NAMED = 3
 export function feedWarnings(changes: readonly FeedChange[], targets: readonly Target[], chains: Chains): Warning[] {
   const all = [
     ...changes.flatMap((change) => abandonedFeedWarnings(change, targets, chains)),
-    ...targets.flatMap((target) => existingFeedWarnings(target, chains)),
+    ...targets.flatMap((target) => [...writerWarnings(target, needsNewWriter(target, changes, chains)), ...descriptionWarnings(target)]),
   ]
   const kinds = all.map(({ summary, chainName }, at) => (summary ? JSON.stringify(summary(chainName)) : at))
   return all.flatMap(({ code, message, remedy, chainName, summary }, at) => {
@@ -59,37 +59,57 @@ function abandonedFeedWarnings({ chain, chainName, was, now }: FeedChange, targe
   ]
 }
 
-function existingFeedWarnings({ chain, address, chainName, forwarder, group, feed }: Target, chains: Chains): FeedWarning[] {
-  if (!feed?.control) return []
-  const { writer, controller, description, pendingMove } = feed.control
-  const named = { chainName, description: feed.description }
-  const remedy = controller
-    ? `Its controller, ${controller}, must call proposeMove with this deployment’s ${group ? 'feed group' : 'forwarder'}. Anyone can call move two days later.`
-    : 'It has no controller, so it can never be moved. Write to a new feed instead.'
-  const warnings: FeedWarning[] = []
-  const wanted = group ?? forwarder
+/** Whether the running version writes this feed too, but through another group or without one. */
+function needsNewWriter({ chain, address }: Target, changes: readonly FeedChange[], chains: Chains): boolean {
   const [before, after] = [chains.was?.[chain], chains.now?.[chain]]
-  const changesWriter = before && after && (before.group !== after.group || (after.group && before.controller !== after.controller))
-  const isMoveReady = pendingMove?.state === 'ready' && isAddressEqual(pendingMove.writer, wanted)
-  if (!isAddressEqual(writer, wanted) && changesWriter && !isMoveReady) {
+  if (!before || !after || !changes.some((change) => change.chain === chain && change.was?.address.toLowerCase() === address.toLowerCase()))
+    return false
+  return before.group !== after.group || (after.group === true && before.controller !== after.controller)
+}
+
+const NO_CONTROLLER = 'It has no controller, so it can never be moved.'
+
+function writerWarnings({ address, chainName, forwarder, group, feed }: Target, isWriterNew: boolean): FeedWarning[] {
+  const wanted = group ?? forwarder
+  if (!feed || (feed.control && isAddressEqual(feed.control.writer, wanted))) return []
+  const { control } = feed
+  const named = { chainName, description: feed.description }
+  const isMoveReady = control?.pendingMove?.state === 'ready' && isAddressEqual(control.pendingMove.writer, wanted)
+  // The terms suffice for this warning, so it is also given if the feed could not be read.
+  if (isWriterNew && !isMoveReady) {
     const cause = 'because the new version changes the group or its controller'
-    const advice = `Keep those settings. Otherwise each feed’s controller must propose a move to ${wanted} two days before you sign.`
-    warnings.push({
-      ...{ ...named, code: 'feed_writer_changed', remedy: advice },
-      message: `The feed ${address} on ${chainName} will not be updated until it is moved, ${cause}.`,
-      summary: (feeds) => ({ message: `${feeds} will not be updated until they are moved, ${cause}.`, remedy: advice }),
-    })
-  } else if (!isAddressEqual(writer, wanted))
-    warnings.push({
+    const remedy =
+      control && !control.controller
+        ? `${NO_CONTROLLER} Keep those settings.`
+        : `Keep those settings. Otherwise each feed’s controller must propose a move to ${wanted} two days before you sign.`
+    return [
+      {
+        ...{ ...named, code: 'feed_writer_changed', remedy },
+        message: `The feed ${address} on ${chainName} will not be updated until it is moved, ${cause}.`,
+        summary: (feeds) => ({ message: `${feeds} will not be updated until they are moved, ${cause}.`, remedy }),
+      },
+    ]
+  }
+  if (!control) return []
+  const remedy = control.controller
+    ? `Its controller, ${control.controller}, must call proposeMove with this deployment’s ${group ? 'feed group' : 'forwarder'}. Anyone can call move two days later.`
+    : `${NO_CONTROLLER} Write to a new feed instead.`
+  return [
+    {
       ...{ ...named, code: 'feed_not_moved', remedy },
       message: `The feed ${address} on ${chainName} has another writer, and rejects this deployment’s values until it is moved.`,
       summary: (feeds) => ({ message: `${feeds} have another writer. Each rejects this deployment’s values until it is moved.`, remedy }),
-    })
-  if (description !== feed.description)
-    warnings.push({
-      ...{ ...named, code: 'feed_description_differs' },
-      message: `The feed ${address} on ${chainName} is described as “${description.slice(0, 80)}”, but the brick writes “${feed.description}”.`,
+    },
+  ]
+}
+
+function descriptionWarnings({ address, chainName, feed }: Target): FeedWarning[] {
+  if (!feed?.control || feed.control.description === feed.description) return []
+  return [
+    {
+      ...{ code: 'feed_description_differs', chainName, description: feed.description },
+      message: `The feed ${address} on ${chainName} is described as “${feed.control.description.slice(0, 80)}”, but the brick writes “${feed.description}”.`,
       remedy: 'Check that the workflow computes the values that the feed’s consumers expect.',
-    })
-  return warnings
+    },
+  ]
 }

@@ -39,9 +39,13 @@ export async function deployWorkflow(
     await onPlan(plan)
     const abandonedFeedWarning = plan.warnings.find(({ code }) => code === 'feed_left' || code === 'feed_writer_changed')
     if (abandonedFeedWarning && !mayAbandonFeeds)
-      throw new Fault('feed_left', `The upgrade was refused, because it would abandon a feed. ${abandonedFeedWarning.message}`, {
-        remedy: `${abandonedFeedWarning.remedy} To upgrade anyway, add --abandon-feeds.`,
-      })
+      throw new Fault(
+        abandonedFeedWarning.code,
+        `The upgrade was refused, because it would abandon a feed. ${abandonedFeedWarning.message}`,
+        {
+          remedy: `${abandonedFeedWarning.remedy} To upgrade anyway, add --abandon-feeds.`,
+        },
+      )
     if (!mayDiscardState) refuseDiscardedState(plan.warnings)
     if (!plan.act || !signer) return plan
     const signed = signer.sign(plan.act)
