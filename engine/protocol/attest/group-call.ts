@@ -27,7 +27,6 @@ export const feedsPerReport = (deliveryMultiplier = 1): number => Math.max(Math.
  */
 export const groupDeliveryGas = (feeds: number, deliveryMultiplier = 1): number => (30_000 + 150_000 * feeds) * deliveryMultiplier
 
-export const GROUP_WRITE_SIGNATURE = 'write(bytes entries, uint64 observedAtMs)'
 const SELECTOR = '0x6db10323'
 const ANSWER_BITS = 176
 const ADDRESS_DIGITS = 40

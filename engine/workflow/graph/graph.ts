@@ -6,7 +6,7 @@ export const GRAPH_FORMAT = 'phat.graph/1'
 /** The format of a graph with parameters or custom bricks. Releases that lack them refuse it, and ask for an upgrade. */
 export const GRAPH_FORMAT_2 = 'phat.graph/2'
 /** The format of a graph with a custom brick that is repeated for the rows of a table. */
-export const GRAPH_FORMAT_3 = 'phat.graph/3'
+const GRAPH_FORMAT_3 = 'phat.graph/3'
 /** The formats that this release reads, oldest first. */
 export const GRAPH_FORMATS = [GRAPH_FORMAT, GRAPH_FORMAT_2, GRAPH_FORMAT_3] as const
 /** The newest format that this release reads. */
