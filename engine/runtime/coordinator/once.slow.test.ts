@@ -2,7 +2,8 @@ import { afterAll, expect, test } from 'vitest'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { catalogue, graphOf, type Nodes } from '../../analysis/stress/stress.fixture'
-import { deployGraph, openInstallation, pressRun, readerOf, untilEnded } from '../testing/installation.fixture'
+import { invalidateReadyTargets } from '../signer-sets/ensure-target'
+import { deployGraph, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { revertingWith } from '../testing/receivers.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
@@ -134,14 +135,15 @@ test('nodes sign the next value once a failed feed write has expired, and none a
   const queue = await openQueue(coordinator, rowGraph(once, feedWrite), secondGeneration(OPERATORS))
   const { engine, anvil } = coordinator.installation
   const address = (await engine.getDeployment(queue.id)).targets.out?.[0]?.receiver ?? '0x'
-  const bytecode = (await readerOf(coordinator.installation).getCode({ address })) ?? '0x'
   await minerOf(anvil.url).setCode({ address, bytecode: revertingWith('paused') })
   await queue.send(1)
   const reasonAfterStep = () => queue.step().then(async () => (await queue.runs())[0]?.reason)
-  await expect.poll(reasonAfterStep, { timeout: 30_000 }).toContain('reverts')
+  await expect.poll(reasonAfterStep, { timeout: 30_000 }).toContain('reverted: “paused”')
   await pass(600_000)
   await queue.finish()
-  await minerOf(anvil.url).setCode({ address, bytecode })
+  // The next run creates the real feed.
+  await minerOf(anvil.url).setCode({ address, bytecode: '0x' })
+  invalidateReadyTargets(coordinator.deps)
   for (const value of [2, 3]) await queue.send(value).then(queue.finish)
   expect((await queue.runs()).map(({ status }) => status)).toEqual(['failed', 'settled', 'skipped'])
   expect((await queue.rounds()).map(({ value }) => value)).toEqual([2])

@@ -105,14 +105,14 @@ test('a settlement from a dropped block is sent again although no further block 
   await settleRun(coordinator, await prepareRun(coordinator, deployment, minuteOf(coordinator) - 60_000))
   const run = await deps.store.run(await prepareRun(coordinator, deployment))
   const home = chainOf(deps, deps.homeChain)
-  const call = vi.fn(home.call)
-  const follower = { ...deps, chains: new Map([[deps.homeChain, { ...home, call }]]) }
+  const code = vi.fn(home.code)
+  const follower = { ...deps, chains: new Map([[deps.homeChain, { ...home, code }]]) }
   onTestFinished(await listenForReorgs(follower))
   const drawn = await drawnRun(deps, run.id)
   const readsChain = async () => {
-    call.mockClear()
+    code.mockClear()
     await ensureTargetReady(follower, drawn, 'write', drawn.run.prepared.targets.write[0])
-    return call.mock.calls.length > 0
+    return code.mock.calls.length > 0
   }
   expect([await readsChain(), await readsChain()]).toEqual([true, false])
 
