@@ -140,12 +140,13 @@ test('three bricks are saved as one, used twice with different settings, shared 
     await theirs.waitForURL(/\/runs\/0x/)
     await expect(theirs.getByText('Settled', { exact: true }).filter({ visible: true }).first()).toBeVisible()
     const runId = new URL(theirs.url()).pathname.split('/').at(-1)
-    const { reports } = await (await page.request.get(`/api/v1/runs/${runId}/evidence`)).json()
-    expect(reports).toHaveLength(2)
+    // The sheet preselects a group for two feeds, so one report writes both.
+    const { settlements } = await (await page.request.get(`/api/v1/runs/${runId}`)).json()
+    expect(settlements).toMatchObject([{ feeds: [{ outcome: 'written' }, { outcome: 'written' }] }])
     const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
     const prices: number[] = []
-    for (const { report } of reports) {
-      const answer = await chain.readContract({ address: report.receiver, abi: aggregator, functionName: 'latestAnswer' })
+    for (const { address } of settlements[0].feeds) {
+      const answer = await chain.readContract({ address, abi: aggregator, functionName: 'latestAnswer' })
       prices.push(Number(formatUnits(answer, 8)))
     }
     // The demo market stays within 10 % of 104,250 for BTC and of 6.42 for DOT.

@@ -44,7 +44,7 @@ test('a stock split is held until the owner accepts it', async ({ page, context 
   await expect(notice).toContainText('40 is too far from the last written value, 400.')
 
   await notice.getByRole('button', { name: 'Accept value' }).click()
-  await expect(sheet.getByText('Accepted value').first()).toBeVisible()
+  await expect(sheet.getByText('Accepted value', { exact: true })).toBeVisible()
   await sheet.getByRole('button', { name: 'Sign the new version' }).click()
   await expect.poll(deployment).toMatchObject({ version: 2, workflow: { ahead: false } })
   await page.keyboard.press('Escape')
