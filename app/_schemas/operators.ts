@@ -31,6 +31,10 @@ export const nodeOperatorSchema = z.object({
       totalRequestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for all owners together.' }),
       allowedHosts: z.array(z.string()).exactOptional().meta({ description: 'The private addresses that workflows may reach on it.' }),
       refusedHosts: z.array(z.string()).exactOptional().meta({ description: 'The hosts that it refuses, with their subdomains.' }),
+      sealingKey: z
+        .object({ publicKey: hexSchema(65), signature: hexSchema(65) })
+        .exactOptional()
+        .meta({ description: 'The key to which owners seal secrets, signed by the node’s address.' }),
     })
     .nullable()
     .meta({ description: 'What its node says about itself. Nothing verifies it.' }),

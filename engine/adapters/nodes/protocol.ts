@@ -88,6 +88,7 @@ const aboutSchema: z.ZodType<NodeAbout> = z.object({
   totalRequestsPerDay: z.int().min(0).exactOptional(),
   allowedHosts: hostsSchema.exactOptional(),
   refusedHosts: hostsSchema.exactOptional(),
+  sealingKey: z.object({ publicKey: hexSchema(65), signature: hexSchema(65) }).exactOptional(),
 })
 
 /** A task’s id is the hash of its content and a random suffix, which changes whenever the task is opened again. */

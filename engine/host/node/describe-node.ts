@@ -21,6 +21,7 @@ interface Offer {
   policy: Policy
   secrets: readonly NodeSecret[]
   allowedHosts: readonly string[]
+  sealingKey: NonNullable<NodeAbout['sealingKey']>
 }
 
 const isReportable = (host: string): boolean => host.length > 0 && host.length <= MAX_HOST_LENGTH
@@ -41,6 +42,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
   const { owners, refusedCalls, refusedHosts, requestsPerDay, totalRequestsPerDay } = offer.policy
   return {
     ...basics,
+    sealingKey: offer.sealingKey,
     secrets: offer.secrets.slice(0, MAX_ENTRIES).map(({ owner, name, hosts }) => ({ owner, name, hosts })),
     owners: owners === 'any' || owners.length > MAX_ENTRIES ? 'any' : owners,
     ...(refusedCalls ? { refusedCalls } : {}),

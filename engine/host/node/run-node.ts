@@ -6,6 +6,7 @@ import { createJournal } from '../../adapters/prisma/journal'
 import { createStore } from '../../adapters/prisma/store'
 import { recoverSigner } from '../../adapters/vault/keys'
 import type { Clock, Nodes } from '../../interfaces'
+import { signSealingKey } from '../../protocol/sealing/sealing-key'
 import { createLruCache } from '../../runtime/async/lru-cache'
 import { startPruning } from '../../runtime/maintenance/retention'
 import { createNodeMember } from '../../runtime/member/create-members'
@@ -61,6 +62,9 @@ export async function runNode({ folder, settings, database, chains, clock }: Nod
   )
   const policy = followPolicy(paths.policy, ({ message, remedy }) => warn(`${message} ${remedy} The previous policy stays in force.`))
   const catalogue = await loadWholeCatalogue()
+  const { deriveSealingKeyPair } = await import('../../protocol/sealing/hpke')
+  const sealingKeyPair = await deriveSealingKeyPair(folder.privateKey)
+  const sealingKey = signSealingKey(signer, sealingKeyPair.publicKey)
   const activity = openActivity(paths.activity)
   const checkpoints = await openCheckpoints({ url: database.url, signer, clock, onRollback })
   activity.update(() => ({ journalSinceMs: checkpoints.sinceMs() }))
@@ -150,6 +154,7 @@ export async function runNode({ folder, settings, database, chains, clock }: Nod
       policy: risk ? { ...policy(), owners: [] } : policy(),
       secrets,
       allowedHosts,
+      sealingKey,
     })
   }
 

@@ -24,6 +24,8 @@ export interface NodeAbout {
   allowedHosts?: string[]
   /** The hosts that its policy refuses, with their subdomains. */
   refusedHosts?: string[]
+  /** The key to which owners seal secrets, signed by the node’s address. */
+  sealingKey?: { publicKey: Hex; signature: Hex }
 }
 
 /** An operator whose node may connect to this installation. */

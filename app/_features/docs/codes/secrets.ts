@@ -36,5 +36,10 @@ export const secretCodes: CodeGroup = {
       cause: 'The key that encrypted the secret is missing, or the secret’s database row was modified.',
       remedy: 'Restore the key (keys.json or PHAT_SECRETS_KEY), or enter the secret again.',
     },
+    sealing_key_invalid: {
+      title: 'An operator has no valid sealing key',
+      cause: 'A secret is sealed to a key that each operator’s node signs. One node has reported none, or the signature is not its own.',
+      remedy: 'Its operator must upgrade Phat Bricks and connect the node once. If the signature is wrong, do not trust the installation.',
+    },
   },
 }

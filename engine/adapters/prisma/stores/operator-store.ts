@@ -86,6 +86,7 @@ const operatorSchema = z.object({
       totalRequestsPerDay: z.int().exactOptional(),
       allowedHosts: z.array(z.string()).exactOptional(),
       refusedHosts: z.array(z.string()).exactOptional(),
+      sealingKey: z.object({ publicKey: hex, signature: hex }).exactOptional(),
     })
     .nullable(),
 })
