@@ -238,5 +238,7 @@ test('the next day’s simulated workers do not sign a message again', async () 
   const observations = observed.map(({ body, signature }) => ({ body, signature }))
   const window = { dueMs: run.dueMs, validityMs: loaded.terms.validityMs }
   const { agreement } = agreeOn({ ...loaded, catalogue: deps.catalogue, run: run.id, observations, policy, basis: basisOf(task), window })
-  await expect(members.attest({ ...task, worker: workers[0] }, agreement)).rejects.toThrow('Another committee')
+  // A worker that is drawn on both days refuses for another reason: it has signed the run itself.
+  const newcomer = workers.find(({ address }) => !run.prepared.committee.members.some((member) => member.address === address))
+  await expect(members.attest({ ...task, worker: newcomer }, agreement)).rejects.toThrow('Another committee')
 })

@@ -106,7 +106,8 @@ describe('a member vouches for no', () => {
     ],
     [
       'set that another one’s member is asked about',
-      (task) => ({ ...task, worker: task.next.members[0] ?? own }),
+      // A worker may be drawn for both sets.
+      (task) => ({ ...task, worker: task.next.members.find(({ address }) => !addressesOf(today).includes(address)) ?? own }),
       /not in the outgoing set/,
     ],
     ['set in the name of another worker', (task) => ({ ...task, worker: { ...task.worker, index: 7 } }), /is not this worker’s address/],
