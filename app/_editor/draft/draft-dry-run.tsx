@@ -21,21 +21,26 @@ export function DraftDryRun({ laidOut, onDemo }: { laidOut: LaidOutDraft | undef
   return (
     <section aria-label={texts.title} className="wrap-anywhere flex flex-col gap-3 text-xs">
       <h3 className="font-strong">{texts.title}</h3>
-      {laidOut?.compiles ? (
-        // The key resets the result and the user’s consent to send requests, because both apply to one graph only.
-        <Run key={JSON.stringify([laidOut.graph.nodes, laidOut.graph.wires])} laidOut={laidOut} onDemo={onDemo} />
-      ) : (
-        <p className="text-ink-3">{texts.waits}</p>
-      )}
+      {laidOut?.compiles ? <Run laidOut={laidOut} onDemo={onDemo} /> : <p className="text-ink-3">{texts.waits}</p>}
     </section>
   )
 }
 
 function Run({ laidOut: { graph, held, outline }, onDemo }: { laidOut: LaidOutDraft; onDemo: (() => void) | undefined }) {
-  const [body, setBody] = useState(held.length === 0 ? { graph } : undefined)
+  // The result and the user’s consent to send requests apply to one graph only. A React key would reset them too, but it would also
+  // replace the buttons, and lose a key press or click on them.
+  const logic = JSON.stringify([graph.nodes, graph.wires])
+  const initial = { logic, body: held.length === 0 ? { graph } : undefined }
+  const [request, setRequest] = useState(initial)
+  if (request.logic !== logic) setRequest(initial)
+  const { body } = request
   const outcome = useDryRun(body)
   const running = body !== undefined && !outcome
   const { result, problem } = outcome ?? {}
+  // The demo market stays on offer while the next dry run is in progress.
+  const [lastPassed, setLastPassed] = useState(true)
+  const passed = outcome ? result?.ok === true : lastPassed
+  if (passed !== lastPassed) setLastPassed(passed)
   useEffect(() => {
     if (outcome?.result) rememberDraftRun(graph, summarizeDryRun(outcome.result, outcome.atMs))
   }, [graph, outcome])
@@ -59,12 +64,12 @@ function Run({ laidOut: { graph, held, outline }, onDemo }: { laidOut: LaidOutDr
         {problem && <ToneText tone="bad">{`${problem.detail} ${problem.remedy}`}</ToneText>}
       </div>
       <div className="flex flex-wrap gap-2">
-        {onDemo && outcome && !result?.ok && (
+        {onDemo && !passed && (
           <Button size="sm" title={texts.demoNote} onClick={onDemo}>
             {texts.demo}
           </Button>
         )}
-        <Button size="sm" busy={running} onClick={() => setBody({ graph })}>
+        <Button size="sm" busy={running} onClick={() => setRequest({ logic, body: { graph } })}>
           {running ? texts.title : body ? texts.again : texts.send}
         </Button>
       </div>

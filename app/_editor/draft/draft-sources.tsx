@@ -59,6 +59,7 @@ export function DraftSources({
               </div>
               <Button
                 ref={at === firstUnconfirmed ? firstButton : null}
+                data-source-button
                 size="sm"
                 variant={at === firstUnconfirmed ? 'primary' : 'secondary'}
                 onClick={() => setOpenAt(at)}

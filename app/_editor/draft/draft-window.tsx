@@ -20,6 +20,12 @@ import type { DraftSource } from './source'
 import { draftTexts as texts } from './texts'
 import { useDraft } from './use-draft'
 
+/**
+ * The controls that keep the focus when a draft arrives, because the user’s next key press is meant for them. A source’s button does not,
+ * because it only gets the focus back from its dialog.
+ */
+const KEEPS_FOCUS = ':is(a, button, input, summary, textarea):not([data-source-button])'
+
 /** Turns a sentence or an imported job into a workflow. The result opens as a new workflow, or on the `canvas` behind the dialog. */
 export function DraftWindow({
   source: first,
@@ -53,7 +59,7 @@ export function DraftWindow({
     answers?.market !== 'demo' && chips.some(({ id, choices }) => id === 'market' && choices.some(({ value }) => value === 'demo'))
   const open = useRef<HTMLButtonElement>(null)
   useEffect(() => {
-    if (laidOut && !activeQuestion && unconfirmed === 0 && !document.activeElement?.matches('textarea')) open.current?.focus()
+    if (laidOut && !activeQuestion && unconfirmed === 0 && !document.activeElement?.matches(KEEPS_FOCUS)) open.current?.focus()
   }, [laidOut, activeQuestion, unconfirmed])
   const ready = { busy: busy || creating, disabledReason: laidOut || busy ? undefined : texts.notYet }
   const hasExistingBricks = canvas?.isEmpty === false

@@ -18,6 +18,7 @@ export const follow: Example = async (reader) => {
   await draft.getByRole('button', { name: label('8 decimals') }).click()
   await draft.getByRole('textbox', { name: 'Your answer' }).fill('6')
   await page.keyboard.press('Enter')
+  await draft.getByTestId('question').waitFor({ state: 'detached' })
   await draft.getByRole('button', { name: '6 decimals', exact: true }).waitFor()
   await saveAndOpen('public/docs/importing-sentence.png')
 
