@@ -110,7 +110,11 @@ describe('a member vouches for no', () => {
       (task) => ({ ...task, worker: task.next.members.find(({ address }) => !addressesOf(today).includes(address)) ?? own }),
       /not in the outgoing set/,
     ],
-    ['set in the name of another worker', (task) => ({ ...task, worker: { ...task.worker, index: 7 } }), /is not this worker’s address/],
+    [
+      'set in the name of another worker',
+      (task) => ({ ...task, worker: { ...task.worker, index: task.worker.index === 0 ? 1 : 0 } }),
+      /is not this worker’s address/,
+    ],
   ]
   test.each(refusals)('%s', async (_, change, reason) => {
     await expect(coordinator.members.signSet(change(shown()))).rejects.toThrow(reason)
