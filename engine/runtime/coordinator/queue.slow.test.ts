@@ -9,7 +9,7 @@ import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { MAX_QUEUE_LENGTH } from '../../protocol/schedule/queue'
 import { tasksOf } from '../member/drive.fixture'
 import { basisOf } from '../runs/basis'
-import { withVersion } from '../runs/load'
+import { type PreparedRun, withVersion } from '../runs/load'
 import { newRun } from '../runs/new-run'
 import { revertingWith } from '../testing/receivers.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
@@ -229,16 +229,19 @@ test('the next day’s simulated workers do not sign a message again', async () 
   const { deps, members } = coordinator
   const queue = await openQueue(coordinator, rowGraph(sum, feedWrite), secondGeneration())
   const [run] = await queue.send(10).then(queue.finish)
-  await pass(25 * 60 * MINUTE_MS)
   const loaded = await withVersion(deps, { ...run, status: 'due', prepared: null })
-  const again = await vi.waitUntil(() => pass(3_000).then(() => prepare(deps, loaded)), { timeout: 30_000, interval: 200 })
+  const first = run.prepared.committee.members.map(({ address }) => address)
+  // A worker that is drawn again repeats its old observation and is bound by its own signature, so the test needs a day without one.
+  let again: PreparedRun
+  do {
+    await pass(25 * 60 * MINUTE_MS)
+    again = await vi.waitUntil(() => pass(3_000).then(() => prepare(deps, loaded)), { timeout: 30_000, interval: 200 })
+  } while (again.run.prepared.committee.members.some(({ address }) => first.includes(address)))
   const task = await memberTask(deps, again)
   const { members: workers, ...policy } = task.prepared.committee
   const observed = await Promise.all(workers.map((worker) => members.observe({ ...task, worker })))
   const observations = observed.map(({ body, signature }) => ({ body, signature }))
   const window = { dueMs: run.dueMs, validityMs: loaded.terms.validityMs }
   const { agreement } = agreeOn({ ...loaded, catalogue: deps.catalogue, run: run.id, observations, policy, basis: basisOf(task), window })
-  // A worker that is drawn on both days refuses for another reason: it has signed the run itself.
-  const newcomer = workers.find(({ address }) => !run.prepared.committee.members.some((member) => member.address === address))
-  await expect(members.attest({ ...task, worker: newcomer }, agreement)).rejects.toThrow('Another committee')
+  await expect(members.attest({ ...task, worker: workers[0] }, agreement)).rejects.toThrow('Another committee')
 })
