@@ -11,6 +11,7 @@ import type { SubstrateUseCases } from './host/start/chains/substrate-use-cases'
 import type { EngineSettings } from './host/start/settings'
 import type { Chain, Http, InstanceRecord, OffenceRecord, SubstrateChain, WallClock } from './interfaces'
 import type { SignedAct } from './protocol/deploy/act'
+import type { UpgradeBase } from './protocol/deploy/approvers/draft-upgrade'
 import type { NodeLoad } from './protocol/deploy/operator-needs'
 import type { DeploymentHealth } from './protocol/health/health-of'
 import type { Recoverability } from './protocol/health/recoverability'
@@ -81,6 +82,8 @@ export interface Engine
   /** Handles a poll or an answer of an operator’s node. */
   serveNode: NodeEndpoint['serve']
   deploy(request: DeployRequest): Promise<{ deployment: Hex; version: number }>
+  /** Returns what a signer needs to draft a deployment’s next version with `upgradeFieldsOf`, or null if there is no such deployment. */
+  upgradeBase(deployment: Hex): Promise<UpgradeBase | null>
   /** Rejects a bundle with a source address that workers are not allowed to reach. @throws {Fault} `http_refused_address`. */
   checkPrivateHosts(bundle: Pick<Bundle, 'content'>): void
   /** Returns a function that estimates the daily requests of an operator’s node, if it also ran a planned version. */

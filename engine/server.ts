@@ -39,6 +39,7 @@ import { answerOf, awaitEffects } from './runtime/use-cases/await-answer'
 import { budgetCases } from './runtime/use-cases/budgets'
 import { cancelRun } from './runtime/use-cases/cancel'
 import { newestStateVersion } from './runtime/use-cases/checks/check-contracts'
+import { loadUpgradeBase } from './runtime/use-cases/checks/check-key-change'
 import { checkPrivateHosts } from './runtime/use-cases/checks/check-reach'
 import { readNodeLoads } from './runtime/use-cases/checks/node-load'
 import { deliverWebhook } from './runtime/use-cases/deliver-webhook'
@@ -154,6 +155,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     newestStateVersion: (id) => newestStateVersion(cases, id),
     serveNode: nodeEndpoint.serve,
     deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
+    upgradeBase: (id) => store.deployment(id).then((record) => record && loadUpgradeBase(cases, record)),
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
     readNodeLoads: (planned) => readNodeLoads(cases, planned),
     async act(signed) {

@@ -72,6 +72,8 @@ export interface RecoveryContent {
   proposal: Omit<RecalledProposal, 'bundleText'>
   run: { dueMs: number }
   runAct: SignedAct
+  /** The whole list. Simulated workers keep this kind too. */
+  keyChanges: SignedAct[]
 }
 
 export interface RecoveryRecord<Kind extends keyof RecoveryContent> {
@@ -82,7 +84,7 @@ export interface RecoveryRecord<Kind extends keyof RecoveryContent> {
   content: RecoveryContent[Kind]
 }
 
-/** The part of the journal that only nodes use. */
+/** The part of the journal that holds copies of deployments. */
 export interface RecoveryJournal {
   /** Stores a record unless there is one with its kind, rank and name. */
   keep<Kind extends keyof RecoveryContent>(

@@ -27,6 +27,8 @@ export interface MemberTask {
     instance?: string
     /** The newest transfer. A deployment that has never moved has neither this nor `instance`. */
     transfer?: SignedTransfer
+    /** The acts that gave the deployment its approvers and owners, up to the task’s version. `owner` signed the last one. */
+    keyChanges?: SignedAct[]
   }
   /** The owner’s signed action that set the deployment terms for this run. */
   signedAct: SignedAct

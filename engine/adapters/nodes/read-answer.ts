@@ -2,6 +2,7 @@ import type * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import type { MemberTask, RecoverSigner } from '../../interfaces'
 import type { SignedAct } from '../../protocol/deploy/act'
+import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
 import type { Store } from '../prisma/store'
@@ -47,10 +48,11 @@ export async function readAnswer<Result>(
  * Whether the deployment’s owner signed an act for this deployment and installation. Its expiry is ignored, because the act was applied
  * before it expired.
  */
-async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, context: ActContext): Promise<boolean> {
+async function isActOf({ id, ...keys }: MemberTask['deployment'], signed: SignedAct, context: ActContext): Promise<boolean> {
   const { act } = signed
-  if (act.owner !== owner || act.nonce > MAX_NONCE || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id) return false
-  return verifyAct(signed, context).then(
+  if (act.owner !== keys.owner || act.nonce > MAX_NONCE || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id)
+    return false
+  return Promise.all([verifyAct(signed, context), authorize(signed, keys)]).then(
     () => true,
     () => false,
   )

@@ -1,6 +1,7 @@
 import { bricks } from '../../../bricks'
 import { FEED_GROUPS_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
+import { PROTECTIONS } from '../../protocol/deploy/protections'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeployRequest } from '../../runtime/use-cases/deploy'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -19,7 +20,7 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
       chains: needs.chains,
       secrets: needs.secrets.map((secret) => ({ ...secret, owner: act.owner })),
       owners: [act.owner],
-      features: [QUEUES_FEATURE, FEED_GROUPS_FEATURE],
+      features: [QUEUES_FEATURE, FEED_GROUPS_FEATURE, ...PROTECTIONS.map(({ feature }) => feature)],
     }
     await store.deleteOperator(operator.address)
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())

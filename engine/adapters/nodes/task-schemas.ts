@@ -4,7 +4,14 @@ import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { AcceptTask, ExtrinsicTask, HandoverTask, MemberTask, RecallTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { sealedDrawSchema } from '../../protocol/committee/epoch-seal'
-import { deploymentIdSchema, foundersSchema, ownerKeySchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
+import {
+  deploymentIdSchema,
+  foundersSchema,
+  keyChangesSchema,
+  ownerKeySchema,
+  signedActSchema,
+  signedTransferSchema,
+} from '../../protocol/deploy/act'
 import { signedRecoveryRequestSchema } from '../../protocol/deploy/recovery-request'
 import { observationSchema, settledReadSchema } from '../../protocol/observe/observation'
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
@@ -39,6 +46,7 @@ const deployment = z.object({
   founders: foundersSchema.exactOptional(),
   instance: instance.exactOptional(),
   transfer: signedTransferSchema.exactOptional(),
+  keyChanges: keyChangesSchema.exactOptional(),
 })
 
 const target = z.object({

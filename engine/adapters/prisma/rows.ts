@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { Deployment, DeploymentVersion, Run, Settlement, TriggerCursor, Tx } from '../../../prisma/client/client'
 import type { DeploymentRecord, RunRecord, SettlementRecord, TxRecord, VersionRecord } from '../../interfaces'
-import { foundersSchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
+import { foundersSchema, keyChangesSchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
 import { anyJson } from '../../protocol/observe/storable'
 import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../protocol/record/statuses'
 import { unwrittenFeedSchema } from '../../protocol/record/unwritten-feed'
@@ -54,7 +54,9 @@ export function toDeployment(row: Deployment & { cursor: TriggerCursor | null })
     owner: toHex(row.ownerKey),
     nonce: row.nonce,
     ...(row.founders === null ? {} : { founders: foundersSchema.parse(row.founders) }),
+    ...(row.origin === null ? {} : { nonce: originSchema.parse(row.origin).nonce }),
     ...(row.transfer === null ? {} : { ...originSchema.parse(row.origin), transfer: signedTransferSchema.parse(row.transfer) }),
+    ...(row.keyChanges === null ? {} : { keyChanges: keyChangesSchema.parse(row.keyChanges) }),
     name: row.name,
     workflowId: row.workflowId,
     status: deploymentStatusSchema.parse(row.status),

@@ -9,14 +9,16 @@ import { normalizeHostname, type Policy } from './policy'
  * Refuses a deployment version that the policy does not admit.
  * @throws {Fault} `node_owner_refused`, `node_terms_refused`, `node_call_refused`, `node_host_refused`.
  */
-export function checkAdmission(policy: Policy, { deployment: { owner }, terms, bundle }: Admission): void {
+export function checkAdmission(policy: Policy, { deployment: { owner, keyChanges = [] }, terms, bundle }: Admission): void {
   const address = addressOf(owner)
   if (policy.owners !== 'any' && !policy.owners.includes(owner))
     throw new Fault('node_owner_refused', `The node’s policy does not admit the owner ${address}.`, {
       remedy: `Its operator can run: phat node allow ${address}`,
     })
   const hash = termsHash(terms)
-  if (policy.terms[owner]?.includes(hash) === false)
+  // Replacing the owner does not lift the pins of a former one.
+  const pins = policy.terms[owner] ?? keyChanges.map(({ act }) => policy.terms[act.owner]).findLast(Boolean)
+  if (pins?.includes(hash) === false)
     throw new Fault('node_terms_refused', `The node’s policy pins this owner’s terms, and ${hash} is not among them.`, {
       remedy: `After reviewing this version, its operator can run: phat node allow ${address} --terms ${hash}`,
     })

@@ -9,6 +9,7 @@ import {
   QUEUES_FEATURE,
   STATE_COPIES_FEATURE,
 } from '../../protocol/deploy/node-features'
+import { PROTECTIONS } from '../../protocol/deploy/protections'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Policy } from './policy'
 import type { NodeSecret } from './secrets'
@@ -36,7 +37,14 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
     bricks,
     chains,
     families,
-    features: [CALL_ONLY_CHAINS_FEATURE, STATE_COPIES_FEATURE, QUEUES_FEATURE, BLOCK_TIME_FEATURE, FEED_GROUPS_FEATURE],
+    features: [
+      CALL_ONLY_CHAINS_FEATURE,
+      STATE_COPIES_FEATURE,
+      QUEUES_FEATURE,
+      BLOCK_TIME_FEATURE,
+      FEED_GROUPS_FEATURE,
+      ...PROTECTIONS.map(({ feature }) => feature),
+    ],
   }
   if (!offer) return { ...basics, secrets: [], owners: [] }
   const { owners, refusedCalls, refusedHosts, requestsPerDay, totalRequestsPerDay } = offer.policy

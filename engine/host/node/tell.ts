@@ -12,9 +12,11 @@ import { readSettings } from './settings'
 /** Signed acts are near the top of every document that has them. The limit keeps the search out of recorded responses. */
 const MAX_DEPTH = 4
 
+const embeddedActSchema = signedActSchema.strip()
+
 function searchActs(value: unknown, depth: number): SignedAct[] {
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return []
-  const signed = 'act' in value && 'signature' in value && signedActSchema.safeParse({ act: value.act, signature: value.signature }).data
+  const signed = 'act' in value && embeddedActSchema.safeParse(value).data
   return signed ? [signed] : Object.values(value).flatMap((inner) => searchActs(inner, depth + 1))
 }
 

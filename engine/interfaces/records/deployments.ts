@@ -41,6 +41,8 @@ export interface DeploymentRecord {
   /** The installation that created the deployment. It is present once the deployment has been transferred, and so is `transfer`. */
   instance?: string
   transfer?: SignedTransfer
+  /** The acts that gave the deployment its approvers and owners, oldest first. */
+  keyChanges?: SignedAct[]
   name: string
   workflowId: string | null
   status: DeploymentStatus
@@ -94,6 +96,8 @@ export interface ActChange {
     stakePha: number
     /** The new version, if the act creates one. `drawing` is the graph as it was in the editor. */
     version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
+    /** The deployment’s key changes, if the act adds one or brings them from the nodes. */
+    keyChanges?: SignedAct[] | undefined
     /** What a transfer brings from the nodes. `signedAct` sets the terms of `version`, and `accounts` are by Substrate chain. */
     recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
     /** The chain and the trigger brick that start the new version’s runs, if it has a chain trigger. */

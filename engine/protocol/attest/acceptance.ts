@@ -1,4 +1,5 @@
 import type { DeploymentTerms } from '../deploy/act'
+import { headOf, type KeyChanges } from '../deploy/approvers/key-changes'
 import { termsHash } from '../deploy/terms'
 import { type Hex, hashOf } from '../observe/witness'
 
@@ -13,6 +14,6 @@ export interface Acceptance {
 /** How long an acceptance counts. */
 export const ACCEPTANCE_LIFE_MS = 86_400_000
 
-/** The digest that an acceptance signs. */
-export const acceptanceDigest = (deployment: Hex, terms: DeploymentTerms, atMs: number): Hex =>
-  hashOf('phat.accept/1', { deployment, terms: termsHash(terms), atMs })
+/** The digest that an acceptance signs. It covers the key changes, because a new operator could be shown the same terms with a thief’s. */
+export const acceptanceDigest = (deployment: Hex, terms: DeploymentTerms, atMs: number, keyChanges?: KeyChanges): Hex =>
+  hashOf('phat.accept/1', { deployment, terms: termsHash(terms), atMs, ...(keyChanges && { keyChanges: headOf(keyChanges) }) })

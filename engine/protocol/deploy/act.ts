@@ -70,6 +70,15 @@ export const chainTermsSchema = z.strictObject({
 /** A target in signed terms. `feed` marks a contract as an existing feed that its controller moves to this deployment. */
 export const termsTargetSchema = targetSchema.extend({ feed: z.literal(true).exactOptional() })
 
+/** The most approvers that terms may name, the most key changes of a deployment, and the most earlier acts that one of them lists. */
+export const APPROVER_LIMITS = { keys: 15, keyChanges: 100, earlierActs: 200 } as const
+
+/** The keys of which `threshold` must approve every act of the owner except a pause. */
+export const approversSchema = z.strictObject({
+  threshold: z.int().min(1),
+  keys: z.array(ownerKeySchema).min(1).max(APPROVER_LIMITS.keys).refine(isAscending, ASCENDING),
+})
+
 /** What an owner decides about a deployment, apart from its bundle. */
 export const deploymentTermsSchema = z.strictObject({
   bundleId: z.string().regex(/^b[a-z2-7]{20,80}$/, 'Use a CIDv1 in base32.'),
@@ -84,6 +93,7 @@ export const deploymentTermsSchema = z.strictObject({
   chains: z.record(targetSchema.shape.chain, chainTermsSchema).exactOptional(),
   /** Lets the workflow’s state go back to this version once, for example after a restore. 0 is the empty state. */
   stateFrom: z.int().min(0).max(2_000_000_000).exactOptional(),
+  approvers: approversSchema.exactOptional(),
 })
 
 /** The human-readable details in an act’s signed text. An act without them uses the first text format, which shows only keys and ids. */
@@ -110,6 +120,18 @@ const common = {
   expiryMs: z.int().min(0).max(8_640_000_000_000_000),
 }
 
+const termsActRefSchema = z.strictObject({ nonce: z.int().min(0), hash: hexSchema(32) })
+
+/** Marks an upgrade that adds, changes or removes approvers, or replaces the owner. */
+const keyChangeSchema = z.strictObject({
+  /** The `actHash` of the deployment’s previous key change, or null for its first. */
+  previous: hexSchema(32).nullable(),
+  /** The `pinOf` of the terms acts and transfers since then. No other act with an older nonce counts. */
+  earlierActs: z.array(hexSchema(32)).max(APPROVER_LIMITS.earlierActs),
+  /** The owner that this act’s signer replaces. */
+  formerOwner: ownerKeySchema.exactOptional(),
+})
+
 /** Moves a deployment with named operators to the installation `instance`. It sets no terms, and counts as the deployment’s newest act. */
 export const transferActSchema = z.strictObject({
   action: z.literal('transfer'),
@@ -119,7 +141,7 @@ export const transferActSchema = z.strictObject({
   /** 1 for the deployment’s first transfer, then one more each time. */
   move: z.int().min(1).max(2_000_000_000),
   /** The deploy or upgrade act that stays in force. See `termsActRef`. */
-  termsAct: z.strictObject({ nonce: z.int().min(0), hash: hexSchema(32) }),
+  termsAct: termsActRefSchema,
   status: z.enum(['running', 'paused']),
 })
 
@@ -136,7 +158,15 @@ export const retryActSchema = z.strictObject({
 /** Every act except `retry`. Evidence before format 5 holds only these. */
 export const deploymentActSchema = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('deploy'), ...common, founders: foundersSchema.exactOptional(), terms: deploymentTermsSchema }),
-  z.strictObject({ action: z.literal('upgrade'), ...common, deployment: deploymentIdSchema, terms: deploymentTermsSchema }),
+  z.strictObject({
+    action: z.literal('upgrade'),
+    ...common,
+    deployment: deploymentIdSchema,
+    terms: deploymentTermsSchema,
+    /** The version that approvers compare this one with. It is required while there are approvers. */
+    replaces: termsActRefSchema.exactOptional(),
+    keyChange: keyChangeSchema.exactOptional(),
+  }),
   z.strictObject({ action: z.enum(['pause', 'resume', 'close', 'run']), ...common, deployment: deploymentIdSchema }),
   transferActSchema,
 ])
@@ -148,17 +178,29 @@ export type OwnerAct = z.output<typeof ownerActSchema>
 export type DeploymentTerms = z.output<typeof deploymentTermsSchema>
 export type CommitteePolicy = z.output<typeof committeePolicySchema>
 export type CommitteeTerms = z.output<typeof committeeTermsSchema>
+export type Approvers = z.output<typeof approversSchema>
 export type Operator = z.output<typeof operatorSchema>
 export type ChainTerms = z.output<typeof chainTermsSchema>
 /** An act that sets terms: `deploy` or `upgrade`. */
 export type TermsAct = Extract<OwnerAct, { terms: unknown }>
 
 /** Whether an act only starts a run. Such an act says nothing about the deployment’s terms or status. */
-export const startsRun = ({ action }: OwnerAct): boolean => action === 'run' || action === 'retry'
+export const startsRun = ({ action }: Pick<OwnerAct, 'action'>): boolean => action === 'run' || action === 'retry'
 
-/** An act with the owner’s signature over its message (0x-hex). */
-export const signedActSchema = z.strictObject({ act: ownerActSchema, signature: z.string().regex(/^0x[0-9a-f]{128,134}$/) })
+/** An approver’s signature over an act’s `approvalMessage`. */
+export const approvalSchema = z.strictObject({ key: ownerKeySchema, signature: z.string().regex(/^0x(?:[0-9a-f]{2}){64,66}$/) })
+export type Approval = z.output<typeof approvalSchema>
+
+/** An act with the owner’s signature over its message (0x-hex), and the approvals that it needs. */
+export const signedActSchema = z.strictObject({
+  act: ownerActSchema,
+  signature: z.string().regex(/^0x[0-9a-f]{128,134}$/),
+  approvals: z.array(approvalSchema).min(1).max(APPROVER_LIMITS.keys).exactOptional(),
+})
 export type SignedAct = z.output<typeof signedActSchema>
+
+/** The acts that gave a deployment its approvers and owners, oldest first. */
+export const keyChangesSchema = z.array(signedActSchema).min(1).max(APPROVER_LIMITS.keyChanges)
 
 export const signedTransferSchema = signedActSchema.extend({ act: transferActSchema })
 export type TransferAct = z.output<typeof transferActSchema>

@@ -1,6 +1,8 @@
 import { canonicalJson, Fault } from '../../../bricks/kit'
 import { type ChainFamily, familyOf, hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { ChainTerms, OwnerAct, TermsAct } from './act'
+import { checkApprovers } from './approvers/check-approvers'
+import { protectionsOf } from './protections'
 import { operatorsOf } from './terms'
 
 /**
@@ -16,6 +18,11 @@ export function checkGeneration(act: OwnerAct): void {
     throw actUnfitFault(
       'Only text version 3 shows founders, operators, chains, stateFrom, existing feeds and Substrate targets.',
       'Set text.version to 3.',
+    )
+  else if (protectionsOf(act.terms).length > 0 || (act.action === 'upgrade' && (act.replaces || act.keyChange)))
+    throw actUnfitFault(
+      `Only text version 3 shows ${protectionsOf(act.terms)[0]?.title ?? 'changes under approvers'}.`,
+      'Use the second generation of contracts, and set text.version to 3.',
     )
 }
 
@@ -41,6 +48,7 @@ function checkSecondGeneration(act: TermsAct) {
   if (targets.some(({ contract, feed }) => feed && contract === 'feed'))
     throw actUnfitFault('A target with feed: true must name the address of an existing feed.', 'Give the address, or remove the flag.')
   checkChainTerms(terms.chains)
+  checkApprovers(act)
   if (act.action !== 'deploy') return
   if (terms.stateFrom !== undefined) throw actUnfitFault('A new deployment has no state to go back to.', 'Remove terms.stateFrom.')
   if (!act.founders)

@@ -7,6 +7,7 @@ import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
 import { CALL_ONLY_CHAINS_FEATURE, FEED_GROUPS_FEATURE } from './node-features'
+import { type Protection, protectionsOf } from './protections'
 
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {
@@ -17,6 +18,8 @@ export interface OperatorNeeds {
   callOnlyChains?: string[]
   /** Set if the terms have a feed group, or the workflow has an optional agreed value. Older nodes know neither. */
   feedGroups?: true
+  /** The optional terms that older nodes do not know. */
+  protections?: Protection[]
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
   secrets: SecretNeed[]
@@ -35,11 +38,13 @@ export interface NodeLoad extends Record<'owner' | 'total', { least: number; mos
 /** Returns what each operator’s node needs to run a bundle under the given terms. */
 export function operatorNeeds(
   content: BundleContent,
-  { targets, chains = {} }: Pick<DeploymentTerms, 'targets' | 'chains'>,
+  terms: Pick<DeploymentTerms, 'targets' | 'chains' | Protection['term']>,
   owner: `0x${string}`,
   catalogue: Catalogue,
   callOnlyChains: string[] = [],
 ): OperatorNeeds {
+  const { targets, chains = {} } = terms
+  const protections = protectionsOf(terms)
   const bricks = new Map(content.plan.steps.map(({ brick, version }) => [`${brick}@${version}`, { id: brick, version }]))
   const written = Object.values(targets).flatMap((list) => list.map(({ chain }) => chain))
   const requested = content.plan.steps.flatMap(({ part, brick, version, config }) =>
@@ -55,6 +60,7 @@ export function operatorNeeds(
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
     ...(callOnlyChains.length > 0 && { callOnlyChains }),
     ...(feedGroups && { feedGroups }),
+    ...(protections.length > 0 && { protections }),
     calls: callsIn({}, content),
     secrets: secretNeeds(content, catalogue, 'nodes'),
     hosts: content.permissions.hosts,
@@ -110,6 +116,9 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
     ...(needs.feedGroups && !about.features?.includes(FEED_GROUPS_FEATURE)
       ? ['an upgrade to a version of Phat Bricks that supports feed groups and “Skip if not agreed”']
       : []),
+    ...(needs.protections ?? [])
+      .filter(({ feature }) => !about.features?.includes(feature))
+      .map(({ title }) => `an upgrade to a version of Phat Bricks that supports ${title}`),
     ...(isOutdated ? ['an upgrade to a version of Phat Bricks that supports Substrate chains'] : []),
     ...(about.owners === 'any' || about.owners.includes(owner) ? [] : ['this owner in its policy']),
     ...bricks

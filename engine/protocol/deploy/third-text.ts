@@ -2,6 +2,7 @@ import { type ChainFamily, familyOf } from '../../../bricks/kit/chains/chain-id'
 import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { ActText, ChainTerms, DeploymentTerms, TermsAct } from './act'
+import { approverLines, historyLines, titleOf } from './approvers/approver-lines'
 import { asciiName } from './ascii-name'
 import { formatTime } from './format-time'
 import { formatTarget, nodeName, oneLine, ownAddress, places, policyLines, validityLine } from './second-text'
@@ -18,7 +19,7 @@ export function thirdText(act: TermsAct, { name, address }: ActText): string {
   const { short, exact } = asciiName(name)
   const { n } = quorumOfTerms(terms)
   return [
-    `Phat Bricks: ${act.action === 'deploy' ? 'deploy a workflow' : 'new version of a deployment'}`,
+    `Phat Bricks: ${titleOf(act)}`,
     exact.length === 0 ? `Workflow: ${short}` : `Workflow, roughly: ${short}`,
     ...places(terms.targets),
     operatorsOf(terms) ? `Run by: ${n} named ${n === 1 ? 'operator' : 'operators'}, listed below` : 'Run by: simulated workers',
@@ -41,6 +42,8 @@ export function thirdText(act: TermsAct, { name, address }: ActText): string {
     ...committeeLines(terms),
     ...(act.action === 'deploy' ? ['Founders, who register the first committee:', ...(act.founders ?? [])] : []),
     ...stateLines(terms.stateFrom),
+    ...approverLines(terms.approvers),
+    ...historyLines(act),
     `Stake: ${terms.stakePha} test PHA, refundable`,
     validityLine(terms.validityMs),
     `Act number: ${act.nonce}`,

@@ -1,7 +1,7 @@
 import { keccak_256 } from '@noble/hashes/sha3.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { Fault } from '../../../bricks/kit'
-import type { OwnerAct, SignedAct } from './act'
+import { type OwnerAct, type SignedAct, startsRun } from './act'
 import { actMessage } from './message'
 import type { OwnerKey } from './owner-key'
 
@@ -11,6 +11,8 @@ export interface ActContext {
   instance?: string
   /** The current time, Unix ms. Omit it to verify an act that was accepted in the past. */
   nowMs?: number
+  /** How far in the future the act may expire. The default is `maxLifeMs`. */
+  lifeMs?: number
   /** A faster way to recover the signer of an Ethereum signature. It returns null if it has no result. */
   recover?: Recover
 }
@@ -19,6 +21,12 @@ type Recover = (digest: `0x${string}`, signature: `0x${string}`) => string | nul
 
 /** How far in the future a signature may expire. The limit bounds how long a stolen signature is usable. */
 export const MAX_ACT_LIFE_MS = 60 * 60_000
+
+/** How far in the future an act may expire if approvers must sign it too. Members bound a run’s age by its act, so that keeps the hour. */
+export const maxProposalLifeMs = (act: Pick<OwnerAct, 'action'>): number => (startsRun(act) ? MAX_ACT_LIFE_MS : 7 * 24 * MAX_ACT_LIFE_MS)
+
+/** Returns how long before its expiry a signed act can have been accepted. */
+export const maxLifeMs = ({ act, approvals }: SignedAct): number => (approvals ? maxProposalLifeMs(act) : MAX_ACT_LIFE_MS)
 
 /** Returns the bytes that a wallet signs for an act: its message in `<Bytes>` tags, which keep texts apart from transactions. */
 export const actBytes = (act: OwnerAct): Uint8Array => textBytes(actMessage(act))
@@ -31,13 +39,17 @@ export const textBytes = (text: string): Uint8Array => utf8ToBytes(`<Bytes>${tex
  * nonce.
  * @throws {Fault} `act_foreign`, `act_expired`, `bad_signature` (no signature of any kind of key), `act_altered` (not over this act).
  */
-export async function verifyAct({ act, signature }: SignedAct, context: ActContext = {}): Promise<void> {
-  checkContext(act, context)
+export async function verifyAct(signed: SignedAct, context: ActContext = {}): Promise<void> {
+  const { act, signature } = signed
+  checkContext(act, { lifeMs: maxLifeMs(signed), ...context })
   await verifyText(actMessage(act), signature, act.owner, context.recover)
 }
 
 /** Checks the installation and the expiry of something that an owner signed. @throws {Fault} `act_foreign`, `act_expired`. */
-export function checkContext(act: Pick<OwnerAct, 'instance' | 'expiryMs'>, { instance, nowMs }: ActContext): void {
+export function checkContext(
+  act: Pick<OwnerAct, 'instance' | 'expiryMs'>,
+  { instance, nowMs, lifeMs = MAX_ACT_LIFE_MS }: ActContext,
+): void {
   if (instance !== undefined && act.instance !== instance)
     throw new Fault('act_foreign', `This was signed for the installation ${act.instance}, and this is ${instance}.`, {
       remedy: 'Open the deploy sheet here and sign again.',
@@ -46,8 +58,8 @@ export function checkContext(act: Pick<OwnerAct, 'instance' | 'expiryMs'>, { ins
     throw new Fault('act_expired', `The signature expired at ${new Date(act.expiryMs).toISOString()}.`, {
       remedy: 'Sign again; the text then carries a new time.',
     })
-  if (nowMs !== undefined && act.expiryMs > nowMs + MAX_ACT_LIFE_MS)
-    throw new Fault('act_expired', 'The signature would be valid for more than an hour.', {
+  if (nowMs !== undefined && act.expiryMs > nowMs + lifeMs)
+    throw new Fault('act_expired', `The signature would be valid for more than ${lifeMs > MAX_ACT_LIFE_MS ? 'a week' : 'an hour'}.`, {
       remedy: 'Check the clock of the machine that signed, and sign with an earlier expiry.',
     })
 }

@@ -18,11 +18,13 @@ import {
   deploymentIdSchema,
   deploymentTermsSchema,
   foundersSchema,
+  keyChangesSchema,
   operatorSchema,
   ownerKeySchema,
   retryActSchema,
   signedActSchema,
 } from '../deploy/act'
+import { PROTECTION_MASK } from '../deploy/protections'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
 import { deploymentAccountSchema } from '../polkadot/request'
@@ -53,13 +55,16 @@ export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: R
   validUntil: String(validUntil),
 })
 
-// Earlier verifiers refuse a field that they do not know, so the terms in formats 1 to 5 have no feed group.
-const terms = deploymentTermsSchema.extend({
+// Earlier verifiers refuse a field that they do not know, so formats 1 to 6 have no protections, and formats 1 to 5 no feed group.
+const groupedTerms = deploymentTermsSchema.omit(PROTECTION_MASK)
+const terms = groupedTerms.extend({
   chains: z.record(deploymentTermsSchema.shape.chains.unwrap().keyType, chainTermsSchema.omit({ group: true })).exactOptional(),
 })
-const [deployAct, upgradeAct, ...otherActs] = deploymentActSchema.options
+const [deployAct, protectedUpgradeAct, ...otherActs] = deploymentActSchema.options
+const upgradeAct = protectedUpgradeAct.omit({ replaces: true, keyChange: true })
+const ownerSignedSchema = signedActSchema.omit({ approvals: true })
 const acts = [deployAct.extend({ terms }), upgradeAct.extend({ terms }), ...otherActs] as const
-const signedDeploymentActSchema = signedActSchema.extend({ act: z.discriminatedUnion('action', acts) })
+const signedDeploymentActSchema = ownerSignedSchema.extend({ act: z.discriminatedUnion('action', acts) })
 
 const deploymentSchema = z.strictObject({
   id: deploymentIdSchema,
@@ -183,7 +188,7 @@ export const substrateEvidenceSchema = secondGenerationSchema.extend({
 const queuedShape = {
   format: z.literal('phat.evidence/5'),
   run: firstGenerationSchema.shape.run.extend({
-    act: signedActSchema.extend({ act: z.discriminatedUnion('action', [...acts, retryActSchema]) }).nullable(),
+    act: ownerSignedSchema.extend({ act: z.discriminatedUnion('action', [...acts, retryActSchema]) }).nullable(),
   }),
 }
 
@@ -197,9 +202,12 @@ const queuedSchema = z.discriminatedUnion('base', [
   substrateEvidenceSchema.extend({ ...queuedShape, base: substrateEvidenceSchema.shape.format }),
 ])
 
+const groupedActs = [deployAct.extend({ terms: groupedTerms }), upgradeAct.extend({ terms: groupedTerms }), ...otherActs] as const
 const groupedShape = {
   format: z.literal('phat.evidence/6'),
-  deployment: secondGenerationSchema.shape.deployment.extend({ signedAct: signedActSchema.extend({ act: deploymentActSchema }) }),
+  deployment: secondGenerationSchema.shape.deployment.extend({
+    signedAct: ownerSignedSchema.extend({ act: z.discriminatedUnion('action', groupedActs) }),
+  }),
   run: queuedShape.run,
 }
 const group = hexSchema(20).exactOptional()
@@ -218,12 +226,26 @@ const groupedSchema = z.discriminatedUnion('base', [
   }),
 ])
 
+const protectedShape = {
+  format: z.literal('phat.evidence/7'),
+  deployment: groupedShape.deployment.extend({
+    signedAct: signedActSchema.extend({ act: deploymentActSchema }),
+    /** The key changes up to this version, if the deployment has had approvers. */
+    keyChanges: keyChangesSchema.exactOptional(),
+  }),
+  run: queuedShape.run.extend({ act: signedActSchema.nullable() }),
+}
+const [groupedOnEvm, groupedOnSubstrate] = groupedSchema.options
+
+/** Format 7 is for deployments whose terms have a protection, or that have had approvers. It adds those to format 6. */
+const protectedSchema = z.discriminatedUnion('base', [groupedOnEvm.extend(protectedShape), groupedOnSubstrate.extend(protectedShape)])
+
 /** Everything about one run that a replay needs; secrets are masked by name. Times are Unix ms, wei and PHA decimal or whole. */
 export const evidenceSchema = z.discriminatedUnion(
   'format',
-  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema, groupedSchema],
+  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema, groupedSchema, protectedSchema],
   {
-    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/6.' : undefined),
+    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/7.' : undefined),
   },
 )
 

@@ -39,7 +39,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   if (latestMs > nowMs + MAX_SKEW_MS) throw refuse('The observations are dated in the future.', CHECK_CLOCKS)
   if (agreement.nowMs + terms.validityMs < nowMs) throw refuse('The report would already be expired.')
   // Observations do not include the terms, so a coordinator could propose them under superseded terms, to write to the old targets.
-  if ('node' in deps) await checkNewestTerms(task.deployment.id, worker.address, task.signedAct, deps)
+  if ('node' in deps) await checkNewestTerms(task.deployment, worker.address, task.signedAct, deps)
   if ('node' in deps) checkObservationAge(agreement, deps.node.journalSinceMs)
   if (trigger.watch) await bindSighting(task, trigger.watch, deps)
   await advanceStateLog(task, evaluated, deps, outcome)

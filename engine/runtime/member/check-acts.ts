@@ -5,6 +5,7 @@ import { termsHash } from '../../protocol/deploy/terms'
 import { actHash, isPausing } from '../../protocol/deploy/transfer'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { MemberDeps } from './deps'
+import { storeKeyChanges } from './key-changes'
 import { refuse } from './refuse'
 import { verifyOwner } from './verify-terms'
 
@@ -27,6 +28,7 @@ export async function checkActs(task: MemberTask, deps: MemberDeps): Promise<voi
   const { deployment, worker, signedAct, newestAct } = task
   const { act } = newestAct
   await verifyNewestAct(task, deps)
+  await storeKeyChanges(deployment, deps)
   if ('node' in deps) for (const signed of [signedAct, newestAct]) await bindNonce(deployment.id, worker.address, signed, deps)
   const presentedNonces = { act: act.nonce, terms: signedAct.act.nonce }
   refuseOlderActs(task, await recordSeenActs(deployment.id, worker.address, presentedNonces, deps))
@@ -53,10 +55,16 @@ export function refuseOlderActs({ signedAct, newestAct }: MemberTask, seen: Seen
 }
 
 /** Records verified terms, and refuses them unless they are the newest that this worker has seen. @throws {Fault} `task_refused`. */
-export async function checkNewestTerms(deployment: Hex, worker: Hex, signed: SignedAct, deps: MemberDeps): Promise<void> {
+export async function checkNewestTerms(
+  deployment: MemberTask['deployment'],
+  worker: Hex,
+  signed: SignedAct,
+  deps: MemberDeps,
+): Promise<void> {
   const { nonce } = signed.act
-  await bindNonce(deployment, worker, signed, deps)
-  const seen = await deps.journal.see(deployment, worker, { act: nonce, terms: nonce }, deps.clock.nowMs())
+  await storeKeyChanges(deployment, deps)
+  await bindNonce(deployment.id, worker, signed, deps)
+  const seen = await deps.journal.see(deployment.id, worker, { act: nonce, terms: nonce }, deps.clock.nowMs())
   if (nonce < seen.terms)
     throw refuse(NEWER_TERMS_MESSAGE, `No action is needed if the owner has just upgraded the deployment. ${LOST_ACT_REMEDY}`)
 }
@@ -72,9 +80,23 @@ export async function bindNonce(
   { journal, clock }: Pick<MemberDeps, 'journal' | 'clock'>,
 ) {
   const { nonce } = signed.act
-  const store = async () => contentOf((await journal.storeAct(deployment, worker, signed, clock.nowMs())).act)
+  async function store() {
+    await checkReplacedVersion(deployment, worker, signed.act, journal)
+    return contentOf((await journal.storeAct(deployment, worker, signed, clock.nowMs())).act)
+  }
   if ((await boundNonces(journal).once(`${deployment}/${worker}/${nonce}`, store)) !== contentOf(signed.act))
     throw refuse(`The owner has signed a different action with the same number, ${nonce}.`, LOST_ACT_REMEDY)
+}
+
+/** Approvers approve a change from one version. A coordinator must not withhold it, and use it later to undo the versions since. */
+async function checkReplacedVersion(deployment: Hex, worker: Hex, act: OwnerAct, journal: MemberDeps['journal']) {
+  if (act.action !== 'upgrade' || !act.replaces) return
+  const newest = (await journal.newestAct(deployment, worker, ['deploy', 'upgrade']))?.act.nonce ?? 0
+  if (act.replaces.nonce < newest && newest < act.nonce)
+    throw refuse(
+      `The version was approved as a change from action ${act.replaces.nonce}, which action ${newest} has replaced.`,
+      LOST_ACT_REMEDY,
+    )
 }
 
 async function recordSeenActs(

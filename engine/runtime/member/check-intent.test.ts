@@ -232,7 +232,7 @@ describe('a handover to operators', () => {
 
   test('is refused under superseded terms', async () => {
     const deps = nodeDeps()
-    await checkNewestTerms(named.deployment.id, named.worker.address, upgradeOf(named, 2), deps)
+    await checkNewestTerms(named.deployment, named.worker.address, upgradeOf(named, 2), deps)
     expect(await check(handover, { task, deps })).toBe('The owner has signed newer terms for this deployment.')
   })
 })

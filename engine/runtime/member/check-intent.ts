@@ -113,6 +113,6 @@ async function checkHandover({ nextKeys }: IntentOf<'handover'>, { task, terms, 
   }
   const addresses = (operators ?? draw?.members ?? []).map(({ address }) => address)
   if (!areKeysOf(nextKeys, addresses)) throw refuse('The public keys are not those of the next committee.')
-  await checkNewestTerms(deployment.id, task.worker.address, task.signedAct, deps)
+  await checkNewestTerms(deployment, task.worker.address, task.signedAct, deps)
   return operators ? undefined : draw?.members.map(({ index }) => index)
 }

@@ -4,7 +4,7 @@ import { HistoryPruned } from '../../protocol/chain-watch/pruned-history'
 import { readerOf } from '../../protocol/chain-watch/reader'
 import { refetch, type SightingMismatch } from '../../protocol/chain-watch/refetch'
 import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../protocol/chain-watch/sighting'
-import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
+import { maxLifeMs } from '../../protocol/deploy/verify-act'
 import { chainOverHttp } from '../../protocol/observe/chain-reads'
 import { runIdOf } from '../../protocol/observe/witness'
 import type { MemberDeps } from './deps'
@@ -24,7 +24,7 @@ export async function checkSighting(task: MemberTask, watch: PlannedWatch, deps:
   const { number, timeMs } = sighting.block
   // The block may not predate the owner’s signature, with two exceptions: a threshold’s value persists from earlier blocks, and an upgraded
   // version continues from the previous version’s cursor.
-  if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - MAX_ACT_LIFE_MS - SKEW_MS)
+  if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - maxLifeMs(task.newestAct) - SKEW_MS)
     throw refuse(`Block ${number} is older than the owner’s signature.`)
   // Reject a backdated due time: it determines the epoch, so a coordinator could use it to choose the committee. The block’s time is capped
   // by the local clock, because a development chain’s clock may be ahead.

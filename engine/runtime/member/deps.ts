@@ -28,7 +28,7 @@ interface SharedDeps {
   chains: ReadonlyMap<ChainId, Chain>
   substrateChains: ReadonlyMap<ChainId, SubstrateChain>
   clock: Clock
-  journal: Journal
+  journal: Journal & Pick<RecoveryJournal, 'keep' | 'kept'>
   recover: RecoverSigner
   /** Returns the brick definitions that a bundle uses. */
   bricksOf(bundle: Bundle): Promise<Catalogue>

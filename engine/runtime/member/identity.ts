@@ -1,3 +1,4 @@
+import type { Hex } from 'viem'
 import type { Signer } from '../../interfaces'
 import { isOperator, type WorkerCard } from '../../protocol/committee/committee'
 import type { MemberDeps, SimulatedDeps } from './deps'
@@ -5,6 +6,9 @@ import { refuse } from './refuse'
 
 /** Returns the id of the installation whose acts this member accepts. */
 export const instanceOf = (deps: MemberDeps): string => ('node' in deps ? deps.node.instance : deps.vault.instance)
+
+/** Returns the name under which a member keeps what it knows of a deployment. Simulated workers share one, because their committees change daily. */
+export const holderOf = (deps: { journal: unknown; node?: { signer: { address: Hex } } }): Hex => deps.node?.signer.address ?? '0x'
 
 /**
  * Returns the key of the member that a task names. The journal is keyed by address, so a task that paired this key with another address

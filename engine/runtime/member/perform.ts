@@ -28,8 +28,8 @@ export async function performAsMember(
   const { run, deployment, prepared } = task
   if (injectedFaultOf(task, deps)?.kind === 'crash') throw simulatedCrashFault()
   // The quorum checked that the trigger was fresh when it signed. A retry is limited by the age of the observations instead.
-  // The admin may have changed a delivery’s gas since, which is no input of an effect.
-  const evaluated = await evaluateProposal(task, agreement, deps, { graceMs: MAX_EFFECT_AGE_MS, ignoresGas: true })
+  // The admin may have changed a delivery’s gas since, which is no input of an effect, or the deployment its keys.
+  const evaluated = await evaluateProposal(task, agreement, deps, { graceMs: MAX_EFFECT_AGE_MS, ignoresGas: true, isPast: true })
   const { bundle, catalogue, terms, outcome } = evaluated
   if (evaluated.agreement.nowMs + MAX_EFFECT_AGE_MS < deps.clock.nowMs()) throw refuse('The effect was due too long ago.')
   const members = new Set<string>(prepared.committee.members.map(({ address }) => address))

@@ -34,10 +34,10 @@ export async function acceptAsOperator({ deployment, signedAct, bundleText, work
   const missing = Object.keys(terms.chains ?? {}).find((id) => !targetReaderOf(deps, id))
   if (missing) throw missingChainRefusal(missing)
   resolveTargets(bundle.content, terms, deployment.id, deps.chains)
-  await checkNewestTerms(deployment.id, signer.address, signedAct, deps)
+  await checkNewestTerms(deployment, signer.address, signedAct, deps)
   await keepVersion({ deployment, signedAct, bundleText }, deps)
   const atMs = deps.clock.nowMs()
-  return { operator: signer.address, atMs, signature: signer.sign(acceptanceDigest(deployment.id, terms, atMs)) }
+  return { operator: signer.address, atMs, signature: signer.sign(acceptanceDigest(deployment.id, terms, atMs, deployment.keyChanges)) }
 }
 
 /**
@@ -57,7 +57,7 @@ export async function signHandoverAsMember(task: HandoverTask, deps: MemberDeps)
   await checkOutgoing(task, terms, chain)
   await checkDeadline(deadlineMs, chain, deps.clock)
   checkAcceptances(task, terms, deps)
-  await checkNewestTerms(deployment.id, signer.address, signedAct, deps)
+  await checkNewestTerms(deployment, signer.address, signedAct, deps)
   const next = { deployment: deployment.id, version: outgoing.version + 1, signers, validityMs: terms.validityMs, deadlineMs }
   return signer.sign(registrationDigest(next, { chain: task.chain, anchor: ANCHOR_ADDRESS }))
 }
@@ -96,7 +96,7 @@ export function checkAcceptances(
   const accepted = (operatorsOf(terms) ?? []).filter(({ address }) => {
     const found = acceptances.find(({ operator }) => operator === address)
     if (!found || found.atMs < nowMs - ACCEPTANCE_LIFE_MS || found.atMs > nowMs + 2 * MAX_SKEW_MS) return false
-    return recover(acceptanceDigest(deployment.id, terms, found.atMs), found.signature) === address
+    return recover(acceptanceDigest(deployment.id, terms, found.atMs, deployment.keyChanges), found.signature) === address
   })
   const { n, q } = quorumOfTerms(terms)
   if (accepted.length < q) throw refuse(`Only ${accepted.length} of ${n} new operators have accepted these terms; ${q} are needed.`)

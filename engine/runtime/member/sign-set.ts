@@ -28,7 +28,8 @@ export async function signSetAsMember(task: SignSetTask, deps: SimulatedDeps): P
   if (next.version !== outgoing.version + 1) throw refuse(`Set ${next.version} does not follow set ${outgoing.version}.`)
   if (next.epoch * epochMs > deps.clock.nowMs() + MAX_CLOCK_SKEW_MS) throw refuse(`Epoch ${next.epoch} has not begun.`)
   if ('signedAct' in outgoing) await checkSuccession(task, outgoing, deps)
-  const terms = await verifyTerms(next.signedAct, deployment, deps)
+  // Sets are registered in order, so both may have been drawn before a key change.
+  const terms = await verifyTerms(next.signedAct, deployment, deps, true)
   await checkCommitteeDraw(next, terms, deployment, deps)
   const registeredMs = await checkRegistered(task, terms, deps)
   if (!('signedAct' in outgoing)) checkLostSet(task, registeredMs, deps)
@@ -53,7 +54,7 @@ async function checkSuccession({ deployment, next }: SignSetTask, outgoing: Draw
     throw refuse(`Epoch ${next.epoch} is not newer than the outgoing set’s, and neither are the owner’s terms.`)
   // An owner’s acts have increasing nonces. Terms that have been superseded may not select the next set.
   if (next.signedAct.act.nonce < outgoing.signedAct.act.nonce) throw refuse('The new set is drawn by terms older than the outgoing set’s.')
-  await checkCommitteeDraw(outgoing, await verifyTerms(outgoing.signedAct, deployment, deps), deployment, deps)
+  await checkCommitteeDraw(outgoing, await verifyTerms(outgoing.signedAct, deployment, deps, true), deployment, deps)
 }
 
 /**

@@ -13,11 +13,10 @@ import { consumesState, countsAsCall, isStateful } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import type { StateTask } from './check-state'
 import type { MemberDeps } from './deps'
+import { holderOf } from './identity'
 import { refuse } from './refuse'
 import type { VerifiedTask } from './verify-task'
 
-/** Simulated workers share one log, because tomorrow’s committee would otherwise know nothing of today’s state. */
-const ALL_SIMULATED_WORKERS = '0x'
 const ROLLBACK_REMEDY =
   'If the installation was restored from a backup, its owner must deploy a new version that lets the state go back (stateFrom). Otherwise the coordinator is faulty or dishonest.'
 
@@ -85,7 +84,7 @@ async function append(
   deps: MemberDeps,
 ) {
   const { journal, clock } = deps
-  const holder = 'node' in deps ? deps.node.signer.address : ALL_SIMULATED_WORKERS
+  const holder = holderOf(deps)
   for (;;) {
     const last = await journal.latestStateEntry(task.deployment.id, holder)
     const order = compareWithLog(position, last)

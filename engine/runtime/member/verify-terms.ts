@@ -3,7 +3,7 @@ import type { MemberTask } from '../../interfaces'
 import { redrawCommittee, registrarsNeeded, type SealedDraw, sealedBy } from '../../protocol/committee/epoch-seal'
 import { hashRoster } from '../../protocol/committee/roster-tree'
 import { type DeploymentTerms, type OwnerAct, ownerKeySchema, type SignedAct } from '../../protocol/deploy/act'
-import { type DeploymentOrigin, deploymentIdOf } from '../../protocol/deploy/deployment-id'
+import { type DeploymentOrigin, deploymentIdOf, firstOwnerOf } from '../../protocol/deploy/deployment-id'
 import { generationOf } from '../../protocol/deploy/terms'
 import { isKeptBy } from '../../protocol/deploy/transfer'
 import { verifyAct } from '../../protocol/deploy/verify-act'
@@ -12,6 +12,7 @@ import { createLruCache } from '../async/lru-cache'
 import type { MemberDeps, SimulatedDeps } from './deps'
 import { instanceOf } from './identity'
 import { createIdentityMemo } from './identity-memo'
+import { checkKeys } from './key-changes'
 import { movedRefusal, refuse } from './refuse'
 
 /** The inputs of a committee draw, as the coordinator claims them. They are untrusted until `checkSeal` has passed. */
@@ -58,7 +59,7 @@ export async function verifyTerms(
 }
 
 /**
- * Verifies that an act is about this deployment, and is signed by the deployment’s owner for this installation. If the deployment has moved
+ * Verifies that an act is about this deployment, and is signed by its owner and approvers for this installation. If the deployment has moved
  * here, the terms that its transfer keeps may be signed for a former installation, and so may the act of an earlier run (`isPast`).
  */
 export const verifyOwner = (
@@ -79,6 +80,8 @@ async function checkOwner(act: OwnerAct, signed: SignedAct, deployment: MemberTa
     throw movedRefusal(`The action was signed for the installation ${act.instance}, which the deployment has left.`)
   if (transfer) await checkSignature(transfer, { ...deployment, instance: origin }, home, deps)
   await checkSignature(signed, { ...deployment, instance: origin }, transfer ? act.instance : home, deps)
+  if (transfer) await checkKeys(transfer, deployment, deps, true)
+  await checkKeys(signed, deployment, deps, isPast)
 }
 
 async function checkSignature(
@@ -88,11 +91,11 @@ async function checkSignature(
   { recover }: MemberDeps,
 ) {
   const { act } = signed
-  const { id, owner } = deployment
+  const { id } = deployment
   await acts.once(`${instance}/${canonicalJson(signed)}`, () => verifyAct(signed, { instance, recover }))
-  // The deployment id is derived from the owner and the nonce of the deploy act, so no other owner’s act can match it.
+  // The deployment id is derived from the first owner and the nonce of the deploy act, so no other owner’s act can match it.
   const actDeploymentId = act.action === 'deploy' ? idOf(act) : act.deployment
-  if (idOf(deployment) !== id || actDeploymentId !== id || act.owner !== owner)
+  if (idOf({ ...deployment, owner: firstOwnerOf(deployment) }) !== id || actDeploymentId !== id)
     throw refuse('The action was not signed by the owner of this deployment.')
 }
 

@@ -4,6 +4,7 @@ import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { SignedAct } from '../../protocol/deploy/act'
+import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { verifyAct } from '../../protocol/deploy/verify-act'
@@ -15,19 +16,19 @@ const MAX_NONCE = 2 ** 31 - 2
 
 /** What the checks of one deployment’s recalled data need. */
 export interface RecallContext {
-  deployment: Pick<MemberTask['deployment'], 'id' | 'owner'>
+  deployment: Pick<MemberTask['deployment'], 'id' | 'owner' | 'keyChanges'>
   recover: RecoverSigner
 }
 
 /** A state that a quorum of operators has signed. */
 export type ProvedState = StateProof & { run: Hex; proof: StateWitness }
 
-/** Whether the owner signed an act for this deployment, at any installation and at any time. */
+/** Whether the owner and the approvers signed an act for this deployment, at any installation and at any time. */
 export async function isOwnersAct({ deployment, recover }: RecallContext, signed: SignedAct): Promise<boolean> {
   const { act } = signed
   const id = act.action === 'deploy' ? deploymentIdOf(act) : act.deployment
-  if (act.owner !== deployment.owner || id !== deployment.id || act.nonce > MAX_NONCE) return false
-  return verifyAct(signed, { recover }).then(
+  if (id !== deployment.id || act.nonce > MAX_NONCE) return false
+  return Promise.all([verifyAct(signed, { recover }), authorize(signed, deployment)]).then(
     () => true,
     () => false,
   )

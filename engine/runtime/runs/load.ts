@@ -4,6 +4,7 @@ import type { MemberTask, Prepared, RunRecord, VersionRecord } from '../../inter
 import type { Attestation } from '../../protocol/attest/attestation'
 import { bundleOfRun } from '../../protocol/attest/retry'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { createLruCachePerDeps } from '../async/lru-cache'
@@ -43,9 +44,10 @@ export const loadVersion = ({ store }: Pick<RuntimeDeps, 'store'>, deployment: H
     if (!found) throw new Error(`Deployment ${deployment} has no version ${n}.`)
     const { act } = found.version.signedAct
     if (!('terms' in act)) throw new Error(`Version ${n} of ${deployment} was made by an act without terms.`)
-    const { id, owner, nonce, founders, instance } = found.deployment
+    const { id, nonce, founders, instance, keyChanges } = found.deployment
+    const keys = keysOfVersion(keyChanges, found.version.signedAct)
     return {
-      deployment: { id, owner, nonce, ...(founders ? { founders } : {}), ...(instance ? { instance } : {}) },
+      deployment: { id, ...keys, nonce, ...(founders ? { founders } : {}), ...(instance ? { instance } : {}) },
       version: found.version,
       bundle: readBundle(found.version.bundleText, found.version.bundleId),
       terms: act.terms,

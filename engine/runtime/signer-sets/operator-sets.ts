@@ -135,7 +135,7 @@ export async function collectAcceptances(deps: RuntimeDeps, loaded: LoadedVersio
     // Stricter than the signers’ own check, so that one wrong clock cannot put an acceptance into the quorum that they would ignore.
     const ageMs = clock.nowMs() - atMs
     if (ageMs < -MAX_SKEW_MS || ageMs > ACCEPTANCE_LIFE_MS / 2) throw new Error('Its node’s clock is wrong.')
-    if (recover(acceptanceDigest(deployment.id, terms, atMs), signature) === worker.address)
+    if (recover(acceptanceDigest(deployment.id, terms, atMs, deployment.keyChanges), signature) === worker.address)
       return { operator: worker.address, atMs, signature }
     throw new Error('Its acceptance has an invalid signature.')
   })

@@ -40,20 +40,29 @@ export async function sendStep(
     const registrar = member.operator === undefined && deps.registrars.find((signer) => signer.address === address)
     if (registrar) return registrar.sign(digest)
     const request = { chain: chain.settings.id, keys, at: { number: final.number, hash: final.hash }, nonce, step }
-    const task = { ...(await taskOf(deps, origin)), request, worker: { index, address } }
+    const task = { ...(await taskOf(deps, origin, step)), request, worker: { index, address } }
     return withinTimeout(deps, (member.operator === undefined ? deps.workers : deps.nodes).signExtrinsic(task))
   }
   const signed = callOfStep(runtime.metadata, step, multisigOf(keys, deploymentId), accountOfKey(member.key), call)
   await sendExtrinsic(view, { key: member.key, call: signed, sign, purpose: step.kind, deploymentId, proposalId: origin.id })
 }
 
-async function taskOf(deps: RuntimeDeps, { deploymentId, plan }: StepOrigin): Promise<Omit<ExtrinsicTask, 'request' | 'worker'>> {
-  const loaded = await loadVersion(deps, deploymentId, plan.version)
+/** Members refuse terms from before a key change. Only a handover depends on its plan’s terms, so other steps go on under the newest. */
+async function versionFor(deps: RuntimeDeps, { deploymentId, plan }: StepOrigin, step: ExtrinsicStep) {
+  const [planned, record] = await Promise.all([loadVersion(deps, deploymentId, plan.version), deps.store.deployment(deploymentId)])
+  const isOutdated = record && record.keyChanges?.length !== planned.deployment.keyChanges?.length
+  const isHandover = 'intent' in step && step.intent.kind === 'handover'
+  return isOutdated && !isHandover ? loadVersion(deps, deploymentId, record.version) : planned
+}
+
+async function taskOf(deps: RuntimeDeps, origin: StepOrigin, step: ExtrinsicStep): Promise<Omit<ExtrinsicTask, 'request' | 'worker'>> {
+  const { deploymentId, plan } = origin
+  const loaded = await versionFor(deps, origin, step)
   const { version, terms } = loaded
   const deployment = await deploymentOfTask(deps, loaded)
   const { signedAct } = version
   const task = { deployment, signedAct, newestAct: (await deps.store.newestAct(deploymentId)) ?? signedAct, acceptances: plan.acceptances }
-  if (!plan.next || plan.next.randomness === '0x') return task
+  if (!plan.next || plan.next.randomness === '0x' || version.n !== plan.version) return task
   const { epoch, randomness, members } = plan.next
   const seal = await loadSeal(deps, epoch, randomness)
   const { draw } = drawForEpoch(deps, seal, policyOf(terms), deploymentId)

@@ -4,7 +4,7 @@ import type { DeploymentRecord } from '../../interfaces'
 import type { SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { stoppedByAdmin } from '../runs/admin-stop'
-import { type ActDeps, admitAct, checkName, commitAct, loadOwnedDeployment, notRunning } from './admit-act'
+import { type ActDeps, admitAct, checkName, commitAct, notRunning, requireAuthorized } from './admit-act'
 import { checkRunLimit, startManualRun } from './manual-run'
 import { retryCall } from './retry-call'
 import { nextDue } from './version-start'
@@ -18,7 +18,7 @@ export interface ActResult {
 /**
  * Executes an owner’s signed act: pauses, resumes or closes a deployment, starts a manual run, or has a call signed again.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
- * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`, and those of `retryCall`.
+ * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`, `approval_needed`, and those of `retryCall`.
  */
 export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> {
   // Check the rate limit first, because verifying the signature is more expensive.
@@ -32,7 +32,7 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
     })
   if (ownerAct.action === 'run') return startManualRun(deps, signed, ownerAct)
   if (ownerAct.action === 'retry') return retryCall(deps, signed, ownerAct)
-  const seen = await loadOwnedDeployment(deps, ownerAct)
+  const seen = await requireAuthorized(await deps.store.deployment(ownerAct.deployment), signed, ownerAct)
   const { id, name, stakePha, version } = seen
   checkName(ownerAct, name)
   const next = stateAfter(ownerAct.action, seen)

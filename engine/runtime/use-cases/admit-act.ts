@@ -1,7 +1,9 @@
 import { Fault } from '../../../bricks/kit'
 import type { ActChange, DeploymentRecord } from '../../interfaces'
 import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
-import { verifyAct } from '../../protocol/deploy/verify-act'
+import { authorize } from '../../protocol/deploy/approvers/authorize'
+import { formerOwnerOf } from '../../protocol/deploy/approvers/key-changes'
+import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
 import type { DeploymentCache } from './deployment-cache'
 import type { CaseDeps } from './deps'
 import type { RunRateLimiter } from './limits/run-rate-limit'
@@ -10,33 +12,41 @@ import type { RunRateLimiter } from './limits/run-rate-limit'
 export type ActDeps = CaseDeps & { known: DeploymentCache; runs: RunRateLimiter }
 
 /** Verifies that an act is signed by its owner, is meant for this installation and has not expired. `commitAct` detects a reused nonce. */
-export async function admitAct(deps: CaseDeps, signed: SignedAct): Promise<SignedAct> {
+export async function admitAct(deps: CaseDeps, signed: SignedAct, life: Pick<ActContext, 'lifeMs'> = {}): Promise<SignedAct> {
   const { id } = await deps.instance()
-  await verifyAct(signed, { instance: id, nowMs: deps.clock.nowMs(), recover: deps.recover })
+  await verifyAct(signed, { instance: id, nowMs: deps.clock.nowMs(), recover: deps.recover, ...life })
   return signed
 }
 
 /** An act on an existing deployment, which is any act except `deploy`. */
 export type DeploymentAct = Exclude<OwnerAct, { action: 'deploy' }>
 
-/** Loads the deployment that an act names, and checks it with `requireOwn`. */
-export const loadOwnedDeployment = async ({ store }: CaseDeps, act: DeploymentAct): Promise<DeploymentRecord> =>
-  requireOwn(await store.deployment(act.deployment), act)
+/**
+ * Returns the deployment of an act that sets no terms, after `requireOwn` and a check of the act’s approvals.
+ * @throws {Fault} `approval_needed`, `act_unfit`, and those of `requireOwn`.
+ */
+export async function requireAuthorized(found: DeploymentRecord | null, signed: SignedAct, act: DeploymentAct): Promise<DeploymentRecord> {
+  const deployment = requireOwn(found, act)
+  await authorize(signed, deployment)
+  return deployment
+}
 
 /**
- * Returns the deployment if it exists, belongs to the act’s signer and is not closed.
- * @throws {Fault} `deployment_unknown`, `act_foreign`, `not_running`.
+ * Returns the deployment if it exists, is not closed, and belongs to the act’s signer or to the owner that the act replaces.
+ * @throws {Fault} `deployment_unknown`, `act_foreign`, `not_running`, `act_replayed`.
  */
 export function requireOwn(found: DeploymentRecord | null, act: DeploymentAct): DeploymentRecord {
   if (!found) {
     throw new Fault('deployment_unknown', `There is no deployment ${act.deployment}.`, { remedy: 'Check the list of deployments.' })
   }
-  if (found.owner !== act.owner) {
+  if (found.owner !== (formerOwnerOf(act) ?? act.owner)) {
     throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Sign with the account that deployed it.' })
   }
   if (found.status === 'closed') {
     throw new Fault('not_running', 'The deployment is closed.', { remedy: 'Deploy the workflow again.' })
   }
+  // An older nonce would have the act judged by the keys of that time.
+  if (act.nonce <= (found.keyChanges?.at(-1)?.act.nonce ?? -1)) throw actOvertakenFault()
   return found
 }
 
@@ -59,16 +69,21 @@ export async function commitAct({ store, known }: ActDeps, change: ActChange): P
   const outcome = await store.applyAct(change)
   const { act } = change.signed
   if (outcome === 'replayed') throw actReplayedFault(act)
-  if (outcome === 'overtaken') {
-    throw new Fault('act_replayed', 'A newer signed action for this deployment has already been applied.', {
-      remedy: 'Reload the page to see the current state, and sign again.',
-    })
-  }
+  if (outcome === 'overtaken') throw actOvertakenFault()
   if (outcome === 'short') throw stakeShortFault(-change.balancePha, (await store.owner(act.owner)).balancePha)
   // Invalidate this process’s cache. The store notifies the other processes.
   known.forget(change.deployment.id)
   return outcome === 'applied'
 }
+
+const actOvertakenFault = (): Fault =>
+  new Fault('act_replayed', 'A newer signed action for this deployment has already been applied.', {
+    remedy: 'Reload the page to see the current state, and sign again.',
+  })
+
+/** Returns the stake that an owner gets back when a deployment’s terms are replaced. A former owner’s stake goes back to that owner. */
+export const ownStakeIn = (deployment: DeploymentRecord | null, owner: string): number =>
+  deployment?.owner === owner ? deployment.stakePha : 0
 
 /** Builds the fault for a stake that exceeds the owner’s balance. */
 export const stakeShortFault = (neededPha: number, balancePha: number): Fault =>

@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { ActChange } from '../../interfaces'
 import { drawCommittee } from '../../protocol/committee/draw'
 import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
+import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { actMessage } from '../../protocol/deploy/message'
 import { triggerOf } from '../../protocol/schedule/due'
@@ -11,9 +12,10 @@ import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
 import { resolveTargets } from '../runs/targets'
-import { type ActDeps, admitAct, checkName, commitAct, loadOwnedDeployment } from './admit-act'
+import { type ActDeps, admitAct, checkName, commitAct, ownStakeIn, requireOwn } from './admit-act'
 import { checkBeacon } from './checks/check-beacon'
 import { checkContracts } from './checks/check-contracts'
+import { checkKeyChange } from './checks/check-key-change'
 import { checkOperators } from './checks/check-operators'
 import { checkPrivateHosts, type HostAllowlist } from './checks/check-reach'
 import { checkSecrets } from './checks/check-secrets'
@@ -33,22 +35,32 @@ export interface DeployRequest {
   drawing?: Graph
 }
 
+/** The dependencies of deploying. */
+export type DeployDeps = ActDeps & Pick<OperatorCases, 'listOperators'> & { isHostAllowed: HostAllowlist }
+
 /**
  * Creates a deployment, or a new version of one, from an owner’s signed act.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `bad_signature`, `act_replayed`, `act_unfit`, `stake_short`,
  * `bundle_altered`, `brick_unknown`, `no_settle`, `trigger_unsupported`, `target_missing`, `chain_unknown`, `target_no_feed`,
- * `committee_too_small`, `not_running`, `secret_missing`, `secret_host`, `http_refused_address`, `operators_not_ready`, `demo_beacon`.
+ * `committee_too_small`, `not_running`, `secret_missing`, `secret_host`, `http_refused_address`, `operators_not_ready`, `demo_beacon`,
+ * `approval_needed`.
  */
-export async function deploy(
-  deps: ActDeps & Pick<OperatorCases, 'listOperators'> & { isHostAllowed: HostAllowlist },
-  request: DeployRequest,
-): Promise<{ deployment: Hex; version: number }> {
-  const { act } = await admitAct(deps, request.signed)
+export async function deploy(deps: DeployDeps, request: DeployRequest): Promise<{ deployment: Hex; version: number }> {
+  const signed = await admitAct(deps, request.signed)
+  const { change, version } = await planDeploy(deps, request)
+  await authorize(signed, { owner: signed.act.owner, keyChanges: change.deployment.keyChanges })
+  return (await commitAct(deps, change)) ? { deployment: change.deployment.id, version } : deploy(deps, request)
+}
+
+/** Makes all checks of `deploy` except for the signatures, and returns the change without storing it. */
+export async function planDeploy(deps: DeployDeps, request: DeployRequest): Promise<{ change: ActChange; version: number }> {
+  const { act } = request.signed
   if (!('terms' in act))
     throw new Fault('act_unfit', 'This signed action sets no terms to deploy.', { remedy: 'Sign from the deploy sheet.' })
   checkName(act, request.name)
   const bundle = readBundle(request.bundleText, act.terms.bundleId)
-  const before = act.action === 'upgrade' ? await loadOwnedDeployment(deps, act) : null
+  const before = act.action === 'upgrade' ? requireOwn(await deps.store.deployment(act.deployment), act) : null
+  const { keyChanges } = await checkKeyChange(deps, request.signed, before)
   const id = act.action === 'upgrade' ? act.deployment : deploymentIdOf(act)
   await checkTerms(deps, bundle, act.terms, id)
   await checkContracts(deps, act, bundle.content, before)
@@ -69,6 +81,7 @@ export async function deploy(
     operatorStop: before?.operatorStop ?? null,
     stakePha: act.terms.stakePha,
     version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
+    keyChanges,
     wokenBy: trigger?.watch ?? null,
     nextMs: trigger?.next(nowMs) ?? null,
   }
@@ -76,11 +89,11 @@ export async function deploy(
     signed: request.signed,
     message: actMessage(act),
     atMs: nowMs,
-    balancePha: (before?.stakePha ?? 0) - act.terms.stakePha,
+    balancePha: ownStakeIn(before, act.owner) - act.terms.stakePha,
     seen: before,
     deployment,
   }
-  return (await commitAct(deps, change)) ? { deployment: id, version } : deploy(deps, request)
+  return { change, version }
 }
 
 /** Checks that this installation has the bricks, chains and workers that terms need. */

@@ -6,6 +6,8 @@ import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
 import { bundleOfRun, isRetry } from '../../protocol/attest/retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
+import { protectionsOf } from '../../protocol/deploy/protections'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
 import {
   ALREADY_ANSWERED,
@@ -94,6 +96,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const reason = hideNodeHosts(run.reason, rpcUrls)
   const end = runEndSchema.safeParse(run.status)
   const { founders, instance = act.instance } = deployment
+  const keys = keysOfVersion(deployment.keyChanges, versionRecord.signedAct)
   const isFormat1 = drawn?.draw === undefined && observations.every(({ body }) => body.bundle === undefined)
   const parts = {
     format: founders ? 'phat.evidence/3' : isFormat1 ? 'phat.evidence/1' : 'phat.evidence/2',
@@ -101,7 +104,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     deployment: {
       id: deployment.id,
       name: deployment.name,
-      owner: deployment.owner,
+      ...keys,
       nonce: deployment.nonce,
       version: versionRecord.n,
       signedAct: versionRecord.signedAct,
@@ -145,7 +148,9 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
   const hasGroup = Object.values(act.terms.chains ?? {}).some(({ group }) => group)
-  const format = hasGroup || isFormat5 ? { format: hasGroup ? 'phat.evidence/6' : 'phat.evidence/5', base: parts.format } : {}
+  const isProtected = keys.keyChanges !== undefined || protectionsOf(act.terms).length > 0
+  const extension = isProtected ? 7 : hasGroup ? 6 : isFormat5 && 5
+  const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
   return evidenceSchema.parse({ ...parts, ...format, contentHash: `0x${'00'.repeat(32)}` })
 }
 

@@ -6,7 +6,7 @@ import { actKey } from '../../protocol/schedule/due'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { requireTrigger } from '../runs/bundle-start'
 import { newRun } from '../runs/new-run'
-import { type ActDeps, actReplayedFault, checkName, type DeploymentAct, notRunning, requireOwn } from './admit-act'
+import { type ActDeps, actReplayedFault, checkName, type DeploymentAct, notRunning, requireAuthorized } from './admit-act'
 import type { CachedDeployment } from './deployment-cache'
 
 /**
@@ -16,7 +16,7 @@ import type { CachedDeployment } from './deployment-cache'
  */
 export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(deps, runAct.deployment)
-  const { id, name, status, operatorStop, version } = requireOwn(found?.deployment ?? null, runAct)
+  const { id, name, status, operatorStop, version } = await requireAuthorized(found?.deployment ?? null, signed, runAct)
   checkName(runAct, name)
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (!found || status !== 'running') throw notRunning('The deployment is paused.')

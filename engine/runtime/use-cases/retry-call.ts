@@ -17,7 +17,7 @@ import { preventsRepeats } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
-import { type ActDeps, actReplayedFault, checkName, loadOwnedDeployment, notRunning } from './admit-act'
+import { type ActDeps, actReplayedFault, checkName, notRunning, requireAuthorized } from './admit-act'
 
 /**
  * Starts the run that signs an expired call again, for its target alone. The act, the run and the closing of the open item are stored together.
@@ -26,7 +26,7 @@ import { type ActDeps, actReplayedFault, checkName, loadOwnedDeployment, notRunn
  */
 export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct): Promise<{ deployment: Hex; run: Hex }> {
   const { store, clock } = deps
-  const { id, name, status, operatorStop, version } = await loadOwnedDeployment(deps, act)
+  const { id, name, status, operatorStop, version } = await requireAuthorized(await store.deployment(act.deployment), signed, act)
   checkName(act, name)
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (status !== 'running') throw notRunning('The deployment is paused.')

@@ -70,6 +70,12 @@ export const ownerCodes: CodeGroup = {
       cause: 'This owner has already signed a request with the same nonce, and it was accepted.',
       remedy: 'Open the dialog again and sign. It then uses the next nonce.',
     },
+    approval_needed: {
+      title: 'The approvers must sign too',
+      cause: 'The deployment has approvers, and too few of them have signed this action. Its owner alone can only pause it.',
+      remedy:
+        'Send the action as a proposal, and give its link to the approvers. The deployment’s page and the command line do that for you.',
+    },
     act_unfit: {
       title: 'The signature is for a different action',
       cause: 'The text was signed for one action, name or account, but was submitted for another.',

@@ -31,7 +31,7 @@ export async function applyAct(db: Database, change: ActChange): Promise<Outcome
 }
 
 async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment }: ActChange) {
-  const { act, signature } = signed
+  const { act, signature, approvals } = signed
   await tx.owner.createMany({ data: [{ key: act.owner, balancePha: startingBalancePha, createdMs: atMs }], skipDuplicates: true })
   // This update locks the owner’s row, so that two concurrent acts cannot spend the same PHA.
   const balanceUpdate = await tx.owner.updateMany({
@@ -39,12 +39,25 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
     data: { balancePha: { increment: balancePha } },
   })
   const actInsert = await tx.ownerAct.createMany({
-    data: [{ ownerKey: act.owner, nonce: act.nonce, action: act.action, act, message, signature, createdMs: atMs }],
+    data: [
+      {
+        ownerKey: act.owner,
+        nonce: act.nonce,
+        action: act.action,
+        act,
+        message,
+        signature,
+        ...(approvals && { approvals }),
+        createdMs: atMs,
+      },
+    ],
     skipDuplicates: true,
   })
   if (actInsert.count === 0) throw new RollbackError('replayed')
   if (balanceUpdate.count === 0) throw new RollbackError('short')
   await saveDeployment(tx, { signed, seen, atMs }, deployment)
+  if (seen && seen.owner !== act.owner)
+    await tx.owner.update({ where: { key: seen.owner }, data: { balancePha: { increment: seen.stakePha } } })
   await (deployment.version ? updateChainCursorForVersion(tx, deployment, atMs) : resetChainCursor(tx, deployment.id, atMs))
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
@@ -52,9 +65,9 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
 async function saveDeployment(
   tx: Transaction,
   { signed, seen, atMs }: Pick<ActChange, 'signed' | 'seen' | 'atMs'>,
-  { id, name, workflowId, status, operatorStop, stakePha, version, recalled, nextMs }: ActChange['deployment'],
+  { id, name, workflowId, status, operatorStop, stakePha, version, keyChanges, recalled, nextMs }: ActChange['deployment'],
 ) {
-  const { owner, nonce } = signed.act
+  const { owner, nonce, instance } = signed.act
   if (version) {
     await tx.bundle.createMany({ data: [{ cid: version.bundleId, text: version.bundleText, createdMs: atMs }], skipDuplicates: true })
   }
@@ -71,6 +84,9 @@ async function saveDeployment(
     actNonce: nonce,
     updatedMs: atMs,
     ...(version ? { version: version.n } : {}),
+    ...(keyChanges && { keyChanges }),
+    // The row refers to an act of its owner, so what the id is derived from moves to `origin`.
+    ...(seen && seen.owner !== owner && { ownerKey: owner, nonce, origin: { instance: seen.instance ?? instance, nonce: seen.nonce } }),
     ...(recalled ? { origin: { instance: recalled.instance, nonce: recalled.nonce }, transfer: signed } : {}),
   }
   await tx.deployment.upsert({

@@ -5,6 +5,9 @@ import type { Sql } from '../sql'
 
 const MAX_PARSED_ACTS = 1_000
 
+/** The SQL expression that turns the row `a` of `owner_act` into a `SignedAct`. */
+export const SIGNED_ACT_SQL = `(jsonb_build_object('act', a.act, 'signature', a.signature) || jsonb_strip_nulls(jsonb_build_object('approvals', a.approvals)))`
+
 /**
  * Returns a function that reads a deployment’s newest act. Every call reads the database, and concurrent calls share one query. An
  * unchanged row gives the same object as before, so it is not parsed, sent to a worker thread or verified there again for each run.
@@ -25,7 +28,7 @@ export function createNewestActReader(sql: Sql): (deployment: Hex) => Promise<Si
     async write(ids) {
       const rows = await sql.ask<{ id: string; text: string }>(
         'newest_acts',
-        `select d.id, json_build_object('act', a.act, 'signature', a.signature)::text as text
+        `select d.id, ${SIGNED_ACT_SQL}::text as text
          from deployment d join owner_act a on a.owner_key = d.owner_key and a.nonce = d.act_nonce where d.id = any($1)`,
         [ids],
       )

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import type { CopyProblem } from '../../../interfaces'
 import { operatorSchema, type SignedAct, signedActSchema } from '../../../protocol/deploy/act'
 import { hex } from '../column-schemas'
+import { SIGNED_ACT_SQL } from '../queries/newest-act'
 import type { Sql } from '../sql'
 
 /** A copy of a deployment that a node must be sent. Its confirmation holds for as long as `contentKey` and `revision` are unchanged. */
@@ -83,7 +84,9 @@ const COPIES_SQL = `with d as (${ON_NODES_SQL} and d.status <> 'closed' and d.id
         d.founders) = ${ADDRESSES_SQL})) as "pendingChains"
   from d`
 
-const STATUS_ACT_SQL = `select a.act, a.signature from deployment d join owner_act a on a.owner_key = d.owner_key and a.nonce <= d.act_nonce
+// A former owner’s pause stays in force.
+const STATUS_ACT_SQL = `select ${SIGNED_ACT_SQL} as signed from deployment d join owner_act a on a.nonce <= d.act_nonce
+    and a.owner_key = any(d.owner_key || array(select jsonb_path_query(d.key_changes, '$[*].act.owner') #>> '{}'))
   where d.id = $1 and a.action in ('pause', 'resume') and a.act->>'deployment' = d.id order by a.nonce desc limit 1`
 
 const CONNECTED_SQL = `select address, revision, coalesce(about->'features', '[]') as features from operator where seen_ms >= $1 order by address`
@@ -105,7 +108,7 @@ export const createNodeCopyStore = (sql: Sql): NodeCopyStore => ({
   },
   deploymentCopies: async (ids) => z.array(copiesSchema).parse(await sql.ask('deployment_copies', COPIES_SQL, [ids])),
   async newestStatusAct(id) {
-    const [row] = await sql.ask('newest_status_act', STATUS_ACT_SQL, [id])
-    return row ? signedActSchema.parse(row) : null
+    const [row] = await sql.ask<{ signed: unknown }>('newest_status_act', STATUS_ACT_SQL, [id])
+    return row ? signedActSchema.parse(row.signed) : null
   },
 })

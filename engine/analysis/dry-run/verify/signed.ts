@@ -5,6 +5,8 @@ import { explainInvalidRetry, signersOfRetried } from '../../../protocol/attest/
 import { bundleOfRun, isRetry, retryInputSchema } from '../../../protocol/attest/retry'
 import { quorumOf } from '../../../protocol/committee/committee'
 import type { RetryAct, SignedAct } from '../../../protocol/deploy/act'
+import { authorize, verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
+import { approversOf } from '../../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { generationOf, operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS, verifyAct } from '../../../protocol/deploy/verify-act'
@@ -16,7 +18,7 @@ import { isQueuedTrigger } from '../../../protocol/schedule/queue'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference, tryRecoverSigner } from './replay'
 import { checkRequestContract } from './request-contract'
 
-/** Checks that the owner’s signed act created this deployment with this bundle. */
+/** Checks that the owner’s signed act created this deployment with this bundle, with the approvals that it needed. */
 export async function checkOwner({ evidence, bundle }: Replay): Promise<string> {
   const { deployment, format } = evidence
   const { act } = deployment.signedAct
@@ -39,7 +41,10 @@ export async function checkOwner({ evidence, bundle }: Replay): Promise<string> 
   if (act.action === 'deploy') assertEqual('deployment.nonce', deployment.nonce, act.nonce)
   else assertEqual('deployment.signedAct.act.deployment', act.deployment, deployment.id)
   assertEqual('deployment.signedAct.act.terms.bundleId', act.terms.bundleId, bundle.id)
-  return act.owner
+  await verifyKeyChanges(deployment)
+  await authorize(deployment.signedAct, deployment)
+  const approvers = approversOf('keyChanges' in deployment ? deployment.keyChanges : undefined)
+  return approvers ? `${act.owner}, whose changes need ${approvers.threshold} of ${approvers.keys.length} approvers` : act.owner
 }
 
 /** Checks that the run’s key and time fit its trigger, or that its owner requested it. */
@@ -80,6 +85,7 @@ async function checkRunAct({ evidence: { run, deployment } }: Replay, signed: Si
     throwDifference(`run.dueMs ${run.dueMs} is outside the validity period of run.act.`)
   assertEqual('run.act.act.owner', act.owner, deployment.owner)
   assertEqual('run.act.act.deployment', act.deployment, deployment.id)
+  await authorize(signed, deployment)
 }
 
 /** Checks a run that signs a call again. From here on, its replay has no steps. */
@@ -92,7 +98,8 @@ async function checkRetry(replay: Replay, signed: SignedAct, act: RetryAct): Pro
   if (reason) throwDifference(reason)
   const { signedAct } = input.committee
   await verifyAct(signedAct)
-  assertEqual('run.input.committee.signedAct.act.owner', signedAct.act.owner, deployment.owner)
+  if (!('keyChanges' in deployment)) assertEqual('run.input.committee.signedAct.act.owner', signedAct.act.owner, deployment.owner)
+  await authorize(signedAct, deployment)
   if (!('terms' in signedAct.act)) return throwDifference('The old report’s signed action sets no terms.')
   const { terms } = signedAct.act
   const isMember = (signer: string) => operatorsOf(terms)?.some(({ address }) => address === signer) ?? true

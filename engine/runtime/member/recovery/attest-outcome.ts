@@ -31,7 +31,7 @@ export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement,
   // For the same reason, a `stateFrom` that has not taken effect counts only while its terms are in force.
   if (position.isReset && order > 0) {
     await verifyTerms(signedAct, deployment, deps)
-    await checkNewestTerms(deployment.id, signer.address, signedAct, deps)
+    await checkNewestTerms(deployment, signer.address, signedAct, deps)
   }
   // An event that a reorg has moved to another block must not be counted in the state twice.
   if (trigger.watch) await bindSighting(task, trigger.watch, deps)

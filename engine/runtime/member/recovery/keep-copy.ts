@@ -21,7 +21,7 @@ export async function keepCopy(task: DeploymentRecallTask, terms: DeploymentTerm
   await keepVersion({ deployment, signedAct, bundleText }, deps)
   if (!accounts && !state) return
   // Superseded terms could name other chains, or let the state go back.
-  await checkNewestTerms(deployment.id, deps.node.signer.address, signedAct, deps)
+  await checkNewestTerms(deployment, deps.node.signer.address, signedAct, deps)
   if (!Object.values(accounts ?? {}).every((account) => isFoundedBy(account, deployment)))
     throw refuse('The deployment’s account was not created by its founders.')
   await keepAccounts({ deployment, accounts, targets: terms.targets }, deps)

@@ -1,22 +1,26 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import type { MemberTask } from '../../../interfaces'
 import { type SignedAct, startsRun } from '../../../protocol/deploy/act'
+import { authorize, verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
+import { formerOwnerOf, isKeyChange, keysOfVersion } from '../../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { verifyAct } from '../../../protocol/deploy/verify-act'
 import { bindNonce } from '../check-acts'
 import type { NodeDeps } from '../deps'
+import { storedKeyChanges, storeKeyChanges } from '../key-changes'
 import { type JournalDeps, newestTransfer, recordTransfer } from './home'
+
+type NotifyDeps = JournalDeps & Pick<NodeDeps, 'recover'>
+type Keys = Pick<MemberTask['deployment'], 'id' | 'owner' | 'keyChanges'>
 
 /**
  * Records an owner’s act that reached a node by another way than its installation, such as a pause that the installation hides. Returns the
  * deployment’s id, and whether the act is now the newest that the node knows.
- * @throws {Fault} `act_unfit`, `act_foreign`, `act_altered`, `deployment_unknown`, `deployment_moved`, `task_refused`.
+ * @throws {Fault} `act_unfit`, `act_foreign`, `act_altered`, `approval_needed`, `deployment_unknown`, `deployment_moved`, `task_refused`.
  */
-export async function notifyNodeOfAct(
-  signed: SignedAct,
-  deps: JournalDeps & Pick<NodeDeps, 'recover'>,
-): Promise<{ deployment: Hex; isNewest: boolean }> {
-  const { act, signature } = signed
+export async function notifyNodeOfAct(signed: SignedAct, deps: NotifyDeps): Promise<{ deployment: Hex; isNewest: boolean }> {
+  const { act } = signed
   const { address } = deps.node.signer
   if (startsRun(act))
     throw new Fault('act_unfit', 'This signed action only starts a run.', { remedy: 'Use a pause, resume, close, upgrade or transfer.' })
@@ -27,16 +31,43 @@ export async function notifyNodeOfAct(
     throw new Fault('deployment_unknown', `This node has never served the deployment ${deployment}.`, {
       remedy: 'To keep it from doing so, remove its owner from policy.json.',
     })
-  if (known.act.owner !== act.owner)
-    throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Ask its owner for the signed action.' })
+  const keys = await keysAfter(signed, deployment, known, deps)
+  await authorize(signed, keys)
   const transfer = await newestTransfer(deployment, deps)
   const isSuperseded = transfer !== undefined && act.nonce < transfer.act.nonce
   const instance = isSuperseded || act.action === 'transfer' ? act.instance : (transfer ?? known).act.instance
   await verifyAct(signed, { instance, recover: deps.recover })
+  await storeKeyChanges(keys, deps)
   if (isSuperseded) return { deployment, isNewest: false }
-  if (act.action === 'transfer') await recordTransfer({ act, signature }, deps)
+  if (act.action === 'transfer') await recordTransfer({ ...signed, act }, deps)
   await bindNonce(deployment, address, signed, deps)
+  if (formerOwnerOf(act)) await keepUnderNewOwner(signed, keys, deps)
   const presentedNonces = { act: act.nonce, terms: 'terms' in act ? act.nonce : 0 }
   const seen = await deps.journal.see(deployment, address, presentedNonces, deps.clock.nowMs())
   return { deployment, isNewest: seen.act === act.nonce }
+}
+
+/** Returns the deployment’s keys as the node knows them, with `signed` if that is their next change. */
+async function keysAfter(signed: SignedAct, id: Hex, known: SignedAct, deps: NotifyDeps): Promise<Keys> {
+  const stored = await storedKeyChanges(id, deps)
+  const last = stored.at(-1)
+  const { owner } = (last ?? known).act
+  const { act } = signed
+  if (!isKeyChange(act) || (last && act.nonce <= last.act.nonce)) return { id, owner, ...(last && { keyChanges: stored }) }
+  if ((formerOwnerOf(act) ?? act.owner) !== owner)
+    throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Ask its owner for the signed action.' })
+  const keys = { id, owner: act.owner, keyChanges: [...stored, signed] }
+  await verifyKeyChanges(keys, deps.recover)
+  return keys
+}
+
+/** Lets the new owner recover the deployment even if its installation withholds the replacement. The node has only the bundle that it ran. */
+async function keepUnderNewOwner(signedAct: SignedAct, keys: Keys, { journal, clock, node }: NotifyDeps) {
+  const { act } = signedAct
+  const [version] = await journal.kept(keys.id, node.signer.address, 'version', 1)
+  const kept = version?.content.signedAct.act
+  if (!version || !kept || !('terms' in kept) || !('terms' in act) || kept.terms.bundleId !== act.terms.bundleId) return
+  const deployment = { ...version.content.deployment, ...keys, ...keysOfVersion(keys.keyChanges, signedAct) }
+  const content = { ...version.content, deployment, signedAct }
+  await journal.keep(keys.id, node.signer.address, 'version', { rank: [act.nonce, 0], name: act.owner, content }, clock.nowMs())
 }

@@ -241,7 +241,7 @@ describe('an owner’s list of deployments', () => {
   async function list(count, after = undefined, text = '') {
     const deps = nodeDeps()
     const ids = Array.from({ length: count }, (_, at) => `0x${100 + at}`)
-    const content = (id) => ({ deployment: { id }, bundleText: text })
+    const content = (id) => ({ deployment: { id, owner: OWNER }, bundleText: text })
     for (const id of ids) await deps.journal.keep(id, worker.address, 'version', { rank: [1, 0], content: content(id) })
     for (const id of ids.slice(1)) await deps.journal.storeAct(id, worker.address, signedAct)
     deps.journal.deploymentsOf = async (owner, holder, cursor, limit) =>

@@ -4,6 +4,7 @@ import { verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import { bindNonce, verifyNewestAct } from '../check-acts'
 import type { NodeDeps } from '../deps'
+import { storeKeyChanges } from '../key-changes'
 import { refuse } from '../refuse'
 import { verifyTerms } from '../verify-terms'
 import { newestTransfer, serveHome } from './home'
@@ -27,7 +28,8 @@ async function listDeployments({ request, after = '0x' }: OwnerRecallTask, deps:
   const ids = await journal.deploymentsOf(request.request.owner, address, after, PAGE_SIZE)
   for (const id of ids) {
     const found = await readDeployment(id, deps)
-    if (!found) continue
+    // A former owner’s versions are kept until they are pruned.
+    if (found?.deployment.owner !== request.request.owner) continue
     deployments.push(found)
     length += JSON.stringify(found).length
     if (length > MAX_LIST_LENGTH) return { deployments, next: id }
@@ -42,6 +44,7 @@ async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Pro
   if (!operatorsOf(terms)?.some((operator) => operator.address === address)) throw refuse('The terms do not name this operator.')
   await deps.node.admit({ deployment, terms })
   await verifyNewestAct(task, deps)
+  await storeKeyChanges(deployment, deps)
   for (const signed of [signedAct, newestAct]) await bindNonce(deployment.id, address, signed, deps)
   // An upgrade takes effect with its first run, so that runs in progress can finish.
   if (!('terms' in newestAct.act))

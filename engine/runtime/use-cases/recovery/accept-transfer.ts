@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import { operatorCards } from '../../../protocol/committee/committee'
 import type { SignedTransfer } from '../../../protocol/deploy/act'
+import { authorize } from '../../../protocol/deploy/approvers/authorize'
 import { actMessage } from '../../../protocol/deploy/message'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { actHash, isKeptBy } from '../../../protocol/deploy/transfer'
@@ -14,7 +15,7 @@ import { readBundle } from '../../../workflow/bundle/make-bundle'
 import { askOperators, describeShortfall } from '../../recovery/ask-operators'
 import { countReports } from '../../recovery/verify-recalled'
 import { stoppedByAdmin } from '../../runs/admin-stop'
-import { type ActDeps, checkName, commitAct, stakeShortFault } from '../admit-act'
+import { type ActDeps, checkName, commitAct, ownStakeIn, stakeShortFault } from '../admit-act'
 import { checkAnchors, checkSubstrateTerms } from '../checks/check-contracts'
 import { checkSecrets } from '../checks/check-secrets'
 import { checkTerms } from '../deploy'
@@ -54,7 +55,7 @@ export async function checkTransfer(deps: CaseDeps, plan: TransferPlan): Promise
   await checkSubstrateTerms(deps, bundle.content, terms)
   await checkSecrets(deps, bundle, termsAct)
   const { balancePha } = await deps.store.owner(termsAct.owner)
-  const neededPha = terms.stakePha - (existing?.stakePha ?? 0)
+  const neededPha = terms.stakePha - ownStakeIn(existing, termsAct.owner)
   if (neededPha > balancePha) throw stakeShortFault(neededPha, balancePha)
 }
 
@@ -67,6 +68,7 @@ export async function applyTransfer(
   const { offer, deployment, bundleText, existing, hasVersion } = plan
   const { id, name, terms, signedAct } = offer
   checkSignedTransfer(plan, signed)
+  await authorize(signed, deployment)
   await checkTransfer(deps, plan)
   const accounts = await verifyAccounts(deps, plan)
 
@@ -83,11 +85,18 @@ export async function applyTransfer(
   const trigger = triggerOf(bundle.content, deps.catalogue, id)
   const n = (existing?.version ?? 0) + (hasVersion ? 0 : 1)
   const isApplied = await commitAct(deps, {
-    ...{ signed, atMs, seen: existing, message: actMessage(signed.act), balancePha: (existing?.stakePha ?? 0) - terms.stakePha },
+    ...{
+      signed,
+      atMs,
+      seen: existing,
+      message: actMessage(signed.act),
+      balancePha: ownStakeIn(existing, signed.act.owner) - terms.stakePha,
+    },
     deployment: {
       ...{ id, name, status: signed.act.status, operatorStop: null, stakePha: terms.stakePha },
       ...(hasVersion ? {} : { version: { n, bundleId: bundle.id, bundleText, revision: null, drawing: undefined } }),
       recalled: { instance: deployment.instance, nonce: deployment.nonce, founders: deployment.founders ?? [], signedAct, accounts },
+      keyChanges: deployment.keyChanges,
       wokenBy: trigger?.watch ?? null,
       nextMs: trigger?.next(atMs) ?? null,
     },

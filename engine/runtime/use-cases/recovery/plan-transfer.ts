@@ -57,7 +57,9 @@ export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex)
   const answers = recall.deployments.get(id) ?? []
   const existing = await deps.store.deployment(id)
   if (existing?.status === 'closed') return null
-  const own = existing && (await ownCopy(deps, existing))
+  // A copy that lacks a key change, as after a restore, may hold acts that the approvers never saw.
+  const lacksKeyChange = answers.some(({ deployment }) => (deployment.keyChanges?.length ?? 0) > (existing?.keyChanges?.length ?? 0))
+  const own = existing && !lacksKeyChange ? await ownCopy(deps, existing) : null
   const all = [...(own ? [own] : []), ...answers.map(withStatus)]
   // A former home can still get acts signed. They do not count once more nodes than may lie know of a later transfer.
   const copies = all.filter((copy) => answers.filter((other) => moveOf(other) > moveOf(copy)).length <= toleratedBy(copy))
@@ -89,7 +91,7 @@ export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex)
   } as const
   return {
     offer,
-    deployment: latest.deployment,
+    deployment: { ...withTerms.deployment, ...(transfer && { transfer }) },
     bundleText,
     termsAct,
     existing,

@@ -2,12 +2,14 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { Nodes, RecalledDeployment } from '../../../interfaces'
 import { startsRun } from '../../../protocol/deploy/act'
+import { verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
+import { headOf, isPrefixOf } from '../../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import { isKeptBy } from '../../../protocol/deploy/transfer'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
-import { isOwnersAct } from '../../recovery/verify-recalled'
+import { isOwnersAct, type RecallContext } from '../../recovery/verify-recalled'
 import type { CaseDeps } from '../deps'
 import type { RecoveryList } from './recovery-cases'
 
@@ -40,7 +42,31 @@ export async function recallOwner(deps: RecallDeps, request: SignedRecoveryReque
   const deployments: OwnerRecall['deployments'] = new Map()
   for (const one of answers.flatMap(({ found }) => found))
     deployments.set(one.deployment.id, [...(deployments.get(one.deployment.id) ?? []), one])
+  for (const [id, copies] of deployments) deployments.set(id, await keepAuthorized(deps, copies))
   return { operators: answers.map(({ operator }) => operator), deployments }
+}
+
+/**
+ * Drops the copies that hide the approvers, which a dishonest node could fill with a thief’s acts. The first key change needs no approvals,
+ * so the most reported one counts. Approvers signed all later ones, so the longest list from there counts.
+ */
+async function keepAuthorized({ recover }: RecallDeps, copies: readonly RecalledDeployment[]): Promise<RecalledDeployment[]> {
+  const lists = copies.flatMap(({ deployment: { keyChanges } }) => (keyChanges ? [keyChanges] : []))
+  const reportsOf = (list: (typeof lists)[number]) => lists.filter((other) => headOf(other.slice(0, 1)) === headOf(list.slice(0, 1))).length
+  const [keyChanges] = lists.toSorted((a, b) => reportsOf(b) - reportsOf(a) || b.length - a.length)
+  if (!keyChanges) return [...copies]
+  const kept = []
+  for (const copy of copies) {
+    const isOfList = isPrefixOf(copy.deployment.keyChanges, keyChanges)
+    if (isOfList && (await areOwnersActs({ deployment: { ...copy.deployment, keyChanges }, recover }, copy))) kept.push(copy)
+  }
+  return kept
+}
+
+async function areOwnersActs(context: RecallContext, { deployment, signedAct, newestAct, statusAct, runAct }: RecalledDeployment) {
+  for (const signed of [signedAct, newestAct, statusAct, runAct, deployment.transfer])
+    if (signed && !(await isOwnersAct(context, signed))) return false
+  return true
 }
 
 async function readPages(deps: RecallDeps, request: SignedRecoveryRequest, address: Hex): Promise<RecalledDeployment[]> {
@@ -57,7 +83,7 @@ async function readPages(deps: RecallDeps, request: SignedRecoveryRequest, addre
 
 /** Whether the owner signed all acts in a node’s answer, for the home that the answer claims and with that node among the operators. */
 async function isGenuine({ recover }: RecallDeps, owner: Hex, node: Hex, recalled: RecalledDeployment): Promise<boolean> {
-  const { deployment, signedAct, newestAct, statusAct, runAct, bundleText } = recalled
+  const { deployment, signedAct, newestAct, statusAct, bundleText } = recalled
   const { act } = signedAct
   if (deployment.owner !== owner || !deployment.founders || deploymentIdOf(deployment) !== deployment.id) return false
   if (!('terms' in act) || !operatorsOf(act.terms)?.some(({ address }) => address === node) || startsRun(newestAct.act)) return false
@@ -66,9 +92,9 @@ async function isGenuine({ recover }: RecallDeps, owner: Hex, node: Hex, recalle
     transfer ? instance === transfer.instance && nonce >= transfer.nonce : instance === deployment.instance
   if (!isForHome(newestAct.act) || !(isForHome(act) || (transfer && isKeptBy(transfer, act)))) return false
   if (statusAct && !(isForHome(statusAct.act) && ['pause', 'resume', 'transfer'].includes(statusAct.act.action))) return false
-  for (const signed of [signedAct, newestAct, statusAct, runAct, deployment.transfer])
-    if (signed && !(await isOwnersAct({ deployment, recover }, signed))) return false
+  if (!(await areOwnersActs({ deployment, recover }, recalled))) return false
   try {
+    await verifyKeyChanges(deployment, recover)
     readBundle(bundleText, act.terms.bundleId)
     return true
   } catch {

@@ -1,0 +1,28 @@
+import { utf8ToBytes } from '@noble/hashes/utils.js'
+import type { Approval, Approvers, OwnerAct, SignedAct } from '../act'
+import { actMessage } from '../message'
+import { textBytes } from '../verify-act'
+
+/**
+ * Returns the text that an approver signs. Its first line keeps an approval from being used as an owner’s signature, or the reverse. Members
+ * rebuild it, so it must never change.
+ */
+export const approvalMessage = (act: OwnerAct): string => `As an approver, I approve this:\n${actMessage(act)}`
+
+/** Whether an act needs approvals while there are approvers. The owner alone may only pause. */
+export const needsApprovals = ({ action }: Pick<OwnerAct, 'action'>): boolean => action !== 'pause'
+
+/** Whether a key has signed an act’s approval: as a Polkadot wallet does, or with an Ethereum wallet’s `personal_sign` (EIP-191). */
+export async function isApproval(act: OwnerAct, { key, signature }: Approval): Promise<boolean> {
+  const text = approvalMessage(act)
+  const { signerKind } = await import('../signature')
+  if (signerKind(textBytes(text), signature, key)) return true
+  // The text is ASCII, so its length is also its number of bytes.
+  return signerKind(utf8ToBytes(`\x19Ethereum Signed Message:\n${text.length}${text}`), signature, key) === 'ethereum'
+}
+
+/** Counts the approvers that have approved an act. Each counts once, and only its first approval is checked. */
+export async function countApprovals({ act, approvals = [] }: SignedAct, { keys }: Approvers): Promise<number> {
+  const firsts = keys.flatMap((key) => approvals.find((approval) => approval.key === key) ?? [])
+  return (await Promise.all(firsts.map((approval) => isApproval(act, approval)))).filter(Boolean).length
+}

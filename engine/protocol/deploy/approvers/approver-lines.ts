@@ -1,0 +1,36 @@
+/** The lines that approvers add to version 3 of the signed text. Members rebuild them, so they must never change. */
+
+import { keccak_256 } from '@noble/hashes/sha3.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import type { Approvers, TermsAct } from '../act'
+import { addressOf } from '../owner-key'
+
+const hashLines = (hash: string): string[] => [hash.slice(0, 34), hash.slice(34)]
+
+/** Returns the lines that name the approvers. */
+export const approverLines = (approvers: Approvers | undefined): string[] =>
+  approvers ? [`Changes need ${approvers.threshold} of these ${approvers.keys.length} approvers:`, ...approvers.keys.map(addressOf)] : []
+
+/** Returns the lines that place an upgrade in its deployment’s history. */
+export function historyLines(act: TermsAct): string[] {
+  if (act.action !== 'upgrade') return []
+  const { replaces, keyChange } = act
+  const replaced = replaces ? [`It replaces the terms of act ${replaces.nonce}, whose hash is:`, ...hashLines(replaces.hash)] : []
+  if (!keyChange) return replaced
+  const { previous, earlierActs, formerOwner } = keyChange
+  return [
+    ...(formerOwner ? ['The account above becomes the owner, instead of', addressOf(formerOwner)] : []),
+    ...(act.terms.approvers ? [] : ['No approvers: the owner alone can change it']),
+    ...replaced,
+    ...(previous ? ['The previous change of its keys has the hash:', ...hashLines(previous)] : ['This is the first change of its keys']),
+    `It keeps ${earlierActs.length} earlier acts valid, whose hash is:`,
+    ...hashLines(`0x${bytesToHex(keccak_256(utf8ToBytes(earlierActs.join())))}`),
+  ]
+}
+
+/** Returns the action in the text’s first line, which a wallet shows without scrolling. */
+export function titleOf(act: TermsAct): string {
+  if (act.action === 'deploy') return 'deploy a workflow'
+  if (!act.keyChange) return 'new version of a deployment'
+  return act.keyChange.formerOwner ? 'new version, with a NEW OWNER' : 'new version, with OTHER APPROVERS'
+}
