@@ -140,3 +140,27 @@ test.each([
 ])('%s %s is a usage error', (...args) => {
   expect(() => termsFor(args)).toThrow(expect.objectContaining({ name: 'UsageError' }))
 })
+
+test('an upgrade keeps the approvers, unless the command line changes or removes them', () => {
+  const alice = '5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY'
+  const running = termsFor(['--approver', alice, '--approver', ADDRESS, '--approvals', '2'])
+  expect(running.approvers).toEqual({ threshold: 2, keys: [ADDRESS, expect.stringMatching(/^0xd43593c7/)] })
+  const changesOf = (args: string[]) =>
+    listChanges({ name: '', ...feed, terms: running }, { name: '', ...feed, terms: termsFor(args, { running }) }).map(formatChange)
+  expect(changesOf([])).toEqual([])
+  expect(changesOf(['--approvals', '1'])).toEqual(['~ term       approvals: 2 of 2 → 1 of 2'])
+  expect(changesOf(['--approver', 'none'])).toEqual([
+    '- term       approvals: 2 of 2',
+    `- term       approver ${ADDRESS}`,
+    `- term       approver ${alice}`,
+  ])
+  expect(() => changesOf(['--approver', alice])).toThrow('from 1 to 1')
+})
+
+test.each([
+  [['--approver', ADDRESS], 'with --approvals'],
+  [['--approvals', '1'], 'needs approvers'],
+  [['--approver', ADDRESS, '--approver', ADDRESS, '--approvals', '1'], 'twice'],
+  [['--approver', 'none', '--approvals', '1'], 'cannot be combined'],
+  [['--approver', owner, '--approvals', '1'], 'takes a Polkadot address'],
+])('the approvers %j are refused', (args, message) => expect(() => termsFor(args)).toThrow(message))

@@ -11,6 +11,7 @@ import { expandGraph, outermostId } from '../../workflow/graph/custom/expand'
 import type { Graph } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { UsageError } from '../command'
+import { chooseApprovers } from './approver-terms'
 import type { TermsOverrides, TermsTarget } from './options'
 
 type Settlement = Bundle['content']['settlements'][number]
@@ -56,8 +57,10 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
     if (!all.some((target) => target.chain === chain && (!isOn || target.contract === 'feed' || target.feed)))
       throw new UsageError(`--group names ${chain}, on which the workflow writes no feed.`)
   const hasAnswer = settlements.some(({ answer }) => answer)
+  const approvers = chooseApprovers(choices.approvers, running?.approvers)
   const needsSecondGeneration =
     hasAnswer ||
+    approvers !== undefined ||
     choices.operators !== undefined ||
     choices.controllers.size + choices.keepsAll.size > 0 ||
     [...choices.group.values()].includes(true) ||
@@ -72,6 +75,7 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
     ...(usesSecondGeneration(chainIds, needsSecondGeneration, input) && {
       chains: Object.fromEntries(chainIds.map((chain) => [chain, chainTermsOf(chain, all, input)])),
     }),
+    ...(approvers && { approvers }),
   }
 }
 
@@ -125,7 +129,7 @@ function committeeOf({ operators, n, minConfidence, regions }: TermsOverrides, r
  */
 function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { running, chains }: TermsInput): boolean {
   const needs =
-    'Operators, answers, controllers, full history, feed groups, existing feeds and Substrate targets need the second generation of contracts'
+    'Operators, approvers, answers, controllers, full history, feed groups, existing feeds and Substrate targets need the second generation of contracts'
   if (running) {
     if (generationOf(running) === 2 || !isNeeded) return generationOf(running) === 2
     throw new Fault('act_unfit', `${needs}. This deployment uses the first, which an upgrade cannot change.`, {
@@ -153,6 +157,8 @@ function chainTermsOf(chain: string, targets: readonly TermsTarget[], { bundle, 
   if (familyOf(chain) === 'substrate') {
     if (!controller && owner.length === 42)
       throw new UsageError(`An Ethereum key cannot control the account on ${chain}. Add --controller ${chain}=ADDRESS.`)
+    if ((controller ?? owner) === owner && chooseApprovers(choices.approvers, running?.approvers))
+      throw new UsageError(`With approvers, the owner cannot control the account on ${chain}. Add --controller ${chain}=ADDRESS.`)
     const calls = [...new Set(bundle.content.settlements.flatMap(({ call }) => (call?.chain === chain ? [call.name] : [])))].sort()
     return { controller: controller ?? owner, ...(calls.length > 0 && { calls }) }
   }

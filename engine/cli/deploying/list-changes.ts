@@ -6,6 +6,7 @@ import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { oneLine } from '../terminal/safe-console'
+import { describeApprovers } from './approver-terms'
 
 /** What an owner signs for one version of a deployment. */
 export interface Version {
@@ -101,6 +102,7 @@ function termsOf(terms: DeploymentTerms): Record<string, string> {
           confidence: String(committee.minConfidence),
           regions: committee.regions?.toSorted().join(', ') || 'any',
         }),
+    ...describeApprovers(terms.approvers),
     stake: `${terms.stakePha} test PHA`,
     validity: `${terms.validityMs / 60_000} min`,
     ...Object.fromEntries(chains),

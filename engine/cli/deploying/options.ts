@@ -4,6 +4,7 @@ import { decodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { type DeploymentTerms, type Operator, operatorListSchema, termsTargetSchema } from '../../protocol/deploy/act'
 import { type OwnerKey, ownerKeyOf } from '../../protocol/deploy/owner-key'
 import { UsageError, wholeNumber } from '../command'
+import { type ApproverChoices, readApprovers } from './approver-terms'
 
 const stringOption = { type: 'string' } as const
 const repeatedOption = { type: 'string', multiple: true } as const
@@ -15,6 +16,8 @@ export const TERMS_OPTIONS = {
   confidence: stringOption,
   region: repeatedOption,
   operator: repeatedOption,
+  approver: repeatedOption,
+  approvals: stringOption,
   stake: stringOption,
   validity: stringOption,
   controller: repeatedOption,
@@ -34,6 +37,7 @@ export interface TermsOverrides {
   minConfidence: number | undefined
   regions: string[] | undefined
   operators: Operator[] | undefined
+  approvers: ApproverChoices
   stakePha: number | undefined
   validityMs: number | undefined
   /** By chain. */
@@ -59,6 +63,7 @@ export function readTermsOverrides(values: Values): TermsOverrides {
     minConfidence: number('confidence', 5),
     regions: values.region && (values.region.includes('any') ? [] : [...new Set(values.region)]),
     operators: values.operator && readOperators(values.operator),
+    approvers: readApprovers(values),
     stakePha: number('stake', 1_000_000_000),
     validityMs: minutes && minutes * 60_000,
     controllers: byChain(values.controller, '--controller CHAIN=ADDRESS', (text, chain) => CONTROLLER_READERS[familyOf(chain)](text)),
