@@ -52,6 +52,7 @@ services:
       ENGINE_PORT:
       ENGINE_HOST:
       PHAT_POOL:
+      PHAT_COLLATERAL_URL:
       PHAT_THREADS:
       PHAT_HOST_RATE:
       PHAT_ALLOW_HOSTS:

@@ -56,6 +56,10 @@ export const nodeOperatorDetailSchema = nodeOperatorSchema.extend({
     .meta({ description: 'The share of time in which its node was connected: over the last 30 UTC days, and on each, oldest first.' }),
   runs: z.object({ asked: count, responded: count, agreed: count }).meta({ description: 'Its part in its newest 200 runs.' }),
   deployments: z.array(z.object({ id: hex32, name: z.string() })).meta({ description: 'The live deployments that need it.' }),
+  enclave: z
+    .object({ sealingKey: hexBytes, quote: hexBytes, events: z.array(z.object({ name: z.string(), payload: hexBytes })) })
+    .exactOptional()
+    .meta({ description: 'The newest quote of a node in an enclave. The installation does not verify it; `phat verify` does.' }),
 })
 export type NodeOperatorDetail = z.output<typeof nodeOperatorDetailSchema>
 

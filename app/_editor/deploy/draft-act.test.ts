@@ -123,3 +123,8 @@ it('names no stateFrom in a changeover', () => {
     committee: { operators },
   })
 })
+
+it('does not upgrade a deployment with an enclave policy, and shows the command that does', () => {
+  const enclave: DeploymentTerms['enclave'] = { programs: [owner], systems: [owner], keyProvider: { name: 'kms', id: owner } }
+  expect(draft({}, { running: { ...runningTerms, enclave } })).toContain(`phat deploy FILE --deployment ${idOf()} --enclave`)
+})

@@ -39,6 +39,7 @@ type ActDraft = { ok: true; act: TermsAct } | { ok: false; missing: string }
 
 /** Builds the act that the sheet signs, or says what is still missing. */
 export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, isGone, upgrade, renewedMs }: ActInput): ActDraft {
+  if (upgrade?.terms.enclave) return { ok: false, missing: operatorTexts.needsCommand(upgrade.id) }
   if (!account) return { ok: false, missing: deployTexts.chooseAccount }
   if (isGone) return { ok: false, missing: walletTexts.accountGone(account.name) }
   if (upgrade && upgrade.owner !== account.owner) return { ok: false, missing: walletTexts.notOwner(addressOf(upgrade.owner)) }

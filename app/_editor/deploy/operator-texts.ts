@@ -28,6 +28,8 @@ export const operatorTexts = {
     n === 1
       ? 'This one operator could forge any value, or stop the deployment.'
       : `${q === n ? 'All' : `Any ${q} of these`} ${operators(n)} together could forge any value. ${n === q ? 'Any one' : `Any ${n - q + 1} together`} could stop the deployment.`,
+  needsCommand: (id: string) =>
+    `This deployment requires nodes in enclaves, whose quotes a browser cannot check. Export the workflow, and run: phat deploy FILE --deployment ${id} --enclave POLICY --url URL --key-file KEY`,
   tooManyLack: (lacking: number, n: number, f: number) =>
     `${lacking} of ${operators(n)} cannot run this workflow, but the committee tolerates ${f === 0 ? 'none' : `only ${f}`}. Ask them to add what they lack, or choose others.`,
   tooManyOffline: (online: number, q: number) =>

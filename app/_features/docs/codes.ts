@@ -2,6 +2,7 @@ import { brickCodes } from './codes/brick'
 import { chainCodes } from './codes/chain'
 import { chainTriggerCodes } from './codes/chain-triggers'
 import { effectCodes } from './codes/effects'
+import { enclaveCodes } from './codes/enclaves'
 import type { CodeEntry, CodeGroup } from './codes/entry'
 import { historyCodes } from './codes/history'
 import { installationCodes } from './codes/installation'
@@ -50,6 +51,7 @@ export const codeGroups: readonly CodeGroup[] = [
   effectCodes,
   ownerCodes,
   secretCodes,
+  enclaveCodes,
   publishingCodes,
   statusPageCodes,
   historyCodes,

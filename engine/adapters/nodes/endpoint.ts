@@ -57,7 +57,8 @@ export interface NodeEndpoint {
 }
 
 interface EndpointDeps extends AdmissionDeps {
-  store: AdmissionDeps['store'] & Pick<Store, 'listen' | 'recordPoll' | 'saveCheckpoint' | 'openNodeTasks' | 'answerNodeTask'>
+  store: AdmissionDeps['store'] &
+    Pick<Store, 'listen' | 'recordPoll' | 'saveEnclaveClaim' | 'saveCheckpoint' | 'openNodeTasks' | 'answerNodeTask'>
   recover: RecoverSigner
   instance(): Promise<InstanceRecord>
 }
@@ -79,6 +80,7 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
   const notifications = shareNotifications(deps, 'phat_node_tasks')
   const quotas = new Map<Hex, () => QuotaUse>()
   const publicKeys = new Map<Hex, Hex>()
+  const savedQuotes = new Map<Hex, Hex>()
   const openPolls = new Map<Hex, AbortController>()
   let isClosed = false
 
@@ -122,7 +124,8 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
       `{"instance":${JSON.stringify(instance)},"nowMs":${Math.round(clock.nowMs())},"checkpoint":${checkpoint},"tasks":[${tasks.join(',')}]}`
     if (request.instance === null) return reply([])
     if (request.instance !== instance) throw refusals.otherInstance(request.instance, instance)
-    const record = { address, publicKey, about: request.about, signedMs: timeMs, atMs: clock.nowMs(), maxGapMs: OFFLINE_AFTER_MS }
+    const { enclave, ...about } = request.about
+    const record = { address, publicKey, about, signedMs: timeMs, atMs: clock.nowMs(), maxGapMs: OFFLINE_AFTER_MS }
     // A node with room for tasks declines to wait only in the first poll of a connection.
     const isFirst = !request.wait && request.limit > 0
     const last = await quota.inTurn(() => store.recordPoll({ ...record, isFirst }))
@@ -131,6 +134,10 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
       throw refusals.unknownNode(address)
     }
     if (last.signedMs >= timeMs) throw refusals.replayed(last.signedMs + 1)
+    if (enclave && savedQuotes.get(address) !== enclave.quote) {
+      await quota.inTurn(() => store.saveEnclaveClaim(address, enclave, clock.nowMs()))
+      savedQuotes.set(address, enclave.quote)
+    }
     const tasks = await awaitTasks(verified, request)
     // The arguments are JSON already, and may be large.
     return reply(

@@ -6,6 +6,7 @@ import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { NodeAbout } from '../../interfaces'
 import { ownerKeySchema, signedActSchema } from '../../protocol/deploy/act'
+import { enclaveClaimSchema } from '../../protocol/enclave/claim'
 import { hashOf } from '../../protocol/observe/witness'
 import { checkpointSchema } from './checkpoint'
 
@@ -88,6 +89,7 @@ const aboutSchema: z.ZodType<NodeAbout> = z.object({
   totalRequestsPerDay: z.int().min(0).exactOptional(),
   allowedHosts: hostsSchema.exactOptional(),
   refusedHosts: hostsSchema.exactOptional(),
+  enclave: enclaveClaimSchema.exactOptional(),
   sealingKey: z.object({ publicKey: hexSchema(65), signature: hexSchema(65) }).exactOptional(),
 })
 

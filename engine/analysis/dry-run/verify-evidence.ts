@@ -6,6 +6,7 @@ import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { checkCommittee } from './verify/committee'
 import { pastRulesOf, underRulesOf } from './verify/past-rules'
+import { checkQuotes, involvesQuotes, type LoadQuoteVerifier, quoteLimits } from './verify/quotes'
 import { Difference, type Replay, throwDifference } from './verify/replay'
 import { checkAgreement, checkReplay, checkReports } from './verify/replayed'
 import { checkAttestations, checkObservations, checkOwner, checkTrigger } from './verify/signed'
@@ -26,6 +27,7 @@ export interface EvidenceCheck {
     | 'agreement'
     | 'reports'
     | 'attestations'
+    | 'quotes'
     | 'file'
   title: string
   ok: boolean
@@ -59,6 +61,7 @@ const TITLES: Record<EvidenceCheck['id'], string> = {
   agreement: 'The recomputed agreement matches',
   reports: 'The recomputed reports match',
   attestations: 'A quorum signed every report',
+  quotes: 'Intel’s signatures show that every node met the enclave policy',
   file: 'Nothing else was changed',
 }
 
@@ -78,14 +81,18 @@ type Step = [EvidenceCheck['id'], (replay: Replay) => Promise<string> | string]
 /** Feed addresses are derived from the contracts’ bytecode, which is large, so this check loads on demand. */
 const TARGETS_STEP: Step = ['targets', async (replay) => (await import('./verify/targets')).checkTargets(replay)]
 
-/** Replays a run from its evidence alone and stops at the first difference. Nothing is fetched. */
+/** Replays a run from its evidence alone and stops at the first difference. Nothing is fetched, and quotes are not checked. */
 export async function verifyEvidence(input: unknown, bricks: BricksOf): Promise<Verification> {
   const { replay: _, ...verification } = await replayEvidence(input, bricks)
   return verification
 }
 
-/** Like {@link verifyEvidence}, but also returns the replay’s results if every check passes. */
-export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<Verification & { replay?: Replay }> {
+/** Like {@link verifyEvidence}, but also returns the replay’s results if every check passes. With a verifier, it checks quotes too. */
+export async function replayEvidence(
+  input: unknown,
+  bricks: BricksOf,
+  loadVerifier?: LoadQuoteVerifier,
+): Promise<Verification & { replay?: Replay }> {
   const checks: EvidenceCheck[] = []
   const parsed = evidenceSchema.safeParse(input)
   const titles = parsed.success && operatorsIn(parsed.data) ? { ...TITLES, committee: OPERATORS_TITLE } : TITLES
@@ -134,6 +141,7 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
     again: new Map(),
     tail: null,
   }
+  const quoteSteps: Step[] = loadVerifier && involvesQuotes(evidence) ? [['quotes', () => checkQuotes(evidence, loadVerifier)]] : []
   const steps: Step[] = [
     ['owner', checkOwner],
     ['trigger', checkTrigger],
@@ -144,13 +152,14 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
     ['replay', checkReplay],
     ['reports', withPastRules(checkReports)],
     ['attestations', checkAttestations],
+    ...quoteSteps,
     ['file', checkFile],
   ]
   for (const [id, work] of steps) if (!(await check(id, () => work(replay)))) return failed()
   return {
     ok: true,
     checks,
-    ...(isSecondGeneration(evidence) && { signers: summarizeSigners(replay) }),
+    ...(isSecondGeneration(evidence) && { signers: summarizeSigners(replay, quoteLimits(evidence, quoteSteps.length > 0)) }),
     ...(replay.needed.size > 0 && { releases: [...replay.needed].map(describeRelease) }),
     ...(replay.warnings.size > 0 && { warnings: [...replay.warnings].map(([step, warning]) => `${step}: ${warning}`) }),
     replay,

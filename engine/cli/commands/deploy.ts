@@ -17,6 +17,7 @@ import { printOutcome, printPlan } from '../deploying/print-outcome'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { printRehearsal, rehearsePlan } from '../deploying/rehearse-plan'
 import { readRename } from '../deploying/state-options'
+import { ENCLAVE_OPTIONS, readEnclaveChoices } from '../enclave/enclave-options'
 import { connect, REMOTE_OPTIONS } from '../remote'
 import { oneLine } from '../terminal/safe-console'
 import { formatDiagnostic } from './compile'
@@ -25,6 +26,7 @@ const OPTIONS = {
   ...REMOTE_OPTIONS,
   ...KEY_OPTIONS,
   ...TERMS_OPTIONS,
+  ...ENCLAVE_OPTIONS,
   set: { type: 'string', multiple: true },
   name: { type: 'string' },
   deployment: { type: 'string' },
@@ -76,6 +78,9 @@ These options set the deployment’s terms, which are the settings that the owne
                                  (default: none on an EVM chain, the owner on a Substrate chain)
   --history CHAIN=full|last16    whether feeds store all their values or the last 16 (default: last16, with a warning)
   --group CHAIN=on|off           whether one transaction writes all of a chain’s feeds; the controller can freeze it (default: off)
+  --enclave FILE|off             experimental: require that every operator’s node runs in Intel TDX and meets the policy in FILE
+                                 Each command then verifies all operators’ quotes, even a dry run that changes nothing
+  --collateral FILE|URL          Intel’s collateral for those quotes; files are repeatable (default: PHAT_COLLATERAL_URL, or Intel)
   --state-from stored|empty|N    continue from an older or empty state, as a last resort; the workflow may repeat what it has done
                                  It signs a new version even if nothing else changes, so keep it out of CI
 
@@ -86,7 +91,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const { json, 'dry-run': isDryRun } = values
     const file = onlyFile(positionals, 'workflow file')
-    const choices = readTermsOverrides(values)
+    const choices = { ...readTermsOverrides(values), ...(await readEnclaveChoices(values)) }
     const renames = (values['carry-state'] ?? []).map(readRename)
     const deploymentId = values.deployment === undefined ? undefined : readId(values.deployment, 'deployment')
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')

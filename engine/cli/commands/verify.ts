@@ -7,9 +7,11 @@ import type { SignerSummary } from '../../analysis/dry-run/verify/signers'
 import { replayEvidence, unreadableEvidence, type Verification } from '../../analysis/dry-run/verify-evidence'
 import { type OffenceVerdict, verifyOffence } from '../../analysis/offences/verify-offence'
 import { loadBricksOf } from '../../host/start/load-catalogue'
+import { loadQuoteVerifier } from '../../host/start/load-verifier'
 import { isOffence } from '../../protocol/offences/offence-file'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
+import { findBareQuote, findQuote, type QuoteFile } from '../enclave/find-quote'
 import { actionLines, demoDataLines, describeActions } from '../outcome/describe-actions'
 import { parsePlain, readBytes } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
@@ -18,17 +20,24 @@ import { type BundleSummary, bundleLines, isBundle, verifyBundle } from '../veri
 const DEFAULT_TIMEOUT_SECONDS = 60
 const MAX_TIMEOUT_SECONDS = 3600
 
-const OPTIONS = { json: { type: 'boolean' }, gateway: { type: 'string', multiple: true }, timeout: { type: 'string' } } as const
+const OPTIONS = {
+  json: { type: 'boolean' },
+  gateway: { type: 'string', multiple: true },
+  timeout: { type: 'string' },
+  collateral: { type: 'string', multiple: true },
+  time: { type: 'string' },
+} as const
 
 /** `phat verify`: replays a run from its evidence, or checks an offence proof or a bundle. The input may be on IPFS or Arweave. */
 export const command: Command = {
   help: `phat verify EVIDENCE [--json]
 phat verify ipfs://CID[/PATH] | ar://ID [--gateway URL]… [--timeout SECONDS] [--json]
+phat verify QUOTE [--collateral FILE|URL] [--time DATE] [--json]
 
 Replays a run from its evidence file, without a server or network. It prints what the committee agreed to write or send, and then each check.
 The file can also be the proof of a worker’s offence. The command then prints whether the proof would be upheld.
 If the file is a bundle, which is a compiled workflow, the command prints its id and permissions.
-For a run on the nodes of named operators, it lists who signed and who is missing.
+For a run on the nodes of named operators, it lists who signed and who is missing. If the owner requires enclaves, it checks each node’s quote.
 If the run followed the rules of a past release, the output names that release. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
 It contacts no chain, so it does not prove that a report was delivered.
 For a Substrate target, it checks that the deployment’s account derives from the keys that founded it. It also checks the feed’s key or the call against the bundle and the signed terms.
@@ -40,6 +49,12 @@ An ipfs:// or ar:// address is fetched first, and its content is verified agains
 --timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
 --json     Print {ok, checks}, and failure, bundle, source, releases, warnings or needsUpgrade where they apply.
 
+QUOTE is an Intel TDX or SGX quote: in binary, as hex, or as JSON with quote and optionally eventLog and collateral. It can also be the API’s description of an operator.
+The command prints Intel’s rating, the measurements, and a policy for “phat deploy --enclave” to start from. This is experimental.
+--collateral  Intel’s revocation lists and ratings, instead of those in the file. Only a URL makes the command use the network.
+--time        Verify as of this date instead of now, for collateral that has expired.
+With --json, it prints {ok, checks, quote, policy, notes}. It exits with 0 if the quote and its log verify, whatever the rating.
+
 Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
 2: the address or a gateway is invalid, or no IPFS gateway is set.
 3: the file is missing or larger than 512 MiB, or no gateway served the address’s content (at most 32 MiB).`,
@@ -47,7 +62,10 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const input = onlyFile(positionals, 'evidence file')
     const { bytes, source } = await readInput(input, values)
-    const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade, outcome = [] } = await verifyBytes(input, bytes)
+    const verdict = await verifyBytes(input, bytes)
+    if ('quoteFile' in verdict) return printQuote(verdict.quoteFile, values)
+    if ((values.collateral ?? values.time) !== undefined) throw new UsageError('--collateral and --time apply only to a quote.')
+    const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade, outcome = [] } = verdict
     if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, warnings, needsUpgrade }))
     else {
       const lines = [
@@ -68,6 +86,14 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     }
     return ok ? EXIT.ok : EXIT.different
   },
+}
+
+async function printQuote(file: QuoteFile, options: { json?: boolean; collateral?: string[]; time?: string }): Promise<number> {
+  const { quoteLines, verifyLoneQuote } = await import('../enclave/verify-lone-quote')
+  const verdict = await verifyLoneQuote(file, options)
+  if (options.json) console.log(JSON.stringify(verdict))
+  else for (const line of quoteLines(verdict)) console.log(oneLine(line))
+  return verdict.ok ? EXIT.ok : EXIT.different
 }
 
 /** Where fetched content came from. Gateways are named by their hosts, because a URL may contain an access token. */
@@ -123,7 +149,9 @@ const refusalSchema = z.object({
 })
 
 /** Content that cannot be read as JSON is no evidence. */
-async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict> {
+async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict | { quoteFile: QuoteFile }> {
+  const bareQuote = findBareQuote(bytes)
+  if (bareQuote) return { quoteFile: bareQuote }
   let evidence: unknown
   try {
     evidence = parsePlain(name, bytes)
@@ -134,9 +162,11 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict> {
     const fault = Fault.from(error)
     return unreadableEvidence(`${fault.message} ${fault.remedy}`)
   }
+  const quoteFile = findQuote(evidence)
+  if (quoteFile) return { quoteFile }
   if (isBundle(evidence)) return verifyBundle(bytes)
   if (isOffence(evidence)) return verifyOffence(evidence, loadBricksOf)
-  const { replay, ...verification } = await replayEvidence(evidence, loadBricksOf)
+  const { replay, ...verification } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
   const { end, reason = '' } = replay?.evidence.run ?? {}
   const verdict = { ...verification, ...(replay && { outcome: outcomeLines(replay) }) }
   return end === 'failed' || end === 'partly_settled' ? { ...verdict, failure: { end, reason } } : verdict

@@ -66,12 +66,14 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
     [...choices.group.values()].includes(true) ||
     all.some(({ feed }) => feed) ||
     hasSubstrateTarget(targets)
+  const enclave = choices.enclave ?? running?.enclave ?? 'off'
   return {
     bundleId: bundle.id,
     targets,
     committee: committeeOf(choices, running?.committee),
     stakePha: choices.stakePha ?? running?.stakePha ?? DEFAULTS.stakePha,
     validityMs: choices.validityMs ?? running?.validityMs ?? (hasAnswer ? DEFAULTS.answerValidityMs : DEFAULTS.validityMs),
+    ...(enclave !== 'off' && { enclave }),
     ...(usesSecondGeneration(chainIds, needsSecondGeneration, input) && {
       chains: Object.fromEntries(chainIds.map((chain) => [chain, chainTermsOf(chain, all, input)])),
     }),

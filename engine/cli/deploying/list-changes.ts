@@ -3,6 +3,7 @@ import { canonicalJson, truncate } from '../../../bricks/kit'
 import { traitsOf } from '../../../bricks/kit/chains/chain-id'
 import { formatAccount } from '../../../bricks/kit/chains/ss58'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { enclaveEntries } from '../../protocol/deploy/enclave-terms'
 import { generationOf } from '../../protocol/deploy/terms'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { oneLine } from '../terminal/safe-console'
@@ -103,6 +104,7 @@ function termsOf(terms: DeploymentTerms): Record<string, string> {
           regions: committee.regions?.toSorted().join(', ') || 'any',
         }),
     ...describeApprovers(terms.approvers),
+    ...enclaveEntries(terms),
     stake: `${terms.stakePha} test PHA`,
     validity: `${terms.validityMs / 60_000} min`,
     ...Object.fromEntries(chains),

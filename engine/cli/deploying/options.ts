@@ -4,6 +4,7 @@ import { decodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { type DeploymentTerms, type Operator, operatorListSchema, termsTargetSchema } from '../../protocol/deploy/act'
 import { type OwnerKey, ownerKeyOf } from '../../protocol/deploy/owner-key'
 import { UsageError, wholeNumber } from '../command'
+import type { EnclaveChoices } from '../enclave/enclave-options'
 import { type ApproverChoices, readApprovers } from './approver-terms'
 
 const stringOption = { type: 'string' } as const
@@ -30,7 +31,7 @@ type Values = { [Name in keyof typeof TERMS_OPTIONS]?: (typeof TERMS_OPTIONS)[Na
 export type TermsTarget = DeploymentTerms['targets'][string][number]
 
 /** The terms that the command line sets. What is undefined or absent keeps its current value, or gets the default. */
-export interface TermsOverrides {
+export interface TermsOverrides extends EnclaveChoices {
   /** By brick id. A custom brick’s id sets the chains of all its feeds. */
   targets: Map<string, TermsTarget[]>
   n: number | undefined

@@ -7,6 +7,8 @@ import type { Client, ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Graph } from '../../workflow/graph/graph'
 import { type BrickRename, checkCarriedState } from '../../workflow/upgrade/carry-state'
+import { checkEnclaves } from '../enclave/enclave-options'
+import type { EnclaveCheck } from '../enclave/verify-operators'
 import { buildTerms } from './build-terms'
 import { type Deployment, findDeployment, runningVersion } from './find-deployment'
 import { type Change, listChanges } from './list-changes'
@@ -37,6 +39,8 @@ export interface Plan {
   warnings: Warning[]
   /** Advice about terms that cannot be changed later. */
   hints?: string[]
+  /** What the operators’ quotes show, if the terms have an enclave policy. */
+  enclaves?: EnclaveCheck | undefined
   /** The action to sign; undefined if nothing changes. */
   act: OwnerAct | undefined
 }
@@ -56,10 +60,10 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
   const built = buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains })
   const changes = listChanges(running, { name, bundle, terms: built })
-  const plan = { deployment, signature: running?.signature, terms: built, changes }
+  const plan = { deployment, signature: running?.signature, terms: built, changes, enclaves: await checkEnclaves(client, built, choices) }
   if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }
 
-  const { bundleId, stakePha, ...quoted } = built
+  const { bundleId, stakePha, enclave: _, ...quoted } = built
   const quote = await client.quote({ body: { graph, ...quoted, owner, ...(deployment && { deployment: deployment.id }) } })
   if (quote.bundleId !== bundleId)
     throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {

@@ -27,7 +27,7 @@ interface Outcome extends Subject {
 
 /** Prints what a plan changes, and its warnings. With `json` it prints only the prominent warnings, which a CI log would otherwise lack. */
 export function printPlan(
-  plan: Pick<Plan, 'deployment' | 'changes' | 'warnings' | 'hints'>,
+  plan: Pick<Plan, 'deployment' | 'changes' | 'warnings' | 'hints' | 'enclaves'>,
   diagnostics: readonly Diagnostic[],
   { name, owner, url }: Subject,
   json: boolean,
@@ -42,6 +42,7 @@ export function printPlan(
   ]
   if (!json && all.length > 0) console.error(countWarnings(all.map(({ harm }) => harm)))
   for (const harm of HARMS) for (const warning of all) if (warning.harm === harm) console.error(warning.text)
+  for (const note of plan.enclaves?.notes ?? []) console.error(oneLine(`note: ${note}`))
   if (!json) for (const hint of hints) console.error(oneLine(`hint: ${hint}`))
 }
 

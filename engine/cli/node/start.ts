@@ -15,23 +15,31 @@ import { type NodeSettings, readSettings, requireInstallation, saveSettings, wit
 import { readFallbackDir } from '../../host/supervisor/postgres/fallback-dir'
 import { checkLogSettings, log, warn } from '../../host/telemetry/log'
 import type { ProbeServer } from '../../host/telemetry/probe-server'
-import { EXIT } from '../command'
+import { EXIT, UsageError } from '../command'
 import { stopSignal } from '../terminal/stop-signal'
 import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs } from './options'
 
+const OPTIONS = { ...CONNECTION_OPTIONS, monitor: { type: 'string' }, enclave: { type: 'string' }, config: { type: 'string' } } as const
+
 /** `phat node start`: runs until it is told to stop. */
 export async function start(args: string[]): Promise<number> {
-  const { values, dir } = parseNodeArgs(args, { ...CONNECTION_OPTIONS, monitor: { type: 'string' } })
+  const { values, dir } = parseNodeArgs(args, OPTIONS)
   // The title replaces the arguments in the process list, where every user could read the API keys in `--rpc`.
   process.title = 'phat node start'
   // On a machine with much memory, V8 by default lets the heap grow to four times its live size before collecting garbage.
   setFlagsFromString('--heap-growing-percent=70')
   checkLogSettings()
-  const folder = openFolder(dir)
+  const enclave = await loadEnclave(values)
+  const folder = enclave ? enclave.provideFolder(dir) : openFolder(dir)
   const lock = lockFolder(folder, 'start')
   let monitor: ProbeServer | undefined
   try {
-    const settings = withStartOptions(withFlags(readSettings(folder), values), values.monitor, process.env)
+    // The operator has no shell, so the log is the only place that shows the address, which an admin must add.
+    if (enclave) log('notice', `The node ${folder.signer.address} starts in an enclave. That is experimental.`)
+    const settings = enclave
+      ? await enclave.applyEnclaveConfig(folder, enclave.config, process.env)
+      : withStartOptions(withFlags(readSettings(folder), values), values.monitor, process.env)
+    const claim = await enclave?.requestClaim(enclave.socket, folder)
     const at = requireInstallation(settings)
     const { owners } = readPolicy(folder.paths.policy)
     readSecrets(folder.paths.secrets)
@@ -49,9 +57,10 @@ export async function start(args: string[]): Promise<number> {
       if (monitor) log('notice', `It serves /healthz, /readyz and /metrics at ${monitor.url}.`)
       if (settings.allowedHosts)
         log('notice', `Workflows may reach ${settings.allowedHosts.join(', ')}. An empty PHAT_ALLOW_HOSTS revokes that.`)
-      if (owners.length === 0) warn('Its policy admits no owner yet. Run: phat node allow OWNER')
+      if (owners.length === 0)
+        warn(`Its policy admits no owner yet. ${enclave ? 'Add owners to its configuration.' : 'Run: phat node allow OWNER'}`)
       warnAboutSetup(folder, settings, at)
-      const node = await runNode({ folder, settings, database, chains, clock: systemClock })
+      const node = await runNode({ folder, settings, database, chains, clock: systemClock, enclave: claim })
       const hasCrashed = await Promise.race([stopped.then(() => false), database.exited.then(() => true)])
       if (!hasCrashed) log('notice', 'The node is stopping. Signal it again to exit immediately; its journal is safe either way.')
       await node.stop()
@@ -68,6 +77,16 @@ export async function start(args: string[]): Promise<number> {
   }
   // Idle connections of libraries would hold the process for a while.
   process.exit(EXIT.ok)
+}
+
+/** The socket has no default, so that a node contacts only the agent that its measured command names. @throws {UsageError} */
+async function loadEnclave(values: { enclave?: string; config?: string; at?: string; rpc?: string[]; monitor?: string }) {
+  const { enclave: socket, config } = values
+  if (socket === undefined && config === undefined) return undefined
+  if (!socket || !config) throw new UsageError('--enclave SOCKET and --config FILE are only used together.')
+  if ((values.at ?? values.rpc ?? values.monitor) !== undefined)
+    throw new UsageError('A node in an enclave takes its URLs from --config and opens no port. Remove --at, --rpc and --monitor.')
+  return { socket, config, ...(await import('../../host/node/enclave')) }
 }
 
 function warnAboutSetup({ paths }: NodeFolder, { rpc }: NodeSettings, at: string): void {

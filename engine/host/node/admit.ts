@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import { callsIn, isCallRefused, isHostRefused } from '../../protocol/deploy/operator-needs'
 import { addressOf } from '../../protocol/deploy/owner-key'
-import { termsHash } from '../../protocol/deploy/terms'
+import { operatorsOf, termsHash } from '../../protocol/deploy/terms'
 import type { Admission } from '../../runtime/member/deps'
 import { normalizeHostname, type Policy } from './policy'
 
@@ -28,6 +28,17 @@ export function checkAdmission(policy: Policy, { deployment: { owner, keyChanges
       remedy: 'Choose another operator, or ask this one to remove the call from refusedCalls in policy.json.',
     })
   for (const host of bundle?.content.permissions.hosts ?? []) checkHost(policy, `https://${host}`)
+}
+
+/**
+ * Refuses terms that require an enclave of a node that has none. That only catches mistakes, because members do not verify each other. A
+ * node that the terms do not name may still hand over to them. @throws {Fault} `enclave_missing`.
+ */
+export function checkPlainNode(address: string, { terms }: Pick<Admission, 'terms'>): void {
+  if (!terms.enclave || !operatorsOf(terms)?.some((operator) => operator.address === address)) return
+  throw new Fault('enclave_missing', 'The terms require an enclave, and this node does not run in one.', {
+    remedy: 'Name another operator, or remove the policy with “phat deploy --enclave off”.',
+  })
 }
 
 /** Refuses a URL whose host, or a parent domain of it, the policy lists. @throws {Fault} `node_host_refused`. */

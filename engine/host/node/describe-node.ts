@@ -6,6 +6,7 @@ import {
   BLOCK_TIME_FEATURE,
   CALL_ONLY_CHAINS_FEATURE,
   FEED_GROUPS_FEATURE,
+  IN_ENCLAVE_FEATURE,
   QUEUES_FEATURE,
   STATE_COPIES_FEATURE,
 } from '../../protocol/deploy/node-features'
@@ -23,6 +24,7 @@ interface Offer {
   secrets: readonly NodeSecret[]
   allowedHosts: readonly string[]
   sealingKey: NonNullable<NodeAbout['sealingKey']>
+  enclave?: NodeAbout['enclave']
 }
 
 const isReportable = (host: string): boolean => host.length > 0 && host.length <= MAX_HOST_LENGTH
@@ -51,6 +53,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
   return {
     ...basics,
     sealingKey: offer.sealingKey,
+    ...(offer.enclave && { enclave: offer.enclave, features: [...basics.features, IN_ENCLAVE_FEATURE] }),
     secrets: offer.secrets.slice(0, MAX_ENTRIES).map(({ owner, name, hosts }) => ({ owner, name, hosts })),
     owners: owners === 'any' || owners.length > MAX_ENTRIES ? 'any' : owners,
     ...(refusedCalls ? { refusedCalls } : {}),

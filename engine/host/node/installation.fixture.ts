@@ -19,6 +19,7 @@ export async function openNodeHub({ engine, anvil, owner, source }: Installation
   }
 
   return {
+    origin: server.origin,
     create,
     /** Creates a node that an admin has added as an operator. It is not started. */
     async add(name: string, options?: Partial<TestNodeOptions>): Promise<TestNode> {

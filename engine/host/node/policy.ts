@@ -130,6 +130,12 @@ export function followPolicy(file: string, onInvalid: (fault: Fault) => void): (
 
 export const createPolicyFile = (file: string): void => writePrivateJson(file, fileSchema.parse({}))
 
+/** Replaces a policy with `value`, which errors attribute to `source`. @throws {Fault} `node_policy_invalid`. */
+export function replacePolicy(file: string, value: unknown, source: string): void {
+  parsePolicy(source, value)
+  writePrivateJson(file, value)
+}
+
 function editPolicy(file: string, change: (written: PolicyFile) => PolicyFile): Policy {
   const value = parseJson(file, readIfPresent(file))
   parsePolicy(file, value)

@@ -6,6 +6,7 @@ import { createJournal } from '../../adapters/prisma/journal'
 import { createStore } from '../../adapters/prisma/store'
 import { recoverSigner } from '../../adapters/vault/keys'
 import type { Clock, Nodes } from '../../interfaces'
+import type { EnclaveClaim } from '../../protocol/enclave/claim'
 import { signSealingKey } from '../../protocol/sealing/sealing-key'
 import { createLruCache } from '../../runtime/async/lru-cache'
 import { startPruning } from '../../runtime/maintenance/retention'
@@ -17,7 +18,7 @@ import { logOnce } from '../start/log-once'
 import { readFallbackDir } from '../supervisor/postgres/fallback-dir'
 import { log } from '../telemetry/log'
 import { openActivity } from './activity'
-import { checkAdmission } from './admit'
+import { checkAdmission, checkPlainNode } from './admit'
 import type { NodeChains } from './chains'
 import { openCheckpoints } from './checkpoints'
 import type { NodeDatabase } from './database'
@@ -46,10 +47,12 @@ export interface NodeParts {
   database: Pick<NodeDatabase, 'url'>
   chains: NodeChains
   clock: Clock
+  /** Present if the node runs in an enclave. */
+  enclave?: EnclaveClaim | undefined
 }
 
 /** Connects a node to its installation, and serves tasks until it is stopped. */
-export async function runNode({ folder, settings, database, chains, clock }: NodeParts): Promise<{ stop(): Promise<void> }> {
+export async function runNode({ folder, settings, database, chains, clock, enclave }: NodeParts): Promise<{ stop(): Promise<void> }> {
   const { paths, signer } = folder
   const { allowedHosts = [] } = settings
   const at = requireInstallation(settings)
@@ -80,6 +83,7 @@ export async function runNode({ folder, settings, database, chains, clock }: Nod
     async admit(admission) {
       try {
         checkAdmission(policy(), admission)
+        if (!enclave) checkPlainNode(signer.address, admission)
         activity.recordVersion(admission, clock.nowMs())
       } catch (error) {
         activity.recordVersion(admission, clock.nowMs(), Fault.from(error).code)
@@ -155,6 +159,7 @@ export async function runNode({ folder, settings, database, chains, clock }: Nod
       secrets,
       allowedHosts,
       sealingKey,
+      enclave,
     })
   }
 

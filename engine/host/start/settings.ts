@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
+import { collateralUrlFromEnv } from '../../adapters/intel/fetch-collateral'
 import { type TemporalSettings, temporalSettingsFromEnv } from '../../adapters/temporal/settings'
 import type { ChainId, ChainSettings, RetentionRule, SubstrateSettings } from '../../interfaces'
 import { MIN_DELETE_DAYS } from '../../protocol/record/min-delete-days'
@@ -41,10 +42,7 @@ export interface EngineSettings {
   allow: string[]
   /** The hosts whose 2xx responses count as sent whatever their body says, for the bricks that follow this setting. `*` stands for all. */
   ignoreBodyErrors?: string[]
-  /**
-   * The rate limit per host, in requests per second, shared by all processes of the database. Bursts may be twice as large. Defaults to
-   * 100.
-   */
+  /** The requests per second to each host, shared by all processes of the database. Bursts may be twice as large. Defaults to 100. */
   requestsPerHost?: number
   /** The limits on runs that webhooks and signed actions start. Unlimited when absent. */
   runLimits?: RunLimits
@@ -66,6 +64,8 @@ export interface EngineSettings {
   publicUrl?: string | undefined
   /** The URL that the web app listens on, if the supervisor started both. */
   localUrl?: string | undefined
+  /** The service that has Intel’s collateral for nodes’ quotes. When absent, none is fetched. */
+  collateralUrl?: string
 }
 
 const address = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]{40}$/)])
@@ -279,6 +279,7 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
     ignoreBodyErrors: parseBodyErrorHosts(env.PHAT_IGNORE_BODY_ERRORS ?? ''),
     publicUrl: env.PHAT_PUBLIC_URL ? parsePublicUrl(env.PHAT_PUBLIC_URL) : undefined,
     localUrl: env.WEB_URL || undefined,
+    collateralUrl: collateralUrlFromEnv(env),
     requestsPerHost: env.PHAT_HOST_RATE ? parseHostRate(env.PHAT_HOST_RATE) : ENGINE_DEFAULTS.hostRate,
     runLimits: {
       perDeployment: readPositiveInt(env, 'PHAT_DEPLOYMENT_RUNS', ENGINE_DEFAULTS.deploymentRuns),

@@ -31,6 +31,7 @@ import { runChainSetups } from './chains/set-up-chain'
 import { stallSubjectsOf } from './chains/stall-subjects'
 import { importChainFiles, type KnownChains } from './chains/stored-chains'
 import { checkInstallation, dropMismatchedChains } from './check-installation'
+import { startCollateralLoop } from './collateral-loop'
 import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
 import { isHostLimited, watchOverload } from './overload'
@@ -173,12 +174,13 @@ export async function startEngine(
         ),
     })
     const stalls = startStallMonitor({ store, clock, log, chains: stallSubjectsOf({ followed, nodes }, http, clock) })
+    const collateral = settings.collateralUrl ? [startCollateralLoop({ store, clock, log }, settings.collateralUrl)] : []
     return {
       isHostLimited: () => isHostLimited(longestWaitMs(turns)),
       dispatcherProblem: engine.dispatcherProblem,
       nodeFigures: async () => [...nodes.figures(), ...(await workers.callAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
-        await Promise.all([engine.stop(), network.stop(), alerts.stop(), publishing.stop(), chainSetups.stop(), stalls.stop()])
+        await Promise.all([engine, network, alerts, publishing, chainSetups, stalls, ...collateral].map((part) => part.stop()))
         await close()
       },
     }

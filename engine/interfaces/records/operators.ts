@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import type { EnclaveClaim } from '../../protocol/enclave/claim'
 
 /** The version and capabilities that a node reports. It names secrets but never holds their values, and nothing verifies it. */
 export interface NodeAbout {
@@ -24,6 +25,8 @@ export interface NodeAbout {
   allowedHosts?: string[]
   /** The hosts that its policy refuses, with their subdomains. */
   refusedHosts?: string[]
+  /** The quote of a node in an enclave. It is stored separately, so a stored operator never has it. */
+  enclave?: EnclaveClaim
   /** The key to which owners seal secrets, signed by the node’s address. */
   sealingKey?: { publicKey: Hex; signature: Hex }
 }

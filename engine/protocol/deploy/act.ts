@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import { targetSchema } from '../../workflow/graph/graph'
+import { enclavePolicySchema } from './enclave-policy'
 
 /** A deployment’s id: 32 bytes in 0x-hex. */
 export const deploymentIdSchema = hexSchema(32, 'Use a 32-byte id as lower-case 0x-hex.')
@@ -94,6 +95,7 @@ export const deploymentTermsSchema = z.strictObject({
   /** Lets the workflow’s state go back to this version once, for example after a restore. 0 is the empty state. */
   stateFrom: z.int().min(0).max(2_000_000_000).exactOptional(),
   approvers: approversSchema.exactOptional(),
+  enclave: enclavePolicySchema.exactOptional(),
 })
 
 /** The human-readable details in an act’s signed text. An act without them uses the first text format, which shows only keys and ids. */

@@ -2,6 +2,7 @@ import { canonicalJson, Fault } from '../../../bricks/kit'
 import { type ChainFamily, familyOf, hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { ChainTerms, OwnerAct, TermsAct } from './act'
 import { checkApprovers } from './approvers/check-approvers'
+import { checkEnclaveTerms } from './enclave-terms'
 import { protectionsOf } from './protections'
 import { operatorsOf } from './terms'
 
@@ -49,6 +50,7 @@ function checkSecondGeneration(act: TermsAct) {
     throw actUnfitFault('A target with feed: true must name the address of an existing feed.', 'Give the address, or remove the flag.')
   checkChainTerms(terms.chains)
   checkApprovers(act)
+  checkEnclaveTerms(terms)
   if (act.action !== 'deploy') return
   if (terms.stateFrom !== undefined) throw actUnfitFault('A new deployment has no state to go back to.', 'Remove terms.stateFrom.')
   if (!act.founders)

@@ -6,7 +6,7 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-import { CALL_ONLY_CHAINS_FEATURE, FEED_GROUPS_FEATURE } from './node-features'
+import { CALL_ONLY_CHAINS_FEATURE, FEED_GROUPS_FEATURE, IN_ENCLAVE_FEATURE } from './node-features'
 import { type Protection, protectionsOf } from './protections'
 
 /** What a node must have to serve a deployment. */
@@ -119,6 +119,7 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
     ...(needs.protections ?? [])
       .filter(({ feature }) => !about.features?.includes(feature))
       .map(({ title }) => `an upgrade to a version of Phat Bricks that supports ${title}`),
+    ...(needs.protections?.some(({ term }) => term === 'enclave') && !about.features?.includes(IN_ENCLAVE_FEATURE) ? ['an enclave'] : []),
     ...(isOutdated ? ['an upgrade to a version of Phat Bricks that supports Substrate chains'] : []),
     ...(about.owners === 'any' || about.owners.includes(owner) ? [] : ['this owner in its policy']),
     ...bricks

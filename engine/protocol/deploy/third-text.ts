@@ -4,6 +4,7 @@ import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { ActText, ChainTerms, DeploymentTerms, TermsAct } from './act'
 import { approverLines, historyLines, titleOf } from './approvers/approver-lines'
 import { asciiName } from './ascii-name'
+import { enclaveLines } from './enclave-terms'
 import { formatTime } from './format-time'
 import { formatTarget, nodeName, oneLine, ownAddress, places, policyLines, validityLine } from './second-text'
 import { operatorsOf, quorumOfTerms } from './terms'
@@ -42,6 +43,7 @@ export function thirdText(act: TermsAct, { name, address }: ActText): string {
     ...committeeLines(terms),
     ...(act.action === 'deploy' ? ['Founders, who register the first committee:', ...(act.founders ?? [])] : []),
     ...stateLines(terms.stateFrom),
+    ...enclaveLines(terms.enclave),
     ...approverLines(terms.approvers),
     ...historyLines(act),
     `Stake: ${terms.stakePha} test PHA, refundable`,

@@ -1,3 +1,4 @@
+import type { Hex } from '../../../bricks/kit/chains/hex'
 import { operatorCards, type WorkerCard } from '../committee/committee'
 import type { Operator } from '../deploy/act'
 import type { Evidence } from './evidence'
@@ -14,4 +15,11 @@ export const cardsIn = ({ committee }: Pick<Evidence, 'committee'>): WorkerCard[
 export function labelIn(evidence: Pick<Evidence, 'committee'>, address: string): string {
   const operator = operatorsIn(evidence)?.find((one) => one.address === address)
   return operator ? `${operator.name} (${address})` : address
+}
+
+/** Returns the addresses that observed or signed in a run, in ascending order. */
+export function participantsOf({ observations, attestations }: Pick<Evidence, 'observations' | 'attestations'>): Hex[] {
+  return [
+    ...new Set([...observations.map(({ observation }) => observation.body.worker), ...attestations.map(({ worker }) => worker)]),
+  ].sort()
 }

@@ -25,6 +25,7 @@ import {
   signedActSchema,
 } from '../deploy/act'
 import { PROTECTION_MASK } from '../deploy/protections'
+import { evidenceEnclaveSchema } from '../enclave/claim'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
 import { deploymentAccountSchema } from '../polkadot/request'
@@ -234,6 +235,8 @@ const protectedShape = {
     keyChanges: keyChangesSchema.exactOptional(),
   }),
   run: queuedShape.run.extend({ act: signedActSchema.nullable() }),
+  /** If the terms have an enclave policy: the quote of each operator that observed or signed, in ascending order of address. */
+  enclaves: z.array(evidenceEnclaveSchema).max(31).exactOptional(),
 }
 const [groupedOnEvm, groupedOnSubstrate] = groupedSchema.options
 

@@ -43,6 +43,12 @@ async function loadEvidence({ store, collectEvidence }: ContentDeps, id: Hex): P
   if (before?.endedMs === null) throw runNotEnded()
   const bytes = await checkEvidenceSize(store, id)
   const evidence = await collectEvidence(id)
+  // A publication cannot be replaced, and this file would not verify.
+  if ('enclaves' in evidence && evidence.enclaves?.some(({ collateral }) => !collateral))
+    throw new Fault('enclave_collateral', 'A node’s quote, or Intel’s collateral for it, has not been fetched yet.', {
+      remedy: 'Wait for the retry. If that does not help, read the engine’s log, and check PHAT_COLLATERAL_URL.',
+      retry: true,
+    })
   // Evidence is read with several queries. If the run was reopened or pruned between them, the parts do not belong together.
   const after = await store.run(id)
   if (!after || after.endedMs !== before?.endedMs || after.clearedMs !== null)

@@ -18,6 +18,7 @@ import {
   WRITTEN_BEFORE_RESTORE,
   writeReport,
 } from '../../protocol/record/evidence'
+import { participantsOf } from '../../protocol/record/evidence-members'
 import { foldSkippedReports } from '../../protocol/record/fold-settlements'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { runEndSchema } from '../../protocol/record/statuses'
@@ -145,13 +146,14 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       }),
     ),
   }
+  const quotes = act.terms.enclave && { enclaves: await store.enclaveClaims(participantsOf(parts), agreement?.nowMs ?? dueMs) }
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
   const hasGroup = Object.values(act.terms.chains ?? {}).some(({ group }) => group)
   const isProtected = keys.keyChanges !== undefined || protectionsOf(act.terms).length > 0
   const extension = isProtected ? 7 : hasGroup ? 6 : isFormat5 && 5
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
-  return evidenceSchema.parse({ ...parts, ...format, contentHash: `0x${'00'.repeat(32)}` })
+  return evidenceSchema.parse({ ...parts, ...format, ...quotes, contentHash: `0x${'00'.repeat(32)}` })
 }
 
 /** @throws {Fault} `run_unknown`, `details_cleared`. */

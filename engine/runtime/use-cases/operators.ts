@@ -5,6 +5,7 @@ import type { OperatorRuns } from '../../adapters/prisma/store'
 import type { OpenPool, OperatorRecord, PoolSnapshot, StoredOperator } from '../../interfaces'
 import { type Operator, operatorSchema } from '../../protocol/deploy/act'
 import { canRecover, isOlderVersion } from '../../protocol/deploy/node-features'
+import type { EnclaveClaim } from '../../protocol/enclave/claim'
 import { isOnline, type OperatorUptime, operatorUptime } from '../../protocol/health/operator-uptime'
 import type { CaseDeps } from './deps'
 
@@ -26,6 +27,8 @@ export interface OperatorDetail extends OperatorView {
   uptime: OperatorUptime
   runs: OperatorRuns
   deployments: { id: Hex; name: string }[]
+  /** The newest quote that its node has reported. Nothing has verified it. */
+  enclave?: EnclaveClaim
 }
 
 /** The use cases for the operators whose nodes may connect. */
@@ -82,8 +85,10 @@ export function manageOperators({ store, clock }: OperatorDeps): ManagedOperator
       const operator = await find(address)
       const [days, deployments] = await Promise.all([store.operatorUptime(address), store.operatorDeployments(address, MAX_DEPLOYMENTS)])
       const ids = deployments.map(({ id }) => id)
+      const [newest] = await store.enclaveClaims([address], Number.MAX_SAFE_INTEGER)
       return {
         ...viewOf(operator),
+        ...(newest?.claim && { enclave: newest.claim }),
         uptime: operatorUptime(operator, days, clock.nowMs()),
         runs: await store.operatorRuns(address, ids, MAX_COUNTED_RUNS),
         deployments: deployments.filter(({ isLive }) => isLive).map(({ id, name }) => ({ id, name })),

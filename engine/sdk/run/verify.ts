@@ -1,10 +1,11 @@
 import { replayEvidence } from '../../analysis/dry-run/verify-evidence'
 import { loadBricksOf } from '../../host/start/load-catalogue'
+import { loadQuoteVerifier } from '../../host/start/load-verifier'
 import type { VerifyResult } from '../results'
 
 /** Implements `verify`. */
 export async function verifyRun(evidence: unknown): Promise<VerifyResult> {
-  const { ok, checks, replay, releases, warnings, needsUpgrade } = await replayEvidence(evidence, loadBricksOf)
+  const { ok, checks, replay, releases, warnings, needsUpgrade } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
   const { end, reason = '' } = replay?.evidence.run ?? {}
   return {
     ok,

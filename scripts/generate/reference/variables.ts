@@ -1,4 +1,5 @@
 import { DEFAULT_ARWEAVE_GATEWAY } from '@/bricks/kit/storage/read-address'
+import { INTEL_PCS_URL } from '@/engine/adapters/intel/fetch-collateral'
 import { ENGINE_DEFAULTS } from '@/engine/host/start/settings'
 import { DEFAULT_NETWORK_BLOCK_MS } from '@/engine/runtime/simulator/pace'
 
@@ -66,6 +67,10 @@ export const variableTables: Record<string, Record<string, [description: string,
     ENGINE_HOST: [
       'The address on which the engine serves its probes and metrics. They require no token. `/health` is served only to the engine’s own machine.',
       '127.0.0.1',
+    ],
+    PHAT_COLLATERAL_URL: [
+      'The service from which the engine and `phat deploy` fetch Intel’s collateral for [nodes in enclaves](nodes.md#run-nodes-in-enclaves), such as a PCCS. It is contacted only for the quotes of such nodes.',
+      `\`${INTEL_PCS_URL}\``,
     ],
     PHAT_POOL: [
       'The [open pool](nodes.md#join-the-open-pool) contract, as `eip155:CHAIN_ID:ADDRESS`, or `off`. Operators who have paid a deposit into this contract may connect their nodes. The installation must be connected to that chain. Set the variable for the web app, which reads the pool’s members at most every 5 seconds.',

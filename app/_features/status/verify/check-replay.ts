@@ -1,5 +1,5 @@
 import { bricks } from '@/bricks'
-import { catalogueOf, evidenceSchema, verifyEvidence } from '@/engine/core'
+import { catalogueOf, evidenceSchema, QUOTES_NOT_CHECKED, verifyEvidence } from '@/engine/core'
 import type { CheckLine } from './check-proof'
 import { verifyTexts } from './texts'
 
@@ -7,10 +7,11 @@ const { title, detail, otherRun } = verifyTexts.replay
 
 /** Replays evidence, and checks that it leads to the reports with these digests. This module loads every brick, so import it on demand. */
 export async function checkReplay(evidence: unknown, digests: readonly string[]): Promise<CheckLine> {
-  const { checks } = await verifyEvidence(evidence, catalogueOf(bricks))
+  const { checks, signers } = await verifyEvidence(evidence, catalogueOf(bricks))
   const failed = checks.find(({ ok }) => !ok)
   if (failed) return { title, ok: false, detail: failed.detail }
   const replayed = new Set<string>(evidenceSchema.parse(evidence).reports.map(({ digest }) => digest))
   const ok = digests.length > 0 && digests.every((digest) => replayed.has(digest))
-  return { title, ok, detail: ok ? detail(checks.length) : otherRun }
+  const unchecked = signers?.limits.filter((limit) => limit === QUOTES_NOT_CHECKED) ?? []
+  return { title, ok, detail: ok ? [detail(checks.length), ...unchecked].join(' ') : otherRun }
 }

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import type { NodeAbout, OperatorRecord, StoredOperator } from '../../../interfaces'
 import type { Database } from '../client'
 import { hex } from '../column-schemas'
+import { createEnclaveClaimStore, type EnclaveClaimStore } from '../queries/enclave-claims'
 import type { Sql } from '../sql'
 import { createNodeCopyStore, type NodeCopyStore } from './node-copy-store'
 import { createNodeTaskStore, type NodeTaskStore } from './node-task-store'
@@ -26,7 +27,7 @@ export interface OperatorDeployment {
 }
 
 /** Stores operators, their uptime, the tasks for their nodes, and what those keep. */
-export interface OperatorStore extends NodeTaskStore, NodeCopyStore {
+export interface OperatorStore extends NodeTaskStore, NodeCopyStore, EnclaveClaimStore {
   /** Returns all operators, ordered by name. */
   operators(): Promise<StoredOperator[]>
   operator(address: Hex): Promise<StoredOperator | null>
@@ -120,6 +121,7 @@ const ON_OPERATORS_SQL = `select d.id, d.owner_key as owner, v.bundle_cid as "bu
 export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
   ...createNodeTaskStore(sql),
   ...createNodeCopyStore(sql),
+  ...createEnclaveClaimStore(sql),
   operators: async () => z.array(operatorSchema).parse(await db.operator.findMany({ orderBy: [{ name: 'asc' }, { address: 'asc' }] })),
   operator: async (address) => operatorSchema.nullable().parse(await db.operator.findUnique({ where: { address } })),
   async operatorSources() {

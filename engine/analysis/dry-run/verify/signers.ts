@@ -32,7 +32,7 @@ const NAMES = 'The owner chose the names. Compare each address with the one that
 const OMITTED = 'The installation chooses what the file includes, so a missing signature does not prove that an operator failed.'
 
 /** Summarises a replay whose checks have all passed, so every signature in it is known to be valid. */
-export function summarizeSigners({ evidence, tail }: Replay): SignerSummary {
+export function summarizeSigners({ evidence, tail }: Replay, quoteLimits: readonly string[]): SignerSummary {
   const namedOperators = operatorsIn(evidence)
   const families = new Set(Object.values(evidence.targets).flatMap((targets) => targets.map(({ chain }) => familyOf(chain))))
   const unsent = Object.entries(UNSENT).flatMap(([status, limit]) =>
@@ -47,5 +47,5 @@ export function summarizeSigners({ evidence, tail }: Replay): SignerSummary {
     return { name, address, state: hasSigned ? 'signed' : hasObserved ? 'observed' : 'missing' }
   })
   const isComplete = operators.every(({ state }) => state === 'signed')
-  return { operators, limits: [...chainLimits, NAMES, ...(isComplete ? [] : [OMITTED])] }
+  return { operators, limits: [...quoteLimits, ...chainLimits, NAMES, ...(isComplete ? [] : [OMITTED])] }
 }

@@ -1,0 +1,129 @@
+import { spawnSync } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { serveInstallation } from '@/app/_server/testing/installed.fixture'
+import { bricks } from '../../../bricks'
+import { serveCollateral, serveGuestAgent } from '../../adapters/intel/services.fixture'
+import { createTestVendor, TEST_POLICY } from '../../adapters/intel/test-vendor.fixture'
+import * as verifier from '../../adapters/intel/verify-quote'
+import { QUOTES_NOT_CHECKED } from '../../analysis/dry-run/verify/quotes'
+import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { LOCAL_CHAIN } from '../../host/node/chains'
+import { openNodeHub } from '../../host/node/installation.fixture'
+import type { EvidenceEnclave } from '../../protocol/enclave/claim'
+import { sealEvidence } from '../../protocol/record/evidence'
+import { feedGraph, untilEnded } from '../../runtime/testing/installation.fixture'
+import { verifyRun } from '../../sdk/run/verify'
+import { catalogueOf } from '../../workflow/compile/resolve'
+import { serveApi } from '../deploying/api.fixture'
+import { readKey } from '../deploying/read-key'
+import { main } from '../main'
+
+const WAIT = { timeout: 120_000 }
+// A node in an enclave reaches no private host, so the source is the demo market.
+const SOURCE = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
+
+test('four nodes behind a guest agent settle a run whose evidence verifies with its quotes', { timeout: 600_000 }, async () => {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-enclaves-'))
+  function save(name: string, content: unknown): string {
+    writeFileSync(path.join(folder, name), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o600 })
+    return path.join(folder, name)
+  }
+  // The test’s process trusts the vendor. The product has no way to do that.
+  const vendor = createTestVendor(Date.now())
+  const verifyQuote = verifier.createQuoteVerifier(vendor.root)
+  const trust = vi.spyOn(verifier, 'createQuoteVerifier').mockReturnValue(verifyQuote)
+  const socket = path.join(folder, 'agent.sock')
+  const [agent, service] = await Promise.all([serveGuestAgent(socket, vendor.quote), serveCollateral(() => vendor.collateral)])
+  vi.stubEnv('PHAT_COLLATERAL_URL', service.origin)
+  const installation = await serveInstallation({ isRunning: false })
+  const { engine, settings, anvil } = installation
+  let swapped: unknown
+  const api = await serveApi(async (operation, reply) => {
+    const response = await reply()
+    return swapped && operation === 'readOperator' ? Response.json({ ...(await response.json()), enclave: swapped }) : response
+  })
+  const hub = await openNodeHub(installation)
+  onTestFinished(async () => {
+    api.close()
+    await hub.close().finally(() => Promise.all([installation.close(), agent.close(), service.close()]))
+    rmSync(folder, { recursive: true })
+  })
+
+  const keyFile = save('owner.key', randomBytes(32).toString('hex'))
+  const { owner } = await readKey({ 'key-file': keyFile })
+  const config = save('config.json', { at: hub.origin, rpc: { [LOCAL_CHAIN]: [anvil.url] }, policy: { owners: [owner] } })
+  const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { owners: [], allow: [] })))
+  await Promise.all(nodes.map((node) => node.start({ flags: ['--enclave', socket, '--config', config] })))
+  const claims = () => Promise.all(nodes.map(async ({ address }) => (await engine.readOperator(address)).enclave))
+  await expect.poll(claims, WAIT).not.toContain(undefined)
+  settings.collateralUrl = service.origin
+  await engine.start()
+
+  const printed: string[] = []
+  for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation((line) => printed.push(String(line)))
+  async function phat(...args: string[]) {
+    await main([...args, '--url', api.url, '--key-file', keyFile, '--json'])
+    return JSON.parse(printed.findLast((line) => line.startsWith('{"ok"')) ?? '')
+  }
+  const plain = feedGraph('')
+  const workflow = save('feed.json', {
+    ...plain,
+    nodes: plain.nodes.map((one) => (one.id === 'fetch' ? { ...one, config: { url: SOURCE } } : one)),
+  })
+  const deploy = (...args: string[]) => phat('deploy', workflow, ...args)
+  const terms = [
+    ...nodes.flatMap(({ name, address }) => ['--operator', `${name}=${address}`]),
+    '--controller',
+    `${LOCAL_CHAIN}=0x${'11'.repeat(20)}`,
+  ]
+  const policy = ['--enclave', save('policy.json', TEST_POLICY)]
+  const otherProgram = ['--enclave', save('other.json', { ...TEST_POLICY, programs: TEST_POLICY.systems })]
+  expect((await deploy(...terms, ...otherProgram)).fault).toMatchObject({
+    code: 'enclave_program',
+    message: expect.stringContaining('4 of 4'),
+  })
+  const { deployment } = await deploy(...terms, ...policy)
+  const { run } = await untilEnded(engine, (await phat('deployments', 'run', deployment.id)).runId, WAIT.timeout)
+  expect(run).toMatchObject({ status: 'settled' })
+
+  await expect.poll(async () => (await verifyRun(await engine.getEvidence(run.id))).ok, WAIT).toBe(true)
+  const evidence = await engine.getEvidence(run.id)
+  if (evidence.format !== 'phat.evidence/7') throw new Error(`The evidence has the format ${evidence.format}.`)
+  const { enclaves = [], ...withoutQuotes } = evidence
+  const file = save('evidence.json', evidence)
+  expect(await main(['verify', file])).toBe(0)
+  expect(printed).toContainEqual(expect.stringMatching(/^ok .*enclave policy: Program 0xabab.* UpToDate .* the key of \w, \w, \w/))
+  const inBrowser = await verifyEvidence(evidence, catalogueOf(bricks))
+  expect([inBrowser.checks.some(({ id }) => id === 'quotes'), inBrowser.signers?.limits[0]]).toEqual([false, QUOTES_NOT_CHECKED])
+  const built = spawnSync(process.execPath, ['phat.mjs', 'verify', file], { encoding: 'utf8' })
+  expect(built).toMatchObject({ status: 1, stdout: expect.stringMatching(/DIFF .*enclave_quote/) })
+
+  const refusalOf = async (changed: typeof withoutQuotes) => (await verifyRun(sealEvidence(changed))).checks.find(({ ok }) => !ok)?.detail
+  const withFirst = (change: Partial<EvidenceEnclave>) => ({
+    ...evidence,
+    enclaves: enclaves.map((one, at) => (at ? one : { ...one, ...change })),
+  })
+  expect(await refusalOf(withoutQuotes)).toContain('must list exactly the operators')
+  expect(await refusalOf(withFirst({ claim: enclaves[1]?.claim ?? null }))).toContain('enclave_key')
+  expect(await refusalOf(withFirst({ claim: null }))).toContain('enclave_missing')
+  expect(await refusalOf(withFirst({ collateral: null }))).toContain('had not been able to fetch Intel’s collateral')
+
+  // A dry run checks all operators again, with the policy that the running version has.
+  expect(await deploy('--dry-run')).toMatchObject({ ok: true, action: 'none' })
+  swapped = (await claims())[0]
+  expect((await deploy('--dry-run')).fault).toMatchObject({ code: 'enclave_key', message: expect.stringContaining('3 of 4') })
+  swapped = undefined
+  trust.mockReturnValue((...args) => ({ ...verifyQuote(...args), status: 'OutOfDate' }))
+  expect((await deploy('--dry-run', ...policy)).fault).toMatchObject({ code: 'enclave_outdated' })
+  expect(await verifyRun(evidence)).toMatchObject({
+    ok: true,
+    checks: expect.arrayContaining([expect.objectContaining({ detail: expect.stringContaining('NOT up to date') })]),
+  })
+  expect((await deploy('--dry-run', '--enclave', 'off')).changes).toContainEqual(
+    expect.objectContaining({ subject: 'enclaves', after: null }),
+  )
+})

@@ -1,0 +1,139 @@
+import * as z from 'zod'
+import { Fault } from '../../../bricks/kit'
+import type { Hex } from '../../../bricks/kit/chains/hex'
+import { INTEL_PCS_URL } from '../../adapters/intel/fetch-collateral'
+import { createQuoteVerifier, issuedMsOf, readUnverified } from '../../adapters/intel/verify-quote'
+import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
+import {
+  describeRating,
+  EXPERIMENTAL_NOTE,
+  KEY_PROVIDER_NOTES,
+  type Measurements,
+  systemOf,
+  type VerifiedQuote,
+} from '../../protocol/enclave/check-enclave'
+import { type Collateral, collateralSchema, quoteSchema, type RuntimeEvent, runtimeEventsSchema } from '../../protocol/enclave/claim'
+import { type Boot, readBoot, runtimeEventsOf } from '../../protocol/enclave/event-log'
+import { UsageError } from '../command'
+import { openCollateral } from './collateral-source'
+import type { QuoteFile } from './find-quote'
+
+interface QuoteCheck {
+  id: 'quote' | 'log'
+  title: string
+  ok: boolean
+  detail: string
+  code?: string
+}
+
+/** What `phat verify` finds in a quote. `measurements` and `boot` are only the file’s statements unless `status` is present. */
+export interface QuoteVerdict {
+  ok: boolean
+  checks: QuoteCheck[]
+  quote: Partial<Omit<VerifiedQuote, 'measurements'>> & { measurements?: Measurements & Partial<Boot> & { system?: Hex } }
+  /** The policy that admits exactly this machine’s system and program. Present only if every check has passed. */
+  policy?: EnclavePolicy
+  notes: string[]
+}
+
+const TITLES = { quote: 'Intel’s signatures cover the quote', log: 'The event log leads to the quote’s RTMR3' }
+
+/** Verifies a quote at `time`, or by this machine’s clock. The file never chooses the time. @throws {UsageError} */
+export async function verifyLoneQuote(file: QuoteFile, options: { collateral?: string[]; time?: string }): Promise<QuoteVerdict> {
+  const atMs = options.time === undefined ? Date.now() : parseTime(options.time)
+  const source = options.collateral && (await openCollateral(options.collateral))
+  const checks: QuoteCheck[] = []
+  async function check<Result>(id: QuoteCheck['id'], work: () => Promise<[Result, string]> | [Result, string]) {
+    try {
+      const [result, detail] = await work()
+      checks.push({ id, title: TITLES[id], ok: true, detail })
+      return result
+    } catch (error) {
+      const { code, message, remedy } = Fault.from(error)
+      checks.push({ id, title: TITLES[id], ok: false, code, detail: `${message} ${remedy}` })
+      return undefined
+    }
+  }
+  const read: { measurements?: Measurements } = {}
+  const verified = await check('quote', async () => {
+    const quote = parseQuote(file.quote)
+    read.measurements = readUnverified(quote)
+    const result = verifyAt(quote, source ? await source(quote) : collateralIn(file), atMs)
+    return [result, `Intel rated its machine ${describeRating(result)}. Checked as of ${new Date(atMs).toISOString()}.`]
+  })
+  const { measurements } = read
+  const tdx = measurements?.kind === 'tdx' ? measurements : undefined
+  const hasLog = (file.eventLog ?? file.event_log ?? file.events) !== undefined
+  const boot = tdx && hasLog ? await check('log', () => replay(eventsIn(file), tdx.rtmr3)) : undefined
+  const system = tdx && systemOf(tdx)
+  const policy = verified && boot && system && { programs: [boot.program], systems: [system], keyProvider: boot.keyProvider }
+  const notes = [
+    !verified && measurements && 'The quote is unverified, so anyone could have written these measurements.',
+    verified && verified.status !== 'UpToDate' && `phat deploy refuses this machine, because its status is ${verified.status}.`,
+    measurements?.kind === 'sgx' && 'This is an SGX quote. A node must run in Intel TDX.',
+    tdx && !hasLog && 'The file has no event log, so the program and the key provider are unknown.',
+    policy && KEY_PROVIDER_NOTES[policy.keyProvider.name],
+    policy && 'A policy that is copied from a quote trusts whoever made the quote. Reproduce its measurements before you sign it.',
+    policy && EXPERIMENTAL_NOTE,
+  ].filter((note) => typeof note === 'string')
+  return {
+    ok: checks.every(({ ok }) => ok),
+    checks,
+    quote: { ...verified, ...(measurements && { measurements: { ...measurements, ...(system && { system }), ...boot } }) },
+    ...(policy && { policy }),
+    notes,
+  }
+}
+
+const replay = (events: readonly RuntimeEvent[], rtmr3: Hex): [Boot, string] => [readBoot(events, rtmr3), `${events.length} events`]
+
+function parseTime(text: string): number {
+  if (z.union([z.iso.date(), z.iso.datetime({ offset: true })]).safeParse(text).success) return Date.parse(text)
+  throw new UsageError('--time takes a date such as 2026-04-01, or a time such as 2026-04-01T12:00:00Z.')
+}
+
+function parseQuote(text: string): Hex {
+  const parsed = quoteSchema.safeParse(`0x${text.toLowerCase().replace(/^0x/, '')}`)
+  if (parsed.success) return parsed.data
+  throw new Fault('enclave_quote', 'The quote is not hex of 432 to 16,384 bytes.', { remedy: 'Use the whole quote, as hex or in binary.' })
+}
+
+function collateralIn({ collateral }: QuoteFile): Collateral {
+  const parsed = collateralSchema.safeParse(collateral)
+  if (parsed.success) return parsed.data
+  const problem = collateral === undefined ? 'no collateral' : `malformed collateral at “${parsed.error.issues[0]?.path.join('.')}”`
+  throw new Fault('enclave_collateral', `The file has ${problem}, so the quote is unverified.`, {
+    remedy: `Add --collateral FILE, or fetch it with --collateral ${INTEL_PCS_URL}.`,
+  })
+}
+
+function eventsIn({ eventLog, event_log, events }: QuoteFile): RuntimeEvent[] {
+  return runtimeEventsSchema.safeParse(events).data ?? runtimeEventsOf(eventLog ?? event_log ?? events)
+}
+
+/** Adds the options of this command to the remedy for expired collateral. */
+function verifyAt(quote: Hex, collateral: Collateral, atMs: number): VerifiedQuote {
+  try {
+    return createQuoteVerifier()(quote, collateral, atMs)
+  } catch (cause) {
+    const { code, message } = Fault.from(cause)
+    if (code !== 'enclave_collateral_expired') throw cause
+    const issued = new Date(issuedMsOf(quote, collateral)).toISOString().replace('.000', '')
+    throw new Fault(code, message, {
+      remedy: `For today’s rating, add --collateral ${INTEL_PCS_URL}. For the rating in this collateral, add --time ${issued}.`,
+      cause,
+    })
+  }
+}
+
+/** Returns a verdict as the lines that the command prints. */
+export function quoteLines({ checks, quote: { measurements }, policy, notes }: QuoteVerdict): string[] {
+  const { keyProvider, ...values } = measurements ?? {}
+  const rows = Object.entries({ ...values, ...(keyProvider && { keyProvider: `${keyProvider.name} ${keyProvider.id}` }) })
+  return [
+    ...checks.map(({ ok, title, detail, code }) => (ok ? `ok    ${title}: ${detail}` : `DIFF  ${code}: ${detail}`)),
+    ...rows.map(([name, value]) => `      ${name.padEnd(12)}${value}`),
+    ...notes.map((note) => `note  ${note}`),
+    ...(policy ? ['', 'A policy for “phat deploy --enclave FILE” to start from:', ...JSON.stringify(policy, null, 2).split('\n')] : []),
+  ]
+}

@@ -1,0 +1,71 @@
+import { Fault } from '../../../bricks/kit'
+import { collateralUrlFromEnv } from '../../adapters/intel/fetch-collateral'
+import { createQuoteVerifier } from '../../adapters/intel/verify-quote'
+import type { Operator } from '../../protocol/deploy/act'
+import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
+import { checkEnclave, describeRating, EXPERIMENTAL_NOTE, KEY_PROVIDER_NOTES } from '../../protocol/enclave/check-enclave'
+import { enclaveClaimSchema } from '../../protocol/enclave/claim'
+import type { Recipient } from '../../protocol/sealing/sealing-key'
+import type { Client } from '../../sdk/client'
+import { openCollateral } from './collateral-source'
+
+/** An operator whose quote meets the policy. `sealingKey` is the key inside that quote. */
+interface AttestedOperator extends Recipient {
+  program: string
+  rating: string
+}
+
+/** The operators of a version, and the sentences that say what their quotes show. */
+export interface EnclaveCheck {
+  operators: AttestedOperator[]
+  notes: string[]
+}
+
+/**
+ * Checks every operator’s quote against a policy, by this machine’s clock. The collateral comes from the owner’s own source, because an
+ * installation could pick one from before a revocation.
+ * @throws {Fault} with the code of the first operator that fails, and a message that names all of them.
+ */
+export async function verifyOperators(
+  client: Pick<Client, 'readOperator'>,
+  operators: readonly Operator[],
+  policy: EnclavePolicy,
+  collateral: readonly string[] = [collateralUrlFromEnv(process.env)],
+): Promise<EnclaveCheck> {
+  const collateralOf = await openCollateral(collateral)
+  const verifyQuote = createQuoteVerifier()
+
+  async function verify(operator: Operator): Promise<AttestedOperator> {
+    const claim = enclaveClaimSchema.safeParse((await client.readOperator({ params: { address: operator.address } })).enclave).data
+    if (!claim)
+      throw new Fault('enclave_missing', 'Its node has reported no quote.', {
+        remedy: 'Name only operators that start their nodes with --enclave, and wait until those have connected.',
+      })
+    const verified = verifyQuote(claim.quote, await collateralOf(claim.quote), Date.now())
+    const program = checkEnclave(verified, operator.address, claim, policy)
+    if (verified.status !== 'UpToDate')
+      throw new Fault('enclave_outdated', `Intel rated its machine ${describeRating(verified)}.`, {
+        remedy: 'Have operators update one machine at a time, because an update can lose a node’s key. Rotate sealed secrets afterwards.',
+      })
+    return { ...operator, sealingKey: claim.sealingKey, program, rating: describeRating(verified) }
+  }
+
+  const attested: AttestedOperator[] = []
+  const failures: { fault: Fault; text: string }[] = []
+  for (const operator of operators)
+    try {
+      attested.push(await verify(operator))
+    } catch (error) {
+      const fault = Fault.from(error)
+      failures.push({ fault, text: `${operator.name} (${operator.address}), ${fault.code}: ${fault.message}` })
+    }
+  if (failures[0]) {
+    const { code, remedy, retry } = failures[0].fault
+    const count = `The enclave policy could not be confirmed for ${failures.length} of ${operators.length} operators.`
+    throw new Fault(code, [count, ...failures.map(({ text }) => text)].join(' '), { remedy, retry })
+  }
+  const findings = attested.map(
+    ({ name, program, rating }) => `Program ${program} reported the keys of ${name}, in a TDX machine that Intel rated ${rating}.`,
+  )
+  return { operators: attested, notes: [...findings, KEY_PROVIDER_NOTES[policy.keyProvider.name], EXPERIMENTAL_NOTE] }
+}
