@@ -52,8 +52,8 @@ export function checkAgainstKeys(signed: SignedAct, keys: DeploymentKeys): void 
   if ((formerOwnerOf(act) ?? act.owner) !== (before.at(-1)?.act.owner ?? firstOwnerOf(keys)))
     throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Sign with the account that owns it.' })
   checkNonce(act, before)
-  if (act.action === 'upgrade' && approversOf(before) && !act.replaces)
-    throw unfitFault('The new version does not name the version that it replaces.')
+  if (act.action === 'upgrade' && (approversOf(before) === undefined) !== (act.replaces === undefined))
+    throw unfitFault('A new version must name the version that it replaces if the deployment has approvers, and only then.')
   if (isKeyChange(act)) {
     if (!next || actHash(next.act) !== actHash(act)) throw unfitFault('The action is not among the deployment’s key changes.')
     return

@@ -17,6 +17,8 @@ import * as fetchStored from '@/engine/cli/fetch-stored'
 import * as toolResult from '@/engine/cli/mcp/tool-result'
 import * as readGraph from '@/engine/cli/read-graph'
 import * as startSettings from '@/engine/host/start/settings'
+import * as act from '@/engine/protocol/deploy/act'
+import * as keyChanges from '@/engine/protocol/deploy/approvers/key-changes'
 import * as verifyAct from '@/engine/protocol/deploy/verify-act'
 import * as verifySignIn from '@/engine/protocol/deploy/verify-sign-in'
 import * as queue from '@/engine/protocol/schedule/queue'
@@ -76,6 +78,13 @@ export const requestLimits: LimitTables = {
       'time for which an owner’s signed action, such as a deploy or a pause, can be valid',
       duration(verifyAct.MAX_ACT_LIFE_MS),
       '403 `act_expired`',
+    ],
+    ['approvers of a deployment', count(act.APPROVER_LIMITS.keys), '400 `bad_request`'],
+    ['changes of a deployment’s approvers or owner', count(act.APPROVER_LIMITS.keyChanges), '`act_unfit`'],
+    [
+      'actions of an owner, on any deployment, since a deployment’s approvers or owner last changed',
+      count(keyChanges.NONCE_WINDOW),
+      '`act_unfit` for that deployment, until its owner is replaced',
     ],
     ['time for which an owner can stay signed in with a wallet', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
     ['read-only links that one browser remembers', count(caller.MAX_LINKS), 'the oldest is removed'],
