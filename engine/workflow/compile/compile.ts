@@ -15,6 +15,7 @@ import { checkHosts } from './checks/check-hosts'
 import { checkLooksBack } from './checks/check-looks-back'
 import { checkOptionalValues } from './checks/check-optional-values'
 import { checkPartialTotals } from './checks/check-partial-totals'
+import { checkPlainHttp } from './checks/check-plain-http'
 import { checkReadBeforeCall } from './checks/check-read-before-call'
 import { checkRowTimes } from './checks/check-row-times'
 import { checkScale } from './checks/check-scale'
@@ -144,6 +145,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     ...checkTextReaders(resolved),
     ...checkRowTimes(validNodes),
     ...checkHosts(validNodes, allowedHosts),
+    ...checkPlainHttp(validNodes),
     ...checkWakesItself(validNodes, original.meta.targets),
     ...checkTargets(validNodes, original.meta.targets),
     ...checkUpkeepTarget(resolved, original.meta.targets),

@@ -150,6 +150,11 @@ export const settingsCodes: CodeGroup = {
       cause: 'The URL uses http, so anyone on the network path can change the response.',
       remedy: 'Use https if the source supports it.',
     },
+    secret_over_http: {
+      title: 'A secret is sent unencrypted',
+      cause: 'A brick uses a secret in a plain http request to another machine, so anyone on the network path can read the request.',
+      remedy: 'Use https. If the workflow has already run, replace the key at its source. Deployed workflows keep running.',
+    },
     credentials_in_url: {
       title: 'Credentials in the URL',
       cause: 'The URL contains a password. A deployed workflow is public, including every URL in it.',

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest'
+import { bricks } from '../../../../bricks'
+import { feedGraph } from '../../../runtime/testing/installation.fixture'
+import type { Graph } from '../../graph/graph'
+import { compile } from '../compile'
+import { catalogueOf } from '../resolve'
+
+const catalogue = catalogueOf(bricks)
+
+function warningsOf(config: Graph['nodes'][number]['config']) {
+  const graph = feedGraph('https://unused.example')
+  const { ok, diagnostics } = compile({ ...graph, nodes: graph.nodes.map((node) => (node.id === 'fetch' ? { ...node, config } : node)) }, catalogue)
+  expect(ok).toBe(true)
+  return diagnostics.filter(({ code }) => code === 'secret_over_http')
+}
+
+it.each([
+  { url: 'http://api.example.com/?key={secret:API_KEY}' },
+  { url: 'HTTP://192.168.0.4:8080/', headers: { 'x-key': '{secret:API_KEY}' } },
+  { url: 'http://127.0.0.1.example.com/', auth: 'bearer', authValue: '{secret:API_KEY}' },
+])('names the secret that is sent to $url, and still compiles', (config) => {
+  expect(warningsOf(config)).toMatchObject([
+    { severity: 'warning', node: 'fetch', path: 'url', message: expect.stringMatching(/API_KEY .* anyone on the network path can read/) },
+  ])
+})
+
+it.each([
+  'https://api.example.com/?key={secret:API_KEY}',
+  'http://api.example.com/',
+  'http://127.1:3000/?key={secret:API_KEY}',
+  'http://localhost/?key={secret:API_KEY}',
+  'http://[::1]:3000/?key={secret:API_KEY}',
+])('says nothing of %s', (url) => {
+  expect(warningsOf({ url })).toEqual([])
+})
