@@ -70,6 +70,7 @@ export { epochMs, epochOf, type Trigger, triggerOf } from './protocol/schedule/d
 export { runsPerDayOf } from './protocol/schedule/runs-per-day'
 export { writeGapsOf } from './protocol/schedule/write-gap'
 export { writeSkipsOf } from './protocol/schedule/write-skip'
+export { carrySeals, checkSeals, missingCiphertextsFault } from './protocol/sealing/check-seals'
 export { randomnessAddress } from './protocol/settle/answer-contracts'
 export { isContractSenderError, OTHER_SENDER } from './protocol/settle/contract-sender'
 export { decodeDelivery } from './protocol/settle/decode-delivery'

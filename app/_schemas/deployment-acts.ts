@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { signedActSchema, signedRecoveryRequestSchema, signedTransferSchema, transferActSchema } from '@/engine/core'
+import { sealCiphertextsSchema, signedActSchema, signedRecoveryRequestSchema, signedTransferSchema, transferActSchema } from '@/engine/core'
 import { deploymentStatusSchema } from '@/engine/protocol/record/statuses'
 import { evmAddress, graphInput, hex32, timeMs, workflowId } from './ids'
 import { deploymentWarningSchema } from './quotes'
@@ -10,6 +10,10 @@ export const deployRequestSchema = z.object({
   signed: signedActSchema,
   workflowId: workflowId.optional(),
   revision: z.int().min(1).optional(),
+  ciphertexts: z
+    .array(sealCiphertextsSchema)
+    .optional()
+    .meta({ description: 'The ciphertexts of new seals, which “phat deploy --seal” makes. A seal that the version keeps needs none.' }),
 })
 /** `POST deployments/{id}/pause|resume|close|runs`. */
 export const actRequestSchema = z.object({ signed: signedActSchema })

@@ -15,6 +15,9 @@ export const quoteRequestSchema = z.object({
   chains: deploymentTermsSchema.shape.chains,
   /** As in the terms. With it the quote warns if reports could expire before they are written to a Substrate chain. */
   validityMs: deploymentTermsSchema.shape.validityMs.optional(),
+  /** As in the terms. Without it, an upgrade keeps those seals of the running version that its workflow still uses. */
+  sealed: deploymentTermsSchema.shape.sealed,
+  approvers: deploymentTermsSchema.shape.approvers,
   owner: ownerKeySchema.optional(),
   /** The deployment to upgrade; its permissions are compared. */
   deployment: hex32.optional(),
@@ -190,6 +193,8 @@ export const quoteSchema = z.object({
   operators: z.array(namedOperatorSchema.extend({ isNamed: z.boolean(), lacks: z.array(z.string()) })),
   /** For a second-generation upgrade: the version of the newest state, which the terms may name as `stateFrom`. */
   stateVersion: z.int().nullable(),
+  /** The value for `terms.sealed`. Absent if the version has no sealed secret. */
+  sealed: deploymentTermsSchema.shape.sealed,
   permissions: permissionsSchema,
   settlements: z.array(settlementPointSchema),
   /** Addresses of feeds, groups and routers are null while no owner is named, since they depend on the owner. Only contracts have a `check`; feeds do not. */
@@ -228,7 +233,7 @@ export const quoteSchema = z.object({
   effects: z.array(z.string()),
   /**
    * The secrets that the workflow sends. `state` is `unknown` unless the owner has signed in, and `host` if the owner’s secret is not bound
-   * to all of `hosts`. `isOperatorsOwn` marks a secret that only operators’ nodes use: each has its own, and the owner needs none.
+   * to all of `hosts`. `isOperatorsOwn` marks a secret that only operators’ nodes use: each has its own or a sealed one, and the owner stores none.
    */
   secrets: z.array(
     z.object({

@@ -8,6 +8,7 @@ import type { WorkerCard } from '../protocol/committee/committee'
 import type { SealedDraw } from '../protocol/committee/epoch-seal'
 import type { SignedAct, SignedTransfer } from '../protocol/deploy/act'
 import type { ExtrinsicRequest } from '../protocol/polkadot/request'
+import type { SealCiphertexts } from '../protocol/sealing/ciphertexts'
 import type { ChainId } from './chain'
 import type { SignerSetRecord } from './records/deployments'
 import type { SealedWorkerFaults } from './records/network'
@@ -41,6 +42,8 @@ export interface MemberTask {
   state: StateProof
   /** The owner’s secrets that the bundle refers to, encrypted. The worker’s host decrypts them. */
   secrets: SealedSecret[]
+  /** The ciphertexts of the terms’ `sealed` secrets, which only the named operators’ nodes can decrypt. */
+  ciphertexts?: SealCiphertexts[]
   /** The admin’s fault-injection setting. Each worker determines for itself whether the setting applies to it. */
   faults: SealedWorkerFaults | null
   /** The committee member that this task is for. */
@@ -126,7 +129,7 @@ export interface SignSetTask {
 }
 
 /** A request to a named operator to state that its node serves these terms. */
-export type AcceptTask = Pick<MemberTask, 'deployment' | 'signedAct' | 'bundleText' | 'worker'>
+export type AcceptTask = Pick<MemberTask, 'deployment' | 'signedAct' | 'bundleText' | 'ciphertexts' | 'worker'>
 
 /** A request to sign the registration of the operators that `signedAct` names, as the next signer set on one chain. */
 export interface HandoverTask extends Pick<MemberTask, 'deployment' | 'signedAct'> {

@@ -128,3 +128,10 @@ it('does not upgrade a deployment with an enclave policy, and shows the command 
   const enclave: DeploymentTerms['enclave'] = { programs: [owner], systems: [owner], keyProvider: { name: 'kms', id: owner } }
   expect(draft({}, { running: { ...runningTerms, enclave } })).toContain(`phat deploy FILE --deployment ${idOf()} --enclave`)
 })
+
+it('signs the seals that the quote keeps for an upgrade', () => {
+  const sealed = [{ name: 'API_KEY', hosts: ['api.example.com'], hash: idOf() }]
+  const running = { ...runningTerms, committee: { operators }, sealed }
+  expect(termsOf(draft({}, { running, quote: { sealed } }))).toEqual(running)
+  expect(termsOf(draft({}, { running }))).not.toHaveProperty('sealed')
+})

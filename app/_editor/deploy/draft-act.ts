@@ -64,7 +64,7 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
     owner: account.owner,
     nonce: owner.nextNonce,
     expiryMs: Math.max(expiryFrom(owner.nowMs), renewedMs),
-    terms,
+    terms: { ...terms, ...(quote.sealed && { sealed: quote.sealed }) },
   }
   if (upgrade) return { ok: true, act: { action: 'upgrade', ...common, deployment: upgrade.id } }
   // The founders (the deployment’s initial signers) can open a chain with any keys. Named operators are therefore their own founders,

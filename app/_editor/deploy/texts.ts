@@ -63,6 +63,7 @@ export const deployTexts = {
   none: 'None',
   secretTo: (name: string, hosts: readonly string[]) =>
     hosts.length === 0 ? `${name}, not sent to any host` : `${name} to ${hosts.join(', ')}`,
+  sealed: 'Sealed to the operators',
   secretIs: {
     unknown: (name: string) => `The workflow needs your secret ${name}. Sign in as its owner to check that it exists.`,
     missing: (name: string) => `You have no secret named ${name}.`,

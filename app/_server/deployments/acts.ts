@@ -5,6 +5,7 @@ import { bundleToDeploy, requireBundle } from '../bundles/compile'
 import { database } from '../database'
 import { addRequestFacts } from '../http/request-facts'
 import { installation } from '../installation'
+import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
 import { recoveryWarnings } from './operator-views'
@@ -75,7 +76,7 @@ function send(signed: SignedAct, action: OwnerAct['action'], id: string) {
   return installation().act(signed)
 }
 
-async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): Promise<RouteReply<typeof routes.deploy>> {
+async function sendTerms({ graph, signed, workflowId, revision, ciphertexts }: DeployBody): Promise<RouteReply<typeof routes.deploy>> {
   const bundle = bundleToDeploy(graph)
   if ('terms' in signed.act) requireBundle(bundle, signed.act.terms.bundleId)
   if (workflowId !== undefined && (await database().workflow.count({ where: { id: workflowId } })) === 0)
@@ -93,6 +94,7 @@ async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): P
     ...(workflowId === undefined ? {} : { workflowId }),
     revision: matchesRevision ? revision : null,
     drawing: withoutPins(graph),
+    ciphertexts,
   })
   const warnings =
     'terms' in act
@@ -100,6 +102,8 @@ async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): P
           ...termsWarnings({ content: bundle.content, terms: act.terms }, running, await readChainFacts(act.terms)),
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
           ...(await recoveryWarnings(act.terms)),
+          ...unprotectedSealWarnings(act.terms, running?.terms),
+          ...(await storedSealWarnings(act.owner, act.terms)),
         ]
       : []
   return { id: deployment, version, ...(warnings.length > 0 && { warnings }) }

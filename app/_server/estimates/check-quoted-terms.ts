@@ -17,7 +17,7 @@ import { evmPartOf } from '../deployments/evm-part'
 import { installation } from '../installation'
 
 /** The part of a deployment’s terms that a quote depends on. */
-export type QuotedTerms = Pick<DeploymentTerms, 'targets' | 'committee' | 'chains'>
+export type QuotedTerms = Pick<DeploymentTerms, 'targets' | 'committee' | 'chains' | 'sealed'>
 
 /**
  * Rejects terms that could not be deployed, because their quote would show addresses that never get a feed.

@@ -31,6 +31,7 @@ import { viewTargets } from '../deployments/target-views'
 import { termsWarnings } from '../deployments/terms-warnings'
 import { installation } from '../installation'
 import { readOwner } from '../owners/owners'
+import { quoteSeals, unprotectedSealWarnings } from '../owners/seals'
 import { countEligible } from '../simulator/network'
 import { checkAnswerTarget } from './check-answer-target'
 import { checkQuotedAnswer, checkQuotedTerms } from './check-quoted-terms'
@@ -55,7 +56,7 @@ const PRICE_MS = 1_500
  * `target_no_feed`.
  */
 export async function quote(
-  { body: { graph, owner: key, deployment, calls = {}, validityMs, ...terms } }: RouteCall<typeof routes.quote>,
+  { body: { graph, owner: key, deployment, calls = {}, validityMs, ...requested } }: RouteCall<typeof routes.quote>,
   request: Request,
 ): Promise<Quote> {
   const { id: bundleId, content } = bundleToDeploy(graph)
@@ -66,7 +67,9 @@ export async function quote(
   const owner = key === undefined ? null : await readOwner(key)
   const before = deployment === undefined ? null : newestVersionOf(await findDeployment(database(), deployment))
   const running = before && { bundle: readBundle(before.text), terms: before.act.terms }
-  await checkQuotedTerms(content, terms, running?.terms)
+  await checkQuotedTerms(content, requested, running?.terms)
+  const seals = await quoteSeals(content, requested, running?.terms, deployment)
+  const terms = { ...requested, ...seals }
   const unsupported = await checkQuotedAnswer(content, terms, running ?? undefined)
   const generation = generationOf(terms)
   const named = operatorsOf(terms)
@@ -147,6 +150,7 @@ export async function quote(
     founders: founders ? [...founders] : null,
     operators,
     stateVersion,
+    ...seals,
     permissions: content.permissions,
     settlements: content.settlements,
     // Feeds, routers and forwarders belong to an owner’s deployment: without an owner there is no address to show.
@@ -197,6 +201,7 @@ export async function quote(
       ...resourceWarnings(hosts, costs),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
       ...nodes.warnings,
+      ...unprotectedSealWarnings(terms, running?.terms),
       ...(named ? operatorWarnings(operators, before !== null && !operatorsOf(before.act.terms)) : []),
     ],
   }

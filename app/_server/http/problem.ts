@@ -123,6 +123,8 @@ export const statuses: Readonly<Record<string, number>> = {
   chain_unknown: 422,
   act_unprintable: 422,
   secret_missing: 422,
+  seal_needed: 422,
+  seal_unfit: 422,
   alert_channel_missing: 404,
   notify_incomplete: 422,
   publishing_store_missing: 409,

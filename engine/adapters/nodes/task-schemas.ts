@@ -8,6 +8,7 @@ import {
   deploymentIdSchema,
   foundersSchema,
   keyChangesSchema,
+  MAX_SEALS,
   ownerKeySchema,
   signedActSchema,
   signedTransferSchema,
@@ -16,6 +17,7 @@ import { signedRecoveryRequestSchema } from '../../protocol/deploy/recovery-requ
 import { observationSchema, settledReadSchema } from '../../protocol/observe/observation'
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
+import { sealCiphertextsSchema } from '../../protocol/sealing/ciphertexts'
 
 const address = hexSchema(20)
 const hash = hexSchema(32)
@@ -72,6 +74,8 @@ const stateWitness = z.object({
   attestations: z.array(attestationSchema),
 })
 
+const ciphertexts = z.array(sealCiphertextsSchema).max(MAX_SEALS).exactOptional()
+
 const memberTask = z.object({
   run: z.object({ id: hash, triggerKey: z.string(), input: jsonValue, dueMs: z.int(), epoch: z.int(), act: signedActSchema.nullable() }),
   deployment,
@@ -92,6 +96,7 @@ const memberTask = z.object({
   draw: z.null(),
   state: z.object({ version: count, values: z.record(z.string(), jsonValue), run: hash.nullable(), proof: stateWitness.nullable() }),
   secrets: z.array(z.never()),
+  ciphertexts,
   faults: z.null(),
   worker,
 }) satisfies z.ZodType<MemberTask>
@@ -107,7 +112,7 @@ const agreement: z.ZodType<Agreement> = z.object({
   left: z.array(z.object({ worker: z.string(), reason: z.string(), isExcused: z.boolean().exactOptional() })),
 })
 
-const acceptTask: z.ZodType<AcceptTask> = z.object({ deployment, signedAct: signedActSchema, bundleText: z.string(), worker })
+const acceptTask: z.ZodType<AcceptTask> = z.object({ deployment, signedAct: signedActSchema, bundleText: z.string(), ciphertexts, worker })
 
 const handoverTask: z.ZodType<HandoverTask> = z.object({
   deployment,

@@ -16,6 +16,7 @@ import { readId, readOwner, readTermsOverrides, TERMS_OPTIONS } from '../deployi
 import { printOutcome, printPlan } from '../deploying/print-outcome'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { printRehearsal, rehearsePlan } from '../deploying/rehearse-plan'
+import { readSealRequest } from '../deploying/seal-secrets'
 import { readRename } from '../deploying/state-options'
 import { ENCLAVE_OPTIONS, readEnclaveChoices } from '../enclave/enclave-options'
 import { connect, REMOTE_OPTIONS } from '../remote'
@@ -28,6 +29,7 @@ const OPTIONS = {
   ...TERMS_OPTIONS,
   ...ENCLAVE_OPTIONS,
   set: { type: 'string', multiple: true },
+  seal: { type: 'string', multiple: true },
   name: { type: 'string' },
   deployment: { type: 'string' },
   recreate: { type: 'boolean', default: false },
@@ -72,6 +74,10 @@ These options set the deployment’s terms, which are the settings that the owne
   --confidence LEVEL             the worst confidence level that a worker may have, from 1 (best) to 5 (default: 3)
   --region REGION                where workers may be; repeatable (default: any)
   --operator NAME=ADDRESS        a named operator, instead of simulated workers; repeat it for the whole committee
+  --seal NAME                    encrypt the secret NAME to the operators, so that the installation cannot read it; repeatable
+                                 The value comes from PHAT_SECRET_NAME, a prompt or standard input
+                                 It needs every --operator, and every --approver with --approvals, or --approver none
+                                 It always signs a new version. Later versions keep the seal while their operators and hosts stay the same
   --stake PHA                    the stake in test PHA (default: 1000)
   --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers to contracts’ requests)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
@@ -92,6 +98,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const { json, 'dry-run': isDryRun } = values
     const file = onlyFile(positionals, 'workflow file')
     const choices = { ...readTermsOverrides(values), ...(await readEnclaveChoices(values)) }
+    const seal = readSealRequest(values, choices)
     const renames = (values['carry-state'] ?? []).map(readRename)
     const deploymentId = values.deployment === undefined ? undefined : readId(values.deployment, 'deployment')
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')
@@ -116,7 +123,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
     const result = await deployWorkflow(
       remote.client,
-      { graph, bundle, account, choices, renames, deploymentId, mayRecreate: values.recreate },
+      { graph, bundle, account, choices, renames, deploymentId, mayRecreate: values.recreate, seal },
       {
         signer: isDryRun ? undefined : signer,
         mayAbandonFeeds: values['abandon-feeds'],

@@ -25,6 +25,7 @@ phat secrets rotate [--json]
 
 An owner sets, lists and removes the secrets that workflows use as {secret:NAME}. The value is read from standard input or a prompt.
 A stored value cannot be read back. A secret without a host is never sent anywhere, and can only verify webhooks.
+The installation can read these secrets. To give a key only to named operators, seal it with “phat deploy --seal NAME”.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)

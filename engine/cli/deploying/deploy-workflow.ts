@@ -4,6 +4,7 @@ import type { Client } from '../../sdk/client'
 import { type Deployment, getOwnDeployment, verifyFeedAddresses } from './find-deployment'
 import { type DeployRequest, type Plan, planDeployment } from './plan-deployment'
 import type { Signer } from './read-key'
+import { sealPlan } from './seal-secrets'
 import { createSender } from './sender'
 import { withRetries } from './signed-action'
 import { refuseDiscardedState } from './state-options'
@@ -31,7 +32,7 @@ export async function deployWorkflow(
 
   async function attempt(): Promise<Plan> {
     deployment = undefined
-    const plan = await planDeployment(client, request)
+    const plan = await sealPlan(client, await planDeployment(client, request), request.seal)
     deployment = plan.deployment
     // An earlier attempt took effect, and only its reply was lost.
     const applied = sent.get(plan.signature ?? '')
@@ -50,7 +51,7 @@ export async function deployWorkflow(
     if (!plan.act || !signer) return plan
     const signed = signer.sign(plan.act)
     sent.set(signed.signature, plan)
-    await sender.send(signed)
+    await sender.send(signed, plan.ciphertexts)
     deployment = await getOwnDeployment(client, plan.act.action === 'deploy' ? deploymentIdOf(plan.act) : plan.act.deployment, signer.owner)
     return plan
   }

@@ -1,4 +1,4 @@
-import { zeroAddress } from 'viem'
+import { zeroAddress, zeroHash } from 'viem'
 import { canonicalJson, truncate } from '../../../bricks/kit'
 import { traitsOf } from '../../../bricks/kit/chains/chain-id'
 import { formatAccount } from '../../../bricks/kit/chains/ss58'
@@ -85,6 +85,9 @@ function entriesOf({ name, bundle, terms }: Version): VersionEntry[] {
   ]
 }
 
+/** Returns the `subject` of the change that shows a seal’s hash. */
+export const sealSubject = ({ name }: { name: string }): string => `seal of ${name}`
+
 /** `stateFrom` is left out: it applies once, so a version that had it equals one without. */
 function termsOf(terms: DeploymentTerms): Record<string, string> {
   const { committee } = terms
@@ -105,6 +108,7 @@ function termsOf(terms: DeploymentTerms): Record<string, string> {
         }),
     ...describeApprovers(terms.approvers),
     ...enclaveEntries(terms),
+    ...Object.fromEntries((terms.sealed ?? []).map((seal) => [sealSubject(seal), seal.hash === zeroHash ? 'a new seal' : seal.hash])),
     stake: `${terms.stakePha} test PHA`,
     validity: `${terms.validityMs / 60_000} min`,
     ...Object.fromEntries(chains),

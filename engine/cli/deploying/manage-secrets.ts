@@ -16,6 +16,7 @@ type Values = { [Name in keyof typeof REMOTE_OPTIONS | keyof typeof KEY_OPTIONS]
 
 /** `phat secrets set`, `list` and `remove`. No usage error quotes an argument, because it may be a secret’s value. */
 export async function manageSecrets([action, name = '', ...surplus]: string[], values: Values): Promise<number> {
+  if (action === 'seal') throw new UsageError('A seal is part of a deployment’s version. Run “phat deploy FILE --seal NAME”.')
   if (action !== 'set' && action !== 'list' && action !== 'remove') throw new UsageError('Expected “set”, “list”, “remove” or “rotate”.')
   if (action === 'set' && (surplus.length > 0 || name.includes('=')))
     throw new UsageError('A secret’s value is read from standard input or a prompt, never from the command line.')

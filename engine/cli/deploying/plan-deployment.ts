@@ -3,6 +3,7 @@ import { type DeploymentTerms, type OwnerAct, ownerActSchema } from '../../proto
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
+import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Client, ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Graph } from '../../workflow/graph/graph'
@@ -13,6 +14,7 @@ import { buildTerms } from './build-terms'
 import { type Deployment, findDeployment, runningVersion } from './find-deployment'
 import { type Change, listChanges } from './list-changes'
 import type { TermsOverrides } from './options'
+import { type SealRequest, withSeals } from './seal-secrets'
 import { nextAction } from './signed-action'
 
 export type Warning = ReplyOf<'quote'>['warnings'][number]
@@ -27,6 +29,7 @@ export interface DeployRequest {
   renames: readonly BrickRename[]
   deploymentId: string | undefined
   mayRecreate: boolean
+  seal?: SealRequest | undefined
 }
 
 export interface Plan {
@@ -43,6 +46,8 @@ export interface Plan {
   enclaves?: EnclaveCheck | undefined
   /** The action to sign; undefined if nothing changes. */
   act: OwnerAct | undefined
+  /** The ciphertexts of the action’s new seals. */
+  ciphertexts?: SealCiphertexts[]
 }
 
 /** Works out what a request changes, without changing anything. No bundle id or target in the action comes from the server. */
@@ -58,7 +63,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   ])
   const running = deployment && (await runningVersion(deployment))
   if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
-  const built = buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains })
+  const built = await withSeals(buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains }), running?.terms, request)
   const changes = listChanges(running, { name, bundle, terms: built })
   const plan = { deployment, signature: running?.signature, terms: built, changes, enclaves: await checkEnclaves(client, built, choices) }
   if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }

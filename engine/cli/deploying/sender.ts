@@ -1,6 +1,8 @@
 import type { SignedAct } from '../../protocol/deploy/act'
+import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import { ApiError, type Client } from '../../sdk/client'
 import type { Graph } from '../../workflow/graph/graph'
+import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
 import { isTransient } from './signed-action'
 
@@ -13,15 +15,20 @@ export function createSender(client: Client, graph: Graph) {
   let isOutcomeUnknown = false
 
   return {
-    async send(signed: SignedAct): Promise<void> {
+    async send(signed: SignedAct, ciphertexts?: SealCiphertexts[]): Promise<void> {
       const { act } = signed
       if (act.action === 'deploy' && !created) {
         const { id, revision } = await client.createWorkflow({ body: { graph } })
         created = { workflowId: id, revision }
       }
       try {
-        if (act.action === 'deploy') await client.deploy({ body: { graph, signed, ...created } })
-        else await client.upgradeDeployment({ params: { id: act.deployment }, body: { graph, signed } })
+        const body = { graph, signed, ciphertexts }
+        const { warnings = [] } = await (act.action === 'deploy'
+          ? client.deploy({ body: { ...body, ...created } })
+          : client.upgradeDeployment({ params: { id: act.deployment }, body }))
+        // The quote has the other warnings. It lacks this one, because anybody can request it.
+        for (const { code, message, remedy } of warnings)
+          if (code === 'sealed_secret_stored') console.error(oneLine(`warning ${code}: ${message} ${remedy}`))
       } catch (error) {
         isOutcomeUnknown ||= isTransient(error)
         throw error

@@ -33,6 +33,7 @@ import { followPolicy } from './policy'
 import { watchBond } from './pool/watch-bond'
 import { createRedact, withRedactedChainErrors } from './redact'
 import { createRequestLimiter } from './request-limits'
+import { decryptWith } from './sealing'
 import { readSecrets } from './secrets'
 import { type NodeSettings, requireInstallation } from './settings'
 import { watchChains } from './watch-chains'
@@ -91,6 +92,7 @@ export async function runNode({ folder, settings, database, chains, clock, encla
       }
     },
     secretsOf: (owner) => readSecrets(paths.secrets).filter((secret) => secret.owner === owner),
+    decrypt: decryptWith(sealingKeyPair),
     limitRequests: createRequestLimiter(paths.requests, policy, clock),
   }
   const deps = { http, cache: createHttpCache(clock.nowMs), chains: chains.chains, clock, journal, recover: recoverSigner }

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import { Fault, SECRET_NAME } from '../../../bricks/kit'
 import { ownerKeySchema } from '../../protocol/deploy/act'
+import { secretValueSchema } from '../../protocol/sealing/secret-value'
 import { readPrivateJson, writePrivateJson } from './files'
 
 const HOST = /^(?:[a-z0-9_][a-z0-9_.-]*|\[[0-9a-f:.]+\])(?::[1-9]\d{0,4})?$/
@@ -22,11 +23,7 @@ const scopeSchema = z.strictObject({
 })
 
 const secretSchema = scopeSchema.extend({
-  value: z
-    .string()
-    .min(8, 'Use at least 8 characters: shorter values cannot be masked in responses.')
-    .max(4096, 'Use at most 4,096 characters.')
-    .refine((text) => text.isWellFormed() && !/\p{Cc}/u.test(text), 'Use one line of text.'),
+  value: secretValueSchema,
 })
 
 /** An operator’s own secret, which the node uses for one owner’s deployments and sends only to `hosts`. */

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { SignedAct, SignedTransfer } from '../../protocol/deploy/act'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { AdminStop, DeploymentStatus, SetStatus } from '../../protocol/record/statuses'
+import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Graph } from '../../workflow/graph/graph'
 
 /** A one-click fix for an incident: new values for settings of the brick `node`. A `null` value removes the setting. */
@@ -98,6 +99,8 @@ export interface ActChange {
     version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
     /** The deployment’s key changes, if the act adds one or brings them from the nodes. */
     keyChanges?: SignedAct[] | undefined
+    /** The ciphertexts of the new version’s seals. */
+    seals?: { hash: Hex; ciphertexts: SealCiphertexts }[]
     /** What a transfer brings from the nodes. `signedAct` sets the terms of `version`, and `accounts` are by Substrate chain. */
     recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
     /** The chain and the trigger brick that start the new version’s runs, if it has a chain trigger. */

@@ -80,6 +80,19 @@ export const approversSchema = z.strictObject({
   keys: z.array(ownerKeySchema).min(1).max(APPROVER_LIMITS.keys).refine(isAscending, ASCENDING),
 })
 
+/** The most sealed secrets that terms may name. */
+export const MAX_SEALS = 10
+
+/** A secret that the owner has encrypted to the named operators. `hash` covers its ciphertexts, which travel beside the act. */
+export const sealSchema = z.strictObject({
+  name: z.string().regex(/^[A-Z][A-Z0-9_]{0,63}$/),
+  hosts: z
+    .array(z.string().regex(/^[!-~]{1,260}$/))
+    .min(1)
+    .max(20),
+  hash: hexSchema(32),
+})
+
 /** What an owner decides about a deployment, apart from its bundle. */
 export const deploymentTermsSchema = z.strictObject({
   bundleId: z.string().regex(/^b[a-z2-7]{20,80}$/, 'Use a CIDv1 in base32.'),
@@ -96,6 +109,12 @@ export const deploymentTermsSchema = z.strictObject({
   stateFrom: z.int().min(0).max(2_000_000_000).exactOptional(),
   approvers: approversSchema.exactOptional(),
   enclave: enclavePolicySchema.exactOptional(),
+  sealed: z
+    .array(sealSchema)
+    .min(1)
+    .max(MAX_SEALS)
+    .refine((seals) => isAscending(seals.map(({ name }) => name)), 'List different names in ascending order.')
+    .exactOptional(),
 })
 
 /** The human-readable details in an act’s signed text. An act without them uses the first text format, which shows only keys and ids. */
@@ -181,6 +200,7 @@ export type DeploymentTerms = z.output<typeof deploymentTermsSchema>
 export type CommitteePolicy = z.output<typeof committeePolicySchema>
 export type CommitteeTerms = z.output<typeof committeeTermsSchema>
 export type Approvers = z.output<typeof approversSchema>
+export type Seal = z.output<typeof sealSchema>
 export type Operator = z.output<typeof operatorSchema>
 export type ChainTerms = z.output<typeof chainTermsSchema>
 /** An act that sets terms: `deploy` or `upgrade`. */

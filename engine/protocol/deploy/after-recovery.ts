@@ -5,6 +5,7 @@ const LOST = [
   'Gas budgets. Without one, spending has no limit.',
   'Automatic archiving of bundles and evidence, and its storage.',
   'Saved workflows, and any secrets that the recovered deployments do not use.',
+  'Sealed secrets. Nodes refuse the runs of a deployment whose seals are lost, until you run “phat deploy --seal” again.',
   'Members, API tokens and read-only links, which an admin creates.',
   'The URL in each webhook sender, if this installation has another one.',
 ]

@@ -22,6 +22,7 @@ export interface OperatorNeeds {
   protections?: Protection[]
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
+  /** The secrets that its operator must store, which are those that the owner has not sealed. */
   secrets: SecretNeed[]
   /** All hosts that the workflow names, none of which its policy may refuse. */
   hosts: string[]
@@ -62,7 +63,7 @@ export function operatorNeeds(
     ...(feedGroups && { feedGroups }),
     ...(protections.length > 0 && { protections }),
     calls: callsIn({}, content),
-    secrets: secretNeeds(content, catalogue, 'nodes'),
+    secrets: secretNeeds(content, catalogue, 'nodes').filter(({ name }) => !terms.sealed?.some((seal) => seal.name === name)),
     hosts: content.permissions.hosts,
     privateHosts: [...new Set(requested.filter(isPrivateHost))],
   }

@@ -7,6 +7,7 @@ import type { DeploymentTerms } from './act'
 export const PROTECTIONS = [
   { term: 'approvers', feature: 'approvers', title: 'approvers' },
   { term: 'enclave', feature: 'enclaves', title: 'enclave policies' },
+  { term: 'sealed', feature: 'sealed-secrets', title: 'sealed secrets' },
 ] as const satisfies readonly {
   term: keyof DeploymentTerms
   feature: string
@@ -16,7 +17,7 @@ export const PROTECTIONS = [
 export type Protection = (typeof PROTECTIONS)[number]
 
 /** A mask for `omit` that removes the protections from a schema of terms. */
-export const PROTECTION_MASK: Record<Protection['term'], true> = { approvers: true, enclave: true }
+export const PROTECTION_MASK: Record<Protection['term'], true> = { approvers: true, enclave: true, sealed: true }
 
 /** Returns the protections that terms use. */
 export const protectionsOf = (terms: Pick<DeploymentTerms, Protection['term']>): Protection[] =>

@@ -257,3 +257,13 @@ test('the text shows a feed group and who can freeze it, and a Substrate chain h
   const substrate = { [`polkadot:${'1'.repeat(32)}`]: { controller: `0x${'1'.repeat(64)}`, group: true } }
   expect(() => checkChainTerms(substrate)).toThrow('has no feed groups')
 })
+
+test('a seal adds its name, hosts and whole hash to the third text, and no earlier text takes one', () => {
+  const seal = { name: 'API_KEY', hosts: ['a.example', 'b.example:8443'], hash: `0x${'12'.repeat(16)}${'34'.repeat(16)}` }
+  const lines = ['Secret sealed to the operators: API_KEY', 'Sent to: a.example', 'Sent to: b.example:8443', 'Hash of its ciphertexts:']
+  const added = [...lines, `0x${'12'.repeat(16)}`, '34'.repeat(16)].join('\n')
+  expect(messageOf(withTerms({ sealed: [seal] }))).toBe(messageOf(upgrade).replace('Stake:', `${added}\nStake:`))
+  expect(() => messageOf(withTerms({ sealed: [seal] }, first))).toThrow('Only text version 3 shows sealed secrets.')
+  for (const sealed of [[seal, seal], [{ ...seal, hosts: ['a.example\nSent to: b.example'] }]])
+    expect(ownerActSchema.safeParse(withTerms({ sealed })).success).toBe(false)
+})

@@ -6,6 +6,7 @@ import { approverLines, historyLines, titleOf } from './approvers/approver-lines
 import { asciiName } from './ascii-name'
 import { enclaveLines } from './enclave-terms'
 import { formatTime } from './format-time'
+import { sealLines } from './seal-lines'
 import { formatTarget, nodeName, oneLine, ownAddress, places, policyLines, validityLine } from './second-text'
 import { operatorsOf, quorumOfTerms } from './terms'
 
@@ -44,6 +45,7 @@ export function thirdText(act: TermsAct, { name, address }: ActText): string {
     ...(act.action === 'deploy' ? ['Founders, who register the first committee:', ...(act.founders ?? [])] : []),
     ...stateLines(terms.stateFrom),
     ...enclaveLines(terms.enclave),
+    ...sealLines(terms.sealed),
     ...approverLines(terms.approvers),
     ...historyLines(act),
     `Stake: ${terms.stakePha} test PHA, refundable`,

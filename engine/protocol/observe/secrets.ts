@@ -9,6 +9,8 @@ export interface OpenSecret {
   value: string
   /** Where it may be sent: host names, with `:port` when it is not the scheme’s own. */
   hosts: readonly string[]
+  /** Set for a sealed secret, which no request may carry unencrypted. */
+  httpsOnly?: true
 }
 
 interface HttpLike {
@@ -28,13 +30,19 @@ const inJson: Escaper = (value) => JSON.stringify(value).slice(1, -1)
  * Returns a function that replaces secret placeholders with their values, for one destination host. @throws {Fault} `secret_missing`,
  * `secret_host`.
  */
-function createSecretFiller(getHost: () => string, secrets: readonly OpenSecret[]): (text: string, escaper?: Escaper) => string {
+function createSecretFiller(
+  getHost: () => string,
+  secrets: readonly OpenSecret[],
+  isHttps = false,
+): (text: string, escaper?: Escaper) => string {
   return (text, escaper = noEscape) =>
     replaceSecrets(text, (name) => {
       const secret = secrets.findLast((one) => one.name === name)
       if (!secret) throw secretMissing(name)
       const host = getHost()
       if (!secret.hosts.includes(host)) throw secretHost(name, host)
+      if (secret.httpsOnly && !isHttps)
+        throw new Fault('secret_host', `The sealed secret ${name} may be sent only over https.`, { remedy: 'Change the URL to https.' })
       return escaper(secret.value)
     })
 }
@@ -107,7 +115,7 @@ function fillRequest({ sign, ...request }: HttpRequest, secrets: readonly OpenSe
     throw new Fault('secret_host', 'A secret cannot be part of a host name: it decides where the request goes.', {
       remedy: 'Write the host out, and put the secret into the path, a header or the body.',
     })
-  const fill = createSecretFiller(() => (URL.canParse(request.url) ? hostOf(request.url) : ''), secrets)
+  const fill = createSecretFiller(() => (URL.canParse(request.url) ? hostOf(request.url) : ''), secrets, /^https:/i.test(authority))
   const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, fill(value)]))
   const type = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? ''
   const escaper = /json/i.test(type) ? inJson : /x-www-form-urlencoded/i.test(type) ? inQuery : noEscape
@@ -142,7 +150,7 @@ function fillSignature(sign: NonNullable<HttpRequest['sign']>, fill: (text: stri
 /** The fault for a secret name that the owner does not have. */
 export const secretMissing = (name: string): Fault =>
   new Fault('secret_missing', `There is no secret ${name}.`, {
-    remedy: `As the owner, add it under Settings, Secrets, or with “phat secrets set ${name} --host HOST”. A dry run on the command line reads the environment variable PHAT_SECRET_${name} instead.`,
+    remedy: `As the owner, add it under Settings, Secrets, or with “phat secrets set ${name} --host HOST”. A dry run on the command line reads the environment variable PHAT_SECRET_${name} instead. Test a sealed secret that way, and never store it.`,
   })
 
 /** The fault for a host that a secret is not bound to. */

@@ -1,7 +1,7 @@
 import type { MemberTask } from '../../interfaces'
 import { isOperator } from '../../protocol/committee/committee'
 import type { RuntimeDeps } from '../deps'
-import { deploymentOfTask, type PreparedRun, type SharedTask } from '../runs/load'
+import { ciphertextsOfTask, deploymentOfTask, type PreparedRun, type SharedTask } from '../runs/load'
 import { drawOf, stateProof } from '../signer-sets/state-proof'
 
 /**
@@ -12,13 +12,14 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
   const { run, deployment, version, bundle, terms } = loaded
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
-  const [carried, draw, newestAct, state, secrets, faults] = await Promise.all([
+  const [carried, draw, newestAct, state, secrets, faults, ciphertexts] = await Promise.all([
     deploymentOfTask(deps, loaded),
     earlier ? earlier.draw : drawOf(deps, { deployment, terms }, epoch, prepared),
     deps.store.newestAct(deployment.id),
     earlier?.state ?? stateProof(deps, deployment.id, prepared),
     names ? deps.store.secrets(deployment.owner, names) : [],
     deps.store.workerFaults(),
+    ciphertextsOfTask(deps, loaded),
   ])
   return {
     run: earlier?.run ?? { id, triggerKey, input, dueMs, epoch, act },
@@ -31,12 +32,13 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
     state,
     secrets,
     faults,
+    ...ciphertexts,
   }
 }
 
 /**
- * Returns the task of one member, and the interface that reaches it. A node gets nothing that the installation has encrypted: its operator
- * stores its own secrets.
+ * Returns the task of one member, and the interface that reaches it. A node gets nothing that the installation has encrypted: its secrets
+ * are its operator’s own, or sealed to it by the owner.
  */
 export function addressTask(deps: RuntimeDeps, task: SharedTask, worker: MemberTask['worker']) {
   return isOperator(worker)

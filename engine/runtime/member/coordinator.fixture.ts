@@ -103,7 +103,7 @@ export async function openCoordinator(change?: Parameters<typeof openInstallatio
     startNode({ key, address }, change) {
       const node: NodeHost = {
         ...{ instance: vault.instance, signer: signerOf(key), journalSinceMs: 0, isGuest: () => false, adoptInstallation: () => {} },
-        ...{ admit: async () => {}, secretsOf: () => [], limitRequests: (same) => same, ...change },
+        ...{ admit: async () => {}, secretsOf: () => [], decrypt: async () => null, limitRequests: (same) => same, ...change },
       }
       // A copy of the journal’s interface has none of the caches that belong to the original.
       const member = createNodeMember({

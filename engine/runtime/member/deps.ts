@@ -16,6 +16,7 @@ import type {
 } from '../../interfaces'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import type { OpenSecret } from '../../protocol/observe/secrets'
+import type { SealingKeyPair } from '../../protocol/sealing/hpke'
 import type { FaultPlan } from '../../simulator/faults'
 import type { WorkerFaults } from '../../simulator/worker-faults'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -71,6 +72,8 @@ export interface NodeHost {
   admit(admission: Admission): Promise<void>
   /** Returns the secrets that the operator has stored for an owner. */
   secretsOf(owner: Hex): OpenSecret[]
+  /** Decrypts a sealed secret with the node’s sealing key. */
+  decrypt: SealingKeyPair['decrypt']
   /** Applies the policy’s limits for an owner to the requests of one observation. */
   limitRequests(http: Http, owner: Hex): Http
 }

@@ -179,6 +179,7 @@ export const nodeDeps = (nowMs = NOW_MS) => ({
     adoptInstallation: () => {},
     admit: async () => {},
     secretsOf: () => [],
+    decrypt: async () => null,
     limitRequests: (http: unknown) => http,
   },
 })

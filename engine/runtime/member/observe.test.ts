@@ -3,7 +3,7 @@ import { inputHash, observationHash, stateHash } from '../../protocol/observe/wi
 import { bindNonce, checkActs } from './check-acts'
 import { ACCEPTED, keyAt, NOW_MS, nodeDeps, STRANGER, simulatedDeps, verdictOf } from './fake-deps.fixture'
 import { observeAsMember } from './observe'
-import { openSecrets } from './open-secrets'
+import { openNodeSecrets } from './open-secrets'
 import { actOf, dueAt, NEW_INSTANCE, OWNER, payoutBundle, signAct, taskOf, transferred, upgradeOf, withState } from './task.fixture'
 
 const named = taskOf('named')
@@ -133,9 +133,10 @@ test('the acts that a worker has seen of one deployment do not count for another
   expect(await verdictOf(checkActs({ ...taskOf('drawn'), worker: named.worker }, deps))).toBe(ACCEPTED)
 })
 
-test('a node opens only those of its operator’s secrets for the owner that the bundle names', () => {
+test('a node opens only those of its operator’s secrets for the owner that the bundle names', async () => {
   const deps = nodeDeps()
   deps.node.secretsOf = (owner) => ['NAMED', 'OTHER'].map((name) => ({ name, value: owner }))
-  expect(openSecrets(named, { content: { permissions: { secrets: ['NAMED'] } } }, deps)).toEqual([{ name: 'NAMED', value: OWNER }])
-  expect(openSecrets(named, { content: { permissions: {} } }, deps)).toEqual([])
+  const open = (permissions) => openNodeSecrets(named, { bundle: { content: { permissions } }, terms: {} }, deps)
+  expect(await open({ secrets: ['NAMED'] })).toEqual([{ name: 'NAMED', value: OWNER }])
+  expect(await open({})).toEqual([])
 })

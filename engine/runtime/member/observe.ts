@@ -9,7 +9,6 @@ import { isStorable, toStorableJson } from '../../protocol/observe/storable'
 import { unstorableReplyFault, withStorableReplies } from '../../protocol/observe/storable-replies'
 import { observationHash, signObservation } from '../../protocol/observe/witness'
 import { distortAll, shiftOf } from '../../simulator/faults'
-import type { Bundle } from '../../workflow/bundle/bundle'
 import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { crashAfter } from '../runs/crash-point'
 import { checkAwaitedChain, deferIfChainIsDown } from './chain-outage'
@@ -20,14 +19,14 @@ import { injectedFaultOf } from './fault-injection'
 import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { createIdentityMemo } from './identity-memo'
-import { openSecrets } from './open-secrets'
+import { openNodeSecrets, openSecrets } from './open-secrets'
 import { checkRetriedCall } from './queue/verify-retry'
 import { readSettled } from './read-settled'
 import { keepRun } from './recovery/keep'
 import { refuse } from './refuse'
 import { advanceStateLog } from './state-log'
 import { withTimeLimit } from './time-limit'
-import { verifyTask } from './verify-task'
+import { type VerifiedTask, verifyTask } from './verify-task'
 
 /**
  * Handles an observe request as one member: verifies the task, executes the workflow’s head and signs the observation. A worker stores its
@@ -49,9 +48,11 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   const key = `${run.id}/${worker.address}`
   await checkAwaitedChain(key, deps)
   const startedMs = deps.clock.monotonicMs()
-  const baseHttp = await httpWithSecrets(task, bundle, deps)
+  const baseHttp = await httpWithSecrets(task, verified, deps)
   const http = withQueueBudget(baseHttp, bundle.content.limits.timeMs, () => deps.clock.monotonicMs())
-  const cachedHttp = deps.cache ? deps.cache.of(`${worker.address}/${task.deployment.id}`, http) : http
+  // A new seal may be another account’s key, so the responses to the previous one are not reused.
+  const cacheScope = [worker.address, task.deployment.id, ...(verified.terms.sealed ?? []).map(({ hash }) => hash)].join('/')
+  const cachedHttp = deps.cache ? deps.cache.of(cacheScope, http) : http
   const optional = optionalValuesOf(bundle.content.plan.steps, catalogue)
   // With optional values, a response that cannot be stored must cost only the value that depends on it.
   const isolatesSources = optional.size > 0
@@ -94,11 +95,15 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
 const memoizeHttp = createIdentityMemo<Http>()
 
 /** Returns the HTTP client that fills in and masks the owner’s secrets. It has no state, so simulated members of one run share it. */
-function httpWithSecrets(task: MemberTask, bundle: Bundle, deps: MemberDeps): Promise<Http> {
+async function httpWithSecrets(task: MemberTask, verified: VerifiedTask, deps: MemberDeps): Promise<Http> {
   const { prepared, secrets, deployment } = task
-  const wrap = async (http: Http) => withSecrets(http, openSecrets(task, bundle, deps), () => deps.clock.nowMs())
-  if ('node' in deps) return wrap(deps.node.limitRequests(deps.http, deployment.owner))
-  return memoizeHttp([prepared, secrets, deployment, bundle, deps], () => wrap(deps.http))
+  const { bundle } = verified
+  const nowMs = () => deps.clock.nowMs()
+  if ('node' in deps)
+    return withSecrets(deps.node.limitRequests(deps.http, deployment.owner), await openNodeSecrets(task, verified, deps), nowMs)
+  return memoizeHttp([prepared, secrets, deployment, bundle, deps], async () =>
+    withSecrets(deps.http, openSecrets(task, bundle, deps), nowMs),
+  )
 }
 
 /** Builds the fault that simulates a member that does not respond. */

@@ -1,18 +1,64 @@
-import type { MemberTask } from '../../interfaces'
+import type { AcceptTask, MemberTask } from '../../interfaces'
+import type { Seal } from '../../protocol/deploy/act'
 import type { OpenSecret } from '../../protocol/observe/secrets'
+import { checkSealedRequests } from '../../protocol/sealing/check-seals'
+import { associatedDataOf, hashCiphertexts, isApprovedUse } from '../../protocol/sealing/ciphertexts'
+import { secretValueSchema } from '../../protocol/sealing/secret-value'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import type { MemberDeps } from './deps'
+import type { NodeDeps, SimulatedDeps } from './deps'
+import { refuse } from './refuse'
+import type { VerifiedTask } from './verify-task'
+
+type SealedTask = Pick<AcceptTask, 'deployment' | 'signedAct' | 'ciphertexts'>
 
 /**
  * Decrypts the secrets that the bundle names, for this run only. Decryption uses the verified deployment’s owner, not the owner given in
- * the secret’s row, so one owner’s secret cannot be used in another’s deployment. A node uses its operator’s secrets instead.
+ * the secret’s row, so one owner’s secret cannot be used in another’s deployment.
  * @throws {Fault} `secret_sealed`.
  */
-export function openSecrets({ secrets, deployment }: MemberTask, { content }: Bundle, deps: MemberDeps): OpenSecret[] {
+export function openSecrets({ secrets, deployment }: MemberTask, { content }: Bundle, { vault }: SimulatedDeps): OpenSecret[] {
   const allowedNames = content.permissions.secrets ?? []
-  if ('node' in deps) return deps.node.secretsOf(deployment.owner).filter(({ name }) => allowedNames.includes(name))
-  const { vault } = deps
   return secrets
     .filter(({ name }) => allowedNames.includes(name))
     .map((secret) => ({ name: secret.name, hosts: secret.hosts, value: vault.secrets.open({ ...secret, owner: deployment.owner }) }))
+}
+
+/**
+ * Returns a node’s secrets for a verified task: those that the owner has sealed, and the operator’s own for all other names. A seal that
+ * cannot be opened refuses the whole task, because a brick could absorb the fault, and withholding a ciphertext would then steer the value.
+ * @throws {Fault} `task_refused`, `seal_unfit`.
+ */
+export async function openNodeSecrets(
+  task: SealedTask,
+  { bundle: { content }, catalogue, terms: { sealed = [] } }: Pick<VerifiedTask, 'bundle' | 'catalogue' | 'terms'>,
+  { node }: Pick<NodeDeps, 'node'>,
+): Promise<OpenSecret[]> {
+  const ownNames = (content.permissions.secrets ?? []).filter((name) => !sealed.some((seal) => seal.name === name))
+  const own = node.secretsOf(task.deployment.owner).filter(({ name }) => ownNames.includes(name))
+  if (sealed.length === 0) return own
+  checkSealedRequests(content, sealed, catalogue)
+  return [...own, ...(await Promise.all(sealed.map((seal) => openSeal(seal, task, node))))]
+}
+
+async function openSeal(seal: Seal, task: SealedTask, node: NodeDeps['node']): Promise<OpenSecret> {
+  const { name, hosts } = seal
+  const { id: deployment, keyChanges = [] } = task.deployment
+  const { act } = task.signedAct
+  const { address } = node.signer
+  const sealAgain = `Its owner must run “phat deploy FILE --seal ${name}”.`
+  const ciphertexts = task.ciphertexts?.find((one) => one.name === name)
+  if (!ciphertexts)
+    throw refuse(
+      `The installation did not send the sealed secret ${name}.`,
+      `It has lost the ciphertexts, as after a recovery. ${sealAgain}`,
+    )
+  if (hashCiphertexts(deployment, seal, ciphertexts) !== seal.hash)
+    throw refuse(`The ciphertexts of ${name} are not those that the owner signed.`, `The installation is faulty or dishonest. ${sealAgain}`)
+  if (!('terms' in act) || !isApprovedUse(ciphertexts, act, keyChanges))
+    throw refuse(`${name} was sealed under approvers who have not approved this version.`, 'The owner’s key may have been stolen.')
+  const own = ciphertexts.recipients.find(({ operator }) => operator === address)
+  const associatedData = associatedDataOf({ deployment, name, hosts, boundTo: ciphertexts.boundTo }, address)
+  const { data: value } = secretValueSchema.safeParse(own && (await node.decrypt(own.ciphertext, associatedData)))
+  if (value === undefined) throw refuse(`${name} is not a valid secret that was sealed to this node for this deployment.`, sealAgain)
+  return { name, hosts, value, httpsOnly: true }
 }

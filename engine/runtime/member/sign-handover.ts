@@ -16,12 +16,14 @@ import { checkDeadline, registrationDigest } from '../signer-sets/registration'
 import { checkNewestTerms } from './check-acts'
 import type { MemberDeps, NodeDeps } from './deps'
 import { signerFor } from './identity'
+import { openNodeSecrets } from './open-secrets'
 import { keepVersion } from './recovery/keep'
 import { missingChainRefusal, refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
 
 /** Handles an accept request as a named operator: signs that this node admits the terms and is able to run them. */
-export async function acceptAsOperator({ deployment, signedAct, bundleText, worker }: AcceptTask, deps: NodeDeps): Promise<Acceptance> {
+export async function acceptAsOperator(task: AcceptTask, deps: NodeDeps): Promise<Acceptance> {
+  const { deployment, signedAct, bundleText, worker } = task
   const signer = signerFor(worker, deps)
   const terms = await verifyTerms(signedAct, deployment, deps)
   if (!operatorsOf(terms)?.some(({ address }) => address === signer.address)) throw refuse('The terms do not name this operator.')
@@ -35,6 +37,8 @@ export async function acceptAsOperator({ deployment, signedAct, bundleText, work
   if (missing) throw missingChainRefusal(missing)
   resolveTargets(bundle.content, terms, deployment.id, deps.chains)
   await checkNewestTerms(deployment, signer.address, signedAct, deps)
+  // A handover cannot be undone, so it must not go to operators who cannot open the seals.
+  if (terms.sealed) await openNodeSecrets(task, { bundle, catalogue, terms }, deps)
   await keepVersion({ deployment, signedAct, bundleText }, deps)
   const atMs = deps.clock.nowMs()
   return { operator: signer.address, atMs, signature: signer.sign(acceptanceDigest(deployment.id, terms, atMs, deployment.keyChanges)) }

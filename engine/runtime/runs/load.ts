@@ -63,6 +63,12 @@ export const deploymentOfTask = async (
   return transferred ? { ...deployment, ...transferred } : deployment
 }
 
+/** Returns the ciphertexts that tasks for a version’s operators carry. Nodes refuse a task that lacks one. */
+export const ciphertextsOfTask = async (
+  { store }: Pick<RuntimeDeps, 'store'>,
+  { deployment, terms }: Pick<LoadedVersion, 'deployment' | 'terms'>,
+): Promise<Pick<MemberTask, 'ciphertexts'>> => (terms.sealed ? { ciphertexts: await store.ciphertexts(deployment.id, terms.sealed) } : {})
+
 /** Loads a run with its version. Returns null if the run does not exist or its status is not in `states`. */
 export async function loadRun(
   deps: Pick<RuntimeDeps, 'store'>,

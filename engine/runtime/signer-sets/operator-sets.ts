@@ -10,7 +10,7 @@ import { epochOf } from '../../protocol/schedule/due'
 import { firstGasToCover } from '../../protocol/settle/gas'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
-import { deploymentOfTask, type LoadedVersion } from '../runs/load'
+import { ciphertextsOfTask, deploymentOfTask, type LoadedVersion } from '../runs/load'
 import { collectAuthority, collectQuorum, signAsRegistrars } from './collect-quorum'
 import { foundingOperators } from './founders'
 import { findWorkers, readSetAddresses, requireRegisteredSet } from './lost-sets'
@@ -130,8 +130,9 @@ export async function collectAcceptances(deps: RuntimeDeps, loaded: LoadedVersio
   const { terms } = loaded
   const deployment = await deploymentOfTask(deps, loaded)
   const { signedAct, bundleText } = loaded.version
+  const ciphertexts = await ciphertextsOfTask(deps, loaded)
   return collectQuorum(membersOf(loaded), 'operators accepted the terms', async (worker) => {
-    const { atMs, signature } = await nodes.accept({ deployment, signedAct, bundleText, worker })
+    const { atMs, signature } = await nodes.accept({ deployment, signedAct, bundleText, ...ciphertexts, worker })
     // Stricter than the signers’ own check, so that one wrong clock cannot put an acceptance into the quorum that they would ignore.
     const ageMs = clock.nowMs() - atMs
     if (ageMs < -MAX_SKEW_MS || ageMs > ACCEPTANCE_LIFE_MS / 2) throw new Error('Its node’s clock is wrong.')

@@ -7,6 +7,7 @@ import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { actMessage } from '../../protocol/deploy/message'
 import { triggerOf } from '../../protocol/schedule/due'
+import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -18,7 +19,7 @@ import { checkContracts } from './checks/check-contracts'
 import { checkKeyChange } from './checks/check-key-change'
 import { checkOperators } from './checks/check-operators'
 import { checkPrivateHosts, type HostAllowlist } from './checks/check-reach'
-import { checkSecrets } from './checks/check-secrets'
+import { checkSecrets, resolveSeals } from './checks/check-secrets'
 import type { CaseDeps } from './deps'
 import type { OperatorCases } from './operators'
 import { viewRoster } from './views/view-roster'
@@ -33,6 +34,8 @@ export interface DeployRequest {
   revision?: number | null
   /** The graph that the bundle was compiled from. It is stored with the version. */
   drawing?: Graph
+  /** The ciphertexts of the terms’ new seals. Those of a seal that an earlier version had are already stored. */
+  ciphertexts?: SealCiphertexts[] | undefined
 }
 
 /** The dependencies of deploying. */
@@ -43,7 +46,7 @@ export type DeployDeps = ActDeps & Pick<OperatorCases, 'listOperators'> & { isHo
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `bad_signature`, `act_replayed`, `act_unfit`, `stake_short`,
  * `bundle_altered`, `brick_unknown`, `no_settle`, `trigger_unsupported`, `target_missing`, `chain_unknown`, `target_no_feed`,
  * `committee_too_small`, `not_running`, `secret_missing`, `secret_host`, `http_refused_address`, `operators_not_ready`, `demo_beacon`,
- * `approval_needed`.
+ * `approval_needed`, `seal_needed`, `seal_unfit`.
  */
 export async function deploy(deps: DeployDeps, request: DeployRequest): Promise<{ deployment: Hex; version: number }> {
   const signed = await admitAct(deps, request.signed)
@@ -66,6 +69,7 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
   await checkContracts(deps, act, bundle.content, before)
   checkBeacon(bundle.content, act.terms, deps.catalogue)
   checkPrivateHosts(bundle, deps.catalogue, deps.isHostAllowed)
+  const seals = await resolveSeals(deps, { deployment: id, bundle, terms: act.terms }, request.ciphertexts)
   await checkSecrets(deps, bundle, act)
   await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms)
 
@@ -81,6 +85,7 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
     operatorStop: before?.operatorStop ?? null,
     stakePha: act.terms.stakePha,
     version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
+    seals,
     keyChanges,
     wokenBy: trigger?.watch ?? null,
     nextMs: trigger?.next(nowMs) ?? null,

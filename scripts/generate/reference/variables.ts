@@ -164,13 +164,16 @@ export const variableTables: Record<string, Record<string, [description: string,
     OTEL_SDK_DISABLED: ['`true` disables tracing.'],
   },
   'Variables for CLI commands': {
-    PHAT_SECRET_NAME: ['The value of `{secret:NAME}` in `phat dry-run` and `phat brick run`.'],
+    PHAT_SECRET_NAME: ['The value of `{secret:NAME}` in `phat dry-run`, `phat brick run` and `phat deploy --seal`.'],
     PHAT_PASSPHRASE: [
       'The passphrase that encrypts and decrypts a [backup](backup.md), or the file of `phat pack-engine`. Set it for scripts and scheduled jobs, where nobody can type the passphrase at a prompt.',
     ],
     PHAT_URL: ['The installation that `phat deploy`, `deployments`, `recover`, `runs` and `mcp` call, if `--url` is not given.'],
     PHAT_TOKEN: ['The API token that commands send to the installation, if `--token-file` is not given.'],
     PHAT_KEY_PASSWORD: ['The password of an encrypted [key file](command-line.md#key-files), if `--password-file` is not given.'],
+    NODE_TLS_REJECT_UNAUTHORIZED: [
+      'With `0`, Node.js does not verify certificates, so a node opens no [sealed secret](trust.md#sealed-secrets).',
+    ],
     PHAT_NODE_DIR: ['The folder of an operator’s [node](nodes.md), for `phat node`.', '`.phat-node`'],
     PHAT_DEBUG: ['Set it to any value to print the stack trace when a command fails.'],
   },

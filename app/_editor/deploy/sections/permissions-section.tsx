@@ -35,6 +35,7 @@ export function PermissionsSection({ compiled: { permissions, settlements, plan 
         <Row name={substrateTexts.calls} items={extrinsics} mono />
         <Row name={texts.effects} items={quote?.effects ?? effects} />
         <Row name={texts.secrets} items={quote?.secrets.map(({ name, hosts }) => texts.secretTo(name, hosts)) ?? secrets} mono />
+        <Row name={texts.sealed} items={quote?.sealed?.map(({ name }) => name) ?? []} mono />
       </dl>
     </SheetSection>
   )

@@ -36,6 +36,31 @@ export const secretCodes: CodeGroup = {
       cause: 'The key that encrypted the secret is missing, or the secret’s database row was modified.',
       remedy: 'Restore the key (keys.json or PHAT_SECRETS_KEY), or enter the secret again.',
     },
+    seal_needed: {
+      title: 'A new seal is needed',
+      cause:
+        'A sealed secret is encrypted for its operators and hosts. The new version has others, or the installation has lost the ciphertexts.',
+      remedy:
+        'Run “phat deploy FILE --seal NAME” with all operators and approvers. A removed operator still knows the key, so replace it first.',
+    },
+    seal_unfit: {
+      title: 'The secret cannot be sealed',
+      cause:
+        'A sealed secret needs named operators and https. No trigger or effect may use it, and its request must not depend on a message that the installation can invent. Its ciphertexts must be those that the owner signed.',
+      remedy: 'Change what the message names, and run “phat deploy --seal” again.',
+    },
+    seal_without_approvers: {
+      title: 'A seal is older than the approvers',
+      cause:
+        'A secret that was sealed without approvers opens for any version that the owner’s key signs, on a node that has not seen them.',
+      remedy: 'Replace the key at its source, and seal the new one.',
+    },
+    sealed_secret_stored: {
+      title: 'The installation stores a secret with a sealed name',
+      cause:
+        'The owner has also stored a secret with this name under Settings. The deployment ignores it, but the installation can read it.',
+      remedy: 'If it is the sealed key, remove it, replace the key at its source, and seal the new one.',
+    },
     sealing_key_invalid: {
       title: 'An operator has no valid sealing key',
       cause: 'A secret is sealed to a key that each operator’s node signs. One node has reported none, or the signature is not its own.',

@@ -65,7 +65,7 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
 async function saveDeployment(
   tx: Transaction,
   { signed, seen, atMs }: Pick<ActChange, 'signed' | 'seen' | 'atMs'>,
-  { id, name, workflowId, status, operatorStop, stakePha, version, keyChanges, recalled, nextMs }: ActChange['deployment'],
+  { id, name, workflowId, status, operatorStop, stakePha, version, seals = [], keyChanges, recalled, nextMs }: ActChange['deployment'],
 ) {
   const { owner, nonce, instance } = signed.act
   if (version) {
@@ -110,6 +110,12 @@ async function saveDeployment(
     await tx.deploymentVersion.create({ data: { deploymentId: id, n, bundleCid: bundleId, signedAct, revision, createdMs: atMs } })
     if (drawing) await tx.drawing.create({ data: { deploymentId: id, n, text: JSON.stringify(drawing) } })
   }
+  for (const { hash, ciphertexts } of seals)
+    await tx.seal.upsert({
+      where: { deploymentId_hash: { deploymentId: id, hash } },
+      update: {},
+      create: { deploymentId: id, hash, ciphertexts },
+    })
   for (const [chain, account] of Object.entries(recalled?.accounts ?? {})) await saveAccount(tx, { chain, deploymentId: id }, account)
   await tx.triggerCursor.upsert({
     where: { deploymentId: id },

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { Secret } from '../../../../prisma/client/client'
 import type { SealedSecret } from '../../../interfaces'
+import { type SealCiphertexts, sealCiphertextsSchema } from '../../../protocol/sealing/ciphertexts'
 import type { Database } from '../client'
 import { groupCommit } from '../group-commit'
 import { toHex } from '../rows'
@@ -25,6 +26,8 @@ export interface SecretStore {
   markSecretsUsed(owner: Hex, names: readonly string[], atMs: number): Promise<void>
   /** Re-encrypts secrets in one transaction. A secret for which `reseal` returns null is left as it is. Returns the number replaced. */
   resealSecrets(reseal: (secret: SealedSecret) => SealedSecret | null): Promise<number>
+  /** Returns those ciphertexts of a deployment’s seals that are stored. Only operators’ nodes can decrypt them. */
+  ciphertexts(deployment: Hex, seals: readonly { hash: Hex }[]): Promise<SealCiphertexts[]>
 }
 
 const hostsSchema = z.array(z.string())
@@ -73,6 +76,13 @@ export function createSecretStore(db: Database, sql: Sql): SecretStore {
       // Locked rows are skipped, so that a request never waits for another transaction only to record a time.
       await db.$executeRaw`update secret set last_used_ms = ${atMs} where (owner, name) in (
         select owner, name from secret where owner = ${owner} and name = any(${[...names]}) for update skip locked)`
+    },
+    async ciphertexts(deploymentId, seals) {
+      const rows = await db.seal.findMany({
+        where: { deploymentId, hash: { in: seals.map(({ hash }) => hash) } },
+        orderBy: { hash: 'asc' },
+      })
+      return rows.map(({ ciphertexts }) => sealCiphertextsSchema.parse(ciphertexts))
     },
     resealSecrets: (reseal) =>
       db.$transaction(async (tx) => {

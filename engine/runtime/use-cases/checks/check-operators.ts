@@ -1,7 +1,9 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import type { NodeAbout } from '../../../interfaces'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { missingCapabilities, operatorNeeds } from '../../../protocol/deploy/operator-needs'
+import { protectionsOf } from '../../../protocol/deploy/protections'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import type { CaseDeps } from '../deps'
 import type { OperatorCases } from '../operators'
@@ -30,9 +32,32 @@ export async function checkOperators(
     return missing.length > 0 ? [`${name} lacks ${new Intl.ListFormat('en-GB').format(missing)}.`] : []
   })
   const { n, f } = quorumOfTerms(terms)
-  if (problems.length <= f) return
+  if (problems.length <= f) return checkOutgoing(deps, planned.deployment, terms, known)
   const count = `${problems.length} of ${n} operators cannot run this deployment, and the committee tolerates ${f}.`
   throw new Fault('operators_not_ready', [count, ...problems].join(' '), {
     remedy: 'Ask those operators to add what their nodes lack, or name others. An admin adds an operator with “phat operators add”.',
   })
+}
+
+/** The current operators sign the handover to the next, and a node cannot do so for terms with a protection that its version lacks. */
+async function checkOutgoing(
+  { store }: Pick<CaseDeps, 'store'>,
+  deployment: Hex | undefined,
+  terms: DeploymentTerms,
+  known: ReadonlyMap<Hex, NodeAbout | null>,
+): Promise<void> {
+  const protections = protectionsOf(terms)
+  const running = deployment && protections.length > 0 ? (await store.versions(deployment))[0]?.signedAct.act : undefined
+  if (!running || !('terms' in running)) return
+  const outdated = (operatorsOf(running.terms) ?? []).filter(({ address }) => {
+    const about = known.get(address)
+    return about && protections.some(({ feature }) => !about.features?.includes(feature))
+  })
+  if (outdated.length <= quorumOfTerms(running.terms).f) return
+  const list = (texts: string[]) => new Intl.ListFormat('en-GB').format(texts)
+  throw new Fault(
+    'operators_not_ready',
+    `The current operators must sign the handover, and the nodes of ${list(outdated.map(({ name }) => name))} do not support ${list(protections.map(({ title }) => title))}.`,
+    { remedy: 'Ask them to upgrade Phat Bricks. Or first deploy a version that only changes the operators.' },
+  )
 }

@@ -9,7 +9,10 @@ const catalogue = catalogueOf(bricks)
 
 function warningsOf(config: Graph['nodes'][number]['config']) {
   const graph = feedGraph('https://unused.example')
-  const { ok, diagnostics } = compile({ ...graph, nodes: graph.nodes.map((node) => (node.id === 'fetch' ? { ...node, config } : node)) }, catalogue)
+  const { ok, diagnostics } = compile(
+    { ...graph, nodes: graph.nodes.map((node) => (node.id === 'fetch' ? { ...node, config } : node)) },
+    catalogue,
+  )
   expect(ok).toBe(true)
   return diagnostics.filter(({ code }) => code === 'secret_over_http')
 }

@@ -1,0 +1,124 @@
+import { execFileSync } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:https'
+import os from 'node:os'
+import path from 'node:path'
+import type { Hex } from 'viem'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { database } from '@/app/_server/database'
+import { serveInstallation } from '@/app/_server/testing/installed.fixture'
+import { feedAbi } from '../../contracts/abi.gen'
+import { ask, backUpTo, seal as backupKey } from '../../host/backup/backup.fixture'
+import { readEncryptedArchive } from '../../host/backup/sealed-file'
+import { openNodeHub, runBy } from '../../host/node/installation.fixture'
+import type { TestNode } from '../../host/node/node-process.fixture'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import { sealValue } from '../../protocol/sealing/seal-value'
+import { verifyRecipients } from '../../protocol/sealing/sealing-key'
+import { feedGraph, readerOf, untilEnded } from '../../runtime/testing/installation.fixture'
+import { createClient } from '../../sdk/client'
+import { main } from '../main'
+import { serveApi } from './api.fixture'
+import { readKey } from './read-key'
+
+const KEY = `exchange-${randomBytes(12).toString('hex')}`
+const WITHIN_MS = 120_000
+
+/** Starts an https source that gives its price only for the key, and repeats the key as a careless API would. */
+async function startSource(file: (name: string) => string): Promise<string> {
+  const request =
+    'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=source -addext subjectAltName=IP:127.0.0.1'
+  execFileSync('openssl', [...request.split(' '), '-keyout', file('tls.key'), '-out', file('tls.pem')], { stdio: 'pipe' })
+  const server = createServer({ key: readFileSync(file('tls.key')), cert: readFileSync(file('tls.pem')) }, ({ url }, response) =>
+    response
+      .writeHead(url === `/?key=${KEY}` ? 200 : 401, { 'content-type': 'application/json' })
+      .end(JSON.stringify({ price: '1234.5', url })),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => server.close().closeAllConnections())
+  const address = server.address()
+  return `127.0.0.1:${typeof address === 'object' && address?.port}`
+}
+
+test('four nodes settle a feed with a sealed key that the installation can neither read nor replace', { timeout: 600_000 }, async () => {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-seal-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const file = (name: string) => path.join(folder, name)
+  const host = await startSource(file)
+  // Everything that the command and the installation print, and everything that the command sends to the installation.
+  const seen: string[] = []
+  for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation((line) => seen.push(String(line)))
+  const installation = await serveInstallation({ allow: [host] })
+  const { engine, settings } = installation
+  const api = await serveApi(async (_, reply, body) => reply().finally(() => seen.push(body)))
+  const client = createClient({ url: api.url })
+  writeFileSync(file('owner.key'), randomBytes(32).toString('hex'), { mode: 0o600 })
+  const { owner } = await readKey({ 'key-file': file('owner.key') })
+  vi.stubEnv('NODE_EXTRA_CA_CERTS', file('tls.pem'))
+  const hub = await openNodeHub(installation)
+  onTestFinished(async () => {
+    api.close()
+    await hub.close().finally(installation.close)
+  })
+  const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { owners: [owner], allow: [host] })))
+  await Promise.all(nodes.map((node) => node.start()))
+  const sealingKeys = async () => (await client.listNodeOperators()).operators.filter(({ about }) => about?.sealingKey)
+  await expect.poll(sealingKeys, { timeout: WITHIN_MS }).toHaveLength(4)
+
+  const plain = feedGraph(`https://${host}`)
+  const config = { url: `https://${host}/?key={secret:API_KEY}` }
+  const graph = { ...plain, nodes: plain.nodes.map((node) => (node.id === 'fetch' ? { ...node, config } : node)) }
+  writeFileSync(file('feed.json'), JSON.stringify(graph))
+  async function phat(...args: string[]) {
+    await main([...args, '--url', api.url, '--key-file', file('owner.key'), '--json'])
+    return JSON.parse(seen.findLast((line) => line.startsWith('{"ok"')) ?? '')
+  }
+  const deploy = (...args: string[]) => phat('deploy', file('feed.json'), ...args)
+  const naming = (operators: TestNode[]) => operators.flatMap(({ name, address }) => ['--operator', `${name}=${address}`])
+  vi.stubEnv('PHAT_SECRET_API_KEY', KEY)
+  const sealed = await deploy('--seal', 'API_KEY', '--approver', 'none', ...naming(nodes))
+  vi.stubEnv('PHAT_SECRET_API_KEY', undefined)
+  expect(sealed).toMatchObject({ ok: true, action: 'deploy' })
+  const id: Hex = sealed.deployment.id
+  const run = async () => (await untilEnded(engine, (await phat('deployments', 'run', id)).runId, WITHIN_MS)).run
+
+  // The next version keeps the seal without the key.
+  expect(await deploy('--stake', '500')).toMatchObject({ ok: true, action: 'upgrade', changes: [{ subject: 'stake' }] })
+  const settled = await run()
+  expect(settled).toMatchObject({ status: 'settled' })
+  const feed = { address: sealed.deployment.targets[0].address, abi: feedAbi, functionName: 'latestRoundData' } as const
+  expect((await readerOf(installation).readContract(feed))[1]).toBe(123_450_000_000n)
+
+  const evidence = JSON.stringify(await engine.getEvidence(settled.id))
+  expect(evidence).toContain('1234.5')
+  writeFileSync(file('evidence.json'), evidence)
+  expect(await main(['verify', file('evidence.json')])).toBe(0)
+  const dump = `select query_to_xml(format('table %I.%I', schemaname, tablename), false, false, '')::text from pg_tables where schemaname = 'public'`
+  const tables = JSON.stringify(await ask(settings.databaseUrl, dump))
+  await backUpTo(file('backup'), { PHAT_DIR: settings.phatDir, DATABASE_URL: settings.databaseUrl }, false, true)
+  let backup = ''
+  for await (const { bytes } of readEncryptedArchive(file('backup'), backupKey.passphrase)) backup += bytes.toString('latin1')
+  const [stored] = await database().seal.findMany()
+  for (const text of [tables, backup]) expect(text).toContain(/"ciphertext":"(\w+)"/.exec(JSON.stringify(stored))?.[1])
+  const everything = [evidence, tables, backup, ...seen, ...nodes.map((node) => node.log())].join()
+  for (const encoding of ['utf8', 'hex', 'base64'] as const) expect(everything.includes(Buffer.from(KEY).toString(encoding))).toBe(false)
+
+  const replaced = [...nodes.slice(1), await hub.add('E')]
+  const needed = { code: 'seal_needed', message: expect.stringContaining('A new seal is needed for API_KEY') }
+  expect(await deploy(...naming(replaced))).toMatchObject({ ok: false, fault: needed })
+  const { terms } = (await engine.getDeployment(id)).versions.flatMap(({ signedAct: { act } }) => ('terms' in act ? act : []))[0]
+  const quote = (operators: TestNode[]) =>
+    client.quote({ body: { graph, targets: terms.targets, ...runBy(operators), chains: terms.chains, owner, deployment: id } })
+  expect(await quote(nodes)).toMatchObject({ sealed: terms.sealed, committee: { eligible: 4 } })
+  await expect(quote(replaced)).rejects.toMatchObject(needed)
+
+  const recipients = verifyRecipients(operatorsOf(terms) ?? [], await sealingKeys())
+  const { ciphertexts } = await sealValue('the-installations-key', { deployment: id, terms, name: 'API_KEY', hosts: [host] }, recipients)
+  await database().seal.updateMany({ data: { ciphertexts } })
+  expect(await run()).toMatchObject({ status: 'refused', reason: expect.stringContaining('not those that the owner signed') })
+  await database().seal.deleteMany()
+  expect(await run()).toMatchObject({ status: 'refused', reason: expect.stringContaining('did not send the sealed secret API_KEY') })
+  await expect(quote(nodes)).rejects.toMatchObject(needed)
+})

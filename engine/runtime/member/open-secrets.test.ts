@@ -1,0 +1,98 @@
+import { expect, test, vi } from 'vitest'
+import { decryptWith } from '../../host/node/sealing'
+import type { Approvers, DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
+import { withSecrets } from '../../protocol/observe/secrets'
+import { hashCiphertexts } from '../../protocol/sealing/ciphertexts'
+import { deriveSealingKeyPair } from '../../protocol/sealing/hpke'
+import { sealValue } from '../../protocol/sealing/seal-value'
+import { ACCEPTED, catalogue, nodeDeps, verdictOf, word } from './fake-deps.fixture'
+import { openNodeSecrets } from './open-secrets'
+import { feedBundle, taskOf, termsOf } from './task.fixture'
+
+const VALUE = 'the-owners-api-key'
+const HOSTS = ['api.example.com']
+const named = taskOf('named')
+const plain = termsOf(named)
+const approversOf = (digit: string): Approvers => ({ threshold: 1, keys: [`0x${digit.repeat(64)}`] })
+const approved = { ...plain, approvers: approversOf('1') }
+const keyPair = await deriveSealingKeyPair(`0x${'ab'.repeat(32)}`)
+const node = {
+  ...nodeDeps().node,
+  decrypt: decryptWith(keyPair, {}),
+  secretsOf: () => [{ name: 'KEY', value: 'the-operators-own', hosts: HOSTS }],
+}
+const bundle = { ...feedBundle, content: { ...feedBundle.content, permissions: { ...feedBundle.content.permissions, secrets: ['KEY'] } } }
+
+const sealFor = (terms: DeploymentTerms, { value = VALUE, deployment = named.deployment.id, address = node.signer.address } = {}) =>
+  sealValue(value, { deployment, terms, name: 'KEY', hosts: HOSTS }, [{ name: 'Node', address, sealingKey: keyPair.publicKey }])
+type Sealed = Awaited<ReturnType<typeof sealFor>>
+
+/** The caller has verified the acts, so their signatures do not matter here. */
+const actOf = (terms: DeploymentTerms, nonce: number) => ({ ...named.signedAct, act: { ...named.signedAct.act, nonce, terms } })
+
+function open({ seal, ciphertexts }: Pick<Sealed, 'seal'> & Partial<Sealed>, under = plain, keyChanges: SignedAct[] = [], host = node) {
+  const terms = { ...under, sealed: [seal] }
+  const task = {
+    deployment: { ...named.deployment, keyChanges },
+    signedAct: actOf(terms, 5),
+    ...(ciphertexts && { ciphertexts: [ciphertexts] }),
+  }
+  return openNodeSecrets(task, { bundle, catalogue, terms }, { node: host })
+}
+
+/** Returns ciphertexts with a hash for this deployment, as a thief with the owner’s key would sign it. */
+function rehashed({ seal, ciphertexts }: Sealed, hosts = HOSTS): Sealed {
+  return { seal: { ...seal, hosts, hash: hashCiphertexts(named.deployment.id, { hosts }, ciphertexts) }, ciphertexts }
+}
+
+test('a node uses a sealed secret instead of its operator’s own, and sends it only over https', async () => {
+  const secrets = await open(await sealFor(plain))
+  expect(secrets).toEqual([{ name: 'KEY', value: VALUE, hosts: HOSTS, httpsOnly: true }])
+  const request = vi.fn(async () => ({ status: 200, headers: {}, body: '', receivedAtMs: 0 }))
+  const http = withSecrets({ request }, secrets, () => 0)
+  const send = (scheme: string) =>
+    http.request({ method: 'GET', url: `${scheme}://api.example.com/`, headers: { key: '{secret:KEY}' }, maxBytes: 1, timeoutMs: 1 })
+  await expect(send('http')).rejects.toThrow('may be sent only over https')
+  await send('https')
+  expect(request).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ headers: { key: VALUE } }))
+})
+
+test('a withheld or substituted ciphertext refuses the task', async () => {
+  const { seal } = await sealFor(plain)
+  expect(await verdictOf(open({ seal }))).toBe('The installation did not send the sealed secret KEY.')
+  const { ciphertexts } = await sealFor(plain, { value: 'the-installations-key' })
+  expect(await verdictOf(open({ seal, ciphertexts }))).toBe('The ciphertexts of KEY are not those that the owner signed.')
+})
+
+test('the owner’s key cannot move a ciphertext to another deployment, host or operator, or strip its approvers', async () => {
+  const bound = await sealFor(approved)
+  const others = await sealFor(plain, { address: `0x${'22'.repeat(20)}` })
+  const recipients = others.ciphertexts.recipients.map((one) => ({ ...one, operator: node.signer.address }))
+  for (const stolen of [
+    rehashed(await sealFor(plain, { deployment: word('another deployment') })),
+    rehashed(await sealFor(plain), ['thief.example.com']),
+    others,
+    rehashed({ ...others, ciphertexts: { ...others.ciphertexts, recipients } }),
+    rehashed({ ...bound, ciphertexts: { ...bound.ciphertexts, boundTo: null } }),
+    await sealFor(plain, { value: 'short' }),
+  ])
+    expect(await verdictOf(open(stolen))).toBe('KEY is not a valid secret that was sealed to this node for this deployment.')
+})
+
+test('a seal with approvers opens only under its own terms, or after a key change with those approvers', async () => {
+  const sealed = await sealFor(approved)
+  const later = { ...approved, stakePha: 7 }
+  const refusal = 'KEY was sealed under approvers who have not approved this version.'
+  expect(await verdictOf(open(sealed, approved))).toBe(ACCEPTED)
+  expect(await verdictOf(open(sealed, later, [actOf(approved, 4)]))).toBe(ACCEPTED)
+  const replaced = { ...plain, approvers: approversOf('2') }
+  expect(await verdictOf(open(sealed, replaced, [actOf(approved, 4), actOf(replaced, 5)]))).toBe(ACCEPTED)
+  expect(await verdictOf(open(sealed, plain))).toBe(refusal)
+  expect(await verdictOf(open(sealed, later, [actOf(later, 5)]))).toBe(refusal)
+  expect(await verdictOf(open(sealed, later, [actOf(replaced, 4), actOf(later, 5)]))).toBe(refusal)
+})
+
+test('a node that does not verify certificates opens nothing', async () => {
+  const careless = { ...node, decrypt: decryptWith(keyPair, { NODE_TLS_REJECT_UNAUTHORIZED: '0' }) }
+  expect(await verdictOf(open(await sealFor(plain), plain, [], careless))).toContain('does not verify TLS certificates')
+})

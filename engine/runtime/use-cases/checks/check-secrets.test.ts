@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest'
+import { hashCiphertexts } from '../../../protocol/sealing/ciphertexts'
+import { catalogue, word } from '../../member/fake-deps.fixture'
+import { bundleOf, feedGraph, termsOf } from '../../testing/installation.fixture'
+import { checkOperators } from './check-operators'
+import { resolveSeals } from './check-secrets'
+
+const deployment = word('deployment')
+const bundle = bundleOf(feedGraph('https://api.example.com/{secret:KEY}'))
+const operatorOf = (digit: string) => ({ name: `Node ${digit}`, address: `0x${digit.repeat(40)}` as const })
+const [current, next] = [operatorOf('1'), operatorOf('2')]
+const hosts = ['api.example.com']
+const ciphertexts = { name: 'KEY', boundTo: null, recipients: [{ operator: current.address, ciphertext: word('ciphertext') }] }
+const hash = hashCiphertexts(deployment, { hosts }, ciphertexts)
+const termsWith = (operator) => ({ ...termsOf(bundle, 1), committee: { operators: [operator] }, sealed: [{ name: 'KEY', hosts, hash }] })
+
+const resolve = (given, stored, operator = current) =>
+  resolveSeals({ catalogue, store: { ciphertexts: async () => stored } }, { deployment, bundle, terms: termsWith(operator) }, given)
+
+test('a version’s ciphertexts come with it or are stored, and must be the signed ones for its operators', async () => {
+  expect(await resolve([ciphertexts], [])).toEqual([{ hash, ciphertexts }])
+  expect(await resolve([], [ciphertexts])).toEqual([{ hash, ciphertexts }])
+  await expect(resolve([], [])).rejects.toThrow('this installation does not have the ciphertexts')
+  await expect(resolve([], [ciphertexts], next)).rejects.toThrow('the operators have changed')
+  await expect(resolve([{ ...ciphertexts, recipients: [] }], [ciphertexts])).rejects.toThrow('not those that the signed terms name')
+})
+
+test('sealed secrets need upgraded nodes, also among the operators who hand the deployment over', async () => {
+  const bricks = Object.fromEntries(bundle.content.plan.steps.map(({ brick, version }) => [brick, [version]]))
+  const check = (...upgraded) => {
+    const listOperators = async () =>
+      [current, next].map((one) => ({
+        ...one,
+        about: { bricks, chains: ['eip155:31337'], secrets: [], owners: 'any', features: upgraded.includes(one) ? ['sealed-secrets'] : [] },
+      }))
+    const store = { versions: async () => [{ signedAct: { act: { terms: termsWith(current) } } }], deploymentsOnOperators: async () => [] }
+    const deps = { catalogue, store, listOperators, clock: { nowMs: () => 0 }, substrateChains: new Map() }
+    return checkOperators(deps, { content: bundle.content, owner: word('owner'), deployment }, termsWith(next))
+  }
+  await expect(check(current, next)).resolves.toBeUndefined()
+  await expect(check(current)).rejects.toThrow('Node 2 lacks an upgrade to a version of Phat Bricks that supports sealed secrets.')
+  await expect(check(next)).rejects.toThrow('the nodes of Node 1 do not support sealed secrets')
+})
