@@ -35,7 +35,7 @@ export async function quoteSeals(
 
 /** Warns if approvers are added to a deployment whose seals were made without them. */
 export function unprotectedSealWarnings(
-  next: Pick<DeploymentTerms, 'approvers' | 'sealed'>,
+  next: Pick<DeploymentTerms, 'approvers'>,
   running: Pick<DeploymentTerms, 'approvers' | 'sealed'> | undefined,
 ): DeploymentWarning[] {
   if (!next.approvers || !running?.sealed || running.approvers) return []

@@ -1,10 +1,11 @@
-import { execFileSync } from 'node:child_process'
+import { execFile, execFileSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:https'
 import os from 'node:os'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import type { Hex } from 'viem'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { database } from '@/app/_server/database'
@@ -14,16 +15,19 @@ import { ask, backUpTo, seal as backupKey } from '../../host/backup/backup.fixtu
 import { readEncryptedArchive } from '../../host/backup/sealed-file'
 import { openNodeHub, runBy } from '../../host/node/installation.fixture'
 import type { TestNode } from '../../host/node/node-process.fixture'
+import { approvalMessage } from '../../protocol/deploy/approvers/approval'
 import { operatorsOf } from '../../protocol/deploy/terms'
+import { termsActRef } from '../../protocol/deploy/transfer'
 import { sealValue } from '../../protocol/sealing/seal-value'
 import { verifyRecipients } from '../../protocol/sealing/sealing-key'
-import { feedGraph, readerOf, untilEnded } from '../../runtime/testing/installation.fixture'
+import { createOwner, feedGraph, readerOf, untilEnded } from '../../runtime/testing/installation.fixture'
 import { createClient } from '../../sdk/client'
 import { main } from '../main'
 import { serveApi } from './api.fixture'
 import { readKey } from './read-key'
 
 const KEY = `exchange-${randomBytes(12).toString('hex')}`
+const PHAT = path.resolve(import.meta.dirname, '../../../phat.mjs')
 const WITHIN_MS = 120_000
 
 /** Starts an https source that gives its price only for the key, and repeats the key as a careless API would. */
@@ -55,7 +59,8 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   const api = await serveApi(async (_, reply, body) => reply().finally(() => seen.push(body)))
   const client = createClient({ url: api.url })
   writeFileSync(file('owner.key'), randomBytes(32).toString('hex'), { mode: 0o600 })
-  const { owner } = await readKey({ 'key-file': file('owner.key') })
+  const signer = await readKey({ 'key-file': file('owner.key') })
+  const { owner } = signer
   vi.stubEnv('NODE_EXTRA_CA_CERTS', file('tls.pem'))
   const hub = await openNodeHub(installation)
   onTestFinished(async () => {
@@ -71,16 +76,31 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   const config = { url: `https://${host}/?key={secret:API_KEY}` }
   const graph = { ...plain, nodes: plain.nodes.map((node) => (node.id === 'fetch' ? { ...node, config } : node)) }
   writeFileSync(file('feed.json'), JSON.stringify(graph))
+  const flags = ['--url', api.url, '--key-file', file('owner.key'), '--json']
   async function phat(...args: string[]) {
-    await main([...args, '--url', api.url, '--key-file', file('owner.key'), '--json'])
+    await main([...args, ...flags])
     return JSON.parse(seen.findLast((line) => line.startsWith('{"ok"')) ?? '')
   }
   const deploy = (...args: string[]) => phat('deploy', file('feed.json'), ...args)
   const naming = (operators: TestNode[]) => operators.flatMap(({ name, address }) => ['--operator', `${name}=${address}`])
-  vi.stubEnv('PHAT_SECRET_API_KEY', KEY)
-  const sealed = await deploy('--seal', 'API_KEY', '--approver', 'none', ...naming(nodes))
-  vi.stubEnv('PHAT_SECRET_API_KEY', undefined)
-  expect(sealed).toMatchObject({ ok: true, action: 'deploy' })
+  /** Seals with the built command, and gives it the key on standard input. */
+  async function seal(...args: string[]) {
+    const command = promisify(execFile)(process.execPath, [
+      PHAT,
+      'deploy',
+      file('feed.json'),
+      '--seal',
+      'API_KEY',
+      ...naming(nodes),
+      ...flags,
+      ...args,
+    ])
+    command.child.stdin?.end(`${KEY}\n`)
+    const { stdout, stderr } = await command
+    seen.push(stdout, stderr)
+    return JSON.parse(stdout)
+  }
+  const sealed = await seal('--approver', 'none')
   const id: Hex = sealed.deployment.id
   const run = async () => (await untilEnded(engine, (await phat('deployments', 'run', id)).runId, WITHIN_MS)).run
 
@@ -121,4 +141,21 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   await database().seal.deleteMany()
   expect(await run()).toMatchObject({ status: 'refused', reason: expect.stringContaining('did not send the sealed secret API_KEY') })
   await expect(quote(nodes)).rejects.toMatchObject(needed)
+
+  // A seal that is bound to approvers also opens in a later version that they have approved.
+  const approver = createOwner('approver')
+  const bound: Hex = (await seal('--name', 'Bound', '--approver', approver.key, '--approvals', '1')).deployment.id
+  const { signedAct: first } = (await engine.getDeployment(bound)).versions[0]
+  const { instance, expiryMs, nonce, text } = first.act
+  const approve = (fields) => {
+    const act = { instance, owner, expiryMs, deployment: bound, ...fields }
+    return { ...signer.sign(act), approvals: [{ key: approver.key, signature: approver.signText(approvalMessage(act)) }] }
+  }
+  const next = { nonce: nonce + 1, text, terms: { ...first.act.terms, stakePha: 7 }, replaces: termsActRef(first.act) }
+  await client.upgradeDeployment({
+    params: { id: bound },
+    body: { graph: { ...graph, name: 'Bound' }, signed: approve({ action: 'upgrade', ...next }) },
+  })
+  const { runId } = await client.runDeployment({ params: { id: bound }, body: { signed: approve({ action: 'run', nonce: nonce + 2 }) } })
+  expect((await untilEnded(engine, runId, WITHIN_MS)).run).toMatchObject({ status: 'settled', version: 2 })
 })
