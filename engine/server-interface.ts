@@ -29,6 +29,7 @@ import type { IncomingWebhook, WebhookResult } from './runtime/use-cases/deliver
 import type { DeployRequest } from './runtime/use-cases/deploy'
 import type { ModelCases } from './runtime/use-cases/model'
 import type { OperatorCases } from './runtime/use-cases/operators'
+import type { ProposalCases } from './runtime/use-cases/proposals/proposal-cases'
 import type { PublishingCases } from './runtime/use-cases/publishing'
 import type { RecoveryCases } from './runtime/use-cases/recovery/recovery-cases'
 import type { resendEffect } from './runtime/use-cases/resend-effect'
@@ -55,6 +56,7 @@ export interface Engine
     SubstrateUseCases,
     OperatorCases,
     RecoveryCases,
+    ProposalCases,
     SampleUseCases {
   readonly settings: EngineSettings
   /** The options that make `createHttp` obey the per-host rate limits that all processes of the database share. */

@@ -53,6 +53,7 @@ import { createWebhookRateLimiter } from './runtime/use-cases/limits/webhook-rat
 import { modelCases } from './runtime/use-cases/model'
 import { openPool } from './runtime/use-cases/open-pool'
 import { operatorCases } from './runtime/use-cases/operators'
+import { createProposalCases } from './runtime/use-cases/proposals/proposal-cases'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { publishingCases } from './runtime/use-cases/publishing'
 import { loadRecordedRun } from './runtime/use-cases/recorded-run'
@@ -131,6 +132,13 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const operators = operatorCases(cases, pool)
   const nodeEndpoint = createNodeEndpoint({ ...cases, pool })
   const operatorNodes = createNodes({ store, clock, recover: recoverSigner, log: warn })
+  const deployDeps = { ...cases, ...operators, known, runs, isHostAllowed }
+  const recovery = createRecoveryCases({ ...cases, known, runs, nodes: operatorNodes })
+  const actAndAnnounce: Engine['act'] = async (signed) => {
+    const result = await act({ ...cases, known, runs }, signed)
+    if (!result.run) afterCommit(() => void announceStatus({ ...cases, nodes: operatorNodes }, result.deployment))
+    return result
+  }
   return {
     settings,
     chains,
@@ -154,15 +162,11 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     registrars: () => store.registrars(),
     newestStateVersion: (id) => newestStateVersion(cases, id),
     serveNode: nodeEndpoint.serve,
-    deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
+    deploy: (request) => deploy(deployDeps, request),
     upgradeBase: (id) => store.deployment(id).then((record) => record && loadUpgradeBase(cases, record)),
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
     readNodeLoads: (planned) => readNodeLoads(cases, planned),
-    async act(signed) {
-      const result = await act({ ...cases, known, runs }, signed)
-      if (!result.run) afterCommit(() => void announceStatus({ ...cases, nodes: operatorNodes }, result.deployment))
-      return result
-    },
+    act: actAndAnnounce,
     applyAdminOrder: (id, order) => applyAdminOrder({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
     deliver: (id, message) => deliverWebhook({ ...cases, gate, runs, known }, id, message),
@@ -204,7 +208,10 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     ...modelCases(cases, vault, () => createHttp({ clock, allow: isHostAllowed, ...hostLimits })),
     ...budgetCases(cases),
     ...operators,
-    ...createRecoveryCases({ ...cases, known, runs, nodes: operatorNodes }),
+    ...recovery,
+    ...createProposalCases({ ...deployDeps, ...recovery }, (signed, { version }) =>
+      version ? deploy(deployDeps, { ...version, signed }) : actAndAnnounce(signed),
+    ),
     ...createSampleUseCases(store),
     ...workerFaultCases(cases, vault, settings.workerFaults),
     ...createChainUseCases({ first: settings.chains[0], store, vault, clock, followed, nodes }),

@@ -1066,6 +1066,19 @@ BEGIN
   RETURN CASE WHEN NOT EXISTS (SELECT FROM "deleted_run" WHERE "id" = NEW."id") THEN NEW END;
 END $function$;
 
+-- Defined in 20261231040000_proposals
+CREATE OR REPLACE FUNCTION public.skip_reserved_nonce()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF (SELECT bool_and("signed"->'act' <> NEW."act") FROM "proposal"
+      WHERE "owner_key" = NEW."owner_key" AND "nonce" = NEW."nonce" AND "withdrawn_ms" IS NULL AND "expiry_ms" > NEW."created_ms") THEN
+    RETURN NULL;
+  END IF;
+  RETURN NEW;
+END $function$;
+
 -- Defined in 20261221005500_fair_queue
 CREATE OR REPLACE FUNCTION public.stake_weight(stake_pha bigint)
  RETURNS double precision
@@ -1558,6 +1571,9 @@ CREATE TRIGGER event_failing AFTER INSERT ON public.event FOR EACH ROW WHEN ((ne
 
 -- Defined in 20261221060000_gas_budgets
 CREATE TRIGGER nonce_fee_update AFTER UPDATE ON public.nonce FOR EACH ROW WHEN ((old.fee_wei IS DISTINCT FROM new.fee_wei)) EXECUTE FUNCTION count_fee();
+
+-- Defined in 20261231040000_proposals
+CREATE TRIGGER owner_act_reserved_nonce BEFORE INSERT ON public.owner_act FOR EACH ROW EXECUTE FUNCTION skip_reserved_nonce();
 
 -- Defined in 20261227100000_publications
 CREATE TRIGGER run_publish AFTER UPDATE ON public.run FOR EACH ROW WHEN (((new.ended_ms IS NOT NULL) AND ((old.ended_ms IS NULL) OR (old.status <> new.status)) AND (new.prepared IS NOT NULL))) EXECUTE FUNCTION publish_ended_run();

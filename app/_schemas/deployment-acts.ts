@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { sealCiphertextsSchema, signedActSchema, signedRecoveryRequestSchema, signedTransferSchema, transferActSchema } from '@/engine/core'
 import { deploymentStatusSchema } from '@/engine/protocol/record/statuses'
 import { evmAddress, graphInput, hex32, timeMs, workflowId } from './ids'
+import { proposalSchema } from './proposals'
 import { deploymentWarningSchema } from './quotes'
 
 /** `POST deployments` and `POST deployments/{id}/versions`. The server compiles `graph` again and requires the signed bundle id. */
@@ -43,6 +44,9 @@ const recoverableSchema = transferActSchema
       .object({ code: z.string(), message: z.string(), remedy: z.string() })
       .nullable()
       .meta({ description: 'Why a transfer would be refused now.' }),
+    proposal: proposalSchema
+      .optional()
+      .meta({ description: 'Its open transfer proposal. Once that is `approved`, send its `signed` action.' }),
   })
 export type Recoverable = z.output<typeof recoverableSchema>
 
@@ -57,3 +61,10 @@ export type RecoveryList = z.output<typeof recoveryListSchema>
 
 /** `POST deployments/{id}/transfer`. `recovery` is the signed request that listed the deployment. */
 export const transferRequestSchema = z.object({ recovery: signedRecoveryRequestSchema, signed: signedTransferSchema })
+
+/** `POST proposals`: the body of the action’s own request. An upgrade needs `graph`, and a transfer needs `recovery`. */
+export const proposalRequestSchema = deployRequestSchema.extend({
+  graph: graphInput.optional(),
+  recovery: signedRecoveryRequestSchema.optional(),
+})
+export const proposedSchema = proposalSchema.extend({ warnings: deployedSchema.shape.warnings })

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { committeePolicySchema, ownerKeySchema, signedActSchema } from '@/engine/core'
+import { committeePolicySchema, keyChangesSchema, ownerKeySchema, signedActSchema } from '@/engine/core'
 import { deploymentStatusSchema, healthStateSchema, operatorStopSchema } from '@/engine/protocol/record/statuses'
 import { permissionsSchema } from './compile'
 import { deploymentHealthSchema, gasSpentSchema } from './deployment-health'
@@ -258,6 +258,9 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   versions: z.array(
     z.object({ n: z.int(), bundleId: contentId, revision: z.int().nullable(), createdMs: timeMs, signed: signedActSchema }),
   ),
+  keyChanges: keyChangesSchema
+    .optional()
+    .meta({ description: 'The actions that set its approvers and replaced its owners, oldest first. Absent if there are none.' }),
   /** The source workflow. `ahead` is true if the workflow has edits that are not deployed yet. */
   workflow: z.object({ id: workflowId, name: z.string(), revision: z.int(), ahead: z.boolean(), deleted: z.boolean() }).nullable(),
   /** The webhook of a deployment that messages trigger: its path, and an example shell command that sends a message. */

@@ -196,6 +196,8 @@ export const quoteSchema = z.object({
   /** The value for `terms.sealed`. Absent if the version has no sealed secret. */
   sealed: deploymentTermsSchema.shape.sealed,
   permissions: permissionsSchema,
+  /** For a second-generation upgrade: the hashes of the actions that a change of approvers or owner must keep valid. */
+  earlierActs: z.array(hex32).optional(),
   settlements: z.array(settlementPointSchema),
   /** Addresses of feeds, groups and routers are null while no owner is named, since they depend on the owner. Only contracts have a `check`; feeds do not. */
   targets: z.array(

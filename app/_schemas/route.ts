@@ -29,6 +29,8 @@ export interface Route<
   params?: Params
   query?: Query
   body?: Body
+  /** A lower size limit for the body than the API’s own. */
+  maxBodyBytes?: number
   reply: Reply
   /** The status of success; 200 when absent. */
   status?: 200 | 201 | 202

@@ -8,6 +8,7 @@ import { historyCodes } from './codes/history'
 import { installationCodes } from './codes/installation'
 import { libraryCodes } from './codes/library'
 import { ownerCodes } from './codes/owner'
+import { proposalCodes } from './codes/proposals'
 import { publishingCodes } from './codes/publishing'
 import { queueCodes } from './codes/queue'
 import { remoteCodes } from './codes/remote'
@@ -53,6 +54,7 @@ export const codeGroups: readonly CodeGroup[] = [
   secretCodes,
   enclaveCodes,
   publishingCodes,
+  proposalCodes,
   statusPageCodes,
   historyCodes,
   teamCodes,

@@ -13,6 +13,8 @@ import * as requests from '../requests'
 import { defineRoute } from '../route'
 
 const signatureProblems = ['act_altered', 'act_expired', 'act_foreign', 'act_replayed', 'bad_signature', 'act_unfit'] as const
+/** The errors of an action that a deployment’s approvers must sign too. */
+const approvedProblems = [...signatureProblems, 'approval_needed'] as const
 const describeSigner = ({ body }: { body: { signed: { act: OwnerAct } } }) => ({ detail: `signed by ${body.signed.act.owner}` })
 
 function describeRunAct(call: Parameters<typeof describeSigner>[0]) {
@@ -118,7 +120,7 @@ export const deploymentRoutes = {
     reply: acts.deployedSchema,
     status: 201,
     problems: [
-      ...signatureProblems,
+      ...approvedProblems,
       'deployment_unknown',
       'not_running',
       'does_not_compile',
@@ -138,8 +140,8 @@ export const deploymentRoutes = {
     audit: { title: 'Deploy a new version', describe: describeSigner },
   }),
   pauseDeployment: act('pause', 'Pause deployment', 'Pauses a deployment. Runs in progress finish.'),
-  resumeDeployment: act('resume', 'Resume deployment', 'Resumes a paused deployment.', ['operator_stopped']),
-  closeDeployment: act('close', 'Close deployment', 'Closes a deployment permanently and returns its stake.'),
+  resumeDeployment: act('resume', 'Resume deployment', 'Resumes a paused deployment.', ['operator_stopped', 'approval_needed']),
+  closeDeployment: act('close', 'Close deployment', 'Closes a deployment permanently and returns its stake.', ['approval_needed']),
   findRecoverableDeployments: defineRoute('POST', 'recoverable-deployments', {
     tag: 'Deployments',
     summary: 'Asks the operators’ nodes for an owner’s deployments that are missing or outdated here. Signed by the owner.',
@@ -162,7 +164,7 @@ export const deploymentRoutes = {
     body: acts.transferRequestSchema,
     reply: acts.deployedSchema.omit({ warnings: true }),
     problems: [
-      ...signatureProblems,
+      ...approvedProblems,
       'deployment_unknown',
       'not_running',
       'operators_not_ready',
@@ -186,7 +188,7 @@ export const deploymentRoutes = {
     reply: acts.ranSchema,
     status: 202,
     problems: [
-      ...signatureProblems,
+      ...approvedProblems,
       'deployment_unknown',
       'not_running',
       'operator_stopped',

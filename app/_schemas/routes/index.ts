@@ -13,6 +13,7 @@ import { noticeRoutes } from './notice-routes'
 import { openItemRoutes } from './open-item-routes'
 import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
+import { proposalRoutes } from './proposal-routes'
 import { publishingRoutes } from './publishing-routes'
 import { rehearsalRoutes } from './rehearsal-routes'
 import { runRoutes, runStreams } from './run-routes'
@@ -30,6 +31,7 @@ export const routes = {
   ...customBrickRoutes,
   ...compileRoutes,
   ...deploymentRoutes,
+  ...proposalRoutes,
   ...openItemRoutes,
   ...rehearsalRoutes,
   ...runRoutes,

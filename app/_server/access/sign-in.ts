@@ -2,8 +2,8 @@ import { PUBLIC_STATUS_PATH } from '../http/public-paths'
 import { type Caller, callerOf, unauthenticatedError } from './caller'
 
 /**
- * The paths that need no sign-in: what signing in needs, what reveals nothing, status pages, and the endpoints of webhooks and nodes, which
- * authenticate requests themselves.
+ * The paths that need no sign-in: what signing in needs, what reveals nothing, status pages, proposals, whose ids are secret, and the
+ * endpoints of webhooks and nodes, which authenticate requests themselves.
  */
 const PUBLIC_PATHS = [
   /^\/api\/v1\/deployments\/0x[0-9a-f]{64}\/hook$/,
@@ -11,6 +11,7 @@ const PUBLIC_PATHS = [
   /^\/api\/v1\/session(?:\/[a-z-]+)?$/,
   /^\/(?:login|join|link|healthz|readyz|icon\.svg|favicon\.ico)$/,
   /^\/_next\/(?!data\/)/,
+  /^\/(?:approve\/[^/]+|api\/v1\/proposals\/[^/]+(?:\/approvals)?)$/,
   PUBLIC_STATUS_PATH,
 ]
 

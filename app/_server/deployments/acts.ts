@@ -1,6 +1,7 @@
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { deployedName, type OwnerAct, readBundle, type SignedAct, withoutPins } from '@/engine/core'
+import { deployedName, formerOwnerOf, type OwnerAct, readBundle, type SignedAct, withoutPins } from '@/engine/core'
+import type { DeployRequest } from '@/engine/server'
 import { bundleToDeploy, requireBundle } from '../bundles/compile'
 import { database } from '../database'
 import { addRequestFacts } from '../http/request-facts'
@@ -9,8 +10,9 @@ import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
 import { recoveryWarnings } from './operator-views'
+import { presentProposal } from './proposal-view'
 import { stateWarnings } from './state-warnings'
-import { termsWarnings } from './terms-warnings'
+import { OWNER_REPLACED_WARNING, termsWarnings } from './terms-warnings'
 import { findRevisionOfBundle } from './version-graphs'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']
@@ -51,10 +53,16 @@ export async function runDeployment({
 }
 
 /** Lists the deployments that an owner can recover from the operators’ nodes. */
-export const findRecoverableDeployments = ({
-  body,
-}: RouteCall<typeof routes.findRecoverableDeployments>): Promise<RouteReply<typeof routes.findRecoverableDeployments>> =>
-  installation().findRecoverable(body)
+export async function findRecoverableDeployments(
+  { body }: RouteCall<typeof routes.findRecoverableDeployments>,
+  request: Request,
+): Promise<RouteReply<typeof routes.findRecoverableDeployments>> {
+  const { deployments, operators } = await installation().findRecoverable(body)
+  return {
+    deployments: deployments.map(({ proposal, ...one }) => ({ ...one, ...(proposal && { proposal: presentProposal(proposal, request) }) })),
+    operators,
+  }
+}
 
 /** Moves a deployment to this installation. */
 export async function transferDeployment({
@@ -76,7 +84,15 @@ function send(signed: SignedAct, action: OwnerAct['action'], id: string) {
   return installation().act(signed)
 }
 
-async function sendTerms({ graph, signed, workflowId, revision, ciphertexts }: DeployBody): Promise<RouteReply<typeof routes.deploy>> {
+async function sendTerms(body: DeployBody): Promise<RouteReply<typeof routes.deploy>> {
+  const prepared = await prepareVersion(body)
+  const { deployment, version } = await installation().deploy({ ...prepared.version, signed: body.signed })
+  const warnings = await prepared.listWarnings()
+  return { id: deployment, version, ...(warnings.length > 0 && { warnings }) }
+}
+
+/** Compiles a request’s graph. Returns what the engine stores with the version, and a function that lists the version’s warnings. */
+export async function prepareVersion({ graph, signed, workflowId, revision, ciphertexts }: DeployBody) {
   const bundle = bundleToDeploy(graph)
   if ('terms' in signed.act) requireBundle(bundle, signed.act.terms.bundleId)
   if (workflowId !== undefined && (await database().workflow.count({ where: { id: workflowId } })) === 0)
@@ -87,26 +103,26 @@ async function sendTerms({ graph, signed, workflowId, revision, ciphertexts }: D
     revision !== undefined && (await findRevisionOfBundle(database(), bundle.id, workflowId ?? (await workflowOf(signed.act)), revision))
   const { act } = signed
   const running = await runningVersionOf(act)
-  const { deployment, version } = await installation().deploy({
-    signed,
+  const version: Omit<DeployRequest, 'signed'> = {
     bundleText: bundle.text,
     name: deployedName(graph),
     ...(workflowId === undefined ? {} : { workflowId }),
     revision: matchesRevision ? revision : null,
     drawing: withoutPins(graph),
     ciphertexts,
-  })
-  const warnings =
+  }
+  const listWarnings = async () =>
     'terms' in act
       ? [
           ...termsWarnings({ content: bundle.content, terms: act.terms }, running, await readChainFacts(act.terms)),
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
+          ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
           ...(await recoveryWarnings(act.terms)),
           ...unprotectedSealWarnings(act.terms, running?.terms),
           ...(await storedSealWarnings(act.owner, act.terms)),
         ]
       : []
-  return { id: deployment, version, ...(warnings.length > 0 && { warnings }) }
+  return { version, listWarnings }
 }
 
 /** The version that an upgrade replaces. An unknown deployment is left for the engine to refuse, which checks the signature first. */

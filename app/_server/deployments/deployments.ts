@@ -2,7 +2,16 @@ import type { Deployment, RouteCall, RouteResult, routes } from '@/app/_schemas'
 import { withBasePath } from '@/app/_ui/base-path'
 import type { DeliverySpec } from '@/bricks/kit'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
-import { type BundleContent, explainNoBacktest, findBrick, generationOf, ownerKeySchema, readBundle, signedActSchema } from '@/engine/core'
+import {
+  type BundleContent,
+  explainNoBacktest,
+  findBrick,
+  generationOf,
+  keyChangesSchema,
+  ownerKeySchema,
+  readBundle,
+  signedActSchema,
+} from '@/engine/core'
 import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { installation } from '../installation'
@@ -78,6 +87,7 @@ export async function getDeployment({
     validityMs: terms.validityMs,
     permissions: content.permissions,
     versions,
+    ...(row.keyChanges !== null && { keyChanges: keyChangesSchema.parse(row.keyChanges) }),
     workflow: workflow && {
       id: workflow.id,
       name: workflow.name,

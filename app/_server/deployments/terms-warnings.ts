@@ -8,7 +8,7 @@ import { catalogue } from '../catalogue'
 /** A version of a deployment, signed or not. */
 export interface Version {
   content: Pick<BundleContent, 'plan' | 'settlements'>
-  terms: Pick<DeploymentTerms, 'targets' | 'committee' | 'chains'>
+  terms: Pick<DeploymentTerms, 'targets' | 'committee' | 'chains' | 'approvers'>
 }
 
 /**
@@ -40,7 +40,7 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
     own.some((one) => one.chain === chain && one.contract === 'feed' && existing.has(one.key))
   const created = own.filter((one) => !existing.has(one.key) && !joinsGroup(one))
   const createsOn = (id: string, kind: string) => created.some(({ chain, contract }) => chain === id && contract === kind)
-  const general = [...demoWarnings(next, targetChains, chains), ...untestedChainWarnings(targetChains)]
+  const general = [...demoWarnings(next, targetChains, chains), ...untestedChainWarnings(targetChains), ...approverWarnings(next)]
   if (!next.terms.chains) return [...general, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
   return [...general, ...targetChains.flatMap((chain) => settingWarnings(chain, next.terms, (kind) => createsOn(chain.id, kind)))]
 }
@@ -85,6 +85,36 @@ function demoWarnings({ content }: Version, targetChains: readonly ChainFacts[],
       needsConfirmation: true,
     },
   ]
+}
+
+/** The warning for an upgrade that replaces the owner. */
+export const OWNER_REPLACED_WARNING: DeploymentWarning = {
+  code: 'owner_replaced',
+  message: 'The former owner’s secrets, alert channels, publishing settings and gas budgets do not move to the new owner.',
+  remedy: 'Set them up for the new owner before the approvers approve.',
+}
+
+/** Warns about the ways in which the installation could change a deployment’s values in spite of its approvers. */
+function approverWarnings({ content, terms }: Version): DeploymentWarning[] {
+  if (!terms.approvers) return []
+  const warnings: DeploymentWarning[] = []
+  if (!operatorsOf(terms))
+    warnings.push({
+      code: 'approvers_simulated',
+      message:
+        'This installation holds the keys of the simulated workers, so whoever controls it can sign any value without the approvers.',
+      remedy: 'Name operators, whose nodes check the approvals themselves.',
+    })
+  const trigger = content.plan.steps.find(({ part }) => part === 'trigger')
+  const delivery = trigger && findBrick(catalogue, trigger.brick, trigger.version)?.trigger?.delivery
+  if (delivery?.secret(trigger?.config) !== undefined)
+    warnings.push({
+      code: 'approvers_shared_secret',
+      message:
+        'Only this installation checks the webhook’s shared secret, so whoever controls it can invent messages without the approvers.',
+      remedy: 'Have the sender sign its messages with a private key, which every worker can check.',
+    })
+  return warnings
 }
 
 function untestedChainWarnings(targetChains: readonly ChainFacts[]): DeploymentWarning[] {

@@ -17,7 +17,7 @@ import { evmPartOf } from '../deployments/evm-part'
 import { installation } from '../installation'
 
 /** The part of a deployment’s terms that a quote depends on. */
-export type QuotedTerms = Pick<DeploymentTerms, 'targets' | 'committee' | 'chains' | 'sealed'>
+export type QuotedTerms = Pick<DeploymentTerms, 'targets' | 'committee' | 'chains' | 'sealed' | 'approvers'>
 
 /**
  * Rejects terms that could not be deployed, because their quote would show addresses that never get a feed.
@@ -31,6 +31,8 @@ export async function checkQuotedTerms(content: BundleContent, terms: QuotedTerm
   checkSubstrateTargets(content, terms)
   const targets = Object.values(terms.targets).flat()
   if (!terms.chains) {
+    if (terms.approvers)
+      throw unfitFault('Approvers need the second generation of contracts.', 'Add chains, with an entry for each target chain.')
     if (hasSubstrateTarget(terms.targets))
       throw unfitFault('A Substrate chain needs a controller.', 'Add chains, with an entry for each target chain.')
     if (content.settlements.some(({ answer }) => answer))

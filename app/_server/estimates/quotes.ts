@@ -28,7 +28,7 @@ import { evmPartOf } from '../deployments/evm-part'
 import { policyViewOf } from '../deployments/policy-view'
 import { stateWarnings } from '../deployments/state-warnings'
 import { viewTargets } from '../deployments/target-views'
-import { termsWarnings } from '../deployments/terms-warnings'
+import { OWNER_REPLACED_WARNING, termsWarnings } from '../deployments/terms-warnings'
 import { installation } from '../installation'
 import { readOwner } from '../owners/owners'
 import { quoteSeals, unprotectedSealWarnings } from '../owners/seals'
@@ -88,6 +88,7 @@ export async function quote(
     readChainFacts(terms),
   ])
   const { operators } = nodes
+  const base = generation === 2 && deployment !== undefined ? await engine.upgradeBase(deployment) : null
   const versions = running && {
     old: { content: running.bundle.content, ...running.terms },
     next: { content, ...terms },
@@ -151,6 +152,7 @@ export async function quote(
     operators,
     stateVersion,
     ...seals,
+    ...(base && { earlierActs: [...base.earlierActs] }),
     permissions: content.permissions,
     settlements: content.settlements,
     // Feeds, routers and forwarders belong to an owner’s deployment: without an owner there is no address to show.
@@ -193,6 +195,7 @@ export async function quote(
     warnings: [
       ...termsWarnings({ content, terms }, replaced, chainFacts),
       ...stateWarnings({ content, terms }, replaced),
+      ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
       ...(watchQuote?.watch.warnings ?? []),
       ...overspent.flat(),

@@ -23,9 +23,9 @@ export async function readJson(request: Request, maxBytes = MAX_BODY_BYTES): Pro
 }
 
 async function readText(request: Request, maxBytes: number): Promise<string> {
-  const limitText = `${maxBytes / 1_000_000} MB`
-  const tooLong = () =>
-    new Refusal('too_large', `The body is larger than ${limitText}, the limit.`, 'Send a smaller body: a workflow can be at most 1 MB.')
+  const limitText = maxBytes < 1_000_000 ? `${maxBytes / 1000} kB` : `${maxBytes / 1_000_000} MB`
+  const remedy = maxBytes < MAX_BODY_BYTES ? 'Send a smaller body.' : 'Send a smaller body: a workflow can be at most 1 MB.'
+  const tooLong = () => new Refusal('too_large', `The body is larger than ${limitText}, the limit.`, remedy)
   const bytes = await joinChunks(chunksOf(request), maxBytes, tooLong)
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)

@@ -69,7 +69,7 @@ async function readCall<R extends Route>(route: R, request: Request, context: Ro
   return {
     params: route.params ? parsePathParams(route.params, await context.params, request.method) : undefined,
     query: route.query ? parse(route.query, queryOf(request), 'query') : undefined,
-    body: route.body ? parse(route.body, await readJson(request), 'body') : undefined,
+    body: route.body ? parse(route.body, await readJson(request, route.maxBodyBytes), 'body') : undefined,
   } as RouteCall<R>
 }
 

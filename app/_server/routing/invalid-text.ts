@@ -12,6 +12,7 @@ const RAW_FIELDS: Partial<Record<OperationName, RegExp>> = {
   quote: GRAPH,
   deploy: GRAPH,
   upgradeDeployment: GRAPH,
+  createProposal: GRAPH,
   findPast: GRAPH,
   dryRun: /^(graph\.(?!name$)|given\.)/,
   simulate: GRAPH,

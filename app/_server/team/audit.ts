@@ -18,6 +18,7 @@ export const RESERVED_CALLER_NAMES = {
   access_token: 'Access token',
   guest: 'A guest',
   nobody: 'A stranger',
+  approver: 'An approver',
   machine: 'The command line',
 } as const
 
@@ -64,17 +65,29 @@ export async function logRefusal(attempt: AuditedRequest, code: string): Promise
   }
 }
 
+/** Records an approval, or the action that it caused, in the enclosing transaction. Its sender may have no account. */
+export function writeApproverEntry(attempt: AuditedRequest, details: AuditDetails): Promise<void> {
+  const title = operations[attempt.action].audit?.title ?? ''
+  return writeEntry(attempt, { title }, details, null, RESERVED_CALLER_NAMES.approver)
+}
+
 const logLostEntry = ({ action, subject }: AuditedRequest, error: unknown) =>
   log('error', `The audit entry for ${action} of ${subject ?? 'the installation'} could not be stored.`, { stack: String(error) })
 
-async function writeEntry(attempt: AuditedRequest, { title, isFrequent }: AuditRule, details: AuditDetails, refusal: string | null) {
+async function writeEntry(
+  attempt: AuditedRequest,
+  { title, isFrequent }: AuditRule,
+  details: AuditDetails,
+  refusal: string | null,
+  outsider?: string,
+) {
   const caller = await callerOf(attempt.request)
   if (caller.kind === 'alone') return
   const subject = details.subject ?? attempt.subject ?? null
   const name = details.name ?? (subject === null ? undefined : await subjectName(subject))
   const entry = {
     memberId: caller.member?.id ?? null,
-    who: caller.kind === 'member' ? (caller.member?.name ?? '') : RESERVED_CALLER_NAMES[caller.kind],
+    who: caller.kind === 'member' ? (caller.member?.name ?? '') : (caller.role === null && outsider) || RESERVED_CALLER_NAMES[caller.kind],
     via: describeCredential(caller),
     action: attempt.action,
     title: details.title ?? title,

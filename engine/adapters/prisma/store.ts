@@ -22,6 +22,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createNetworkStore, type NetworkStore } from './stores/network-store'
 import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
+import { createProposalStore, type ProposalStore } from './stores/proposal-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
 import { createQueueStore, type QueueStore } from './stores/queue-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
@@ -55,6 +56,7 @@ export type * from './stores/node-copy-store'
 export type * from './stores/node-task-store'
 export type * from './stores/open-item-store'
 export type * from './stores/operator-store'
+export type * from './stores/proposal-store'
 export type * from './stores/publication-store'
 export type * from './stores/rejection-store'
 export type * from './stores/relay-store'
@@ -79,6 +81,7 @@ export interface Store
     RetentionStore,
     AlertStore,
     OpenItemStore,
+    ProposalStore,
     PublicationStore,
     MonitorStore,
     HealthStore,
@@ -155,6 +158,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createRetentionStore(db),
     ...createAlertStore(db),
     ...createOpenItemStore(db),
+    ...createProposalStore(db),
     ...createPublicationStore(db),
     ...createUsageStore(db),
     ...createHealthStore(db),

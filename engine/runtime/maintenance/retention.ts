@@ -19,6 +19,8 @@ const KEEP_OBSERVATIONS_MS = 86_400_000
 export const KEEP_SIGNATURES_MS = 2 * 86_400_000
 /** How long usage figures are kept. The Admin page shows one month at most. */
 const KEEP_USAGE_MS = 31 * 86_400_000
+/** How long after its expiry a proposal’s link still says how it ended. The act of an applied run must outlive it: see `MIN_DELETE_DAYS`. */
+const KEEP_PROPOSALS_MS = 7 * 86_400_000
 const INTERVAL_MS = 60_000
 const MIN_BATCH_DELAY_MS = 50
 /** So many waiting runs are a burst, which batches must not compete with. */
@@ -56,13 +58,14 @@ export function startPruning({ store, clock, log, retention }: Pick<RuntimeDeps,
 
 /**
  * Prunes one batch of each kind: the runs and details that the rule no longer keeps, the workers’ own copies of observations and
- * signatures, and usage figures. Returns 0 if nothing was left.
+ * signatures, usage figures and proposals. Returns 0 if nothing was left.
  */
 export async function pruneBatch(store: Store, rule: RetentionRule, nowMs: number): Promise<number> {
   const deleted = rule.deleteAfterDays ? await store.deleteRuns(rule.deleteAfterDays, nowMs, OLD_RUNS_PER_BATCH) : 0
   const journalRows = await pruneJournal(store, nowMs)
   const runs = keepsAll(rule) ? 0 : await store.pruneRuns(rule, nowMs, RUNS_PER_BATCH)
-  if (runs < RUNS_PER_BATCH) await store.pruneUsage(nowMs - KEEP_USAGE_MS)
+  if (runs < RUNS_PER_BATCH)
+    await Promise.all([store.pruneUsage(nowMs - KEEP_USAGE_MS), store.pruneActProposals(nowMs - KEEP_PROPOSALS_MS)])
   return deleted + journalRows + runs
 }
 

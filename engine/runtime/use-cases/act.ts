@@ -53,7 +53,7 @@ type State = Pick<DeploymentRecord, 'status' | 'operatorStop'>
  * Returns a deployment’s state after an owner’s act. An owner may pause or close a deployment that an admin paused, but not resume it.
  * An admin’s stop outlasts a close, because it also keeps the reports of earlier runs from being sent again.
  */
-function stateAfter(action: 'pause' | 'resume' | 'close', { status, operatorStop }: State): State {
+export function stateAfter(action: 'pause' | 'resume' | 'close', { status, operatorStop }: State): State {
   if (action === 'close') return { status: 'closed', operatorStop }
   if (action === 'pause') {
     if (operatorStop?.ownerPaused ?? status === 'paused') throw notRunning('The deployment is already paused.')

@@ -76,7 +76,8 @@ export async function commitAct({ store, known }: ActDeps, change: ActChange): P
   return outcome === 'applied'
 }
 
-const actOvertakenFault = (): Fault =>
+/** Builds the fault for an act that is older than its deployment’s newest one. */
+export const actOvertakenFault = (): Fault =>
   new Fault('act_replayed', 'A newer signed action for this deployment has already been applied.', {
     remedy: 'Reload the page to see the current state, and sign again.',
   })

@@ -16,10 +16,35 @@ import type { CachedDeployment } from './deployment-cache'
  */
 export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(deps, runAct.deployment)
-  const { id, name, status, operatorStop, version } = await requireAuthorized(found?.deployment ?? null, signed, runAct)
+  const { id, name, version } = await requireAuthorized(found?.deployment ?? null, signed, runAct)
   checkName(runAct, name)
-  if (operatorStop) throw stoppedByAdmin(operatorStop)
-  if (!found || status !== 'running') throw notRunning('The deployment is paused.')
+  const { trigger, exclusive } = checkManualStart(found)
+  const atMs = deps.clock.nowMs()
+  const triggerKey = actKey(signed.act.nonce)
+  const start = { deployment: id, version, triggerKey, input: trigger.input(atMs), dueMs: atMs, atMs }
+  const run = { ...newRun({ ...start, exclusive }), act: signed }
+  checkRunLimit(deps, runAct, atMs)
+  const outcome = await deps.runs.count(runAct, atMs, (limits) => deps.store.pressRun(run, actMessage(runAct), limits))
+  if (outcome === 'created') return { deployment: id, run: run.run }
+  if (outcome === 'replayed') throw actReplayedFault(signed.act)
+  if (outcome === 'busy') {
+    throw new Fault('run_under_way', 'The previous run has not settled yet, and this deployment’s runs cannot overlap.', {
+      remedy: 'Wait for it to end.',
+      retry: true,
+    })
+  }
+  deps.known.forget(id)
+  return startManualRun(deps, signed, runAct)
+}
+
+/** Checks that a deployment could be run manually now, and starts nothing. @throws {Fault} as `startManualRun` does. */
+export async function requireManualStart(deps: ActDeps, { id }: { id: Hex }): Promise<void> {
+  checkManualStart(await find(deps, id))
+}
+
+function checkManualStart(found: CachedDeployment | null) {
+  if (found?.deployment.operatorStop) throw stoppedByAdmin(found.deployment.operatorStop)
+  if (found?.deployment.status !== 'running') throw notRunning('The deployment is paused.')
   const trigger = requireTrigger(found.trigger)
   if (trigger.delivery) {
     throw new Fault('run_needs_message', 'This deployment is triggered by a webhook, so it cannot be run manually.', {
@@ -44,22 +69,7 @@ export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: D
       },
     )
   }
-  const atMs = deps.clock.nowMs()
-  const triggerKey = actKey(signed.act.nonce)
-  const start = { deployment: id, version, triggerKey, input: trigger.input(atMs), dueMs: atMs, atMs }
-  const run = { ...newRun({ ...start, exclusive: found.exclusive }), act: signed }
-  checkRunLimit(deps, runAct, atMs)
-  const outcome = await deps.runs.count(runAct, atMs, (limits) => deps.store.pressRun(run, actMessage(runAct), limits))
-  if (outcome === 'created') return { deployment: id, run: run.run }
-  if (outcome === 'replayed') throw actReplayedFault(signed.act)
-  if (outcome === 'busy') {
-    throw new Fault('run_under_way', 'The previous run has not settled yet, and this deployment’s runs cannot overlap.', {
-      remedy: 'Wait for it to end.',
-      retry: true,
-    })
-  }
-  deps.known.forget(id)
-  return startManualRun(deps, signed, runAct)
+  return { trigger, exclusive: found.exclusive }
 }
 
 /** Refuses a run without a query if a limit is known to be reached. @throws {Fault} `too_many_runs`, `backlog_full`. */

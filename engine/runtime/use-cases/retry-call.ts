@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import type { DeploymentRecord } from '../../interfaces'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
@@ -26,8 +27,27 @@ import { type ActDeps, actReplayedFault, checkName, notRunning, requireAuthorize
  */
 export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct): Promise<{ deployment: Hex; run: Hex }> {
   const { store, clock } = deps
-  const { id, name, status, operatorStop, version } = await requireAuthorized(await store.deployment(act.deployment), signed, act)
+  const deployment = await requireAuthorized(await store.deployment(act.deployment), signed, act)
+  const { id, name, version } = deployment
   checkName(act, name)
+  const input = await planRetry(deps, deployment, act)
+
+  const atMs = clock.nowMs()
+  const start = { deployment: id, version, triggerKey: retryKey(act), input: anyJson.parse(input), dueMs: atMs, atMs }
+  const run = { ...newRun({ ...start, queue: 'ordered' }), act: signed, retries: { run: act.run, slot: act.slot } }
+  const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
+  if (outcome === 'created') return { deployment: id, run: run.run }
+  if (outcome === 'replayed') throw actReplayedFault(act)
+  if (outcome === 'stale') return retryCall(deps, signed, act)
+  throw notOpen()
+}
+
+/** Checks that a call could be signed again now, and returns the input of the run that would do so. */
+export async function planRetry(
+  deps: ActDeps,
+  { id, status, operatorStop, version }: DeploymentRecord,
+  act: RetryAct,
+): Promise<RetryInput> {
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (status !== 'running') throw notRunning('The deployment is paused.')
   const old = await loadOpenCall(deps, act)
@@ -38,15 +58,7 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw unknownChainFault(input.chain)
   if (!(await isLost(reader, input))) throw refused('The call has been delivered.', 'Check its receiver, and dismiss the item.')
-
-  const atMs = clock.nowMs()
-  const start = { deployment: id, version, triggerKey: retryKey(act), input: anyJson.parse(input), dueMs: atMs, atMs }
-  const run = { ...newRun({ ...start, queue: 'ordered' }), act: signed, retries: { run: act.run, slot: act.slot } }
-  const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
-  if (outcome === 'created') return { deployment: id, run: run.run }
-  if (outcome === 'replayed') throw actReplayedFault(act)
-  if (outcome === 'stale') return retryCall(deps, signed, act)
-  throw notOpen()
+  return input
 }
 
 async function loadOpenCall(deps: ActDeps, { deployment, run, slot }: RetryAct): Promise<PreparedRun> {

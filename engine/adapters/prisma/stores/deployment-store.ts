@@ -133,16 +133,21 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
   const versionRelations = { deployment: { include: { cursor: true } }, bundle: true } as const
   return {
     async owner(owner) {
-      const [row, last, locked] = await Promise.all([
+      const [row, last, locked, proposed] = await Promise.all([
         db.owner.findUnique({ where: { key: owner } }),
         db.ownerAct.findFirst({ where: { ownerKey: owner }, select: { nonce: true }, orderBy: { nonce: 'desc' } }),
         db.deployment.aggregate({ where: { ownerKey: owner, status: { not: 'closed' } }, _sum: { stakePha: true } }),
+        db.proposal.findMany({ where: { ownerKey: owner }, select: { nonce: true } }),
       ])
+      // Proposed nonces are skipped rather than passed, so a proposal with a high nonce does not make the owner’s next one jump.
+      const reserved = new Set(proposed.map(({ nonce }) => nonce))
+      let nextNonce = Math.max((last?.nonce ?? -1) + 1, row?.minNonce ?? 0)
+      while (reserved.has(nextNonce)) nextNonce++
       return {
         owner,
         balancePha: row ? Number(row.balancePha) : startingBalancePha,
         lockedPha: Number(locked._sum.stakePha ?? 0),
-        nextNonce: Math.max((last?.nonce ?? -1) + 1, row?.minNonce ?? 0),
+        nextNonce,
       }
     },
     async raiseNonce(key, minNonce) {

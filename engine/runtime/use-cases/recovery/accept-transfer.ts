@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import { operatorCards } from '../../../protocol/committee/committee'
-import type { SignedTransfer } from '../../../protocol/deploy/act'
+import type { SignedTransfer, TransferAct } from '../../../protocol/deploy/act'
 import { authorize } from '../../../protocol/deploy/approvers/authorize'
 import { actMessage } from '../../../protocol/deploy/message'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
@@ -104,12 +104,18 @@ export async function applyTransfer(
   return isApplied ? { deployment: id, version: n } : null
 }
 
-function checkSignedTransfer({ offer, deployment, termsAct, highestNonce }: TransferPlan, { act }: SignedTransfer) {
-  checkName(act, offer.name)
+/** Whether a transfer follows the newest acts that the nodes know, and keeps the terms in force. */
+export function isNextTransfer({ offer, deployment, termsAct, highestNonce }: TransferPlan, act: TransferAct): boolean {
   // Some nodes have recorded this very transfer if an earlier attempt found no quorum.
   const isRepeated = deployment.transfer !== undefined && actHash(deployment.transfer.act) === actHash(act)
   const isNext = isRepeated ? act.nonce === highestNonce : act.move === offer.move && act.nonce > highestNonce
-  if (isNext && isKeptBy(act, termsAct)) return
+  return isNext && isKeptBy(act, termsAct)
+}
+
+/** @throws {Fault} `act_unfit`, `act_replayed`. */
+export function checkSignedTransfer(plan: TransferPlan, { act }: SignedTransfer): void {
+  checkName(act, plan.offer.name)
+  if (isNextTransfer(plan, act)) return
   throw new Fault('act_replayed', 'The nodes know a newer signed action or other terms than this transfer does.', {
     remedy: 'List the deployments again, and sign a new transfer.',
   })

@@ -1,10 +1,14 @@
 import { Fault } from '../../../../bricks/kit'
+import type { TransferAct } from '../../../protocol/deploy/act'
+import { checkAgainstKeys } from '../../../protocol/deploy/approvers/authorize'
+import { approversOf } from '../../../protocol/deploy/approvers/key-changes'
 import { type SignedRecoveryRequest, verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { createLruCache } from '../../async/lru-cache'
 import { type ActDeps, actReplayedFault, admitAct } from '../admit-act'
 import { createMinuteCounts, restOfMinuteMs } from '../limits/minute-counts'
-import { applyTransfer, checkTransfer } from './accept-transfer'
-import { highestNonceOf, planTransfer } from './plan-transfer'
+import { listOpenProposals } from '../proposals/proposal-status'
+import { applyTransfer, checkSignedTransfer, checkTransfer, isNextTransfer } from './accept-transfer'
+import { highestNonceOf, planTransfer, type TransferPlan } from './plan-transfer'
 import { type OwnerRecall, type RecallDeps, recallOwner } from './recall-owner'
 import type { RecoverableDeployment, RecoveryCases } from './recovery-cases'
 
@@ -34,30 +38,55 @@ export function createRecoveryCases(deps: ActDeps & RecallDeps): RecoveryCases {
     return recall
   }
 
+  async function requirePlan(request: SignedRecoveryRequest, act: TransferAct): Promise<TransferPlan> {
+    if (act.owner !== request.request.owner)
+      throw new Fault('act_foreign', 'The transfer and the request have different owners.', { remedy: 'Sign both with the same account.' })
+    if (await store.act(act.owner, act.nonce)) throw actReplayedFault(act)
+    const plan = await planTransfer(deps, await recallWithin(REUSE_MS, request), act.deployment)
+    if (plan && plan.answers.length > 0) return plan
+    throw new Fault('deployment_unknown', `No node has a deployment ${act.deployment} that needs to be recovered.`, {
+      remedy: 'List the deployments again. This one may be closed, or already be here.',
+    })
+  }
+
+  async function findProposal(plan: TransferPlan) {
+    const usable = (await listOpenProposals(deps, plan.offer.id)).filter(
+      ({ signed: { act } }) => act.action === 'transfer' && isNextTransfer(plan, act),
+    )
+    return usable.find(({ status }) => status === 'approved') ?? usable.at(-1)
+  }
+
   return {
     async findRecoverable(request) {
       const recall = await recallWithin(0, request)
       const deployments: RecoverableDeployment[] = []
       for (const id of [...recall.deployments.keys()].sort()) {
         const plan = await planTransfer(deps, recall, id)
-        if (plan) deployments.push({ ...plan.offer, problem: await checkTransfer(deps, plan).then(() => null, describeProblem) })
+        if (!plan) continue
+        const problem = await checkTransfer(deps, plan).then(() => null, describeProblem)
+        const proposal = await findProposal(plan)
+        deployments.push({ ...plan.offer, problem, ...(proposal && { proposal }) })
       }
       return { deployments, operators: recall.operators, nextNonce: (await store.owner(request.request.owner)).nextNonce }
+    },
+    async checkProposedTransfer({ request, signed }) {
+      const plan = await requirePlan(request, signed.act)
+      const { offer, deployment, existing } = plan
+      checkSignedTransfer(plan, signed)
+      checkAgainstKeys(signed, deployment)
+      await checkTransfer(deps, plan)
+      return {
+        name: offer.name,
+        baseVersion: existing?.version ?? 0,
+        termsAct: offer.signedAct,
+        approvers: approversOf(deployment.keyChanges),
+      }
     },
     async acceptTransfer({ request, signed }) {
       const { act } = signed
       await admitAct(deps, signed)
-      if (act.owner !== request.request.owner)
-        throw new Fault('act_foreign', 'The transfer and the request have different owners.', {
-          remedy: 'Sign both with the same account.',
-        })
       for (;;) {
-        if (await store.act(act.owner, act.nonce)) throw actReplayedFault(act)
-        const plan = await planTransfer(deps, await recallWithin(REUSE_MS, request), act.deployment)
-        if (!plan || plan.answers.length === 0)
-          throw new Fault('deployment_unknown', `No node has a deployment ${act.deployment} that needs to be recovered.`, {
-            remedy: 'List the deployments again. This one may be closed, or already be here.',
-          })
+        const plan = await requirePlan(request, act)
         const result = await applyTransfer(deps, plan, signed).catch((error: unknown) => {
           recalls.delete(act.owner)
           throw error

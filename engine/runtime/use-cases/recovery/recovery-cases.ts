@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
-import type { DeploymentTerms, SignedAct, SignedTransfer, TransferAct } from '../../../protocol/deploy/act'
+import type { Approvers, DeploymentTerms, SignedAct, SignedTransfer, TransferAct } from '../../../protocol/deploy/act'
 import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
+import type { ProposalView } from '../proposals/proposal-status'
 
 /** A deployment that nodes keep, and that needs a transfer to run on this installation. */
 export interface RecoverableDeployment extends Pick<TransferAct, 'move' | 'termsAct' | 'status'> {
@@ -20,6 +21,8 @@ export interface RecoverableDeployment extends Pick<TransferAct, 'move' | 'terms
   missingOperators: string[]
   /** Why a transfer would be refused now, for example because too few operators answered or a secret is missing. */
   problem: { code: string; message: string; remedy: string } | null
+  /** The open proposal of a transfer that the nodes would accept, preferably one that has its approvals. */
+  proposal?: ProposalView
 }
 
 /** What the operators’ nodes know of an owner’s deployments. */
@@ -46,4 +49,9 @@ export interface RecoveryCases {
    * `stake_short`.
    */
   acceptTransfer(input: { request: SignedRecoveryRequest; signed: SignedTransfer }): Promise<{ deployment: Hex; version: number }>
+  /** Makes the checks of `acceptTransfer` except for signatures and approvals, and tells the nodes nothing. */
+  checkProposedTransfer(input: {
+    request: SignedRecoveryRequest
+    signed: SignedTransfer
+  }): Promise<{ name: string; baseVersion: number; termsAct: SignedAct; approvers: Approvers | undefined }>
 }

@@ -1,0 +1,60 @@
+import type { CodeGroup } from './entry'
+
+/** Errors and warnings of approvers and their proposals. */
+export const proposalCodes: CodeGroup = {
+  id: 'proposals',
+  title: 'Approvers and proposals',
+  text: 'If a deployment has approvers, its owner’s actions wait in proposals until enough of them have signed.',
+  codes: {
+    proposal_unknown: {
+      title: 'No such proposal',
+      cause: 'The link is incomplete, or the proposal expired more than a week ago and was deleted.',
+      remedy: 'Ask the deployment’s owner for the current link.',
+    },
+    proposal_unnecessary: {
+      title: 'The action needs no approvals',
+      cause: 'A pause needs no approvals. Neither does any action of a deployment that has no approvers yet.',
+      remedy: 'Send the action to its own route, with an expiry within an hour.',
+    },
+    proposal_ended: {
+      title: 'The proposal has ended',
+      cause: 'The proposal was applied, refused or withdrawn, it has expired, or the deployment has changed since it was made.',
+      remedy: 'For a further change, the owner must make a new proposal.',
+    },
+    proposal_unapplied: {
+      title: 'An approved action has not been applied',
+      cause: 'The action is being applied, or the server stopped between storing the last approval and applying the action.',
+      remedy: 'Send one of the approvals again.',
+    },
+    proposal_busy: {
+      title: 'Too many requests for a proposal',
+      cause: 'A web process limits the requests for one proposal from callers who have not signed in.',
+      remedy: 'Try again in the next minute, or sign in.',
+    },
+    too_many_proposals: {
+      title: 'Too many open proposals',
+      cause: 'You have reached the limit of open proposals for this deployment. Replacements of the owner are counted separately.',
+      remedy: 'Withdraw one of your proposals.',
+    },
+    approval_invalid: {
+      title: 'The approval is not valid',
+      cause: 'The key is not one of the deployment’s approvers, or it has signed another text than the proposal’s approval text.',
+      remedy: 'Open the proposal’s link, and approve with one of the keys that it lists.',
+    },
+    approvers_simulated: {
+      title: 'Simulated workers cannot enforce approvers',
+      cause: 'The installation holds the keys of simulated workers, so whoever controls it can sign any report without approvals.',
+      remedy: 'Name operators to run the deployment.',
+    },
+    approvers_shared_secret: {
+      title: 'Approvers do not protect this webhook',
+      cause: 'Only the installation checks a webhook’s shared secret, so whoever controls it can invent messages without approvals.',
+      remedy: 'Have the sender sign its messages with a private key, which every worker can check.',
+    },
+    owner_replaced: {
+      title: 'The former owner’s settings do not move',
+      cause: 'Secrets, alert channels, publishing settings and an owner’s gas budgets belong to the owner’s key, not to the deployment.',
+      remedy: 'Set them up for the new owner before the approvers approve.',
+    },
+  },
+}

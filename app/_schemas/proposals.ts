@@ -1,0 +1,58 @@
+import * as z from 'zod'
+import { approvalSchema, approversSchema, rehearsalSchema, signedActSchema } from '@/engine/core'
+import { graphSchema, hex32, timeMs } from './ids'
+
+/** A proposal’s id is random, and anybody who knows it may read and approve the proposal. */
+export const proposalParams = z.object({ id: z.string().regex(/^[0-9a-f]{32}$/) })
+
+/** `POST proposals/{id}/approvals`. */
+export const approvalRequestSchema = z.object({
+  key: z.string().max(100).meta({ description: 'The approver, as 0x-hex or an ss58 address.' }),
+  signature: z.string().toLowerCase().pipe(approvalSchema.shape.signature).meta({ description: 'Over the action’s `approvalMessage`.' }),
+})
+
+/** An owner’s signed action that needs approvals. */
+export const proposalSchema = z.object({
+  id: proposalParams.shape.id,
+  url: z.string().meta({ description: 'The page for approvers. Anybody who has this link can read the proposal.' }),
+  deployment: hex32,
+  name: z.string(),
+  signed: signedActSchema.meta({ description: 'The action, with the approvals so far.' }),
+  approvers: approversSchema,
+  status: z.enum(['pending', 'approved', 'applied', 'failed', 'outdated', 'expired', 'withdrawn']).meta({
+    description:
+      '`approved`: it has its approvals, and is a transfer that its owner must now send, or has a `problem` that may pass. Sending an approval again tries to apply it again.',
+  }),
+  problem: z
+    .object({ code: z.string(), message: z.string(), remedy: z.string() })
+    .nullable()
+    .meta({ description: 'Why an action with enough approvals has not been applied.' }),
+  result: z
+    .object({ version: z.int(), runId: hex32.optional() })
+    .nullable()
+    .meta({ description: 'Once it is applied: the version in force after the action, and the run that it started.' }),
+  createdMs: timeMs,
+})
+export type Proposal = z.output<typeof proposalSchema>
+
+const comparedVersionSchema = z.object({
+  bundle: z.string().meta({ description: 'The bundle’s canonical text. Check it against the signed `bundleId`.' }),
+  graph: graphSchema,
+})
+
+/** `GET proposals/{id}`: a proposal with what an approver needs to judge it. */
+export const proposalDetailsSchema = proposalSchema.extend({
+  signedAct: signedActSchema.meta({ description: 'The deploy or upgrade action that was in force when this one was proposed.' }),
+  comparison: z
+    .object({ before: comparedVersionSchema, after: comparedVersionSchema })
+    .nullable()
+    .meta({ description: 'For an upgrade: the replaced version and the new one.' }),
+  rehearsal: rehearsalSchema.nullable().meta({ description: 'The installation’s rehearsal of an upgrade. No signature covers it.' }),
+  noRehearsal: z
+    .object({ isPending: z.boolean(), reason: z.string() })
+    .nullable()
+    .meta({ description: 'Why an upgrade has no `rehearsal`.' }),
+})
+export type ProposalDetails = z.output<typeof proposalDetailsSchema>
+
+export const proposalListSchema = z.object({ proposals: z.array(proposalSchema) })

@@ -1,0 +1,71 @@
+import * as allow from '../access'
+import type { AuditDetails } from '../audit'
+import { proposalRequestSchema, proposedSchema } from '../deployment-acts'
+import { deploymentParams } from '../deployments'
+import * as proposals from '../proposals'
+import { defineRoute } from '../route'
+
+const tag = 'Proposals'
+
+/** The size limit of an approval’s request, which needs no sign-in. */
+export const MAX_APPROVAL_BYTES = 2_000
+
+const describe = (_: unknown, { deployment, name, signed: { act } }: proposals.Proposal): AuditDetails => ({
+  subject: `deployment:${deployment}`,
+  name,
+  detail: `${act.action}, number ${act.nonce}, signed by ${act.owner}`,
+})
+
+/** Owners’ actions that wait for approvers. */
+export const proposalRoutes = {
+  createProposal: defineRoute('POST', 'proposals', {
+    tag,
+    summary: 'Checks an action that needs approvals, and returns the link for its approvers. Signed by the owner.',
+    description:
+      'The body is that of the action’s own route, and the caller needs the same role. It can fail with that route’s errors. The same action gives the same proposal.',
+    body: proposalRequestSchema,
+    reply: proposedSchema,
+    status: 201,
+    problems: ['proposal_unnecessary', 'too_many_proposals', 'act_unfit', 'act_replayed', 'act_expired', 'deployment_unknown'],
+    // The handler requires an editor of the deployment that the signed action names.
+    access: allow.builders,
+    // A transfer is checked by asking the nodes, which must not happen inside a transaction.
+    audit: { title: 'Propose an action', isExternal: true, describe },
+  }),
+  listProposals: defineRoute('GET', 'deployments/{id}/proposals', {
+    tag,
+    summary: 'Lists a deployment’s open proposals, oldest first.',
+    params: deploymentParams,
+    reply: proposals.proposalListSchema,
+    access: allow.deployment.viewers,
+  }),
+  getProposal: defineRoute('GET', 'proposals/{id}', {
+    tag,
+    summary: 'Returns a proposal with what an approver needs to judge it; needs no session.',
+    params: proposals.proposalParams,
+    reply: proposals.proposalDetailsSchema,
+    problems: ['proposal_unknown', 'proposal_busy'],
+    access: allow.anybody,
+  }),
+  approveProposal: defineRoute('POST', 'proposals/{id}/approvals', {
+    tag,
+    summary: 'Adds an approver’s signature, and applies the action once it has enough; needs no session.',
+    params: proposals.proposalParams,
+    body: proposals.approvalRequestSchema,
+    maxBodyBytes: MAX_APPROVAL_BYTES,
+    reply: proposals.proposalSchema,
+    problems: ['proposal_unknown', 'proposal_busy', 'proposal_ended', 'approval_invalid', 'bad_address'],
+    access: allow.anybody,
+    // The handler writes the entries, because an approver need not be a member.
+    audit: null,
+  }),
+  withdrawProposal: defineRoute('DELETE', 'proposals/{id}', {
+    tag,
+    summary: 'Withdraws a proposal. The caller must be its proposer, its signed-in owner, or an admin of the installation.',
+    params: proposals.proposalParams,
+    reply: proposals.proposalSchema,
+    problems: ['proposal_unknown', 'proposal_ended'],
+    access: allow.builders,
+    audit: { title: 'Withdraw a proposal', describe },
+  }),
+} as const

@@ -1,0 +1,14 @@
+import type { Proposal } from '@/app/_schemas'
+import { withBasePath } from '@/app/_ui/base-path'
+import type { ProposalView } from '@/engine/server'
+import { withoutNodeHosts } from '../access/node-hosts'
+import { installation } from '../installation'
+
+/** Returns a proposal with its link. The reply may be public, so its problem names no RPC node. */
+export function presentProposal(proposal: ProposalView, { url, headers }: Request): Proposal {
+  const protocol = headers.get('x-forwarded-proto')?.startsWith('https') ? 'https' : 'http'
+  const base = installation().settings.publicUrl ?? `${protocol}://${headers.get('host') ?? new URL(url).host}`
+  const { id, deployment, name, signed, approvers, status, problem, result, createdMs } = proposal
+  const link = `${new URL(base).origin}${withBasePath(`/approve/${id}`)}`
+  return { id, url: link, deployment, name, signed, approvers, status, problem: withoutNodeHosts(problem), result, createdMs }
+}

@@ -1,0 +1,68 @@
+import type { Hex } from 'viem'
+import type { ActProposalRecord } from '../../../adapters/prisma/store'
+import { retryKey } from '../../../protocol/attest/retry'
+import { actHash } from '../../../protocol/deploy/transfer'
+import { runIdOf } from '../../../protocol/observe/witness'
+import { actKey } from '../../../protocol/schedule/due'
+import type { CaseDeps } from '../deps'
+
+export type ProposalStatus = 'pending' | 'approved' | 'applied' | 'failed' | 'outdated' | 'expired' | 'withdrawn'
+
+/** A proposal as callers see it. `signed` has the approvals so far. */
+export interface ProposalView
+  extends Pick<
+    ActProposalRecord,
+    'id' | 'deployment' | 'name' | 'workflowId' | 'signed' | 'approvers' | 'proposer' | 'createdMs' | 'problem' | 'baseVersion'
+  > {
+  status: ProposalStatus
+  /** The version in force after the applied act, and the run that it started. */
+  result: { version: number; runId?: Hex } | null
+}
+
+/** The errors after which the same act would be refused again. */
+const PERMANENT_CODES = new Set(['act_unfit', 'act_replayed', 'act_foreign', 'bundle_altered', 'retry_refused'])
+
+const NOT_APPLIED = {
+  code: 'proposal_unapplied',
+  message: 'The action has all its approvals, but has not been applied yet.',
+  remedy: 'If that does not change within a minute, send one of the approvals again.',
+}
+
+/** Derives a proposal’s status. It is not stored, so a crash cannot leave it at odds with the stored act. */
+export function statusOf(record: ActProposalRecord, nowMs: number): ProposalStatus {
+  const { signed, usedBy, current, problem } = record
+  if (usedBy && actHash(usedBy) === actHash(signed.act)) return 'applied'
+  if (record.isWithdrawn) return 'withdrawn'
+  if (usedBy || (current && (current.isClosed || current.version !== record.baseVersion || current.actNonce > signed.act.nonce)))
+    return 'outdated'
+  if (problem && PERMANENT_CODES.has(problem.code)) return 'failed'
+  if (signed.act.expiryMs <= nowMs) return 'expired'
+  return record.approvals.length >= record.approvers.threshold ? 'approved' : 'pending'
+}
+
+/** Whether a proposal with this status can still be applied. */
+export const isOpen = (status: ProposalStatus): boolean => status === 'pending' || status === 'approved'
+
+export async function viewProposal({ store, clock }: Pick<CaseDeps, 'store' | 'clock'>, record: ActProposalRecord): Promise<ProposalView> {
+  const { id, deployment, name, workflowId, approvers, proposer, createdMs, baseVersion, approvals } = record
+  const { act } = record.signed
+  const status = statusOf(record, clock.nowMs())
+  const isUnapplied = status === 'approved' && act.action !== 'transfer'
+  const triggerKey = act.action === 'run' ? actKey(act.nonce) : act.action === 'retry' ? retryKey(act) : undefined
+  return {
+    ...{ id, deployment, name, workflowId, approvers, proposer, createdMs, baseVersion, status },
+    signed: { ...record.signed, ...(approvals.length > 0 && { approvals }) },
+    problem: isUnapplied || status === 'failed' ? (record.problem ?? NOT_APPLIED) : null,
+    result:
+      status === 'applied'
+        ? { version: await store.versionAfter(deployment, act.nonce), ...(triggerKey && { runId: runIdOf(deployment, triggerKey) }) }
+        : null,
+  }
+}
+
+/** Returns the open proposals of a deployment, oldest first. */
+export async function listOpenProposals(deps: Pick<CaseDeps, 'store' | 'clock'>, deployment: Hex): Promise<ProposalView[]> {
+  const nowMs = deps.clock.nowMs()
+  const records = await deps.store.listActProposals({ deployment }, nowMs)
+  return Promise.all(records.filter((record) => isOpen(statusOf(record, nowMs))).map((record) => viewProposal(deps, record)))
+}
