@@ -65,7 +65,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
   const built = await withSeals(buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains }), running?.terms, request)
   const changes = listChanges(running, { name, bundle, terms: built })
-  const plan = { deployment, signature: running?.signature, terms: built, changes, enclaves: await checkEnclaves(client, built, choices) }
+  const plan = { deployment, signature: running?.signature, terms: built, changes, enclaves: await checkEnclaves(client, built, request) }
   if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }
 
   const { bundleId, stakePha, enclave: _, ...quoted } = built

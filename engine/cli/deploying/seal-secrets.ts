@@ -14,6 +14,7 @@ import type { Client } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { secretNeeds } from '../../workflow/bundle/secret-needs'
 import { UsageError } from '../command'
+import type { EnclaveCheck } from '../enclave/verify-operators'
 import { readSecretInput } from '../node/options'
 import { type Change, sealSubject } from './list-changes'
 import type { TermsOverrides } from './options'
@@ -76,8 +77,17 @@ export async function withSeals(
   return { ...terms, sealed }
 }
 
-/** Returns the verified keys to which a version’s secrets are sealed. @throws {Fault} `sealing_key_invalid`. */
-async function findRecipients(client: Pick<Client, 'listNodeOperators'>, terms: DeploymentTerms): Promise<Recipient[]> {
+/**
+ * Returns the verified keys to which a version’s secrets are sealed. Under an enclave policy, those are only the keys inside the quotes.
+ * @throws {Fault} `sealing_key_invalid`.
+ */
+async function findRecipients(
+  client: Pick<Client, 'listNodeOperators'>,
+  terms: DeploymentTerms,
+  enclaves?: EnclaveCheck,
+): Promise<Recipient[]> {
+  if (enclaves) return enclaves.operators
+  if (terms.enclave) throw new Error('A secret cannot be sealed before the operators’ quotes have been verified.')
   return verifyRecipients(operatorsOf(terms) ?? [], (await client.listNodeOperators()).operators)
 }
 
@@ -88,6 +98,7 @@ interface SealedParts {
   hints?: string[]
   act: OwnerAct | undefined
   ciphertexts?: SealCiphertexts[]
+  enclaves?: EnclaveCheck | undefined
 }
 
 /** Seals the requested secrets for a plan’s action. It is the last step before signing, because a seal can be bound to all other terms. */
@@ -99,10 +110,12 @@ export async function sealPlan<Plan extends SealedParts>(
   const { act } = plan
   if (!request || !act || !('terms' in act)) return plan
   const { names, readValue } = request
-  const recipients = await findRecipients(client, act.terms)
+  const recipients = await findRecipients(client, act.terms, plan.enclaves)
   const hints = [
     ...(plan.hints ?? []),
-    `Each of the operators can read ${names.join(', ')}. The installation cannot, but it reads every response. Use a read-only key.`,
+    plan.enclaves
+      ? `Only the keys in the verified quotes can open ${names.join(', ')}. The installation reads every response. Use a read-only key.`
+      : `Each of the operators can read ${names.join(', ')}. The installation cannot, but it reads every response. Use a read-only key.`,
     act.terms.approvers
       ? 'Approvers cannot see whose key is sealed. Send them the seal’s hash by another channel.'
       : 'This version has no approvers, so the owner’s key alone can make later versions use the sealed key.',

@@ -34,9 +34,17 @@ export async function readEnclaveChoices({ enclave, collateral }: { enclave?: st
 }
 
 /** Verifies all operators’ quotes if the terms have a policy. Only then is the verifier loaded. @throws {Fault} `act_unfit`, `enclave_…`. */
-export async function checkEnclaves(client: Client, terms: DeploymentTerms, choices: EnclaveChoices): Promise<EnclaveCheck | undefined> {
+export async function checkEnclaves(
+  client: Client,
+  terms: DeploymentTerms,
+  { choices, seal }: { choices: EnclaveChoices; seal?: object | undefined },
+): Promise<EnclaveCheck | undefined> {
   if (!terms.enclave && choices.collateral) throw new UsageError('--collateral needs an enclave policy. Add --enclave FILE.')
   if (!terms.enclave) return undefined
+  if (seal && !choices.enclave)
+    throw new UsageError(
+      'This deployment has an enclave policy. --seal needs --enclave FILE, so that the installation cannot choose the policy.',
+    )
   checkEnclaveTerms(terms)
   const { verifyOperators } = await import('./verify-operators')
   return verifyOperators(client, operatorsOf(terms) ?? [], terms.enclave, choices.collateral)

@@ -9,12 +9,14 @@ import { bricks } from '../../../bricks'
 import { serveCollateral, serveGuestAgent } from '../../adapters/intel/services.fixture'
 import { createTestVendor, TEST_POLICY } from '../../adapters/intel/test-vendor.fixture'
 import * as verifier from '../../adapters/intel/verify-quote'
+import { createStore } from '../../adapters/prisma/store'
 import { QUOTES_NOT_CHECKED } from '../../analysis/dry-run/verify/quotes'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { LOCAL_CHAIN } from '../../host/node/chains'
 import { openNodeHub } from '../../host/node/installation.fixture'
 import type { EvidenceEnclave } from '../../protocol/enclave/claim'
 import { sealEvidence } from '../../protocol/record/evidence'
+import { loadContent } from '../../runtime/publishing/load-content'
 import { feedGraph, untilEnded } from '../../runtime/testing/installation.fixture'
 import { verifyRun } from '../../sdk/run/verify'
 import { catalogueOf } from '../../workflow/compile/resolve'
@@ -22,11 +24,14 @@ import { serveApi } from '../deploying/api.fixture'
 import { readKey } from '../deploying/read-key'
 import { main } from '../main'
 
+const KEY = `exchange-${randomBytes(12).toString('hex')}`
 const WAIT = { timeout: 120_000 }
 // A node in an enclave reaches no private host, so the source is the demo market.
-const SOURCE = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
+const SOURCE = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker?key={secret:API_KEY}'
 
-test('four nodes behind a guest agent settle a run whose evidence verifies with its quotes', { timeout: 600_000 }, async () => {
+test('four nodes behind a guest agent settle a run with a sealed key, and its evidence verifies with its quotes', {
+  timeout: 600_000,
+}, async () => {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-enclaves-'))
   function save(name: string, content: unknown): string {
     writeFileSync(path.join(folder, name), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o600 })
@@ -39,17 +44,21 @@ test('four nodes behind a guest agent settle a run whose evidence verifies with 
   const socket = path.join(folder, 'agent.sock')
   const [agent, service] = await Promise.all([serveGuestAgent(socket, vendor.quote), serveCollateral(() => vendor.collateral)])
   vi.stubEnv('PHAT_COLLATERAL_URL', service.origin)
+  vi.stubEnv('PHAT_SECRET_API_KEY', KEY)
   const installation = await serveInstallation({ isRunning: false })
   const { engine, settings, anvil } = installation
   let swapped: unknown
   const api = await serveApi(async (operation, reply) => {
     const response = await reply()
+    // The signed sealing keys are hidden, so the secret can only be sealed to the keys inside the quotes.
+    if (operation === 'listNodeOperators') return Response.json({ operators: [], pool: null })
     return swapped && operation === 'readOperator' ? Response.json({ ...(await response.json()), enclave: swapped }) : response
   })
+  const store = createStore(settings.databaseUrl, { connections: 1 })
   const hub = await openNodeHub(installation)
   onTestFinished(async () => {
     api.close()
-    await hub.close().finally(() => Promise.all([installation.close(), agent.close(), service.close()]))
+    await Promise.all([hub.close(), store.close()]).finally(() => Promise.all([installation.close(), agent.close(), service.close()]))
     rmSync(folder, { recursive: true })
   })
 
@@ -76,6 +85,7 @@ test('four nodes behind a guest agent settle a run whose evidence verifies with 
   })
   const deploy = (...args: string[]) => phat('deploy', workflow, ...args)
   const terms = [
+    ...['--seal', 'API_KEY', '--approver', 'none'],
     ...nodes.flatMap(({ name, address }) => ['--operator', `${name}=${address}`]),
     '--controller',
     `${LOCAL_CHAIN}=0x${'11'.repeat(20)}`,
@@ -95,6 +105,8 @@ test('four nodes behind a guest agent settle a run whose evidence verifies with 
   if (evidence.format !== 'phat.evidence/7') throw new Error(`The evidence has the format ${evidence.format}.`)
   const { enclaves = [], ...withoutQuotes } = evidence
   const file = save('evidence.json', evidence)
+  expect(JSON.stringify(evidence)).toContain('{secret:API_KEY}')
+  expect(JSON.stringify([evidence, printed, nodes.map((node) => node.log())])).not.toContain(KEY)
   expect(await main(['verify', file])).toBe(0)
   expect(printed).toContainEqual(expect.stringMatching(/^ok .*enclave policy: Program 0xabab.* UpToDate .* the key of \w, \w, \w/))
   const inBrowser = await verifyEvidence(evidence, catalogueOf(bricks))
@@ -110,7 +122,15 @@ test('four nodes behind a guest agent settle a run whose evidence verifies with 
   expect(await refusalOf(withoutQuotes)).toContain('must list exactly the operators')
   expect(await refusalOf(withFirst({ claim: enclaves[1]?.claim ?? null }))).toContain('enclave_key')
   expect(await refusalOf(withFirst({ claim: null }))).toContain('enclave_missing')
+  const publication = { kind: 'evidence', subject: run.id, deploymentId: deployment.id, version: 1 } as const
+  await expect(loadContent({ store, collectEvidence: async () => withFirst({ collateral: null }) }, publication)).rejects.toMatchObject({
+    code: 'enclave_collateral',
+    retry: true,
+  })
   expect(await refusalOf(withFirst({ collateral: null }))).toContain('had not been able to fetch Intel’s collateral')
+
+  await deploy(...terms)
+  expect(printed.slice(-3).join()).toContain('--seal needs --enclave FILE')
 
   // A dry run checks all operators again, with the policy that the running version has.
   expect(await deploy('--dry-run')).toMatchObject({ ok: true, action: 'none' })
