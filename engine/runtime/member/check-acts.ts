@@ -5,7 +5,7 @@ import { termsHash } from '../../protocol/deploy/terms'
 import { actHash, isPausing } from '../../protocol/deploy/transfer'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { MemberDeps } from './deps'
-import { storeKeyChanges } from './key-changes'
+import { checkReplacedVersion, newestTermsNonce, storeKeyChanges } from './key-changes'
 import { refuse } from './refuse'
 import { verifyOwner } from './verify-terms'
 
@@ -81,22 +81,14 @@ export async function bindNonce(
 ) {
   const { nonce } = signed.act
   async function store() {
-    await checkReplacedVersion(deployment, worker, signed.act, journal)
+    if ('replaces' in signed.act) {
+      const newest = await newestTermsNonce(deployment, worker, journal)
+      if (newest < nonce) checkReplacedVersion(signed.act, newest)
+    }
     return contentOf((await journal.storeAct(deployment, worker, signed, clock.nowMs())).act)
   }
   if ((await boundNonces(journal).once(`${deployment}/${worker}/${nonce}`, store)) !== contentOf(signed.act))
     throw refuse(`The owner has signed a different action with the same number, ${nonce}.`, LOST_ACT_REMEDY)
-}
-
-/** Approvers approve a change from one version. A coordinator must not withhold it, and use it later to undo the versions since. */
-async function checkReplacedVersion(deployment: Hex, worker: Hex, act: OwnerAct, journal: MemberDeps['journal']) {
-  if (act.action !== 'upgrade' || !act.replaces) return
-  const newest = (await journal.newestAct(deployment, worker, ['deploy', 'upgrade']))?.act.nonce ?? 0
-  if (act.replaces.nonce < newest && newest < act.nonce)
-    throw refuse(
-      `The version was approved as a change from action ${act.replaces.nonce}, which action ${newest} has replaced.`,
-      LOST_ACT_REMEDY,
-    )
 }
 
 async function recordSeenActs(

@@ -92,15 +92,20 @@ test('a second deploy act with the deployment’s id does not remove the approve
   expect(await serve(first, nodeDeps())).toBe('The action is not among the deployment’s key changes.')
 })
 
-test('the owner alone can pause, but not resume, close or start a run', async () => {
+test('the owner alone can pause, but not resume or close', async () => {
   const deps = await afterServing(guarded)
   const after = (newestAct) => serve({ ...guarded, newestAct }, deps)
   expect(await after(actOf(guarded, 'pause', 6))).toBe('The owner has paused this deployment.')
   expect(await after(actOf(guarded, 'resume', 7))).toBe(NEEDS(0))
   expect(await after(actOf(guarded, 'close', 7))).toBe(NEEDS(0))
   expect(await after(approvedBy(actOf(guarded, 'resume', 7), 'A', 'C'))).toBe(ACCEPTED)
-  const run = (nonce) => verdictOf(verifyOwner(actOf(guarded, 'run', nonce).act, actOf(guarded, 'run', nonce), guarded.deployment, deps))
-  expect([await run(8), await run(4)]).toEqual([NEEDS(0), IGNORES(5)])
+})
+
+test.each(['run', 'close'])('no nonce lets the owner alone %s', async (action) => {
+  const verdicts = [4, 5, 6]
+    .map((nonce) => actOf(guarded, action, nonce))
+    .map((signed) => verdictOf(verifyOwner(signed.act, signed, guarded.deployment, nodeDeps())))
+  expect(await Promise.all(verdicts)).toEqual([IGNORES(5), 'The action is not among the deployment’s key changes.', NEEDS(0)])
 })
 
 test('a state counts only under earlier terms that the key change lists, even on a new node', async () => {
@@ -131,8 +136,15 @@ test('a key change cannot be left out of the middle of the list', async () => {
 test('an approved version that was withheld cannot undo a later one', async () => {
   const deps = await afterServing(next(guarded, 6, { stakePha: 7 }, AB))
   expect(await serve(next(guarded, 99, {}, AB), deps)).toBe(
-    'The version was approved as a change from action 5, which action 6 has replaced.',
+    'Action 99 was approved as a change from action 5, which action 6 has replaced.',
   )
+})
+
+test('nor can an approved key change that was withheld, but a replacement of the owner can', async () => {
+  const deps = await afterServing(next(guarded, 7, { stakePha: 7 }, AB))
+  const withoutApprovers = next(guarded, 6, { approvers: undefined }, AB)
+  expect(await serve(next(withoutApprovers, 8), deps)).toBe('Action 6 was approved as a change from action 5, which action 7 has replaced.')
+  expect(await serve(next(guarded, 0, {}, { ...AB, owner: keyOf('new owner').address }), deps)).toBe(ACCEPTED)
 })
 
 test('a node learns of a key change that its policy refuses, but only for a deployment that it serves', async () => {

@@ -3,9 +3,9 @@
 import type { Hex } from 'viem'
 import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
-import type { SignedAct } from '../../protocol/deploy/act'
+import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../protocol/deploy/approvers/authorize'
-import { headOf, isPrefixOf } from '../../protocol/deploy/approvers/key-changes'
+import { formerOwnerOf, headOf, isPrefixOf } from '../../protocol/deploy/approvers/key-changes'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
 import type { MemberDeps } from './deps'
 import { holderOf } from './identity'
@@ -30,6 +30,7 @@ export const storedKeyChanges = async (id: Hex, deps: KeyChangeDeps): Promise<Si
 export async function storeKeyChanges({ id, keyChanges }: Deployment, deps: KeyChangeDeps): Promise<void> {
   if (!keyChanges) return
   await stored(deps.journal).once(`${id}/${holderOf(deps)}/${headOf(keyChanges)}`, async () => {
+    await checkNextKeyChange(id, keyChanges, deps)
     await deps.journal.keep(id, holderOf(deps), 'keyChanges', { rank: [keyChanges.length, 0], content: keyChanges }, deps.clock.nowMs())
     // The first write wins, so a concurrent task may have stored another list.
     if (!isPrefixOf(keyChanges, await storedKeyChanges(id, deps))) throw otherKeysRefusal()
@@ -64,6 +65,30 @@ async function newestKeyChanges(deployment: Deployment, deps: KeyChangeDeps): Pr
   // A node that serves the deployment must learn of a key change even if its policy then refuses the new owner or terms.
   if (!deps.node || (await deps.journal.newestAct(id, holderOf(deps)))) await storeKeyChanges(deployment, deps)
   return presented
+}
+
+/** Returns the nonce of the newest terms in a worker’s journal, or -1. */
+export const newestTermsNonce = async (id: Hex, worker: Hex, journal: KeyChangeDeps['journal']): Promise<number> =>
+  (await journal.newestAct(id, worker, ['deploy', 'upgrade']))?.act.nonce ?? -1
+
+/**
+ * Approvers approve a change from one version, so a coordinator must not withhold it and later undo the versions since. Replacing the owner
+ * is exempt, because a thief could otherwise prevent that with a version of which the approvers do not know that it is in force.
+ * @throws {Fault} `task_refused`.
+ */
+export function checkReplacedVersion(act: OwnerAct, newestNonce: number): void {
+  if (act.action !== 'upgrade' || !act.replaces || formerOwnerOf(act) || act.replaces.nonce >= newestNonce) return
+  throw refuse(
+    `Action ${act.nonce} was approved as a change from action ${act.replaces.nonce}, which action ${newestNonce} has replaced.`,
+    RECOVER_REMEDY,
+  )
+}
+
+async function checkNextKeyChange(id: Hex, keyChanges: readonly SignedAct[], deps: KeyChangeDeps) {
+  // The terms are read first, because a concurrent task stores its key changes before its terms.
+  const newestNonce = await newestTermsNonce(id, holderOf(deps), deps.journal)
+  const next = keyChanges[(await storedKeyChanges(id, deps)).length]
+  if (next) checkReplacedVersion(next.act, newestNonce)
 }
 
 const otherKeysRefusal = (): Fault => refuse('The worker knows other approvers for this deployment than the task shows.', RECOVER_REMEDY)

@@ -142,7 +142,7 @@ async function verifyTrigger(
   if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The signed action was not valid at the run’s time.')
   await verifyOwner(act, run.act, deployment, deps, isPast)
   if (!retryAct) return trigger
-  await verifyRetry(task, retryAct, deps)
+  await verifyRetry(task, retryAct, terms, deps)
   // The owner starts a retry, whatever the workflow’s trigger is.
   return { ...trigger, delivery: null, watch: null }
 }

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord } from '../../interfaces'
+import { explainUntrustedSigners, signersOfRetried } from '../../protocol/attest/check-retry'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
@@ -93,6 +94,8 @@ async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: Loaded
     throw refused('The newest version has Perform once, which makes the call itself if it is due.', 'Dismiss the item.')
   if (operatorsOf(terms) && !operatorsOf(old.terms))
     throw refused('Simulated workers signed the call, and operators cannot verify their signatures.', BY_HAND)
+  const distrust = explainUntrustedSigners(input, signersOfRetried(input, deps.recover), { ...deployment, terms })
+  if (distrust) throw refused(distrust, BY_HAND)
   if (!(await supportsQueues(deps, terms)))
     throw refused('Too few of the operators’ nodes can sign a call again.', 'Ask the operators to upgrade Phat Bricks.')
 }

@@ -86,6 +86,9 @@ async function checkRunAct({ evidence: { run, deployment } }: Replay, signed: Si
   assertEqual('run.act.act.owner', act.owner, deployment.owner)
   assertEqual('run.act.act.deployment', act.deployment, deployment.id)
   await authorize(signed, deployment)
+  const lastKeyChange = 'keyChanges' in deployment ? deployment.keyChanges?.at(-1) : undefined
+  if (lastKeyChange && act.nonce < lastKeyChange.act.nonce)
+    throwDifference('run.act precedes a change of the deployment’s approvers or owner.')
 }
 
 /** Checks a run that signs a call again. From here on, its replay has no steps. */

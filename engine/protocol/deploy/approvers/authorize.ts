@@ -54,7 +54,8 @@ export function checkAgainstKeys(signed: SignedAct, keys: DeploymentKeys): void 
   checkNonce(act, before)
   if (act.action === 'upgrade' && (approversOf(before) === undefined) !== (act.replaces === undefined))
     throw unfitFault('A new version must name the version that it replaces if the deployment has approvers, and only then.')
-  if (isKeyChange(act)) {
+  // Another act with a key change’s nonce would be judged by the keys before that change, and yet not be older than it.
+  if (isKeyChange(act) || next?.act.nonce === act.nonce) {
     if (!next || actHash(next.act) !== actHash(act)) throw unfitFault('The action is not among the deployment’s key changes.')
     return
   }

@@ -3,10 +3,12 @@ import { expect, test } from 'vitest'
 import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { digestOfReport, withBigints } from '../../../protocol/attest/families'
 import { retryKey } from '../../../protocol/attest/retry'
+import { pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { NO_DRAW } from '../../runs/state'
+import { approvedBy, TWO_OF_THREE } from '../../testing/approvers.fixture'
 import { messageGraph } from '../../testing/webhook.fixture'
 import { evaluateProposal } from '../evaluate-proposal'
-import { ACCEPTED, CHAIN, keyAt, NOW_MS, nodeDeps, OPERATORS, STRANGER, verdictOf, word } from '../fake-deps.fixture'
+import { ACCEPTED, addressesOf, CHAIN, keyAt, NOW_MS, nodeDeps, OPERATORS, STRANGER, verdictOf, word } from '../fake-deps.fixture'
 import { observeAsMember } from '../observe'
 import {
   actOf,
@@ -122,4 +124,16 @@ test('a member refuses a retry of a report on a chain that it cannot read', asyn
   const signatures = OPERATORS.map((address) => keyAt(address).sign(digestOfReport(report, { chain: 'eip155:1', anchor: ANCHOR_ADDRESS })))
   const task = withRun(retry, { input: { ...input, chain: 'eip155:1', signatures } })
   expect(await verdictOf(observeAsMember(task, nodeDeps()))).toBe('This worker has no RPC URL for eip155:1.')
+})
+
+test('a call from before the approvers is signed again only if a quorum of the current operators signed it', async () => {
+  const former = addressesOf('One', 'Two', 'Three', 'Four')
+  const formerTerms = upgradeOf(named, 2, { committee: { operators: former.map((address) => ({ name: 'Former', address })) } })
+  const keyChange = { previous: null, earlierActs: [named.signedAct, formerTerms].map(pinOf) }
+  const signedAct = signAct({ ...upgradeOf(named, 3, { approvers: TWO_OF_THREE }).act, keyChange })
+  const guarded = { ...retry, signedAct, deployment: { ...named.deployment, keyChanges: [signedAct] } }
+  const verifyInput = (old) => verify(withRun(guarded, { input: old, act: approvedBy(signAct(act), 'A', 'B') }))
+  expect(await verifyInput(input)).toBe(ACCEPTED)
+  const forged = { ...inputOf({}, former), committee: { signedAct: formerTerms, ...NO_DRAW } }
+  expect(await verifyInput(forged)).toContain('not by a quorum of its current operators')
 })

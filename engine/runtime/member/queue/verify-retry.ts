@@ -1,7 +1,7 @@
 import type { MemberTask } from '../../../interfaces'
-import { explainInvalidRetry, signersOfRetried } from '../../../protocol/attest/check-retry'
+import { explainInvalidRetry, explainUntrustedSigners, signersOfRetried } from '../../../protocol/attest/check-retry'
 import { retryInputSchema } from '../../../protocol/attest/retry'
-import type { RetryAct } from '../../../protocol/deploy/act'
+import type { DeploymentTerms, RetryAct } from '../../../protocol/deploy/act'
 import { quorumOfTerms } from '../../../protocol/deploy/terms'
 import { isLost } from '../../runs/lost-call'
 import { targetReaderOf } from '../../runs/target-reader'
@@ -11,7 +11,12 @@ import { missingChainRefusal, refuse } from '../refuse'
 import { verifyTerms } from '../verify-terms'
 
 /** Verifies that a retry repeats the call that the owner named, and that a quorum of this deployment had signed it. @throws {Fault} `task_refused`. */
-export async function verifyRetry({ run, deployment }: MemberTask, act: RetryAct, deps: MemberDeps): Promise<void> {
+export async function verifyRetry(
+  { run, deployment }: MemberTask,
+  act: RetryAct,
+  currentTerms: DeploymentTerms,
+  deps: MemberDeps,
+): Promise<void> {
   const { data: input } = retryInputSchema.safeParse(run.input)
   if (!input) throw refuse('The run does not hold the report that it signs again.')
   const reason = explainInvalidRetry(act, run.triggerKey, input)
@@ -21,6 +26,8 @@ export async function verifyRetry({ run, deployment }: MemberTask, act: RetryAct
   const signers = signersOfRetried(input, deps.recover).filter((signer) => members.has(signer))
   const { q } = quorumOfTerms(terms)
   if (signers.length < q) throw refuse(`Only ${signers.length} of ${q} members signed the old report.`)
+  const distrust = explainUntrustedSigners(input, signers, { ...deployment, terms: currentTerms })
+  if (distrust) throw refuse(distrust)
 }
 
 /** Verifies on chain that a retry’s old report was not delivered, and never can be. @throws {Fault} `task_refused`, `retry_too_early`. */

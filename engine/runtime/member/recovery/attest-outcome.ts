@@ -3,7 +3,7 @@ import type { Agreement } from '../../../protocol/agree/agreement'
 import { type Attestation, OUTCOME_SLOT } from '../../../protocol/attest/attestation'
 import { isStateful } from '../../runs/state'
 import { signOnce } from '../attest'
-import { checkNewestTerms } from '../check-acts'
+import { bindNonce, checkNewestTerms } from '../check-acts'
 import { bindSighting } from '../check-sighting'
 import type { NodeDeps } from '../deps'
 import { evaluateProposal } from '../evaluate-proposal'
@@ -25,6 +25,8 @@ export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement,
   const { agreement, outcome, catalogue, bundle, trigger } = evaluated
   if (!isStateful(catalogue, bundle)) throw refuse('The workflow has no state to prove.')
   checkObservationAge(agreement, deps.node.journalSinceMs)
+  // A state names its terms only by their nonce, so other terms with the same nonce must not produce one.
+  await bindNonce(deployment.id, signer.address, signedAct, deps)
   // Observations do not include the terms. Old ones under newer terms would give an old state a rank above the current one.
   const position = positionOf(task, evaluated)
   const order = compareWithLog(position, await deps.journal.latestStateEntry(deployment.id, signer.address))

@@ -41,7 +41,7 @@ export async function notifyNodeOfAct(signed: SignedAct, deps: NotifyDeps): Prom
   if (isSuperseded) return { deployment, isNewest: false }
   if (act.action === 'transfer') await recordTransfer({ ...signed, act }, deps)
   await bindNonce(deployment, address, signed, deps)
-  if (formerOwnerOf(act)) await keepUnderNewOwner(signed, keys, deps)
+  if (isKeyChange(act)) await keepWithSameBundle(signed, keys, deps)
   const presentedNonces = { act: act.nonce, terms: 'terms' in act ? act.nonce : 0 }
   const seen = await deps.journal.see(deployment, address, presentedNonces, deps.clock.nowMs())
   return { deployment, isNewest: seen.act === act.nonce }
@@ -61,8 +61,8 @@ async function keysAfter(signed: SignedAct, id: Hex, known: SignedAct, deps: Not
   return keys
 }
 
-/** Lets the new owner recover the deployment even if its installation withholds the replacement. The node has only the bundle that it ran. */
-async function keepUnderNewOwner(signedAct: SignedAct, keys: Keys, { journal, clock, node }: NotifyDeps) {
+/** Keeps a key change as the newest version, so that the deployment can be recovered if its installation withholds it. The node has only the bundle that it ran. */
+async function keepWithSameBundle(signedAct: SignedAct, keys: Keys, { journal, clock, node }: NotifyDeps) {
   const { act } = signedAct
   const [version] = await journal.kept(keys.id, node.signer.address, 'version', 1)
   const kept = version?.content.signedAct.act
