@@ -1,5 +1,12 @@
 import * as z from 'zod'
-import { sealCiphertextsSchema, signedActSchema, signedRecoveryRequestSchema, signedTransferSchema, transferActSchema } from '@/engine/core'
+import {
+  keyChangesSchema,
+  sealCiphertextsSchema,
+  signedActSchema,
+  signedRecoveryRequestSchema,
+  signedTransferSchema,
+  transferActSchema,
+} from '@/engine/core'
 import { deploymentStatusSchema } from '@/engine/protocol/record/statuses'
 import { evmAddress, graphInput, hex32, timeMs, workflowId } from './ids'
 import { proposalSchema } from './proposals'
@@ -36,6 +43,9 @@ const recoverableSchema = transferActSchema
     id: hex32,
     name: z.string(),
     signedAct: signedActSchema.meta({ description: 'The deploy or upgrade action that stays in force.' }),
+    keyChanges: keyChangesSchema
+      .optional()
+      .meta({ description: 'The actions that set its approvers and owners. Absent if there are none.' }),
     home: z.string().meta({ description: 'The id of the installation that the nodes serve it for now.' }),
     existsHere: z.boolean().meta({ description: 'Whether this installation has an outdated copy of it, as after a restore.' }),
     lastRunMs: timeMs.nullable(),

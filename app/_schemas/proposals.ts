@@ -43,6 +43,9 @@ const comparedVersionSchema = z.object({
 /** `GET proposals/{id}`: a proposal with what an approver needs to judge it. */
 export const proposalDetailsSchema = proposalSchema.extend({
   signedAct: signedActSchema.meta({ description: 'The deploy or upgrade action that was in force when this one was proposed.' }),
+  keyChanges: z
+    .array(signedActSchema)
+    .meta({ description: 'The actions that had set the approvers and owners, which verify `signedAct`.' }),
   comparison: z
     .object({ before: comparedVersionSchema, after: comparedVersionSchema })
     .nullable()

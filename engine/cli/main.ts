@@ -19,6 +19,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./commands/verify') },
   deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./commands/deploy') },
   deployments: { summary: 'List and control deployments and their open items', load: () => import('./commands/deployments') },
+  approve: { summary: 'Show what a proposal changes, and sign it as an approver', load: () => import('./commands/approve') },
   recover: {
     summary: 'Recover deployments from their operators’ nodes, after a loss or a restore',
     load: () => import('./commands/recover'),
@@ -54,7 +55,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
 export const GROUPS: Record<string, string[]> = {
   'Get started': ['init', 'start'],
   'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'confirm', 'brick', 'eval', 'mcp'],
-  'For deployment owners': ['deploy', 'deployments', 'runs', 'secrets', 'recover'],
+  'For deployment owners': ['deploy', 'deployments', 'approve', 'runs', 'secrets', 'recover'],
   'For auditors and researchers': ['verify', 'offences', 'network'],
   'For node operators': ['node'],
   'For admins of an installation': [
@@ -102,7 +103,7 @@ function usage(): string {
   ].join('\n')
 }
 
-/** Runs one command line and gives its exit code: 0 ok, 1 diagnostics or a difference, 2 usage, 3 refused. */
+/** Runs one command line and gives its exit code: 0 ok, 1 diagnostics or a difference, 2 usage, 3 refused, 4 only proposed. */
 export const main = (argv: readonly string[]): Promise<number> => withSafeConsole(() => runCommand(argv))
 
 async function runCommand(argv: readonly string[]): Promise<number> {

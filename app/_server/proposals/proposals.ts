@@ -59,8 +59,8 @@ export async function listProposals({ params: { id } }: Call<'listProposals'>, r
 /** Returns a proposal with the versions that it compares. */
 export async function getProposal({ params: { id } }: Call<'getProposal'>, request: Request): Reply<'getProposal'> {
   const proposal = await findWithinLimit('read', id, request)
-  const { termsAct, version } = await installation().getProposalContent(id)
-  const shown = { ...presentProposal(proposal, request), signedAct: termsAct }
+  const { termsAct, keyChanges = [], version } = await installation().getProposalContent(id)
+  const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges] }
   if (!version?.drawing) return { ...shown, comparison: null, rehearsal: null, noRehearsal: null }
   const db = database()
   const { graph, bundleId } = await findVersionGraph(db, proposal.deployment, proposal.baseVersion)

@@ -78,6 +78,8 @@ These options set the deployment’s terms, which are the settings that the owne
                                  The value comes from PHAT_SECRET_NAME, a prompt or standard input
                                  It needs every --operator, and every --approver with --approvals, or --approver none
                                  It always signs a new version. Later versions keep the seal while their operators and hosts stay the same
+  --approver ADDRESS|none        a Polkadot or Ethereum key that must approve later changes; repeat it for the whole list, or give none
+  --approvals M                  how many of the approvers must sign
   --stake PHA                    the stake in test PHA (default: 1000)
   --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers to contracts’ requests)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
@@ -92,7 +94,8 @@ These options set the deployment’s terms, which are the settings that the owne
 
 Warnings are printed before signing, the most harmful first. They stop the command only if an upgrade would stop writing a feed, or would discard state.
 If you pass --controller, --history or --state-from, you get no warning about that setting.
-Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused.`,
+If the deployment has approvers, the command only creates a proposal, and prints its link for phat approve. Repeating it prints the same link.
+Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused. 4: only proposed, so nothing has changed yet.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const { json, 'dry-run': isDryRun } = values
@@ -142,7 +145,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const rehearsal = isDryRun ? await rehearsePlan(remote.client, graph, result.plan) : null
     if (rehearsal && !json) printRehearsal(rehearsal, remote.url)
     printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
-    return EXIT.ok
+    return result.proposal ? EXIT.proposed : EXIT.ok
   },
 }
 

@@ -3,6 +3,8 @@ import { Fault } from '../../../bricks/kit'
 import { shownHealthOf } from '../../protocol/health/shown-health'
 import { deploymentStatusSchema } from '../../protocol/record/statuses'
 import type { Client, InputOf } from '../../sdk/client'
+import { listProposals, withdrawProposal } from '../approving/manage-proposals'
+import { printProposed } from '../approving/propose'
 import { type Command, EXIT, UsageError } from '../command'
 import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
 import { findOpenItem, manageOpenItems, readItemChoice } from '../deploying/open-items'
@@ -22,13 +24,16 @@ const OPTIONS = {
   name: { type: 'string' },
   item: { type: 'string' },
   until: { type: 'string' },
+  from: { type: 'string' },
+  keep: { type: 'string', multiple: true },
+  out: { type: 'string' },
   follow: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
 } as const
 
-const ACTIONS = ['run', 'pause', 'resume', 'close', 'items', 'dismiss', 'retry'] as const
+const ACTIONS = ['run', 'pause', 'resume', 'close', 'items', 'dismiss', 'retry', 'proposals', 'withdraw', 'replace-owner'] as const
 
-/** `phat deployments`: lists and controls deployments, and their open items, through the API. */
+/** `phat deployments`: lists and controls deployments, their open items and their proposals, through the API. */
 export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
 phat deployments run ID|FILE --key-file KEY [--follow]
@@ -36,6 +41,9 @@ phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
+phat deployments proposals ID|FILE [--key-file KEY]
+phat deployments withdraw LINK [--key-file KEY]
+phat deployments replace-owner ID --key-file NEW_KEY [--from EVIDENCE [--keep FILE] --out FILE]
 
 Lists an installation’s deployments, or acts on one. If you give a workflow FILE, the command acts on this key’s deployment of the same name.
 pause, resume and close sign nothing if the deployment is already in that state. Closing is permanent: the deployment’s feeds stop, and its stake is returned.
@@ -45,6 +53,13 @@ items prints the queue and the open items. An open item is work that was accepte
 retry asks the committee to sign a contract call again, after its report expired undelivered.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 
+If the deployment has approvers, run, retry, resume and close only create a proposal for phat approve, and exit with 4. pause needs no approval.
+proposals prints the approvers and the open proposals, and withdraw withdraws one.
+replace-owner proposes the running version under a new key, without the former one. Use a key that has signed nothing yet.
+With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation.
+That cannot work for simulated workers, with the evidence of an older version, or without these signed actions in --keep:
+the last transfer, if the deployment was recovered since its approvers or owner last changed, and the version that last changed the workflow’s state.
+
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
   --key-file FILE       the owner’s key, as for phat deploy. With list, only that key’s deployments are listed
@@ -53,12 +68,18 @@ dismiss closes items permanently without carrying them out. It does not revoke a
   --name NAME           select the deployment of this name instead of the workflow’s
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
+  --from EVIDENCE       the evidence of the deployment’s newest run
+  --keep FILE           a file with signed actions that must stay valid: older evidence, or the output of phat recover --json; repeatable
+  --out FILE            the new file for the proposal
   --follow              wait until the run ends; the output and the exit code are those of phat runs show
-  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, and otherwise {ok, id, status, changed}`,
+  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
+                        An action that is only proposed prints {ok: false, id, changed: false, proposal}, or with --out, file instead of proposal`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [verb = 'list', ...rest] = positionals
     const choice = readItemChoice(verb, values)
+    if (verb !== 'replace-owner' && (values.from ?? values.keep ?? values.out) !== undefined)
+      throw new UsageError('--from, --keep and --out apply only to replace-owner.')
     if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
       const { success, data: status } = deploymentStatusSchema.optional().safeParse(values.status)
@@ -69,13 +90,18 @@ dismiss closes items permanently without carrying them out. It does not revoke a
       return EXIT.ok
     }
     const action = ACTIONS.find((one) => one === verb)
-    if (!action || rest.length > 1)
-      throw new UsageError('Specify list, or else run, pause, resume, close, items, retry or dismiss with one id or workflow file.')
+    if (!action || rest.length > 1) throw new UsageError(`Specify list, or else one of ${ACTIONS.join(', ')} with one id, file or link.`)
     if (values.follow && action !== 'run' && action !== 'retry') throw new UsageError('--follow applies only to run and retry.')
     if (action === 'items' || action === 'dismiss') {
       await manageOpenItems(rest[0], choice, values)
       return EXIT.ok
     }
+    if (action === 'proposals' || action === 'withdraw') {
+      await (action === 'proposals' ? listProposals : withdrawProposal)(rest[0], values)
+      return EXIT.ok
+    }
+    // Replacing an owner verifies evidence, which no other action needs to load.
+    if (action === 'replace-owner') return (await import('../approving/replace-owner')).replaceOwner(rest[0], values)
     const remote = connect(values)
     const signer = await readKey(values)
     const selected = await selectDeployment(remote.client, signer.owner, rest[0], values.name)
@@ -83,12 +109,16 @@ dismiss closes items permanently without carrying them out. It does not revoke a
     if (action === 'run' || action === 'retry') {
       const item = choice && 'item' in choice ? await findOpenItem(remote.client, id, choice.item) : undefined
       if (item && !item.canRetry) throw new Fault('retry_refused', 'This item cannot be signed again.', { remedy: item.remedy })
-      const runId = await startRun(remote.client, signer, selected, item && { run: item.runId, slot: item.slot })
+      const started = await startRun(remote.client, signer, selected, item && { run: item.runId, slot: item.slot })
+      if ('proposal' in started) return printProposed(started.proposal, values.json, { id })
+      const { runId } = started
       if (values.json && !values.follow) console.log(JSON.stringify({ ok: true, id, runId }))
       else console[values.follow ? 'error' : 'log'](oneLine(`Started the run ${runId}.`))
       return values.follow ? showRun(runId, remote, values) : EXIT.ok
     }
-    const { name, status, changed } = await setStatus(remote.client, signer, action, selected)
+    const result = await setStatus(remote.client, signer, action, selected)
+    if ('proposal' in result) return printProposed(result.proposal, values.json, { id })
+    const { name, status, changed } = result
     if (values.json) console.log(JSON.stringify({ ok: true, id, status, changed }))
     else console.log(oneLine(`“${name}” is ${changed ? 'now' : 'already'} ${status}.`))
     return EXIT.ok

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import { Fault } from '../../../bricks/kit'
 import { listLostSettings } from '../../protocol/deploy/after-recovery'
+import { proposalLines } from '../approving/propose'
 import { type Command, EXIT, UsageError } from '../command'
 import { readId } from '../deploying/options'
 import { formatTarget } from '../deploying/print-outcome'
@@ -20,6 +21,8 @@ Recovers deployments from their operators’ nodes, onto a new installation or o
 The deployments keep their addresses, signed settings and state, and the nodes stop serving the former installation.
 The output ends with a list of what you must set up again, such as alert channels and status pages.
 Without ids or --all, it only lists this key’s deployments that are missing or outdated on the installation.
+If a deployment has approvers, the command only proposes its transfer. Run it again once they have signed with phat approve.
+Keep the --json output of that run, because phat deployments replace-owner --from needs the signed transfer in it.
 
   --all                 recover all that are listed; one that fails does not stop the others
   --url URL             the installation that takes them over (default: PHAT_URL)
@@ -27,9 +30,9 @@ Without ids or --all, it only lists this key’s deployments that are missing or
   --key-file FILE       the owner’s key, as for phat deploy
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
-  --json                print {ok, deployments, operators, results, setUpAgain}; a result’s outcome is recovered, current or failed
+  --json                print {ok, deployments, operators, results, setUpAgain}; a result’s outcome is recovered, current, proposed or failed
 
-Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a deployment was not recovered. It is safe to run it again.`,
+Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a deployment was not recovered. 4: a transfer waits for its approvers. It is safe to run it again.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     if (values.all && positionals.length > 0) throw new UsageError('Specify ids or --all, not both.')
@@ -48,13 +51,15 @@ Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a depl
       results.push(result)
       if (!values.json) printResult(result, url)
     }
-    const ok = results.every(({ outcome }) => outcome !== 'failed')
+    const has = (outcome: RecoveryResult['outcome']) => results.some((result) => result.outcome === outcome)
+    const code = has('failed') ? EXIT.refused : has('proposed') ? EXIT.proposed : EXIT.ok
+    const ok = code === EXIT.ok
     const recovered = deployments.filter(({ id }) => results.some((result) => result.id === id && result.outcome === 'recovered'))
     const lost = recovered.length > 0 ? listLostSettings(recovered) : undefined
     if (values.json) console.log(JSON.stringify({ ok, deployments, operators, results, setUpAgain: lost?.items ?? [] }))
     else if (ids.length === 0) printList(deployments, signer.address)
     else if (lost) console.log(['', lost.heading, ...lost.items.map((item) => `  - ${item}`)].join('\n'))
-    return ok ? EXIT.ok : EXIT.refused
+    return code
   },
 }
 
@@ -97,6 +102,15 @@ function printResult(result: RecoveryResult, url: string): void {
   const name = result.name === null ? result.id : `“${result.name}”`
   if (result.outcome === 'failed') {
     console.error(oneLine(`${name} was not recovered. ${result.problem.message} ${result.problem.remedy}`))
+    return
+  }
+  if (result.outcome === 'proposed') {
+    const lines = [
+      `The transfer of ${name} is proposed.`,
+      ...proposalLines(result.proposal),
+      'Once it is approved, run this command again.',
+    ]
+    console.log(lines.map(oneLine).join('\n'))
     return
   }
   const headline = result.outcome === 'recovered' ? `Recovered ${name}.` : `${name} needs no recovery.`

@@ -1,10 +1,12 @@
 import { Fault } from '../../../bricks/kit'
 import { ownerActSchema, type RetryAct } from '../../protocol/deploy/act'
+import { needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import type { Client } from '../../sdk/client'
+import { type Proposal, propose } from '../approving/propose'
 import { UsageError } from '../command'
-import { findByName, getOwnDeployment } from './find-deployment'
+import { findByName, getOwnDeployment, runningVersion } from './find-deployment'
 import { loadWorkflow } from './load-workflow'
 import { readId } from './options'
 import type { Signer } from './read-key'
@@ -65,18 +67,25 @@ async function prepare(
   const deployment = await getOwnDeployment(client, id, owner, { name, mayBeClosed: action === 'close' })
   const text = { version: 2, name: deployment.name, address }
   const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...call })
-  return { deployment, sign: () => ({ params: { id }, body: { signed: signer.sign(act) } }) }
+  const hasApprovers = needsApprovals(act) && deployment.keyChanges !== undefined && (await runningVersion(deployment)).terms.approvers
+  return {
+    deployment,
+    sign: () => ({ params: { id }, body: { signed: signer.sign(act) } }),
+    /** Undefined if the owner may act alone. */
+    proposeAct: hasApprovers ? () => propose(client, signer, act) : undefined,
+  }
 }
 
-/** Pauses, resumes or closes a deployment, unless it is in that state already. */
+/** Pauses, resumes or closes a deployment, unless it is in that state already. If approvers must sign too, it only proposes that. */
 export function setStatus(client: Client, signer: Signer, action: keyof typeof STATUSES, selected: Selected) {
   const status = STATUSES[action]
   let changed = false
-  return withRetries(async () => {
-    const { deployment, sign } = await prepare(client, signer, action, selected)
+  return withRetries(async (): Promise<{ name: string; status: string; changed: boolean } | { proposal: Proposal }> => {
+    const { deployment, sign, proposeAct } = await prepare(client, signer, action, selected)
     const { name, operatorStop } = deployment
     // An admin’s pause does not count as the owner’s. Unless the owner pauses too, the deployment runs again when the admin lifts it.
     if (deployment.status === status && (action === 'close' || (operatorStop?.ownerPaused ?? true))) return { name, status, changed }
+    if (proposeAct) return { proposal: await proposeAct() }
     changed = true
     await client[`${action}Deployment`](sign())
     return { name, status, changed }
@@ -84,16 +93,17 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
 }
 
 /**
- * Starts one run and returns its id. With `call`, that run signs the call again. A request whose outcome is unknown is not repeated, because
- * that could start a second run.
+ * Starts one run, or proposes it to the approvers. With `call`, that run signs the call again. A request whose outcome is unknown is not
+ * repeated, because that could start a second run.
  */
-export function startRun(client: Client, signer: Signer, selected: Selected, call?: Call): Promise<string> {
-  return withRetries(async () => {
-    const { deployment, sign } = await prepare(client, signer, call ? 'retry' : 'run', selected, call)
+export function startRun(client: Client, signer: Signer, selected: Selected, call?: Call) {
+  return withRetries(async (): Promise<{ runId: string } | { proposal: Proposal }> => {
+    const { deployment, sign, proposeAct } = await prepare(client, signer, call ? 'retry' : 'run', selected, call)
     if (deployment.status === 'paused' && !deployment.operatorStop)
       throw new Fault('not_running', 'The deployment is paused.', { remedy: `Resume it with: phat deployments resume ${selected.id}` })
+    if (proposeAct) return { proposal: await proposeAct() }
     try {
-      return (await client.runDeployment(sign())).runId
+      return await client.runDeployment(sign())
     } catch (cause) {
       // Finality can take a quarter of an hour, so the owner is told instead of being kept waiting.
       if (isTransient(cause) && cause.code === 'retry_too_early')

@@ -1,6 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import type { Client } from '../../sdk/client'
+import { type Proposal, propose } from '../approving/propose'
 import { type Deployment, getOwnDeployment, verifyFeedAddresses } from './find-deployment'
 import { type DeployRequest, type Plan, planDeployment } from './plan-deployment'
 import type { Signer } from './read-key'
@@ -20,15 +21,19 @@ export interface DeployOptions {
   onPlan(plan: Plan): Promise<void>
 }
 
-/** Plans a deployment and applies the plan. Returns the plan that took effect, and the deployment afterwards. */
+/**
+ * Plans a deployment and applies the plan. Returns the plan that took effect, and the deployment afterwards. If approvers must sign too, it
+ * returns the plan’s proposal and the unchanged deployment.
+ */
 export async function deployWorkflow(
   client: Client,
   request: DeployRequest,
   { signer, mayAbandonFeeds, mayDiscardState, onPlan }: DeployOptions,
-): Promise<{ plan: Plan; deployment: Deployment | undefined }> {
+): Promise<{ plan: Plan; deployment: Deployment | undefined; proposal: Proposal | undefined }> {
   const sender = createSender(client, request.graph)
   const sent = new Map<string, Plan>()
   let deployment: Deployment | undefined
+  let proposal: Proposal | undefined
 
   async function attempt(): Promise<Plan> {
     deployment = undefined
@@ -49,6 +54,10 @@ export async function deployWorkflow(
       )
     if (!mayDiscardState) refuseDiscardedState(plan.warnings)
     if (!plan.act || !signer) return plan
+    if (plan.needsApprovals) {
+      proposal = await propose(client, signer, plan.act, { graph: request.graph, ciphertexts: plan.ciphertexts })
+      return plan
+    }
     const signed = signer.sign(plan.act)
     sent.set(signed.signature, plan)
     await sender.send(signed, plan.ciphertexts)
@@ -58,9 +67,9 @@ export async function deployWorkflow(
 
   try {
     const plan = await withRetries(attempt)
-    if (signer && plan.act && plan.deployment) await sender.updateWorkflow(plan.deployment)
+    if (signer && plan.act && plan.deployment && !proposal) await sender.updateWorkflow(plan.deployment)
     if (deployment) await verifyFeedAddresses(deployment)
-    return { plan, deployment }
+    return { plan, deployment, proposal }
   } finally {
     await sender.cleanUp(deployment)
   }

@@ -1,8 +1,8 @@
 import { Fault } from '../../../bricks/kit'
-import { signedActSchema } from '../../protocol/deploy/act'
-import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
+import { keyChangesSchema, type SignedAct, signedActSchema } from '../../protocol/deploy/act'
+import type { KeyChanges } from '../../protocol/deploy/approvers/key-changes'
+import { verifyNewestVersion } from '../../protocol/deploy/approvers/verify-version'
 import { addressOf, type OwnerKey } from '../../protocol/deploy/owner-key'
-import { verifyAct } from '../../protocol/deploy/verify-act'
 import { movableFeedAddress } from '../../protocol/settle/second-generation'
 import { feedKeyOf } from '../../runtime/runs/targets'
 import type { Client, ReplyOf } from '../../sdk/client'
@@ -72,14 +72,19 @@ export async function getOwnDeployment(
   return deployment
 }
 
-/** The newest version of a deployment. An upgrade inherits its terms, so they count only with the owner’s signature. @throws {Fault} */
-export async function runningVersion({ id, owner, name, version, versions, bundle }: Deployment): Promise<Version & { signature: string }> {
-  const { data: signed } = signedActSchema.safeParse(versions.find(({ n }) => n === version)?.signed)
-  if (!signed || !('terms' in signed.act)) throw signatureMismatchFault(id)
-  const { act, signature } = signed
-  if (act.owner !== owner || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id) throw signatureMismatchFault(id)
-  await verifyAct(signed).catch((cause: unknown) => Promise.reject(signatureMismatchFault(id, cause)))
-  return { name: act.text?.name ?? name, bundle: readBundle(bundle, act.terms.bundleId), terms: act.terms, signature }
+/** A deployment’s verified newest version, with the key changes that decide who had to sign it. */
+export type RunningVersion = Version & { signedAct: SignedAct; keyChanges: KeyChanges }
+
+/** The newest version of a deployment. An upgrade inherits its terms, so they count only with all the signatures that they needed. @throws {Fault} */
+export async function runningVersion(deployment: Deployment): Promise<RunningVersion> {
+  const { id, owner, name, version, versions, bundle } = deployment
+  const { data: signedAct } = signedActSchema.safeParse(versions.find(({ n }) => n === version)?.signed)
+  if (!signedAct) throw signatureMismatchFault(id)
+  const { data: keyChanges } = keyChangesSchema.safeParse(deployment.keyChanges)
+  const act = await verifyNewestVersion(signedAct, { id, owner, keyChanges }).catch((cause: unknown) =>
+    Promise.reject(signatureMismatchFault(id, cause)),
+  )
+  return { name: act.text?.name ?? name, bundle: readBundle(bundle, act.terms.bundleId), terms: act.terms, signedAct, keyChanges }
 }
 
 /** Consumers will trust the printed feed addresses, so those of the second generation are derived here from the signed terms. @throws {Fault} */
@@ -99,7 +104,8 @@ export async function verifyFeedAddresses(deployment: Deployment): Promise<void>
   }
 }
 
-const signatureMismatchFault = (id: string, cause?: unknown) =>
+/** Builds the fault for a reply that contradicts a deployment’s signed actions. */
+export const signatureMismatchFault = (id: string, cause?: unknown) =>
   new Fault('reply_unexpected', `The installation’s description of the deployment ${id} does not match what its owner signed.`, {
     remedy: 'Check the URL, and that this command is not older than the installation. If both are right, tell its admin.',
     cause,

@@ -1,5 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import { type DeploymentTerms, type OwnerAct, ownerActSchema } from '../../protocol/deploy/act'
+import { checkApprovers } from '../../protocol/deploy/approvers/check-approvers'
+import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
@@ -46,6 +48,8 @@ export interface Plan {
   enclaves?: EnclaveCheck | undefined
   /** The action to sign; undefined if nothing changes. */
   act: OwnerAct | undefined
+  /** Whether the running version has approvers, so that the action can only be proposed. */
+  needsApprovals?: boolean
   /** The ciphertexts of the action’s new seals. */
   ciphertexts?: SealCiphertexts[]
 }
@@ -65,7 +69,13 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
   const built = await withSeals(buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains }), running?.terms, request)
   const changes = listChanges(running, { name, bundle, terms: built })
-  const plan = { deployment, signature: running?.signature, terms: built, changes, enclaves: await checkEnclaves(client, built, request) }
+  const plan = {
+    deployment,
+    signature: running?.signedAct.signature,
+    terms: built,
+    changes,
+    enclaves: await checkEnclaves(client, built, request),
+  }
   if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }
 
   const { bundleId, stakePha, enclave: _, ...quoted } = built
@@ -88,9 +98,10 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   // Founders, whose keys authorise a deployment’s first signer set on a chain, can register any keys. Named operators are therefore their
   // own founders, whatever the installation replies.
   const founders = operatorsOf(terms)?.map((operator) => operator.address) ?? quote.founders
+  const base = running && { ...running, earlierActs: quote.earlierActs ?? [] }
   const act = ownerActSchema.safeParse(
-    deployment
-      ? { action: 'upgrade', ...common, deployment: deployment.id }
+    deployment && base
+      ? { action: 'upgrade', ...common, deployment: deployment.id, ...upgradeFieldsOf(base, { owner, nextNonce: next.nonce }, terms) }
       : { action: 'deploy', ...common, ...(isSecondGeneration && { founders }) },
   )
   if (!act.success) {
@@ -99,8 +110,10 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
       remedy: 'Check the options, and use the same version of phat-bricks as the installation.',
     })
   }
+  if ('terms' in act.data) checkApprovers(act.data)
+  const needsApprovals = running?.terms.approvers !== undefined
   const hints = running ? [] : suggestGroups(quote.costs, choices)
-  return { ...plan, terms, hints, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
+  return { ...plan, terms, hints, needsApprovals, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
 }
 
 /** Suggests a feed group for each chain on which it would save gas, unless the command line has decided. */

@@ -1,5 +1,6 @@
 import { HARMS, type Harm, harmOf } from '../../protocol/deploy/harm'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
+import { type Proposal, printProposed } from '../approving/propose'
 import { formatDiagnostic } from '../commands/compile'
 import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
@@ -20,6 +21,8 @@ interface Outcome extends Subject {
   plan: Plan
   deployment: Deployment | undefined
   diagnostics: Diagnostic[]
+  /** Present if the upgrade waits for its approvers. */
+  proposal?: Proposal | undefined
   isDryRun: boolean
   /** Null unless this is the dry run of an upgrade. */
   rehearsal: PlanRehearsal | null
@@ -67,8 +70,9 @@ function countWarnings(harms: readonly Harm[]): string {
 }
 
 /** Prints what happened, and where the deployment and its feeds are. */
-export function printOutcome({ plan, deployment, name, owner, url, diagnostics, isDryRun, rehearsal }: Outcome, json: boolean): void {
-  const action = plan.act?.action ?? 'none'
+export function printOutcome(outcome: Outcome, json: boolean): void {
+  const { plan, deployment, proposal, name, owner, url, diagnostics, isDryRun, rehearsal } = outcome
+  const action = plan.needsApprovals ? 'propose' : (plan.act?.action ?? 'none')
   const summary = deployment && {
     id: deployment.id,
     version: deployment.version,
@@ -83,15 +87,20 @@ export function printOutcome({ plan, deployment, name, owner, url, diagnostics, 
         ? oneLine(`Warning: an admin has paused the deployment: ${deployment.operatorStop.reason}`)
         : `Warning: the deployment is paused. Resume it with: phat deployments resume ${deployment.id}`,
     )
+  const { terms, changes, warnings } = plan
+  const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null }
+  if (proposal) {
+    printProposed(proposal, json, { ...result, changes, warnings, diagnostics })
+    return
+  }
   if (json) {
-    const { terms, changes, warnings } = plan
-    const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null }
     console.log(JSON.stringify({ ok: true, ...result, changes, warnings, diagnostics, ...(isDryRun && { rehearsal }) }))
     return
   }
   const done = action === 'deploy' ? `Deployed “${name}”.` : `Upgraded “${name}” to version ${deployment?.version}.`
   const unchanged = `No changes: “${name}” is at version ${deployment?.version}.`
   const lines = [action === 'none' ? unchanged : isDryRun ? 'Dry run: nothing was signed or changed.' : done]
+  if (action === 'propose') lines.push('The deployment has approvers, so without --dry-run this creates a proposal.')
   if (summary && (action === 'none' || !isDryRun)) {
     lines.push(summary.url, ...summary.targets.map(formatTarget))
   }

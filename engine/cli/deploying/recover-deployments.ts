@@ -1,7 +1,9 @@
 import { Fault } from '../../../bricks/kit'
+import { type SignedAct, signedTransferSchema } from '../../protocol/deploy/act'
 import { draftTransfer } from '../../protocol/deploy/draft-transfer'
 import { recoveryRequestMessage, type SignedRecoveryRequest } from '../../protocol/deploy/recovery-request'
 import { ApiError, type Client, type ReplyOf } from '../../sdk/client'
+import { isSameRequest, type Proposal, type ProposalSummary, signProposal, summarizeProposal } from '../approving/propose'
 import { getOwnDeployment, verifyFeedAddresses } from './find-deployment'
 import { targetsOf } from './print-outcome'
 import type { Signer } from './read-key'
@@ -10,9 +12,13 @@ import { nextAction, withRetries } from './signed-action'
 export type RecoveryList = ReplyOf<'findRecoverableDeployments'>
 type Recoverable = RecoveryList['deployments'][number]
 
-/** What became of one deployment. It is `current` if the installation has it already and needs no transfer. */
+/**
+ * What became of one deployment. It is `current` if the installation has it already and needs no transfer. An approved `transfer`
+ * is returned, because replacing the owner without an installation needs it.
+ */
 export type RecoveryResult = { id: string; name: string | null } & (
-  | { outcome: 'recovered' | 'current'; status: string; targets: ReturnType<typeof targetsOf> }
+  | { outcome: 'recovered' | 'current'; status: string; targets: ReturnType<typeof targetsOf>; transfer?: SignedAct }
+  | { outcome: 'proposed'; proposal: ProposalSummary }
   | { outcome: 'failed'; problem: NonNullable<Recoverable['problem']> }
 )
 
@@ -47,12 +53,21 @@ export async function openRecovery(client: Client, signer: Signer) {
       client.findRecoverableDeployments({ body: signRequest((await nextAction(client, owner)).expiryMs) }, WAIT_FOR_NODES),
     ).catch(explainOldInstallation)
 
-  async function transfer(offer: Recoverable): Promise<void> {
+  /** Transfers a deployment, or returns the proposal that still waits for its approvers. */
+  async function transfer(offer: Recoverable): Promise<Proposal | undefined> {
     if (offer.problem) throw new Fault(offer.problem.code, offer.problem.message, { remedy: offer.problem.remedy })
     const next = await nextAction(client, owner)
     const recovery = signRequest(next.expiryMs)
     const act = await draftTransfer(offer, recovery.request, next)
-    await client.transferDeployment({ params: { id: offer.id }, body: { recovery, signed: { ...signer.sign(act), act } } }, WAIT_FOR_NODES)
+    const { proposal, signedAct } = offer
+    let signed: SignedAct
+    if (!('terms' in signedAct.act && signedAct.act.terms.approvers)) signed = signer.sign(act)
+    else if (proposal?.status === 'approved') signed = proposal.signed
+    else if (proposal && isSameRequest(proposal.signed.act, act)) return proposal
+    else return client.createProposal({ body: { recovery, signed: signProposal(signer, act) } }, WAIT_FOR_NODES)
+    const body = { recovery, signed: signedTransferSchema.parse(signed) }
+    await client.transferDeployment({ params: { id: offer.id }, body }, WAIT_FOR_NODES)
+    return undefined
   }
 
   /** Lists a deployment again, because an earlier attempt may have taken effect. Its absence proves that only if the same nodes answer. */
@@ -72,14 +87,16 @@ export async function openRecovery(client: Client, signer: Signer) {
     const offer = listed.deployments.find((one) => one.id === id)
     let attempts = 0
     try {
-      await withRetries(async () => {
+      const proposal = await withRetries(async () => {
         const current = attempts++ === 0 ? offer : await findAgain(id, listed)
-        if (current) await transfer(current)
+        return current && transfer(current)
       })
+      if (proposal) return { id, name: offer?.name ?? null, outcome: 'proposed', proposal: summarizeProposal(proposal) }
       const deployment = await getOwnDeployment(client, id, owner)
       await verifyFeedAddresses(deployment)
       const { name, status } = deployment
-      return { id, name, outcome: offer ? 'recovered' : 'current', status, targets: targetsOf(deployment) }
+      const approved = offer?.proposal && { transfer: offer.proposal.signed }
+      return { id, name, outcome: offer ? 'recovered' : 'current', status, targets: targetsOf(deployment), ...approved }
     } catch (error) {
       if (!(error instanceof Fault || error instanceof ApiError)) throw error
       const { code, message, remedy } = error

@@ -34,12 +34,13 @@ export async function rehearsePlan(client: Client, graph: Graph, { act }: Plan):
 /** Prints a rehearsal. `url` is the installation’s, for links to runs. */
 export function printRehearsal(rehearsal: PlanRehearsal, url: string): void {
   const lines = rehearsal.ok
-    ? linesOf(rehearsal, url)
+    ? rehearsalLines(rehearsal, url)
     : [`The rehearsal failed (${rehearsal.code}): ${rehearsal.message} ${rehearsal.remedy}`]
   console.log([...lines.map(oneLine), ''].join('\n'))
 }
 
-function linesOf(rehearsal: Rehearsal, url: string): string[] {
+/** Returns a rehearsal as lines, which may hold the installation’s text unescaped. */
+export function rehearsalLines(rehearsal: Rehearsal, url: string): string[] {
   const different = rehearsal.runs.filter((run) => run.verdict === 'different')
   const others = different.slice(MAX_DETAILED_RUNS)
   return [

@@ -56,7 +56,8 @@ export function createSender(client: Client, graph: Graph) {
   }
 }
 
-async function warnOnFailure(request: Promise<unknown>, consequence: string): Promise<void> {
+/** Prints a warning instead of failing if the installation refuses a request. */
+export async function warnOnFailure(request: Promise<unknown>, consequence: string): Promise<void> {
   try {
     await request
   } catch (error) {

@@ -35,7 +35,11 @@ export async function deploymentWarnings(
       if (signed) choices.targets.set(node, signed)
     }
     const { bundleId: _, stakePha: _stake, ...terms } = buildTerms({ graph, bundle, owner: PLACEHOLDER_OWNER, choices, running, chains })
-    return (await client.quote({ body: { graph, ...terms, ...(deployment && { deployment }) } })).warnings
+    const { warnings } = await client.quote({ body: { graph, ...terms, ...(deployment && { deployment }) } })
+    if (!running?.approvers) return warnings
+    const message = `The deployment ${deployment} has approvers, so the owner’s signature only proposes a new version.`
+    const remedy = `Nothing changes until ${running.approvers.threshold} of them have signed at the proposal’s link, or with “phat approve”.`
+    return [...warnings, { code: 'approval_needed', message, remedy }]
   }
 
   const lists = await client

@@ -1,24 +1,23 @@
 import { Fault } from '../../../bricks/kit'
-import { signedActSchema, type TransferAct, transferActSchema } from './act'
-import { deploymentIdOf } from './deployment-id'
+import { keyChangesSchema, signedActSchema, type TransferAct, transferActSchema } from './act'
 import type { RecoveryRequest } from './recovery-request'
 import { termsActRef } from './transfer'
-import { verifyAct } from './verify-act'
 
 /** A deployment as an installation offers it for a transfer. `signedAct` is its newest deploy or upgrade act. */
 interface TransferOffer extends Pick<TransferAct, 'move' | 'status'> {
   id: string
   name: string
   signedAct: unknown
+  keyChanges?: unknown
 }
 
 /**
  * Builds the transfer that an owner signs. The installation is not trusted: the terms that stay in force, and the name that the wallet
- * shows, must be those of an act that this owner signed for this deployment.
+ * shows, must be those of an act that this owner signed for this deployment, with the approvals that it needed.
  * @throws {Fault} `reply_unexpected`.
  */
 export async function draftTransfer(
-  { id, name, move, status, signedAct }: TransferOffer,
+  { id, name, move, status, signedAct, keyChanges }: TransferOffer,
   { instance, owner, address }: RecoveryRequest,
   { nonce, expiryMs }: Pick<TransferAct, 'nonce' | 'expiryMs'>,
 ): Promise<TransferAct> {
@@ -28,11 +27,11 @@ export async function draftTransfer(
       cause,
     })
   const { data: signed } = signedActSchema.safeParse(signedAct)
-  if (!signed || !('terms' in signed.act)) throw mismatch()
-  const { act } = signed
-  if (act.owner !== owner || act.text?.name !== name || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id)
-    throw mismatch()
-  await verifyAct(signed).catch((cause: unknown) => Promise.reject(mismatch(cause)))
+  if (signed?.act.text?.name !== name) throw mismatch()
+  // The list of deployments imports this file and rarely recovers one, so the checks of approvals load on demand.
+  const { verifyNewestVersion } = await import('./approvers/verify-version')
+  const keys = { id, owner, keyChanges: keyChangesSchema.safeParse(keyChanges).data }
+  const act = await verifyNewestVersion(signed, keys).catch((cause: unknown) => Promise.reject(mismatch(cause)))
   const common = { text: { version: 2, name, address }, instance, owner, nonce, expiryMs }
   const transfer = transferActSchema.safeParse({ action: 'transfer', ...common, deployment: id, move, termsAct: termsActRef(act), status })
   if (!transfer.success) throw mismatch(transfer.error)

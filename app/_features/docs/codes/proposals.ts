@@ -41,6 +41,11 @@ export const proposalCodes: CodeGroup = {
       cause: 'The key is not one of the deployment’s approvers, or it has signed another text than the proposal’s approval text.',
       remedy: 'Open the proposal’s link, and approve with one of the keys that it lists.',
     },
+    proposal_invalid: {
+      title: 'The proposal does not verify',
+      cause: 'The command line checked a proposal’s signatures, versions and bundles, and found one that is missing or does not match.',
+      remedy: 'Do not approve it. Tell the owner and the other approvers.',
+    },
     approvers_simulated: {
       title: 'Simulated workers cannot enforce approvers',
       cause: 'The installation holds the keys of simulated workers, so whoever controls it can sign any report without approvals.',

@@ -4,7 +4,7 @@ import type { ActProposalRecord, NewActProposal } from '../../../adapters/prisma
 import type { Approvers, SignedAct } from '../../../protocol/deploy/act'
 import { needsApprovals } from '../../../protocol/deploy/approvers/approval'
 import { checkAgainstKeys } from '../../../protocol/deploy/approvers/authorize'
-import { approversOf, formerOwnerOf } from '../../../protocol/deploy/approvers/key-changes'
+import { approversOf, formerOwnerOf, type KeyChanges } from '../../../protocol/deploy/approvers/key-changes'
 import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { actHash } from '../../../protocol/deploy/transfer'
 import { maxProposalLifeMs } from '../../../protocol/deploy/verify-act'
@@ -39,9 +39,11 @@ export interface ProposalRequest {
 export interface ProposalContent extends Pick<ProposalRequest, 'version'> {
   /** The deploy or upgrade act that was in force. */
   termsAct: SignedAct
+  /** The deployment’s key changes at that time. */
+  keyChanges: KeyChanges
 }
 
-type Checked = Pick<NewActProposal, 'deployment' | 'name' | 'baseVersion' | 'approvers'> & Pick<ProposalContent, 'termsAct'>
+type Checked = Pick<NewActProposal, 'deployment' | 'name' | 'baseVersion' | 'approvers'> & Pick<ProposalContent, 'termsAct' | 'keyChanges'>
 
 /** Checks an act as far as is possible without approvals, and stores it. Returns the id of its proposal, which may be an earlier one. */
 export async function propose(deps: ProposalDeps, request: ProposalRequest): Promise<string> {
@@ -58,7 +60,7 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
   const earlier = (await listRivals()).find(isSame)
   if (earlier) return earlier.id
   if (await store.act(act.owner, act.nonce)) throw actReplayedFault(act)
-  const { termsAct, ...checked } = await checkProposed(deps, request)
+  const { termsAct, keyChanges, ...checked } = await checkProposed(deps, request)
 
   return store.withProposalLock('new', async () => {
     const rivals = await listRivals()
@@ -76,7 +78,7 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
         remedy: 'Withdraw one of them first.',
       })
     const id = randomBytes(16).toString('hex')
-    const content: ProposalContent = { termsAct, version }
+    const content: ProposalContent = { termsAct, keyChanges, version }
     const proposal = { ...checked, id, signed, proposer, workflowId: version?.workflowId ?? null, createdMs: clock.nowMs() }
     await store.saveActProposal(proposal, JSON.stringify(content))
     return id
@@ -92,15 +94,15 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
   if (act.action === 'deploy' || !needsApprovals(act)) throw unnecessaryFault()
   if (act.action === 'transfer') {
     if (!recovery) throw unfitFault('The transfer lacks the request that listed the deployment.', 'Send that request as “recovery”.')
-    const { approvers, ...found } = await deps.checkProposedTransfer({ request: recovery, signed: { ...signed, act } })
-    return { ...found, deployment: act.deployment, approvers: requireApprovers(approvers) }
+    const found = await deps.checkProposedTransfer({ request: recovery, signed: { ...signed, act } })
+    return { ...found, deployment: act.deployment, approvers: requireApprovers(approversOf(found.keyChanges)) }
   }
   const deployment = requireOwn(await store.deployment(act.deployment), act)
   const { id, name, keyChanges } = deployment
   const approvers = requireApprovers(approversOf(keyChanges), formerOwnerOf(act) !== undefined)
   if (act.nonce < ((await store.newestAct(id))?.act.nonce ?? -1)) throw actOvertakenFault()
   const { signedAct } = (await loadVersion(deps, id, deployment.version)).version
-  const checked = { deployment: id, name, approvers, baseVersion: deployment.version, termsAct: signedAct }
+  const checked = { deployment: id, name, approvers, baseVersion: deployment.version, termsAct: signedAct, keyChanges }
   if (act.action === 'upgrade') {
     if (!version) throw unfitFault('The new version lacks its workflow.', 'Send the workflow as “graph”.')
     const { change } = await planDeploy(deps, { ...version, signed })

@@ -1,7 +1,6 @@
 import { Fault } from '../../../../bricks/kit'
 import type { TransferAct } from '../../../protocol/deploy/act'
 import { checkAgainstKeys } from '../../../protocol/deploy/approvers/authorize'
-import { approversOf } from '../../../protocol/deploy/approvers/key-changes'
 import { type SignedRecoveryRequest, verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { createLruCache } from '../../async/lru-cache'
 import { type ActDeps, actReplayedFault, admitAct } from '../admit-act'
@@ -65,7 +64,8 @@ export function createRecoveryCases(deps: ActDeps & RecallDeps): RecoveryCases {
         if (!plan) continue
         const problem = await checkTransfer(deps, plan).then(() => null, describeProblem)
         const proposal = await findProposal(plan)
-        deployments.push({ ...plan.offer, problem, ...(proposal && { proposal }) })
+        const { keyChanges } = plan.deployment
+        deployments.push({ ...plan.offer, problem, ...(keyChanges && { keyChanges: [...keyChanges] }), ...(proposal && { proposal }) })
       }
       return { deployments, operators: recall.operators, nextNonce: (await store.owner(request.request.owner)).nextNonce }
     },
@@ -79,7 +79,7 @@ export function createRecoveryCases(deps: ActDeps & RecallDeps): RecoveryCases {
         name: offer.name,
         baseVersion: existing?.version ?? 0,
         termsAct: offer.signedAct,
-        approvers: approversOf(deployment.keyChanges),
+        keyChanges: deployment.keyChanges,
       }
     },
     async acceptTransfer({ request, signed }) {

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
-import type { Approvers, DeploymentTerms, SignedAct, SignedTransfer, TransferAct } from '../../../protocol/deploy/act'
+import type { DeploymentTerms, SignedAct, SignedTransfer, TransferAct } from '../../../protocol/deploy/act'
+import type { KeyChanges } from '../../../protocol/deploy/approvers/key-changes'
 import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import type { ProposalView } from '../proposals/proposal-status'
 
@@ -10,6 +11,8 @@ export interface RecoverableDeployment extends Pick<TransferAct, 'move' | 'terms
   name: string
   /** The deploy or upgrade act that stays in force, from which a signer can compute `termsAct` itself. */
   signedAct: SignedAct
+  /** What a signer needs to verify `signedAct`, if the deployment has had approvers. */
+  keyChanges?: SignedAct[]
   terms: DeploymentTerms
   /** The id of the installation that the nodes serve it for now. */
   home: string
@@ -53,5 +56,5 @@ export interface RecoveryCases {
   checkProposedTransfer(input: {
     request: SignedRecoveryRequest
     signed: SignedTransfer
-  }): Promise<{ name: string; baseVersion: number; termsAct: SignedAct; approvers: Approvers | undefined }>
+  }): Promise<{ name: string; baseVersion: number; termsAct: SignedAct; keyChanges: KeyChanges }>
 }

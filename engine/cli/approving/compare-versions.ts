@@ -1,0 +1,101 @@
+/**
+ * Compares two versions for an approver. `listChanges` summarises an author’s own edit, but a proposal may be written to hide something. This
+ * comparison therefore walks every field of the terms and the bundle, including those that it does not know, and shortens no value.
+ */
+
+import { canonicalJson, Fault } from '../../../bricks/kit'
+import type { TermsAct } from '../../protocol/deploy/act'
+import { addressOf } from '../../protocol/deploy/owner-key'
+import type { Bundle } from '../../workflow/bundle/bundle'
+
+/** A version as it was signed. */
+export interface SignedVersion {
+  act: TermsAct
+  bundle: Bundle
+}
+
+/** One value that differs. `before` is absent for something added, and `after` for something removed. */
+export interface Difference {
+  path: string[]
+  before?: unknown
+  after?: unknown
+}
+
+/** Returns everything in which two versions differ. @throws {Fault} `bundle_altered`. */
+export function compareVersions(running: SignedVersion, next: SignedVersion): Difference[] {
+  // `stateFrom` applies once, so it is a change even if the running version has the same value.
+  const { stateFrom: _, ...terms } = running.act.terms
+  return compare([], outline({ ...running, act: { ...running.act, terms } }), outline(next))
+}
+
+/** Keys lists by what identifies their entries, so that one new entry is one difference. Terms keep those lists in ascending order. */
+function outline({ act, bundle }: SignedVersion) {
+  const { committee, approvers, ...terms } = act.terms
+  const { plan, ...content } = bundle.content
+  const order = plan.steps.map(({ id }) => id)
+  if (new Set(order).size < order.length)
+    throw new Fault('bundle_altered', 'The bundle has two bricks with the same id.', {
+      remedy: 'Do not approve it. Tell the other approvers.',
+    })
+  return {
+    name: act.text?.name,
+    owner: addressOf(act.owner),
+    approvalsNeeded: approvers?.threshold,
+    approvers: Object.fromEntries(approvers?.keys.map((key) => [addressOf(key), 'may approve']) ?? []),
+    ...('operators' in committee
+      ? { operators: Object.fromEntries(committee.operators.map(({ address, name }) => [address, name])) }
+      : { committee }),
+    terms,
+    bricks: Object.fromEntries(plan.steps.map(({ id, ...step }) => [id, step])),
+    bundle: { order, ...content },
+  }
+}
+
+const fieldsOf = (value: unknown): Map<string, unknown> | undefined =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? new Map(Object.entries(value)) : undefined
+
+function compare(path: string[], before: unknown, after: unknown): Difference[] {
+  const [old, next] = [fieldsOf(before), fieldsOf(after)]
+  // An added object is listed by its fields, so that a new brick’s script is shown as lines.
+  if (next && (old || (before === undefined && next.size > 0)))
+    return [...new Set([...(old?.keys() ?? []), ...next.keys()])].flatMap((key) => compare([...path, key], old?.get(key), next.get(key)))
+  if (before === undefined) return after === undefined ? [] : [{ path, after }]
+  if (after === undefined) return [{ path, before }]
+  return canonicalJson(before) === canonicalJson(after) ? [] : [{ path, before, after }]
+}
+
+/** Escapes what a terminal would obey or not show. A zero-width character could otherwise make two values look the same. */
+export const visible = (text: string): string =>
+  text.replace(/(?![ \t])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)
+
+/** Returns a difference as lines: `+` added, `-` removed, `~` changed. A text of several lines is shown without those that stay at its ends. */
+export function formatDifference({ path, before, after }: Difference): string[] {
+  const sign = before === undefined ? '+' : after === undefined ? '-' : '~'
+  const subject = `${sign} ${path.map((key) => (/^[\w:/-]+$/.test(key) ? key : JSON.stringify(key))).join('.')}:`
+  const values = [before, after].filter((value) => value !== undefined)
+  const isScript = values.every((value) => typeof value === 'string') && values.some((value) => value.includes('\n'))
+  const lines = isScript
+    ? [subject, ...compareLines(linesOf(before), linesOf(after))]
+    : [`${subject} ${values.map((value) => JSON.stringify(value)).join(' → ')}`]
+  return lines.map(visible)
+}
+
+const linesOf = (text: unknown): string[] => (typeof text === 'string' ? text.split('\n') : [])
+const CONTEXT_LINES = 3
+
+function compareLines(before: string[], after: string[]): string[] {
+  const shorter = Math.min(before.length, after.length)
+  let start = 0
+  let end = 0
+  while (start < shorter && before[start] === after[start]) start++
+  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++
+  const show = (sign: string, lines: string[], from: number, to: number) =>
+    lines.slice(from, to).map((line, at) => `  ${sign} ${String(from + at + 1).padStart(3)} | ${line}`)
+  const endAt = after.length - end
+  return [
+    ...show(' ', after, Math.max(0, start - CONTEXT_LINES), start),
+    ...show('-', before, start, before.length - end),
+    ...show('+', after, start, endAt),
+    ...show(' ', after, endAt, endAt + CONTEXT_LINES),
+  ]
+}

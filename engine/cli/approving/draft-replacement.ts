@@ -1,0 +1,70 @@
+import { Fault } from '../../../bricks/kit'
+import { APPROVER_LIMITS, type OwnerAct, ownerActSchema, type SignedAct } from '../../protocol/deploy/act'
+import { authorize } from '../../protocol/deploy/approvers/authorize'
+import { type UpgradeBase, upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
+import { approversOf, pinOf } from '../../protocol/deploy/approvers/key-changes'
+import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import { isKeptBy } from '../../protocol/deploy/transfer'
+import { verifyAct } from '../../protocol/deploy/verify-act'
+import type { Signer } from '../deploying/read-key'
+
+const unfitFault = (message: string, remedy: string): Fault => new Fault('act_unfit', message, { remedy })
+const deploymentOf = (act: OwnerAct) => (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment)
+
+/** Builds the upgrade that makes an account the owner, and keeps the verified running version otherwise. @throws {Fault} `act_unfit`. */
+export function draftReplacement(
+  base: UpgradeBase,
+  { owner, address }: Pick<Signer, 'owner' | 'address'>,
+  { instance, nonce: nextNonce, expiryMs }: Pick<OwnerAct, 'instance' | 'nonce' | 'expiryMs'>,
+): OwnerAct {
+  const { act } = base.signedAct
+  if (!('terms' in act) || !act.text || !approversOf(base.keyChanges))
+    throw unfitFault(
+      'Only approvers can replace an owner, and the deployment has none.',
+      'If you still have the owner’s key, add approvers first with “phat deploy --approver”.',
+    )
+  if (act.owner === owner) throw unfitFault('This key already owns the deployment.', 'To replace it, give the new key with --key-file.')
+  const { stateFrom: _, ...terms } = act.terms
+  const common = { text: { ...act.text, address }, instance, owner, expiryMs, deployment: deploymentOf(act) }
+  return ownerActSchema.parse({ action: 'upgrade', ...common, terms, ...upgradeFieldsOf(base, { owner, nextNonce }, terms) })
+}
+
+/**
+ * Works out, without an installation, which acts a replacement must keep valid, and which installation the nodes serve. `running` is
+ * verified, and `others` are further acts that the user has kept.
+ * @throws {Fault} `act_unfit`, and those of `verifyAct` and `authorize`.
+ */
+export async function findOfflineBase(
+  running: Omit<UpgradeBase, 'earlierActs'>,
+  others: readonly SignedAct[],
+): Promise<UpgradeBase & { instance: string }> {
+  const { signedAct, keyChanges } = running
+  const { act } = signedAct
+  if ('terms' in act && !operatorsOf(act.terms))
+    throw unfitFault('Simulated workers run this deployment, so it exists only on its installation.', 'Leave out --from, and give --url.')
+  if (others.some((other) => deploymentOf(other.act) !== deploymentOf(act)))
+    throw unfitFault('A file of --keep has an action of another deployment.', 'Leave that file out.')
+  const lastChange = keyChanges?.at(-1)?.act
+  const kept = [signedAct, ...others]
+    .filter((one) => one.act.nonce > (lastChange?.nonce ?? -1) && ('terms' in one.act || one.act.action === 'transfer'))
+    .sort((a, b) => b.act.nonce - a.act.nonce)
+  for (const one of kept) {
+    await verifyAct(one)
+    await authorize(one, { owner: act.owner, keyChanges })
+  }
+  const newest = kept[0]?.act ?? act
+  if (newest.nonce > act.nonce && !(newest.action === 'transfer' && isKeptBy(newest, act)))
+    throw unfitFault(
+      `Action ${newest.nonce} shows a newer version than the evidence has.`,
+      'Use the evidence of a run of the newest version.',
+    )
+  const hasTransfer = kept.some((one) => one.act.action === 'transfer' && one.act.instance === newest.instance)
+  if (newest.instance !== (lastChange ?? act).instance && !hasTransfer)
+    throw unfitFault(
+      'The deployment was recovered on another installation, and evidence does not hold that transfer. Without it, nodes could not recover it again.',
+      'Add --keep with a file that has the signed transfer, such as the output of “phat recover --json”.',
+    )
+  const earlierActs = [...new Set(kept.map(pinOf))].slice(0, APPROVER_LIMITS.earlierActs)
+  return { ...running, earlierActs, instance: newest.instance }
+}

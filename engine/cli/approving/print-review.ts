@@ -1,0 +1,72 @@
+import { approvalMessage } from '../../protocol/deploy/approvers/approval'
+import { addressOf } from '../../protocol/deploy/owner-key'
+import { formatDifference, visible } from './compare-versions'
+import type { Review } from './review-proposal'
+
+const indent = (line: string): string => `  ${line}`
+
+/** Returns the lines that show a verified proposal. `rehearsal` has the installation’s lines, if it stored one. */
+export function reviewLines(review: Review, rehearsal: readonly string[] | undefined): string[] {
+  const { act, running, approvers, approvals, differences } = review
+  const signers = running.approvals.map(({ key }) => addressOf(key))
+  const lines = [
+    `${addressOf(act.owner)} proposes ${describeAction(act)}.`,
+    `Deployment: ${JSON.stringify(running.act.text?.name ?? '')}, ${act.deployment}`,
+    `Running version: action ${running.act.nonce}, signed by ${signers.length > 0 ? `its owner and ${signers.join(', ')}` : 'its owner alone'}`,
+    `Running bundle: ${running.act.terms.bundleId}`,
+    // A deployment’s id does not commit to its terms, so whoever has the owner’s key can sign another history for it.
+    'Unless you approved that version yourself, compare this bundle id with one that you trust. A stolen owner key can sign a false one.',
+    '',
+    ...(act.action === 'upgrade'
+      ? [
+          'What changes, computed on this machine from the signed versions:',
+          ...(differences.length > 0 ? differences.flatMap(formatDifference) : ['Nothing.']).map(indent),
+          '',
+        ]
+      : []),
+    ...(rehearsal ? ['The installation reports this rehearsal, which this command cannot verify:', ...rehearsal.map(indent), ''] : []),
+    'The text that an approver signs:',
+    ...approvalMessage(act).split('\n').map(indent),
+    '',
+    `Approvals: ${approvals.length} of the ${approvers.threshold} that it needs`,
+    ...approvers.keys.map((key) => `  ${approvals.some((one) => one.key === key) ? 'approved' : 'not yet '}  ${addressOf(key)}`),
+    ...listWarnings(review).map((warning) => `WARNING: ${warning}`),
+  ]
+  return lines.map(visible)
+}
+
+/** Says what an act does, as the object of “proposes”. */
+function describeAction(act: Review['act']): string {
+  switch (act.action) {
+    case 'upgrade':
+      return act.keyChange?.formerOwner ? 'to become the owner' : 'a new version'
+    case 'transfer':
+      return `to move the deployment to the installation ${act.instance}, where it will be ${act.status}`
+    case 'retry':
+      return `to sign the call in slot ${act.slot} of the run ${act.run} again`
+    case 'run':
+      return 'to start one run'
+    default:
+      return `to ${act.action} the deployment`
+  }
+}
+
+/** Returns the consequences that an approver must not overlook. */
+export function listWarnings({ act, differences }: Review): string[] {
+  if (act.action === 'close') return ['Closing is permanent. The deployment’s feeds stop.']
+  if (act.action === 'transfer') return ['The nodes stop serving the current installation. Check the new one’s id with the owner.']
+  if (act.action !== 'upgrade') return []
+  const changes = (...subjects: string[]) =>
+    differences.some(({ path }) => subjects.some((one) => `${path.join('.')}.`.startsWith(`${one}.`)))
+  const warnings: [applies: boolean, text: string][] = [
+    [changes('owner'), 'The owner is replaced. Anyone can propose that, so confirm the new address with its holder in person.'],
+    [!act.terms.approvers, 'The approvers are removed. The owner’s key alone can then change the deployment.'],
+    [act.terms.approvers !== undefined && changes('approvers', 'approvalsNeeded'), 'Who must approve later changes is changed.'],
+    [changes('operators', 'committee'), 'The committee is changed. A quorum of it can write any value.'],
+    [changes('terms.chains'), 'A chain’s settings are changed. Its controller can move the feeds without the approvers.'],
+    [changes('terms.sealed'), 'A sealed secret is changed. You cannot see its value, so confirm its hash with the owner.'],
+    [changes('terms.enclave'), 'What the nodes must prove about their hardware and program is changed.'],
+    [changes('terms.stateFrom'), 'The state is reset, so the workflow may repeat what it has done.'],
+  ]
+  return warnings.flatMap(([applies, text]) => (applies ? [text] : []))
+}

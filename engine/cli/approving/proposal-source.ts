@@ -1,0 +1,62 @@
+import { Fault } from '../../../bricks/kit'
+import { rehearsalSchema } from '../../analysis/rehearse/result'
+import type { Approval } from '../../protocol/deploy/act'
+import { createClient } from '../../sdk/client'
+import { rehearsalLines } from '../deploying/rehearse-plan'
+import { type ProposalContent, proposalContentSchema, readProposalFile, writeProposalFile } from './proposal-file'
+import { isLink, readProposalLink } from './proposal-link'
+import type { Proposal } from './propose'
+import type { Review } from './review-proposal'
+
+/** What an installation or a file says has become of a proposal. */
+export type ProposalState = Pick<Proposal, 'status' | 'problem' | 'result'>
+
+/** A proposal, wherever it is stored. Nothing in it is verified yet. */
+export interface ProposalSource {
+  content: ProposalContent
+  /** Undefined for a file. */
+  state?: ProposalState
+  rehearsal?: string[] | undefined
+  /** Stores an approval with the verified ones of the other approvers. */
+  add(approval: Approval, review: Review): Promise<ProposalState>
+}
+
+/** Applying an act checks chains and asks nodes. */
+const APPLY_OPTIONS = { timeoutMs: 120_000 }
+
+/** @throws {UsageError} @throws {Fault} `proposal_invalid`, and those of reading a file. */
+export const openProposal = (linkOrFile: string): Promise<ProposalSource> =>
+  isLink(linkOrFile) ? openLink(linkOrFile) : openFile(linkOrFile)
+
+async function openLink(link: string): Promise<ProposalSource> {
+  const { url, id } = readProposalLink(link)
+  // The link may come from anyone, so no API token is sent to it.
+  const client = createClient({ url })
+  const reply = await client.getProposal({ params: { id } })
+  const { signed, signedAct, keyChanges, comparison, noRehearsal } = reply
+  const running = { signedAct, keyChanges, bundle: comparison?.before.bundle }
+  const { data: content } = proposalContentSchema.safeParse({ signed, bundle: comparison?.after.bundle, running })
+  if (!content)
+    throw new Fault('proposal_invalid', 'The installation’s reply lacks something that is needed to verify the proposal.', {
+      remedy: 'Use the same version of phat-bricks as the installation. If you do, do not approve it.',
+    })
+  const rehearsal = rehearsalSchema.safeParse(reply.rehearsal).data
+  return {
+    content,
+    state: reply,
+    rehearsal: rehearsal ? rehearsalLines(rehearsal, url) : noRehearsal ? [`There is none. ${noRehearsal.reason}`] : undefined,
+    add: (approval) => client.approveProposal({ params: { id }, body: approval }, APPLY_OPTIONS),
+  }
+}
+
+async function openFile(file: string): Promise<ProposalSource> {
+  const content = await readProposalFile(file)
+  return {
+    content,
+    async add(approval, { approvals: earlier, approvers }) {
+      const approvals = [...earlier.filter(({ key }) => key !== approval.key), approval]
+      writeProposalFile(file, { ...content, signed: { ...content.signed, approvals } }, { mayReplace: true })
+      return { status: approvals.length < approvers.threshold ? 'pending' : 'approved', problem: null, result: null }
+    },
+  }
+}

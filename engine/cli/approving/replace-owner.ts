@@ -1,0 +1,92 @@
+import { Fault } from '../../../bricks/kit'
+import { replayEvidence } from '../../analysis/dry-run/verify-evidence'
+import { findActs } from '../../host/node/tell'
+import { loadBricksOf } from '../../host/start/load-catalogue'
+import { approversOf } from '../../protocol/deploy/approvers/key-changes'
+import { graphSchema } from '../../workflow/graph/graph'
+import { EXIT, UsageError } from '../command'
+import { runningVersion, signatureMismatchFault } from '../deploying/find-deployment'
+import { readId } from '../deploying/options'
+import { type KEY_OPTIONS, readKey, type Signer } from '../deploying/read-key'
+import { nextAction, withRetries } from '../deploying/signed-action'
+import { readPlain } from '../read-graph'
+import { connect, type REMOTE_OPTIONS } from '../remote'
+import { quoteWord } from '../terminal/quote-word'
+import { oneLine } from '../terminal/safe-console'
+import { draftReplacement, findOfflineBase } from './draft-replacement'
+import { writeProposalFile } from './proposal-file'
+import { printProposed, propose, signProposal } from './propose'
+
+type Values = { [Name in keyof typeof REMOTE_OPTIONS | keyof typeof KEY_OPTIONS | 'from' | 'out']?: string } & {
+  keep?: string[]
+  json: boolean
+}
+
+/** What belongs to an owner’s key instead of its deployment. */
+const NOT_MOVED = [
+  'Secrets on the installation, unlike sealed ones. The new owner stores its own with “phat secrets set”.',
+  'Operators’ settings. Each runs “phat node allow” for the new owner if it restricts owners, and stores its secrets for that owner.',
+  'Alert channels. Until the new owner adds one, no alert is sent.',
+  'Gas budgets, and the archiving of bundles and evidence.',
+  'The stake. The former owner gets it back, and the new owner’s is locked.',
+]
+
+/** `phat deployments replace-owner`. Returns the exit code. */
+export async function replaceOwner(idText: string | undefined, values: Values): Promise<number> {
+  const { from, out, keep = [], json } = values
+  const id = readId(idText, 'deployment')
+  if ((from === undefined) !== (out === undefined) || (keep.length > 0 && from === undefined))
+    throw new UsageError('--from and --out need each other, and --keep needs both.')
+  if (values['key-file'] === undefined) throw new UsageError('Specify the new owner’s key with --key-file FILE.')
+  const signer = await readKey(values)
+  const heading = `This makes ${signer.address} the owner. The following does not move to the new owner:`
+  const printNotMoved = () => console[json ? 'error' : 'log']([heading, ...NOT_MOVED.map((item) => `  - ${item}`), ''].join('\n'))
+  const fields = { id, owner: signer.address, notMoved: NOT_MOVED }
+
+  if (from !== undefined && out !== undefined) {
+    const threshold = await draftFile(id, signer, { from, out, keep })
+    printNotMoved()
+    const steps = [
+      `Nothing has changed yet. These steps replace the owner:`,
+      `  1. ${threshold} of the approvers, one after another: phat approve ${quoteWord(out)} --key-file KEY`,
+      `  2. Every operator: phat node tell ${quoteWord(out)}`,
+      `  3. The new owner, on another installation: phat recover ${id} --key-file KEY`,
+    ]
+    console[json ? 'error' : 'log'](steps.map(oneLine).join('\n'))
+    if (json) console.log(JSON.stringify({ ok: false, ...fields, changed: false, file: out }))
+    return EXIT.proposed
+  }
+
+  const { client } = connect(values)
+  const proposal = await withRetries(async () => {
+    const next = await nextAction(client, signer.owner)
+    const deployment = await client.getDeployment({ params: { id } })
+    if (deployment.id !== id) throw signatureMismatchFault(id)
+    const running = await runningVersion(deployment)
+    // The installation compiles this graph again, and requires the bundle id that the signed terms name.
+    const graph = graphSchema.parse(deployment.graph)
+    const { targets, committee, chains } = running.terms
+    const { earlierActs = [] } = await client.quote({ body: { graph, targets, committee, chains, deployment: id } })
+    const act = draftReplacement({ ...running, earlierActs }, signer, { instance: deployment.instance, ...next })
+    return propose(client, signer, act, { graph })
+  })
+  printNotMoved()
+  return printProposed(proposal, json, fields)
+}
+
+/** Writes the proposal of a replacement from a run’s evidence. Returns the number of approvals that it needs. */
+async function draftFile(id: string, signer: Signer, { from, out, keep }: { from: string; out: string; keep: string[] }): Promise<number> {
+  const { replay, checks } = await replayEvidence(await readPlain(from), loadBricksOf)
+  const remedy = 'Use the evidence of the deployment’s newest run that “phat verify” accepts.'
+  if (!replay) throw new Fault('act_unfit', oneLine(`${from} is not valid evidence. ${checks.at(-1)?.detail}`), { remedy })
+  const { deployment, bundle } = replay.evidence
+  if (deployment.id !== id) throw new Fault('act_unfit', `${from} is the evidence of another deployment, ${deployment.id}.`, { remedy })
+  const { signedAct } = deployment
+  const keyChanges = ('keyChanges' in deployment && deployment.keyChanges) || []
+  const others = (await Promise.all(keep.map(async (file) => findActs(await readPlain(file))))).flat()
+  const { instance, ...base } = await findOfflineBase({ signedAct, keyChanges }, others)
+  const expiryMs = Math.ceil(Date.now() / 60_000) * 60_000
+  const signed = signProposal(signer, draftReplacement(base, signer, { instance, nonce: 0, expiryMs }))
+  writeProposalFile(out, { signed, running: { signedAct, keyChanges, bundle: bundle.text } }, { mayReplace: false })
+  return approversOf(keyChanges)?.threshold ?? 0
+}

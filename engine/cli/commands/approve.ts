@@ -1,0 +1,144 @@
+import { createInterface } from 'node:readline/promises'
+import { parseArgs } from 'node:util'
+import { Fault } from '../../../bricks/kit'
+import { type Approval, approvalSchema } from '../../protocol/deploy/act'
+import { approvalMessage, isApproval } from '../../protocol/deploy/approvers/approval'
+import { formatTime } from '../../protocol/deploy/format-time'
+import { addressOf } from '../../protocol/deploy/owner-key'
+import { listWarnings, reviewLines } from '../approving/print-review'
+import { isLink } from '../approving/proposal-link'
+import { openProposal, type ProposalState } from '../approving/proposal-source'
+import { type Review, reviewProposal } from '../approving/review-proposal'
+import { type Command, EXIT, onlyFile, UsageError } from '../command'
+import { readAddress } from '../deploying/approver-terms'
+import { KEY_OPTIONS, readKey } from '../deploying/read-key'
+import { quoteWord } from '../terminal/quote-word'
+import { oneLine } from '../terminal/safe-console'
+
+const OPTIONS = {
+  ...KEY_OPTIONS,
+  key: { type: 'string' },
+  signature: { type: 'string' },
+  text: { type: 'boolean', default: false },
+  yes: { type: 'boolean', default: false },
+  json: { type: 'boolean', default: false },
+} as const
+
+/** `phat approve`: verifies a proposal, shows it, and adds an approver’s signature. */
+export const command: Command = {
+  help: `phat approve LINK|FILE [--key-file KEY] [--yes]
+phat approve LINK|FILE --text
+phat approve LINK|FILE --key ADDRESS --signature HEX [--yes]
+
+Shows what a proposal changes, and signs it as one of the deployment’s approvers after asking you. Without a key, it only shows the proposal.
+It verifies the owner’s signature and both versions, and computes their differences on this machine. Only the rehearsal and the status come from the installation.
+The approval that reaches the required number applies the action. For a transfer, the owner then runs phat recover again.
+FILE comes from phat deployments replace-owner --out. Your approval is added to the file, so pass it from one approver to the next.
+
+  --key-file FILE       the approver’s key, in a format that phat deploy takes
+  --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
+  --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
+  --text                print only the text to sign, for a hardware wallet or another program
+  --key ADDRESS         the approver that signed that text
+  --signature HEX       its signature, from Ethereum’s personal_sign or a Polkadot wallet’s signRaw
+  --yes                 do not ask; required without a terminal
+  --json                print {ok, signed, differences, warnings, approvals, threshold, status, problem, result}
+
+Exit 0: shown or approved. 3: the proposal does not verify or is closed, you declined, or the approved action failed.`,
+  async run(args) {
+    const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
+    const { json } = values
+    const input = onlyFile(positionals, 'proposal’s link or file')
+    const given = readGivenApproval(values)
+    const hasKeyFile = values['key-file'] !== undefined
+    if (given && hasKeyFile) throw new UsageError('Specify either --key-file, or --key with --signature.')
+    if (values.text && (given || hasKeyFile || json)) throw new UsageError('--text cannot be combined with a key or --json.')
+    if (given || hasKeyFile) {
+      if (input === '-' || input === values['key-file'])
+        throw new UsageError('Specify a link, or a file to which the approval can be added.')
+      if (!values.yes && (!process.stdin.isTTY || values['key-file'] === '-'))
+        throw new UsageError('There is no terminal to ask in. Read the proposal without a key first, and then add --yes.')
+    } else if (values.yes) throw new UsageError('--yes needs --key-file, or --key with --signature.')
+    // The key is read first, so that the proposal’s parser cannot quote it if the two files were swapped.
+    const signer = hasKeyFile ? await readKey(values) : undefined
+
+    const source = await openProposal(input)
+    const review = await reviewProposal(source.content)
+    const { act, approvers } = review
+    const text = approvalMessage(act)
+    const report = (state: ProposalState | undefined, approvals: readonly Approval[], ok = true) => {
+      const { status = approvals.length < approvers.threshold ? 'pending' : 'approved', problem = null, result = null } = state ?? {}
+      const facts = { signed: source.content.signed, differences: review.differences, warnings: listWarnings(review) }
+      const keys = approvals.map(({ key }) => addressOf(key))
+      if (json) console.log(JSON.stringify({ ok, ...facts, approvals: keys, threshold: approvers.threshold, status, problem, result }))
+      console[json ? 'error' : 'log'](oneLine(describeState({ status, problem, result }, review, approvals.length, input)))
+      return ok ? EXIT.ok : EXIT.refused
+    }
+    if (values.text) {
+      checkOpen(source.state, review)
+      console.log(text)
+      return EXIT.ok
+    }
+    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal), ''].join('\n'))
+    const key = signer?.owner ?? given?.key
+    if (!key) return report(source.state, review.approvals)
+
+    if (!approvers.keys.includes(key))
+      throw new Fault('approval_invalid', `${addressOf(key)} is not an approver of this deployment.`, {
+        remedy: 'Use the key of one of the listed approvers. For an Ethereum key file, add --key-type ethereum.',
+      })
+    if (given && !(await isApproval(act, given)))
+      throw new Fault('approval_invalid', `This is not a signature by ${addressOf(key)} of the proposal’s text.`, {
+        remedy: 'Sign exactly what --text prints, without its final line break.',
+      })
+    // A job that repeats this command after the last approval has nothing left to do.
+    if (source.state?.status === 'applied') return report(source.state, review.approvals)
+    checkOpen(source.state, review)
+    if (!values.yes && !(await confirm(`Approve this as ${addressOf(key)}? Type yes to go on: `))) {
+      console.error('Nothing was approved.')
+      return EXIT.refused
+    }
+    const approval = approvalSchema.parse(given ?? { key, signature: signer?.signText(text) })
+    const state = await source.add(approval, review)
+    const isAccepted = ['pending', 'approved', 'applied'].includes(state.status) && !state.problem
+    return report(state, [...review.approvals.filter((one) => one.key !== key), approval], isAccepted)
+  },
+}
+
+function readGivenApproval({ key, signature }: { key?: string; signature?: string }): Approval | undefined {
+  if (key === undefined && signature === undefined) return undefined
+  if (key === undefined || signature === undefined) throw new UsageError('--key and --signature need each other.')
+  const { data } = approvalSchema.safeParse({ key: readAddress(key, '--key'), signature: signature.trim().toLowerCase() })
+  if (!data) throw new UsageError('--signature takes 0x and 128 to 132 hex digits.')
+  return data
+}
+
+/** Members do not check an upgrade’s expiry, so this machine’s clock decides whether a signature is still wanted. @throws {Fault} */
+function checkOpen(state: ProposalState | undefined, { act }: Review): void {
+  const remedy = 'If the change is still wanted, ask the owner to propose it again.'
+  if (state && state.status !== 'pending' && state.status !== 'approved')
+    throw new Fault('proposal_ended', oneLine(`The proposal takes no more approvals, because its status is ${state.status}.`), { remedy })
+  if (act.expiryMs <= Date.now()) throw new Fault('act_expired', `The proposal expired at ${formatTime(act.expiryMs)}.`, { remedy })
+}
+
+async function confirm(question: string): Promise<boolean> {
+  const readline = createInterface({ input: process.stdin, output: process.stderr })
+  // Ctrl-C and Ctrl-D close the interface without an answer.
+  const closed = new Promise<string>((resolve) => readline.once('close', () => resolve('')))
+  const answer = await Promise.race([readline.question(question).catch(() => ''), closed])
+  readline.close()
+  return /^y(es)?$/i.test(answer.trim())
+}
+
+function describeState({ status, problem, result }: ProposalState, { act, approvers }: Review, count: number, input: string): string {
+  const reason = problem ? ` ${problem.message} ${problem.remedy}` : ''
+  if (status === 'applied')
+    return `The installation reports that it has applied the action${result?.runId ? `, and started the run ${result.runId}` : ''}.`
+  if (status === 'pending')
+    return `Nothing has changed yet. The proposal has ${count} of the ${approvers.threshold} approvals that it needs.`
+  if (status !== 'approved') return `The action was not applied, and the proposal’s status is ${status}.${reason}`
+  if (!isLink(input))
+    return `The file has all its approvals. Each operator must now run “phat node tell ${quoteWord(input)}”, and the new owner then “phat recover”.`
+  if (act.action === 'transfer') return `The transfer has all its approvals. The owner must now run “phat recover” again.${reason}`
+  return `The proposal has all its approvals, but could not be applied.${reason} Approve it again to retry.`
+}
