@@ -25,10 +25,14 @@ export async function findUsage(owner: string, request: Request): Promise<Usage>
   )
   const usage: Usage = { secrets: new Map(), hosts: new Map() }
   for (const { id, name, status } of rows) {
-    const bundle = facts.get(versions.get(id)?.bundleId ?? '')
+    const version = versions.get(id)
+    const bundle = facts.get(version?.bundleId ?? '')
+    // A deployment ignores a stored secret whose name it has sealed.
+    const secrets = bundle?.secrets.filter((secret) => !version?.act.terms.sealed?.some((seal) => seal.name === secret))
     const deployment = { id: hex32.parse(id), name, isPaused: status === 'paused' }
     for (const kind of ['secrets', 'hosts'] as const)
-      for (const key of bundle?.[kind] ?? []) usage[kind].set(key, [...(usage[kind].get(key) ?? []), deployment])
+      for (const key of (kind === 'secrets' ? secrets : bundle?.hosts) ?? [])
+        usage[kind].set(key, [...(usage[kind].get(key) ?? []), deployment])
   }
   return usage
 }

@@ -100,7 +100,10 @@ test('four nodes settle a feed with a sealed key that the installation can neith
     seen.push(stdout, stderr)
     return JSON.parse(stdout)
   }
+  await engine.putSecret({ owner, name: 'API_KEY', hosts: [host], value: 'an-earlier-key' })
   const sealed = await seal('--approver', 'none')
+  expect(seen.at(-1)).toContain('warning sealed_secret_stored')
+  expect(await phat('secrets', 'remove', 'API_KEY')).toEqual({ ok: true, name: 'API_KEY' })
   const id: Hex = sealed.deployment.id
   const run = async () => (await untilEnded(engine, (await phat('deployments', 'run', id)).runId, WITHIN_MS)).run
 
