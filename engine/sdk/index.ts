@@ -1,5 +1,6 @@
 /** The package’s main entry point, `phat-bricks`. Everything here is public API: surface.test.ts lists it. */
 
+export { actMessage, approvalMessage, upgradeFieldsOf } from './acts'
 export { anyBrick, type Brick, customBrick } from './brick'
 export { bricks, type Confirmed } from './bricks.gen'
 export type { Graph, Json, Parameter, Target, WorkflowSource } from './graph'

@@ -12,7 +12,8 @@ const words = (text: string) => text.split(/\s+/).sort()
 const exportsOf = (file: string) => exportedNames(readFileSync(path.join(import.meta.dirname, file), 'utf8'))
 
 test('phat-bricks exports exactly these values and types', () => {
-  const values = 'anyBrick bricks compile confirmSource customBrick dryRun stress toTypeScript verify workflow'
+  const values =
+    'anyBrick bricks compile confirmSource customBrick dryRun stress toTypeScript verify workflow actMessage approvalMessage upgradeFieldsOf'
   const types = `Brick CompileResult Diagnostic DryRunOptions DryRunResult DryRunState Graph Input Json Kind Output Parameter Recording
     Reply RunOptions StressResult Target VerifyResult Workflow WorkflowSource ConfirmOptions ConfirmResult Confirmed SourceChoices`
   expect(Object.keys(sdk).sort()).toEqual(words(values))

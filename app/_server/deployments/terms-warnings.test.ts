@@ -115,3 +115,18 @@ test('a new group is warned of its settings, and a feed that joins a running gro
   expect(termsWarnings(grouped, undefined, chains)[0]?.message).toContain('Nobody can freeze it')
   expect(codesOf({ ...grouped, terms: { ...grouped.terms, targets } }, grouped)).toEqual([])
 })
+
+test('approvers get a warning for simulated workers, and for a webhook with a shared secret', () => {
+  const operators = { operators: [{ name: 'North', address: ACCOUNT }] }
+  const codesOf = (options: Options, approvers = { threshold: 1, keys: [ACCOUNT] }) => {
+    const { content, terms } = versionOn(LOCAL, options)
+    const steps = content.plan.steps.map((step) => ({ ...step, part: 'trigger' }))
+    const version = { content: { ...content, plan: { ...content.plan, steps } }, terms: { ...terms, approvers } }
+    return termsWarnings(version, undefined, chains).map(({ code }) => code)
+  }
+  const source: Options['source'] = ['webhook', 1, {}]
+  expect(codesOf({})).toEqual(['approvers_simulated'])
+  expect(codesOf({ committee: operators })).toEqual([])
+  expect(codesOf({ committee: operators, source })).toEqual(['approvers_shared_secret'])
+  expect(codesOf({ source }, null)).toEqual([])
+})

@@ -15,6 +15,7 @@ import type { TestOperator } from '../../testing/second-generation.fixture'
 import { openTestEngine } from '../../testing/test-engine.fixture'
 import { createDeploymentCache } from '../deployment-cache'
 import { createRunRateLimiter } from '../limits/run-rate-limit'
+import { propose } from '../proposals/propose'
 import { createRecoveryCases } from './create-recovery-cases'
 import type { RecoverableDeployment, RecoveryList } from './recovery-cases'
 
@@ -33,6 +34,8 @@ export interface TestHome extends TestCoordinator {
   list(): Promise<RecoveryList>
   signTransfer(offer: RecoverableDeployment): SignedTransfer
   transfer(signed: SignedTransfer): Promise<{ deployment: Hex; version: number }>
+  /** Proposes a transfer, and returns the proposal’s id. */
+  proposeTransfer(signed: SignedTransfer): Promise<string>
   /** Lists one deployment and transfers it here. */
   recover(id: Hex): Promise<{ deployment: Hex; version: number }>
   /** Records that an operator’s node has connected, as its first poll does. */
@@ -115,6 +118,11 @@ export async function openHome(
       return { act, signature: owner.sign(act).signature }
     },
     transfer: (signed) => cases.acceptTransfer({ request: request(), signed }),
+    proposeTransfer: (signed) =>
+      propose(
+        { ...caseDeps, ...cases, listOperators: engine.listOperators, isHostAllowed: () => true },
+        { signed, recovery: request(), proposer: null },
+      ),
     async recover(id) {
       const offer = (await home.list()).deployments.find((one) => one.id === id)
       if (!offer) throw new Error(`The deployment ${id} is not offered.`)

@@ -1,4 +1,5 @@
 import * as outside from '@/app/_schemas/outside'
+import * as proposalRoutes from '@/app/_schemas/routes/proposal-routes'
 import * as secrets from '@/app/_schemas/secrets'
 import * as caller from '@/app/_server/access/caller'
 import * as dryRunsLimits from '@/app/_server/dry-runs/limits'
@@ -7,6 +8,7 @@ import * as lanes from '@/app/_server/jobs/lanes'
 import * as processes from '@/app/_server/jobs/processes'
 import * as replySpool from '@/app/_server/jobs/reply-spool'
 import * as runJob from '@/app/_server/jobs/run-job'
+import * as proposals from '@/app/_server/proposals/proposals'
 import * as documentContent from '@/app/_server/runs/document-content'
 import * as documentWrites from '@/app/_server/runs/document-writes'
 import * as response from '@/bricks/answer/response'
@@ -24,6 +26,7 @@ import * as verifySignIn from '@/engine/protocol/deploy/verify-sign-in'
 import * as queue from '@/engine/protocol/schedule/queue'
 import * as turn from '@/engine/protocol/schedule/turn'
 import * as webhookRateLimit from '@/engine/runtime/use-cases/limits/webhook-rate-limit'
+import * as propose from '@/engine/runtime/use-cases/proposals/propose'
 import { bytes, constantIn, count, duration, type LimitTables, maxOf, range } from '../values'
 
 /** The limits of the API, the command line and what starts a run. */
@@ -86,6 +89,22 @@ export const requestLimits: LimitTables = {
       count(keyChanges.NONCE_WINDOW),
       '`act_unfit` for that deployment, until its owner is replaced',
     ],
+    [
+      'open proposals of one proposer for one deployment, and as many that replace its owner',
+      count(propose.MAX_OPEN_PROPOSALS),
+      '409 `too_many_proposals`',
+    ],
+    [
+      'reads of one proposal per minute and web process, without sign-in',
+      count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.read),
+      '429 `proposal_busy`',
+    ],
+    [
+      'approvals sent to one proposal per minute and web process, without sign-in',
+      count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.approve),
+      '429 `proposal_busy`',
+    ],
+    ['request body of an approval', bytes(proposalRoutes.MAX_APPROVAL_BYTES), '413 `too_large`'],
     ['time for which an owner can stay signed in with a wallet', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
     ['read-only links that one browser remembers', count(caller.MAX_LINKS), 'the oldest is removed'],
     ['length of a secret', `${range(secrets.secretValueSchema)} characters`, '400 `bad_request`'],

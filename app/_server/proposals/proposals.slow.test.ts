@@ -1,0 +1,184 @@
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import type { Graph } from '@/engine/core'
+import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
+import { actMessage, approvalMessage, upgradeFieldsOf } from '@/engine/sdk'
+import { member, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
+import { type TestKey, testKey } from '../testing/installed.fixture'
+import { PROPOSAL_REQUESTS_PER_MINUTE } from './proposals'
+
+const outsider = new Visitor()
+let team: Awaited<ReturnType<typeof serveTeam>>
+let owner: TestKey
+let approvers: TestKey[]
+let ada: Visitor
+let ed: Visitor
+let graph: Graph
+
+function termsFor(workflow: Graph, change = {}) {
+  const keys = approvers.map((key) => key.owner).sort()
+  return { ...termsOf(bundleOf(workflow), 4), ...secondGeneration(), approvers: { threshold: 2, keys }, ...change }
+}
+
+async function sign(fields: object, key = owner) {
+  const { nextNonce: nonce } = await root.does('getOwner', { params: { key: key.owner } })
+  const act = { instance: (await team.engine.instance()).id, owner: key.owner, nonce, expiryMs: Date.now() + 600_000, ...fields }
+  return { act, signature: key.signText(await actMessage(act)) }
+}
+
+const textFor = ({ address }: TestKey) => ({ version: 3, name: graph.name, address })
+
+async function deploy(workflow = graph) {
+  const { id: workflowId } = await ada.does('createWorkflow', { body: { graph: workflow } })
+  const signed = await sign({ action: 'deploy', text: textFor(owner), founders: await team.engine.registrars(), terms: termsFor(workflow) })
+  return { workflowId, id: (await ada.does('deploy', { body: { graph: workflow, signed, workflowId } })).id }
+}
+
+/** Drafts an upgrade from the API’s replies, as a program does. */
+async function draftVersion(id: string, workflow: Graph, key = owner) {
+  const terms = termsFor(workflow, { stakePha: 150 })
+  const { versions, keyChanges } = await root.does('getDeployment', { params: { id } })
+  const quote = await root.does('quote', { body: { graph: workflow, ...terms, owner: key.owner, deployment: id } })
+  const base = { signedAct: versions[0].signed, keyChanges, earlierActs: quote.earlierActs }
+  const fields = await upgradeFieldsOf(base, { owner: key.address, nextNonce: quote.owner.nextNonce }, terms)
+  return {
+    quote,
+    body: { graph: workflow, signed: await sign({ action: 'upgrade', deployment: id, text: textFor(key), terms, ...fields }, key) },
+  }
+}
+
+async function approveFully({ id, signed }) {
+  const text = await approvalMessage(signed.act)
+  const send = (key: TestKey) =>
+    outsider.does('approveProposal', { params: { id }, body: { key: key.address, signature: key.signText(text) } })
+  await send(approvers[0])
+  return send(approvers[1])
+}
+
+const proposeAct = async (id: string, action: string, by = ada) =>
+  by.does('createProposal', { body: { signed: await sign({ action, deployment: id }) } })
+
+const untilRehearsed = (visitor: Visitor, id: string) =>
+  vi.waitUntil(() => visitor.does('getProposal', { params: { id } }).then((found) => !found.noRehearsal?.isPending && found), {
+    timeout: 100_000,
+    interval: 1_000,
+  })
+
+beforeAll(async () => {
+  team = await serveTeam()
+  ;[owner, ...approvers] = await Promise.all(['//Owner', '//A', '//B', '//C'].map(testKey))
+  ;[ada, ed] = [await member('Ada', 'editor'), await member('Ed', 'editor')]
+  graph = feedGraph(team.source.origin)
+}, 180_000)
+beforeEach(requireToken)
+afterAll(() => team.close())
+
+test('approvers without accounts read a proposed version with its rehearsal, and apply it with its workflow and audit entry', async () => {
+  const { id, workflowId } = await deploy()
+  await untilEnded(team.engine, (await approveFully(await proposeAct(id, 'run'))).result.runId)
+  const next = { ...graph, meta: { ...graph.meta, summary: 'The second version' } }
+  const body = { ...(await draftVersion(id, next)).body, workflowId, revision: 1 }
+  expect(await ada.tries('upgradeDeployment', { params: { id }, body })).toBe('approval_needed')
+  const proposal = await ada.does('createProposal', { body })
+  expect(proposal).toMatchObject({ url: `http://phat.example/approve/${proposal.id}`, warnings: [{ code: 'approvers_simulated' }] })
+  for (const path of [`/approve/${proposal.id}`, `/api/v1/proposals/${proposal.id}`, `/api/v1/proposals/${proposal.id}/approvals`])
+    expect(await outsider.visits(path)).toBe('ok')
+  expect(await outsider.visits('/api/v1/proposals')).toBe(401)
+
+  const details = await untilRehearsed(outsider, proposal.id)
+  expect(details).toMatchObject({ signedAct: { act: { action: 'deploy' } }, rehearsal: { counts: { total: 1, same: 1 } } })
+  expect(details.comparison).toMatchObject({ before: { bundle: bundleOf(graph).text, graph }, after: { graph: next } })
+  expect(JSON.stringify(details)).not.toMatch(new RegExp(`${ada.id}|${workflowId}`))
+
+  expect(await approveFully(proposal)).toMatchObject({ status: 'applied', result: { version: 2 } })
+  const deployment = await root.does('getDeployment', { params: { id } })
+  expect(deployment).toMatchObject({ workflowId, graph: next, versions: [{ revision: 1, signed: { approvals: [{}, {}] } }, {}] })
+  const { entries } = await root.does('listAudit', { query: { subject: `deployment:${id}`, limit: 4 } })
+  expect(entries.map(({ who, title }) => `${who}: ${title}`).sort()).toEqual([
+    'Ada: Propose an action',
+    'An approver: Approve a proposal',
+    'An approver: Approve a proposal',
+    'An approver: Deploy a new version',
+  ])
+}, 180_000)
+
+test('the link does not show the runs of a deployment with secrets, and only who may see them starts a rehearsal', async () => {
+  const signedIn = ada.copy()
+  await signInAsOwner(signedIn, team, owner)
+  await signedIn.does('putSecret', { params: { name: 'FEED_KEY' }, body: { value: 'sk-4f9a7c21d8', hosts: [team.source.host] } })
+  const withKey = (node) =>
+    node.id === 'fetch' ? { ...node, config: { ...node.config, headers: { 'x-key': '{secret:FEED_KEY}' } } } : node
+  const keyed = { ...graph, nodes: graph.nodes.map(withKey) }
+  const { body } = await draftVersion((await deploy(keyed)).id, keyed)
+  const { id } = await ed.does('createProposal', { body })
+  expect((await untilRehearsed(signedIn, id)).noRehearsal.reason).toContain('its proposer was not signed in')
+  await signedIn.does('createProposal', { body })
+  expect((await untilRehearsed(signedIn, id)).rehearsal).not.toBeNull()
+  expect(await untilRehearsed(outsider, id)).toMatchObject({
+    rehearsal: null,
+    noRehearsal: { reason: expect.stringContaining('Different: 0') },
+  })
+}, 180_000)
+
+test('proposing needs the plain request’s role, links follow the workflow’s roles, and others cannot withdraw', async () => {
+  const { id, workflowId } = await deploy()
+  const params = { id: (await proposeAct(id, 'close')).id }
+  expect(await outsider.tries('withdrawProposal', { params })).toBe('token_missing')
+  expect(await ed.tries('withdrawProposal', { params })).toBe('role_missing')
+  const { id: hidden } = await ada.does('createWorkflow', { body: { graph } })
+  await ada.does('changeWorkflowRoles', { params: { id: hidden }, body: { others: 'none' } })
+  const body = { ...(await draftVersion(id, graph)).body, workflowId: hidden }
+  expect(await ed.tries('createProposal', { body })).toBe('role_missing')
+  await untilRehearsed(ada, (await ada.does('createProposal', { body })).id)
+  expect((await ed.does('listProposals', { params: { id } })).proposals).toMatchObject([params])
+  await ada.does('changeWorkflowRoles', { params: { id: workflowId }, body: { others: 'none' } })
+  expect(await ed.tries('listProposals', { params: { id } })).toBe('role_missing')
+  expect(await ed.tries('createProposal', { body: { signed: await sign({ action: 'close', deployment: id }) } })).toBe('role_missing')
+  expect(await ada.does('withdrawProposal', { params })).toMatchObject({ status: 'withdrawn' })
+}, 180_000)
+
+test('after a replacement the deployment, its stake and its status page are the new owner’s, and its history remains', async () => {
+  const heir = await testKey('//Heir')
+  const { id } = await deploy()
+  const { runId } = (await approveFully(await proposeAct(id, 'run'))).result
+  await untilEnded(team.engine, runId)
+  const accountOf = ({ owner: key }: TestKey) => root.does('getOwner', { params: { key } })
+  const before = await accountOf(owner)
+  const { quote, body } = await draftVersion(id, graph, heir)
+  expect(quote.warnings).toContainEqual(expect.objectContaining({ code: 'owner_replaced' }))
+  const proposal = await ada.does('createProposal', { body })
+  await untilRehearsed(ada, proposal.id)
+  await approveFully(proposal)
+
+  const deployment = await root.does('getDeployment', { params: { id } })
+  expect(deployment).toMatchObject({ owner: heir.owner, stakePha: 150, runs: 1, versions: [{ n: 2 }, { n: 1 }], keyChanges: [{}, {}] })
+  expect(await accountOf(owner)).toMatchObject({ balancePha: before.balancePha + 100, stakedPha: before.stakedPha - 100 })
+  expect(await accountOf(heir)).toMatchObject({ balancePha: 9_850, stakedPha: 150 })
+  const listedFor = async (key: TestKey) =>
+    (await root.does('listDeployments', { query: { owner: key.owner } })).deployments.map((one) => one.id)
+  expect(await listedFor(heir)).toEqual([id])
+  expect(await listedFor(owner)).not.toContain(id)
+  for (const name of ['getRun', 'runEvidence', 'getRunDrawing'] as const)
+    expect(await root.tries(name, { params: { id: runId } })).toBe('ok')
+  const browser = ada.copy()
+  const page = { params: { id }, body: { evidenceVersion: null } }
+  await signInAsOwner(browser, team, owner)
+  expect(await browser.tries('publishStatusPage', page)).toBe('act_foreign')
+  await signInAsOwner(browser, team, heir)
+  const { slug } = (await browser.does('publishStatusPage', page)).page
+  expect(await outsider.tries('getPublicStatus', { params: { slug } })).toBe('ok')
+}, 180_000)
+
+test('outsiders’ requests are limited in size and rate, and members can still approve', async () => {
+  const { id, signed } = await proposeAct((await deploy()).id, 'close')
+  const [key] = approvers
+  const call = { params: { id }, body: { key: key.address, signature: key.signText(await approvalMessage(signed.act)) } }
+  expect(await outsider.tries('getProposal', { params: { id: '0'.repeat(32) } })).toBe('proposal_unknown')
+  expect(await outsider.tries('approveProposal', { ...call, body: { key: 'x'.repeat(3_000) } })).toBe('too_large')
+  vi.spyOn(Date, 'now').mockReturnValue(Date.now())
+  const wrong = { ...call, body: { ...call.body, key: owner.address } }
+  for (let n = 0; n < PROPOSAL_REQUESTS_PER_MINUTE.approve; n++)
+    expect(await outsider.tries('approveProposal', wrong)).toBe('approval_invalid')
+  expect(await outsider.tries('approveProposal', call)).toBe('proposal_busy')
+  expect(await ed.tries('approveProposal', call)).toBe('ok')
+})
