@@ -18,7 +18,10 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   backtest: { summary: 'Compare deviation thresholds and heartbeats on past values', load: () => import('./commands/backtest') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./commands/verify') },
   deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./commands/deploy') },
-  deployments: { summary: 'List and control deployments and their open items', load: () => import('./commands/deployments') },
+  deployments: {
+    summary: 'List and control deployments, their open items and their proposals',
+    load: () => import('./commands/deployments'),
+  },
   approve: { summary: 'Show what a proposal changes, and sign it as an approver', load: () => import('./commands/approve') },
   recover: {
     summary: 'Recover deployments from their operators’ nodes, after a loss or a restore',

@@ -132,6 +132,20 @@ test('a new owner takes a deployment over by file, and recovers it with the appr
   expect([code, results]).toMatchObject([4, [{ outcome: 'proposed' }]])
   expect((await recover()).results).toEqual(results)
   expect(await approveFully(results[0].proposal.url)).toMatchObject({ code: 0, status: 'approved' })
-  expect(await recover()).toMatchObject({ code: 0, results: [{ outcome: 'recovered', transfer: { act: { owner: heir.owner } } }] })
-  await run(heir)
+  const recovered = await recover()
+  expect(recovered).toMatchObject({ code: 0, results: [{ outcome: 'recovered' }] })
+
+  // A second replacement must keep the transfer valid, which no evidence holds.
+  const [last, again] = [await createKey('third'), path.join(folder, 'again.json')]
+  await node.command(['allow', last.address])
+  const kept = [
+    '--from',
+    save('later.json', await installation.engine.getEvidence(await run(heir))),
+    '--keep',
+    save('kept.json', recovered),
+  ]
+  expect(await phat('deployments', 'replace-owner', id, ...last.args, ...kept, '--out', again)).toMatchObject({ code: 4 })
+  await approveFully(again)
+  expect(await node.command(['tell', again])).toMatchObject({ code: 0 })
+  expect(await phat('recover', id, ...last.args, '--json')).toMatchObject({ code: 4, results: [{ outcome: 'proposed' }] })
 })

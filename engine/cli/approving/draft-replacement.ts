@@ -10,7 +10,9 @@ import { verifyAct } from '../../protocol/deploy/verify-act'
 import type { Signer } from '../deploying/read-key'
 
 const unfitFault = (message: string, remedy: string): Fault => new Fault('act_unfit', message, { remedy })
-const deploymentOf = (act: OwnerAct) => (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment)
+
+/** Returns the id of the deployment that an act is for. */
+export const deploymentOf = (act: OwnerAct) => (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment)
 
 /** Builds the upgrade that makes an account the owner, and keeps the verified running version otherwise. @throws {Fault} `act_unfit`. */
 export function draftReplacement(
@@ -32,7 +34,7 @@ export function draftReplacement(
 
 /**
  * Works out, without an installation, which acts a replacement must keep valid, and which installation the nodes serve. `running` is
- * verified, and `others` are further acts that the user has kept.
+ * verified, and `others` are further acts of the deployment that the user has kept.
  * @throws {Fault} `act_unfit`, and those of `verifyAct` and `authorize`.
  */
 export async function findOfflineBase(
@@ -43,8 +45,6 @@ export async function findOfflineBase(
   const { act } = signedAct
   if ('terms' in act && !operatorsOf(act.terms))
     throw unfitFault('Simulated workers run this deployment, so it exists only on its installation.', 'Leave out --from, and give --url.')
-  if (others.some((other) => deploymentOf(other.act) !== deploymentOf(act)))
-    throw unfitFault('A file of --keep has an action of another deployment.', 'Leave that file out.')
   const lastChange = keyChanges?.at(-1)?.act
   const kept = [signedAct, ...others]
     .filter((one) => one.act.nonce > (lastChange?.nonce ?? -1) && ('terms' in one.act || one.act.action === 'transfer'))

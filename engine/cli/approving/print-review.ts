@@ -24,7 +24,7 @@ export function reviewLines(review: Review, rehearsal: readonly string[] | undef
           '',
         ]
       : []),
-    ...(rehearsal ? ['The installation reports this rehearsal, which this command cannot verify:', ...rehearsal.map(indent), ''] : []),
+    ...(rehearsal ? ['The installation’s rehearsal, which this command cannot verify:', ...rehearsal.map(indent), ''] : []),
     'The text that an approver signs:',
     ...approvalMessage(act).split('\n').map(indent),
     '',

@@ -2,7 +2,9 @@ import { Fault } from '../../../bricks/kit'
 import { replayEvidence } from '../../analysis/dry-run/verify-evidence'
 import { findActs } from '../../host/node/tell'
 import { loadBricksOf } from '../../host/start/load-catalogue'
+import type { SignedAct } from '../../protocol/deploy/act'
 import { approversOf } from '../../protocol/deploy/approvers/key-changes'
+import { formatTime } from '../../protocol/deploy/format-time'
 import { graphSchema } from '../../workflow/graph/graph'
 import { EXIT, UsageError } from '../command'
 import { runningVersion, signatureMismatchFault } from '../deploying/find-deployment'
@@ -13,7 +15,7 @@ import { readPlain } from '../read-graph'
 import { connect, type REMOTE_OPTIONS } from '../remote'
 import { quoteWord } from '../terminal/quote-word'
 import { oneLine } from '../terminal/safe-console'
-import { draftReplacement, findOfflineBase } from './draft-replacement'
+import { deploymentOf, draftReplacement, findOfflineBase } from './draft-replacement'
 import { writeProposalFile } from './proposal-file'
 import { printProposed, propose, signProposal } from './propose'
 
@@ -44,10 +46,13 @@ export async function replaceOwner(idText: string | undefined, values: Values): 
   const fields = { id, owner: signer.address, notMoved: NOT_MOVED }
 
   if (from !== undefined && out !== undefined) {
-    const threshold = await draftFile(id, signer, { from, out, keep })
+    const { threshold, version, dueMs } = await draftFile(id, signer, { from, out, keep })
     printNotMoved()
+    console.error(
+      `WARNING: the proposal keeps version ${version}, which ran at ${formatTime(dueMs)}. Once the nodes have recorded it, the deployment cannot be recovered if that version was not the newest, or if --keep lacked an action that it needs. See --help.\n`,
+    )
     const steps = [
-      `Nothing has changed yet. These steps replace the owner:`,
+      'Nothing has changed yet. These steps replace the owner:',
       `  1. ${threshold} of the approvers, one after another: phat approve ${quoteWord(out)} --key-file KEY`,
       `  2. Every operator: phat node tell ${quoteWord(out)}`,
       `  3. The new owner, on another installation: phat recover ${id} --key-file KEY`,
@@ -74,19 +79,26 @@ export async function replaceOwner(idText: string | undefined, values: Values): 
   return printProposed(proposal, json, fields)
 }
 
-/** Writes the proposal of a replacement from a run’s evidence. Returns the number of approvals that it needs. */
-async function draftFile(id: string, signer: Signer, { from, out, keep }: { from: string; out: string; keep: string[] }): Promise<number> {
+/** Writes the proposal of a replacement from a run’s evidence. Returns the approvals that it needs, and the run’s version and time. */
+async function draftFile(id: string, signer: Signer, { from, out, keep }: { from: string; out: string; keep: string[] }) {
   const { replay, checks } = await replayEvidence(await readPlain(from), loadBricksOf)
   const remedy = 'Use the evidence of the deployment’s newest run that “phat verify” accepts.'
   if (!replay) throw new Fault('act_unfit', oneLine(`${from} is not valid evidence. ${checks.at(-1)?.detail}`), { remedy })
-  const { deployment, bundle } = replay.evidence
+  const { deployment, bundle, run } = replay.evidence
   if (deployment.id !== id) throw new Fault('act_unfit', `${from} is the evidence of another deployment, ${deployment.id}.`, { remedy })
   const { signedAct } = deployment
   const keyChanges = ('keyChanges' in deployment && deployment.keyChanges) || []
-  const others = (await Promise.all(keep.map(async (file) => findActs(await readPlain(file))))).flat()
+  const others = (await Promise.all(keep.map((file) => readActsOf(id, file)))).flat()
   const { instance, ...base } = await findOfflineBase({ signedAct, keyChanges }, others)
   const expiryMs = Math.ceil(Date.now() / 60_000) * 60_000
   const signed = signProposal(signer, draftReplacement(base, signer, { instance, nonce: 0, expiryMs }))
   writeProposalFile(out, { signed, running: { signedAct, keyChanges, bundle: bundle.text } }, { mayReplace: false })
-  return approversOf(keyChanges)?.threshold ?? 0
+  return { threshold: approversOf(keyChanges)?.threshold, version: deployment.version, dueMs: run.dueMs }
+}
+
+/** Returns one deployment’s signed acts in a file. The output of `phat recover` also has those of the owner’s other deployments. */
+async function readActsOf(id: string, file: string): Promise<SignedAct[]> {
+  const acts = findActs(await readPlain(file)).filter(({ act }) => deploymentOf(act) === id)
+  if (acts.length > 0) return acts
+  throw new Fault('act_unfit', `${file} has no signed action of this deployment.`, { remedy: 'Check that --keep names the right file.' })
 }
