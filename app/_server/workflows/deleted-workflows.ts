@@ -42,11 +42,13 @@ export async function listDeletedWorkflows(
   return { workflows, cursor }
 }
 
-/** Erases a batch of the deleted workflows that have expired, except for their deployed revisions. */
+/** Erases a batch of the deleted workflows that have expired, except for their deployed revisions. One that a proposal names waits for it. */
 export async function eraseExpired(): Promise<void> {
   await database().$transaction(async (tx) => {
     const rows = await tx.$queryRaw<{ id: string }[]>`select id from workflow
-      where kept_until_ms > ${ERASED} and kept_until_ms <= ${Date.now()} limit ${ERASE_BATCH_SIZE} for update skip locked`
+      where kept_until_ms > ${ERASED} and kept_until_ms <= ${Date.now()}
+        and not exists (select from proposal where workflow_id = workflow.id and expiry_ms > ${Date.now()})
+      limit ${ERASE_BATCH_SIZE} for update skip locked`
     const ids = rows.map(({ id }) => id)
     if (ids.length === 0) return
     await tx.$executeRaw`delete from revision r where r.workflow_id = any(${ids}) and not exists (
