@@ -1,10 +1,10 @@
 import type { Client } from 'pg'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { connect } from '../connect'
-import { openDatabaseBefore } from '../earlier-database.fixture'
-import { addSettledRuns } from '../settled-runs.fixture'
-import { createStore, type Store } from '../store'
-import { createTestDatabase, type TestDatabase } from '../test-database'
+import { connect } from '../../connect'
+import { openDatabaseBefore } from '../../earlier-database.fixture'
+import { addSettledRuns } from '../../settled-runs.fixture'
+import { createStore, type Store } from '../../store'
+import { createTestDatabase, type TestDatabase } from '../../test-database'
 import type { JudgedRun } from './worker-record-store'
 
 const nowMs = Date.UTC(2026, 0, 1)

@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import type { NetworkFigures, SavedNetwork } from '../../../interfaces'
-import type { Database } from '../client'
+import type { NetworkFigures, SavedNetwork } from '../../../../interfaces'
+import type { Database } from '../../client'
 
 /** The most recently stored totals of the simulated network. */
 export interface NetworkRecord extends NetworkFigures {

@@ -1,9 +1,9 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import type { PackedCensus, WorkerHistoryColumns } from '../../../interfaces'
-import type { Database } from '../client'
-import { hex } from '../column-schemas'
-import { toHex } from '../rows'
+import type { PackedCensus, WorkerHistoryColumns } from '../../../../interfaces'
+import type { Database } from '../../client'
+import { hex } from '../../column-schemas'
+import { toHex } from '../../rows'
 
 /**
  * One worker’s values in a past census: its state code (`mark`), its value score V (`value`), the PHA that it has earned (`earned`), and

@@ -1,13 +1,13 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import type { NetworkWork, OffenceRecord, Slash } from '../../../interfaces'
-import type { Agreement } from '../../../protocol/agree/agreement'
-import type { Database } from '../client'
-import { hex } from '../column-schemas'
-import { addToDeploymentTotals } from '../queries/deployment-totals'
-import { toHex } from '../rows'
-import { createEquivocationStore, type EquivocationStore } from './equivocation-store'
-import { agreementSchema } from './run-store'
+import type { NetworkWork, OffenceRecord, Slash } from '../../../../interfaces'
+import type { Agreement } from '../../../../protocol/agree/agreement'
+import type { Database } from '../../client'
+import { hex } from '../../column-schemas'
+import { addToDeploymentTotals } from '../../queries/deployment-totals'
+import { toHex } from '../../rows'
+import { createEquivocationStore, type EquivocationStore } from '../equivocation-store'
+import { agreementSchema } from '../run-store'
 
 /** An ended run whose members have not yet been judged as late or wrong. */
 export interface RunToJudge {

@@ -1,7 +1,7 @@
-import type { SealedWorkerFaults } from '../../../interfaces'
-import type { Database } from '../client'
-import { sharedTransaction } from '../shared-transaction'
-import type { Sql } from '../sql'
+import type { SealedWorkerFaults } from '../../../../interfaces'
+import type { Database } from '../../client'
+import { sharedTransaction } from '../../shared-transaction'
+import type { Sql } from '../../sql'
 
 /** Stores the faults that the admin injects into simulated workers. */
 export interface WorkerFaultsStore {
