@@ -14,8 +14,6 @@ export function reviewLines(review: Review, rehearsal: readonly string[] | undef
     `Deployment: ${JSON.stringify(running.act.text?.name ?? '')}, ${act.deployment}`,
     `Running version: action ${running.act.nonce}, signed by ${signers.length > 0 ? `its owner and ${signers.join(', ')}` : 'its owner alone'}`,
     `Running bundle: ${running.act.terms.bundleId}`,
-    // A deployment’s id does not commit to its terms, so whoever has the owner’s key can sign another history for it.
-    'Unless you approved that version yourself, compare this bundle id with one that you trust. A stolen owner key can sign a false one.',
     '',
     ...(act.action === 'upgrade'
       ? [

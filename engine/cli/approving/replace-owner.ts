@@ -49,7 +49,7 @@ export async function replaceOwner(idText: string | undefined, values: Values): 
     const { threshold, version, dueMs } = await draftFile(id, signer, { from, out, keep })
     printNotMoved()
     console.error(
-      `WARNING: the proposal keeps version ${version}, which ran at ${formatTime(dueMs)}. Once the nodes have recorded it, the deployment cannot be recovered if that version was not the newest, or if --keep lacked an action that it needs. See --help.\n`,
+      `WARNING: the proposal keeps version ${version}, which ran at ${formatTime(dueMs)}. Nodes refuse it if they run another workflow by now, or need an action that --keep lacked. See --help.\n`,
     )
     const steps = [
       'Nothing has changed yet. These steps replace the owner:',

@@ -2,7 +2,7 @@ import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { Approval, Approvers, OwnerAct, SignedAct, TermsAct } from '../../protocol/deploy/act'
 import { isApproval, needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { checkAgainstKeys } from '../../protocol/deploy/approvers/authorize'
-import { headOf, isKeyChange } from '../../protocol/deploy/approvers/key-changes'
+import { isKeyChange } from '../../protocol/deploy/approvers/key-changes'
 import { verifyNewestVersion } from '../../protocol/deploy/approvers/verify-version'
 import { termsActRef } from '../../protocol/deploy/transfer'
 import { verifyAct } from '../../protocol/deploy/verify-act'
@@ -45,8 +45,6 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
   const named = act.action === 'upgrade' ? act.replaces : act.action === 'transfer' ? act.termsAct : termsActRef(runningAct)
   if (act.nonce <= runningAct.nonce || canonicalJson(named ?? null) !== canonicalJson(termsActRef(runningAct)))
     throw invalidFault('The owner signed it for another version than the one that is shown as running.')
-  if (act.action === 'upgrade' && act.keyChange && act.keyChange.previous !== headOf(keyChanges))
-    throw invalidFault('The owner signed it for other approvers than those that are shown.')
   checkAgainstKeys(signed, { owner: act.owner, keyChanges: isKeyChange(act) ? [...keyChanges, signed] : keyChanges })
   // An approver recognises a deployment by its name. A new version may rename it, which is then listed as a difference.
   if (act.action !== 'upgrade' && act.text && act.text.name !== runningAct.text?.name)

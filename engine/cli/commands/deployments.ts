@@ -57,7 +57,7 @@ If the deployment has approvers, run, retry, resume and close only create a prop
 proposals prints the approvers and the open proposals, and withdraw withdraws one.
 replace-owner proposes the running version under a new key, without the former one. Use a key that has signed nothing yet.
 With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation.
-The nodes cannot undo it. The recovery cannot work for simulated workers, with the evidence of an older version, or without these signed actions in --keep:
+This does not work for simulated workers. Nodes refuse a replacement from the evidence of an older workflow, or without these signed actions in --keep:
 the last transfer, if the deployment was recovered since its approvers or owner last changed, and the version that last changed the workflow’s state.
 
   --url URL             the installation (default: PHAT_URL)

@@ -145,9 +145,7 @@ const termsActRefSchema = z.strictObject({ nonce: z.int().min(0), hash: hexSchem
 
 /** Marks an upgrade that adds, changes or removes approvers, or replaces the owner. */
 const keyChangeSchema = z.strictObject({
-  /** The `actHash` of the deployment’s previous key change, or null for its first. */
-  previous: hexSchema(32).nullable(),
-  /** The `pinOf` of the terms acts and transfers since then. No other act with an older nonce counts. */
+  /** The `pinOf` of the terms acts and transfers since the previous key change. No other act with an older nonce counts. */
   earlierActs: z.array(hexSchema(32)).max(APPROVER_LIMITS.earlierActs),
   /** The owner that this act’s signer replaces. */
   formerOwner: ownerKeySchema.exactOptional(),
@@ -186,6 +184,8 @@ export const deploymentActSchema = z.discriminatedUnion('action', [
     terms: deploymentTermsSchema,
     /** The version that approvers compare this one with. It is required while there are approvers. */
     replaces: termsActRefSchema.exactOptional(),
+    /** The `actHash` of the deployment’s last key change. It is required while there are approvers, and links each key change to the one before. */
+    lastKeyChange: hexSchema(32).exactOptional(),
     keyChange: keyChangeSchema.exactOptional(),
   }),
   z.strictObject({ action: z.enum(['pause', 'resume', 'close', 'run']), ...common, deployment: deploymentIdSchema }),

@@ -20,7 +20,7 @@ export function checkGeneration(act: OwnerAct): void {
       'Only text version 3 shows founders, operators, chains, stateFrom, existing feeds and Substrate targets.',
       'Set text.version to 3.',
     )
-  else if (protectionsOf(act.terms).length > 0 || (act.action === 'upgrade' && (act.replaces || act.keyChange)))
+  else if (protectionsOf(act.terms).length > 0 || (act.action === 'upgrade' && (act.replaces || act.lastKeyChange || act.keyChange)))
     throw actUnfitFault(
       `Only text version 3 shows ${protectionsOf(act.terms)[0]?.title ?? 'changes under approvers'}.`,
       'Use the second generation of contracts, and set text.version to 3.',

@@ -62,7 +62,7 @@ const terms = groupedTerms.extend({
   chains: z.record(deploymentTermsSchema.shape.chains.unwrap().keyType, chainTermsSchema.omit({ group: true })).exactOptional(),
 })
 const [deployAct, protectedUpgradeAct, ...otherActs] = deploymentActSchema.options
-const upgradeAct = protectedUpgradeAct.omit({ replaces: true, keyChange: true })
+const upgradeAct = protectedUpgradeAct.omit({ replaces: true, lastKeyChange: true, keyChange: true })
 const ownerSignedSchema = signedActSchema.omit({ approvals: true })
 const acts = [deployAct.extend({ terms }), upgradeAct.extend({ terms }), ...otherActs] as const
 const signedDeploymentActSchema = ownerSignedSchema.extend({ act: z.discriminatedUnion('action', acts) })

@@ -8,13 +8,26 @@ import { createNodeMember } from './create-members'
 import { ACCEPTED, admitNothing, keyAt, keyOf, NOW_MS, nodeDeps, OPERATORS, simulatedDeps, verdictOf } from './fake-deps.fixture'
 import { notifyNodeOfAct } from './recovery/notify'
 import { checkAcceptances } from './sign-handover'
-import { actOf, NEW_INSTANCE, OWNER, payoutBundle, signAct, taskOf, termsOf, transferred, upgradeOf, withState } from './task.fixture'
+import {
+  actOf,
+  feedBundle,
+  NEW_INSTANCE,
+  OWNER,
+  payoutBundle,
+  signAct,
+  taskOf,
+  termsOf,
+  transferred,
+  upgradeOf,
+  withState,
+} from './task.fixture'
 import { verifyTask } from './verify-task'
 import { verifyOwner } from './verify-terms'
 
 const NEEDS = (count) => `This action needs 2 of the deployment’s 3 approvers, and has ${count}.`
 const IGNORES = (nonce) => `The deployment’s approvers or owner changed with action ${nonce}, which this task ignores.`
 const UNLISTED = (nonce) => `Action ${nonce} precedes a change of the deployment’s keys, which does not list it.`
+const UNLINKED = (nonce) => `Action ${nonce} does not follow the last change of this deployment’s approvers or owner.`
 const OTHER_KEYS = 'The worker knows other approvers for this deployment than the task shows.'
 const NOT_OWNER = 'The action was not signed by the owner of this deployment.'
 
@@ -130,7 +143,12 @@ test('a node that has missed versions follows the key changes', async () => {
 test('a key change cannot be left out of the middle of the list', async () => {
   const last = next(next(guarded, 6, { approvers: approversNamed(2, 'A', 'B') }, AB), 7, { approvers: TWO_OF_THREE }, AB)
   const deployment = { ...last.deployment, keyChanges: [guarded.signedAct, last.signedAct] }
-  expect(await serve({ ...last, deployment }, nodeDeps())).toBe('Action 7 is not the next change of this deployment’s keys.')
+  expect(await serve({ ...last, deployment }, nodeDeps())).toBe(UNLINKED(7))
+})
+
+test('a version that approvers compared with a thief’s history does not count', async () => {
+  const invented = next(plain, 5, { approvers: TWO_OF_THREE, stakePha: 7 })
+  expect(await serve({ ...next(invented, 6, {}, AB), deployment: guarded.deployment }, nodeDeps())).toBe(UNLINKED(6))
 })
 
 test('an approved version that was withheld cannot undo a later one', async () => {
@@ -198,7 +216,7 @@ describe('replacing the owner', () => {
 
   test('needs the approvers', async () => {
     expect(await serve(next(guarded, 0, {}, { by: ['A'], owner: NEW_OWNER }), nodeDeps())).toBe(NEEDS(1))
-    const keyChange = { previous: null, earlierActs: [], formerOwner: OWNER }
+    const keyChange = { earlierActs: [], formerOwner: OWNER }
     expect(await serve(next(plain, 2, {}, { owner: NEW_OWNER, edit: { keyChange } }), nodeDeps())).toBe(NOT_OWNER)
   })
 
@@ -219,6 +237,17 @@ describe('replacing the owner', () => {
   test('lets no task claim another owner, whose secrets it would get', async () => {
     const deployment = { ...replaced.deployment, owner: OWNER }
     expect(await serve({ ...replaced, deployment }, nodeDeps())).toBe(`The deployment’s owner is ${NEW_OWNER}, not ${OWNER}.`)
+  })
+
+  test('is not recorded if the node could not go on from it', async () => {
+    const deps = await afterServing(guarded)
+    const later = next(guarded, 6, {}, AB)
+    await createNodeMember(deps).accept(later)
+    const tell = (task) => verdictOf(notifyNodeOfAct(task.signedAct, deps))
+    expect(await tell(next(guarded, 0, { bundleId: feedBundle.id }, { ...AB, owner: NEW_OWNER }))).toContain('another workflow')
+    await deps.journal.keep(later.deployment.id, later.worker.address, 'state', { rank: [6, 3], content: withState(later, 3).state })
+    expect(await tell(replaced)).toContain('does not keep action 6 valid')
+    expect(await tell(next(later, 0, {}, { ...AB, owner: NEW_OWNER }))).toBe(ACCEPTED)
   })
 
   test('can be told to a node, which then refuses the former owner', async () => {

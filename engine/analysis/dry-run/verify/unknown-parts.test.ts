@@ -62,6 +62,6 @@ test('a released format of evidence keeps its fields', () => {
     '0xc4d7da4f5d103b03',
     '0x1f92702c0c7d13ef',
     '0x68908ee71cf1f7e7',
-    '0x0bdaa416d56e8149',
+    '0x639aa009f1aa2537',
   ])
 })

@@ -23,7 +23,8 @@ const act = {
     approvers: { threshold: 2, keys: [hex('11', 20), hex('22', 32), hex('33', 20)] },
   },
   replaces: { nonce: 5, hash: hex('04', 32) },
-  keyChange: { previous: hex('05', 32), earlierActs: [hex('06', 32)], formerOwner: hex('0b', 20) },
+  lastKeyChange: hex('05', 32),
+  keyChange: { earlierActs: [hex('06', 32)], formerOwner: hex('0b', 20) },
 }
 const text = approvalMessage(act)
 
@@ -59,10 +60,10 @@ test('the text of an approval never changes', () => {
     It replaces the terms of act 5, whose hash is:
     0x04040404040404040404040404040404
     04040404040404040404040404040404
-    The previous change of its keys has the hash:
+    The last change of its keys has the hash:
     0x05050505050505050505050505050505
     05050505050505050505050505050505
-    It keeps 1 earlier acts valid, whose hash is:
+    Earlier acts that stay valid: 1, with the hash:
     0x1f1786b18232b60f3a08c86ca17a577e
     114e60f119ad2a0fc0e9e6bb31382174
     Stake: 1200 test PHA, refundable
@@ -75,7 +76,7 @@ test('the text of an approval never changes', () => {
 test.each([
   ['the threshold', { terms: { ...act.terms, approvers: { ...act.terms.approvers, threshold: 1 } } }],
   ['the replaced version', { replaces: { nonce: 5, hash: hex('07', 32) } }],
-  ['the previous key change', { keyChange: { ...act.keyChange, previous: null } }],
+  ['the last key change', { lastKeyChange: hex('07', 32) }],
   ['the earlier acts', { keyChange: { ...act.keyChange, earlierActs: [hex('07', 32)] } }],
   ['the former owner', { keyChange: { ...act.keyChange, formerOwner: hex('0c', 20) } }],
 ])('the signed text covers %s', (_, change) => {
@@ -115,7 +116,7 @@ test('the older texts, which would not show them, refuse approvers and key chang
     'Only text version 3 shows approvers',
   )
   const upgrade = { ...old, action: 'upgrade', deployment: act.deployment }
-  for (const field of ['replaces', 'keyChange'])
+  for (const field of ['replaces', 'lastKeyChange', 'keyChange'])
     expect(() => actMessage({ ...upgrade, [field]: act[field] })).toThrow('Only text version 3')
 })
 

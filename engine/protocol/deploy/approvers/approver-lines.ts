@@ -14,19 +14,20 @@ export const approverLines = (approvers: Approvers | undefined): string[] =>
 /** Returns the lines that place an upgrade in its deployment’s history. */
 export function historyLines(act: TermsAct): string[] {
   if (act.action !== 'upgrade') return []
-  const { replaces, keyChange } = act
-  const replaced = replaces ? [`It replaces the terms of act ${replaces.nonce}, whose hash is:`, ...hashLines(replaces.hash)] : []
-  if (!keyChange) return replaced
-  const { previous, earlierActs, formerOwner } = keyChange
+  const { replaces, lastKeyChange, keyChange } = act
   return [
-    ...(formerOwner ? ['The account above becomes the owner, instead of', addressOf(formerOwner)] : []),
-    ...(act.terms.approvers ? [] : ['No approvers: the owner alone can change it']),
-    ...replaced,
-    ...(previous ? ['The previous change of its keys has the hash:', ...hashLines(previous)] : ['This is the first change of its keys']),
-    `It keeps ${earlierActs.length} earlier acts valid, whose hash is:`,
-    ...hashLines(`0x${bytesToHex(keccak_256(utf8ToBytes(earlierActs.join())))}`),
+    ...(keyChange?.formerOwner ? ['The account above becomes the owner, instead of', addressOf(keyChange.formerOwner)] : []),
+    ...(keyChange && !act.terms.approvers ? ['No approvers: the owner alone can change it'] : []),
+    ...(replaces ? [`It replaces the terms of act ${replaces.nonce}, whose hash is:`, ...hashLines(replaces.hash)] : []),
+    ...(lastKeyChange ? ['The last change of its keys has the hash:', ...hashLines(lastKeyChange)] : []),
+    ...(keyChange ? earlierActLines(keyChange.earlierActs) : []),
   ]
 }
+
+const earlierActLines = (pins: readonly string[]): string[] => [
+  `Earlier acts that stay valid: ${pins.length}, with the hash:`,
+  ...hashLines(`0x${bytesToHex(keccak_256(utf8ToBytes(pins.join())))}`),
+]
 
 /** Returns the action in the text’s first line, which a wallet shows without scrolling. */
 export function titleOf(act: TermsAct): string {

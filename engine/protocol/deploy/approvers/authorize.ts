@@ -52,8 +52,7 @@ export function checkAgainstKeys(signed: SignedAct, keys: DeploymentKeys): void 
   if ((formerOwnerOf(act) ?? act.owner) !== (before.at(-1)?.act.owner ?? firstOwnerOf(keys)))
     throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Sign with the account that owns it.' })
   checkNonce(act, before)
-  if (act.action === 'upgrade' && (approversOf(before) === undefined) !== (act.replaces === undefined))
-    throw unfitFault('A new version must name the version that it replaces if the deployment has approvers, and only then.')
+  if (act.action === 'upgrade') checkHistory(act, before)
   // Another act with a key change’s nonce would be judged by the keys before that change, and yet not be older than it.
   if (isKeyChange(act) || next?.act.nonce === act.nonce) {
     if (!next || actHash(next.act) !== actHash(act)) throw unfitFault('The action is not among the deployment’s key changes.')
@@ -65,6 +64,15 @@ export function checkAgainstKeys(signed: SignedAct, keys: DeploymentKeys): void 
   const pins = next?.act.action === 'upgrade' ? next.act.keyChange?.earlierActs : undefined
   if (next && ('terms' in act || act.action === 'transfer') && !pins?.includes(pinOf(signed)))
     throw unfitFault(`Action ${act.nonce} precedes a change of the deployment’s keys, which does not list it.`)
+}
+
+/** Approvers compare a version with the one that it replaces. A thief could show them a history of its own, so the version names the real one. */
+function checkHistory(act: Extract<OwnerAct, { action: 'upgrade' }>, before: KeyChanges) {
+  const hasApprovers = approversOf(before) !== undefined
+  if (hasApprovers !== (act.replaces !== undefined))
+    throw unfitFault('A new version must name the version that it replaces if the deployment has approvers, and only then.')
+  if ((act.lastKeyChange ?? null) !== (hasApprovers || act.keyChange ? headOf(before) : null))
+    throw unfitFault(`Action ${act.nonce} does not follow the last change of this deployment’s approvers or owner.`)
 }
 
 function checkNonce(act: OwnerAct, before: KeyChanges) {
@@ -97,7 +105,7 @@ export async function verifyKeyChanges(
   for (const [at, signed] of keyChanges.entries()) {
     const { act } = signed
     const before = keyChanges.slice(0, at)
-    const isLinked = ((act.action === 'upgrade' ? act.keyChange?.previous : null) ?? null) === headOf(before)
+    const isLinked = act.action === 'upgrade' || at === 0
     const isOwn = (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) === id
     if (!isKeyChange(act) || !isOwn || !isLinked || act.nonce <= (before.at(-1)?.act.nonce ?? -1))
       throw unfitFault(`Action ${act.nonce} is not the next change of this deployment’s keys.`)

@@ -13,7 +13,7 @@ export interface UpgradeBase {
   earlierActs: readonly `0x${string}`[]
 }
 
-type UpgradeFields = Pick<Extract<OwnerAct, { action: 'upgrade' }>, 'nonce' | 'replaces' | 'keyChange'>
+type UpgradeFields = Pick<Extract<OwnerAct, { action: 'upgrade' }>, 'nonce' | 'replaces' | 'lastKeyChange' | 'keyChange'>
 
 /**
  * Returns the fields of an upgrade that depend on approvers. Without approvers, that is only the nonce. If `owner` does not own the
@@ -29,9 +29,11 @@ export function upgradeFieldsOf(
   const approvers = approversOf(keyChanges)
   const formerOwner = approvers && signedAct.act.owner !== owner ? signedAct.act.owner : undefined
   const changesKeys = formerOwner !== undefined || canonicalJson(approvers ?? null) !== canonicalJson(terms.approvers ?? null)
+  const lastKeyChange = approvers || changesKeys ? headOf(keyChanges) : null
   return {
     nonce: formerOwner ? Math.max(nextNonce, nonceLimitOf(keyChanges) + 1) : nextNonce,
     ...(approvers && { replaces: termsActRef(signedAct.act) }),
-    ...(changesKeys && { keyChange: { previous: headOf(keyChanges), earlierActs: [...earlierActs], ...(formerOwner && { formerOwner }) } }),
+    ...(lastKeyChange && { lastKeyChange }),
+    ...(changesKeys && { keyChange: { earlierActs: [...earlierActs], ...(formerOwner && { formerOwner }) } }),
   }
 }

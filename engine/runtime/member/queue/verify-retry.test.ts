@@ -129,7 +129,7 @@ test('a member refuses a retry of a report on a chain that it cannot read', asyn
 test('a call from before the approvers is signed again only if a quorum of the current operators signed it', async () => {
   const former = addressesOf('One', 'Two', 'Three', 'Four')
   const formerTerms = upgradeOf(named, 2, { committee: { operators: former.map((address) => ({ name: 'Former', address })) } })
-  const keyChange = { previous: null, earlierActs: [named.signedAct, formerTerms].map(pinOf) }
+  const keyChange = { earlierActs: [named.signedAct, formerTerms].map(pinOf) }
   const signedAct = signAct({ ...upgradeOf(named, 3, { approvers: TWO_OF_THREE }).act, keyChange })
   const guarded = { ...retry, signedAct, deployment: { ...named.deployment, keyChanges: [signedAct] } }
   const verifyInput = (old) => verify(withRun(guarded, { input: old, act: approvedBy(signAct(act), 'A', 'B') }))

@@ -1,9 +1,9 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { MemberTask } from '../../../interfaces'
-import { type SignedAct, startsRun } from '../../../protocol/deploy/act'
+import { type OwnerAct, type SignedAct, startsRun } from '../../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
-import { formerOwnerOf, isKeyChange, keysOfVersion } from '../../../protocol/deploy/approvers/key-changes'
+import { formerOwnerOf, isKeyChange, keysOfVersion, pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { verifyAct } from '../../../protocol/deploy/verify-act'
 import { bindNonce } from '../check-acts'
@@ -58,7 +58,29 @@ async function keysAfter(signed: SignedAct, id: Hex, known: SignedAct, deps: Not
     throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Ask its owner for the signed action.' })
   const keys = { id, owner: act.owner, keyChanges: [...stored, signed] }
   await verifyKeyChanges(keys, deps.recover)
+  if (act.action === 'upgrade' && act.keyChange?.formerOwner) await checkRecoverable(act, last?.act.nonce ?? -1, deps)
   return keys
+}
+
+/** A replacement that is drafted without the installation may lack what its recovery needs, and a node cannot take a key change back. */
+async function checkRecoverable(act: Extract<OwnerAct, { action: 'upgrade' }>, sinceNonce: number, deps: NotifyDeps) {
+  const { address } = deps.node.signer
+  const [[version], [state], transfer] = await Promise.all([
+    deps.journal.kept(act.deployment, address, 'version', 1),
+    deps.journal.kept(act.deployment, address, 'state', 1),
+    newestTransfer(act.deployment, deps),
+  ])
+  const kept = version?.content.signedAct.act
+  if (kept && 'terms' in kept && kept.terms.bundleId !== act.terms.bundleId)
+    throw new Fault('act_unfit', `The replacement is for another workflow than that of action ${kept.nonce}, the newest on this node.`, {
+      remedy: 'The new owner must draft it again, from the evidence of a newer run.',
+    })
+  const isMissing = (needed: SignedAct) => needed.act.nonce > sinceNonce && !act.keyChange?.earlierActs.includes(pinOf(needed))
+  const missing = [transfer ?? [], state?.content.proof?.signedAct ?? []].flat().find(isMissing)
+  if (missing)
+    throw new Fault('act_unfit', `The replacement does not keep action ${missing.act.nonce} valid, which a recovery needs.`, {
+      remedy: `The new owner must save this action in a file, and draft the replacement again with --keep FILE: ${JSON.stringify(missing)}`,
+    })
 }
 
 /** Keeps a key change as the newest version, so that the deployment can be recovered if its installation withholds it. The node has only the bundle that it ran. */

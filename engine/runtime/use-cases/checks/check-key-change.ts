@@ -3,15 +3,7 @@ import type { DeploymentRecord } from '../../../interfaces'
 import { APPROVER_LIMITS, type SignedAct } from '../../../protocol/deploy/act'
 import { checkAgainstKeys, type DeploymentKeys } from '../../../protocol/deploy/approvers/authorize'
 import type { UpgradeBase } from '../../../protocol/deploy/approvers/draft-upgrade'
-import {
-  approversOf,
-  formerOwnerOf,
-  headOf,
-  isKeyChange,
-  NONCE_WINDOW,
-  nonceLimitOf,
-  pinOf,
-} from '../../../protocol/deploy/approvers/key-changes'
+import { approversOf, formerOwnerOf, isKeyChange, NONCE_WINDOW, nonceLimitOf, pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { termsActRef } from '../../../protocol/deploy/transfer'
 import { loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
@@ -61,8 +53,7 @@ export async function checkKeyChange(
   if (act.replaces && canonicalJson(act.replaces) !== canonicalJson(termsActRef(version.signedAct.act)))
     throw outdatedFault('The deployment has got another version since this one was signed.')
   if (!act.keyChange) return keys
-  const { previous, earlierActs } = act.keyChange
-  if (previous !== headOf(before.keyChanges)) throw outdatedFault('The deployment’s approvers or owner have changed since this was signed.')
+  const { earlierActs } = act.keyChange
   const sinceNonce = before.keyChanges?.at(-1)?.act.nonce ?? -1
   const missing = (await loadNeededActs(deps, before)).find((one) => one.act.nonce > sinceNonce && !earlierActs.includes(pinOf(one)))
   if (missing) throw outdatedFault(`The action does not keep action ${missing.act.nonce} valid, which the deployment still needs.`)
