@@ -193,7 +193,7 @@ export const quoteSchema = z.object({
   operators: z.array(namedOperatorSchema.extend({ isNamed: z.boolean(), lacks: z.array(z.string()) })),
   /** For a second-generation upgrade: the version of the newest state, which the terms may name as `stateFrom`. */
   stateVersion: z.int().nullable(),
-  /** The value for `terms.sealed`. Absent if the version has no sealed secret. */
+  /** The version’s seals, if it has any. Take only their names from here, and sign the entries of the running version’s signed terms. */
   sealed: deploymentTermsSchema.shape.sealed,
   permissions: permissionsSchema,
   /** For a second-generation upgrade: the hashes of the actions that a change of approvers or owner must keep valid. */

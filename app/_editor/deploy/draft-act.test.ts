@@ -63,6 +63,14 @@ it('signs the first generation where a chain lacks the second, unless that would
   expect(draft({ targets: { write: [{ chain: LOCAL, contract: addressOfByte(9), feed: true }] } }, options)).toMatch(/need the second/)
 })
 
+it('signs only the running version’s seals, and takes only their names from the quote', () => {
+  const sealOf = (name: string, byte: string) => ({ name, hosts: ['api.example.com'], hash: `0x${byte.repeat(32)}` as const })
+  const running = { ...runningTerms, sealed: [sealOf('KEY', '01'), sealOf('UNUSED', '02')] }
+  const quote = { sealed: [sealOf('ADDED', 'ee'), sealOf('KEY', 'ff')] }
+  expect(termsOf(draft({}, { running, quote }))).toEqual({ ...runningTerms, sealed: [sealOf('KEY', '01')] })
+  expect(termsOf(draft({}, { quote }))).not.toHaveProperty('sealed')
+})
+
 it('keeps the generation of a deployment, whatever its chains have', () => {
   const { chains: _, ...first } = runningTerms
   expect(termsOf(draft({}, { running: first, quote: { generation: 1 } }))).toEqual(first)

@@ -58,13 +58,15 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
   const operators = operatorsOf(terms)
   const unready = operators && explainUnreadyOperators(operators, quote)
   if (unready) return { ok: false, missing: unready }
+  // Anyone can encrypt to the nodes, so a seal in the quote could be the installation’s own. The quote only says which names are still used.
+  const sealed = upgrade?.terms.sealed?.filter(({ name }) => quote.sealed?.some((seal) => seal.name === name)) ?? []
   const common = {
     text: { version: generation === 2 ? (3 as const) : (2 as const), name: deployedName(graph), address: account.address },
     instance: quote.instance,
     owner: account.owner,
     nonce: owner.nextNonce,
     expiryMs: Math.max(expiryFrom(owner.nowMs), renewedMs),
-    terms: { ...terms, ...(quote.sealed && { sealed: quote.sealed }) },
+    terms: { ...terms, ...(sealed.length > 0 && { sealed }) },
   }
   if (upgrade) return { ok: true, act: { action: 'upgrade', ...common, deployment: upgrade.id } }
   // The founders (the deployment’s initial signers) can open a chain with any keys. Named operators are therefore their own founders,

@@ -68,7 +68,8 @@ export async function quote(
   const before = deployment === undefined ? null : newestVersionOf(await findDeployment(database(), deployment))
   const running = before && { bundle: readBundle(before.text), terms: before.act.terms }
   await checkQuotedTerms(content, requested, running?.terms)
-  const seals = await quoteSeals(content, requested, running?.terms, deployment)
+  const replacesOwner = before !== null && owner !== null && owner.key !== before.act.owner
+  const seals = await quoteSeals(content, requested, running?.terms, { deploymentId: deployment, replacesOwner })
   const terms = { ...requested, ...seals }
   const unsupported = await checkQuotedAnswer(content, terms, running ?? undefined)
   const generation = generationOf(terms)

@@ -1,8 +1,8 @@
-import { zeroHash } from 'viem'
 import { canonicalJson } from '../../../bricks/kit'
 import type { OwnerAct } from '../../protocol/deploy/act'
 import { formatTime } from '../../protocol/deploy/format-time'
 import { maxProposalLifeMs } from '../../protocol/deploy/verify-act'
+import { withoutSealHashes } from '../../protocol/sealing/ciphertexts'
 import type { Client, InputOf, ReplyOf } from '../../sdk/client'
 import { EXIT } from '../command'
 import type { Signer } from '../deploying/read-key'
@@ -32,17 +32,17 @@ export async function propose(client: Client, signer: Signer, act: OwnerAct, req
   const same = proposals.find(({ signed }) => isSameRequest(signed.act, act))
   if (same) return same
   const created = await client.createProposal({ body: { ...request, signed: signProposal(signer, act) } })
-  // Each seal has a new hash, and may hold a new value. So the newest proposal replaces those that differ from it in nothing else.
-  for (const { id, url, signed } of proposals)
-    if (isSameRequest(withoutSealHashes(signed.act), withoutSealHashes(act)))
-      await warnOnFailure(client.withdrawProposal({ params: { id } }), oneLine(`the earlier proposal ${url} is still open`))
+  // Each new seal has a new hash. So a proposal replaces those that differ from it only in secrets that it seals itself, and no other.
+  const resealed = request.ciphertexts?.map(({ name }) => name) ?? []
+  const withoutNewSeals = (one: OwnerAct): OwnerAct => ('terms' in one ? { ...one, terms: withoutSealHashes(one.terms, resealed) } : one)
+  for (const { id, url, signed } of proposals) {
+    if (!isSameRequest(withoutNewSeals(signed.act), withoutNewSeals(act))) continue
+    const notice = oneLine(`Withdrew the earlier proposal ${url}, because the new one seals ${resealed.join(', ')} again.`)
+    const withdrawal = client.withdrawProposal({ params: { id } }).then(() => console.error(notice))
+    await warnOnFailure(withdrawal, oneLine(`the earlier proposal ${url} is still open`))
+  }
   return created
 }
-
-const withoutSealHashes = (act: OwnerAct): OwnerAct =>
-  'terms' in act && act.terms.sealed
-    ? { ...act, terms: { ...act.terms, sealed: act.terms.sealed.map((seal) => ({ ...seal, hash: zeroHash })) } }
-    : act
 
 /** Returns a proposal as `--json` prints it. */
 export const summarizeProposal = ({ id, url, status, signed, approvers, problem }: Proposal) => ({

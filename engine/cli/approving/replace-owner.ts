@@ -71,7 +71,7 @@ export async function replaceOwner(idText: string | undefined, values: Values): 
     // The installation compiles this graph again, and requires the bundle id that the signed terms name.
     const graph = graphSchema.parse(deployment.graph)
     const { targets, committee, chains } = running.terms
-    const { earlierActs = [] } = await client.quote({ body: { graph, targets, committee, chains, deployment: id } })
+    const { earlierActs = [] } = await client.quote({ body: { graph, targets, committee, chains, owner: signer.owner, deployment: id } })
     const act = draftReplacement({ ...running, earlierActs }, signer, { instance: deployment.instance, ...next })
     return propose(client, signer, act, { graph })
   })

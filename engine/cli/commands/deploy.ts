@@ -77,6 +77,7 @@ These options set the deployment’s terms, which are the settings that the owne
   --seal NAME                    encrypt the secret NAME to the operators, so that the installation cannot read it; repeatable
                                  The value comes from PHAT_SECRET_NAME, a prompt or standard input
                                  It needs every --operator, and every --approver with --approvals, or --approver none
+                                 In an upgrade, it also needs --enclave FILE or --enclave off
                                  It always signs a new version. Later versions keep the seal while their operators and hosts stay the same
   --approver ADDRESS|none        a Polkadot or Ethereum key that must approve later changes; repeat it for the whole list, or give none
   --approvals M                  how many of the approvers must sign
@@ -95,6 +96,7 @@ These options set the deployment’s terms, which are the settings that the owne
 Warnings are printed before signing, the most harmful first. They stop the command only if an upgrade would stop writing a feed, or would discard state.
 If you pass --controller, --history or --state-from, you get no warning about that setting.
 If the deployment has approvers, the command only creates a proposal, and prints its link for phat approve. Repeating it prints the same link.
+With --seal, repeating it creates a new proposal, and withdraws the earlier one.
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused. 4: only proposed, so nothing has changed yet.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })

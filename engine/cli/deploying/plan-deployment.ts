@@ -74,7 +74,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
     signature: running?.signedAct.signature,
     terms: built,
     changes,
-    enclaves: await checkEnclaves(client, built, request),
+    enclaves: await checkEnclaves(client, built, request, running !== undefined),
   }
   if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }
 

@@ -4,7 +4,7 @@ import { type Proposal, printProposed } from '../approving/propose'
 import { formatDiagnostic } from '../commands/compile'
 import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
-import { formatChange } from './list-changes'
+import { formatChange, sealSubject } from './list-changes'
 import type { Plan, Warning } from './plan-deployment'
 import { printRecoverability } from './print-recoverability'
 import type { PlanRehearsal } from './rehearse-plan'
@@ -30,7 +30,7 @@ interface Outcome extends Subject {
 
 /** Prints what a plan changes, and its warnings. With `json` it prints only the prominent warnings, which a CI log would otherwise lack. */
 export function printPlan(
-  plan: Pick<Plan, 'deployment' | 'changes' | 'warnings' | 'hints' | 'enclaves'>,
+  plan: Pick<Plan, 'deployment' | 'terms' | 'changes' | 'warnings' | 'hints' | 'enclaves'>,
   diagnostics: readonly Diagnostic[],
   { name, owner, url }: Subject,
   json: boolean,
@@ -46,6 +46,10 @@ export function printPlan(
   if (!json && all.length > 0) console.error(countWarnings(all.map(({ harm }) => harm)))
   for (const harm of HARMS) for (const warning of all) if (warning.harm === harm) console.error(warning.text)
   for (const note of plan.enclaves?.notes ?? []) console.error(oneLine(`note: ${note}`))
+  // The installation could present the version from before a rotation, so the owner must see which seals are signed again.
+  for (const seal of plan.terms.sealed ?? [])
+    if (!changes.some(({ subject }) => subject === sealSubject(seal)))
+      console.error(`note: This version keeps the seal of ${seal.name}: ${seal.hash}. Check that it is the newest one that you made.`)
   if (!json) for (const hint of hints) console.error(oneLine(`hint: ${hint}`))
 }
 

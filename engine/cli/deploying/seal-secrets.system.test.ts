@@ -15,12 +15,10 @@ import { ask, backUpTo, seal as backupKey } from '../../host/backup/backup.fixtu
 import { readEncryptedArchive } from '../../host/backup/sealed-file'
 import { openNodeHub, runBy } from '../../host/node/installation.fixture'
 import type { TestNode } from '../../host/node/node-process.fixture'
-import { approvalMessage } from '../../protocol/deploy/approvers/approval'
 import { operatorsOf } from '../../protocol/deploy/terms'
-import { termsActRef } from '../../protocol/deploy/transfer'
-import { sealValue } from '../../protocol/sealing/seal-value'
+import { sealValues } from '../../protocol/sealing/seal-values'
 import { verifyRecipients } from '../../protocol/sealing/sealing-key'
-import { createOwner, feedGraph, readerOf, untilEnded } from '../../runtime/testing/installation.fixture'
+import { feedGraph, readerOf, untilEnded } from '../../runtime/testing/installation.fixture'
 import { createClient } from '../../sdk/client'
 import { main } from '../main'
 import { serveApi } from './api.fixture'
@@ -58,16 +56,18 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   const { engine, settings } = installation
   const api = await serveApi(async (_, reply, body) => reply().finally(() => seen.push(body)))
   const client = createClient({ url: api.url })
-  writeFileSync(file('owner.key'), randomBytes(32).toString('hex'), { mode: 0o600 })
-  const signer = await readKey({ 'key-file': file('owner.key') })
-  const { owner } = signer
+  const createKey = (name: string) => {
+    writeFileSync(file(name), randomBytes(32).toString('hex'), { mode: 0o600 })
+    return readKey({ 'key-file': file(name) })
+  }
+  const [{ owner }, heir, approver] = await Promise.all(['owner.key', 'heir.key', 'approver.key'].map(createKey))
   vi.stubEnv('NODE_EXTRA_CA_CERTS', file('tls.pem'))
   const hub = await openNodeHub(installation)
   onTestFinished(async () => {
     api.close()
     await hub.close().finally(installation.close)
   })
-  const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { owners: [owner], allow: [host] })))
+  const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { owners: [owner, heir.owner], allow: [host] })))
   await Promise.all(nodes.map((node) => node.start()))
   const sealingKeys = async () => (await client.listNodeOperators()).operators.filter(({ about }) => about?.sealingKey)
   await expect.poll(sealingKeys, { timeout: WITHIN_MS }).toHaveLength(4)
@@ -77,10 +77,11 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   const graph = { ...plain, nodes: plain.nodes.map((node) => (node.id === 'fetch' ? { ...node, config } : node)) }
   writeFileSync(file('feed.json'), JSON.stringify(graph))
   const flags = ['--url', api.url, '--key-file', file('owner.key'), '--json']
-  async function phat(...args: string[]) {
-    await main([...args, ...flags])
+  async function execute(...args: string[]) {
+    await main(args)
     return JSON.parse(seen.findLast((line) => line.startsWith('{"ok"')) ?? '')
   }
+  const phat = (...args: string[]) => execute(...args, ...flags)
   const deploy = (...args: string[]) => phat('deploy', file('feed.json'), ...args)
   const naming = (operators: TestNode[]) => operators.flatMap(({ name, address }) => ['--operator', `${name}=${address}`])
   /** Seals with the built command, and gives it the key on standard input. */
@@ -109,6 +110,7 @@ test('four nodes settle a feed with a sealed key that the installation can neith
 
   // The next version keeps the seal without the key.
   expect(await deploy('--stake', '500')).toMatchObject({ ok: true, action: 'upgrade', changes: [{ subject: 'stake' }] })
+  expect(seen.join()).toContain(`keeps the seal of API_KEY: ${sealed.changes.find(({ subject }) => subject === 'seal of API_KEY').after}`)
   const settled = await run()
   expect(settled).toMatchObject({ status: 'settled' })
   const feed = { address: sealed.deployment.targets[0].address, abi: feedAbi, functionName: 'latestRoundData' } as const
@@ -138,7 +140,8 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   await expect(quote(replaced)).rejects.toMatchObject(needed)
 
   const recipients = verifyRecipients(operatorsOf(terms) ?? [], await sealingKeys())
-  const { ciphertexts } = await sealValue('the-installations-key', { deployment: id, terms, name: 'API_KEY', hosts: [host] }, recipients)
+  const [ciphertexts] = (await sealValues(new Map([['API_KEY', 'the-installations-key']]), { deployment: id, terms }, recipients))
+    .ciphertexts
   await database().seal.updateMany({ data: { ciphertexts } })
   expect(await run()).toMatchObject({ status: 'refused', reason: expect.stringContaining('not those that the owner signed') })
   await database().seal.deleteMany()
@@ -146,19 +149,24 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   await expect(quote(nodes)).rejects.toMatchObject(needed)
 
   // A seal that is bound to approvers also opens in a later version that they have approved.
-  const approver = createOwner('approver')
-  const bound: Hex = (await seal('--name', 'Bound', '--approver', approver.key, '--approvals', '1')).deployment.id
-  const { signedAct: first } = (await engine.getDeployment(bound)).versions[0]
-  const { instance, expiryMs, nonce, text } = first.act
-  const approve = (fields) => {
-    const act = { instance, owner, expiryMs, deployment: bound, ...fields }
-    return { ...signer.sign(act), approvals: [{ key: approver.key, signature: approver.signText(approvalMessage(act)) }] }
+  const approvers = ['--name', 'Bound', '--approver', approver.address, '--approvals', '1']
+  const bound: Hex = (await seal(...approvers)).deployment.id
+  async function approve({ proposal, fault }) {
+    expect(fault).toBeUndefined()
+    const approved = await execute('approve', proposal.url, '--key-file', file('approver.key'), '--yes', '--json')
+    expect(approved).toMatchObject({ status: 'applied' })
+    return (await client.getProposal({ params: { id: proposal.id } })).result
   }
-  const next = { nonce: nonce + 1, text, terms: { ...first.act.terms, stakePha: 7 }, replaces: termsActRef(first.act) }
-  await client.upgradeDeployment({
-    params: { id: bound },
-    body: { graph: { ...graph, name: 'Bound' }, signed: approve({ action: 'upgrade', ...next }) },
-  })
-  const { runId } = await client.runDeployment({ params: { id: bound }, body: { signed: approve({ action: 'run', nonce: nonce + 2 }) } })
-  expect((await untilEnded(engine, runId, WITHIN_MS)).run).toMatchObject({ status: 'settled', version: 2 })
+  const runApproved = async (command: typeof phat) =>
+    (await untilEnded(engine, (await approve(await command('deployments', 'run', bound))).runId, WITHIN_MS)).run
+  await approve(await deploy('--name', 'Bound', '--stake', '7'))
+  expect(await runApproved(phat)).toMatchObject({ status: 'settled', version: 2 })
+
+  // Deleting the ciphertexts does not keep the approvers from replacing the owner, and the new owner seals again.
+  await database().seal.deleteMany()
+  const asHeir = (...args: string[]) => execute(...args, '--url', api.url, '--key-file', file('heir.key'), '--json')
+  await approve(await asHeir('deployments', 'replace-owner', bound))
+  vi.stubEnv('PHAT_SECRET_API_KEY', KEY)
+  await approve(await asHeir('deploy', file('feed.json'), '--seal', 'API_KEY', '--enclave', 'off', ...naming(nodes), ...approvers))
+  expect(await runApproved(asHeir)).toMatchObject({ status: 'settled', version: 4 })
 })

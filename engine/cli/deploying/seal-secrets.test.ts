@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { checkEnclaves } from '../enclave/enclave-options'
 import { readTermsOverrides } from './options'
 import { readSealRequest } from './seal-secrets'
 
@@ -11,6 +12,12 @@ test('--seal never inherits operators or approvers, and never takes or repeats a
   for (const approvers of [{}, { approver: [`0x${'22'.repeat(20)}`] }])
     expect(() => read(['KEY'], {}, readTermsOverrides({ operator, ...approvers }))).toThrow('needs --approver none, or every --approver')
   expect(() => read(['KEY=hunter2hunter2'])).toThrow(/^--seal takes only a secret’s name(?!.*hunter2)/)
+})
+
+test('--seal in an upgrade needs --enclave, although the installation presents no policy', async () => {
+  const check = (choices: object, isUpgrade: boolean) => checkEnclaves({}, {}, { choices, seal: {} }, isUpgrade)
+  await expect(check({}, true)).rejects.toThrow('--seal needs --enclave FILE or --enclave off')
+  expect([await check({ enclave: 'off' }, true), await check({}, false)]).toEqual([undefined, undefined])
 })
 
 test('a value must be one that a node can mask', async () => {

@@ -122,17 +122,14 @@ export async function sealPlan<Plan extends SealedParts>(
   ]
   if (!readValue) return { ...plan, hints }
   const deployment = act.action === 'deploy' ? deploymentIdOf(act) : act.deployment
-  const { sealValue } = await import('../../protocol/sealing/seal-value')
-  const made: Awaited<ReturnType<typeof sealValue>>[] = []
-  for (const { name, hosts } of act.terms.sealed ?? [])
-    if (names.includes(name)) made.push(await sealValue(await readValue(name), { deployment, terms: act.terms, name, hosts }, recipients))
-  const terms = {
-    ...act.terms,
-    sealed: (act.terms.sealed ?? []).map((one) => made.find(({ seal }) => seal.name === one.name)?.seal ?? one),
-  }
+  const { sealValues } = await import('../../protocol/sealing/seal-values')
+  const values = new Map<string, string>()
+  for (const name of names.toSorted()) values.set(name, await readValue(name))
+  const { sealed, ciphertexts } = await sealValues(values, { deployment, terms: act.terms }, recipients)
+  const terms = { ...act.terms, sealed }
   const changes = plan.changes.map((change) => ({
     ...change,
-    after: made.find(({ seal }) => change.subject === sealSubject(seal))?.seal.hash ?? change.after,
+    after: sealed.find((seal) => change.subject === sealSubject(seal))?.hash ?? change.after,
   }))
-  return { ...plan, terms, changes, hints, act: { ...act, terms }, ciphertexts: made.map(({ ciphertexts }) => ciphertexts) }
+  return { ...plan, terms, changes, hints, act: { ...act, terms }, ciphertexts }
 }

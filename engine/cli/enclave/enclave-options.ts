@@ -38,13 +38,13 @@ export async function checkEnclaves(
   client: Client,
   terms: DeploymentTerms,
   { choices, seal }: { choices: EnclaveChoices; seal?: object | undefined },
+  isUpgrade: boolean,
 ): Promise<EnclaveCheck | undefined> {
   if (!terms.enclave && choices.collateral) throw new UsageError('--collateral needs an enclave policy. Add --enclave FILE.')
+  // The running version comes from the installation, which could present an older one that has no policy.
+  if (seal && isUpgrade && !choices.enclave)
+    throw new UsageError('In an upgrade, --seal needs --enclave FILE or --enclave off, so that the installation cannot hide a policy.')
   if (!terms.enclave) return undefined
-  if (seal && !choices.enclave)
-    throw new UsageError(
-      'This deployment has an enclave policy. --seal needs --enclave FILE, so that the installation cannot choose the policy.',
-    )
   checkEnclaveTerms(terms)
   const { verifyOperators } = await import('./verify-operators')
   return verifyOperators(client, operatorsOf(terms) ?? [], terms.enclave, choices.collateral)

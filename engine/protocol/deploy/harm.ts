@@ -7,7 +7,8 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
   consumers: ['feed_left', 'feed_writer_changed', 'router_moved'],
   state: ['state_discarded', 'deduplication_changed'],
   data: [
-    ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs', 'insecure_url'],
+    ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs'],
+    ...['secret_over_http', 'insecure_url'],
     ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
   ],
 }

@@ -3,7 +3,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { secretNeeds } from '../../workflow/bundle/secret-needs'
-import { findPlainHttpSetting } from '../../workflow/compile/checks/check-plain-http'
+import { findPlainHttpSecrets } from '../../workflow/compile/checks/check-plain-http'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms, Seal } from '../deploy/act'
 import { operatorsOf } from '../deploy/terms'
@@ -14,7 +14,7 @@ type SealedTerms = Pick<DeploymentTerms, 'committee' | 'sealed'>
 /** Builds the refusal of a version for which only the secret’s plaintext helps. `reason` completes “because …”. */
 const sealNeededFault = (names: readonly string[], reason: string, advice = ''): Fault =>
   new Fault('seal_needed', `A new seal is needed for ${names.join(', ')}, because ${reason}.`, {
-    remedy: `Run “phat deploy FILE ${names.map((name) => `--seal ${name}`).join(' ')}”, with every --operator, and every --approver or --approver none.${advice}`,
+    remedy: `Run “phat deploy FILE ${names.map((name) => `--seal ${name}`).join(' ')}”, with every --operator, every --approver or --approver none, and --enclave FILE or --enclave off.${advice}`,
   })
 
 /** Builds the refusal of seals whose ciphertexts the installation neither has nor was sent. */
@@ -91,10 +91,11 @@ export function checkSealedRequests({ plan }: Content, seals: readonly Seal[], c
     // The `run` signal carries no data. State counts as forgeable, because an earlier run may have stored a message in it.
     const hasForgeableInput = Object.entries(step.inputs).some(([port, { node }]) => port !== 'run' && forgeable.has(node))
     if (hasForgeableInput || gatewayTrust || (trustsGateway && step.kind === 'state')) forgeable.add(step.id)
-    const name = seals.find((seal) => secrets.includes(seal.name))?.name
+    const sealedNames = seals.map(({ name }) => name).filter((name) => secrets.includes(name))
+    const [name] = sealedNames
     if (name === undefined) continue
-    if (findPlainHttpSetting(step.config, hosts))
-      throw unfitFault(`${step.id} would send the sealed secret ${name} over plain http.`, 'Change its URL to https.')
+    const [exposed] = findPlainHttpSecrets(step.config, { hosts, secrets: sealedNames })
+    if (exposed) throw unfitFault(`${step.id} would send the sealed secret ${exposed.name} over plain http.`, 'Change its URL to https.')
     if (hasForgeableInput)
       throw unfitFault(
         `${step.id} sends the sealed secret ${name} in a request that can depend on a webhook’s message, which the installation can invent.`,

@@ -3,6 +3,7 @@
  * The signed hash stops the installation from substituting a value, and the associated data stops a stolen owner key from reusing one.
  */
 
+import { zeroHash } from 'viem'
 import * as z from 'zod'
 import { canonicalJson } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
@@ -10,13 +11,19 @@ import { type DeploymentTerms, operatorSchema, type Seal, type SignedAct, sealSc
 import { termsHash } from '../deploy/terms'
 import { type Hex, hashOf } from '../observe/witness'
 
-/** The longest value, at three bytes for each character, with its encapsulated key and its tag, in 0x-hex. */
-const MAX_CIPHERTEXT_LENGTH = 2 + 2 * (3 * 4096 + 65 + 16)
+/**
+ * The length of the random token that precedes the value in a plaintext. Anyone can encrypt to a node, and seals cannot name each other’s
+ * hashes, so only this shared token shows that seals were made together.
+ */
+export const TOKEN_LENGTH = 32
+
+/** The longest value, at three bytes for each character, with its token, its encapsulated key and its tag, in 0x-hex. */
+const MAX_CIPHERTEXT_LENGTH = 2 + 2 * (3 * 4096 + TOKEN_LENGTH + 65 + 16)
 
 /** One secret, encrypted once for each operator. */
 export const sealCiphertextsSchema = z.strictObject({
   name: sealSchema.shape.name,
-  /** The hashes of the approvers and of the other terms of the version that sealed it. Null if that version has no approvers. */
+  /** The hashes of the approvers and of the terms of the version that sealed it. Null if that version has no approvers. */
   boundTo: z.strictObject({ approvers: hexSchema(32), terms: hexSchema(32) }).nullable(),
   /** In the order of the terms’ operators. */
   recipients: z
@@ -43,19 +50,29 @@ export const hashCiphertexts = (deployment: Hex, { hosts }: Pick<Seal, 'hosts'>,
 
 const approversHash = ({ approvers }: DeploymentTerms) => approvers && hashOf('phat.seal-approvers/1', approvers)
 
-/** Returns the `boundTo` of a seal that is made for these terms. */
-export function bindingOf({ sealed: _, ...terms }: DeploymentTerms): SealCiphertexts['boundTo'] {
+/** Returns the `boundTo` of the seals `names`, which are made together for these terms. It covers all terms except those seals’ hashes. */
+export function bindingOf(terms: DeploymentTerms, names: readonly string[]): SealCiphertexts['boundTo'] {
   const approvers = approversHash(terms)
-  return approvers ? { approvers, terms: termsHash(terms) } : null
+  return approvers ? { approvers, terms: termsHash(withoutSealHashes(terms, names)) } : null
 }
+
+/** Returns terms in which the seals `names` have a zero hash. */
+export const withoutSealHashes = (terms: DeploymentTerms, names: readonly string[]): DeploymentTerms =>
+  terms.sealed ? { ...terms, sealed: terms.sealed.map((seal) => (names.includes(seal.name) ? { ...seal, hash: zeroHash } : seal)) } : terms
 
 /**
  * Whether a verified act may use ciphertexts that are bound to approvers. A deployment’s id does not commit to its terms, so a thief with
  * the owner’s key can show a node without history another first version. The act must therefore have the very terms that were sealed, or
- * follow a verified key change with those approvers, who have then approved it.
+ * follow a verified key change with those approvers, who have then approved it. `names` are the act’s seals with this `boundTo`, whose
+ * tokens the caller must compare.
  */
-export function isApprovedUse({ boundTo }: SealCiphertexts, act: TermsAct, keyChanges: readonly SignedAct[]): boolean {
-  if (!boundTo || boundTo.terms === bindingOf(act.terms)?.terms) return true
+export function isApprovedUse(
+  { boundTo }: SealCiphertexts,
+  names: readonly string[],
+  act: TermsAct,
+  keyChanges: readonly SignedAct[],
+): boolean {
+  if (!boundTo || boundTo.terms === bindingOf(act.terms, names)?.terms) return true
   return keyChanges.some(
     ({ act: change }) => change.nonce < act.nonce && 'terms' in change && approversHash(change.terms) === boundTo.approvers,
   )

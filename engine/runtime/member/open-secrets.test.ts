@@ -2,9 +2,9 @@ import { expect, test, vi } from 'vitest'
 import { decryptWith } from '../../host/node/sealing'
 import type { Approvers, DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
 import { withSecrets } from '../../protocol/observe/secrets'
-import { hashCiphertexts } from '../../protocol/sealing/ciphertexts'
-import { deriveSealingKeyPair } from '../../protocol/sealing/hpke'
-import { sealValue } from '../../protocol/sealing/seal-value'
+import { associatedDataOf, hashCiphertexts, TOKEN_LENGTH } from '../../protocol/sealing/ciphertexts'
+import { deriveSealingKeyPair, encrypt } from '../../protocol/sealing/hpke'
+import { sealValues } from '../../protocol/sealing/seal-values'
 import { ACCEPTED, catalogue, nodeDeps, verdictOf, word } from './fake-deps.fixture'
 import { openNodeSecrets } from './open-secrets'
 import { feedBundle, taskOf, termsOf } from './task.fixture'
@@ -23,8 +23,14 @@ const node = {
 }
 const bundle = { ...feedBundle, content: { ...feedBundle.content, permissions: { ...feedBundle.content.permissions, secrets: ['KEY'] } } }
 
-const sealFor = (terms: DeploymentTerms, { value = VALUE, deployment = named.deployment.id, address = node.signer.address } = {}) =>
-  sealValue(value, { deployment, terms, name: 'KEY', hosts: HOSTS }, [{ name: 'Node', address, sealingKey: keyPair.publicKey }])
+const unsealed = (name: string) => ({ name, hosts: HOSTS, hash: word('no hash yet') })
+const sealAll = (values: object, terms: DeploymentTerms, deployment = named.deployment.id, address = node.signer.address) =>
+  sealValues(new Map(Object.entries(values)), { deployment, terms }, [{ name: 'Node', address, sealingKey: keyPair.publicKey }])
+
+async function sealFor(terms: DeploymentTerms, { value = VALUE, deployment = named.deployment.id, address = node.signer.address } = {}) {
+  const { sealed, ciphertexts } = await sealAll({ KEY: value }, { ...terms, sealed: [unsealed('KEY')] }, deployment, address)
+  return { seal: sealed[0], ciphertexts: ciphertexts[0] }
+}
 type Sealed = Awaited<ReturnType<typeof sealFor>>
 
 /** The caller has verified the acts, so their signatures do not matter here. */
@@ -90,6 +96,32 @@ test('a seal with approvers opens only under its own terms, or after a key chang
   expect(await verdictOf(open(sealed, plain))).toBe(refusal)
   expect(await verdictOf(open(sealed, later, [actOf(later, 5)]))).toBe(refusal)
   expect(await verdictOf(open(sealed, later, [actOf(replaced, 4), actOf(later, 5)]))).toBe(refusal)
+})
+
+test('the owner’s key alone cannot replace, add or remove a seal beside one with approvers', async () => {
+  const both = { ...approved, sealed: [unsealed('ACCOUNT'), unsealed('KEY')] }
+  const split = ({ sealed, ciphertexts }) =>
+    sealed.map((seal) => ({ seal, ciphertexts: ciphertexts.find(({ name }) => name === seal.name) }))
+  function openFirstVersion(seals: Sealed[], decoys = []) {
+    const terms = { ...approved, sealed: seals.map(({ seal }) => seal) }
+    const signedAct = actOf(terms, 5)
+    const ciphertexts = [...seals.map((one) => one.ciphertexts), ...decoys]
+    const deployment = { ...named.deployment, keyChanges: [signedAct] }
+    return verdictOf(openNodeSecrets({ deployment, signedAct, ciphertexts }, { bundle, catalogue, terms }, { node }))
+  }
+  const [account, key] = split(await sealAll({ ACCOUNT: 'the-owners-account', KEY: VALUE }, both))
+  async function thiefsOf(boundTo: Sealed['ciphertexts']['boundTo']) {
+    const operator = node.signer.address
+    const scope = associatedDataOf({ deployment: named.deployment.id, name: 'ACCOUNT', hosts: HOSTS, boundTo }, operator)
+    const ciphertext = await encrypt(`${'0'.repeat(TOKEN_LENGTH)}../other/endpoint`, scope, keyPair.publicKey)
+    return rehashed({ seal: account.seal, ciphertexts: { name: 'ACCOUNT', boundTo, recipients: [{ operator, ciphertext }] } })
+  }
+  const [unbound, imitated] = [await thiefsOf(null), await thiefsOf(key.ciphertexts.boundTo)]
+  const [, besideCarried] = split(await sealAll({ KEY: VALUE }, { ...approved, sealed: [unbound.seal, key.seal] }))
+  expect(await openFirstVersion([account, key])).toBe(ACCEPTED)
+  expect(await openFirstVersion([unbound, besideCarried])).toBe(ACCEPTED)
+  for (const seals of [[unbound, key], [imitated, key], [key], [unbound, await sealFor(approved)], [await thiefsOf(null), besideCarried]])
+    expect(await openFirstVersion(seals, [account.ciphertexts])).toMatch(/was sealed under approvers who have not approved/)
 })
 
 test('a node that does not verify certificates opens nothing', async () => {

@@ -2,7 +2,7 @@ import type { AcceptTask, MemberTask } from '../../interfaces'
 import type { Seal } from '../../protocol/deploy/act'
 import type { OpenSecret } from '../../protocol/observe/secrets'
 import { checkSealedRequests } from '../../protocol/sealing/check-seals'
-import { associatedDataOf, hashCiphertexts, isApprovedUse } from '../../protocol/sealing/ciphertexts'
+import { associatedDataOf, hashCiphertexts, isApprovedUse, type SealCiphertexts, TOKEN_LENGTH } from '../../protocol/sealing/ciphertexts'
 import { secretValueSchema } from '../../protocol/sealing/secret-value'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { NodeDeps, SimulatedDeps } from './deps'
@@ -37,13 +37,31 @@ export async function openNodeSecrets(
   const own = node.secretsOf(task.deployment.owner).filter(({ name }) => ownNames.includes(name))
   if (sealed.length === 0) return own
   checkSealedRequests(content, sealed, catalogue)
-  return [...own, ...(await Promise.all(sealed.map((seal) => openSeal(seal, task, node))))]
+  const opened = await Promise.all(sealed.map((seal) => openSeal(seal, task, node)))
+  for (const one of opened) checkApproved(one, opened, task)
+  return [...own, ...opened.map(({ secret }) => secret)]
 }
 
-async function openSeal(seal: Seal, task: SealedTask, node: NodeDeps['node']): Promise<OpenSecret> {
+interface OpenedSeal {
+  secret: OpenSecret
+  token: string
+  ciphertexts: SealCiphertexts
+}
+
+/** Checks that the owner’s key alone has changed neither the terms of a seal with approvers, nor a seal beside it. @throws {Fault} */
+function checkApproved({ token, ciphertexts }: OpenedSeal, all: readonly OpenedSeal[], { signedAct: { act }, deployment }: SealedTask) {
+  const { name, boundTo } = ciphertexts
+  if (!boundTo) return
+  const together = all.filter((one) => one.ciphertexts.boundTo?.terms === boundTo.terms)
+  const names = together.map(({ secret }) => secret.name)
+  const isIntact = together.every((one) => one.token === token)
+  if (!isIntact || !('terms' in act) || !isApprovedUse(ciphertexts, names, act, deployment.keyChanges ?? []))
+    throw refuse(`${name} was sealed under approvers who have not approved this version.`, 'The owner’s key may have been stolen.')
+}
+
+async function openSeal(seal: Seal, task: SealedTask, node: NodeDeps['node']): Promise<OpenedSeal> {
   const { name, hosts } = seal
-  const { id: deployment, keyChanges = [] } = task.deployment
-  const { act } = task.signedAct
+  const deployment = task.deployment.id
   const { address } = node.signer
   const sealAgain = `Its owner must run “phat deploy FILE --seal ${name}”.`
   const ciphertexts = task.ciphertexts?.find((one) => one.name === name)
@@ -54,11 +72,10 @@ async function openSeal(seal: Seal, task: SealedTask, node: NodeDeps['node']): P
     )
   if (hashCiphertexts(deployment, seal, ciphertexts) !== seal.hash)
     throw refuse(`The ciphertexts of ${name} are not those that the owner signed.`, `The installation is faulty or dishonest. ${sealAgain}`)
-  if (!('terms' in act) || !isApprovedUse(ciphertexts, act, keyChanges))
-    throw refuse(`${name} was sealed under approvers who have not approved this version.`, 'The owner’s key may have been stolen.')
   const own = ciphertexts.recipients.find(({ operator }) => operator === address)
   const associatedData = associatedDataOf({ deployment, name, hosts, boundTo: ciphertexts.boundTo }, address)
-  const { data: value } = secretValueSchema.safeParse(own && (await node.decrypt(own.ciphertext, associatedData)))
+  const plaintext = (own && (await node.decrypt(own.ciphertext, associatedData))) ?? ''
+  const { data: value } = secretValueSchema.safeParse(plaintext.slice(TOKEN_LENGTH))
   if (value === undefined) throw refuse(`${name} is not a valid secret that was sealed to this node for this deployment.`, sealAgain)
-  return { name, hosts, value, httpsOnly: true }
+  return { secret: { name, hosts, value, httpsOnly: true }, token: plaintext.slice(0, TOKEN_LENGTH), ciphertexts }
 }

@@ -4,6 +4,7 @@ import type { ActChange } from '../../interfaces'
 import { drawCommittee } from '../../protocol/committee/draw'
 import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
 import { authorize } from '../../protocol/deploy/approvers/authorize'
+import { formerOwnerOf } from '../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { actMessage } from '../../protocol/deploy/message'
 import { triggerOf } from '../../protocol/schedule/due'
@@ -12,6 +13,7 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
+import { loadVersion } from '../runs/load'
 import { resolveTargets } from '../runs/targets'
 import { type ActDeps, admitAct, checkName, commitAct, ownStakeIn, requireOwn } from './admit-act'
 import { checkBeacon } from './checks/check-beacon'
@@ -69,7 +71,10 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
   await checkContracts(deps, act, bundle.content, before)
   checkBeacon(bundle.content, act.terms, deps.catalogue)
   checkPrivateHosts(bundle, deps.catalogue, deps.isHostAllowed)
-  const seals = await resolveSeals(deps, { deployment: id, bundle, terms: act.terms }, request.ciphertexts)
+  // Only an owner can seal again, so lost ciphertexts must not block the replacement of a lost or stolen key.
+  const replaced = before && formerOwnerOf(act) && (await loadVersion(deps, id, before.version)).version.signedAct.act
+  const mayBeLost = (replaced && 'terms' in replaced && replaced.terms.sealed) || []
+  const seals = await resolveSeals(deps, { deployment: id, bundle, terms: act.terms, mayBeLost }, request.ciphertexts)
   await checkSecrets(deps, bundle, act)
   await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms)
 

@@ -41,7 +41,7 @@ export const secretCodes: CodeGroup = {
       cause:
         'A sealed secret is encrypted for its operators and hosts. The new version has others, or the installation has lost the ciphertexts.',
       remedy:
-        'Run “phat deploy FILE --seal NAME” with all operators and approvers. A removed operator still knows the key, so replace it first.',
+        'Run “phat deploy FILE --seal NAME” with all operators and approvers, and with --enclave FILE or off. A removed operator still knows the key, so replace it first.',
     },
     seal_unfit: {
       title: 'The secret cannot be sealed',
@@ -52,7 +52,7 @@ export const secretCodes: CodeGroup = {
     seal_without_approvers: {
       title: 'A seal is older than the approvers',
       cause:
-        'A secret that was sealed without approvers opens for any version that the owner’s key signs, on a node that has not seen them.',
+        'A seal stays bound to the approvers that it was made with, if any. On a node that has not seen the new ones, it opens for any version that the owner’s key and the former approvers sign.',
       remedy: 'Replace the key at its source, and seal the new one.',
     },
     sealed_secret_stored: {

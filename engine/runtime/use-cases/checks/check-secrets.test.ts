@@ -25,6 +25,14 @@ test('a version’s ciphertexts come with it or are stored, and must be the sign
   await expect(resolve([{ ...ciphertexts, recipients: [] }], [ciphertexts])).rejects.toThrow('not those that the signed terms name')
 })
 
+test('only the seals that may be lost need no ciphertexts', async () => {
+  const terms = termsWith(current)
+  const resolveLost = (mayBeLost) =>
+    resolveSeals({ catalogue, store: { ciphertexts: async () => [] } }, { deployment, bundle, terms, mayBeLost })
+  expect(await resolveLost(terms.sealed)).toEqual([])
+  await expect(resolveLost([{ name: 'KEY', hosts, hash: word('another seal') }])).rejects.toThrow('does not have the ciphertexts')
+})
+
 test('sealed secrets need upgraded nodes, also among the operators who hand the deployment over', async () => {
   const bricks = Object.fromEntries(bundle.content.plan.steps.map(({ brick, version }) => [brick, [version]]))
   const check = (...upgraded) => {

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
-import type { DeploymentTerms, TermsAct } from '../../../protocol/deploy/act'
+import type { DeploymentTerms, Seal, TermsAct } from '../../../protocol/deploy/act'
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import { secretHost, secretMissing } from '../../../protocol/observe/secrets'
 import { checkSameOperators, checkSeals, missingCiphertextsFault } from '../../../protocol/sealing/check-seals'
@@ -30,12 +30,13 @@ export async function checkSecrets({ store, catalogue }: CaseDeps, { content }: 
 }
 
 /**
- * Checks a version’s seals, and returns their ciphertexts. Those that are not `given` must be stored with an earlier version.
+ * Checks a version’s seals, and returns their ciphertexts. Those that are not `given` must be stored with an earlier version, unless
+ * their seal is in `mayBeLost`.
  * @throws {Fault} `seal_needed`, `seal_unfit`.
  */
 export async function resolveSeals(
   { store, catalogue }: Pick<CaseDeps, 'store' | 'catalogue'>,
-  { deployment, bundle, terms }: { deployment: Hex; bundle: Bundle; terms: DeploymentTerms },
+  { deployment, bundle, terms, mayBeLost = [] }: { deployment: Hex; bundle: Bundle; terms: DeploymentTerms; mayBeLost?: readonly Seal[] },
   given: readonly SealCiphertexts[] = [],
 ): Promise<{ hash: Hex; ciphertexts: SealCiphertexts }[]> {
   const { sealed = [] } = terms
@@ -48,8 +49,9 @@ export async function resolveSeals(
       remedy: `Seal it with “phat deploy FILE --seal ${altered.name}”, or leave the ciphertexts out to keep the current seal.`,
     })
   const known = sealed.length === 0 ? [] : [...given, ...(await store.ciphertexts(deployment, sealed))]
-  return sealed.map((seal) => {
+  return sealed.flatMap((seal) => {
     const ciphertexts = known.find((one) => one.name === seal.name && hashCiphertexts(deployment, seal, one) === seal.hash)
+    if (!ciphertexts && mayBeLost.some(({ hash }) => hash === seal.hash)) return []
     if (!ciphertexts) throw missingCiphertextsFault([seal])
     checkSameOperators(
       [seal.name],

@@ -3,7 +3,8 @@ import { bricks } from '../../../../bricks'
 import { feedGraph } from '../../../runtime/testing/installation.fixture'
 import type { Graph } from '../../graph/graph'
 import { compile } from '../compile'
-import { catalogueOf } from '../resolve'
+import { catalogueOf, findBrick } from '../resolve'
+import { findPlainHttpSecrets } from './check-plain-http'
 
 const catalogue = catalogueOf(bricks)
 
@@ -35,4 +36,24 @@ it.each([
   'http://[::1]:3000/?key={secret:API_KEY}',
 ])('says nothing of %s', (url) => {
   expect(warningsOf({ url })).toEqual([])
+})
+
+function exposedBy(name: string, settings: object) {
+  const brick = findBrick(catalogue, name, 5)
+  const config = brick.config.parse(settings)
+  return findPlainHttpSecrets(config, brick.permissions(config)).map(({ name, path, url }) => `${name} ${path} ${url.host}`)
+}
+
+it('pairs each of a brick’s URLs with its own secrets, also in a list', () => {
+  const fallbackGateways = ['https://b.example.com/?key={secret:SAFE}', 'http://c.example.com/?key={secret:KEY}']
+  expect(exposedBy('storage-read', { from: 'ipfs', gateway: 'http://a.example.com', fallbackGateways })).toEqual([
+    'KEY fallbackGateways c.example.com',
+  ])
+})
+
+it('finds the secrets of a notification, but not those of its unused settings', () => {
+  expect(exposedBy('notify', { url: 'http://a.example.com/{secret:HOOK}', auth: 'bearer', authValue: '{secret:KEY}' })).toEqual([
+    'HOOK url a.example.com',
+    'KEY url a.example.com',
+  ])
 })

@@ -1,28 +1,45 @@
+import { type Permissions, secretNames } from '../../../../bricks/kit'
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { ResolvedNode } from '../resolve'
 
 const LOOPBACK = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|\[::1\])$/
 
-/** Finds the setting that makes a brick request one of its `hosts` over plain http. */
-export function findPlainHttpSetting(config: object, hosts: readonly string[]): { path: string; url: URL } | undefined {
-  for (const [path, text] of Object.entries(config)) {
-    const url = typeof text === 'string' && URL.canParse(text) ? new URL(text) : undefined
-    if (url?.protocol === 'http:' && hosts.includes(url.host)) return { path, url }
-  }
-  return undefined
+/**
+ * Lists the secrets that a brick sends over plain http, each with its URL and that URL’s setting. A secret in a URL goes only to that URL.
+ * One in another setting, such as a header, goes to all of them.
+ */
+export function findPlainHttpSecrets(
+  config: object,
+  { hosts = [], secrets = [] }: Pick<Permissions, 'hosts' | 'secrets'>,
+): { name: string; path: string; url: URL }[] {
+  if (secrets.length === 0) return []
+  const settings = Object.entries(config).flatMap(([path, value]) =>
+    [value ?? []].flat().map((item: unknown) => {
+      const text = typeof item === 'string' ? item : JSON.stringify(item)
+      const url = URL.canParse(text) ? new URL(text) : undefined
+      return { path, text, url: url && hosts.includes(url.host) ? url : undefined }
+    }),
+  )
+  const sharedTexts = settings.filter(({ url }) => !url).map(({ text }) => text)
+  return settings.flatMap(({ path, text, url }) =>
+    url?.protocol === 'http:'
+      ? secretNames([text, ...sharedTexts]).flatMap((name) => (secrets.includes(name) ? { name, path, url } : []))
+      : [],
+  )
 }
 
 /** Warns of secrets that leave the worker’s machine unencrypted. Code: `secret_over_http`. */
 export const checkPlainHttp = (nodes: readonly ResolvedNode[]): Diagnostic[] =>
-  nodes.flatMap(({ node, brick, config }): Diagnostic[] => {
-    const { hosts = [], secrets = [] } = (config && brick.permissions?.(config)) ?? {}
-    const found = config && secrets.length > 0 ? findPlainHttpSetting(config, hosts) : undefined
-    if (!found || LOOPBACK.test(found.url.hostname)) return []
-    return [...new Set(secrets)].map((name) => ({
-      severity: 'warning',
-      code: 'secret_over_http',
-      node: node.id,
-      path: found.path,
-      message: `The secret ${name} is used in a request to ${found.url.host} over plain http, which anyone on the network path can read. Use https, and replace the key if it has been sent.`,
-    }))
-  })
+  nodes.flatMap(({ node, brick, config }) =>
+    (config ? findPlainHttpSecrets(config, brick.permissions?.(config) ?? {}) : [])
+      .filter(({ url }) => !LOOPBACK.test(url.hostname))
+      .map(
+        ({ name, path, url }): Diagnostic => ({
+          severity: 'warning',
+          code: 'secret_over_http',
+          node: node.id,
+          path,
+          message: `The secret ${name} is used in a request to ${url.host} over plain http, which anyone on the network path can read. Use https, and replace the key if it has been sent.`,
+        }),
+      ),
+  )
