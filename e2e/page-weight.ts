@@ -15,6 +15,8 @@ export const LIMITS_KB: Readonly<Record<string, number>> = {
   '/settings': 250,
   '/docs': 250,
   '/w/new': 350,
+  // The approvers’ journey also weighs this page with a new version, whose changed bricks it loads.
+  '/approve/unknown': 350,
 }
 
 /** Code that an idle page prefetches after a longer delay than this does not count towards its weight. */

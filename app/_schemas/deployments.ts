@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { committeePolicySchema, keyChangesSchema, ownerKeySchema, signedActSchema } from '@/engine/core'
+import { approversSchema, committeePolicySchema, keyChangesSchema, ownerKeySchema, signedActSchema } from '@/engine/core'
 import { deploymentStatusSchema, healthStateSchema, operatorStopSchema } from '@/engine/protocol/record/statuses'
 import { permissionsSchema } from './compile'
 import { deploymentHealthSchema, gasSpentSchema } from './deployment-health'
@@ -165,6 +165,7 @@ export const deploymentSummarySchema = z.object({
   /** Null unless an admin has paused or closed the deployment. */
   operatorStop: operatorStopSchema.nullable(),
   owner: ownerKeySchema,
+  approvers: approversSchema.optional().meta({ description: 'Present if they must approve every action of the owner except a pause.' }),
   workflowId: workflowId.nullable(),
   version: z.int(),
   bundleId: contentId,

@@ -17,6 +17,8 @@ import {
   termsTargetSchema,
 } from '@/engine/core'
 import { answerTexts } from './answer-texts'
+import { type ApproversForm, initialApprovers, type ReadApprovers, readApprovers } from './approvers/read-approvers'
+import { approverTexts } from './approvers/texts'
 import { type ChainDraft, initialChains, type OfferedChain, readChains } from './chain-terms'
 import { operatorTexts } from './operator-texts'
 import { initialControllers, type SubstrateForm } from './substrate/substrate-terms'
@@ -32,7 +34,7 @@ export interface TargetDraft {
 }
 
 /** What the owner decides in the sheet, as it is typed. */
-export interface DeployForm extends SubstrateForm {
+export interface DeployForm extends SubstrateForm, ApproversForm {
   /** The targets of each settle brick, by the brick’s id. */
   targets: Record<string, TargetDraft[]>
   /** The Answer brick, if the workflow has one. Its target follows from the trigger, and cannot be edited. */
@@ -133,6 +135,7 @@ export function initialForm(
     regions: policy?.regions ?? [],
     stake: terms ? String(terms.stakePha) : DEFAULT_STAKE,
     validityMinutes: terms ? Math.max(1, Math.round(terms.validityMs / MINUTE_MS)) : defaultValidityMinutes,
+    ...initialApprovers(terms),
     confirmed: [],
   }
 }
@@ -215,6 +218,28 @@ export function readDestinations(
   return needsSecond ? { ok: false, missing: operatorTexts.needsSecond } : { ok: true, terms: { targets } }
 }
 
+/** The approvers that the form names, or what is wrong with them. */
+export function approversOfForm(form: DeployForm, context: FormContext): ReadApprovers {
+  const destinations = readDestinations(form, context)
+  const { staysFirst, firstGeneration } = approverTexts.errors
+  return readApprovers(form, {
+    owner: form.signer,
+    unsupported: generationFor(form, context) === 2 ? undefined : context.running ? staysFirst : firstGeneration,
+    chainTerms: destinations.ok ? destinations.terms.chains : undefined,
+    chains: context.chains,
+  })
+}
+
+/**
+ * Returns the terms that the sheet has no field for. An upgrade keeps them, so that it never drops a protection unnoticed. The quote says
+ * which seals the new version keeps.
+ */
+function keptTerms(running: DeploymentTerms | undefined) {
+  if (!running) return {}
+  const { bundleId, targets, chains, committee, stakePha, validityMs, stateFrom, approvers, sealed, ...kept } = running
+  return kept
+}
+
 /** Parses a stake in whole test PHA. Returns undefined unless it is a positive integer. */
 export function readStake(text: string): number | undefined {
   const clean = text.replaceAll(/[,\s]/g, '')
@@ -235,8 +260,19 @@ export function readTerms(
   const stakePha = readStake(form.stake)
   if (stakePha === undefined) return { ok: false, missing: deployTexts.noStake }
   if (freePha !== undefined && stakePha > freePha) return { ok: false, missing: deployTexts.stakeTooHigh }
+  const read = approversOfForm(form, context)
+  if (!read.ok) return read
+  const { approvers } = read
   const validityMs = form.validityMinutes * MINUTE_MS
-  const terms = { bundleId, ...parsed.terms, committee, stakePha, validityMs }
+  const terms = {
+    ...keptTerms(context.running),
+    bundleId,
+    ...parsed.terms,
+    committee,
+    stakePha,
+    validityMs,
+    ...(approvers && { approvers }),
+  }
   if (form.state === 'keep' || !mayRewindState(form, context.running)) return { ok: true, terms }
   const stateFrom = form.state === 'empty' ? 0 : stateVersion
   return typeof stateFrom === 'number' ? { ok: true, terms: { ...terms, stateFrom } } : { ok: false, missing: deployTexts.quoting }

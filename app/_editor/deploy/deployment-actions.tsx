@@ -5,32 +5,34 @@ import { callApi, routes } from '@/app/_client/api'
 import { useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { signAct, THROWAWAY, useLocalMode, useWallet, useWalletRequest, WalletWait } from '@/app/_features/wallet'
-import { expiryFrom } from '@/app/_features/wallet/act-time'
 import { notOwnerReason } from '@/app/_features/wallet/owner-reason'
+import { expiryOfAct, sendAct } from '@/app/_features/wallet/send-act'
 import type { Deployment } from '@/app/_schemas'
 import { withBasePath } from '@/app/_ui/base-path'
 import { Button } from '@/app/_ui/controls/button'
 import { formatCount } from '@/app/_ui/format'
 import { ErrorState } from '@/app/_ui/layout/error-state'
+import { lazyComponent } from '@/app/_ui/lazy-component'
 import { Dialog } from '@/app/_ui/overlays/dialog'
 import { toast } from '@/app/_ui/overlays/toast'
 import type { OwnerAct } from '@/engine/core'
+import { announceProposal } from './approvers/announce-proposal'
+import { proposalTexts } from './approvers/proposal-texts'
 import { LostKeyHint } from './lost-key-hint'
 import { deployTexts } from './texts'
 
 type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry'>
 
-/** The owner’s actions on a deployment: run now, pause or resume, and close. Each asks the wallet for one signature. */
-export function DeploymentActions({
-  deployment,
-  onDone,
-}: {
-  deployment: Pick<Deployment, 'id' | 'name' | 'owner' | 'instance' | 'status' | 'operatorStop' | 'stakePha' | 'wokenBy' | 'scheduledOnly'>
-  onDone?: () => void
-}) {
-  const { id, name, owner, instance, status, operatorStop, stakePha } = deployment
+const NewOwnerHint = lazyComponent(async () => (await import('./approvers/new-owner')).NewOwnerHint, { rare: true })
+
+/**
+ * The owner’s actions on a deployment: run now, pause or resume, and close. Each asks the wallet for one signature. With approvers, all
+ * but a pause become proposals.
+ */
+export function DeploymentActions({ deployment, onDone }: { deployment: Deployment; onDone?: () => void }) {
+  const { id, name, owner, instance, status, operatorStop, stakePha, approvers } = deployment
   const { account, isGone } = useWallet()
-  const [closing, setClosing] = useState(false)
+  const [confirming, setConfirming] = useState<'pause' | 'close'>()
   const [lastAction, setLastAction] = useState<Action>()
   const [isSigning, setSigning] = useState(false)
   const walletRequest = useWalletRequest()
@@ -39,10 +41,11 @@ export function DeploymentActions({
     const signal = walletRequest.start()
     const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
     const text = { version: 2 as const, name, address }
-    const act = { action, text, instance, owner, nonce: nextNonce, expiryMs: expiryFrom(nowMs), deployment: id }
+    const act = { action, text, instance, owner, nonce: nextNonce, expiryMs: expiryOfAct({ action }, approvers, nowMs), deployment: id }
     setSigning(true)
     const signed = await signAct(act, signal).finally(() => setSigning(false))
-    await send(action, id, { signed }, deployment)
+    const sent = await sendAct({ signed }, approvers, (body) => send(action, id, body, deployment))
+    if (!sent.isDone) announceProposal(sent.proposal)
     void refreshQueries('deployments')
     void refreshQueries('runs')
     onDone?.()
@@ -56,7 +59,7 @@ export function DeploymentActions({
     if (!account) return
     setLastAction(action)
     // The dialog would cover the Cancel button while the wallet is open.
-    setClosing(false)
+    setConfirming(undefined)
     mutation.run(action, account.address)
   }
 
@@ -75,7 +78,11 @@ export function DeploymentActions({
           </Button>
         )}
         {status === 'running' || operatorStop?.ownerPaused === false ? (
-          <Button icon={<Pause size={14} aria-hidden="true" />} {...button('pause')} onClick={() => perform('pause')}>
+          <Button
+            icon={<Pause size={14} aria-hidden="true" />}
+            {...button('pause')}
+            onClick={() => (approvers ? setConfirming('pause') : perform('pause'))}
+          >
             {operatorStop ? deployTexts.keepPaused : deployTexts.pause}
           </Button>
         ) : (
@@ -83,25 +90,41 @@ export function DeploymentActions({
             {deployTexts.resume}
           </Button>
         )}
-        <Button variant="ghost" icon={<CircleStop size={14} aria-hidden="true" />} {...button('close')} onClick={() => setClosing(true)}>
+        <Button
+          variant="ghost"
+          icon={<CircleStop size={14} aria-hidden="true" />}
+          {...button('close')}
+          onClick={() => setConfirming('close')}
+        >
           {deployTexts.close}
         </Button>
       </div>
       {isSigning && account?.source !== THROWAWAY && <WalletWait onCancel={walletRequest.cancel} />}
-      {isLocal && account?.owner !== owner && (
+      {approvers && account && account.owner !== owner && <NewOwnerHint {...{ deployment, account, approvers }} />}
+      {isLocal && !(approvers && account) && account?.owner !== owner && (
         <p className="max-w-72 text-2xs text-ink-3">
           <LostKeyHint lead={deployTexts.lostKey.lost} />
         </p>
       )}
       <Dialog
-        open={closing}
-        onOpenChange={setClosing}
+        open={confirming === 'close'}
+        onOpenChange={() => setConfirming(undefined)}
         danger
         title={deployTexts.closeTitle}
-        text={deployTexts.closeText(formatCount(stakePha))}
-        confirm={deployTexts.close}
+        text={`${deployTexts.closeText(formatCount(stakePha))}${approvers ? ` ${proposalTexts.note(approvers)}` : ''}`}
+        confirm={approvers ? proposalTexts.propose : deployTexts.close}
         onConfirm={() => perform('close')}
       />
+      {approvers && (
+        <Dialog
+          open={confirming === 'pause'}
+          onOpenChange={() => setConfirming(undefined)}
+          title={proposalTexts.pauseTitle}
+          text={proposalTexts.pauseText(approvers)}
+          confirm={deployTexts.pause}
+          onConfirm={() => perform('pause')}
+        />
+      )}
       {problem && <ErrorState title={problem.title} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
     </div>
   )

@@ -1,8 +1,9 @@
 import { getAddress, zeroAddress } from 'viem'
 import { expect, it } from 'vitest'
 import type { Quote } from '@/app/_schemas'
+import { encodeSs58 } from '@/bricks/kit/chains/ss58'
 import { addressOf, type DeploymentTerms, deploymentIdOf, emptyGraph, ownerActSchema } from '@/engine/core'
-import type { DeployForm } from './deploy-form'
+import { type DeployForm, readTerms } from './deploy-form'
 import { draftAct } from './draft-act'
 import { addressOfByte, formOf, LOCAL, localChain, quotedOperators, runningTerms, someOperators } from './sheet.fixture'
 
@@ -21,6 +22,12 @@ interface Options {
   hasQuoteFailed?: boolean
 }
 
+/** The first version of a deployment, which is also a key change if it has approvers. */
+function historyOf(terms: DeploymentTerms) {
+  const signedAct = { act: { action: 'deploy' as const, instance: 'test', owner, nonce: 1, expiryMs: 0, terms }, signature: '0x' }
+  return { signedAct, keyChanges: terms.approvers && [signedAct] }
+}
+
 /** Returns the act that the sheet would sign, or what is missing. */
 function draft(form: Partial<DeployForm>, { quote, running, chains = [localChain], hasQuoteFailed = false }: Options = {}) {
   const account = { key: owner, balancePha: 10_000, nextNonce: 3, nowMs: 1_800_000_000_000 }
@@ -34,10 +41,17 @@ function draft(form: Partial<DeployForm>, { quote, running, chains = [localChain
     warnings: [],
   }
   const result = draftAct({
-    ...{ graph: emptyGraph('Feed'), form: formOf(form, running), chains, hasQuoteFailed, isGone: false, renewedMs: 0 },
+    ...{
+      graph: emptyGraph('Feed'),
+      form: formOf({ signer: owner, ...form }, running),
+      chains,
+      hasQuoteFailed,
+      isGone: false,
+      renewedMs: 0,
+    },
     quote: { ...base, founders: gatekeepers, deployment: idOf(gatekeepers), ...quote } as unknown as Quote,
     account: { owner, address: addressOf(owner), name: 'Alice' },
-    upgrade: running && { id: idOf(), owner, terms: running },
+    upgrade: running && { id: idOf(), owner, terms: running, history: historyOf(running) },
   })
   return result.ok ? ownerActSchema.parse(result.act) : result.missing
 }
@@ -142,4 +156,51 @@ it('signs the seals that the quote keeps for an upgrade', () => {
   const running = { ...runningTerms, committee: { operators }, sealed }
   expect(termsOf(draft({}, { running, quote: { sealed } }))).toEqual(running)
   expect(termsOf(draft({}, { running }))).not.toHaveProperty('sealed')
+})
+
+const polkadotKey = `0x${'22'.repeat(32)}` as const
+const approvers = { threshold: 2, keys: [polkadotKey, addressOfByte(0xab), addressOfByte(0xcd)] }
+const withApprovers = { ...runningTerms, approvers }
+const typed = `${getAddress(addressOfByte(0xcd))}\n ${addressOf(polkadotKey)}, ${addressOfByte(0xab)}\n`
+
+it('signs typed approvers in ascending order, and needs a majority of them by default', () => {
+  expect(draft({ approvers: typed })).toMatchObject({ terms: { approvers } })
+})
+
+it.each<[Partial<DeployForm>, RegExp]>([
+  [{ approvers: `${addressOf(polkadotKey).slice(0, -1)}x` }, /not a Polkadot or Ethereum address/],
+  [{ approvers: zeroAddress }, /not a Polkadot or Ethereum address/],
+  [{ approvers: `${typed} ${encodeSs58(polkadotKey, 0)}` }, /already in the list/],
+  [{ approvers: `${typed} ${addressOf(owner)}` }, /is the owner/],
+  [{ approvers: typed, threshold: 4 }, /the list has only 3/],
+  [{ approvers: Array.from({ length: 16 }, (_, at) => addressOfByte(at + 1)).join() }, /at most 15/],
+])('refuses the approvers %j before signing', (form, reason) => expect(draft(form)).toMatch(reason))
+
+it('refuses approvers in the first generation, and beside an owner that is a controller', () => {
+  expect(draft({ approvers: typed }, { chains: firstOnly })).toMatch(/Approvers need the second generation/)
+  const signer = addressOfByte(7)
+  expect(draft({ approvers: typed, signer, chains: { [LOCAL]: { controller: signer, keepsAll: true } } })).toMatch(
+    /controller on Local chain/,
+  )
+})
+
+it('keeps the approvers in an upgrade, names the version that it replaces, and leaves them almost a week', () => {
+  const act = draft({}, { running: withApprovers })
+  expect(termsOf(act)).toEqual(withApprovers)
+  expect(act).toMatchObject({ replaces: { nonce: 1 }, expiryMs: 1_800_000_000_000 + 7 * 86_400_000 - 60_000 })
+  expect(act).not.toHaveProperty('keyChange')
+})
+
+it('signs added and removed approvers as a key change, which keeps the quoted acts valid', () => {
+  const quote = { earlierActs: [owner] }
+  expect(draft({ approvers: typed }, { running: runningTerms, quote })).toMatchObject({ keyChange: quote })
+  const removal = draft({ approvers: '' }, { running: withApprovers, quote })
+  expect(removal).toMatchObject({ keyChange: quote })
+  expect(termsOf(removal)).toEqual(runningTerms)
+})
+
+it('keeps a term that the sheet has no field for, but no rollback of the state', () => {
+  const running = { ...runningTerms, stateFrom: 0, future: true }
+  const read = readTerms(formOf({}, running), { chains: [localChain], running }, runningTerms)
+  expect(read).toEqual({ ok: true, terms: { ...runningTerms, future: true } })
 })

@@ -1,5 +1,5 @@
 import type { WalletAccount } from '@/app/_features/wallet'
-import { expiryFrom } from '@/app/_features/wallet/act-time'
+import { expiryOfAct } from '@/app/_features/wallet/send-act'
 import { walletTexts } from '@/app/_features/wallet/texts'
 import type { Quote } from '@/app/_schemas'
 import type { Hex } from '@/bricks/kit'
@@ -14,11 +14,22 @@ import {
   operatorsOf,
   quorumOf,
   type TermsAct,
+  type UpgradeBase,
+  upgradeFieldsOf,
 } from '@/engine/core'
 import type { OfferedChain } from './chain-terms'
 import { availableStake, type DeployForm, readTerms } from './deploy-form'
 import { operatorTexts } from './operator-texts'
 import { deployTexts } from './texts'
+
+/** The deployment that a new version is for. */
+export interface Upgraded {
+  id: Hex
+  owner: Hex
+  terms: DeploymentTerms
+  /** The quote has the rest of the `UpgradeBase`. */
+  history: Omit<UpgradeBase, 'earlierActs'>
+}
 
 interface ActInput {
   graph: Graph
@@ -30,7 +41,7 @@ interface ActInput {
   account: Pick<WalletAccount, 'owner' | 'address' | 'name'> | null
   /** The wallet has revoked this site’s access to the account. */
   isGone: boolean
-  upgrade: { id: Hex; owner: Hex; terms: DeploymentTerms } | undefined
+  upgrade: Upgraded | undefined
   /** The act’s expiry if it was renewed at signing, after the quote arrived; otherwise 0. */
   renewedMs: number
 }
@@ -65,10 +76,14 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
     instance: quote.instance,
     owner: account.owner,
     nonce: owner.nextNonce,
-    expiryMs: Math.max(expiryFrom(owner.nowMs), renewedMs),
+    expiryMs: Math.max(expiryOfAct({ action: 'upgrade' }, upgrade?.terms.approvers, owner.nowMs), renewedMs),
     terms: { ...terms, ...(sealed.length > 0 && { sealed }) },
   }
-  if (upgrade) return { ok: true, act: { action: 'upgrade', ...common, deployment: upgrade.id } }
+  if (upgrade) {
+    const base = { ...upgrade.history, earlierActs: quote.earlierActs ?? [] }
+    const fields = upgradeFieldsOf(base, { owner: account.owner, nextNonce: owner.nextNonce }, terms)
+    return { ok: true, act: { action: 'upgrade', ...common, deployment: upgrade.id, ...fields } }
+  }
   // The founders (the deployment’s initial signers) can open a chain with any keys. Named operators are therefore their own founders,
   // whatever the installation replies.
   const founders = operators?.map(({ address }) => address) ?? quote.founders

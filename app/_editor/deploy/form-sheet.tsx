@@ -123,7 +123,7 @@ export function FormSheet(props: FormSheetProps) {
     rehearsal: rehearsal.status.state === 'done' ? rehearsal.status.rehearsal : undefined,
   })
   const policy = { form, change, quote }
-  const isLocked = stage.phase === 'signing' || stage.phase === 'sending' || stage.phase === 'done'
+  const isLocked = stage.phase !== 'editing' && stage.phase !== 'failed'
   const { forward } = splitChainSettings(form, context)
   const isTrial = Object.values(form.targets).every((drafts) =>
     drafts.every(({ chain }) => chains.some(({ id, local }) => id === chain && local)),
@@ -195,6 +195,7 @@ export function FormSheet(props: FormSheetProps) {
           <SignSection deploying={deploying} chains={chains} />
         </>
       }
+      isLocked={isLocked}
       pinsAction={isOneColumn && isTall}
       action={
         <DeployAction

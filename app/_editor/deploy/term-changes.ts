@@ -1,10 +1,19 @@
 import { zeroAddress } from 'viem'
 import { formatCount } from '@/app/_ui/format'
 import { formatAccount } from '@/bricks/kit/chains/ss58'
-import { type ChainTerms, type CommitteePolicy, type DeploymentTerms, type Operator, operatorsOf } from '@/engine/core'
+import {
+  type Approvers,
+  addressOf,
+  type ChainTerms,
+  type CommitteePolicy,
+  type DeploymentTerms,
+  type Operator,
+  operatorsOf,
+} from '@/engine/core'
 import type { Change } from '../versions/diff/diff-words'
+import { approverTexts } from './approvers/texts'
 import type { OfferedChain } from './chain-terms'
-import { type DeployForm, isChangeover, mayRewindState, readDestinations, readStake } from './deploy-form'
+import { approversOfForm, type DeployForm, isChangeover, mayRewindState, readDestinations, readStake } from './deploy-form'
 import { feedTexts } from './feed-texts'
 import { operatorTexts } from './operator-texts'
 import { deployTexts as texts } from './texts'
@@ -16,7 +25,10 @@ export function listTermChanges(running: DeploymentTerms, form: DeployForm, chai
   const { committee, stakePha, validityMs } = running
   const hasWorkers = form.runBy === 'workers'
   const changesOver = isChangeover(form, running)
+  const read = approversOfForm(form, { chains, running })
+  const approvers = read.ok ? read.approvers : running.approvers
   const rows: Row[] = [
+    [approverTexts.threshold, formatThreshold(running.approvers), formatThreshold(approvers)],
     ...(changesOver ? [[operatorTexts.title, operatorTexts.runBy.workers, operatorTexts.runBy.operators] as const] : []),
     ...(hasWorkers && !('operators' in committee) ? policyRows(committee, form) : []),
     [texts.validity, texts.minutes(validityMs / 60_000), texts.minutes(form.validityMinutes)],
@@ -28,12 +40,21 @@ export function listTermChanges(running: DeploymentTerms, form: DeployForm, chai
     ...rows
       .filter(([, before, after]) => before !== after)
       .map(([name, before, after]) => line('changed', `${name}: ${before} → ${after}`)),
+    ...approverChanges(running.approvers?.keys, approvers?.keys),
     ...(hasWorkers ? [] : operatorChanges(operatorsOf(running) ?? [], form.operators)),
     ...(state === 'keep' ? [] : [line('changed', operatorTexts.state.changes[state])]),
   ]
 }
 
 const line = (sign: Change['sign'], text: string): Change => ({ key: text, sign, text, bricks: [], settings: [] })
+
+const formatThreshold = (approvers: Approvers | undefined): string =>
+  approvers ? approverTexts.outOf(approvers.threshold, approvers.keys.length) : approverTexts.none
+
+const approverChanges = (before: Approvers['keys'] = [], after: Approvers['keys'] = []): Change[] => [
+  ...after.filter((key) => !before.includes(key)).map((key) => line('added', approverTexts.added(addressOf(key)))),
+  ...before.filter((key) => !after.includes(key)).map((key) => line('removed', approverTexts.removed(addressOf(key)))),
+]
 
 function policyRows(policy: CommitteePolicy, form: DeployForm): Row[] {
   const regions = (names: readonly string[] = []) => names.toSorted().join(', ') || texts.anyRegion

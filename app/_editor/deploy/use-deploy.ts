@@ -4,14 +4,27 @@ import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { refreshQueries } from '@/app/_client/use-query'
 import { signAct, useWallet, useWalletRequest } from '@/app/_features/wallet'
 import { expiryToSign } from '@/app/_features/wallet/act-time'
+import { sendAct } from '@/app/_features/wallet/send-act'
+import type { Proposal } from '@/app/_schemas'
 import { toast } from '@/app/_ui/overlays/toast'
 import { bricks } from '@/bricks'
-import type { Hex } from '@/bricks/kit'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
-import { catalogueOf, compile, type DeploymentTerms, deployedName, findBrick, type Graph } from '@/engine/core'
+import { catalogueOf, compile, deployedName, findBrick, type Graph } from '@/engine/core'
+import { announceProposal } from './approvers/announce-proposal'
+import { proposalTexts } from './approvers/proposal-texts'
+import { typedAddresses } from './approvers/read-approvers'
 import type { OfferedChain } from './chain-terms'
-import { type DeployForm, generationFor, initialForm, mayRewindState, readCommittee, readDestinations, readPolicy } from './deploy-form'
-import { draftAct } from './draft-act'
+import {
+  approversOfForm,
+  type DeployForm,
+  generationFor,
+  initialForm,
+  mayRewindState,
+  readCommittee,
+  readDestinations,
+  readPolicy,
+} from './deploy-form'
+import { draftAct, type Upgraded } from './draft-act'
 import { startFirstRun, startsFirstRun, waitsForSchedule } from './first-run'
 import { operatorTexts } from './operator-texts'
 import { withPlaceholderController } from './substrate/substrate-terms'
@@ -29,7 +42,7 @@ export interface DeploySubject {
   workflowId?: string | undefined
   revision?: number | undefined
   /** The deployment to upgrade. If it is absent, a new deployment is created. */
-  upgrade?: { id: Hex; owner: Hex; terms: DeploymentTerms } | undefined
+  upgrade?: Upgraded | undefined
   /** The workflow that the upgraded deployment runs now. */
   runningGraph?: Graph | undefined
   /** The calldata of the last dry run, by node, with which the targets are checked. */
@@ -40,6 +53,7 @@ export interface DeploySubject {
   /** Called when signing starts (and `onFail` if it fails), so that the sheet can freeze what it shows during the signing. */
   onSign?: () => void
   onFail?: () => void
+  /** Called once the installation has accepted the signature, which may be for a proposal. */
   onDeployed?: () => void
 }
 
@@ -49,6 +63,7 @@ export type DeployPhase =
   | { phase: 'signing' }
   | { phase: 'sending' }
   | { phase: 'failed'; problem: Problem }
+  | { phase: 'proposed'; proposal: Proposal }
   /** `startRun` is set if the owner may start a first run that would otherwise wait for the schedule. */
   | { phase: 'done'; id: string; hasFirstRun: boolean; startRun: (() => Promise<void>) | undefined }
 
@@ -60,7 +75,7 @@ export function useDeploy(
   const { account, isGone } = useWallet()
   const compiled = useMemo(() => compile(graph, catalogue, { deploying: true }).compiled, [graph])
   const [initial] = useState(() => initialForm(graph, compiled?.settlements ?? [], chains, upgrade?.terms, runningGraph))
-  const form: DeployForm = { ...(typed ?? initial), signer: account?.owner }
+  const form: DeployForm = { ...(typed ?? initial), signer: account ? (upgrade?.owner ?? account.owner) : undefined }
   const [stage, setStage] = useState<DeployPhase>({ phase: 'editing' })
   const [renewedMs, setRenewedMs] = useState(0)
   const walletRequest = useWalletRequest()
@@ -75,12 +90,15 @@ export function useDeploy(
   const context = { chains, running: upgrade?.terms }
   const destinations = readDestinations(withPlaceholderController(form), context)
   const committee = readCommittee(form)
+  const read = approversOfForm(form, context)
+  const approversInForce = upgrade?.terms.approvers
   const directory = useOperators(form.runBy !== 'workers')
   const request =
     compiled && destinations.ok
       ? {
           graph,
           ...destinations.terms,
+          ...(read.ok && read.approvers && { approvers: read.approvers }),
           // Until an operator is chosen, any valid committee will do: the quote then serves to say what each operator lacks.
           committee: committee ?? upgrade?.terms.committee ?? readPolicy(form),
           ...(account ? { owner: account.owner } : {}),
@@ -90,14 +108,16 @@ export function useDeploy(
         }
       : undefined
   // Once the signature is sent, a new quote would show the feed addresses of the owner’s next deployment.
-  const isSent = stage.phase === 'sending' || stage.phase === 'done'
+  const isSent = stage.phase === 'sending' || stage.phase === 'done' || stage.phase === 'proposed'
   const { quote, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, directory.fingerprint)
   const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
   const named = { ...graph, name }
-  // A workflow that draws from a real beacon refuses manual runs.
-  const isScheduledOnly = compiled?.plan.steps.some(
-    ({ brick, version, config }) => findBrick(catalogue, brick, version)?.randomness?.beacon?.(config).isSimulated === false,
-  )
+  // A workflow that draws from a real beacon refuses manual runs, and with approvers a manual run would have to wait for them.
+  const isScheduledOnly =
+    typedAddresses(form).length > 0 ||
+    compiled?.plan.steps.some(
+      ({ brick, version, config }) => findBrick(catalogue, brick, version)?.randomness?.beacon?.(config).isSimulated === false,
+    )
   const willStartRun = quote !== undefined && account !== null && !isScheduledOnly && startsFirstRun(graph, quote, account)
   const draft = compiled
     ? draftAct({ graph: named, form, chains, quote, hasQuoteFailed: problem !== undefined, account, isGone, upgrade, renewedMs })
@@ -120,10 +140,16 @@ export function useDeploy(
         ...(workflowId === undefined ? {} : { workflowId }),
         ...(revision === undefined ? {} : { revision }),
       }
-      const { id } = upgrade
-        ? await callApi(routes.upgradeDeployment, { params: { id: upgrade.id }, body })
-        : await callApi(routes.deploy, { body })
+      const sent = await sendAct(body, approversInForce, () =>
+        upgrade ? callApi(routes.upgradeDeployment, { params: { id: upgrade.id }, body }) : callApi(routes.deploy, { body }),
+      )
       onDeployed?.()
+      if (!sent.isDone) {
+        setStage({ phase: 'proposed', proposal: sent.proposal })
+        if (!isOpen.current) announceProposal(sent.proposal)
+        return void refreshQueries('deployments')
+      }
+      const { id } = sent.reply
       const startRun = () => startFirstRun(draft.act, id, deployedName(named), account.address)
       // The deployment exists whatever happens to this run. If it is refused, as when the schedule was faster, the schedule starts the first.
       const hasFirstRun =
@@ -140,7 +166,8 @@ export function useDeploy(
       void refreshQueries('workflows')
     } catch (error) {
       const problem = toProblem(error)
-      if (!isOpen.current) toast.warn(deployTexts.failed, { text: `${problem.detail} ${problem.remedy}` })
+      if (!isOpen.current)
+        toast.warn((approversInForce ? proposalTexts : deployTexts).failed, { text: `${problem.detail} ${problem.remedy}` })
       // A new quote replaces a used nonce or an expired time in the text to sign.
       refresh()
       onFail?.()
@@ -170,6 +197,8 @@ export function useDeploy(
     compiled,
     settlements: compiled?.settlements ?? [],
     willStartRun,
+    /** If there are any, signing creates a proposal. */
+    approversInForce,
     /** The terms that a rehearsal depends on; undefined while the form is incomplete. */
     rehearsedTerms: request && {
       targets: request.targets,

@@ -46,12 +46,16 @@ export function usePurpose(workflowId: string | undefined, fixedDeploymentId?: s
   const chosen = fixedDeploymentId ?? (isPickValid ? picked : (choices[0]?.id ?? NEW))
   const detail = useDetail(chosen)
   const running = detail?.deployment
-  const act = running?.versions[0]?.signed.act
+  const signedAct = running?.versions[0]?.signed
+  const act = signedAct?.act
   return {
     choices,
     chosen,
     choose,
-    upgrade: act && 'terms' in act ? { id: running.id, owner: act.owner, terms: act.terms } : undefined,
+    upgrade:
+      running && signedAct && act && 'terms' in act
+        ? { id: running.id, owner: act.owner, terms: act.terms, history: { signedAct, keyChanges: running.keyChanges } }
+        : undefined,
     runningGraph: running?.graph,
     hasOtherOwner: active.length > choices.length,
     waiting: (shouldQuery && deploymentsQuery.state === 'loading') || (chosen !== NEW && detail === undefined),

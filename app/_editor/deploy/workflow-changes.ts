@@ -1,13 +1,12 @@
 import * as z from 'zod'
-import { formatDuration, readSettings } from '@/bricks/kit'
-import { type BundleStep, type Catalogue, emptyGraph, expandGraph, findBrick, type Graph, type GraphNode } from '@/engine/core'
+import { readSettings } from '@/bricks/kit'
+import { type Catalogue, emptyGraph, expandGraph, findBrick, type Graph } from '@/engine/core'
 import { diffGraphs } from '../versions/diff/diff-graphs'
 import { type Change, createBrickNamer, listChanges } from '../versions/diff/diff-words'
 import { mergeRowChanges, splitOffRows } from './sections/row-changes'
+import { labelSettings } from './setting-labels'
 
 const configSchema = z.record(z.string(), z.json())
-const fieldSchema = z.object({ title: z.string(), widget: z.string(), unit: z.string() }).partial()
-const fieldsSchema = z.object({ properties: z.record(z.string(), fieldSchema) })
 
 /**
  * Lists the edits that change what runs: bricks, settings and wires. Settings are named by their labels. Custom bricks are expanded, so an
@@ -21,14 +20,7 @@ export function listWorkflowChanges(before: Graph, after: Graph, catalogue: Cata
   const changes = mergeRowChanges(listChanges(diff, createBrickNamer(catalogue, running, next)), expansion, catalogue)
   return [...addedRows, ...removedRows, ...changes].map((change) => {
     const node = change.settings.length > 0 ? next.nodes.find(({ id }) => id === change.bricks[0]) : undefined
-    if (!node) return change
-    const fields = settingFields(node, catalogue)
-    const settings = change.settings.map(({ path: [key = '', ...rest], before, after }) => ({
-      path: [fields[key]?.title ?? key, ...rest],
-      before: withUnit(before, fields[key]),
-      after: withUnit(after, fields[key]),
-    }))
-    return { ...change, settings }
+    return node ? { ...change, settings: labelSettings(change.settings, node, catalogue) } : change
   })
 }
 
@@ -44,25 +36,4 @@ function normalize({ nodes, wires }: Graph, catalogue: Catalogue): Graph {
       return { ...node, config, position: { x: 0, y: 0 } }
     }),
   }
-}
-
-function withUnit(value: Change['settings'][number]['before'], { widget, unit }: z.output<typeof fieldSchema> = {}) {
-  if (widget === 'duration' && typeof value === 'number') return formatDuration(value)
-  return unit && value !== '' && (typeof value === 'string' || typeof value === 'number') ? `${value}\u00a0${unit}` : value
-}
-
-const MAX_VALUE_CHARS = 60
-
-/** Returns a setting’s label, and its value in words. The value is undefined if it is too long for a sentence. */
-export function formatSetting(step: BundleStep, key: string, catalogue: Catalogue): { label: string; value: string | undefined } {
-  const field = settingFields(step, catalogue)[key]
-  const value = withUnit(step.config[key], field) ?? ''
-  const text = typeof value === 'boolean' ? (value ? 'on' : 'off') : typeof value === 'object' ? undefined : String(value) || 'none'
-  return { label: field?.title ?? key, value: text !== undefined && text.length <= MAX_VALUE_CHARS ? text : undefined }
-}
-
-function settingFields(node: Pick<GraphNode, 'brick' | 'version'>, catalogue: Catalogue) {
-  const brick = findBrick(catalogue, node.brick, node.version)
-  const schema = brick && z.toJSONSchema(brick.config, { io: 'input', unrepresentable: 'any', reused: 'inline' })
-  return fieldsSchema.safeParse(schema).data?.properties ?? {}
 }

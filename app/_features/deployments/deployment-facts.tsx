@@ -7,6 +7,7 @@ import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatCount, formatSpan } from '@/app/_ui/format'
 import { FactsSection } from '@/app/_ui/layout/page-body'
 import { truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
+import type { OwnerKey } from '@/engine/core'
 import { chainName, type LabelledChains } from './gas-amount'
 import { ownerAddress } from './owner-name'
 import { deploymentTexts } from './texts'
@@ -20,12 +21,25 @@ export function Details({ deployment }: { deployment: Deployment }) {
   )
 }
 
+function Keys({ keys }: { keys: readonly OwnerKey[] }) {
+  return (
+    <span className="flex flex-col items-end gap-1">
+      {keys.map((key) => (
+        <MonoId key={key} id={ownerAddress(key)} head={6} tail={6} />
+      ))}
+    </span>
+  )
+}
+
 function factsOf(deployment: Deployment): Fact[] {
   const texts = deploymentTexts.facts
-  const { committee, policy, operators, workflow } = deployment
+  const { committee, policy, operators, workflow, approvers } = deployment
   return [
     { id: 'runs', name: texts.runs, value: formatCount(deployment.runs), mono: true },
     { id: 'owner', name: texts.owner, value: <MonoId id={ownerAddress(deployment.owner)} head={6} tail={6} /> },
+    ...(approvers
+      ? [{ id: 'approvers', name: texts.approvers(approvers.threshold, approvers.keys.length), value: <Keys keys={approvers.keys} /> }]
+      : []),
     {
       id: 'stake',
       name: texts.stake,

@@ -26,6 +26,10 @@ const AbandonedNotice = lazyComponent(() => import('./notices/abandoned-notice')
   rare: true,
 })
 
+const ProposalNotices = lazyComponent(() => import('./notices/proposal-notices').then(({ ProposalNotices }) => ProposalNotices), {
+  rare: true,
+})
+
 const texts = deploymentTexts.notices
 const HEADLINES: Readonly<Record<string, string>> = {
   source_gone: texts.sourceLead,
@@ -95,6 +99,7 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
           workflowId={editableWorkflowId}
         />
       ))}
+      {deployment.approvers && status !== 'closed' && <ProposalNotices deployment={deployment} />}
       <OutdatedBricks deployment={deployment} workflowId={editableWorkflowId} />
       {workflow?.ahead && status !== 'closed' && (
         <Notice

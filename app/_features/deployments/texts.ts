@@ -129,6 +129,7 @@ export const deploymentTexts = {
   facts: {
     title: 'Details',
     owner: 'Owner',
+    approvers: (threshold: number, count: number) => `Approvers, ${threshold} of ${count}`,
     stake: 'Stake, test PHA',
     returned: (stake: string) => `0 (${stake} refunded)`,
     committee: 'Committee',

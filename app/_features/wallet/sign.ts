@@ -26,12 +26,17 @@ export async function signAct(act: OwnerAct, signal?: AbortSignal): Promise<Sign
  */
 export function signText(owner: string, text: string, signal?: AbortSignal): Promise<string> {
   if (!signal) return withCancelToast((toastSignal) => signText(owner, text, toastSignal))
+  return untilCancelled(() => requestSignature(owner, text, signal), signal)
+}
+
+/** Waits for a wallet’s reply until `signal` aborts. A reply that arrives later is discarded. @throws {Fault} `wallet_rejected`. */
+export function untilCancelled<Reply>(request: () => Promise<Reply>, signal: AbortSignal): Promise<Reply> {
   if (signal.aborted) return Promise.reject(requestCancelled())
   return new Promise((resolve, reject) => {
     const cancel = () => reject(requestCancelled())
     signal.addEventListener('abort', cancel)
-    requestSignature(owner, text, signal)
-      .then((signature) => (signal.aborted ? reportDiscarded() : resolve(signature)), reject)
+    request()
+      .then((reply) => (signal.aborted ? reportDiscarded() : resolve(reply)), reject)
       .finally(() => signal.removeEventListener('abort', cancel))
   })
 }

@@ -85,6 +85,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
       status: deploymentStatusSchema.parse(row.status),
       operatorStop: operatorStopSchema.nullable().parse(row.operatorStop),
       owner: row.ownerKey,
+      ...(act.terms.approvers && { approvers: act.terms.approvers }),
       workflowId: row.workflowId,
       version: row.version,
       bundleId,

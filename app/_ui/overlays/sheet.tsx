@@ -21,6 +21,7 @@ export function Sheet({
   aside,
   action,
   pinsAction,
+  isLocked,
 }: {
   open: boolean
   onOpenChange: (open: boolean) => void
@@ -34,6 +35,8 @@ export function Sheet({
   action?: ReactNode
   /** For the one-column layout: keeps the action in view while the facts are scrolled. */
   pinsAction?: boolean
+  /** The controls among the facts are disabled, so their column takes the focus and can still be scrolled by keyboard. */
+  isLocked?: boolean
 }) {
   const opener = useRef<Element | null>(null)
   const twoColumns = aside !== undefined || action !== undefined
@@ -70,7 +73,9 @@ export function Sheet({
               pinsAction && 'scroll-pb-48',
             )}
           >
-            <div className="relative min-w-0 flex-1 md:overflow-y-auto">{facts}</div>
+            <div tabIndex={isLocked ? 0 : undefined} className="relative min-w-0 flex-1 md:overflow-y-auto">
+              {facts}
+            </div>
             {twoColumns && (
               <aside
                 className={pinsAction ? 'contents' : 'flex flex-col border-line bg-panel max-md:border-t md:w-92 md:shrink-0 md:border-l'}

@@ -1,6 +1,7 @@
 import { approvalMessage } from '../../protocol/deploy/approvers/approval'
+import { visible } from '../../protocol/deploy/approvers/compare-versions'
 import { addressOf } from '../../protocol/deploy/owner-key'
-import { formatDifference, visible } from './compare-versions'
+import { formatDifference } from './format-difference'
 import type { Review } from './review-proposal'
 
 const indent = (line: string): string => `  ${line}`

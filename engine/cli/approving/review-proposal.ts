@@ -2,12 +2,12 @@ import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { Approval, Approvers, OwnerAct, SignedAct, TermsAct } from '../../protocol/deploy/act'
 import { isApproval, needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { checkAgainstKeys } from '../../protocol/deploy/approvers/authorize'
+import { compareVersions, type Difference } from '../../protocol/deploy/approvers/compare-versions'
 import { isKeyChange } from '../../protocol/deploy/approvers/key-changes'
 import { verifyNewestVersion } from '../../protocol/deploy/approvers/verify-version'
 import { termsActRef } from '../../protocol/deploy/transfer'
 import { verifyAct } from '../../protocol/deploy/verify-act'
 import { readBundle } from '../../workflow/bundle/make-bundle'
-import { compareVersions, type Difference } from './compare-versions'
 import type { ProposalContent } from './proposal-file'
 
 /** A proposal after its verification. */

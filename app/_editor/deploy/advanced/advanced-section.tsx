@@ -4,7 +4,9 @@ import { useState } from 'react'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { formatCount } from '@/app/_ui/format'
 import type { SettlementPoint } from '@/engine/core'
-import { DEFAULT_CONFIDENCE, type FormContext, generationFor, mayRewindState, readStake } from '../deploy-form'
+import { ApproversSection } from '../approvers/approvers-section'
+import { countApprovers } from '../approvers/proposal-texts'
+import { approversOfForm, DEFAULT_CONFIDENCE, type FormContext, generationFor, mayRewindState, readStake } from '../deploy-form'
 import { FeedSettingsSection } from '../sections/feed-settings-section'
 import { CommitteeSection, ConfidenceSection, type PolicyProps, StakeSection } from '../sections/policy-sections'
 import { SubstrateSection } from '../substrate/substrate-section'
@@ -32,7 +34,9 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
   const hasWorkers = form.runBy === 'workers'
   const generation = generationFor(form, context)
   const { folded } = splitChainSettings(form, context)
+  const read = approversOfForm(form, context)
   const values = [
+    ...(read.ok && read.approvers ? [countApprovers(read.approvers)] : []),
     ...(hasWorkers ? [texts.workerCount(form.n), ...form.regions] : []),
     ...(hasWorkers && form.minConfidence !== DEFAULT_CONFIDENCE ? [texts.confidenceOf(form.minConfidence)] : []),
     ...(stakePha === undefined ? [] : [texts.stakeOf(formatCount(stakePha))]),
@@ -60,6 +64,7 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
           <CommitteeSection {...policy} />
           {hasWorkers && <ConfidenceSection {...policy} />}
           {hasWorkers && <RegionsSection {...policy} />}
+          <ApproversSection {...policy} context={context} />
           <StakeSection {...policy} />
           {mayRewindState(form, context.running) && <StateSection {...policy} />}
           {quote && <RequestRateSection hosts={quote.hosts} chains={context.chains} />}

@@ -1,7 +1,7 @@
 import type { Quote } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
 import { type OfferedChain, readAccount } from '../chain-terms'
-import { type DeployForm, type FormContext, mayRewindState } from '../deploy-form'
+import { approversOfForm, type DeployForm, type FormContext, mayRewindState } from '../deploy-form'
 import { lacksWorkers, stakeError } from '../sections/policy-sections'
 import { controllerText, readController } from '../substrate/substrate-terms'
 
@@ -32,6 +32,7 @@ export function needsAttention(form: DeployForm, quote: Quote | undefined, conte
   return (
     stakeError(form, quote) !== undefined ||
     lacksWorkers(form, quote) ||
+    !approversOfForm(form, context).ok ||
     (form.state !== 'keep' && mayRewindState(form, context.running)) ||
     evm.some(({ id }) => isWarned(id) || readAccount(form.chains[id]?.controller ?? '') === undefined) ||
     substrate.some(lacksController)

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { bricks } from '@/bricks'
 import { type Brick, canonicalJson, settingApplies } from '@/bricks/kit'
 import { type BundleContent, type BundleStep, catalogueOf, compile, findBrick, type Graph, makeBundle } from '@/engine/core'
-import { formatSetting } from '../workflow-changes'
+import { formatSetting } from '../setting-labels'
 import { consequenceTexts as texts } from './texts'
 
 export const catalogue = catalogueOf(bricks)

@@ -8,7 +8,7 @@ import { rehearsalTexts as texts } from './texts'
 import type { RehearsalState } from './use-rehearsal'
 
 /** How the new version would have ended the deployment’s last runs. It informs, and does not prevent signing. */
-export function RehearsalLine({ status, retry }: { status: RehearsalState; retry: () => void }) {
+export function RehearsalLine({ status, retry }: { status: RehearsalState; retry?: () => void }) {
   const [isOpen, setOpen] = useState(false)
   const rehearsal = status.state === 'done' ? status.rehearsal : undefined
   const hasDetails = rehearsal !== undefined && (rehearsal.counts.same < rehearsal.counts.total || rehearsal.notes.length > 0)

@@ -1,13 +1,13 @@
-import { Minus, PencilLine, Plus } from 'lucide-react'
+import { Minus, Plus } from 'lucide-react'
 import { type NamedChains, withChainNames } from '@/app/_format/chain-names'
 import type { PermissionChange, Quote } from '@/app/_schemas'
 import { Mono } from '@/app/_ui/display/mono'
 import { formatBytes, formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
-import { SettingValues } from '../../versions/compare/setting-values'
 import type { Change } from '../../versions/diff/diff-words'
 import { feedTexts } from '../feed-texts'
 import { deployTexts as texts } from '../texts'
+import { EditList } from './edit-list'
 import { Folded, MAX_LISTED } from './folded'
 
 interface ChangeSectionProps {
@@ -25,7 +25,7 @@ export function ChangeSection({ change: { permissions, same }, edits, chains }: 
   const changes = added.length + removed.length
   return (
     <SheetSection title={texts.change} hint={changes === 0 ? undefined : texts.changeHint(added.length, removed.length)}>
-      {edits.length > 0 && <Edits edits={edits} chains={chains} />}
+      {edits.length > 0 && <EditList label={texts.edits} edits={edits} chains={chains} className="mb-3" />}
       {changes === 0 ? (
         <p className="text-ink-2 text-xs">{same ? texts.changeSame : texts.changeNothing}</p>
       ) : (
@@ -40,30 +40,6 @@ export function ChangeSection({ change: { permissions, same }, edits, chains }: 
         </Folded>
       )}
     </SheetSection>
-  )
-}
-
-const EDIT_ICONS = { added: Plus, removed: Minus, changed: PencilLine, moved: PencilLine } as const
-
-function Edits({ edits, chains }: Pick<ChangeSectionProps, 'edits' | 'chains'>) {
-  const show = (value: Change['settings'][number]['before']) => (typeof value === 'string' ? withChainNames(value, chains) : value)
-  return (
-    <ul aria-label={texts.edits} className="mb-3 rounded-3 border border-line-strong text-xs">
-      {edits.map(({ key, sign, text, settings }) => {
-        const Icon = EDIT_ICONS[sign]
-        return (
-          <li key={key} className="grid grid-cols-[1rem_minmax(0,1fr)] gap-x-2 border-line px-2.5 py-1.5 not-first:border-t">
-            <Icon size={13} aria-hidden="true" className="mt-0.5 text-ink-3" />
-            <div className="flex flex-col gap-1.5 [overflow-wrap:anywhere]">
-              {text}
-              {settings.map(({ path, before, after }) => (
-                <SettingValues key={JSON.stringify(path)} change={{ path, before: show(before), after: show(after) }} />
-              ))}
-            </div>
-          </li>
-        )
-      })}
-    </ul>
   )
 }
 

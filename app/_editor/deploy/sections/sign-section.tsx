@@ -6,6 +6,8 @@ import { shortenId } from '@/app/_ui/format'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
+import { proposalTexts } from '../approvers/proposal-texts'
+import { Proposed } from '../approvers/proposed'
 import type { OfferedChain } from '../chain-terms'
 import { SignedText } from '../signing/signed-text'
 import { signTexts } from '../signing/texts'
@@ -15,9 +17,10 @@ import { Done } from './done'
 
 /** What will be signed, or what it still needs. Renders nothing until an account is chosen. */
 export function SignSection({ deploying, chains }: { deploying: Deploying; chains: readonly OfferedChain[] }) {
-  const { account, act, missing, willStartRun } = deploying
+  const { account, act, missing, willStartRun, approversInForce } = deploying
   if (!account) return null
-  const note = willStartRun ? `${deployTexts.signNote} ${deployTexts.signFirstRun}` : deployTexts.signNote
+  const signNote = approversInForce ? proposalTexts.note(approversInForce) : deployTexts.signNote
+  const note = willStartRun ? `${signNote} ${deployTexts.signFirstRun}` : signNote
   return (
     <SheetSection title={signTexts.title}>
       {act ? <SignedText act={act} chains={chains} note={note} /> : <p className="text-ink-3 text-xs">{missing}</p>}
@@ -38,10 +41,14 @@ interface DeployActionProps {
 
 /** The signing account and the sign button, with any error above them. */
 export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirmed }: DeployActionProps) {
-  const { account, stage, missing, isQuoteLoading, settlements, sign, cancel } = deploying
+  const { account, stage, missing, isQuoteLoading, settlements, approversInForce, sign, cancel } = deploying
   const wallet = useWallet()
   const local = useLocalMode()
   if (stage.phase === 'done') return <Done {...stage} upgrade={upgrade} settlements={settlements} />
+  if (stage.phase === 'proposed') return <Proposed proposal={stage.proposal} />
+  const words = approversInForce
+    ? { action: proposalTexts.propose, sending: proposalTexts.proposing, failed: proposalTexts.failed }
+    : { ...deployTexts, action: upgrade ? deployTexts.upgradeAction : deployTexts.action }
   const busy = stage.phase === 'signing' || stage.phase === 'sending'
   const problem = stage.phase === 'failed' ? stage.problem : undefined
   const revokedAccount = account && wallet.isGone ? account : undefined
@@ -50,9 +57,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
       {revokedAccount && (
         <ErrorState title={walletTexts.accountGone(revokedAccount.name)} what={deployTexts.accountGoneRemedy} code="wallet_account_gone" />
       )}
-      {problem && !revokedAccount && (
-        <ErrorState title={deployTexts.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />
-      )}
+      {problem && !revokedAccount && <ErrorState title={words.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
       {!account && wallet.fault && <ErrorState title={wallet.fault.message} what={wallet.fault.remedy} code={wallet.fault.code} />}
       {account ? (
         <>
@@ -88,13 +93,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
             disabledReason={missing ?? ((isQuoteLoading || isPending) && !busy ? deployTexts.quoting : unconfirmed)}
             onClick={() => void sign()}
           >
-            {stage.phase === 'signing'
-              ? deployTexts.signing
-              : stage.phase === 'sending'
-                ? deployTexts.sending
-                : upgrade
-                  ? deployTexts.upgradeAction
-                  : deployTexts.action}
+            {stage.phase === 'signing' ? deployTexts.signing : stage.phase === 'sending' ? words.sending : words.action}
           </Button>
           {stage.phase === 'signing' && account.source !== THROWAWAY && <WalletWait onCancel={cancel} />}
         </>

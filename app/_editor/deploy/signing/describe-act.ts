@@ -4,12 +4,14 @@ import { formatCount, shortenId } from '@/app/_ui/format'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { formatAccount } from '@/bricks/kit/chains/ss58'
 import { type DeploymentTerms, operatorsOf, quorumOfTerms, type TermsAct } from '@/engine/core'
+import { approverTexts } from '../approvers/texts'
 import type { OfferedChain } from '../chain-terms'
 import { MAX_LISTED } from '../sections/folded'
 import { signTexts as texts } from './texts'
 
 /** Says in plain sentences what an act authorises. It reads only the act, so it cannot disagree with the signed text. */
-export function describeAct({ action, text, terms }: TermsAct, chains: readonly OfferedChain[]): string[] {
+export function describeAct(act: TermsAct, chains: readonly OfferedChain[]): string[] {
+  const { action, text, terms } = act
   const { n, q } = quorumOfTerms(terms)
   const operators = operatorsOf(terms)?.map(({ name }) => name)
   return [
@@ -18,6 +20,7 @@ export function describeAct({ action, text, terms }: TermsAct, chains: readonly 
     operators ? texts.operators(q, operators) : texts.workers(q, n),
     ...describeControllers(terms, chains),
     ...(terms.stateFrom === undefined ? [] : [texts.stateFrom(terms.stateFrom)]),
+    ...(terms.approvers ? [approverTexts.needed(terms.approvers)] : action === 'upgrade' && act.keyChange ? [approverTexts.noMore] : []),
     texts.stake(formatCount(terms.stakePha)),
   ]
 }

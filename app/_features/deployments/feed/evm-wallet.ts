@@ -1,23 +1,10 @@
 import * as z from 'zod'
+import type { EvmWallet } from '@/app/_features/wallet/find-evm-wallet'
 import { controlTexts } from './control-texts'
 import type { MoveCall } from './move-calls'
 import { isSameAccount } from './writers'
 
 const texts = controlTexts.move
-
-/** An EIP-1193 provider, which a browser wallet injects as `window.ethereum`. */
-export interface EvmWallet {
-  request(call: { method: string; params?: unknown[] }): Promise<unknown>
-}
-
-const isEvmWallet = (value: unknown): value is EvmWallet =>
-  typeof value === 'object' && value !== null && 'request' in value && typeof value.request === 'function'
-
-/** Returns the browser’s EVM wallet, if it has one. */
-export function findEvmWallet(): EvmWallet | undefined {
-  const injected: unknown = Reflect.get(globalThis, 'ethereum')
-  return isEvmWallet(injected) ? injected : undefined
-}
 
 /** Sends a call through a wallet, on the call’s chain and, if `sender` is given, only from that account. It never rejects. */
 export async function sendWithWallet(wallet: EvmWallet, call: MoveCall, sender?: string): Promise<{ hash: string } | { error: string }> {

@@ -1,7 +1,8 @@
 import { decodeFunctionData, zeroAddress } from 'viem'
 import { expect, it } from 'vitest'
+import type { EvmWallet } from '@/app/_features/wallet/find-evm-wallet'
 import { feedAbi } from '@/engine/contracts/abi.gen'
-import { type EvmWallet, sendWithWallet } from './evm-wallet'
+import { sendWithWallet } from './evm-wallet'
 import { moveCall, proposeMoveCall } from './move-calls'
 
 const address = `0x${'11'.repeat(20)}` as const

@@ -1,12 +1,13 @@
 'use client'
 import { useState } from 'react'
 import { refreshQueries } from '@/app/_client/use-query'
+import { findEvmWallet } from '@/app/_features/wallet/find-evm-wallet'
 import { Button } from '@/app/_ui/controls/button'
 import { CodeBlock } from '@/app/_ui/display/code-block'
 import { Mono } from '@/app/_ui/display/mono'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { controlTexts } from './control-texts'
-import { findEvmWallet, sendWithWallet } from './evm-wallet'
+import { sendWithWallet } from './evm-wallet'
 import type { MoveCall } from './move-calls'
 
 /** A transaction as calldata for a multisig and as a command, with a button that sends it if the browser has a wallet. */

@@ -31,6 +31,7 @@ export function PauseDialog({ deployments, onClose }: { deployments: readonly De
 
   const remaining = deployments.filter(({ id }) => results[id]?.state !== 'paused')
   const targets = role === 'owner' ? remaining.filter(isOwned) : remaining
+  const withApprovers = targets.filter(({ approvers }) => approvers).length
   const lacksReason = role === 'operator' && reason.trim() === ''
 
   const mutation = useMutation(
@@ -76,6 +77,11 @@ export function PauseDialog({ deployments, onClose }: { deployments: readonly De
         <Segmented label={texts.role} value={role} onValueChange={(next) => mutation.busy || setRole(next)} options={texts.roles} />
       )}
       <p className="text-ink-2 text-sm">{texts.explanation[role]}</p>
+      {role === 'owner' && withApprovers > 0 && (
+        <ToneText tone="warn" className="text-xs">
+          {texts.approvers(withApprovers)}
+        </ToneText>
+      )}
       {role === 'operator' && (
         <Field label={texts.reason} help={texts.reasonHelp} error={isSubmitted && lacksReason ? texts.noReason : undefined}>
           <TextInput spellCheck maxLength={500} value={reason} onChange={(event) => setReason(event.target.value)} />

@@ -14,6 +14,8 @@ export const pauseTexts = {
     owner: 'Each pause is a signed action, so your wallet prompts once per deployment. Runs in progress finish.',
     operator: 'This needs no signature. Runs that are not signed yet are cancelled, and only an admin can lift the pause.',
   },
+  approvers: (count: number) =>
+    `${deployments(count)} ${count === 1 ? 'has' : 'have'} approvers. You can pause alone, but resuming needs them, and your open proposals become outdated.`,
   reason: 'Reason',
   reasonHelp: 'The owners see it on the deployment’s page and in an alert.',
   noReason: 'Enter a reason for the owners.',

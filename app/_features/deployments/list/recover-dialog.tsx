@@ -1,6 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { FormDialog } from '@/app/_client/form-dialog'
+import { Proposed } from '@/app/_editor/deploy/approvers/proposed'
 import { AccountButton, useWallet } from '@/app/_features/wallet'
 import type { Recoverable, RecoveryList } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
@@ -9,7 +10,7 @@ import { ToneText } from '@/app/_ui/display/tone-text'
 import { toast } from '@/app/_ui/overlays/toast'
 import { listLostSettings } from '@/engine/core'
 import { recoverTexts as texts } from './recover-texts'
-import { useRecovery } from './use-recovery'
+import { approversOfOffer, useRecovery } from './use-recovery'
 
 /** Finds the wallet’s deployments on the operators’ nodes, and signs them over to this installation. */
 export function RecoverDialog({ onClose }: { onClose: () => void }) {
@@ -19,8 +20,9 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
   const list = recovery.list?.owner === account?.owner ? recovery.list : undefined
   const deployments: Recoverable[] = list?.deployments ?? []
   // A failed transfer may have used up its move number, so it is only offered again by a new search.
-  const isOpen = ({ id, problem }: Recoverable) => !problem && !(id in results)
+  const isOpen = ({ id, problem, proposal }: Recoverable) => !problem && !(id in results) && proposal?.status !== 'pending'
   const chosen = deployments.filter((one) => isOpen(one) && !skipped.includes(one.id))
+  const proposes = chosen.filter((one) => approversOfOffer(one) && !one.proposal).length
   const missing = list?.operators.filter(({ problem }) => problem !== null) ?? []
   const recovered = deployments.filter(({ id }) => results[id] === null)
 
@@ -31,7 +33,7 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
       mutation={mutation}
       failed={texts.notListed}
       submit={{
-        label: chosen.length > 0 ? texts.recover(chosen.length) : list ? texts.findAgain : texts.find,
+        label: chosen.length > 0 ? texts.recover(chosen.length - proposes, proposes) : list ? texts.findAgain : texts.find,
         disabledReason: account ? undefined : texts.noAccount,
       }}
       secondary={
@@ -78,6 +80,7 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
                     )}
                   </span>
                 )}
+                {!(id in results) && <Approvals offer={one} />}
                 {problem && (
                   <span role="alert" className="wrap-anywhere basis-full text-warn">
                     {problem.message} {problem.remedy}
@@ -95,6 +98,18 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
       ))}
       {recovered.length > 0 && <LostSettings recovered={recovered} />}
     </FormDialog>
+  )
+}
+
+/** Says what a transfer with approvers waits for. */
+function Approvals({ offer }: { offer: Recoverable }) {
+  const { proposal } = offer
+  if (!approversOfOffer(offer)) return null
+  return (
+    <div className="mt-1 flex min-w-0 basis-full flex-col gap-2 text-ink-2">
+      {proposal?.status === 'pending' && <Proposed proposal={proposal} />}
+      {!proposal ? texts.needsApprovers : proposal.status === 'pending' ? texts.afterApproval : texts.approved}
+    </div>
   )
 }
 

@@ -9,7 +9,11 @@ export const recoverTexts = {
   recoverHelp: 'You sign once for each deployment. Its operators then serve no other installation.',
   find: 'Sign and find deployments',
   findAgain: 'Search again',
-  recover: (count: number) => `Sign and recover ${formatCount(count)}`,
+  recover: (direct: number, proposed: number) =>
+    `Sign and ${[direct > 0 && `recover ${formatCount(direct)}`, proposed > 0 && `propose ${formatCount(proposed)}`].filter(Boolean).join(', ')}`,
+  needsApprovers: 'It has approvers, so your signature only creates a proposal.',
+  afterApproval: 'Once they have approved, search again and recover it.',
+  approved: 'The approvers have approved this move.',
   noAccount: 'Connect the owner’s wallet first.',
   notListed: 'The nodes were not asked',
   list: 'Deployments on nodes',

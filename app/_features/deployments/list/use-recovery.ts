@@ -5,10 +5,14 @@ import { useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { signAct, signText, type WalletAccount } from '@/app/_features/wallet'
 import { expiryFrom, expiryToSign } from '@/app/_features/wallet/act-time'
+import { expiryOfAct, type SentAct, sendAct } from '@/app/_features/wallet/send-act'
 import type { Recoverable, RecoveryList } from '@/app/_schemas'
-import { draftTransfer, recoveryRequestMessage, type SignedRecoveryRequest } from '@/engine/core'
+import { draftTransfer, recoveryRequestMessage, type SignedRecoveryRequest, type SignedTransfer } from '@/engine/core'
 
-/** Lists an account’s deployments on nodes, and transfers them. `onDone` is called once all the chosen ones are recovered. */
+/** The approvers that a deployment’s transfer needs. */
+export const approversOfOffer = ({ signedAct: { act } }: Recoverable) => ('terms' in act ? act.terms.approvers : undefined)
+
+/** Lists an account’s deployments on nodes, and transfers them or proposes to. `onDone` is called once all the chosen ones are recovered. */
 export function useRecovery(onDone: (count: number) => void) {
   const [list, setList] = useState<RecoveryList & { owner: string }>()
   /** By deployment: why its transfer failed, or null if it succeeded. */
@@ -33,19 +37,33 @@ export function useRecovery(onDone: (count: number) => void) {
     setResults({})
   }
 
-  async function transfer(offer: Recoverable, account: WalletAccount, signal: AbortSignal) {
+  async function transfer(offer: Recoverable, account: WalletAccount, signal: AbortSignal): Promise<SentAct<unknown>> {
     const recovery = await signRequest(account, signal)
+    const send = (body: { recovery: SignedRecoveryRequest; signed: SignedTransfer }) =>
+      callApi(routes.transferDeployment, { params: { id: offer.id }, body })
+    const approved = offer.proposal?.status === 'approved' ? offer.proposal.signed : undefined
+    if (approved?.act.action === 'transfer')
+      return { isDone: true, reply: await send({ recovery, signed: { ...approved, act: approved.act } }) }
+    const approvers = approversOfOffer(offer)
     const { nextNonce: nonce, nowMs } = await callApi(routes.getOwner, { params: { key: account.owner } })
-    const act = await draftTransfer(offer, recovery.request, { nonce, expiryMs: expiryFrom(nowMs) })
+    const act = await draftTransfer(offer, recovery.request, { nonce, expiryMs: expiryOfAct({ action: 'transfer' }, approvers, nowMs) })
     const { signature } = await signAct(act, signal)
-    await callApi(routes.transferDeployment, { params: { id: offer.id }, body: { recovery, signed: { act, signature } } })
+    return sendAct({ recovery, signed: { act, signature } }, approvers, send)
   }
 
   /** Transfers one after another, because each signature needs the next nonce. A wallet’s error ends the batch. */
   async function transferEach(offers: readonly Recoverable[], account: WalletAccount, signal: AbortSignal) {
     let left = offers.length
     for (const offer of offers) {
-      const problem = await transfer(offer, account, signal).then(() => null, toProblem)
+      const { sent, problem } = await transfer(offer, account, signal).then(
+        (sent) => ({ sent, problem: null }),
+        (error: unknown) => ({ sent: undefined, problem: toProblem(error) }),
+      )
+      if (sent && !sent.isDone) {
+        const withProposal = (one: Recoverable) => (one.id === offer.id ? { ...one, proposal: sent.proposal } : one)
+        setList((before) => before && { ...before, deployments: before.deployments.map(withProposal) })
+        continue
+      }
       setResults((before) => ({ ...before, [offer.id]: problem && { ...problem, message: problem.detail } }))
       if (problem?.code.startsWith('wallet_')) return
       if (!problem) left--

@@ -4,9 +4,10 @@ import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { toastProblem, useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
+import { announceProposal } from '@/app/_editor/deploy/approvers/announce-proposal'
 import { signAct, THROWAWAY, useWallet, useWalletRequest, WalletWait } from '@/app/_features/wallet'
-import { expiryFrom } from '@/app/_features/wallet/act-time'
 import { notOwnerReason } from '@/app/_features/wallet/owner-reason'
+import { expiryOfAct, sendAct } from '@/app/_features/wallet/send-act'
 import type { Deployment, OpenItem } from '@/app/_schemas'
 import { withBasePath } from '@/app/_ui/base-path'
 import { Button } from '@/app/_ui/controls/button'
@@ -19,7 +20,7 @@ const texts = openItemTexts.retry
 
 /** Asks the owner’s wallet to sign the act `retry`, which starts a run that signs an expired call again. */
 export function SignAgainButton({ deployment, item: { runId: run, slot, validUntilMs } }: { deployment: Deployment; item: OpenItem }) {
-  const { id, name, owner, instance, status } = deployment
+  const { id, name, owner, instance, status, approvers } = deployment
   const { account, isGone } = useWallet()
   const walletRequest = useWalletRequest()
   const [isSigning, setSigning] = useState(false)
@@ -28,10 +29,13 @@ export function SignAgainButton({ deployment, item: { runId: run, slot, validUnt
     async (address: string) => {
       const signal = walletRequest.start()
       const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
-      const envelope = { text: { version: 2 as const, name, address }, instance, owner, nonce: nextNonce, expiryMs: expiryFrom(nowMs) }
+      const expiryMs = expiryOfAct({ action: 'retry' }, approvers, nowMs)
+      const envelope = { text: { version: 2 as const, name, address }, instance, owner, nonce: nextNonce, expiryMs }
       setSigning(true)
       const signed = await signAct({ action: 'retry', ...envelope, deployment: id, run, slot }, signal).finally(() => setSigning(false))
-      const { runId } = await callApi(routes.runDeployment, { params: { id }, body: { signed } })
+      const sent = await sendAct({ signed }, approvers, (body) => callApi(routes.runDeployment, { params: { id }, body }))
+      if (!sent.isDone) return announceProposal(sent.proposal)
+      const { runId } = sent.reply
       toast.ok(texts.done, { action: { label: texts.open, onClick: () => window.location.assign(withBasePath(`/runs/${runId}`)) } })
     },
     { onError: toastProblem(texts.failed), onSettled: () => Promise.all([refreshQueries('deployments'), refreshQueries('runs')]) },

@@ -1,12 +1,12 @@
 /**
- * Compares two versions for an approver. `listChanges` summarises an author’s own edit, but a proposal may be written to hide something. This
+ * Compares two versions for an approver. The deploy sheet and `phat deploy` summarise an author’s own edit, but a proposal may be written to hide something. This
  * comparison therefore walks every field of the terms and the bundle, including those that it does not know, and shortens no value.
  */
 
-import { canonicalJson, Fault } from '../../../bricks/kit'
-import type { TermsAct } from '../../protocol/deploy/act'
-import { addressOf } from '../../protocol/deploy/owner-key'
-import type { Bundle } from '../../workflow/bundle/bundle'
+import { canonicalJson, Fault } from '../../../../bricks/kit'
+import type { Bundle } from '../../../workflow/bundle/bundle'
+import type { TermsAct } from '../act'
+import { addressOf } from '../owner-key'
 
 /** A version as it was signed. */
 export interface SignedVersion {
@@ -64,38 +64,6 @@ function compare(path: string[], before: unknown, after: unknown): Difference[] 
   return canonicalJson(before) === canonicalJson(after) ? [] : [{ path, before, after }]
 }
 
-/** Escapes what a terminal would obey or not show. A zero-width character could otherwise make two values look the same. */
+/** Escapes what a terminal or a browser would obey or not show. A zero-width character could otherwise make two values look the same. */
 export const visible = (text: string): string =>
   text.replace(/(?![ \t])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)
-
-/** Returns a difference as lines: `+` added, `-` removed, `~` changed. A text of several lines is shown without those that stay at its ends. */
-export function formatDifference({ path, before, after }: Difference): string[] {
-  const sign = before === undefined ? '+' : after === undefined ? '-' : '~'
-  const subject = `${sign} ${path.map((key) => (/^[\w:/-]+$/.test(key) ? key : JSON.stringify(key))).join('.')}:`
-  const values = [before, after].filter((value) => value !== undefined)
-  const isScript = values.every((value) => typeof value === 'string') && values.some((value) => value.includes('\n'))
-  const lines = isScript
-    ? [subject, ...compareLines(linesOf(before), linesOf(after))]
-    : [`${subject} ${values.map((value) => JSON.stringify(value)).join(' → ')}`]
-  return lines.map(visible)
-}
-
-const linesOf = (text: unknown): string[] => (typeof text === 'string' ? text.split('\n') : [])
-const CONTEXT_LINES = 3
-
-function compareLines(before: string[], after: string[]): string[] {
-  const shorter = Math.min(before.length, after.length)
-  let start = 0
-  let end = 0
-  while (start < shorter && before[start] === after[start]) start++
-  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++
-  const show = (sign: string, lines: string[], from: number, to: number) =>
-    lines.slice(from, to).map((line, at) => `  ${sign} ${String(from + at + 1).padStart(3)} | ${line}`)
-  const endAt = after.length - end
-  return [
-    ...show(' ', after, Math.max(0, start - CONTEXT_LINES), start),
-    ...show('-', before, start, before.length - end),
-    ...show('+', after, start, endAt),
-    ...show(' ', after, endAt, endAt + CONTEXT_LINES),
-  ]
-}

@@ -1,0 +1,37 @@
+import { callApi, routes } from '@/app/_client/api'
+import { signAct, type WalletAccount } from '@/app/_features/wallet'
+import { expiryOfAct } from '@/app/_features/wallet/send-act'
+import type { Deployment, Proposal } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { checkApprovers, graphSchema, type TermsAct, upgradeFieldsOf } from '@/engine/core'
+
+/**
+ * Proposes the upgrade that makes an account the owner of a deployment. It keeps the bundle and all terms except `stateFrom`, which would
+ * roll the state back a second time.
+ * @throws {Fault} `act_unfit`, the wallet’s faults, and the API’s problems.
+ */
+export async function proposeOwner(deployment: Deployment, { owner, address }: WalletAccount, signal: AbortSignal): Promise<Proposal> {
+  const { id, name, instance, keyChanges } = deployment
+  const version = deployment.versions.find(({ n }) => n === deployment.version)
+  if (!version || !('terms' in version.signed.act)) throw new Error(`The deployment ${id} has no version with terms.`)
+  const { stateFrom, ...terms } = version.signed.act.terms
+  const graph = { ...graphSchema.parse(deployment.graph), name }
+  const [{ bundleId, earlierActs = [] }, { nextNonce, nowMs }] = await Promise.all([
+    callApi(routes.quote, { body: { ...terms, graph, owner, deployment: id } }),
+    callApi(routes.getOwner, { params: { key: owner } }),
+  ])
+  if (bundleId !== terms.bundleId)
+    throw new Fault('act_unfit', 'This release compiles the workflow to another bundle than the one that is running.', {
+      remedy: 'Use “phat deployments replace-owner” instead.',
+    })
+  const act: TermsAct = {
+    action: 'upgrade',
+    text: { version: 3, name, address },
+    ...{ instance, owner, deployment: id, terms },
+    expiryMs: expiryOfAct({ action: 'upgrade' }, terms.approvers, nowMs),
+    ...upgradeFieldsOf({ signedAct: version.signed, keyChanges, earlierActs }, { owner, nextNonce }, terms),
+  }
+  checkApprovers(act)
+  const revision = version.revision === null ? {} : { revision: version.revision }
+  return callApi(routes.createProposal, { body: { graph, signed: await signAct(act, signal), ...revision } })
+}

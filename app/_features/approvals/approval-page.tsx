@@ -1,0 +1,43 @@
+'use client'
+import { routes } from '@/app/_client/api'
+import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
+import { useQuery } from '@/app/_client/use-query'
+import { ThemeToggle } from '@/app/_ui/controls/theme-toggle'
+import { PageSkeleton } from '@/app/_ui/display/skeleton'
+import { FullPageState } from '@/app/_ui/layout/full-page-state'
+import { Logo } from '@/app/_ui/layout/logo'
+import { PageBody } from '@/app/_ui/layout/page-body'
+import { MAIN_ID } from '@/app/_ui/layout/skip-link'
+import { ProposalView } from './proposal-view'
+import { approvalTexts as texts } from './texts'
+
+const REFRESH_MS = 5000
+
+/** The page on which an approver reads and signs a proposal. It has no app navigation, and requests only the proposal’s own routes. */
+export function ApprovalPage({ id }: { id: string }) {
+  return (
+    <div className="flex min-h-dvh flex-col" data-without-commands="">
+      <header className="flex h-12 shrink-0 items-center gap-3 border-line border-b bg-panel px-4 md:px-6">
+        <Logo />
+        <span className="mr-auto text-ink-3 text-sm">{texts.title}</span>
+        <ThemeToggle />
+      </header>
+      <main id={MAIN_ID} tabIndex={-1} className="flex flex-1 flex-col outline-none">
+        <LoadedProposal id={id} />
+      </main>
+    </div>
+  )
+}
+
+function LoadedProposal({ id }: { id: string }) {
+  const query = useQuery(routes.getProposal, { params: { id } }, { refreshMs: REFRESH_MS })
+  if (query.state === 'loading') return <PageSkeleton />
+  if (query.state === 'ready') return <ProposalView proposal={query.data} banner={<StaleQueryBanner query={query} />} />
+  // A link that was cut short has a malformed id.
+  if (query.problem.status === 404 || query.problem.status === 400) return <FullPageState {...texts.missing} actions={null} />
+  return (
+    <PageBody>
+      <ProblemState title={texts.failed} problem={query.problem} onRetry={query.retry} retrying={query.retrying} />
+    </PageBody>
+  )
+}

@@ -1,0 +1,113 @@
+import type { Proposal } from '@/app/_schemas'
+import type { Tone } from '@/app/_ui/display/badge'
+import { formerOwnerOf, type OwnerAct } from '@/engine/core'
+
+const approvals = (n: number) => `${n} more ${n === 1 ? 'approval' : 'approvals'}`
+const AGAIN = 'It changed nothing. The owner can propose it again.'
+
+const ACTIONS: Record<OwnerAct['action'], string> = {
+  deploy: 'Deploy',
+  upgrade: 'New version',
+  pause: 'Pause',
+  resume: 'Resume',
+  close: 'Close',
+  run: 'Run now',
+  retry: 'Sign a call again',
+  transfer: 'Move to this installation',
+}
+
+/** Names what a proposal asks for, in a few words. */
+export const titleOfAct = (act: OwnerAct): string => (formerOwnerOf(act) ? 'New owner' : ACTIONS[act.action])
+
+/** Says in a sentence or two what happens once an act is approved. */
+export function explainAct(act: OwnerAct): string {
+  switch (act.action) {
+    case 'resume':
+      return 'The paused deployment starts runs again, with the version that it has.'
+    case 'pause':
+      return 'The deployment starts no more runs.'
+    case 'close':
+      return 'The deployment stops permanently, and its feeds are no longer updated. This cannot be undone.'
+    case 'run':
+      return 'The deployment runs once, outside its schedule. It is a real run, with its writes, calls and messages.'
+    case 'retry':
+      return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`
+    case 'transfer':
+      return `The deployment moves to the installation ${act.instance}, where it is ${act.status}. No other installation can run it afterwards.`
+    default:
+      return formerOwnerOf(act)
+        ? 'The account that proposed this becomes the owner. Ask the person whom you expect to hold it to confirm its full address.'
+        : 'The running version is replaced, with the changes below.'
+  }
+}
+
+/** The badge of each status. */
+export const STATUSES: Record<Proposal['status'], { label: string; tone: Tone }> = {
+  pending: { label: 'Waiting for approvals', tone: 'run' },
+  approved: { label: 'Approved, not applied', tone: 'warn' },
+  applied: { label: 'Applied', tone: 'ok' },
+  failed: { label: 'Failed', tone: 'bad' },
+  outdated: { label: 'Outdated', tone: 'neutral' },
+  expired: { label: 'Expired', tone: 'neutral' },
+  withdrawn: { label: 'Withdrawn', tone: 'neutral' },
+}
+
+/** Says what has become of a proposal, and what happens next. */
+export function explainStatus({ status, signed, approvers, problem }: Proposal): string {
+  const reason = problem ? `${problem.message} ${problem.remedy}` : ''
+  return {
+    pending: `Nothing has changed yet. It needs ${approvals(approvers.threshold - (signed.approvals?.length ?? 0))}.`,
+    approved: reason || 'It has its approvals. The owner must now run “Recover from nodes” again.',
+    applied: 'It has its approvals, and was carried out.',
+    failed: `It was refused, and changed nothing. ${reason}`,
+    outdated: `The deployment has got another version or a newer action since this was proposed. ${AGAIN}`,
+    expired: `Its time ran out before it was carried out. ${AGAIN}`,
+    withdrawn: `It was withdrawn. ${AGAIN}`,
+  }[status]
+}
+
+/** Texts of the approver’s page. */
+export const approvalTexts = {
+  title: 'Proposal',
+  missing: {
+    title: 'Proposal not found',
+    text: 'This installation has no proposal at this link. Check that you copied all of the link. A proposal is deleted a week after it expires.',
+  },
+  failed: 'The proposal did not load',
+  asked: 'What is asked',
+  proposer: 'Proposed by',
+  owner: 'the owner',
+  notOwner: 'as the new owner',
+  deployment: 'Deployment',
+  proposed: 'Proposed',
+  until: 'Valid until',
+  changes: {
+    title: 'What changes',
+    hint: 'Computed from the signed terms and bundles',
+    critical: 'Check these first',
+    terms: 'Terms and permissions',
+    bricks: 'Bricks, settings and wires',
+    derived: 'Other differences between the bundles',
+    none: 'Nothing. The new version has the same bundle and terms as the running one.',
+    sameBundle: 'The workflow is unchanged.',
+    failed: 'The changes cannot be shown, so do not approve this',
+  },
+  rehearsal: 'This installation ran the rehearsal, and nobody signed its result.',
+  approvers: 'Approvers',
+  count: (given: number, threshold: number) => `${given} of ${threshold} approvals`,
+  hasApproved: 'Approved',
+  hasNot: 'Not approved',
+  approve: { polkadot: 'Approve with a Polkadot wallet', ethereum: 'Approve with an Ethereum wallet' },
+  notReviewed: 'The changes must be shown first.',
+  isLast: 'Yours is the last approval that is needed. It cannot be taken back.',
+  isFinal: 'An approval costs no gas, and cannot be taken back.',
+  approveFailed: 'Not approved',
+  approved: (address: string) => `You approved this as ${address}.`,
+  retry: 'Try to apply it again',
+  text: 'Text to sign',
+  textHelp: 'Your wallet must show exactly this text.',
+  check: 'Check it independently',
+  checkHelp:
+    'The installation that runs the deployment also serves this page, so it could show you something other than what you sign. This command verifies the signatures and computes the changes on your own machine.',
+  command: 'Command',
+} as const
