@@ -47,6 +47,7 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
             <ErrorState title={texts.changes.failed} what={changes.problem.detail} remedy={changes.problem.remedy} />
           )}
           {changes?.state === 'ready' && <ChangesCard changes={changes.changes} />}
+          {'terms' in act && act.terms.enclave && <p className="text-ink-2 text-xs">{texts.quotesNotChecked}</p>}
           {rehearsal && (
             <Card flush className="[&>div>section]:px-4">
               <RehearsalLine status={{ state: 'done', rehearsal }} />

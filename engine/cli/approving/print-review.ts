@@ -65,6 +65,7 @@ export function listWarnings({ act, differences }: Review): string[] {
     [changes('terms.chains'), 'A chain’s settings are changed. Its controller can move the feeds without the approvers.'],
     [changes('terms.sealed'), 'A sealed secret is changed. You cannot see its value, so confirm its hash with the owner.'],
     [changes('terms.enclave'), 'What the nodes must prove about their hardware and program is changed.'],
+    [act.terms.enclave !== undefined, 'This command has checked no quote. To check the operators’ enclaves, use “phat deploy --dry-run”.'],
     [changes('terms.stateFrom'), 'The state is reset, so the workflow may repeat what it has done.'],
   ]
   return warnings.flatMap(([applies, text]) => (applies ? [text] : []))
