@@ -55,7 +55,9 @@ test('the text of an approval never changes', () => {
     0x1111111111111111111111111111111111111111
     5CqTdCcXCC7kv1Nwq2sCeJUNVqxbBPXjMAUXrbhRJtrUiyPP
     0x3333333333333333333333333333333333333333
-    The account above becomes the owner, instead of
+    New owner:
+    0x0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a
+    Former owner:
     0x0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b
     It replaces the terms of act 5, whose hash is:
     0x04040404040404040404040404040404

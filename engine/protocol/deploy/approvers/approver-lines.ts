@@ -16,7 +16,7 @@ export function historyLines(act: TermsAct): string[] {
   if (act.action !== 'upgrade') return []
   const { replaces, lastKeyChange, keyChange } = act
   return [
-    ...(keyChange?.formerOwner ? ['The account above becomes the owner, instead of', addressOf(keyChange.formerOwner)] : []),
+    ...(keyChange?.formerOwner ? ['New owner:', addressOf(act.owner), 'Former owner:', addressOf(keyChange.formerOwner)] : []),
     ...(keyChange && !act.terms.approvers ? ['No approvers: the owner alone can change it'] : []),
     ...(replaces ? [`It replaces the terms of act ${replaces.nonce}, whose hash is:`, ...hashLines(replaces.hash)] : []),
     ...(lastKeyChange ? ['The last change of its keys has the hash:', ...hashLines(lastKeyChange)] : []),
