@@ -4,7 +4,16 @@ const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/
 const STAGES = [
   ...['workflow/graph', 'workflow/compile', 'workflow/source', 'importers', 'workflow/bundle', 'workflow/upgrade'],
   ...['protocol/deploy', 'protocol/chain-watch', 'protocol/schedule', 'protocol/committee', 'protocol/evaluate', 'protocol/observe'],
-  ...['protocol/enclave', 'protocol/agree', 'protocol/attest', 'protocol/settle', 'protocol/record', 'protocol/offences', 'protocol/health', 'protocol/sealing'],
+  ...[
+    'protocol/enclave',
+    'protocol/agree',
+    'protocol/attest',
+    'protocol/settle',
+    'protocol/record',
+    'protocol/offences',
+    'protocol/health',
+    'protocol/sealing',
+  ],
   ...['analysis/dry-run', 'analysis/offences', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],
 ]
 /** The groups that do I/O, which no stage may import. */

@@ -73,13 +73,15 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
         actions={
           deployment.role !== 'viewer' && (
             <>
-              <AccessButton subject={`deployment:${deployment.id}`} workflow={deployment.workflowId} name={deployment.name} />
-              {editorHref !== undefined && (
-                <ButtonLink href={editorHref} title={texts.edit}>
-                  <PencilLine size={14} aria-hidden="true" />
-                  <span className="max-sm:sr-only">{texts.edit}</span>
-                </ButtonLink>
-              )}
+              <div className="flex gap-2 self-start empty:hidden">
+                <AccessButton subject={`deployment:${deployment.id}`} workflow={deployment.workflowId} name={deployment.name} />
+                {editorHref !== undefined && (
+                  <ButtonLink href={editorHref} title={texts.edit}>
+                    <PencilLine size={14} aria-hidden="true" />
+                    <span className="max-sm:sr-only">{texts.edit}</span>
+                  </ButtonLink>
+                )}
+              </div>
               <DeploymentActions deployment={deployment} onDone={reload} />
             </>
           )
