@@ -5,6 +5,13 @@ import { chainId, evmAddress, hex32, hexBytes, timeMs, weiText } from './ids'
 const count = z.int().min(0)
 const percent = z.number().min(0).max(100)
 
+/** What a node in an enclave reports about itself. */
+export const nodeClaimSchema = z.object({
+  sealingKey: hexBytes,
+  quote: hexBytes,
+  events: z.array(z.object({ name: z.string(), payload: hexBytes })),
+})
+
 /** Someone whose node may connect to this installation. */
 export const nodeOperatorSchema = z.object({
   address: hexSchema(20),
@@ -56,10 +63,9 @@ export const nodeOperatorDetailSchema = nodeOperatorSchema.extend({
     .meta({ description: 'The share of time in which its node was connected: over the last 30 UTC days, and on each, oldest first.' }),
   runs: z.object({ asked: count, responded: count, agreed: count }).meta({ description: 'Its part in its newest 200 runs.' }),
   deployments: z.array(z.object({ id: hex32, name: z.string() })).meta({ description: 'The live deployments that need it.' }),
-  enclave: z
-    .object({ sealingKey: hexBytes, quote: hexBytes, events: z.array(z.object({ name: z.string(), payload: hexBytes })) })
+  enclave: nodeClaimSchema
     .exactOptional()
-    .meta({ description: 'The newest quote of a node in an enclave. The installation does not verify it; `phat verify` does.' }),
+    .meta({ description: 'The newest quote of a node in an enclave. The installation does not verify it; `phat verify --quote` does.' }),
 })
 export type NodeOperatorDetail = z.output<typeof nodeOperatorDetailSchema>
 

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { approvalSchema, approversSchema, rehearsalSchema, signedActSchema } from '@/engine/core'
 import { graphSchema, hex32, timeMs } from './ids'
+import { nodeClaimSchema } from './operators'
 
 /** A proposal’s id is random, and anybody who knows it may read and approve the proposal. */
 export const proposalParams = z.object({ id: z.string().regex(/^[0-9a-f]{32}$/) })
@@ -55,6 +56,9 @@ export const proposalDetailsSchema = proposalSchema.extend({
     .object({ isPending: z.boolean(), reason: z.string() })
     .nullable()
     .meta({ description: 'Why an upgrade has no `rehearsal`.' }),
+  enclaves: z.record(z.string(), nodeClaimSchema).exactOptional().meta({
+    description: 'If the proposed terms have an enclave policy: each proposed operator’s newest quote by its address, unverified.',
+  }),
 })
 export type ProposalDetails = z.output<typeof proposalDetailsSchema>
 

@@ -153,6 +153,8 @@ export interface VerifyResult {
   releases?: string[]
   /** Set if steps doubted their input, such as a row that may be a total. Each starts with the step’s id. */
   warnings?: string[]
+  /** Set if the owner requires enclaves: what the nodes’ quotes do not prove. The check `quotes` says which nodes met the policy. */
+  caveats?: string[]
   /** Set if the file has a brick version or a field that this version lacks. It is then neither confirmed nor refuted. */
   needsUpgrade?: true
 }

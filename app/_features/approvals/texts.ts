@@ -92,7 +92,8 @@ export const approvalTexts = {
     sameBundle: 'The workflow is unchanged.',
     failed: 'The changes cannot be shown, so do not approve this',
   },
-  quotesNotChecked: 'This version requires nodes in enclaves. This page has checked no quote; “phat deploy --dry-run” checks them.',
+  quotesNotChecked:
+    'This version requires nodes in enclaves. This page has checked no quote. The command under “Check it independently” checks those of the proposed operators.',
   rehearsal: 'This installation ran the rehearsal, and nobody signed its result.',
   approvers: 'Approvers',
   count: (given: number, threshold: number) => `${given} of ${threshold} approvals`,

@@ -60,7 +60,10 @@ export async function listProposals({ params: { id } }: Call<'listProposals'>, r
 export async function getProposal({ params: { id } }: Call<'getProposal'>, request: Request): Reply<'getProposal'> {
   const proposal = await findWithinLimit('read', id, request)
   const { termsAct, keyChanges = [], version } = await installation().getProposalContent(id)
-  const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges] }
+  const { act } = proposal.signed
+  const attested = 'terms' in act && act.terms.enclave && 'operators' in act.terms.committee && act.terms.committee.operators
+  const quotes = attested && { enclaves: await installation().newestEnclaveClaims(attested.map(({ address }) => address)) }
+  const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges], ...quotes }
   if (!version?.drawing) return { ...shown, comparison: null, rehearsal: null, noRehearsal: null }
   const db = database()
   const { graph, bundleId } = await findVersionGraph(db, proposal.deployment, proposal.baseVersion)

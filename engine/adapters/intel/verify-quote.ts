@@ -36,7 +36,7 @@ const REFUSALS = [
     pattern: /^No matching TCB level|^Certificate is revoked|^TCB status is invalid/,
     code: 'enclave_revoked',
     message: 'Intel has revoked this machine, or its firmware is below every level that Intel lists',
-    remedy: 'Update the machine’s firmware, or use another machine.',
+    remedy: 'Keep the old node running, because an update can lose its key. Replace it with a new node on an updated machine.',
   },
 ]
 
@@ -90,7 +90,8 @@ export const platformOf = (quote: Hex): Platform =>
     return { tee: parsed.header.isSgx() ? 'sgx' : 'tdx', fmspc: hexOf(intel.getFmspc(parsed)).slice(2), ca: intel.getCa(parsed) }
   })
 
-const ratingSchema = z.object({ issueDate: z.iso.datetime().transform(Date.parse), tcbEvaluationDataNumber: z.int() })
+const dateSchema = z.iso.datetime().transform(Date.parse)
+const ratingSchema = z.object({ issueDate: dateSchema, nextUpdate: dateSchema, tcbEvaluationDataNumber: z.int() })
 
 function ratingOf(json: string) {
   const rating = ratingSchema.safeParse(tryParseJson(json)).data
@@ -98,9 +99,10 @@ function ratingOf(json: string) {
   return rating
 }
 
-/** Reads a revocation list’s `thisUpdate`, which is its first UTCTime. A wrong result can only make the verification fail. */
-function crlIssuedMs(crl: string): number {
-  const digits = Buffer.from(/170d((?:3\d){12})5a/i.exec(crl)?.[1] ?? '', 'hex').toString()
+/** Reads a date of a revocation list from its first two UTCTimes. A wrong result can only lead to a refusal. */
+function crlTimeMs(crl: string, field: 'thisUpdate' | 'nextUpdate'): number {
+  const times = /170d(?<thisUpdate>(?:3\d){12})5a(?:170d(?<nextUpdate>(?:3\d){12})5a)?/i.exec(crl)?.groups
+  const digits = Buffer.from(times?.[field] ?? '', 'hex').toString()
   return Date.parse(digits.replace(/^(..)(..)(..)(..)(..)(..)$/, '20$1-$2-$3T$4:$5:$6Z'))
 }
 
@@ -113,10 +115,20 @@ export const issuedMsOf = (quote: Hex, collateral: Collateral): number =>
     const certificates = utils.extractCerts(Buffer.from(Quote.parse(bytesOf(quote)).rawCertChain()))
     return Math.max(
       ...certificates.map((certificate) => Date.parse(new X509Certificate(certificate).validFrom)),
-      ...[collateral.root_ca_crl, collateral.pck_crl].map(crlIssuedMs),
+      ...[collateral.root_ca_crl, collateral.pck_crl].map((crl) => crlTimeMs(crl, 'thisUpdate')),
       ...[collateral.tcb_info, collateral.qe_identity].map((json) => ratingOf(json).issueDate),
     )
   })
+
+/** Whether all parts of the collateral were valid for a quote at one time. No signature is checked. @throws {Fault} `enclave_quote`. */
+export function isValidTogether(quote: Hex, collateral: Collateral): boolean {
+  const issuedMs = issuedMsOf(quote, collateral)
+  const expiriesMs = [
+    ...[collateral.root_ca_crl, collateral.pck_crl].map((crl) => crlTimeMs(crl, 'nextUpdate')),
+    ...[collateral.tcb_info, collateral.qe_identity].map((json) => ratingOf(json).nextUpdate),
+  ]
+  return issuedMs < Math.min(...expiriesMs)
+}
 
 /** Creates a verifier that trusts Intel’s root certificate. Only tests pass another `root`; it must never come from a setting. */
 export const createQuoteVerifier =

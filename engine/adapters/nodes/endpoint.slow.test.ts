@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { Signer } from '../../interfaces'
 import { testKey } from '../../runtime/testing/saved-chain.fixture'
+import { MAX_CLAIMS_PER_HOUR } from '../prisma/queries/enclave-claims'
 import { signerOf } from '../vault/keys'
 import type { NodeStatus } from './client'
 import { MAX_POLL_BYTES, NODE_PROTOCOL, signRequest } from './protocol'
@@ -48,6 +49,22 @@ test('a poll cannot be replayed, and a node whose clock was set back reconnects'
   void transport.connect(signer, idle, { onStatus: (status) => statuses.push(status) })
   await vi.waitUntil(() => statuses.length > 1, 20_000)
   expect(statuses.slice(0, 2)).toMatchObject([{ fault: { code: 'node_request_replayed' } }, { isConnected: true }])
+})
+
+test('a node’s new quotes are rate-limited, and a later poll stores the newest', async () => {
+  const signer = await transport.addOperator()
+  const endpoint = openEndpoint()
+  const claimOf = (n: number) => ({ sealingKey: `0x${'04'.repeat(65)}`, quote: `0x${String(n).repeat(1000)}`, events: [] }) as const
+  let timeMs = transport.clock.nowMs()
+  async function report(n: number) {
+    const request = requestOf(signer, { about: { ...about, enclave: claimOf(n) } }, ++timeMs)
+    expect(await endpoint.serve('poll', request)).toMatchObject({ ok: true })
+    return (await transport.store.newestEnclaveClaims([signer.address]))[signer.address]
+  }
+  // These leave the limit’s window of an hour in three seconds.
+  for (let n = 1; n < MAX_CLAIMS_PER_HOUR; n++) await transport.store.saveEnclaveClaim(signer.address, claimOf(n), timeMs - 3_597_000)
+  expect([await report(8), await report(9)]).toEqual([claimOf(8), claimOf(8)])
+  await expect.poll(() => report(9), { interval: 500, timeout: 20_000 }).toEqual(claimOf(9))
 })
 
 test('a node is not locked out when the installation’s clock is set back', async () => {

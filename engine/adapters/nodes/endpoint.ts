@@ -135,8 +135,8 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     }
     if (last.signedMs >= timeMs) throw refusals.replayed(last.signedMs + 1)
     if (enclave && savedQuotes.get(address) !== enclave.quote) {
-      await quota.inTurn(() => store.saveEnclaveClaim(address, enclave, clock.nowMs()))
-      savedQuotes.set(address, enclave.quote)
+      // Every poll repeats the claim, so one that exceeds the rate limit is stored by a later poll.
+      if (await quota.inTurn(() => store.saveEnclaveClaim(address, enclave, clock.nowMs()))) savedQuotes.set(address, enclave.quote)
     }
     const tasks = await awaitTasks(verified, request)
     // The arguments are JSON already, and may be large.

@@ -61,7 +61,7 @@ const TITLES: Record<EvidenceCheck['id'], string> = {
   agreement: 'The recomputed agreement matches',
   reports: 'The recomputed reports match',
   attestations: 'A quorum signed every report',
-  quotes: 'Intel’s signatures show that every node met the enclave policy',
+  quotes: 'Nodes whose quotes meet the enclave policy',
   file: 'Nothing else was changed',
 }
 

@@ -45,6 +45,11 @@ export async function findOfflineBase(
   const { act } = signedAct
   if ('terms' in act && !operatorsOf(act.terms))
     throw unfitFault('Simulated workers run this deployment, so it exists only on its installation.', 'Leave out --from, and give --url.')
+  if ('terms' in act && act.terms.enclave)
+    throw unfitFault(
+      'The deployment’s nodes run in enclaves, where nobody can run “phat node tell”, so they cannot be given a replacement as a file.',
+      'Leave out --from, and give --url. If the installation is lost or hostile, create a new deployment, and have the controller move the feeds to it.',
+    )
   const lastChange = keyChanges?.at(-1)?.act
   const kept = [signedAct, ...others]
     .filter((one) => one.act.nonce > (lastChange?.nonce ?? -1) && ('terms' in one.act || one.act.action === 'transfer'))

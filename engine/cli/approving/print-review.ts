@@ -1,13 +1,14 @@
 import { approvalMessage } from '../../protocol/deploy/approvers/approval'
 import { visible } from '../../protocol/deploy/approvers/compare-versions'
 import { addressOf } from '../../protocol/deploy/owner-key'
+import { NO_QUOTES, type ProposedQuotes } from './check-proposed-quotes'
 import { formatDifference } from './format-difference'
 import type { Review } from './review-proposal'
 
 const indent = (line: string): string => `  ${line}`
 
 /** Returns the lines that show a verified proposal. `rehearsal` has the installation’s lines, if it stored one. */
-export function reviewLines(review: Review, rehearsal: readonly string[] | undefined): string[] {
+export function reviewLines(review: Review, rehearsal: readonly string[] | undefined, quotes: ProposedQuotes = NO_QUOTES): string[] {
   const { act, running, approvers, approvals, differences } = review
   const signers = running.approvals.map(({ key }) => addressOf(key))
   const lines = [
@@ -24,12 +25,13 @@ export function reviewLines(review: Review, rehearsal: readonly string[] | undef
         ]
       : []),
     ...(rehearsal ? ['The installation’s rehearsal, which this command cannot verify:', ...rehearsal.map(indent), ''] : []),
+    ...(quotes.notes.length > 0 ? ['The proposed operators’ quotes, verified on this machine:', ...quotes.notes.map(indent), ''] : []),
     'The text that an approver signs:',
     ...approvalMessage(act).split('\n').map(indent),
     '',
     `Approvals: ${approvals.length} of the ${approvers.threshold} that it needs`,
     ...approvers.keys.map((key) => `  ${approvals.some((one) => one.key === key) ? 'approved' : 'not yet '}  ${addressOf(key)}`),
-    ...listWarnings(review).map((warning) => `WARNING: ${warning}`),
+    ...[...listWarnings(review), ...quotes.warnings].map((warning) => `WARNING: ${warning}`),
   ]
   return lines.map(visible)
 }
@@ -65,7 +67,6 @@ export function listWarnings({ act, differences }: Review): string[] {
     [changes('terms.chains'), 'A chain’s settings are changed. Its controller can move the feeds without the approvers.'],
     [changes('terms.sealed'), 'A sealed secret is changed. You cannot see its value, so confirm its hash with the owner.'],
     [changes('terms.enclave'), 'What the nodes must prove about their hardware and program is changed.'],
-    [act.terms.enclave !== undefined, 'This command has checked no quote. To check the operators’ enclaves, use “phat deploy --dry-run”.'],
     [changes('terms.stateFrom'), 'The state is reset, so the workflow may repeat what it has done.'],
   ]
   return warnings.flatMap(([applies, text]) => (applies ? [text] : []))

@@ -17,6 +17,8 @@ export interface ProposalSource {
   /** Undefined for a file. */
   state?: ProposalState
   rehearsal?: string[] | undefined
+  /** The quotes of the proposed operators, by address. */
+  claims?: Record<string, unknown> | undefined
   /** Stores an approval with the verified ones of the other approvers. */
   add(approval: Approval, review: Review): Promise<ProposalState>
 }
@@ -44,6 +46,7 @@ async function openLink(link: string): Promise<ProposalSource> {
   return {
     content,
     state: reply,
+    claims: reply.enclaves,
     rehearsal: rehearsal ? rehearsalLines(rehearsal, url) : noRehearsal ? [`There is none. ${noRehearsal.reason}`] : undefined,
     add: (approval) => client.approveProposal({ params: { id }, body: approval }, APPLY_OPTIONS),
   }

@@ -56,7 +56,7 @@ dismiss closes items permanently without carrying them out. It does not revoke a
 If the deployment has approvers, run, retry, resume and close only create a proposal for phat approve, and exit with 4. pause needs no approval.
 proposals prints the approvers and the open proposals, and withdraw withdraws one.
 replace-owner proposes the running version under a new key, without the former one. Use a key that has signed nothing yet.
-With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation.
+With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation. Nodes in enclaves cannot be told, so --from refuses a deployment with an enclave policy.
 This does not work for simulated workers. Nodes refuse a replacement from the evidence of an older workflow, or without these signed actions in --keep:
 the last transfer, if the deployment was recovered since its approvers or owner last changed, and the version that last changed the workflow’s state.
 

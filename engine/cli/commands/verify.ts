@@ -12,6 +12,7 @@ import { isOffence } from '../../protocol/offences/offence-file'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { findBareQuote, findQuote, type QuoteFile } from '../enclave/find-quote'
+import type { QuoteOptions } from '../enclave/verify-lone-quote'
 import { actionLines, demoDataLines, describeActions } from '../outcome/describe-actions'
 import { parsePlain, readBytes } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
@@ -24,6 +25,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   gateway: { type: 'string', multiple: true },
   timeout: { type: 'string' },
+  quote: { type: 'boolean' },
   collateral: { type: 'string', multiple: true },
   time: { type: 'string' },
 } as const
@@ -32,12 +34,12 @@ const OPTIONS = {
 export const command: Command = {
   help: `phat verify EVIDENCE [--json]
 phat verify ipfs://CID[/PATH] | ar://ID [--gateway URL]… [--timeout SECONDS] [--json]
-phat verify QUOTE [--collateral FILE|URL] [--time DATE] [--json]
+phat verify --quote QUOTE [--collateral FILE|URL] [--time DATE] [--json]
 
 Replays a run from its evidence file, without a server or network. It prints what the committee agreed to write or send, and then each check.
 The file can also be the proof of a worker’s offence. The command then prints whether the proof would be upheld.
 If the file is a bundle, which is a compiled workflow, the command prints its id and permissions.
-For a run on the nodes of named operators, it lists who signed and who is missing. If the owner requires enclaves, it checks each node’s quote.
+For a run on the nodes of named operators, it lists who signed and who is missing. If the owner requires enclaves, it checks that a quorum of the signers has quotes that meet the policy, and names the nodes that do not.
 If the run followed the rules of a past release, the output names that release. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
 It contacts no chain, so it does not prove that a report was delivered.
 For a Substrate target, it checks that the deployment’s account derives from the keys that founded it. It also checks the feed’s key or the call against the bundle and the signed terms.
@@ -51,9 +53,11 @@ An ipfs:// or ar:// address is fetched first, and its content is verified agains
 
 QUOTE is an Intel TDX or SGX quote: in binary, as hex, or as JSON with quote and optionally eventLog and collateral. It can also be the API’s description of an operator.
 The command prints Intel’s rating, the measurements, and a policy for “phat deploy --enclave” to start from. This is experimental.
+If the file has an address and a sealing key, or appCompose, they must match the quote.
+--quote       Accept a quote, and nothing else. Without it, a quote is printed but exits with 1, because it is no evidence.
 --collateral  Intel’s revocation lists and ratings, instead of those in the file. Only a URL makes the command use the network.
 --time        Verify as of this date instead of now, for collateral that has expired.
-With --json, it prints {ok, checks, quote, policy, notes}. It exits with 0 if the quote and its log verify, whatever the rating.
+With --json, it prints {ok, checks, quote, policy, notes}. With --quote, it exits with 0 if the quote and its log verify, whatever the rating.
 
 Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
 2: the address or a gateway is invalid, or no IPFS gateway is set.
@@ -64,6 +68,7 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     const { bytes, source } = await readInput(input, values)
     const verdict = await verifyBytes(input, bytes)
     if ('quoteFile' in verdict) return printQuote(verdict.quoteFile, values)
+    if (values.quote) throw new UsageError(`${input} is not a quote. To verify evidence, a proof or a bundle, leave out --quote.`)
     if ((values.collateral ?? values.time) !== undefined) throw new UsageError('--collateral and --time apply only to a quote.')
     const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade, outcome = [] } = verdict
     if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, warnings, needsUpgrade }))
@@ -88,7 +93,7 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
   },
 }
 
-async function printQuote(file: QuoteFile, options: { json?: boolean; collateral?: string[]; time?: string }): Promise<number> {
+async function printQuote(file: QuoteFile, options: QuoteOptions & { json?: boolean }): Promise<number> {
   const { quoteLines, verifyLoneQuote } = await import('../enclave/verify-lone-quote')
   const verdict = await verifyLoneQuote(file, options)
   if (options.json) console.log(JSON.stringify(verdict))

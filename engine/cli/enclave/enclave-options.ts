@@ -25,7 +25,7 @@ export async function readEnclaveChoices({ enclave, collateral }: { enclave?: st
   if (!parsed.success) {
     const [issue] = parsed.error.issues
     const problem = `${issue?.path.join('.') || 'its top level'}: ${issue?.message}`
-    throw new UsageError(`${enclave} is not an enclave policy (${problem}). “phat verify QUOTE” prints one to start from.`)
+    throw new UsageError(`${enclave} is not an enclave policy (${problem}). “phat verify --quote QUOTE” prints one to start from.`)
   }
   // The lists are sorted, so that their order in the file makes no new version.
   const normalize = <Hash extends string>(hashes: Hash[]) => [...new Set(hashes)].sort()
@@ -47,5 +47,6 @@ export async function checkEnclaves(
   if (!terms.enclave) return undefined
   checkEnclaveTerms(terms)
   const { verifyOperators } = await import('./verify-operators')
-  return verifyOperators(client, operatorsOf(terms) ?? [], terms.enclave, choices.collateral)
+  const claimOf = async (address: string) => (await client.readOperator({ params: { address } })).enclave
+  return verifyOperators(claimOf, operatorsOf(terms) ?? [], terms.enclave, choices.collateral)
 }

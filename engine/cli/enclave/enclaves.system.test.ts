@@ -14,6 +14,8 @@ import { QUOTES_NOT_CHECKED } from '../../analysis/dry-run/verify/quotes'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { LOCAL_CHAIN } from '../../host/node/chains'
 import { openNodeHub } from '../../host/node/installation.fixture'
+import { loadCachingVerifier } from '../../host/start/load-verifier'
+import { EXPERIMENTAL_NOTE } from '../../protocol/enclave/check-enclave'
 import type { EvidenceEnclave } from '../../protocol/enclave/claim'
 import { sealEvidence } from '../../protocol/record/evidence'
 import { loadContent } from '../../runtime/publishing/load-content'
@@ -52,6 +54,8 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
     const response = await reply()
     // The signed sealing keys are hidden, so the secret can only be sealed to the keys inside the quotes.
     if (operation === 'listNodeOperators') return Response.json({ operators: [], pool: null })
+    if (swapped && operation === 'getProposal')
+      return Response.json({ ...(await response.json()), enclaves: { [nodes[1]?.address ?? '']: swapped } })
     return swapped && operation === 'readOperator' ? Response.json({ ...(await response.json()), enclave: swapped }) : response
   })
   const store = createStore(settings.databaseUrl, { connections: 1 })
@@ -100,7 +104,7 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   const { run } = await untilEnded(engine, (await phat('deployments', 'run', deployment.id)).runId, WAIT.timeout)
   expect(run).toMatchObject({ status: 'settled' })
 
-  await expect.poll(async () => (await verifyRun(await engine.getEvidence(run.id))).ok, WAIT).toBe(true)
+  await expect.poll(() => store.dueEnclaveClaims(Number.MAX_SAFE_INTEGER, 1), WAIT).toEqual([])
   const evidence = await engine.getEvidence(run.id)
   if (evidence.format !== 'phat.evidence/7') throw new Error(`The evidence has the format ${evidence.format}.`)
   const { enclaves = [], ...withoutQuotes } = evidence
@@ -108,26 +112,38 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   expect(JSON.stringify(evidence)).toContain('{secret:API_KEY}')
   expect(JSON.stringify([evidence, printed, nodes.map((node) => node.log())])).not.toContain(KEY)
   expect(await main(['verify', file])).toBe(0)
-  expect(printed).toContainEqual(expect.stringMatching(/^ok .*enclave policy: Program 0xabab.* UpToDate .* the key of \w, \w, \w/))
+  expect(printed).toContainEqual(
+    expect.stringMatching(/^ok .*enclave policy: (\d) of the \1 .*Program 0xabab.* UpToDate .* the key of \w, \w, \w/),
+  )
   const inBrowser = await verifyEvidence(evidence, catalogueOf(bricks))
   expect([inBrowser.checks.some(({ id }) => id === 'quotes'), inBrowser.signers?.limits[0]]).toEqual([false, QUOTES_NOT_CHECKED])
   const built = spawnSync(process.execPath, ['phat.mjs', 'verify', file], { encoding: 'utf8' })
   expect(built).toMatchObject({ status: 1, stdout: expect.stringMatching(/DIFF .*enclave_quote/) })
 
   const refusalOf = async (changed: typeof withoutQuotes) => (await verifyRun(sealEvidence(changed))).checks.find(({ ok }) => !ok)?.detail
-  const withFirst = (change: Partial<EvidenceEnclave>) => ({
+  const withChanged = (isChanged: (operator: string) => boolean, change: Partial<EvidenceEnclave>) => ({
     ...evidence,
-    enclaves: enclaves.map((one, at) => (at ? one : { ...one, ...change })),
+    enclaves: enclaves.map((one) => (isChanged(one.operator) ? { ...one, ...change } : one)),
   })
+  const withAll = (change: Partial<EvidenceEnclave>) => withChanged(() => true, change)
   expect(await refusalOf(withoutQuotes)).toContain('must list exactly the operators')
-  expect(await refusalOf(withFirst({ claim: enclaves[1]?.claim ?? null }))).toContain('enclave_key')
-  expect(await refusalOf(withFirst({ claim: null }))).toContain('enclave_missing')
-  const publication = { kind: 'evidence', subject: run.id, deploymentId: deployment.id, version: 1 } as const
-  await expect(loadContent({ store, collectEvidence: async () => withFirst({ collateral: null }) }, publication)).rejects.toMatchObject({
-    code: 'enclave_collateral',
-    retry: true,
-  })
-  expect(await refusalOf(withFirst({ collateral: null }))).toContain('had not been able to fetch Intel’s collateral')
+  expect(await refusalOf(withAll({ claim: enclaves[1]?.claim ?? null }))).toContain('enclave_key')
+  expect(await refusalOf(withAll({ claim: null }))).toContain('enclave_missing')
+  expect(await refusalOf(withAll({ collateral: null }))).toContain('had not been able to fetch Intel’s collateral')
+  const publish = (changed: typeof evidence) =>
+    loadContent(
+      { store, collectEvidence: async () => changed, loadQuoteVerifier: loadCachingVerifier },
+      { kind: 'evidence', subject: run.id, deploymentId: deployment.id, version: 1 },
+    )
+  await expect(publish(withAll({ collateral: null }))).rejects.toMatchObject({ code: 'enclave_quorum', retry: true })
+  await expect(publish(withAll({ claim: enclaves[1]?.claim ?? null }))).rejects.toMatchObject({ code: 'enclave_quorum' })
+  const signsAll = (operator: string) => evidence.attestations.filter(({ worker }) => worker === operator).length > evidence.reports.length
+  const quorum: string[] = enclaves
+    .map(({ operator }) => operator)
+    .filter(signsAll)
+    .slice(0, 3)
+  const onlyQuorum = withChanged((operator) => !quorum.includes(operator), { claim: null, collateral: null })
+  expect([await refusalOf(onlyQuorum), (await publish(onlyQuorum)).content.kind]).toEqual([undefined, 'evidence'])
 
   await deploy(...terms)
   expect(printed.slice(-3).join()).toContain('--seal needs --enclave FILE')
@@ -138,12 +154,33 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   expect((await deploy('--dry-run')).fault).toMatchObject({ code: 'enclave_key', message: expect.stringContaining('3 of 4') })
   swapped = undefined
   trust.mockReturnValue((...args) => ({ ...verifyQuote(...args), status: 'OutOfDate' }))
-  expect((await deploy('--dry-run', ...policy)).fault).toMatchObject({ code: 'enclave_outdated' })
+  expect((await deploy('--dry-run', ...policy)).fault).toMatchObject({
+    code: 'enclave_outdated',
+    remedy: expect.stringMatching(/^Keep the old nodes running.*all outdated operators in one version/),
+  })
   expect(await verifyRun(evidence)).toMatchObject({
     ok: true,
+    caveats: expect.arrayContaining([EXPERIMENTAL_NOTE]),
     checks: expect.arrayContaining([expect.objectContaining({ detail: expect.stringContaining('NOT up to date') })]),
   })
   expect((await deploy('--dry-run', '--enclave', 'off')).changes).toContainEqual(
     expect.objectContaining({ subject: 'enclaves', after: null }),
   )
+  trust.mockReturnValue(verifyQuote)
+
+  const otherKey = save('other.key', randomBytes(32).toString('hex'))
+  await main(['deployments', 'replace-owner', deployment.id, '--key-file', otherKey, '--from', file, '--out', `${file}.out`, '--json'])
+  expect(printed.slice(-3).join()).toContain('nobody can run “phat node tell”')
+
+  // An approver has no token, and checks the proposed policy instead of the running one.
+  await deploy('--approver', (await readKey({ 'key-file': otherKey })).address, '--approvals', '1')
+  const wider = save('wider.json', { ...TEST_POLICY, programs: [...TEST_POLICY.programs, ...TEST_POLICY.systems] })
+  const { proposal } = await deploy('--enclave', wider)
+  async function review() {
+    await main(['approve', `${api.url}${new URL(proposal.url).pathname}`])
+    return printed.slice(-2).join()
+  }
+  expect(await review()).toMatch(/quotes, verified on this machine:\n {2}Program 0xabab/)
+  swapped = (await claims())[0]
+  expect(await review()).toMatch(/WARNING: The proposed operators are NOT shown.* B \(0x\w+\), enclave_key/)
 })

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 
 const quoteFileSchema = z.looseObject({ quote: z.string(), format: z.undefined().optional() })
+const operatorFileSchema = z.looseObject({ enclave: quoteFileSchema, format: quoteFileSchema.shape.format })
 
 /** A file with a quote, whose other fields are not parsed yet. */
 export type QuoteFile = z.output<typeof quoteFileSchema>
@@ -17,6 +18,14 @@ export function findBareQuote(bytes: Uint8Array): QuoteFile | undefined {
   return quote === undefined ? undefined : { quote }
 }
 
-/** Returns the quote in JSON: an object with the field `quote`, or the API’s description of an operator, which has one under `enclave`. */
-export const findQuote = (json: unknown): QuoteFile | undefined =>
-  quoteFileSchema.safeParse(json).data ?? z.object({ enclave: quoteFileSchema }).safeParse(json).data?.enclave
+/**
+ * Returns the quote in JSON: an object with the field `quote`, or the API’s description of an operator, which has one under `enclave`. A
+ * file with a `format` claims to be something else, such as evidence, so it is never a quote.
+ */
+export function findQuote(json: unknown): QuoteFile | undefined {
+  const flat = quoteFileSchema.safeParse(json).data
+  const operator = flat ? undefined : operatorFileSchema.safeParse(json).data
+  if (!operator) return flat
+  const { enclave, address = enclave.address, appCompose = enclave.appCompose } = operator
+  return { ...enclave, address, appCompose }
+}

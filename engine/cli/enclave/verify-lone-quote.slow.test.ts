@@ -24,7 +24,7 @@ async function print(...args: string[]) {
 }
 
 async function verify(...args: string[]) {
-  const { exit, text } = await print(...args, '--json')
+  const { exit, text } = await print('--quote', ...args, '--json')
   return { exit, ...JSON.parse(text) }
 }
 
@@ -61,9 +61,9 @@ test('each published quote gives the result in its README', async () => {
 
 test('expired collateral is refused with the time at which it was valid, and the printed policy can be used as it is', async () => {
   vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2027, 0, 1))
-  const expired = await print(samplePath('dstack-march'))
+  const expired = await print('--quote', samplePath('dstack-march'))
   expect(expired).toEqual({ exit: 1, text: expect.stringMatching(/^DIFF {2}enclave_collateral_expired.*The quote is unverified/s) })
-  const { exit, text } = await print(samplePath('dstack-march'), '--time', /--time (\S+)\./.exec(expired.text)?.[1] ?? '')
+  const { exit, text } = await print('--quote', samplePath('dstack-march'), '--time', /--time (\S+)\./.exec(expired.text)?.[1] ?? '')
   expect([exit, enclavePolicySchema.safeParse(JSON.parse(text.slice(text.indexOf('{')))).success]).toEqual([0, true])
 })
 
@@ -71,6 +71,33 @@ test('the log of another boot gives no policy', async () => {
   const file = save(JSON.stringify({ ...rawSample('dstack-march'), eventLog: rawSample('dstack-august').eventLog }))
   const verdict = await verify(file, ...timeOf('dstack-march'))
   expect([verdict.exit, verdict.checks[1].code, verdict.policy]).toEqual([1, 'enclave_log', undefined])
+})
+
+test('a quote never passes as evidence, and a file with a format is never read as a quote', async () => {
+  const unflagged = await print(samplePath('tdx'), ...timeOf('tdx'))
+  expect(unflagged).toEqual({ exit: 1, text: expect.stringMatching(/UpToDate.*mrtd.*no evidence of a run.*add --quote\.$/s) })
+  expect(JSON.parse((await print(samplePath('tdx'), ...timeOf('tdx'), '--json')).text).ok).toBe(false)
+  for (const fields of [rawSample('tdx'), { enclave: rawSample('tdx') }]) {
+    const forged = save(JSON.stringify({ format: 'phat.evidence/3', ...fields }))
+    expect(await print(forged)).toEqual({ exit: 1, text: expect.not.stringContaining('Intel') })
+    await expect(print('--quote', forged)).rejects.toThrow('is not a quote')
+  }
+})
+
+test('a file’s address, sealing key and appCompose must match its quote', async () => {
+  const failedCodes = async (file: object) => {
+    const { checks, policy } = await verify(save(JSON.stringify(file)), ...timeOf('dstack-march'))
+    expect(policy).toBeUndefined()
+    return checks.flatMap(({ code }: { code?: string }) => code ?? [])
+  }
+  const address = `0x${'1a'.repeat(20)}` as const
+  const own = createTestVendor(Date.now()).claim(address)
+  const march = rawSample('dstack-march')
+  expect(await failedCodes({ address, enclave: own })).toEqual(['enclave_collateral'])
+  expect(await failedCodes({ address, enclave: { ...march, sealingKey: own.sealingKey } })).toEqual(['enclave_key'])
+  expect(await failedCodes({ address, enclave: march })).toEqual(['enclave_key'])
+  expect(await failedCodes({ ...march, appCompose: '{}' })).toEqual(['enclave_program'])
+  expect(await failedCodes({ ...march, eventLog: undefined })).toEqual(['enclave_program'])
 })
 
 test('a bare quote is verified with the collateral of a service', async () => {
@@ -86,7 +113,7 @@ test('a bare quote is verified with the collateral of a service', async () => {
 })
 
 test('the built command verifies Intel’s quotes, and refuses the test vendor’s', () => {
-  const phat = (...args: string[]) => spawnSync(process.execPath, ['phat.mjs', 'verify', ...args], { encoding: 'utf8' })
+  const phat = (...args: string[]) => spawnSync(process.execPath, ['phat.mjs', 'verify', '--quote', ...args], { encoding: 'utf8' })
   expect(phat(samplePath('tdx'), ...timeOf('tdx'))).toMatchObject({ status: 0, stdout: expect.stringContaining('UpToDate') })
   const vendor = createTestVendor(Date.now())
   const refused = phat(save(JSON.stringify({ ...vendor.claim('0x01'), collateral: vendor.collateral })))

@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
-import type { Hex } from '../../../bricks/kit/chains/hex'
+import { type Hex, hexSchema } from '../../../bricks/kit/chains/hex'
 import { INTEL_PCS_URL } from '../../adapters/intel/fetch-collateral'
 import { createQuoteVerifier, issuedMsOf, readUnverified } from '../../adapters/intel/verify-quote'
 import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
@@ -12,14 +13,22 @@ import {
   systemOf,
   type VerifiedQuote,
 } from '../../protocol/enclave/check-enclave'
-import { type Collateral, collateralSchema, quoteSchema, type RuntimeEvent, runtimeEventsSchema } from '../../protocol/enclave/claim'
+import {
+  type Collateral,
+  collateralSchema,
+  enclaveClaimSchema,
+  quoteSchema,
+  type RuntimeEvent,
+  reportDataOf,
+  runtimeEventsSchema,
+} from '../../protocol/enclave/claim'
 import { type Boot, readBoot, runtimeEventsOf } from '../../protocol/enclave/event-log'
 import { UsageError } from '../command'
 import { openCollateral } from './collateral-source'
 import type { QuoteFile } from './find-quote'
 
 interface QuoteCheck {
-  id: 'quote' | 'log'
+  id: keyof typeof TITLES
   title: string
   ok: boolean
   detail: string
@@ -36,10 +45,25 @@ export interface QuoteVerdict {
   notes: string[]
 }
 
-const TITLES = { quote: 'Intel’s signatures cover the quote', log: 'The event log leads to the quote’s RTMR3' }
+const TITLES = {
+  quote: 'Intel’s signatures cover the quote',
+  log: 'The event log leads to the quote’s RTMR3',
+  key: 'The quote is for the file’s address and sealing key',
+  program: 'The file’s appCompose is the measured program',
+  format: 'The file is valid evidence',
+}
+
+const NO_EVIDENCE = 'The file is a quote, which is no evidence of a run. To accept a quote, add --quote.'
+
+/** The options of `phat verify` for a quote. Without `quote`, the verdict is never ok, because scripts take that for valid evidence. */
+export interface QuoteOptions {
+  quote?: boolean
+  collateral?: string[]
+  time?: string
+}
 
 /** Verifies a quote at `time`, or by this machine’s clock. The file never chooses the time. @throws {UsageError} */
-export async function verifyLoneQuote(file: QuoteFile, options: { collateral?: string[]; time?: string }): Promise<QuoteVerdict> {
+export async function verifyLoneQuote(file: QuoteFile, options: QuoteOptions): Promise<QuoteVerdict> {
   const atMs = options.time === undefined ? Date.now() : parseTime(options.time)
   const source = options.collateral && (await openCollateral(options.collateral))
   const checks: QuoteCheck[] = []
@@ -65,8 +89,12 @@ export async function verifyLoneQuote(file: QuoteFile, options: { collateral?: s
   const tdx = measurements?.kind === 'tdx' ? measurements : undefined
   const hasLog = (file.eventLog ?? file.event_log ?? file.events) !== undefined
   const boot = tdx && hasLog ? await check('log', () => replay(eventsIn(file), tdx.rtmr3)) : undefined
+  if (measurements && file.address !== undefined) await check('key', () => [true, compareKeys(file, measurements)])
+  if (measurements && file.appCompose !== undefined) await check('program', () => [true, compareProgram(file, boot)])
+  if (!options.quote) checks.push({ id: 'format', title: TITLES.format, ok: false, detail: NO_EVIDENCE })
+  const ok = checks.every((one) => one.ok)
   const system = tdx && systemOf(tdx)
-  const policy = verified && boot && system && { programs: [boot.program], systems: [system], keyProvider: boot.keyProvider }
+  const policy = ok && boot && system && { programs: [boot.program], systems: [system], keyProvider: boot.keyProvider }
   const notes = [
     !verified && measurements && 'The quote is unverified, so anyone could have written these measurements.',
     verified && verified.status !== 'UpToDate' && `phat deploy refuses this machine, because its status is ${verified.status}.`,
@@ -77,7 +105,7 @@ export async function verifyLoneQuote(file: QuoteFile, options: { collateral?: s
     policy && EXPERIMENTAL_NOTE,
   ].filter((note) => typeof note === 'string')
   return {
-    ok: checks.every(({ ok }) => ok),
+    ok,
     checks,
     quote: { ...verified, ...(measurements && { measurements: { ...measurements, ...(system && { system }), ...boot } }) },
     ...(policy && { policy }),
@@ -86,6 +114,28 @@ export async function verifyLoneQuote(file: QuoteFile, options: { collateral?: s
 }
 
 const replay = (events: readonly RuntimeEvent[], rtmr3: Hex): [Boot, string] => [readBoot(events, rtmr3), `${events.length} events`]
+
+const keysSchema = z.object({ address: z.string().toLowerCase().pipe(hexSchema(20)), sealingKey: enclaveClaimSchema.shape.sealingKey })
+
+function compareKeys(file: QuoteFile, { reportData }: Measurements): Hex {
+  const keys = keysSchema.safeParse(file).data
+  if (keys && reportDataOf(keys.address, keys.sealingKey) === reportData) return keys.address
+  const problem = keys ? 'The quote is for another node or another sealing key.' : 'The file lacks a valid address or sealingKey.'
+  throw new Fault('enclave_key', problem, { remedy: 'Use the unchanged description of the operator, and compare it with its node’s log.' })
+}
+
+function compareProgram({ appCompose }: QuoteFile, boot: Boot | undefined): string {
+  const hash = typeof appCompose === 'string' && `0x${createHash('sha256').update(appCompose).digest('hex')}`
+  if (hash === boot?.program) return hash
+  const problem = !hash
+    ? 'is not text'
+    : boot
+      ? `has the hash ${hash}, but the machine ran ${boot.program}`
+      : 'has no valid event log to confirm it'
+  throw new Fault('enclave_program', `The file’s appCompose ${problem}.`, {
+    remedy: 'Do not rely on it. Ask for the exact text of the machine’s app-compose.json, and for its event log.',
+  })
+}
 
 function parseTime(text: string): number {
   if (z.union([z.iso.date(), z.iso.datetime({ offset: true })]).safeParse(text).success) return Date.parse(text)
@@ -131,9 +181,12 @@ export function quoteLines({ checks, quote: { measurements }, policy, notes }: Q
   const { keyProvider, ...values } = measurements ?? {}
   const rows = Object.entries({ ...values, ...(keyProvider && { keyProvider: `${keyProvider.name} ${keyProvider.id}` }) })
   return [
-    ...checks.map(({ ok, title, detail, code }) => (ok ? `ok    ${title}: ${detail}` : `DIFF  ${code}: ${detail}`)),
+    ...checks
+      .filter(({ id }) => id !== 'format')
+      .map(({ ok, title, detail, code }) => (ok ? `ok    ${title}: ${detail}` : `DIFF  ${code}: ${detail}`)),
     ...rows.map(([name, value]) => `      ${name.padEnd(12)}${value}`),
     ...notes.map((note) => `note  ${note}`),
+    ...checks.filter(({ id }) => id === 'format').map(({ title, detail }) => `DIFF  ${title}: ${detail}`),
     ...(policy ? ['', 'A policy for “phat deploy --enclave FILE” to start from:', ...JSON.stringify(policy, null, 2).split('\n')] : []),
   ]
 }

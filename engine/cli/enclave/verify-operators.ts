@@ -6,7 +6,6 @@ import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
 import { checkEnclave, describeRating, EXPERIMENTAL_NOTE, KEY_PROVIDER_NOTES } from '../../protocol/enclave/check-enclave'
 import { enclaveClaimSchema } from '../../protocol/enclave/claim'
 import type { Recipient } from '../../protocol/sealing/sealing-key'
-import type { Client } from '../../sdk/client'
 import { openCollateral } from './collateral-source'
 
 /** An operator whose quote meets the policy. `sealingKey` is the key inside that quote. */
@@ -27,7 +26,7 @@ export interface EnclaveCheck {
  * @throws {Fault} with the code of the first operator that fails, and a message that names all of them.
  */
 export async function verifyOperators(
-  client: Pick<Client, 'readOperator'>,
+  claimOf: (address: Operator['address']) => unknown,
   operators: readonly Operator[],
   policy: EnclavePolicy,
   collateral: readonly string[] = [collateralUrlFromEnv(process.env)],
@@ -36,7 +35,7 @@ export async function verifyOperators(
   const verifyQuote = createQuoteVerifier()
 
   async function verify(operator: Operator): Promise<AttestedOperator> {
-    const claim = enclaveClaimSchema.safeParse((await client.readOperator({ params: { address: operator.address } })).enclave).data
+    const claim = enclaveClaimSchema.safeParse(await claimOf(operator.address)).data
     if (!claim)
       throw new Fault('enclave_missing', 'Its node has reported no quote.', {
         remedy: 'Name only operators that start their nodes with --enclave, and wait until those have connected.',
@@ -45,7 +44,8 @@ export async function verifyOperators(
     const program = checkEnclave(verified, operator.address, claim, policy)
     if (verified.status !== 'UpToDate')
       throw new Fault('enclave_outdated', `Intel rated its machine ${describeRating(verified)}.`, {
-        remedy: 'Have operators update one machine at a time, because an update can lose a node’s key. Rotate sealed secrets afterwards.',
+        remedy:
+          'Keep the old nodes running, because an update can lose a node’s key. Have new nodes started on updated machines, and replace all outdated operators in one version. Rotate sealed secrets in that version.',
       })
     return { ...operator, sealingKey: claim.sealingKey, program, rating: describeRating(verified) }
   }
@@ -60,7 +60,8 @@ export async function verifyOperators(
       failures.push({ fault, text: `${operator.name} (${operator.address}), ${fault.code}: ${fault.message}` })
     }
   if (failures[0]) {
-    const { code, remedy, retry } = failures[0].fault
+    const { code, retry } = failures[0].fault
+    const remedy = [...new Set(failures.map(({ fault }) => fault.remedy))].join(' ')
     const count = `The enclave policy could not be confirmed for ${failures.length} of ${operators.length} operators.`
     throw new Fault(code, [count, ...failures.map(({ text }) => text)].join(' '), { remedy, retry })
   }

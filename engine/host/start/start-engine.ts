@@ -32,6 +32,7 @@ import { stallSubjectsOf } from './chains/stall-subjects'
 import { importChainFiles, type KnownChains } from './chains/stored-chains'
 import { checkInstallation, dropMismatchedChains } from './check-installation'
 import { startCollateralLoop } from './collateral-loop'
+import { loadCachingVerifier } from './load-verifier'
 import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
 import { isHostLimited, watchOverload } from './overload'
@@ -166,6 +167,7 @@ export async function startEngine(
     const publishing = startPublishLoop({
       ...{ store, clock, log, secrets: vault.secrets, uploader: createUploader(http, clock.nowMs) },
       collectEvidence: (run) => collectEvidence(cases, run),
+      loadQuoteVerifier: loadCachingVerifier,
       uploadInThread: (job, signal) =>
         callInThread(
           { entry: program('upload'), settings: { allow, turns, hostRate: hostRateOf(settings.requestsPerHost) }, signal },

@@ -1,7 +1,9 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { PublicationSubject, Store } from '../../adapters/prisma/store'
+import type { VerifyQuote } from '../../protocol/enclave/check-enclave'
 import type { Evidence } from '../../protocol/record/evidence'
+import { judgeQuotes, policyIn } from '../../protocol/record/evidence-quotes'
 import { MAX_DOCUMENT_BYTES, tooLarge, type UploadJob } from './upload-job'
 
 /** The dependencies for loading what is published. */
@@ -9,6 +11,7 @@ export interface ContentDeps {
   store: Pick<Store, 'run' | 'version' | 'recordingBytes'>
   /** Loads a run’s evidence, without computing its content hash. */
   collectEvidence(run: Hex): Promise<Evidence>
+  loadQuoteVerifier(): Promise<VerifyQuote>
 }
 
 /** A bundle or evidence with its approximate size. An unchanged subject always gives the same content. */
@@ -38,14 +41,16 @@ export async function loadContent(deps: ContentDeps, publication: PublicationSub
   return { content: { kind: 'bundle', id, text }, bytes: text.length, runEndedMs: null }
 }
 
-async function loadEvidence({ store, collectEvidence }: ContentDeps, id: Hex): Promise<LoadedContent> {
+async function loadEvidence({ store, collectEvidence, loadQuoteVerifier }: ContentDeps, id: Hex): Promise<LoadedContent> {
   const before = await store.run(id)
   if (before?.endedMs === null) throw runNotEnded()
   const bytes = await checkEvidenceSize(store, id)
   const evidence = await collectEvidence(id)
-  // A publication cannot be replaced, and this file would not verify.
-  if ('enclaves' in evidence && evidence.enclaves?.some(({ collateral }) => !collateral))
-    throw new Fault('enclave_collateral', 'A node’s quote, or Intel’s collateral for it, has not been fetched yet.', {
+  // A publication cannot be replaced, so a file whose quotes would not verify is held back.
+  const policy = policyIn(evidence)
+  const quotes = policy && judgeQuotes(evidence, policy, await loadQuoteVerifier())
+  if (quotes && !quotes.ok)
+    throw new Fault('enclave_quorum', `Too few nodes have quotes that meet the enclave policy: ${quotes.summary}`, {
       remedy: 'Wait for the retry. If that does not help, read the engine’s log, and check PHAT_COLLATERAL_URL.',
       retry: true,
     })

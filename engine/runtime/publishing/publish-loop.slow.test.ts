@@ -9,6 +9,7 @@ import { createStore, type Store } from '../../adapters/prisma/store'
 import { secretsOf } from '../../adapters/vault'
 import { rotate } from '../../cli/commands/secrets'
 import { ssrfExemptionFor } from '../../host/start/allowed-addresses'
+import { loadQuoteVerifier } from '../../host/start/load-verifier'
 import { type Engine, openEngine } from '../../server'
 import { contentId } from '../../workflow/bundle/make-bundle'
 import {
@@ -79,6 +80,7 @@ async function startLoop(change: Partial<PublishLoopDeps> = {}) {
     secrets,
     log: (line) => logged.push(line),
     collectEvidence: engine.getEvidence,
+    loadQuoteVerifier,
     ...change,
   })
   const stop = () => loop.stop().then(() => http.close())

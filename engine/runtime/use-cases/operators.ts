@@ -39,6 +39,8 @@ export interface OperatorCases {
   pool(): Promise<PoolSnapshot | null>
   /** @throws {Fault} `operator_unknown`. */
   readOperator(address: Hex): Promise<OperatorDetail>
+  /** Returns the newest quote of each of these operators that has reported one, unverified. */
+  newestEnclaveClaims(addresses: readonly Hex[]): Promise<Record<Hex, EnclaveClaim>>
   /** Lets an operator’s node connect, or renames the operator. @throws {Fault} `bad_request`, `name_taken`. */
   addOperator(operator: Operator): Promise<OperatorView>
   /** Removes an operator, and returns it. @throws {Fault} `operator_unknown`, `operator_in_use`. */
@@ -85,15 +87,16 @@ export function manageOperators({ store, clock }: OperatorDeps): ManagedOperator
       const operator = await find(address)
       const [days, deployments] = await Promise.all([store.operatorUptime(address), store.operatorDeployments(address, MAX_DEPLOYMENTS)])
       const ids = deployments.map(({ id }) => id)
-      const [newest] = await store.enclaveClaims([address], Number.MAX_SAFE_INTEGER)
+      const { [address]: enclave } = await store.newestEnclaveClaims([address])
       return {
         ...viewOf(operator),
-        ...(newest?.claim && { enclave: newest.claim }),
+        ...(enclave && { enclave }),
         uptime: operatorUptime(operator, days, clock.nowMs()),
         runs: await store.operatorRuns(address, ids, MAX_COUNTED_RUNS),
         deployments: deployments.filter(({ isLive }) => isLive).map(({ id, name }) => ({ id, name })),
       }
     },
+    newestEnclaveClaims: (addresses) => store.newestEnclaveClaims(addresses),
     async addOperator(input) {
       const { name, address } = parseOperator(input)
       const sameNameOperator = (await store.operators()).find(

@@ -1,3 +1,4 @@
+import { quoteLimits } from '../../analysis/dry-run/verify/quotes'
 import { replayEvidence } from '../../analysis/dry-run/verify-evidence'
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { loadQuoteVerifier } from '../../host/start/load-verifier'
@@ -7,11 +8,13 @@ import type { VerifyResult } from '../results'
 export async function verifyRun(evidence: unknown): Promise<VerifyResult> {
   const { ok, checks, replay, releases, warnings, needsUpgrade } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
   const { end, reason = '' } = replay?.evidence.run ?? {}
+  const caveats = replay ? quoteLimits(replay.evidence, true) : []
   return {
     ok,
     checks,
     ...(releases && { releases }),
     ...(warnings && { warnings }),
+    ...(caveats.length > 0 && { caveats }),
     ...(needsUpgrade && { needsUpgrade }),
     ...((end === 'failed' || end === 'partly_settled') && { failure: { end, reason } }),
   }

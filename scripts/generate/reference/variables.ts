@@ -69,7 +69,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       '127.0.0.1',
     ],
     PHAT_COLLATERAL_URL: [
-      'The service from which the engine and `phat deploy` fetch Intel’s collateral for [nodes in enclaves](nodes.md#run-nodes-in-enclaves), such as a PCCS. It is contacted only for the quotes of such nodes.',
+      'The service from which the engine, `phat deploy` and `phat approve` fetch Intel’s collateral for [nodes in enclaves](nodes.md#run-nodes-in-enclaves), such as a PCCS. It is contacted only for the quotes of nodes that an enclave policy applies to.',
       `\`${INTEL_PCS_URL}\``,
     ],
     PHAT_POOL: [

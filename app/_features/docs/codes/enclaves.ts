@@ -17,7 +17,7 @@ export const enclaveCodes: CodeGroup = {
     enclave_collateral: {
       title: 'Intel’s collateral is not available',
       cause:
-        'A quote is verified with collateral, which is Intel’s signed revocation lists and ratings. It could not be fetched, is malformed or for another processor, or was issued after the time of the check.',
+        'A quote is verified with collateral, which is Intel’s signed revocation lists and ratings. It could not be fetched, is malformed or for another processor, was issued after the time of the check, or has parts that were never valid together.',
       remedy: 'Try again later, and check this machine’s clock. Set PHAT_COLLATERAL_URL to another service, or pass --collateral.',
     },
     enclave_collateral_expired: {
@@ -33,12 +33,14 @@ export const enclaveCodes: CodeGroup = {
     enclave_revoked: {
       title: 'Intel does not rate the machine',
       cause: 'Intel has revoked the machine, or its firmware is below every level that Intel lists.',
-      remedy: 'Update the firmware, or use another machine. Rotate any secret that was sealed to this node.',
+      remedy:
+        'Keep the old node running, because an update can lose its key. Start a new node on an updated machine, replace all affected operators in one version, and rotate sealed secrets.',
     },
     enclave_outdated: {
       title: 'Intel does not rate the machine as up to date',
       cause: 'The machine’s status is not UpToDate. That blocks new versions and new seals, but stops no running deployment.',
-      remedy: 'Have operators update one machine at a time, because an update can lose a node’s key. Rotate sealed secrets afterwards.',
+      remedy:
+        'Keep the old nodes running, because an update can lose a node’s key. Have new nodes started on updated machines, and replace all outdated operators in one version. Rotate sealed secrets in that version.',
     },
     enclave_log: {
       title: 'The event log is invalid',
@@ -52,7 +54,8 @@ export const enclaveCodes: CodeGroup = {
     },
     enclave_program: {
       title: 'The program is not in the policy',
-      cause: 'The SHA-256 hash of the node’s app-compose.json is not among the policy’s programs.',
+      cause:
+        'The SHA-256 hash of the node’s app-compose.json is not among the policy’s programs. For a single quote, the file’s appCompose is not the program that was measured.',
       remedy: REPRODUCE,
     },
     enclave_system: {
@@ -69,6 +72,12 @@ export const enclaveCodes: CodeGroup = {
       title: 'The node does not run in an enclave',
       cause: 'The deployment’s terms have an enclave policy, but this operator’s node has reported no quote.',
       remedy: 'Name only operators that start their nodes with --enclave, or remove the policy with phat deploy --enclave off.',
+    },
+    enclave_quorum: {
+      title: 'Too few signers are shown to run in enclaves',
+      cause:
+        'Evidence is published only if a quorum of each report’s signers has quotes that meet the policy. The message names the others. Usually, Intel’s collateral has not been fetched yet.',
+      remedy: 'Wait for the retry. If that does not help, read the engine’s log, and check PHAT_COLLATERAL_URL.',
     },
     enclave_agent: {
       title: 'The guest agent gave no quote',

@@ -5,6 +5,7 @@ import { type Approval, approvalSchema } from '../../../protocol/deploy/act'
 import { approvalMessage, isApproval } from '../../../protocol/deploy/approvers/approval'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { addressOf } from '../../../protocol/deploy/owner-key'
+import { checkProposedQuotes } from '../../approving/check-proposed-quotes'
 import { listWarnings, reviewLines } from '../../approving/print-review'
 import { isLink } from '../../approving/proposal-link'
 import { openProposal, type ProposalState } from '../../approving/proposal-source'
@@ -19,6 +20,7 @@ const OPTIONS = {
   ...KEY_OPTIONS,
   key: { type: 'string' },
   signature: { type: 'string' },
+  collateral: { type: 'string', multiple: true },
   text: { type: 'boolean', default: false },
   yes: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
@@ -32,6 +34,7 @@ phat approve LINK|FILE --key ADDRESS --signature HEX [--yes]
 
 Shows what a proposal changes, and signs it as one of the deployment’s approvers after asking you. Without a key, it only shows the proposal.
 It verifies the owner’s signature and both versions, and computes their differences on this machine. Only the rehearsal and the status come from the installation.
+If the proposed version has an enclave policy, it verifies the proposed operators’ quotes as phat deploy does, and warns if one fails.
 The approval that reaches the required number applies the action. For a transfer, the owner then runs phat recover again.
 FILE comes from phat deployments replace-owner --out. Your approval is added to the file, so pass it from one approver to the next.
 
@@ -41,6 +44,7 @@ FILE comes from phat deployments replace-owner --out. Your approval is added to 
   --text                print only the text to sign, for a hardware wallet or another program
   --key ADDRESS         the approver that signed that text
   --signature HEX       its signature, from Ethereum’s personal_sign or a Polkadot wallet’s signRaw
+  --collateral FILE|URL Intel’s collateral for those quotes (default: PHAT_COLLATERAL_URL, or Intel)
   --yes                 do not ask; required without a terminal
   --json                print {ok, signed, differences, warnings, approvals, threshold, status, problem, result}
 
@@ -66,20 +70,25 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
     const review = await reviewProposal(source.content)
     const { act, approvers } = review
     const text = approvalMessage(act)
-    const report = (state: ProposalState | undefined, approvals: readonly Approval[], ok = true) => {
-      const { status = approvals.length < approvers.threshold ? 'pending' : 'approved', problem = null, result = null } = state ?? {}
-      const facts = { signed: source.content.signed, differences: review.differences, warnings: listWarnings(review) }
-      const keys = approvals.map(({ key }) => addressOf(key))
-      if (json) console.log(JSON.stringify({ ok, ...facts, approvals: keys, threshold: approvers.threshold, status, problem, result }))
-      console[json ? 'error' : 'log'](oneLine(describeState({ status, problem, result }, review, approvals.length, input)))
-      return ok ? EXIT.ok : EXIT.refused
-    }
     if (values.text) {
       checkOpen(source.state, review)
       console.log(text)
       return EXIT.ok
     }
-    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal), ''].join('\n'))
+    const quotes = await checkProposedQuotes(review, source, values.collateral)
+    const report = (state: ProposalState | undefined, approvals: readonly Approval[], ok = true) => {
+      const { status = approvals.length < approvers.threshold ? 'pending' : 'approved', problem = null, result = null } = state ?? {}
+      const facts = {
+        signed: source.content.signed,
+        differences: review.differences,
+        warnings: [...listWarnings(review), ...quotes.warnings],
+      }
+      const keys = approvals.map(({ key }) => addressOf(key))
+      if (json) console.log(JSON.stringify({ ok, ...facts, approvals: keys, threshold: approvers.threshold, status, problem, result }))
+      console[json ? 'error' : 'log'](oneLine(describeState({ status, problem, result }, review, approvals.length, input)))
+      return ok ? EXIT.ok : EXIT.refused
+    }
+    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal, quotes), ''].join('\n'))
     const key = signer?.owner ?? given?.key
     if (!key) return report(source.state, review.approvals)
 
