@@ -2,6 +2,7 @@ import { type Hex, hexToBytes } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { signerOf } from '../../adapters/vault/keys'
+import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { readProxies } from '../../protocol/polkadot/account-state'
 import { accountOfKey, blake2b256, multisigAccount } from '../../protocol/polkadot/accounts'
 import { CONTROLLER_DELAY_BLOCKS } from '../../protocol/polkadot/dialect'
@@ -10,7 +11,8 @@ import { ERA_BLOCKS } from '../../protocol/polkadot/extrinsic'
 import { holdersOf } from '../../protocol/polkadot/proxies'
 import { transferCall } from '../../protocol/polkadot/step-call'
 import { epochMs } from '../../protocol/schedule/due'
-import { bundleOf, feedGraph, termsOf } from '../testing/installation.fixture'
+import { approvedBy, TWO_OF_THREE } from '../testing/approvers.fixture'
+import { bundleOf, createOwner, feedGraph, termsOf } from '../testing/installation.fixture'
 import { minerOf, testKey } from '../testing/saved-chain.fixture'
 import { keysOf } from './committees'
 import { accountOf, CHAIN, controller, openSubstrateLab, RELAYER, type SubstrateLab, substrateTerms, TOKEN } from './substrate.fixture'
@@ -23,11 +25,15 @@ describe('the life of a deployment’s account', { timeout: 240_000 }, () => {
   const holders = async () => holdersOf(await readProxies(lab.chain, address, await lab.head()))
   const total = async () => lab.balance(address).then(({ free, reserved }) => free + reserved)
 
-  /** Signs an action that has not expired by the engine’s clock, which these tests move. */
-  function act(action: 'run' | 'close') {
-    const { owner, clock, engine } = lab.installation
-    return engine.act(owner.sign({ ...owner.act(action, deployment).act, expiryMs: clock.nowMs() + 600_000 }))
+  /** Signs an action that has not expired by the engine’s clock, which these tests move. Any approvers approve it. */
+  async function sign(fields: object, signer = lab.installation.owner) {
+    const { clock, engine } = lab.installation
+    const [{ nextNonce: nonce }, { keyChanges }] = [await engine.owner(signer.key), await engine.upgradeBase(deployment)]
+    const signed = signer.sign({ ...signer.act('run', deployment).act, nonce, expiryMs: clock.nowMs() + 600_000, ...fields })
+    return keyChanges ? approvedBy(signed, 'A', 'B') : signed
   }
+
+  const act = async (action: 'run' | 'close') => lab.installation.engine.act(await sign({ action }))
 
   async function settle(price: number) {
     lab.installation.setPrice(String(price))
@@ -66,7 +72,11 @@ describe('the life of a deployment’s account', { timeout: 240_000 }, () => {
     const bundle = bundleOf(graph)
     const terms = { ...termsOf(bundle, 2), ...substrateTerms(graph), chains: { [CHAIN]: { controller: accountOf(successor) } } }
     expect((await holders())?.controller).toBe(accountOf(controller))
-    await engine.deploy({ signed: owner.upgrade(deployment, terms), bundleText: bundle.text, name: graph.name })
+    await engine.deploy({
+      signed: await sign({ action: 'upgrade', text: { version: 3, name: graph.name, address: owner.key }, terms }),
+      bundleText: bundle.text,
+      name: graph.name,
+    })
     await lab.until(async () => (await lab.account(deployment)).version === 2)
     const { committee } = await lab.account(deployment)
     expect(committee.members).toHaveLength(2)
@@ -121,6 +131,29 @@ describe('the life of a deployment’s account', { timeout: 240_000 }, () => {
     await recover(await change('add_proxy'))
     expect((await lab.ended(run)).run.status).toBe('settled')
     expect(await lab.feed(deployment)).toBe(5)
+  })
+
+  test('a delivery in progress completes although approvers are added and the owner is replaced', async () => {
+    const { engine, source } = lab.installation
+    const graph = feedGraph(source.origin)
+    async function upgrade(signer) {
+      const base = await engine.upgradeBase(deployment)
+      const terms = { ...base.signedAct.act.terms, approvers: TWO_OF_THREE }
+      const fields = upgradeFieldsOf(base, await engine.owner(signer.key), terms)
+      const signed = await sign(
+        { action: 'upgrade', text: { version: 3, name: graph.name, address: signer.key }, terms, ...fields },
+        signer,
+      )
+      await engine.deploy({ signed, bundleText: bundleOf(graph).text, name: graph.name })
+    }
+    lab.installation.setPrice('6')
+    const { run } = await act('run')
+    await lab.until(async () => (await lab.store.run(run))?.status === 'settling', { builds: false })
+    await upgrade(lab.installation.owner)
+    lab.installation.owner = createOwner((await engine.instance()).id, 'new owner')
+    await upgrade(lab.installation.owner)
+    expect([(await lab.ended(run)).run.status, await lab.feed(deployment)]).toEqual(['settled', 6])
+    await settle(5)
   })
 
   test('closing leaves only the controller, who takes the funds out after its delay', async () => {

@@ -88,11 +88,16 @@ test.each([
 test('Polkadot and Ethereum wallets can approve', async () => {
   const secret = sr25519.secretFromSeed(seed)
   const key = wallet.address.toLowerCase()
+  const personal = await wallet.signMessage({ message: text })
   const approvals = [
     { key: bytesToHex(sr25519.getPublicKey(secret)), signature: bytesToHex(sr25519.sign(secret, textBytes(text))) },
     { key: bytesToHex(ed25519.getPublicKey(seed)), signature: bytesToHex(ed25519.sign(textBytes(text), seed)) },
     { key, signature: await wallet.sign({ hash: keccak256(textBytes(text)) }) },
-    { key, signature: await wallet.signMessage({ message: text }) },
+    { key, signature: personal },
+    // Ledger returns 0 or 1 instead of 27 or 28 (MetaMask/metamask-extension#10850).
+    { key, signature: personal.replace(/1b$/, '00').replace(/1c$/, '01') },
+    // Vultisig prefixes the key’s type (vultisig/vultisig-windows#3758).
+    { key: bytesToHex(ed25519.getPublicKey(seed)), signature: bytesToHex(Uint8Array.of(0, ...ed25519.sign(textBytes(text), seed))) },
   ]
   for (const approval of approvals)
     expect([await isApproval(act, approval), await isApproval({ ...act, nonce: 1 }, approval)]).toEqual([true, false])
