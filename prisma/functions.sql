@@ -1072,8 +1072,8 @@ CREATE OR REPLACE FUNCTION public.skip_reserved_nonce()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF (SELECT bool_and("signed"->'act' <> NEW."act") FROM "proposal"
-      WHERE "owner_key" = NEW."owner_key" AND "nonce" = NEW."nonce" AND "withdrawn_ms" IS NULL AND "expiry_ms" > NEW."created_ms") THEN
+  IF (SELECT bool_and("signed"->'act' <> NEW."act" OR "withdrawn_ms" IS NOT NULL) FROM "proposal"
+      WHERE "owner_key" = NEW."owner_key" AND "nonce" = NEW."nonce" AND "expiry_ms" > NEW."created_ms") THEN
     RETURN NULL;
   END IF;
   RETURN NEW;

@@ -72,7 +72,7 @@ export type RecoveryList = z.output<typeof recoveryListSchema>
 /** `POST deployments/{id}/transfer`. `recovery` is the signed request that listed the deployment. */
 export const transferRequestSchema = z.object({ recovery: signedRecoveryRequestSchema, signed: signedTransferSchema })
 
-/** `POST proposals`: the body of the action’s own request. An upgrade needs `graph`, and a transfer needs `recovery`. */
+/** `POST proposals`: the body of the action’s own request. An upgrade to another bundle needs `graph`, and a transfer needs `recovery`. */
 export const proposalRequestSchema = deployRequestSchema.extend({
   graph: graphInput.optional(),
   recovery: signedRecoveryRequestSchema.optional(),

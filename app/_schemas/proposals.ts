@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { approvalSchema, approversSchema, rehearsalSchema, signedActSchema } from '@/engine/core'
-import { graphSchema, hex32, timeMs } from './ids'
+import { hex32, timeMs } from './ids'
 import { nodeClaimSchema } from './operators'
 
 /** A proposal’s id is random, and anybody who knows it may read and approve the proposal. */
@@ -38,7 +38,6 @@ export type Proposal = z.output<typeof proposalSchema>
 
 const comparedVersionSchema = z.object({
   bundle: z.string().meta({ description: 'The bundle’s canonical text. Check it against the signed `bundleId`.' }),
-  graph: graphSchema,
 })
 
 /** `GET proposals/{id}`: a proposal with what an approver needs to judge it. */
@@ -50,7 +49,7 @@ export const proposalDetailsSchema = proposalSchema.extend({
   comparison: z
     .object({ before: comparedVersionSchema, after: comparedVersionSchema })
     .nullable()
-    .meta({ description: 'For an upgrade: the replaced version and the new one.' }),
+    .meta({ description: 'For an upgrade that is not withdrawn: the replaced version and the new one.' }),
   rehearsal: rehearsalSchema.nullable().meta({ description: 'The installation’s rehearsal of an upgrade. No signature covers it.' }),
   noRehearsal: z
     .object({ isPending: z.boolean(), reason: z.string() })

@@ -6,14 +6,14 @@ import type { ProposalDetails } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
 import { CodeBlock } from '@/app/_ui/display/code-block'
-import { KeyValue } from '@/app/_ui/display/key-value'
+import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatUtc } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { PageBody } from '@/app/_ui/layout/page-body'
-import { addressOf, approvalMessage, formerOwnerOf } from '@/engine/core'
+import { addressOf, approvalMessage, type DeploymentTerms, formerOwnerOf, operatorsOf } from '@/engine/core'
 import { ApproversCard } from './approvers-card'
 import { ChangesCard } from './changes-card'
 import { explainAct, explainStatus, STATUSES, approvalTexts as texts, titleOfAct } from './texts'
@@ -77,6 +77,17 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
   )
 }
 
+/** Members accept a replacement of the owner on top of any version, so its main terms are shown even if they seem unchanged. */
+function factsOfTerms(terms: DeploymentTerms): Fact[] {
+  const operators = operatorsOf(terms)?.map(({ address }) => address)
+  const { keys = [], threshold } = terms.approvers ?? {}
+  return [
+    { id: 'operators', name: texts.operators, value: operators?.join(', ') ?? texts.simulated, mono: operators !== undefined },
+    { id: 'approvers', name: texts.approversAfter(threshold), value: keys.map((key) => addressOf(key)).join(', '), mono: true },
+    { id: 'bundle', name: texts.bundle, value: terms.bundleId, mono: true },
+  ]
+}
+
 function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: ProposalDetails }) {
   const { act } = signed
   const proposer = (
@@ -91,6 +102,7 @@ function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: 
         facts={[
           { id: 'proposer', name: texts.proposer, value: proposer },
           { id: 'deployment', name: texts.deployment, value: 'deployment' in act ? act.deployment : deployment, mono: true },
+          ...(act.action === 'upgrade' && formerOwnerOf(act) ? factsOfTerms(act.terms) : []),
           { id: 'proposed', name: texts.proposed, value: formatUtc(createdMs), mono: true },
           { id: 'until', name: texts.until, value: formatUtc(act.expiryMs), mono: true },
         ]}

@@ -36,7 +36,7 @@ export function explainAct(act: OwnerAct): string {
       return `The deployment moves to the installation ${act.instance}, where it is ${act.status}. No other installation can run it afterwards.`
     default:
       return formerOwnerOf(act)
-        ? 'The account that proposed this becomes the owner. Ask the person whom you expect to hold it to confirm its full address.'
+        ? 'The account that proposed this becomes the owner. Ask the person whom you expect to hold it to confirm its full address. A replacement sets all terms, so check that the operators, approvers and bundle below are those of a recent run.'
         : 'The running version is replaced, with the changes below.'
   }
 }
@@ -79,6 +79,10 @@ export const approvalTexts = {
   owner: 'the owner',
   notOwner: 'as the new owner',
   deployment: 'Deployment',
+  operators: 'Operators',
+  simulated: 'Simulated workers',
+  approversAfter: (threshold = 0) => `Approvers, ${threshold} needed`,
+  bundle: 'Bundle',
   proposed: 'Proposed',
   until: 'Valid until',
   changes: {

@@ -7,12 +7,12 @@ import type { VersionChanges } from './describe-changes'
 
 type ChangesState = { state: 'loading' } | { state: 'ready'; changes: VersionChanges } | { state: 'failed'; problem: Problem }
 
-/** Computes what a proposed version changes. Returns undefined for a proposal that sets no terms, which loads none of that code. */
+/** Computes what a proposed version changes. Returns undefined for a proposal that sets no terms or is withdrawn, which loads none of that code. */
 export function useChanges(proposal: ProposalDetails): ChangesState | undefined {
   // The signed act never changes, so later replies for the same proposal are not compared again.
   const [first] = useState(proposal)
   const [state, setState] = useState<ChangesState>({ state: 'loading' })
-  const isUpgrade = first.signed.act.action === 'upgrade'
+  const isUpgrade = first.signed.act.action === 'upgrade' && first.status !== 'withdrawn'
   useEffect(() => {
     if (!isUpgrade) return
     importOnDemand(() => import('./review-upgrade'))

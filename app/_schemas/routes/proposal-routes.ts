@@ -22,11 +22,19 @@ export const proposalRoutes = {
     tag,
     summary: 'Checks an action that needs approvals, and returns the link for its approvers. Signed by the owner.',
     description:
-      'The body is that of the action’s own route, and the caller needs the same role. It can fail with that route’s errors. The same action gives the same proposal.',
+      'The body is that of the action’s own route, and the caller needs the same role. It can fail with that route’s errors. The same action gives the same proposal. An upgrade that keeps the running bundle needs no `graph`.',
     body: proposalRequestSchema,
     reply: proposedSchema,
     status: 201,
-    problems: ['proposal_unnecessary', 'too_many_proposals', 'act_unfit', 'act_replayed', 'act_expired', 'deployment_unknown'],
+    problems: [
+      'proposal_unnecessary',
+      'too_many_proposals',
+      'proposal_ended',
+      'act_unfit',
+      'act_replayed',
+      'act_expired',
+      'deployment_unknown',
+    ],
     // The handler requires an editor of the deployment that the signed action names.
     access: allow.builders,
     // A transfer is checked by asking the nodes, which must not happen inside a transaction.
@@ -62,6 +70,7 @@ export const proposalRoutes = {
   withdrawProposal: defineRoute('DELETE', 'proposals/{id}', {
     tag,
     summary: 'Withdraws a proposal. The caller must be its proposer, its signed-in owner, or an admin of the installation.',
+    description: 'Only the new owner or an admin can withdraw a replacement of the owner.',
     params: proposals.proposalParams,
     reply: proposals.proposalSchema,
     problems: ['proposal_unknown', 'proposal_ended'],

@@ -1,6 +1,16 @@
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { deployedName, formerOwnerOf, type OwnerAct, readBundle, type SignedAct, withoutPins } from '@/engine/core'
+import {
+  actHash,
+  type Bundle,
+  deployedName,
+  formerOwnerOf,
+  type OwnerAct,
+  readBundle,
+  type SignedAct,
+  signedActSchema,
+  withoutPins,
+} from '@/engine/core'
 import type { DeployRequest } from '@/engine/server'
 import { bundleToDeploy, requireBundle } from '../bundles/compile'
 import { database } from '../database'
@@ -13,7 +23,7 @@ import { recoveryWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
 import { stateWarnings } from './state-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from './terms-warnings'
-import { findRevisionOfBundle } from './version-graphs'
+import { findRevisionOfBundle, findVersionGraph } from './version-graphs'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']
 type ActCall = RouteCall<typeof routes.pauseDeployment>
@@ -31,7 +41,20 @@ export async function upgradeDeployment({
   body,
 }: RouteCall<typeof routes.upgradeDeployment>): Promise<RouteReply<typeof routes.deploy>> {
   requireAction(body.signed.act, 'upgrade', id)
+  await checkProposedWorkflow(body)
   return sendTerms(body)
+}
+
+/** No signature covers `workflowId`, and others can read a proposed act, so only its proposer chooses the workflow. */
+async function checkProposedWorkflow({ signed: { act, approvals }, workflowId }: DeployBody): Promise<void> {
+  // Only an act with approvals can be a proposal’s.
+  if (workflowId === undefined || !approvals) return
+  const proposals = await database().proposal.findMany({
+    where: { ownerKey: act.owner, nonce: act.nonce },
+    select: { workflowId: true, signed: true },
+  })
+  if (proposals.some((one) => one.workflowId !== workflowId && actHash(signedActSchema.parse(one.signed).act) === actHash(act)))
+    throw new Fault('act_unfit', 'This action was proposed without this workflowId.', { remedy: 'Send the approvals to its proposal.' })
 }
 
 /** Stops new runs. */
@@ -101,8 +124,6 @@ export async function prepareVersion({ graph, signed, workflowId, revision, ciph
     })
   const matchesRevision =
     revision !== undefined && (await findRevisionOfBundle(database(), bundle.id, workflowId ?? (await workflowOf(signed.act)), revision))
-  const { act } = signed
-  const running = await runningVersionOf(act)
   const version: Omit<DeployRequest, 'signed'> = {
     bundleText: bundle.text,
     name: deployedName(graph),
@@ -111,6 +132,35 @@ export async function prepareVersion({ graph, signed, workflowId, revision, ciph
     drawing: withoutPins(graph),
     ciphertexts,
   }
+  return withWarnings(signed.act, bundle, version)
+}
+
+/**
+ * Prepares an upgrade that keeps the running version’s bundle, which this release may compile differently, and returns its graph too.
+ * Returns undefined if the act names another bundle.
+ */
+export async function prepareKeptVersion({ signed: { act }, workflowId, ciphertexts }: Omit<DeployBody, 'graph'>) {
+  if (act.action !== 'upgrade') return undefined
+  const db = database()
+  const running = await db.deploymentVersion.findFirst({
+    where: { deploymentId: act.deployment },
+    include: { bundle: true, deployment: { select: { name: true } } },
+    orderBy: { n: 'desc' },
+  })
+  if (running?.bundleCid !== act.terms.bundleId) return undefined
+  const { graph, source } = await findVersionGraph(db, act.deployment, running.n)
+  const version = {
+    bundleText: running.bundle.text,
+    name: running.deployment.name,
+    ...(workflowId === undefined ? { revision: running.revision } : { workflowId }),
+    ...(source !== 'bundle' && { drawing: graph }),
+    ciphertexts,
+  }
+  return { ...(await withWarnings(act, readBundle(version.bundleText), version)), graph }
+}
+
+async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployRequest, 'signed'>) {
+  const running = await runningVersionOf(act)
   const listWarnings = async () =>
     'terms' in act
       ? [

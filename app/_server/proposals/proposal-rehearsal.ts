@@ -1,8 +1,9 @@
 import * as z from 'zod'
 import type { Graph, ProposalDetails } from '@/app/_schemas'
-import { rehearsalSchema } from '@/engine/core'
+import { compile, makeBundle, rehearsalSchema } from '@/engine/core'
 import type { ProposalView } from '@/engine/server'
 import { isWithheld } from '../access/withheld'
+import { catalogue } from '../catalogue'
 import { problemOf } from '../http/problem'
 import { installation } from '../installation'
 import { JOB_TIMEOUT_MS, runJob } from '../jobs/run-job'
@@ -16,7 +17,7 @@ const storedSchema = z.union([
 ])
 type Stored = z.output<typeof storedSchema>
 
-const AGAIN = 'The owner can propose the same action again to repeat it.'
+const AGAIN = 'For a new rehearsal, the owner can withdraw this proposal and propose the change again.'
 
 const save = (id: string, stored: Stored) => installation().saveProposalRehearsal(id, JSON.stringify(stored))
 
@@ -35,6 +36,9 @@ export async function startRehearsal({ id, deployment, signed: { act } }: Propos
   // A new version can output any field of the recorded responses.
   if (await isWithheld(request, `deployment:${deployment}`))
     return save(id, { reason: 'The deployment uses secrets, and its proposer was not signed in as its owner or as an admin.' })
+  const { compiled } = compile(graph, catalogue, { deploying: true })
+  if (!compiled || makeBundle(compiled).id !== act.terms.bundleId)
+    return save(id, { reason: 'The proposal keeps the running bundle, which this release no longer compiles from the workflow.' })
   const { targets, committee, validityMs, chains, stateFrom } = act.terms
   const body = { graph, targets, committee, validityMs, ...(chains && { chains }), ...(stateFrom !== undefined && { stateFrom }) }
   await save(id, { startedMs: Date.now() })

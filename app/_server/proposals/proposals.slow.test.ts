@@ -3,9 +3,9 @@ import type { Graph } from '@/engine/core'
 import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
 import { actMessage, approvalMessage, upgradeFieldsOf } from '@/engine/sdk'
-import { member, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
+import { member, proofBy, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
 import { type TestKey, testKey } from '../testing/installed.fixture'
-import { PROPOSAL_REQUESTS_PER_MINUTE } from './proposals'
+import { approveProposal, PROPOSAL_REQUESTS_PER_MINUTE } from './proposals'
 
 const outsider = new Visitor()
 let team: Awaited<ReturnType<typeof serveTeam>>
@@ -87,7 +87,7 @@ test('approvers without accounts read a proposed version with its rehearsal, and
 
   const details = await untilRehearsed(outsider, proposal.id)
   expect(details).toMatchObject({ signedAct: { act: { action: 'deploy' } }, rehearsal: { counts: { total: 1, same: 1 } } })
-  expect(details.comparison).toMatchObject({ before: { bundle: bundleOf(graph).text, graph }, after: { graph: next } })
+  expect(details.comparison).toEqual({ before: { bundle: bundleOf(graph).text }, after: { bundle: bundleOf(next).text } })
   expect(JSON.stringify(details)).not.toMatch(new RegExp(`${ada.id}|${workflowId}`))
 
   expect(await approveFully(proposal)).toMatchObject({ status: 'applied', result: { version: 2 } })
@@ -146,8 +146,8 @@ test('after a replacement the deployment, its stake and its status page are the 
   const before = await accountOf(owner)
   const { quote, body } = await draftVersion(id, graph, heir)
   expect(quote.warnings).toContainEqual(expect.objectContaining({ code: 'owner_replaced' }))
-  const proposal = await ada.does('createProposal', { body })
-  await untilRehearsed(ada, proposal.id)
+  const proposal = await ada.does('createProposal', { body: { signed: body.signed } })
+  expect((await untilRehearsed(ada, proposal.id)).rehearsal).not.toBeNull()
   await approveFully(proposal)
 
   const deployment = await root.does('getDeployment', { params: { id } })
@@ -169,7 +169,39 @@ test('after a replacement the deployment, its stake and its status page are the 
   expect(await outsider.tries('getPublicStatus', { params: { slug } })).toBe('ok')
 }, 180_000)
 
-test('outsiders’ requests are limited in size and rate, and members can still approve', async () => {
+test('somebody who sends another’s proposed act again cannot link the deployment to a workflow', async () => {
+  const { id, workflowId } = await deploy()
+  const { body } = await draftVersion(id, graph)
+  const proposal = await ada.does('createProposal', { body })
+  await untilRehearsed(ada, proposal.id)
+  const again = { ...body, workflowId: (await ed.does('createWorkflow', { body: { graph } })).id }
+  expect((await ed.does('createProposal', { body: again })).id).toBe(proposal.id)
+  const text = await approvalMessage(body.signed.act)
+  const approvals = approvers.map((key) => ({ key: key.owner, signature: key.signText(text) }))
+  const refused = await ed.tries('upgradeDeployment', { params: { id }, body: { ...again, signed: { ...body.signed, approvals } } })
+  expect(refused).toBe('act_unfit')
+  expect(await approveFully(proposal)).toMatchObject({ status: 'applied' })
+  expect(await root.does('getDeployment', { params: { id } })).toMatchObject({ workflowId })
+}, 180_000)
+
+test('a replacement is listed whatever its workflow, and the replaced key cannot withdraw it', async () => {
+  const [{ id }, heir, eve] = [await deploy(), await testKey('//Next'), await member('Eve', 'editor')]
+  const { id: workflowId } = await eve.does('createWorkflow', { body: { graph } })
+  await eve.does('changeWorkflowRoles', { params: { id: workflowId }, body: { others: 'none' } })
+  const params = { id: (await eve.does('createProposal', { body: { ...(await draftVersion(id, graph, heir)).body, workflowId } })).id }
+  await untilRehearsed(eve, params.id)
+  expect((await ed.does('listProposals', { params: { id } })).proposals).toMatchObject([params])
+  await eve.does('linkWallet', await proofBy(owner))
+  await signInAsOwner(eve, team, heir)
+  expect(await eve.tries('withdrawProposal', { params })).toBe('role_missing')
+  const thief = new Visitor()
+  await thief.does('signInByWallet', await proofBy(owner))
+  await thief.does('unlinkWallet', {})
+  expect(await thief.tries('withdrawProposal', { params })).not.toBe('ok')
+  expect(await eve.does('withdrawProposal', { params })).toMatchObject({ status: 'withdrawn' })
+}, 180_000)
+
+test('outsiders’ requests are limited in size and rate, and members and other clients can still approve', async () => {
   const { id, signed } = await proposeAct((await deploy()).id, 'close')
   const [key] = approvers
   const call = { params: { id }, body: { key: key.address, signature: key.signText(await approvalMessage(signed.act)) } }
@@ -180,5 +212,7 @@ test('outsiders’ requests are limited in size and rate, and members can still 
   for (let n = 0; n < PROPOSAL_REQUESTS_PER_MINUTE.approve; n++)
     expect(await outsider.tries('approveProposal', wrong)).toBe('approval_invalid')
   expect(await outsider.tries('approveProposal', call)).toBe('proposal_busy')
+  const fromElsewhere = new Request('http://phat.example', { headers: { 'x-forwarded-for': '192.0.2.7' } })
+  expect((await approveProposal(call, fromElsewhere)).signed.approvals).toHaveLength(1)
   expect(await ed.tries('approveProposal', call)).toBe('ok')
 })

@@ -1,21 +1,22 @@
 import type { OperationName } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { type OwnerAct, ownerKeyOf } from '@/engine/core'
+import { formerOwnerOf, type OwnerAct, ownerKeyOf } from '@/engine/core'
 import { createMinuteCounts, type ProposalView, restOfMinuteMs } from '@/engine/server'
 import { callerOf } from '../access/caller'
 import { ownersOf, requireRole, workflowRoles } from '../access/roles'
 import { database } from '../database'
-import { prepareVersion } from '../deployments/acts'
+import { prepareKeptVersion, prepareVersion } from '../deployments/acts'
 import { presentProposal } from '../deployments/proposal-view'
-import { findVersionGraph } from '../deployments/version-graphs'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { writeApproverEntry } from '../team/audit'
 import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
 
-/** How often a web process lets callers who have not signed in read one proposal in a minute, and how often they may send it approvals. */
+/** How often a web process lets one client that has not signed in read one proposal in a minute, and send it approvals. */
 export const PROPOSAL_REQUESTS_PER_MINUTE = { read: 300, approve: 60 }
+
+const MAX_ADDRESS_LENGTH = 45
 
 const requestCounts = createMinuteCounts()
 
@@ -39,20 +40,26 @@ export async function createProposal(
   const { signed, workflowId } = body
   if ('deployment' in signed.act) await requireRole(request, 'editor', `deployment:${signed.act.deployment}`)
   if (workflowId !== undefined) await requireRole(request, 'editor', `workflow:${workflowId}`)
-  const prepared = graph && signed.act.action === 'upgrade' ? await prepareVersion({ ...body, graph }) : undefined
+  const prepared =
+    graph && signed.act.action === 'upgrade' ? { ...(await prepareVersion({ ...body, graph })), graph } : await prepareKeptVersion(body)
   const proposer = (await callerOf(request)).member?.id ?? null
   const proposal = await installation().propose({ signed, proposer, recovery, version: prepared?.version })
-  if (graph && proposal.status === 'pending') await startRehearsal(proposal, graph, request)
+  if (prepared && proposal.status === 'pending') await startRehearsal(proposal, prepared.graph, request)
   const warnings = (await prepared?.listWarnings()) ?? []
   return { ...presentProposal(proposal, request), ...(warnings.length > 0 && { warnings }) }
 }
 
-/** Lists a deployment’s open proposals. A link shows the proposed workflow, so those of workflows that the caller may not see are left out. */
+/**
+ * Lists a deployment’s open proposals. A link shows the proposed workflow, so those of workflows that the caller may not see are left out.
+ * A replacement of the owner is always listed, because any key can sign one.
+ */
 export async function listProposals({ params: { id } }: Call<'listProposals'>, request: Request): Reply<'listProposals'> {
   const [proposals, caller, owners] = await Promise.all([installation().listProposals(id), callerOf(request), ownersOf(request)])
   const workflows = proposals.flatMap(({ workflowId }) => workflowId ?? [])
   const roles = await workflowRoles(caller, workflows)
-  const visible = proposals.filter(({ workflowId, signed }) => roles.get(workflowId ?? '') !== null || owners.includes(signed.act.owner))
+  const visible = proposals.filter(
+    ({ workflowId, signed }) => formerOwnerOf(signed.act) || roles.get(workflowId ?? '') !== null || owners.includes(signed.act.owner),
+  )
   return { proposals: visible.map((proposal) => presentProposal(proposal, request)) }
 }
 
@@ -64,11 +71,12 @@ export async function getProposal({ params: { id } }: Call<'getProposal'>, reque
   const attested = 'terms' in act && act.terms.enclave && 'operators' in act.terms.committee && act.terms.committee.operators
   const quotes = attested && { enclaves: await installation().newestEnclaveClaims(attested.map(({ address }) => address)) }
   const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges], ...quotes }
-  if (!version?.drawing) return { ...shown, comparison: null, rehearsal: null, noRehearsal: null }
-  const db = database()
-  const { graph, bundleId } = await findVersionGraph(db, proposal.deployment, proposal.baseVersion)
-  const { text } = await db.bundle.findUniqueOrThrow({ where: { cid: bundleId } })
-  const comparison = { before: { bundle: text, graph }, after: { bundle: version.bundleText, graph: version.drawing } }
+  if (!version) return { ...shown, comparison: null, rehearsal: null, noRehearsal: null }
+  const { bundle } = await database().deploymentVersion.findUniqueOrThrow({
+    where: { deploymentId_n: { deploymentId: proposal.deployment, n: proposal.baseVersion } },
+    select: { bundle: { select: { text: true } } },
+  })
+  const comparison = { before: { bundle: bundle.text }, after: { bundle: version.bundleText } }
   return { ...shown, comparison, ...(await viewRehearsal(proposal, request)) }
 }
 
@@ -90,33 +98,50 @@ export async function approveProposal({ params: { id }, body }: Call<'approvePro
   return presentProposal(proposal, request)
 }
 
-/** Withdraws a proposal. An owner can only withdraw what its own key signed, so a thief cannot withdraw that key’s replacement. */
+/**
+ * Withdraws a proposal. A stolen key must not withdraw its own replacement. It may sign in to the proposer’s account and unlink itself
+ * there, so a replacement needs its new owner or an admin.
+ */
 export async function withdrawProposal({ params: { id } }: Call<'withdrawProposal'>, request: Request): Reply<'withdrawProposal'> {
   const { proposer, signed } = await installation().getProposal(id)
   const { role, member } = await callerOf(request)
-  if (role !== 'admin' && member?.id !== proposer && !(await ownersOf(request)).includes(signed.act.owner))
+  const formerOwner = formerOwnerOf(signed.act)
+  if (formerOwner && member?.wallet === formerOwner)
     throw new Refusal(
       'role_missing',
-      'Only its proposer, the owner who signed it or an admin can withdraw a proposal.',
+      'Your account signs in with the key that this proposal replaces, so it cannot withdraw the proposal.',
+      'Ask an admin who signs in with another key.',
+    )
+  const isProposer = member?.id === proposer && !formerOwner
+  if (role !== 'admin' && !isProposer && !(await ownersOf(request)).includes(signed.act.owner))
+    throw new Refusal(
+      'role_missing',
+      `Only ${formerOwner ? 'the new owner' : 'its proposer, the owner who signed it'} or an admin can withdraw this proposal.`,
       'Sign in as that owner under Settings, or ask an admin.',
     )
   return presentProposal(await installation().withdrawProposal(id), request)
 }
 
 /**
- * Finds a proposal, and counts the request. Members are not limited, so that somebody who has the link cannot lock everyone out. Unknown
- * ids are not counted, which keeps the counters few.
+ * Finds a proposal, and counts the request for its client, so that somebody who has the link cannot lock the approvers out. Members are not
+ * limited. Unknown ids are not counted, which keeps the counters few.
  */
 async function findWithinLimit(kind: keyof typeof PROPOSAL_REQUESTS_PER_MINUTE, id: string, request: Request): Promise<ProposalView> {
   if ((await callerOf(request)).role !== null) return installation().getProposal(id)
-  const [key, max] = [`${kind}/${id}`, PROPOSAL_REQUESTS_PER_MINUTE[kind]]
+  // A proxy appends its client’s address to this header. Next.js sets it to the socket’s address if it is missing.
+  const client = request.headers.get('x-forwarded-for')?.split(',').at(-1)?.trim().slice(0, MAX_ADDRESS_LENGTH)
+  const [key, max] = [`${kind}/${id}/${client}`, PROPOSAL_REQUESTS_PER_MINUTE[kind]]
   const checkLimit = () => {
     if (requestCounts.of(key, Date.now()) < max) return
-    throw new Fault('proposal_busy', `This proposal has had ${max} such requests in this minute, which is the rate limit.`, {
-      remedy: 'Try again in the next minute, or sign in.',
-      retry: true,
-      retryAfterMs: restOfMinuteMs(Date.now()),
-    })
+    throw new Fault(
+      'proposal_busy',
+      `This proposal has had ${max} such requests from your address in this minute, which is the rate limit.`,
+      {
+        remedy: 'Try again in the next minute, or sign in.',
+        retry: true,
+        retryAfterMs: restOfMinuteMs(Date.now()),
+      },
+    )
   }
   checkLimit()
   const proposal = await installation().getProposal(id)

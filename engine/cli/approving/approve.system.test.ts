@@ -52,7 +52,9 @@ async function phat(...args: string[]) {
 }
 
 const twoOfThree = () => [...[ada, bob, ledger].flatMap(({ address }) => ['--approver', address]), '--approvals', '2']
-const approve = (link: string, key) => phat('approve', link, ...key.args, '--yes', '--json')
+const hashOf = async (link: string) => (await phat('approve', link, '--json')).hash
+const approve = async (link: string, key, hash?: string) =>
+  phat('approve', link, ...key.args, '--yes', hash ?? (await hashOf(link)), '--json')
 
 async function approveFully(link: string) {
   expect(await approve(link, ada)).toMatchObject({ code: 0, status: 'pending' })
@@ -81,13 +83,16 @@ test('approvers decide on a version, a resume, a new owner and their own removal
   expect(await approve(link, owner)).toMatchObject({ code: 3, fault: { code: 'approval_invalid' } })
   expect(await approve(link, ada)).toMatchObject({ code: 0, status: 'pending', approvals: [ada.address] })
   const signature = await ledger.signMessage({ message: (await phat('approve', link, '--text')).text })
-  const signed = await phat('approve', link, '--key', ledger.address, '--signature', signature, '--yes', '--json')
+  const signed = await phat('approve', link, '--key', ledger.address, '--signature', signature, '--yes', await hashOf(link), '--json')
   expect(signed).toMatchObject({ code: 0, status: 'applied' })
   expect(await deploy(owner)).toMatchObject({ code: 0, action: 'none', deployment: { version: 3 } })
 
   const closing = (await act('close', owner)).proposal.url
+  const hash = await hashOf(closing)
+  expect(await approve(closing, ada, await hashOf(link))).toMatchObject({ code: 3, fault: { code: 'proposal_invalid' } })
+  expect(await phat('approve', closing, '--json')).toMatchObject({ approvals: [], text: expect.stringContaining(`--yes: ${hash}`) })
   expect(await phat('deployments', 'withdraw', closing, ...owner.args)).toMatchObject({ code: 0 })
-  expect(await approve(closing, ada)).toMatchObject({ code: 3, fault: { code: 'proposal_ended' } })
+  expect(await approve(closing, ada, hash)).toMatchObject({ code: 3, fault: { code: 'proposal_ended' } })
   expect(await act('pause', owner)).toMatchObject({ code: 0, changed: true })
 
   const replacement = await act('replace-owner', heir)

@@ -1,11 +1,16 @@
 import { approvalMessage } from '../../protocol/deploy/approvers/approval'
 import { visible } from '../../protocol/deploy/approvers/compare-versions'
 import { addressOf } from '../../protocol/deploy/owner-key'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import { actHash } from '../../protocol/deploy/transfer'
 import { NO_QUOTES, type ProposedQuotes } from './check-proposed-quotes'
 import { formatDifference } from './format-difference'
 import type { Review } from './review-proposal'
 
 const indent = (line: string): string => `  ${line}`
+
+/** Returns the hash that `--yes` takes. It has 128 bits, because an installation could search for two acts with the same shorter one. */
+export const reviewHash = ({ act }: Review): string => actHash(act).slice(2, 34)
 
 /** Returns the lines that show a verified proposal. `rehearsal` has the installation’s lines, if it stored one. */
 export function reviewLines(review: Review, rehearsal: readonly string[] | undefined, quotes: ProposedQuotes = NO_QUOTES): string[] {
@@ -16,7 +21,10 @@ export function reviewLines(review: Review, rehearsal: readonly string[] | undef
     `Deployment: ${JSON.stringify(running.act.text?.name ?? '')}, ${act.deployment}`,
     `Running version: action ${running.act.nonce}, signed by ${signers.length > 0 ? `its owner and ${signers.join(', ')}` : 'its owner alone'}`,
     `Running bundle: ${running.act.terms.bundleId}`,
+    'That version has the signatures that it needed, but only the installation or the file claims that it is running.',
+    'Compare its action number and bundle with the evidence of a recent run.',
     '',
+    ...replacementLines(act),
     ...(act.action === 'upgrade'
       ? [
           'What changes, computed on this machine from the signed versions:',
@@ -29,11 +37,26 @@ export function reviewLines(review: Review, rehearsal: readonly string[] | undef
     'The text that an approver signs:',
     ...approvalMessage(act).split('\n').map(indent),
     '',
+    `Hash of this proposal, for --yes: ${reviewHash(review)}`,
     `Approvals: ${approvals.length} of the ${approvers.threshold} that it needs`,
     ...approvers.keys.map((key) => `  ${approvals.some((one) => one.key === key) ? 'approved' : 'not yet '}  ${addressOf(key)}`),
     ...[...listWarnings(review), ...quotes.warnings].map((warning) => `WARNING: ${warning}`),
   ]
   return lines.map(visible)
+}
+
+/** Members accept a replacement of the owner on top of any version, so its main terms are shown even if they seem unchanged. */
+function replacementLines(act: Review['act']): string[] {
+  if (act.action !== 'upgrade' || !act.keyChange?.formerOwner) return []
+  const { approvers, bundleId } = act.terms
+  const operators = operatorsOf(act.terms)?.map(({ name, address }) => `${address} (${JSON.stringify(name)})`)
+  return [
+    'A replacement of the owner sets ALL terms, and undoes any newer version. Check that these are the ones that you expect:',
+    `  Operators: ${operators?.join(', ') ?? 'simulated workers'}`,
+    `  Approvers: ${approvers ? `${approvers.threshold} of ${approvers.keys.map((key) => addressOf(key)).join(', ')}` : 'none'}`,
+    `  Bundle: ${bundleId}`,
+    '',
+  ]
 }
 
 /** Says what an act does, as the object of “proposes”. */
@@ -53,7 +76,7 @@ function describeAction(act: Review['act']): string {
 }
 
 /** Returns the consequences that an approver must not overlook. */
-export function listWarnings({ act, differences }: Review): string[] {
+export function listWarnings({ act, differences, lacksRunningBundle }: Review): string[] {
   if (act.action === 'close') return ['Closing is permanent. The deployment’s feeds stop.']
   if (act.action === 'transfer') return ['The nodes stop serving the current installation. Check the new one’s id with the owner.']
   if (act.action !== 'upgrade') return []
@@ -61,6 +84,7 @@ export function listWarnings({ act, differences }: Review): string[] {
     differences.some(({ path }) => subjects.some((one) => `${path.join('.')}.`.startsWith(`${one}.`)))
   const warnings: [applies: boolean, text: string][] = [
     [changes('owner'), 'The owner is replaced. Anyone can propose that, so confirm the new address with its holder in person.'],
+    [lacksRunningBundle, 'No change of a brick is listed, because the running bundle is missing. Approve only a bundle that you know.'],
     [!act.terms.approvers, 'The approvers are removed. The owner’s key alone can then change the deployment.'],
     [act.terms.approvers !== undefined && changes('approvers', 'approvalsNeeded'), 'Who must approve later changes is changed.'],
     [changes('operators', 'committee'), 'The committee is changed. A quorum of it can write any value.'],

@@ -11,7 +11,7 @@ export const proposalContentSchema = z.object({
   signed: signedActSchema,
   /** The text of the proposed bundle. Absent if the act keeps the running one. */
   bundle: z.string().optional(),
-  /** The version that the act applies to. Only an upgrade needs its bundle. */
+  /** The version that the act applies to. Only an upgrade needs its bundle, which a replacement of the owner may lack. */
   running: z.object({ signedAct: signedActSchema, bundle: z.string().optional(), keyChanges: keyChangesSchema }),
 })
 export type ProposalContent = z.output<typeof proposalContentSchema>

@@ -26,7 +26,7 @@ export interface ProposalSource {
 /** Applying an act checks chains and asks nodes. */
 const APPLY_OPTIONS = { timeoutMs: 120_000 }
 
-/** @throws {UsageError} @throws {Fault} `proposal_invalid`, and those of reading a file. */
+/** @throws {UsageError} @throws {Fault} `proposal_invalid`, `proposal_ended`, and those of reading a file. */
 export const openProposal = (linkOrFile: string): Promise<ProposalSource> =>
   isLink(linkOrFile) ? openLink(linkOrFile) : openFile(linkOrFile)
 
@@ -35,6 +35,11 @@ async function openLink(link: string): Promise<ProposalSource> {
   // The link may come from anyone, so no API token is sent to it.
   const client = createClient({ url })
   const reply = await client.getProposal({ params: { id } })
+  // A withdrawn proposal no longer has its bundles.
+  if (reply.status === 'withdrawn')
+    throw new Fault('proposal_ended', 'The proposal has been withdrawn.', {
+      remedy: 'If the change is still wanted, ask the owner to propose it again.',
+    })
   const { signed, signedAct, keyChanges, comparison, noRehearsal } = reply
   const running = { signedAct, keyChanges, bundle: comparison?.before.bundle }
   const { data: content } = proposalContentSchema.safeParse({ signed, bundle: comparison?.after.bundle, running })

@@ -49,7 +49,7 @@ export async function replaceOwner(idText: string | undefined, values: Values): 
     const { threshold, version, dueMs } = await draftFile(id, signer, { from, out, keep })
     printNotMoved()
     console.error(
-      `WARNING: the proposal keeps version ${version}, which ran at ${formatTime(dueMs)}. Nodes refuse it if they run another workflow by now, or need an action that --keep lacked. See --help.\n`,
+      `WARNING: the proposal keeps version ${version}, which ran at ${formatTime(dueMs)}. Nodes refuse it if they have other terms by now, or need an action that --keep lacked. See --help.\n`,
     )
     const steps = [
       'Nothing has changed yet. These steps replace the owner:',
@@ -68,12 +68,12 @@ export async function replaceOwner(idText: string | undefined, values: Values): 
     const deployment = await client.getDeployment({ params: { id } })
     if (deployment.id !== id) throw signatureMismatchFault(id)
     const running = await runningVersion(deployment)
-    // The installation compiles this graph again, and requires the bundle id that the signed terms name.
     const graph = graphSchema.parse(deployment.graph)
     const { targets, committee, chains } = running.terms
     const { earlierActs = [] } = await client.quote({ body: { graph, targets, committee, chains, owner: signer.owner, deployment: id } })
     const act = draftReplacement({ ...running, earlierActs }, signer, { instance: deployment.instance, ...next })
-    return propose(client, signer, act, { graph })
+    // Without a graph, the installation keeps the stored bundle.
+    return propose(client, signer, act)
   })
   printNotMoved()
   return printProposed(proposal, json, fields)
@@ -86,13 +86,16 @@ async function draftFile(id: string, signer: Signer, { from, out, keep }: { from
   if (!replay) throw new Fault('act_unfit', oneLine(`${from} is not valid evidence. ${checks.at(-1)?.detail}`), { remedy })
   const { deployment, bundle, run } = replay.evidence
   if (deployment.id !== id) throw new Fault('act_unfit', `${from} is the evidence of another deployment, ${deployment.id}.`, { remedy })
-  const { signedAct } = deployment
-  const keyChanges = ('keyChanges' in deployment && deployment.keyChanges) || []
+  const ran = { signedAct: deployment.signedAct, keyChanges: ('keyChanges' in deployment && deployment.keyChanges) || [] }
   const others = (await Promise.all(keep.map((file) => readActsOf(id, file)))).flat()
-  const { instance, ...base } = await findOfflineBase({ signedAct, keyChanges }, others)
+  const { instance, ...base } = await findOfflineBase(ran, others)
+  const { signedAct, keyChanges = [] } = base
   const expiryMs = Math.ceil(Date.now() / 60_000) * 60_000
   const signed = signProposal(signer, draftReplacement(base, signer, { instance, nonce: 0, expiryMs }))
-  writeProposalFile(out, { signed, running: { signedAct, keyChanges, bundle: bundle.text } }, { mayReplace: false })
+  const running = { signedAct, keyChanges: [...keyChanges] }
+  const hasSameBundle = 'terms' in signedAct.act && signedAct.act.terms.bundleId === base.terms?.bundleId
+  const bundles = hasSameBundle ? { running: { ...running, bundle: bundle.text } } : { running, bundle: bundle.text }
+  writeProposalFile(out, { signed, ...bundles }, { mayReplace: false })
   return { threshold: approversOf(keyChanges)?.threshold, version: deployment.version, dueMs: run.dueMs }
 }
 

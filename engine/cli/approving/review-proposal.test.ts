@@ -5,6 +5,7 @@ import { ownerActSchema } from '../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../protocol/deploy/approvers/authorize'
 import { compareVersions } from '../../protocol/deploy/approvers/compare-versions'
 import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
+import { pinOf } from '../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { draftTransfer } from '../../protocol/deploy/draft-transfer'
 import { termsActRef } from '../../protocol/deploy/transfer'
@@ -61,6 +62,7 @@ test('a review lists the differences, and counts only valid approvals', async ()
   expect(review.approvals).toEqual([a])
   const lines = reviewLines(review, ['Same.\nApprovals: 2\u001b[2J'])
   expect(lines).toContainEqual(expect.stringMatching(/^ {2}~ bricks.fetch.config.url: "https:..example.com.*" → "https:..example.org/))
+  expect(lines).toContainEqual(expect.stringContaining('only the installation or the file claims that it is running'))
   expect(lines).toContain('  Same.\\u{a}Approvals: 2\\u{1b}[2J')
 })
 
@@ -162,8 +164,22 @@ test('an offline replacement keeps the version and its transfer valid, and lets 
     await expect(attempt()).rejects.toMatchObject({ code: 'reply_unexpected' })
 })
 
+test('an offline replacement follows a withheld key change with another bundle, and shows all that it sets', async () => {
+  const approvers = approversNamed(2, 'A', 'B', 'D')
+  const third = approvedBy(upgrade(second, { stakePha: 7 }), 'A', 'B')
+  const next = { ...terms, approvers, bundleId: otherBundle.id }
+  const fields = upgradeFieldsOf({ signedAct: third, keyChanges, earlierActs: [pinOf(third)] }, { owner: owner.key, nextNonce: 3 }, next)
+  const withheld = approvedBy(sign({ action: 'upgrade', deployment: id, terms: next, ...fields }), 'A', 'B')
+  const { instance, ...base } = await findOfflineBase({ signedAct: second, keyChanges }, [withheld, third, withheld])
+  const signed = heir.sign(draftReplacement(base, { owner: heir.key, address: heir.key }, { instance, nonce: 0, expiryMs: 0 }))
+  expect(signed.act.terms).toEqual({ ...terms, stakePha: 7, approvers })
+  const review = await reviewProposal({ signed, bundle: bundle.text, running: { signedAct: withheld, keyChanges: [first, withheld] } })
+  const shown = new RegExp(`ALL terms.*Operators: ${operator}.*Approvers: 2 of.*Bundle: ${bundle.id}.*running bundle is missing`, 's')
+  expect(reviewLines(review, undefined).join('\n')).toMatch(shown)
+})
+
 test.each([
-  ['a newer version', second, [approvedBy(upgrade(second, {}), 'A', 'B')], 'newer version'],
+  ['a newer workflow', second, [approvedBy(proposal.signed, 'A', 'B')], 'newer version'],
   ['an act without approvals', second, [owner.sign(transfer.act)], 'needs 2'],
   ['no transfer after a recovery', approvedBy(sign({ ...upgrade(second, {}, 6).act, instance: 'there' }), 'A', 'B'), [], 'recovered'],
 ])('an offline replacement is refused with %s', async (_, signedAct, others, reason) => {

@@ -3,7 +3,7 @@ import type { Approval, Approvers, OwnerAct, SignedAct, TermsAct } from '../../p
 import { isApproval, needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { checkAgainstKeys } from '../../protocol/deploy/approvers/authorize'
 import { compareVersions, type Difference } from '../../protocol/deploy/approvers/compare-versions'
-import { isKeyChange } from '../../protocol/deploy/approvers/key-changes'
+import { formerOwnerOf, isKeyChange } from '../../protocol/deploy/approvers/key-changes'
 import { verifyNewestVersion } from '../../protocol/deploy/approvers/verify-version'
 import { termsActRef } from '../../protocol/deploy/transfer'
 import { verifyAct } from '../../protocol/deploy/verify-act'
@@ -19,6 +19,8 @@ export interface Review {
   /** The valid approvals so far. */
   approvals: Approval[]
   differences: Difference[]
+  /** Whether the differences leave out the bricks, because a replacement follows a withheld version whose bundle nobody has. */
+  lacksRunningBundle: boolean
 }
 
 /** Verifies a proposal from an untrusted source, and works out what it changes. @throws {Fault} `proposal_invalid`. */
@@ -51,6 +53,11 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
     throw invalidFault('Its text has another name than the deployment.')
 
   const versionOf = (termsAct: TermsAct, text = '') => ({ act: termsAct, bundle: readBundle(text, termsAct.terms.bundleId) })
+  const lacksRunningBundle = formerOwnerOf(act) !== undefined && running.bundle === undefined
+  function compareWith(upgrade: TermsAct) {
+    const next = versionOf(upgrade, bundle ?? running.bundle)
+    return compareVersions(lacksRunningBundle ? { ...next, act: runningAct } : versionOf(runningAct, running.bundle), next)
+  }
   const earlierApprovers = keyChanges.findLast((change) => change.act.nonce < runningAct.nonce)?.act
   const earlierKeys = earlierApprovers && 'terms' in earlierApprovers ? earlierApprovers.terms.approvers?.keys : undefined
   return {
@@ -58,8 +65,8 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
     running: { act: runningAct, approvals: await validApprovals(signedAct, earlierKeys ?? []) },
     approvers,
     approvals: await validApprovals(signed, approvers.keys),
-    differences:
-      act.action === 'upgrade' ? compareVersions(versionOf(runningAct, running.bundle), versionOf(act, bundle ?? running.bundle)) : [],
+    differences: act.action === 'upgrade' ? compareWith(act) : [],
+    lacksRunningBundle,
   }
 }
 

@@ -153,7 +153,8 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   const bound: Hex = (await seal(...approvers)).deployment.id
   async function approve({ proposal, fault }) {
     expect(fault).toBeUndefined()
-    const approved = await execute('approve', proposal.url, '--key-file', file('approver.key'), '--yes', '--json')
+    const { hash } = await execute('approve', proposal.url, '--json')
+    const approved = await execute('approve', proposal.url, '--key-file', file('approver.key'), '--yes', hash, '--json')
     expect(approved).toMatchObject({ status: 'applied' })
     return (await client.getProposal({ params: { id: proposal.id } })).result
   }

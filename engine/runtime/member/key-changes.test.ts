@@ -250,6 +250,33 @@ describe('replacing the owner', () => {
     expect(await tell(next(later, 0, {}, { ...AB, owner: NEW_OWNER }))).toBe(ACCEPTED)
   })
 
+  test('is not recorded if it undoes newer terms', async () => {
+    const deps = await afterServing(guarded)
+    await createNodeMember(deps).accept(next(guarded, 6, { stakePha: 7 }, AB))
+    const tell = (change) => verdictOf(notifyNodeOfAct(next(guarded, 0, change, { ...AB, owner: NEW_OWNER }).signedAct, deps))
+    expect(await tell({})).toContain('other terms than action 6')
+    expect(await tell({ stakePha: 7, approvers: approversNamed(1, 'A') })).toContain('other terms than action 5')
+    expect(await tell({ stakePha: 7 })).toBe(ACCEPTED)
+  })
+
+  test('is recorded by a node that missed the newest version, once it is told that too', async () => {
+    const deps = await afterServing(guarded)
+    await createNodeMember(deps).accept(guarded)
+    const missed = next(guarded, 6, { stakePha: 7 }, AB)
+    for (const { signedAct } of [missed, next(missed, 0, {}, { ...AB, owner: NEW_OWNER })])
+      expect(await verdictOf(notifyNodeOfAct(signedAct, deps))).toBe(ACCEPTED)
+  })
+
+  test('keeps the running bundle after a told key change with another one', async () => {
+    const deps = await afterServing(guarded)
+    await createNodeMember(deps).accept(guarded)
+    const withheld = next(guarded, 6, { bundleId: feedBundle.id, approvers: approversNamed(2, 'A', 'B', 'D') }, AB)
+    const replacement = next(withheld, 0, { bundleId: payoutBundle.id }, { ...AB, owner: NEW_OWNER })
+    for (const { signedAct } of [withheld, replacement]) expect(await verdictOf(notifyNodeOfAct(signedAct, deps))).toBe(ACCEPTED)
+    const [{ content }] = await deps.journal.kept(guarded.deployment.id, guarded.worker.address, 'version', 1)
+    expect(content).toMatchObject({ signedAct: replacement.signedAct, bundleText: payoutBundle.text })
+  })
+
   test('can be told to a node, which then refuses the former owner', async () => {
     const deps = await afterServing(guarded)
     const tell = (signed) => verdictOf(notifyNodeOfAct(signed, deps))

@@ -24,11 +24,11 @@ CREATE TABLE "proposal" (
 CREATE INDEX "proposal_deployment_id_idx" ON "proposal"("deployment_id");
 CREATE INDEX "proposal_owner_key_nonce_idx" ON "proposal"("owner_key", "nonce");
 
--- Skips the insert of an act whose nonce is reserved by the proposal of another act. Every caller treats that as a used nonce.
+-- Skips the insert of an act whose nonce is reserved by the proposal of another act, or by a withdrawn one. Every caller treats that as a used nonce.
 CREATE FUNCTION skip_reserved_nonce() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  IF (SELECT bool_and("signed"->'act' <> NEW."act") FROM "proposal"
-      WHERE "owner_key" = NEW."owner_key" AND "nonce" = NEW."nonce" AND "withdrawn_ms" IS NULL AND "expiry_ms" > NEW."created_ms") THEN
+  IF (SELECT bool_and("signed"->'act' <> NEW."act" OR "withdrawn_ms" IS NOT NULL) FROM "proposal"
+      WHERE "owner_key" = NEW."owner_key" AND "nonce" = NEW."nonce" AND "expiry_ms" > NEW."created_ms") THEN
     RETURN NULL;
   END IF;
   RETURN NEW;

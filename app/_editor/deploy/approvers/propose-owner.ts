@@ -2,7 +2,6 @@ import { callApi, routes } from '@/app/_client/api'
 import { signAct, type WalletAccount } from '@/app/_features/wallet'
 import { expiryOfAct } from '@/app/_features/wallet/send-act'
 import type { Deployment, Proposal } from '@/app/_schemas'
-import { Fault } from '@/bricks/kit'
 import { checkApprovers, graphSchema, type TermsAct, upgradeFieldsOf } from '@/engine/core'
 
 /**
@@ -16,14 +15,10 @@ export async function proposeOwner(deployment: Deployment, { owner, address }: W
   if (!version || !('terms' in version.signed.act)) throw new Error(`The deployment ${id} has no version with terms.`)
   const { stateFrom, ...terms } = version.signed.act.terms
   const graph = { ...graphSchema.parse(deployment.graph), name }
-  const [{ bundleId, earlierActs = [] }, { nextNonce, nowMs }] = await Promise.all([
+  const [{ earlierActs = [] }, { nextNonce, nowMs }] = await Promise.all([
     callApi(routes.quote, { body: { ...terms, graph, owner, deployment: id } }),
     callApi(routes.getOwner, { params: { key: owner } }),
   ])
-  if (bundleId !== terms.bundleId)
-    throw new Fault('act_unfit', 'This release compiles the workflow to another bundle than the one that is running.', {
-      remedy: 'Use “phat deployments replace-owner” instead.',
-    })
   const act: TermsAct = {
     action: 'upgrade',
     text: { version: 3, name, address },
@@ -32,6 +27,6 @@ export async function proposeOwner(deployment: Deployment, { owner, address }: W
     ...upgradeFieldsOf({ signedAct: version.signed, keyChanges, earlierActs }, { owner, nextNonce }, terms),
   }
   checkApprovers(act)
-  const revision = version.revision === null ? {} : { revision: version.revision }
-  return callApi(routes.createProposal, { body: { graph, signed: await signAct(act, signal), ...revision } })
+  // Without a graph, the installation keeps the stored bundle.
+  return callApi(routes.createProposal, { body: { signed: await signAct(act, signal) } })
 }

@@ -28,13 +28,14 @@ export const proposalCodes: CodeGroup = {
     },
     proposal_busy: {
       title: 'Too many requests for a proposal',
-      cause: 'A web process limits the requests for one proposal from callers who have not signed in.',
+      cause: 'A web process limits the requests for one proposal from each client that has not signed in.',
       remedy: 'Try again in the next minute, or sign in.',
     },
     too_many_proposals: {
       title: 'Too many open proposals',
-      cause: 'You have reached the limit of open proposals for this deployment. Replacements of the owner are counted separately.',
-      remedy: 'Withdraw one of your proposals.',
+      cause:
+        'You have reached the limit of open or of withdrawn proposals for this deployment. Replacements of the owner are counted separately.',
+      remedy: 'Withdraw an open proposal, or wait until a withdrawn one expires.',
     },
     approval_invalid: {
       title: 'The approval is not valid',
@@ -43,7 +44,8 @@ export const proposalCodes: CodeGroup = {
     },
     proposal_invalid: {
       title: 'The proposal does not verify',
-      cause: 'The command line checked a proposal’s signatures, versions and bundles, and found one that is missing or does not match.',
+      cause:
+        'The command line checked a proposal’s signatures, versions and bundles, and found one that is missing or does not match, or the proposal does not have the hash given with --yes.',
       remedy: 'Do not approve it. Tell the owner and the other approvers.',
     },
     approvers_simulated: {

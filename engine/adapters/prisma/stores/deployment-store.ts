@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { Epoch } from '../../../../prisma/client/client'
 import type { ActChange, DeploymentRecord, EpochSeal, SignerSetRecord, StopChange, VersionRecord } from '../../../interfaces'
-import { type OwnerAct, ownerActSchema, type SignedAct, signedTransferSchema } from '../../../protocol/deploy/act'
+import { type OwnerAct, ownerActSchema, type SignedAct, signedActSchema, signedTransferSchema } from '../../../protocol/deploy/act'
 import { setStatusSchema } from '../../../protocol/record/statuses'
 import type { Database, Transaction } from '../client'
 import { hex } from '../column-schemas'
@@ -51,6 +51,8 @@ export interface DeploymentStore extends RunStarts {
   deployment(id: Hex): Promise<DeploymentRecord | null>
   deployments(filter?: { owner?: Hex; ids?: readonly Hex[] }): Promise<DeploymentRecord[]>
   versions(id: Hex): Promise<VersionRecord[]>
+  /** Returns the signed acts of a deployment’s newest versions, newest first, without loading their bundles. */
+  versionActs(id: Hex, limit: number): Promise<SignedAct[]>
   version(id: Hex, n: number): Promise<DeploymentVersion | null>
   /** Returns the owner’s newest act on a deployment, with its signature. Acts that only start a run do not count. */
   newestAct(id: Hex): Promise<SignedAct | null>
@@ -133,15 +135,15 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
   const versionRelations = { deployment: { include: { cursor: true } }, bundle: true } as const
   return {
     async owner(owner) {
-      const [row, last, locked, proposed] = await Promise.all([
+      const [row, last, locked] = await Promise.all([
         db.owner.findUnique({ where: { key: owner } }),
         db.ownerAct.findFirst({ where: { ownerKey: owner }, select: { nonce: true }, orderBy: { nonce: 'desc' } }),
         db.deployment.aggregate({ where: { ownerKey: owner, status: { not: 'closed' } }, _sum: { stakePha: true } }),
-        db.proposal.findMany({ where: { ownerKey: owner }, select: { nonce: true } }),
       ])
+      let nextNonce = Math.max((last?.nonce ?? -1) + 1, row?.minNonce ?? 0)
+      const proposed = await db.proposal.findMany({ where: { ownerKey: owner, nonce: { gt: nextNonce - 1 } }, select: { nonce: true } })
       // Proposed nonces are skipped rather than passed, so a proposal with a high nonce does not make the owner’s next one jump.
       const reserved = new Set(proposed.map(({ nonce }) => nonce))
-      let nextNonce = Math.max((last?.nonce ?? -1) + 1, row?.minNonce ?? 0)
       while (reserved.has(nextNonce)) nextNonce++
       return {
         owner,
@@ -172,6 +174,15 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
     async versions(id) {
       const rows = await db.deploymentVersion.findMany({ where: { deploymentId: id }, include: { bundle: true }, orderBy: { n: 'desc' } })
       return rows.map(toVersion)
+    },
+    async versionActs(deploymentId, take) {
+      const rows = await db.deploymentVersion.findMany({
+        where: { deploymentId },
+        select: { signedAct: true },
+        orderBy: { n: 'desc' },
+        take,
+      })
+      return rows.map(({ signedAct }) => signedActSchema.parse(signedAct))
     },
     async version(id, n) {
       const row = await db.deploymentVersion.findUnique({ where: { deploymentId_n: { deploymentId: id, n } }, include: versionRelations })

@@ -45,20 +45,24 @@ export interface ActProposalRecord extends NewActProposal {
   usedBy: OwnerAct | null
 }
 
-/** Stores proposals. A trigger on `owner_act` keeps other acts from using their nonces. */
+/** Stores proposals. A trigger on `owner_act` keeps other acts, and their own once they are withdrawn, from using their nonces. */
 export interface ProposalStore {
   /** Runs `work` in one transaction, which other store methods join. Calls with the same `key` take turns across all processes. */
   withProposalLock<Result>(key: string, work: () => Promise<Result>): Promise<Result>
   /** Stores a proposal. `content` is JSON text with what else its act needs. */
   saveActProposal(proposal: NewActProposal, content: string): Promise<void>
   findActProposal(id: string): Promise<ActProposalRecord | null>
-  /** Returns the matching proposals that are neither withdrawn nor expired, oldest first. */
+  /** Returns the matching proposals that have not expired, oldest first. A deployment’s list leaves out the withdrawn ones. */
   listActProposals(filter: { deployment: Hex } | { owner: Hex; nonce: number }, nowMs: number): Promise<ActProposalRecord[]>
+  /** Counts a key’s withdrawn proposals for a deployment that have not expired. */
+  countWithdrawnProposals(deployment: Hex, owner: Hex, nowMs: number): Promise<number>
+  /** Marks a proposal as withdrawn, replaces its content and deletes its rehearsal. */
+  withdrawActProposal(id: string, atMs: number, content: string): Promise<void>
   /** Returns the large parts of a proposal, as JSON text. */
   proposalTexts(id: string): Promise<{ content: string; rehearsal: string | null }>
   updateActProposal(
     id: string,
-    change: { approvals?: Approval[]; problem?: z.output<typeof problemSchema>; rehearsal?: string; withdrawnMs?: number },
+    change: { approvals?: Approval[]; problem?: z.output<typeof problemSchema>; rehearsal?: string },
   ): Promise<void>
   /** Returns the version of a deployment that the act with this nonce created, or the one in force after it. */
   versionAfter(deployment: Hex, nonce: number): Promise<number>
@@ -103,9 +107,15 @@ export function createProposalStore(db: Database): ProposalStore {
       return row && toRecord(row)
     },
     async listActProposals(filter, nowMs) {
-      const matches = 'deployment' in filter ? { deploymentId: filter.deployment } : { ownerKey: filter.owner, nonce: filter.nonce }
-      const where = { ...matches, withdrawnMs: null, expiryMs: { gt: nowMs } }
+      const matches =
+        'deployment' in filter ? { deploymentId: filter.deployment, withdrawnMs: null } : { ownerKey: filter.owner, nonce: filter.nonce }
+      const where = { ...matches, expiryMs: { gt: nowMs } }
       return Promise.all((await db.proposal.findMany({ where, omit, orderBy: { createdMs: 'asc' } })).map(toRecord))
+    },
+    countWithdrawnProposals: (deploymentId, ownerKey, nowMs) =>
+      db.proposal.count({ where: { deploymentId, ownerKey, withdrawnMs: { not: null }, expiryMs: { gt: nowMs } } }),
+    async withdrawActProposal(id, withdrawnMs, content) {
+      await db.proposal.updateMany({ where: { id }, data: { withdrawnMs, content, rehearsal: null } })
     },
     proposalTexts: (id) => db.proposal.findUniqueOrThrow({ where: { id }, select: omit }),
     async updateActProposal(id, data) {

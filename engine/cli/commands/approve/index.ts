@@ -6,7 +6,7 @@ import { approvalMessage, isApproval } from '../../../protocol/deploy/approvers/
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { addressOf } from '../../../protocol/deploy/owner-key'
 import { checkProposedQuotes } from '../../approving/check-proposed-quotes'
-import { listWarnings, reviewLines } from '../../approving/print-review'
+import { listWarnings, reviewHash, reviewLines } from '../../approving/print-review'
 import { isLink } from '../../approving/proposal-link'
 import { openProposal, type ProposalState } from '../../approving/proposal-source'
 import { type Review, reviewProposal } from '../../approving/review-proposal'
@@ -22,18 +22,18 @@ const OPTIONS = {
   signature: { type: 'string' },
   collateral: { type: 'string', multiple: true },
   text: { type: 'boolean', default: false },
-  yes: { type: 'boolean', default: false },
+  yes: { type: 'string' },
   json: { type: 'boolean', default: false },
 } as const
 
 /** `phat approve`: verifies a proposal, shows it, and adds an approver’s signature. */
 export const command: Command = {
-  help: `phat approve LINK|FILE [--key-file KEY] [--yes]
+  help: `phat approve LINK|FILE [--key-file KEY] [--yes HASH]
 phat approve LINK|FILE --text
-phat approve LINK|FILE --key ADDRESS --signature HEX [--yes]
+phat approve LINK|FILE --key ADDRESS --signature HEX [--yes HASH]
 
 Shows what a proposal changes, and signs it as one of the deployment’s approvers after asking you. Without a key, it only shows the proposal.
-It verifies the owner’s signature and both versions, and computes their differences on this machine. Only the rehearsal and the status come from the installation.
+It verifies the owner’s signature and both versions, and computes their differences on this machine. The rehearsal, the status and which version is running are the installation’s claims.
 If the proposed version has an enclave policy, it verifies the proposed operators’ quotes as phat deploy does, and warns if one fails.
 The approval that reaches the required number applies the action. For a transfer, the owner then runs phat recover again.
 FILE comes from phat deployments replace-owner --out. Your approval is added to the file, so pass it from one approver to the next.
@@ -45,8 +45,8 @@ FILE comes from phat deployments replace-owner --out. Your approval is added to 
   --key ADDRESS         the approver that signed that text
   --signature HEX       its signature, from Ethereum’s personal_sign or a Polkadot wallet’s signRaw
   --collateral FILE|URL Intel’s collateral for those quotes (default: PHAT_COLLATERAL_URL, or Intel)
-  --yes                 do not ask; required without a terminal
-  --json                print {ok, signed, differences, warnings, approvals, threshold, status, problem, result}
+  --yes HASH            do not ask, if the proposal has the hash that was shown when you read it; required without a terminal
+  --json                print {ok, hash, signed, differences, warnings, approvals, threshold, status, problem, result}
 
 Exit 0: shown or approved. 3: the proposal does not verify or is closed, you declined, or the approved action failed.`,
   async run(args) {
@@ -61,14 +61,21 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
       if (input === '-' || input === values['key-file'])
         throw new UsageError('Specify a link, or a file to which the approval can be added.')
       if (!values.yes && (!process.stdin.isTTY || values['key-file'] === '-'))
-        throw new UsageError('There is no terminal to ask in. Read the proposal without a key first, and then add --yes.')
+        throw new UsageError('There is no terminal to ask in. Read the proposal without a key first, and then add --yes with its hash.')
     } else if (values.yes) throw new UsageError('--yes needs --key-file, or --key with --signature.')
+    if (values.yes !== undefined && !/^[0-9a-f]{32}$/.test(values.yes))
+      throw new UsageError('--yes takes the hash of 32 hex digits that is shown when you read the proposal without a key.')
     // The key is read first, so that the proposal’s parser cannot quote it if the two files were swapped.
     const signer = hasKeyFile ? await readKey(values) : undefined
 
     const source = await openProposal(input)
     const review = await reviewProposal(source.content)
     const { act, approvers } = review
+    const hash = reviewHash(review)
+    if (values.yes && values.yes !== hash)
+      throw new Fault('proposal_invalid', `The proposal does not have the hash ${values.yes}, so it is not the one that you read.`, {
+        remedy: 'Check the link and the hash. If both are right, do not approve it, and tell the owner and the other approvers.',
+      })
     const text = approvalMessage(act)
     if (values.text) {
       checkOpen(source.state, review)

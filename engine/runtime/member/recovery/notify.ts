@@ -1,9 +1,9 @@
 import type { Hex } from 'viem'
-import { Fault } from '../../../../bricks/kit'
+import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { MemberTask } from '../../../interfaces'
-import { type OwnerAct, type SignedAct, startsRun } from '../../../protocol/deploy/act'
+import { type DeploymentTerms, type OwnerAct, type SignedAct, startsRun } from '../../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
-import { formerOwnerOf, isKeyChange, keysOfVersion, pinOf } from '../../../protocol/deploy/approvers/key-changes'
+import { approversOf, formerOwnerOf, isKeyChange, keysOfVersion, pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { verifyAct } from '../../../protocol/deploy/verify-act'
 import { bindNonce } from '../check-acts'
@@ -58,30 +58,50 @@ async function keysAfter(signed: SignedAct, id: Hex, known: SignedAct, deps: Not
     throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Ask its owner for the signed action.' })
   const keys = { id, owner: act.owner, keyChanges: [...stored, signed] }
   await verifyKeyChanges(keys, deps.recover)
-  if (act.action === 'upgrade' && act.keyChange?.formerOwner) await checkRecoverable(act, last?.act.nonce ?? -1, deps)
+  if (act.action === 'upgrade' && act.keyChange?.formerOwner) await checkRecoverable(act, stored, deps)
   return keys
 }
 
-/** A replacement that is drafted without the installation may lack what its recovery needs, and a node cannot take a key change back. */
-async function checkRecoverable(act: Extract<OwnerAct, { action: 'upgrade' }>, sinceNonce: number, deps: NotifyDeps) {
+/** Returns the terms that a replacement takes from the newest version. Its approvers are those of the last key change. */
+const keptTermsOf = ({ stateFrom: _, approvers: __, ...terms }: DeploymentTerms): string => canonicalJson(terms)
+
+/**
+ * A replacement that is drafted without the installation may undo newer terms or lack what its recovery needs, and a node cannot take a key
+ * change back.
+ */
+async function checkRecoverable(act: Extract<OwnerAct, { action: 'upgrade' }>, keyChanges: readonly SignedAct[], deps: NotifyDeps) {
+  const sinceNonce = keyChanges.at(-1)?.act.nonce ?? -1
   const { address } = deps.node.signer
-  const [[version], [state], transfer] = await Promise.all([
+  const [[version], [state], transfer, newest] = await Promise.all([
     deps.journal.kept(act.deployment, address, 'version', 1),
     deps.journal.kept(act.deployment, address, 'state', 1),
     newestTransfer(act.deployment, deps),
+    deps.journal.newestAct(act.deployment, address, ['deploy', 'upgrade']),
   ])
   const kept = version?.content.signedAct.act
   if (kept && 'terms' in kept && kept.terms.bundleId !== act.terms.bundleId)
     throw new Fault('act_unfit', `The replacement is for another workflow than that of action ${kept.nonce}, the newest on this node.`, {
       remedy: 'The new owner must draft it again, from the evidence of a newer run.',
     })
+  const hasOtherApprovers = canonicalJson(act.terms.approvers ?? null) !== canonicalJson(approversOf(keyChanges) ?? null)
+  // A node that missed the newest version has not run it, but has just been told it by the replacement’s file.
+  const hasSameTerms = (one?: OwnerAct) => one && 'terms' in one && keptTermsOf(one.terms) === keptTermsOf(act.terms)
+  const hasOtherTerms = kept && ![kept, newest?.act].some(hasSameTerms)
+  const undone = hasOtherTerms ? version?.content.signedAct : hasOtherApprovers ? keyChanges.at(-1) : undefined
+  if (undone)
+    throw new Fault('act_unfit', `The replacement has other terms than action ${undone.act.nonce}, the newest on this node.`, {
+      remedy: remedyByKeeping(undone),
+    })
   const isMissing = (needed: SignedAct) => needed.act.nonce > sinceNonce && !act.keyChange?.earlierActs.includes(pinOf(needed))
   const missing = [transfer ?? [], state?.content.proof?.signedAct ?? []].flat().find(isMissing)
   if (missing)
     throw new Fault('act_unfit', `The replacement does not keep action ${missing.act.nonce} valid, which a recovery needs.`, {
-      remedy: `The new owner must save this action in a file, and draft the replacement again with --keep FILE: ${JSON.stringify(missing)}`,
+      remedy: remedyByKeeping(missing),
     })
 }
+
+const remedyByKeeping = (signed: SignedAct): string =>
+  `The new owner must save this action in a file, and draft the replacement again with --keep FILE: ${JSON.stringify(signed)}`
 
 /** Keeps a key change as the newest version, so that the deployment can be recovered if its installation withholds it. The node has only the bundle that it ran. */
 async function keepWithSameBundle(signedAct: SignedAct, keys: Keys, { journal, clock, node }: NotifyDeps) {

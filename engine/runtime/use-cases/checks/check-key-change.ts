@@ -15,11 +15,11 @@ export async function loadUpgradeBase(deps: StoreDeps, record: DeploymentRecord)
   const { id, version, keyChanges } = record
   const [needed, versions, loaded] = await Promise.all([
     loadNeededActs(deps, record),
-    deps.store.versions(id),
+    deps.store.versionActs(id, APPROVER_LIMITS.earlierActs),
     loadVersion(deps, id, version),
   ])
   const sinceNonce = keyChanges?.at(-1)?.act.nonce ?? -1
-  const acts = [...needed, ...versions.map(({ signedAct }) => signedAct)].filter(({ act }) => act.nonce > sinceNonce)
+  const acts = [...needed, ...versions].filter(({ act }) => act.nonce > sinceNonce)
   const earlierActs = [...new Set(acts.map(pinOf))].slice(0, APPROVER_LIMITS.earlierActs)
   return { signedAct: loaded.version.signedAct, ...(keyChanges && { keyChanges }), earlierActs }
 }

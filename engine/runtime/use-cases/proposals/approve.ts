@@ -4,7 +4,7 @@ import type { Approval, SignedAct } from '../../../protocol/deploy/act'
 import { isApproval } from '../../../protocol/deploy/approvers/approval'
 import { addressOf } from '../../../protocol/deploy/owner-key'
 import type { CaseDeps } from '../deps'
-import { isOpen, type ProposalStatus, statusOf } from './proposal-status'
+import { endedFault, isOpen, statusOf } from './proposal-status'
 import type { ProposalContent } from './propose'
 
 type StoreDeps = Pick<CaseDeps, 'store' | 'clock'>
@@ -73,22 +73,13 @@ export async function applyIfApproved(deps: StoreDeps, id: string, apply: ApplyA
   }
 }
 
-/** Withdraws a proposal, which also frees its nonce. @throws {Fault} `proposal_unknown`, `proposal_ended`. */
+/** Withdraws a proposal, and deletes its workflow. Its nonce stays reserved until it expires, so its act cannot be sent again. @throws {Fault} `proposal_unknown`, `proposal_ended`. */
 export const withdraw = (deps: StoreDeps, id: string): Promise<void> =>
   deps.store.withProposalLock(id, async () => {
     const nowMs = deps.clock.nowMs()
     const status = statusOf(await requireProposal(deps, id), nowMs)
     if (status === 'applied') throw endedFault(status)
-    if (status !== 'withdrawn') await deps.store.updateActProposal(id, { withdrawnMs: nowMs })
+    if (status === 'withdrawn') return
+    const { version: _, ...content } = await loadContent(deps, id)
+    await deps.store.withdrawActProposal(id, nowMs, JSON.stringify(content))
   })
-
-const ENDINGS: Partial<Record<ProposalStatus, string>> = {
-  applied: 'has already been applied',
-  failed: 'was refused when it was applied',
-  outdated: 'is outdated, because the deployment has changed since it was made',
-  expired: 'has expired',
-  withdrawn: 'has been withdrawn',
-}
-
-const endedFault = (status: ProposalStatus): Fault =>
-  new Fault('proposal_ended', `The proposal ${ENDINGS[status]}.`, { remedy: 'For a further change, the owner must make a new proposal.' })

@@ -16,8 +16,8 @@ import { type ProposalContent, type ProposalDeps, type ProposalRequest, propose 
 /** The use cases that collect approvals for an owner’s act. */
 export interface ProposalCases {
   /**
-   * Makes all checks of an act except for its approvals, and stores it. The same act gives the same proposal until that is withdrawn.
-   * @throws {Fault} `proposal_unnecessary`, `too_many_proposals`, and those of the act.
+   * Makes all checks of an act except for its approvals, and stores it. The same act gives the same proposal, and is refused once that is withdrawn.
+   * @throws {Fault} `proposal_unnecessary`, `too_many_proposals`, `proposal_ended`, and those of the act.
    */
   propose(request: ProposalRequest): Promise<ProposalView>
   /** @throws {Fault} `proposal_unknown`. */

@@ -1,4 +1,6 @@
 import type { Hex } from 'viem'
+import { Fault } from '../../../../bricks/kit'
+import type { OwnerAct } from '../../../protocol/deploy/act'
 import type { ActProposalRecord } from '../../../adapters/prisma/store'
 import { retryKey } from '../../../protocol/attest/retry'
 import { actHash } from '../../../protocol/deploy/transfer'
@@ -66,3 +68,21 @@ export async function listOpenProposals(deps: Pick<CaseDeps, 'store' | 'clock'>,
   const records = await deps.store.listActProposals({ deployment }, nowMs)
   return Promise.all(records.filter((record) => isOpen(statusOf(record, nowMs))).map((record) => viewProposal(deps, record)))
 }
+
+/** Refuses a withdrawn act before it has an effect. The store would refuse it only when it is applied. @throws {Fault} `proposal_ended`. */
+export async function refuseWithdrawn({ store, clock }: Pick<CaseDeps, 'store' | 'clock'>, act: OwnerAct): Promise<void> {
+  const records = await store.listActProposals({ owner: act.owner, nonce: act.nonce }, clock.nowMs())
+  if (records.some(({ isWithdrawn, signed }) => isWithdrawn && actHash(signed.act) === actHash(act))) throw endedFault('withdrawn')
+}
+
+const ENDINGS: Partial<Record<ProposalStatus, string>> = {
+  applied: 'has already been applied',
+  failed: 'was refused when it was applied',
+  outdated: 'is outdated, because the deployment has changed since it was made',
+  expired: 'has expired',
+  withdrawn: 'has been withdrawn',
+}
+
+/** Builds the fault for a proposal that takes no more approvals. */
+export const endedFault = (status: ProposalStatus): Fault =>
+  new Fault('proposal_ended', `The proposal ${ENDINGS[status]}.`, { remedy: 'For a further change, the owner must make a new proposal.' })

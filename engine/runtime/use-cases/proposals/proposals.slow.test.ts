@@ -13,7 +13,7 @@ import { secondGeneration, testOperators } from '../../testing/second-generation
 import { openTestEngine } from '../../testing/test-engine.fixture'
 import { openHome, type TestHome } from '../recovery/installations.fixture'
 import { storeApproval } from './approve'
-import { MAX_OPEN_PROPOSALS } from './propose'
+import { MAX_OPEN_PROPOSALS, MAX_WITHDRAWN_PROPOSALS } from './propose'
 
 const DAY_MS = 86_400_000
 const NAMES = ['A', 'B', 'C', 'D', 'E']
@@ -40,7 +40,7 @@ async function deploy(terms = onOperators) {
 }
 
 async function proposeVersion(change = {}, signer = owner) {
-  const terms = { ...termsOf(bundleOf(graph), 4), ...onOperators, ...change }
+  const terms = JSON.parse(JSON.stringify({ ...termsOf(bundleOf(graph), 4), ...onOperators, ...change }))
   const fields = upgradeFieldsOf(await engine.upgradeBase(id), await engine.owner(signer.key), terms)
   const text = { version: 3, name: graph.name, address: signer.key }
   const signed = await sign({ action: 'upgrade', text, terms, expiryMs: home.clock.nowMs() + 6 * DAY_MS, ...fields }, signer)
@@ -102,7 +102,7 @@ test('an act is refused before anybody approves it, as its plain request would b
   expect(await codeOf(proposeAct('close', { deployment: await deploy(secondGeneration(operators)) }))).toBe('proposal_unnecessary')
 })
 
-test('a proposal reserves its nonce until it is withdrawn, and the same act gives the same proposal', async () => {
+test('a proposal reserves its nonce even after it is withdrawn, and the same act gives the same proposal', async () => {
   const plain = await deploy(secondGeneration(operators))
   const signed = await sign({ action: 'close' })
   const { nonce } = signed.act
@@ -114,7 +114,32 @@ test('a proposal reserves its nonce until it is withdrawn, and the same act give
     expect(await codeOf(engine.act(await sign({ action, nonce, deployment: plain })))).toBe('act_replayed')
   expect(await engine.withdrawProposal(first.id)).toMatchObject({ status: 'withdrawn' })
   expect(await codeOf(approve(first, 'A'))).toBe('proposal_ended')
-  expect(await codeOf(engine.act(await sign({ action: 'pause', nonce, deployment: plain })))).toBe('accepted')
+  expect(await codeOf(engine.act(await sign({ action: 'pause', nonce, deployment: plain })))).toBe('act_replayed')
+  expect(await codeOf(proposeAct('run', { nonce }))).toBe('act_replayed')
+  expect((await engine.owner(owner.key)).nextNonce).toBe(nonce + 1)
+})
+
+test('a withdrawn act is refused as a proposal, with approvals, and after the approvers are removed', async () => {
+  const removal = await proposeVersion({ approvers: undefined })
+  const { id: withdrawn, signed } = await proposeAct('close')
+  await engine.withdrawProposal(withdrawn)
+  expect(await codeOf(engine.propose({ signed, proposer: 'another' }))).toBe('proposal_ended')
+  expect(await codeOf(engine.act(approvedBy(signed, 'A', 'B')))).toBe('act_replayed')
+  expect(await approveFully(removal)).toMatchObject({ status: 'applied' })
+  expect(await codeOf(engine.act(signed))).toBe('act_replayed')
+})
+
+test('withdrawn proposals lose their workflow, and are limited in number', async () => {
+  const { id: first } = await engine.withdrawProposal((await proposeVersion()).id)
+  expect(await engine.getProposalContent(first)).not.toHaveProperty('version')
+  const { signed, approvers } = await engine.getProposal(first)
+  const { store } = home.deps
+  const fields = { deployment: id, signed, approvers, name: '', workflowId: null, baseVersion: 1, proposer: null, createdMs: 0 }
+  for (let n = 1; n < MAX_WITHDRAWN_PROPOSALS; n++) {
+    await store.saveActProposal({ ...fields, id: `${first}/${n}` }, '{}')
+    await store.withdrawActProposal(`${first}/${n}`, 0, '{}')
+  }
+  expect(await codeOf(proposeAct('close'))).toBe('too_many_proposals')
 })
 
 test('a thief’s proposals neither move the next nonce nor crowd out a replacement, which a pause does not overtake', async () => {
@@ -170,6 +195,9 @@ test('a transfer is approved on the new installation, and applied when the owner
   onTestFinished(() => next.close())
   const find = async () => (await next.list()).deployments.find((one) => one.id === id)
   const { act } = next.signTransfer(await find())
+  const withdrawn = owner.sign({ ...act, nonce: (await next.list()).nextNonce })
+  await next.installation.engine.withdrawProposal(await next.proposeTransfer(withdrawn))
+  expect(await codeOf(next.transfer(approvedBy(withdrawn, 'A', 'B')))).toBe('proposal_ended')
   const signed = owner.sign({ ...act, nonce: (await next.list()).nextNonce })
   const proposal = await next.installation.engine.getProposal(await next.proposeTransfer(signed))
   expect(await approveFully(proposal, next.installation.engine)).toMatchObject({ status: 'approved', problem: null })

@@ -15,13 +15,16 @@ import { type DeployDeps, type DeployRequest, planDeploy } from '../deploy'
 import { requireManualStart } from '../manual-run'
 import type { RecoveryCases } from '../recovery/recovery-cases'
 import { planRetry } from '../retry-call'
-import { isOpen, statusOf } from './proposal-status'
+import { isOpen, refuseWithdrawn, statusOf } from './proposal-status'
 
 /**
  * The most open proposals of one proposer for one deployment. Replacements of the owner are counted separately, so that a thief’s other
  * proposals cannot crowd them out.
  */
 export const MAX_OPEN_PROPOSALS = 10
+
+/** The most withdrawn proposals of one key for one deployment that have not expired. Each keeps its nonce reserved until then. */
+export const MAX_WITHDRAWN_PROPOSALS = 100
 
 export type ProposalDeps = DeployDeps & Pick<RecoveryCases, 'checkProposedTransfer'>
 
@@ -54,6 +57,7 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
   if (signed.approvals)
     throw unfitFault('A new proposal cannot have approvals.', 'Propose the action without them, and then send each one.')
   if (act.nonce > MAX_NONCE) throw unfitFault(`An action’s number can be ${MAX_NONCE} at most.`, 'Sign with the owner’s next nonce.')
+  await refuseWithdrawn(deps, act)
   const listRivals = () => store.listActProposals({ owner: act.owner, nonce: act.nonce }, clock.nowMs())
   const isSame = (record: ActProposalRecord) => actHash(record.signed.act) === actHash(act)
   const isStillOpen = (record: ActProposalRecord) => isOpen(statusOf(record, clock.nowMs()))
@@ -66,9 +70,9 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
     const rivals = await listRivals()
     const same = rivals.find(isSame)
     if (same) return same.id
-    if (rivals.some(isStillOpen))
+    if (rivals.some((record) => record.isWithdrawn || isStillOpen(record)))
       throw new Fault('act_replayed', `The owner’s nonce ${act.nonce} is reserved by another proposal.`, {
-        remedy: 'Sign again with the owner’s next nonce, or withdraw that proposal.',
+        remedy: 'Sign again with the owner’s next nonce.',
       })
     const sharesLimit = (record: ActProposalRecord) =>
       record.proposer === proposer && Boolean(formerOwnerOf(record.signed.act)) === Boolean(formerOwnerOf(act))
@@ -77,6 +81,14 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
       throw new Fault('too_many_proposals', `You have ${MAX_OPEN_PROPOSALS} open proposals for this deployment, which is the limit.`, {
         remedy: 'Withdraw one of them first.',
       })
+    if ((await store.countWithdrawnProposals(checked.deployment, act.owner, clock.nowMs())) >= MAX_WITHDRAWN_PROPOSALS)
+      throw new Fault(
+        'too_many_proposals',
+        `This key has ${MAX_WITHDRAWN_PROPOSALS} withdrawn proposals for this deployment, which is the limit.`,
+        {
+          remedy: 'Wait until one of them expires, which takes a week at most.',
+        },
+      )
     const id = randomBytes(16).toString('hex')
     const content: ProposalContent = { termsAct, keyChanges, version }
     const proposal = { ...checked, id, signed, proposer, workflowId: version?.workflowId ?? null, createdMs: clock.nowMs() }
@@ -104,7 +116,8 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
   const { signedAct } = (await loadVersion(deps, id, deployment.version)).version
   const checked = { deployment: id, name, approvers, baseVersion: deployment.version, termsAct: signedAct, keyChanges }
   if (act.action === 'upgrade') {
-    if (!version) throw unfitFault('The new version lacks its workflow.', 'Send the workflow as “graph”.')
+    if (!version)
+      throw unfitFault('The new version lacks its workflow.', 'Send the workflow as “graph”, or keep the running version’s bundle.')
     const { change } = await planDeploy(deps, { ...version, signed })
     const { balancePha } = await store.owner(act.owner)
     if (balancePha + change.balancePha < 0) throw stakeShortFault(-change.balancePha, balancePha)

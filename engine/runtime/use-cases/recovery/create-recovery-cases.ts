@@ -5,7 +5,7 @@ import { type SignedRecoveryRequest, verifyRecoveryRequest } from '../../../prot
 import { createLruCache } from '../../async/lru-cache'
 import { type ActDeps, actReplayedFault, admitAct } from '../admit-act'
 import { createMinuteCounts, restOfMinuteMs } from '../limits/minute-counts'
-import { listOpenProposals } from '../proposals/proposal-status'
+import { listOpenProposals, refuseWithdrawn } from '../proposals/proposal-status'
 import { applyTransfer, checkSignedTransfer, checkTransfer, isNextTransfer } from './accept-transfer'
 import { highestNonceOf, planTransfer, type TransferPlan } from './plan-transfer'
 import { type OwnerRecall, type RecallDeps, recallOwner } from './recall-owner'
@@ -85,6 +85,7 @@ export function createRecoveryCases(deps: ActDeps & RecallDeps): RecoveryCases {
     async acceptTransfer({ request, signed }) {
       const { act } = signed
       await admitAct(deps, signed)
+      await refuseWithdrawn(deps, act)
       for (;;) {
         const plan = await requirePlan(request, act)
         const result = await applyTransfer(deps, plan, signed).catch((error: unknown) => {

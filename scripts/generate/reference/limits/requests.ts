@@ -95,12 +95,17 @@ export const requestLimits: LimitTables = {
       '409 `too_many_proposals`',
     ],
     [
-      'reads of one proposal per minute and web process, without sign-in',
+      'withdrawn proposals of one key for one deployment that have not expired',
+      count(propose.MAX_WITHDRAWN_PROPOSALS),
+      '409 `too_many_proposals`',
+    ],
+    [
+      'reads of one proposal per minute, client address and web process, without sign-in',
       count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.read),
       '429 `proposal_busy`',
     ],
     [
-      'approvals sent to one proposal per minute and web process, without sign-in',
+      'approvals sent to one proposal per minute, client address and web process, without sign-in',
       count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.approve),
       '429 `proposal_busy`',
     ],
