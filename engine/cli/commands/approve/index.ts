@@ -86,6 +86,7 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
     const report = (state: ProposalState | undefined, approvals: readonly Approval[], ok = true) => {
       const { status = approvals.length < approvers.threshold ? 'pending' : 'approved', problem = null, result = null } = state ?? {}
       const facts = {
+        hash,
         signed: source.content.signed,
         differences: review.differences,
         warnings: [...listWarnings(review), ...quotes.warnings],
