@@ -5,7 +5,7 @@ import { secondGeneration } from '@/engine/runtime/testing/second-generation.fix
 import { actMessage, approvalMessage, upgradeFieldsOf } from '@/engine/sdk'
 import { member, proofBy, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
 import { type TestKey, testKey } from '../testing/installed.fixture'
-import { approveProposal, PROPOSAL_REQUESTS_PER_MINUTE } from './proposals'
+import { approveProposal, MAX_BUSY_CLIENTS, PROPOSAL_REQUESTS_PER_MINUTE } from './proposals'
 
 const outsider = new Visitor()
 let team: Awaited<ReturnType<typeof serveTeam>>
@@ -214,5 +214,8 @@ test('outsiders’ requests are limited in size and rate, and members and other 
   expect(await outsider.tries('approveProposal', call)).toBe('proposal_busy')
   const fromElsewhere = new Request('http://phat.example', { headers: { 'x-forwarded-for': '192.0.2.7' } })
   expect((await approveProposal(call, fromElsewhere)).signed.approvals).toHaveLength(1)
+  const fromForged = (n) => approveProposal(wrong, new Request('http://phat.example', { headers: { 'x-forwarded-for': `forged ${n}` } }))
+  for (let n = 0; n < (MAX_BUSY_CLIENTS - 1) * PROPOSAL_REQUESTS_PER_MINUTE.approve - 1; n++) await fromForged(n).catch(() => {})
+  await expect(fromForged('last')).rejects.toMatchObject({ code: 'proposal_busy' })
   expect(await ed.tries('approveProposal', call)).toBe('ok')
 })

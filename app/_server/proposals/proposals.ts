@@ -16,6 +16,9 @@ import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
 /** How often a web process lets one client that has not signed in read one proposal in a minute, and send it approvals. */
 export const PROPOSAL_REQUESTS_PER_MINUTE = { read: 300, approve: 60 }
 
+/** How many such clients together get their full limit. Without a proxy, a client can forge its address. */
+export const MAX_BUSY_CLIENTS = 10
+
 const MAX_ADDRESS_LENGTH = 45
 
 const requestCounts = createMinuteCounts()
@@ -130,22 +133,21 @@ async function findWithinLimit(kind: keyof typeof PROPOSAL_REQUESTS_PER_MINUTE, 
   if ((await callerOf(request)).role !== null) return installation().getProposal(id)
   // A proxy appends its client’s address to this header. Next.js sets it to the socket’s address if it is missing.
   const client = request.headers.get('x-forwarded-for')?.split(',').at(-1)?.trim().slice(0, MAX_ADDRESS_LENGTH)
-  const [key, max] = [`${kind}/${id}/${client}`, PROPOSAL_REQUESTS_PER_MINUTE[kind]]
+  const [totalKey, max] = [`${kind}/${id}`, PROPOSAL_REQUESTS_PER_MINUTE[kind]]
+  const key = `${totalKey}/${client}`
   const checkLimit = () => {
-    if (requestCounts.of(key, Date.now()) < max) return
-    throw new Fault(
-      'proposal_busy',
-      `This proposal has had ${max} such requests from your address in this minute, which is the rate limit.`,
-      {
-        remedy: 'Try again in the next minute, or sign in.',
-        retry: true,
-        retryAfterMs: restOfMinuteMs(Date.now()),
-      },
-    )
+    const isClientBusy = requestCounts.of(key, Date.now()) >= max
+    if (!isClientBusy && requestCounts.of(totalKey, Date.now()) < MAX_BUSY_CLIENTS * max) return
+    const count = isClientBusy ? `${max} such requests from your address` : `${MAX_BUSY_CLIENTS * max} such requests`
+    throw new Fault('proposal_busy', `This proposal has had ${count} in this minute, which is the rate limit.`, {
+      remedy: 'Try again in the next minute, or sign in.',
+      retry: true,
+      retryAfterMs: restOfMinuteMs(Date.now()),
+    })
   }
   checkLimit()
   const proposal = await installation().getProposal(id)
   checkLimit()
-  requestCounts.add(key, Date.now())
+  for (const counted of [key, totalKey]) requestCounts.add(counted, Date.now())
   return proposal
 }

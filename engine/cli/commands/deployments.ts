@@ -59,7 +59,7 @@ replace-owner proposes the running version under a new key, without the former o
 With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation. Nodes in enclaves cannot be told, so --from refuses a deployment with an enclave policy.
 This does not work for simulated workers. Nodes refuse a replacement from the evidence of an older workflow, or without these signed actions in --keep:
 the last transfer, if the deployment was recovered since its approvers or owner last changed, the version that last changed the workflow’s state, and any newer version that nodes have recorded.
-Of a newer version with another workflow, the replacement keeps only the approvers.
+If a withheld version changes both the workflow and the approvers, pass it with --keep: the replacement takes only its approvers. Leave out a withheld version that changes the workflow but no keys.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)

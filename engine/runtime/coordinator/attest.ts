@@ -40,6 +40,8 @@ import { settleAttested } from './settle'
 const STRAGGLER_WAIT_MS = 20
 /** Nodes are further apart. Without a longer wait, the evidence of nearly every run would lack an honest operator’s signature. */
 const OPERATOR_STRAGGLER_WAIT_MS = 250
+/** A signer without a valid quote does not count in evidence, so one fast node of that kind must not displace a slower one. */
+const ENCLAVE_STRAGGLER_WAIT_MS = 3_000
 /** The longest single wait. Deadlines are rechecked this often, because the system clock may be changed. */
 const MAX_WAIT_MS = 5_000
 
@@ -104,7 +106,8 @@ async function waitForQuorum(
   const endMs = Math.max(deadlineMs, agreement.nowMs + terms.validityMs)
   while (responses.answers.length < need && countPendingMembers(responses) > 0 && nowMs() < endMs)
     await responses.changed(Math.min(endMs - nowMs(), MAX_WAIT_MS))
-  const waitMs = 'operators' in terms.committee ? OPERATOR_STRAGGLER_WAIT_MS : STRAGGLER_WAIT_MS
+  const operatorWaitMs = terms.enclave ? ENCLAVE_STRAGGLER_WAIT_MS : OPERATOR_STRAGGLER_WAIT_MS
+  const waitMs = 'operators' in terms.committee ? operatorWaitMs : STRAGGLER_WAIT_MS
   for (const untilMs = nowMs() + waitMs; responses.working > 0 && nowMs() < untilMs; ) await responses.changed(untilMs - nowMs())
 }
 

@@ -263,8 +263,10 @@ describe('replacing the owner', () => {
     const deps = await afterServing(guarded)
     await createNodeMember(deps).accept(guarded)
     const missed = next(guarded, 6, { stakePha: 7 }, AB)
-    for (const { signedAct } of [missed, next(missed, 0, {}, { ...AB, owner: NEW_OWNER })])
-      expect(await verdictOf(notifyNodeOfAct(signedAct, deps))).toBe(ACCEPTED)
+    const tell = ({ signedAct }) => verdictOf(notifyNodeOfAct(signedAct, deps))
+    expect(await tell(missed)).toBe(ACCEPTED)
+    expect(await tell(replaced)).toContain('other terms than action 6')
+    expect(await tell(next(missed, 0, {}, { ...AB, owner: NEW_OWNER }))).toBe(ACCEPTED)
   })
 
   test('keeps the running bundle after a told key change with another one', async () => {

@@ -23,7 +23,7 @@ export const enclaveCodes: CodeGroup = {
     enclave_collateral_expired: {
       title: 'Intel’s collateral has expired',
       cause: 'Collateral is valid for about 30 days. Newer collateral may rate the machine lower, or revoke it.',
-      remedy: 'Fetch current collateral. To see an old rating of a single quote, run phat verify with --time.',
+      remedy: 'Fetch current collateral. To see an old rating of a single quote, run phat verify --quote with --time.',
     },
     enclave_debug: {
       title: 'The enclave runs in debug mode',
@@ -77,7 +77,8 @@ export const enclaveCodes: CodeGroup = {
       title: 'Too few signers are shown to run in enclaves',
       cause:
         'Evidence is published only if a quorum of each report’s signers has quotes that meet the policy. The message names the others. Usually, Intel’s collateral has not been fetched yet.',
-      remedy: 'Wait for the retry. If that does not help, read the engine’s log, and check PHAT_COLLATERAL_URL.',
+      remedy:
+        'Wait for the retry. If that does not help, read the engine’s log, and check PHAT_COLLATERAL_URL. If a node does not meet the policy, replace its operator.',
     },
     enclave_agent: {
       title: 'The guest agent gave no quote',

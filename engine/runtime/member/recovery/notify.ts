@@ -84,10 +84,10 @@ async function checkRecoverable(act: Extract<OwnerAct, { action: 'upgrade' }>, k
       remedy: 'The new owner must draft it again, from the evidence of a newer run.',
     })
   const hasOtherApprovers = canonicalJson(act.terms.approvers ?? null) !== canonicalJson(approversOf(keyChanges) ?? null)
-  // A node that missed the newest version has not run it, but has just been told it by the replacement’s file.
-  const hasSameTerms = (one?: OwnerAct) => one && 'terms' in one && keptTermsOf(one.terms) === keptTermsOf(act.terms)
-  const hasOtherTerms = kept && ![kept, newest?.act].some(hasSameTerms)
-  const undone = hasOtherTerms ? version?.content.signedAct : hasOtherApprovers ? keyChanges.at(-1) : undefined
+  // A node may have been told a newer version than it has run. That one counts, unless the node lacks its bundle.
+  const current = newest && 'terms' in newest.act && newest.act.terms.bundleId === act.terms.bundleId ? newest : version?.content.signedAct
+  const hasOtherTerms = current && 'terms' in current.act && keptTermsOf(current.act.terms) !== keptTermsOf(act.terms)
+  const undone = hasOtherTerms ? current : hasOtherApprovers ? keyChanges.at(-1) : undefined
   if (undone)
     throw new Fault('act_unfit', `The replacement has other terms than action ${undone.act.nonce}, the newest on this node.`, {
       remedy: remedyByKeeping(undone),

@@ -152,6 +152,7 @@ test('a thief’s proposals neither move the next nonce nor crowd out a replacem
   const { signedAct } = await engine.upgradeBase(id)
   const ofHeir = { ...signedAct, act: { ...signedAct.act, owner: heir.key } }
   await readyOperators(home.deps.store, { signed: ofHeir, bundleText: bundleOf(graph).text, name: graph.name })
+  await engine.withdrawProposal((await proposeVersion({}, heir)).id)
   const replacement = await proposeVersion({}, heir)
   await engine.act(await sign({ action: 'pause' }))
   expect(await approveFully(replacement)).toMatchObject({ status: 'applied' })

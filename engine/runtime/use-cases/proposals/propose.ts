@@ -93,6 +93,8 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
     const content: ProposalContent = { termsAct, keyChanges, version }
     const proposal = { ...checked, id, signed, proposer, workflowId: version?.workflowId ?? null, createdMs: clock.nowMs() }
     await store.saveActProposal(proposal, JSON.stringify(content))
+    // A replacement’s nonce is far above its key’s next one, so another replacement by that key would otherwise get the same nonce.
+    if (formerOwnerOf(act)) await store.raiseNonce(act.owner, act.nonce + 1)
     return id
   })
 }
