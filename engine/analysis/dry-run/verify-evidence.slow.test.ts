@@ -109,7 +109,7 @@ describe('verifyEvidence', async () => {
     ],
     ['the trigger', (e) => void Object.assign(e.run, { dueMs: e.run.dueMs + 1 }), /^trigger: /],
     ['the deployment’s name', (e) => void Object.assign(e.deployment, { name: 'Another' }), /^file: /],
-    ['the format', (e) => void Object.assign(e, { format: 'phat.evidence/7' }), /^format: .* “phat.evidence\/7” .* Upgrade/],
+    ['the format', (e) => void Object.assign(e, { format: 'phat.evidence/99' }), /^format: .* “phat.evidence\/99” .* Upgrade/],
   ])('names a change of %s', async (_, change, expected) => {
     const changed = copy(evidence)
     change(changed)
