@@ -49,6 +49,11 @@ it('describes a hold, with the settings that accept it and no other', async () =
   expect((await play(['400', '4000', '400', '40'], acceptance)).written).toEqual(['400', undefined, '400', undefined])
 })
 
+it('counts “Release after” from the last jump, if the value keeps moving', async () => {
+  const { written } = await play(['100', '200', '400', '400', '400'], { releaseAfterMs: 2 * HOUR_MS })
+  expect(written).toEqual(['100', undefined, undefined, undefined, '400'])
+})
+
 it('compares with the feed when it has no state, unless the feed holds another quantity', async () => {
   const feed = { amount: '400', updatedAtMs: 1000 }
   const outputsWith = async (otherValue: boolean) =>

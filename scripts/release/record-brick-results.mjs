@@ -14,7 +14,8 @@ import { openStore, UNRELEASED } from './record-brick-results/store.mjs'
  * @returns {Promise<{ versions: number, added: number }>}
  */
 export async function recordBrickResults({ name, packageFolder, resultsFolder }) {
-  if (!/^\w[\w.-]*$/.test(name)) throw new Error(`“${name}” is not the name of a release. Use its version, such as 0.3.0.`)
+  if (!/^\w[\w.-]*$/.test(name))
+    throw new Error(`“${name}” is not the name of a release. Use its commit, as e2e/released/releases.json has it.`)
   const store = openStore(resultsFolder)
   const release = await loadRelease(packageFolder)
   const runInput = createReleaseRunner(name, release)
