@@ -26,9 +26,14 @@ let onDemand: Chain
 let instance: Instance
 
 test.beforeAll(async () => {
-  slow = { id: 'eip155:7331', name: 'Slow chain', ...(await startPublicNode({ chainId: 7_331, blockTimeSeconds: 1 })) }
-  legacy = { id: 'eip155:7332', name: 'Legacy chain', ...(await startPublicNode({ chainId: 7_332, blockTimeSeconds: 1 }, legacyAnswers)) }
-  onDemand = { id: 'eip155:7333', name: 'Quiet chain', ...(await startPublicNode({ chainId: 7_333 })) }
+  const finalityLag = { noneBecause: 'Runs become final in real time here.' }
+  slow = { id: 'eip155:7331', name: 'Slow chain', ...(await startPublicNode({ chainId: 7_331, blockTimeSeconds: 1, finalityLag })) }
+  legacy = {
+    id: 'eip155:7332',
+    name: 'Legacy chain',
+    ...(await startPublicNode({ chainId: 7_332, blockTimeSeconds: 1, finalityLag }, legacyAnswers)),
+  }
+  onDemand = { id: 'eip155:7333', name: 'Quiet chain', ...(await startPublicNode({ chainId: 7_333, finalityLag })) }
   instance = await startInstance({
     log: path.resolve(import.meta.dirname, '../../test-results/chains.log'),
     env: { PHAT_ALLOW_HOSTS: [slow, legacy, onDemand].map(({ url }) => new URL(url).host).join() },

@@ -31,7 +31,8 @@ let installation: Installation
 let deployment: `0x${string}`
 
 beforeAll(async () => {
-  node = await startPublicNode({ blockTimeSeconds: 1 }, { eth_getBlockByNumber: ([at]) => (at === 'safe' ? null : undefined) })
+  const finalityLag = { noneBecause: 'Runs become final in real time here.' }
+  node = await startPublicNode({ blockTimeSeconds: 1, finalityLag }, { eth_getBlockByNumber: ([at]) => (at === 'safe' ? null : undefined) })
   installation = await serveInstallation({ isRunning: false })
   older = await startPublicNode({ chainId: 7_332, hardfork: 'shanghai' })
   const hosts = [node, older].map(({ url }) => new URL(url).host)

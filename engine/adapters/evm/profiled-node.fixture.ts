@@ -67,7 +67,11 @@ export async function startProfiledNode(profile: ChainProfile, opStack?: OpStack
   const answers: Record<string, Answer> = {}
   const blockTimeS = profile.blockTimeMs.value / 1_000
   const nowS = Math.floor(Date.now() / 1_000)
-  const node = await startPublicNode({ chainId: profile.chainId, startedAtS: nowS - Math.ceil(HISTORY_BLOCKS * blockTimeS) }, answers)
+  const finalityLag = { noneBecause: 'Every block is mined singly to set its base fee, and fees do not depend on finality.' }
+  const node = await startPublicNode(
+    { chainId: profile.chainId, finalityLag, startedAtS: nowS - Math.ceil(HISTORY_BLOCKS * blockTimeS) },
+    answers,
+  )
   const anvil = createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions)
   const reader = createPublicClient({ transport: http(node.anvil.url) })
   const charges: Charge[] = []

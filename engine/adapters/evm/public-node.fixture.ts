@@ -1,8 +1,9 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { type Anvil, type AnvilOptions, startAnvil } from './anvil'
+import { asFullNode, FINALITY_LAG, type FinalityLag, type SendRpc } from './full-node.fixture'
 
-/** A private anvil chain behind a proxy that behaves like a public RPC node. */
+/** A private anvil chain behind a proxy that behaves like a public RPC node. Its final block lags, and it prunes state. */
 export interface PublicNode {
   url: string
   /** Direct access to the chain, for methods that the proxy rejects, such as mining a block. */
@@ -12,13 +13,19 @@ export interface PublicNode {
   forget(): void
   /** `freeze(true)` holds every request until `freeze(false)` is called. */
   freeze(isFrozen: boolean): void
+  /** Mines as many blocks as make the current head final. */
+  finalize(): Promise<void>
   close(): Promise<void>
+}
+
+export interface PublicNodeOptions extends AnvilOptions {
+  finalityLag?: FinalityLag
 }
 
 interface Question {
   id: unknown
   method: string
-  params: unknown[]
+  params?: unknown[]
 }
 
 /** Matches the RPC methods that Geth and hosted RPC providers block or do not implement. */
@@ -45,22 +52,32 @@ export const legacyAnswers: Record<string, Answer> = {
 }
 
 /** Starts a chain and its proxy. `answers` overrides the responses by RPC method, with a result or a Geth-style error. */
-export async function startPublicNode(options: AnvilOptions = {}, answers: Record<string, Answer> = {}): Promise<PublicNode> {
-  const anvil = await startAnvil({ chainId: 7_331, accounts: 0, ...options })
+export async function startPublicNode(options: PublicNodeOptions = {}, answers: Record<string, Answer> = {}): Promise<PublicNode> {
+  return servePublicNode(await startAnvil({ chainId: 7_331, accounts: 0, ...options }), options.finalityLag, answers)
+}
+
+/** Starts the proxy for a running chain. Closing it stops the chain too. */
+export async function servePublicNode(
+  anvil: Anvil,
+  lag: FinalityLag = FINALITY_LAG,
+  answers: Record<string, Answer> = {},
+): Promise<PublicNode> {
+  const send: SendRpc = async (method, params) => {
+    const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
+    return (await fetch(anvil.url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).json()
+  }
+  const fullNode = asFullNode(send, lag)
   const asked = new Map<string, number>()
   let thawed: Promise<void> | undefined
   let thaw = () => {}
 
-  async function answer({ id, method, params }: Question): Promise<object> {
+  async function answer({ id, method, params = [] }: Question): Promise<object> {
     const kind = method === 'eth_getBlockByNumber' && params[0] === 'latest' ? 'head' : method
     asked.set(kind, (asked.get(kind) ?? 0) + 1)
     const reply = { jsonrpc: '2.0', id }
     if (unknown.test(method)) return { ...reply, error: { code: -32_601, message: `the method ${method} does not exist/is not available` } }
     if (method === 'web3_clientVersion') return { ...reply, result: 'Geth/v1.16.7-stable/linux-amd64/go1.25.1' }
-    const ask = async (given: unknown[]) => {
-      const body = JSON.stringify({ jsonrpc: '2.0', id, method, params: given })
-      return (await fetch(anvil.url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).json()
-    }
+    const ask = async (given: unknown[]) => ({ ...(await fullNode(method, given)), ...reply })
     try {
       const own = answers[method]?.(params, async (given) => (await ask(given)).result)
       if (own !== undefined) return { ...reply, result: await own }
@@ -99,6 +116,7 @@ export async function startPublicNode(options: AnvilOptions = {}, answers: Recor
           })
         : undefined
     },
+    finalize: async () => void (await send('anvil_mine', [typeof lag === 'number' ? lag : 2, 0])),
     async close() {
       thaw()
       server.closeAllConnections()

@@ -113,7 +113,7 @@ test('a node that stops making blocks is recorded as stalled until its next bloc
 })
 
 test('blocks that become final all at once, after minutes, are no downtime', async () => {
-  const chain = await openWatched(installation)
+  const chain = await openWatched(installation, { finalityLag: { noneBecause: 'The test moves the final block itself, in one jump.' } })
   const id = await chain.deploy(wokenGraph('new-block', { chain: FAR, finality: 'finalized', everyBlocks: 10 }))
   let nowMs = Date.now()
   const clock = { ...systemClock, nowMs: () => nowMs }

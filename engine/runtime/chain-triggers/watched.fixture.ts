@@ -1,8 +1,8 @@
 import { createTestClient, encodeFunctionData, type Hex, http, publicActions } from 'viem'
 import { privateKeyToAccount, privateKeyToAddress } from 'viem/accounts'
 import { expect, onTestFinished } from 'vitest'
-import { type AnvilOptions, deploySamples, fundLocal } from '../../adapters/evm'
-import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fixture'
+import { deploySamples, fundLocal } from '../../adapters/evm'
+import { type Answer, type PublicNodeOptions, startPublicNode } from '../../adapters/evm/public-node.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { phatFeedAbi, sampleReceiverAbi } from '../../contracts/abi.gen'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
@@ -70,7 +70,7 @@ export async function openEmitter(url: string) {
 }
 
 /** Opens, for one test, a read-only chain behind a public node. `start` starts an engine that follows it. */
-export async function openWatched(installation: Installation, mining: AnvilOptions = {}) {
+export async function openWatched(installation: Installation, mining: PublicNodeOptions = {}) {
   const answers: Record<string, Answer> = {}
   const node = await startPublicNode(mining, answers)
   const emitter = await openEmitter(node.anvil.url)

@@ -1,8 +1,8 @@
 import { createTestClient, type Hex, http, publicActions } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
-import { expect, onTestFinished } from 'vitest'
+import { onTestFinished } from 'vitest'
 import { accountsToFund, deployContracts, fundLocal, settingsFor, surveyChain } from '../../adapters/evm'
-import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fixture'
+import { type Answer, type PublicNodeOptions, startPublicNode } from '../../adapters/evm/public-node.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
 import type { ChainSettings } from '../../interfaces'
@@ -11,6 +11,7 @@ import { lowerAddress } from '../relayer/relay'
 import { startEngineInProcess } from './in-process-workers.fixture'
 import { deployGraph, feedGraph, openInstallation, pressRun } from './installation.fixture'
 import { openTestEngine } from './test-engine.fixture'
+import { untilFinal } from './until-final.fixture'
 
 export const FAR = 'eip155:7331'
 /** Options for polls that wait for blocks in real time on a busy machine. */
@@ -22,12 +23,15 @@ const BACKDATED_S = 200
 /**
  * Starts, for one test, an engine with a feed on a chain whose node responds like a public one. The accounts hold exactly the funds that the
  * setup requests, and a test can override the node’s responses in `answers` at any time. With `blockTimeSeconds`, blocks are mined by the
- * engine’s clock, so advancing the clock also mines them. Without it, the chain mines on demand.
+ * engine’s clock, so advancing the clock also mines them, and the final block lags. Without it, the chain mines on demand, and is final at once.
  */
-export async function openFarChain({ blockTimeSeconds }: { blockTimeSeconds?: number }, change: Partial<ChainSettings> = {}) {
+export async function openFarChain(
+  { blockTimeSeconds, ...lag }: Pick<PublicNodeOptions, 'blockTimeSeconds' | 'finalityLag'>,
+  change: Partial<ChainSettings> = {},
+) {
   const answers: Record<string, Answer> = {}
   const startedAtS = Math.floor(Date.now() / 1_000) - BACKDATED_S
-  const [installation, node] = await Promise.all([openInstallation(), startPublicNode({ startedAtS }, answers)])
+  const [installation, node] = await Promise.all([openInstallation(), startPublicNode({ startedAtS, ...lag }, answers)])
   onTestFinished(async () => void (await Promise.all([installation.close(), node.close()])))
   const { settings, clock } = installation
   const miner = createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions)
@@ -77,16 +81,8 @@ export async function openFarChain({ blockTimeSeconds }: { blockTimeSeconds?: nu
     return () => pressRun(acting, deployment)
   }
   const press = await deployFeed('Feed')
-  /** Waits until a run has ended. Only the wait for the chain is fast-forwarded, so members keep their full time to respond. */
-  async function ended(run: Hex) {
-    const hasEnded = async () => {
-      const found = await store.run(run)
-      if (found?.status === 'settling') await clock.advance(500)
-      return found?.endedMs
-    }
-    await expect.poll(hasEnded, { ...longPoll, interval: 20 }).toBeTypeOf('number')
-    return engine.getRun(run)
-  }
+  const isLagging = far.finality.tag !== 'latest' && typeof lag.finalityLag !== 'object'
+  const ended = (run: Hex) => untilFinal({ engine, clock, node: isLagging ? node : undefined }, run)
   return {
     ...{ engine, store, node, answers, relayer, press, deployFeed, ended, clock, miner },
     /** Waits until `run`, or else a new run, has ended. @throws when it has not settled. */

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { bytesToHex, createPublicClient, type Hex, hexToBytes, http, keccak256, stringToHex } from 'viem'
 import { bricks } from '../../../bricks'
 import type { Anvil } from '../../adapters/evm'
+import { type PublicNode, servePublicNode } from '../../adapters/evm/public-node.fixture'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
 import { createTestDatabase } from '../../adapters/prisma/test-database'
 import type { Keys } from '../../adapters/vault/file-vault'
@@ -38,6 +39,8 @@ export interface Installation {
   /** Sets the price that the source returns from now on. */
   setPrice(next: string): void
   anvil: Anvil
+  /** With `finalityLag`, the node through which the engine reaches `anvil`. */
+  node?: PublicNode | undefined
   stateFile: string
   owner: TestOwner
   close(): Promise<void>
@@ -53,6 +56,8 @@ export interface InstallationOptions {
   rosterSize?: number
   /** Seconds between two saves of the chain to `stateFile`. By default the chain is only saved when it stops. */
   saveChainEveryS?: number
+  /** Makes the chain a public one, which prunes state and is final after this many blocks. Otherwise it is the product’s local chain. */
+  finalityLag?: number
 }
 
 /** Options for an installation that works as the product’s does, for benchmarks and smoke tests. */
@@ -81,7 +86,7 @@ function writeKeys(dir: string, rosterSize: number): Keys {
 /** Opens an installation whose engine is not started yet. `change` overrides the engine’s settings. */
 export async function openInstallation(
   change: Partial<EngineSettings> = {},
-  { databaseServer, hasThreads = false, rosterSize = 1_000, saveChainEveryS = 3_600 }: InstallationOptions = {},
+  { databaseServer, hasThreads = false, rosterSize = 1_000, saveChainEveryS = 3_600, finalityLag }: InstallationOptions = {},
 ): Promise<Installation> {
   const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-engine-'))
   const stateFile = path.join(dir, 'state.json')
@@ -92,7 +97,10 @@ export async function openInstallation(
     startSavedChain({ stateFile, saveEveryS: saveChainEveryS, blockTimeSeconds: 1, mixedMining: true }),
     startLoopback((_, response) => response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ price }))),
   ])
-  const chain = firstChain(anvil.url, { chainId: 31_337, ...contracts, local: true })
+  const node = finalityLag === undefined ? undefined : await servePublicNode(anvil, finalityLag)
+  await node?.finalize()
+  const chain = firstChain((node ?? anvil).url, { chainId: 31_337, ...contracts, local: !node })
+  if (node) chain.finality = { tag: 'finalized', confirmations: 0, timeoutMs: 1_200_000 }
   const settings: EngineSettings = {
     databaseUrl: database.url,
     workersUrl: database.workersUrl,
@@ -114,6 +122,7 @@ export async function openInstallation(
     source,
     clock,
     anvil,
+    node,
     stateFile,
     setPrice(next) {
       price = next
@@ -122,7 +131,7 @@ export async function openInstallation(
     // `installation.anvil` is read here because a test may have replaced the chain.
     async close() {
       await engine.close()
-      await Promise.all([source.close(), installation.anvil.stop(), database.drop()])
+      await Promise.all([source.close(), node?.close(), installation.anvil.stop(), database.drop()])
       rmSync(dir, { recursive: true, force: true })
     },
   }

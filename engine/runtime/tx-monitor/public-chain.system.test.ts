@@ -12,7 +12,8 @@ const atOnce = { tag: 'latest', confirmations: 0, timeoutMs: 3_000 } as const
 
 describe('a chain that answers like a public one', () => {
   test('is asked once a block at the most for its newest one, and only checked for a stall while nothing is written to it', async () => {
-    const { node, miner, clock, settle } = await openFarChain({ blockTimeSeconds: 2 })
+    const finalityLag = { noneBecause: 'Blocks that are mined in bulk would loosen the limit on requests per block.' }
+    const { node, miner, clock, settle } = await openFarChain({ blockTimeSeconds: 2, finalityLag })
     const askedInAWhile = async () => {
       node.forget()
       await clock.advance(5_000)

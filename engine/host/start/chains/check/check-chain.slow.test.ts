@@ -17,7 +17,7 @@ const registrars = [signerOf(generatePrivateKey())]
 
 /** Deploys both generations to a new anvil, and puts a front with these answers before it. */
 async function chainBehind({ onTestFinished }: TestContext, answers: Record<string, Answer> = {}) {
-  const node = await startPublicNode({}, answers)
+  const node = await startPublicNode({ finalityLag: { noneBecause: 'Only the check’s own transactions mine blocks.' } }, answers)
   onTestFinished(node.close)
   const deployerKey = generatePrivateKey()
   const address = privateKeyToAddress(deployerKey)
