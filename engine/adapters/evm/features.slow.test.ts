@@ -24,6 +24,15 @@ test('everything works under Prague’s rules', async () => {
   expect(await probe()).toEqual({ features: every('supported'), warnings: [] })
 })
 
+test.each([
+  [128, []],
+  [129, [expect.stringMatching(/state not available: historical state.*EVM read, Feed read and State threshold will not work/)]],
+])('a full node whose final block is %i behind is tried with a call there', async (finalityLag, warnings) => {
+  node = await startPublicNode({ finalityLag })
+  await node.finalize()
+  expect(await probe()).toEqual({ features: every('supported'), warnings })
+})
+
 test('only randomness is missing under Cancun’s rules', async () => {
   node = await startPublicNode({ hardfork: 'cancun' })
   expect(await probe()).toEqual({

@@ -1,8 +1,10 @@
-import { type Hex, type PublicClient, pad, size } from 'viem'
+import { type Hex, type PublicClient, pad, size, zeroAddress } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import { CREATE2_PROXY } from '../../contracts/create2-proxy'
+import { isRateLimitError } from '../json-rpc/node-limits'
+import { redactApiKeys } from '../json-rpc/node-urls'
 import { isReviveChain, REVIVE_PROXY_REMEDY, REVIVE_WARNING } from './revive'
-import { createRpc, type RpcOptions } from './rpc/rpc'
+import { createRpc, type RpcOptions, readRpcError } from './rpc/rpc'
 
 /** `unknown` means that the node gave no usable answer, so the chain may or may not support the feature. */
 type Support = 'supported' | 'unsupported' | 'unknown'
@@ -68,10 +70,20 @@ export async function checkOpcodes(rpc: PublicClient): Promise<void> {
   if (fault) throw fault
 }
 
+/** Tries a call at the finalized block, and returns the node’s error if it refuses. A chain without that block has nothing to try. */
+async function probeFinalState(rpc: PublicClient): Promise<string | undefined> {
+  const final = await rpc.request({ method: 'eth_getBlockByNumber', params: ['finalized', false] }).catch(() => null)
+  if (!final?.number) return undefined
+  const refusal = await rpc
+    .request({ method: 'eth_call', params: [{ to: zeroAddress, data: '0x' }, final.number] })
+    .then(() => null, readRpcError)
+  return refusal && !isRateLimitError(refusal) ? refusal.message : undefined
+}
+
 const allOf = (...needs: Support[]): Support => (['unsupported', 'unknown'] as const).find((one) => needs.includes(one)) ?? 'supported'
 
 /**
- * Detects which features a chain supports, with three requests that cost no gas. `obstacle` is set if the chain is unusable. It never
+ * Detects which features a chain supports, with five requests that cost no gas. `obstacle` is set if the chain is unusable. It never
  * rejects.
  * @example (await probeFeatures(rpcUrl, 8453)).features.randomness // 'supported'
  */
@@ -98,6 +110,8 @@ export async function probeFeatures(
   const unchecked = Object.entries({ 'the Cancun opcodes': contracts, 'the deployment proxy': proxy, 'the BLS precompiles': bls })
     .filter(([, support]) => support === 'unknown')
     .map(([name]) => name)
+  // A node that refuses calls at the latest block too has a different problem.
+  const finalStateError = point === undefined ? undefined : await probeFinalState(rpc)
   const isRevive = isReviveChain(`eip155:${chainId}`)
   const warnings = [
     isRevive && `${REVIVE_WARNING.message} ${REVIVE_WARNING.remedy}`,
@@ -106,6 +120,8 @@ export async function probeFeatures(
     opcodes.TSTORE === 'unsupported' && 'This chain lacks transient storage (EIP-1153), so requests and randomness will not work.',
     bls === 'unsupported' &&
       'This chain lacks the BLS precompiles of the Prague upgrade (EIP-2537), so contracts cannot request randomness.',
+    finalStateError !== undefined &&
+      `The RPC node refused a call at the finalized block: “${redactApiKeys(finalStateError, [rpcUrl])}”. Feeds and contract calls can be written, but EVM read, Feed read and State threshold will not work on this node with their default finality. Add an archive node, or set Finality to “latest” in reads and to a few confirmations in triggers.`,
     unchecked.length > 0 &&
       `The RPC node did not answer the check for ${new Intl.ListFormat('en-GB').format(unchecked)}. Check again, or use another node.`,
   ].filter((warning) => warning !== false)
