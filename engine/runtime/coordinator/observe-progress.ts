@@ -7,6 +7,7 @@ import type { PreparedRun } from '../runs/load'
 import { rememberAgreement } from '../runs/outcome'
 import { agreementReachedEvent } from './agreement-events'
 import type { MemberResponses } from './ask-members'
+import { whyRetried } from './outage'
 import { observationReceivedEvent, observationRejectedEvent } from './validate-observation'
 
 /** While observing takes longer than this, progress is stored at this interval so that the run’s page can show it. */
@@ -26,6 +27,7 @@ export function createProgressWriter(
   let isOpen = run.status === 'observing'
   let answers = 0
   let refusals = 0
+  let shownError: string | undefined
   let nextMs = deps.clock.nowMs() + PROGRESS_INTERVAL_MS
 
   /**
@@ -90,10 +92,13 @@ export function createProgressWriter(
      * has changed the run.
      */
     async show(atMs: number): Promise<number | null> {
-      const hasUnsaved = !isOpen || responses.answers.length > answers || responses.refusals.length > refusals
+      const error = whyRetried(responses.transientErrors, committee)
+      const reason = error === shownError ? null : { reason: joinSentences([run.prepared.note, error ?? '']) }
+      const hasUnsaved = !isOpen || reason !== null || responses.answers.length > answers || responses.refusals.length > refusals
       if (atMs < nextMs) return hasUnsaved ? nextMs : Number.POSITIVE_INFINITY
       if (!hasUnsaved) return Number.POSITIVE_INFINITY
-      if (!(await advanceRun(deps, { run: run.id, from: from(), to: 'observing', ...takeUnsaved() }))) return null
+      if (!(await advanceRun(deps, { run: run.id, from: from(), to: 'observing', ...reason, ...takeUnsaved() }))) return null
+      shownError = error
       nextMs = atMs + PROGRESS_INTERVAL_MS
       return Number.POSITIVE_INFINITY
     },

@@ -19,6 +19,12 @@ export function whyPostponed(waiting: readonly MemberRefusal[], policy: QuorumPo
   )
 }
 
+/** Returns the error for which more than f members are being retried. An outage is left out, because it postpones the run with its own reason. */
+export function whyRetried(transientErrors: readonly MemberRefusal[], policy: QuorumPolicy): string | undefined {
+  const failures = transientErrors.filter(({ fault }) => !OUTAGE_CODES.includes(fault.code)).map(({ fault }) => [{ fault }])
+  return commonCause(failures, policy)?.message
+}
+
 /** Explains a run whose trigger a reorg has removed. It uses only wording that more than f members share. */
 export function whyReplaced(replaced: readonly MemberRefusal[], policy: QuorumPolicy): Required<EndReason> {
   const messages = replaced.map(({ fault }) => fault.message)
