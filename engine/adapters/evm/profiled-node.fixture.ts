@@ -29,8 +29,6 @@ export interface Charge {
 
 /** A public node that enforces a chain’s profile. */
 export interface ProfiledNode extends PublicNode {
-  /** The overrides by RPC method, which a test may change. */
-  answers: Record<string, Answer>
   charges: Charge[]
   /** The error of each transaction that the profile’s rules rejected. */
   rejections: string[]
@@ -170,5 +168,5 @@ export async function startProfiledNode(profile: ChainProfile, opStack?: OpStack
       isHeld = next
       return mine()
     })
-  return { ...node, answers, charges, rejections, setBaseFee, hold, mine: () => inTurn(mine) }
+  return { ...node, charges, rejections, setBaseFee, hold, mine: () => inTurn(mine) }
 }

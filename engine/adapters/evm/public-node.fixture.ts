@@ -8,6 +8,8 @@ export interface PublicNode {
   url: string
   /** Direct access to the chain, for methods that the proxy rejects, such as mining a block. */
   anvil: Anvil
+  /** The overrides by RPC method, which a test may change. */
+  answers: Record<string, Answer>
   /** Request counts by RPC method since the start or the last `forget`. Requests for the latest block are counted under `head`. */
   asked: Map<string, number>
   forget(): void
@@ -106,6 +108,7 @@ export async function servePublicNode(
   return {
     url: `http://127.0.0.1:${address.port}`,
     anvil,
+    answers,
     asked,
     forget: () => asked.clear(),
     freeze(isFrozen) {

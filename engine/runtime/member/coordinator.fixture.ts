@@ -38,9 +38,9 @@ export interface TestCoordinator {
   close(): Promise<void>
 }
 
-/** Opens an installation whose engine does not run. `change` overrides the engine’s settings. */
-export async function openCoordinator(change?: Parameters<typeof openInstallation>[0]): Promise<TestCoordinator> {
-  const installation = await openInstallation(change)
+/** Opens an installation whose engine does not run. */
+export async function openCoordinator(...options: Parameters<typeof openInstallation>): Promise<TestCoordinator> {
+  const installation = await openInstallation(...options)
   const { settings, anvil } = installation
   // The installation’s own clock is left alone: its owner signs acts that expire by real time.
   const clock = createRunningClock()

@@ -71,14 +71,21 @@ export async function observeRun({ deps }: Pick<TestCoordinator, 'deps'>, run: H
 }
 
 /** Drives a run until it has ended, and mines the blocks that confirm its settlement. */
-export async function settleRun({ deps }: Pick<TestCoordinator, 'deps'>, run: Hex): Promise<RunRecord> {
-  const miner = minerOf(chainOf(deps, deps.homeChain).settings.rpcUrls[0] ?? '')
+export async function settleRun(
+  { deps, installation, clock }: Pick<TestCoordinator, 'deps'> & Partial<TestCoordinator>,
+  run: Hex,
+): Promise<RunRecord> {
+  const node = installation?.node
+  const miner = minerOf(node?.anvil.url ?? chainOf(deps, deps.homeChain).settings.rpcUrls[0] ?? '')
   const watchers = [...deps.chains.values()].map((chain) => watchChain(deps, chain))
   try {
     return await vi.waitFor(
       async () => {
         await driveRun(deps, await storedRun(deps, run))
-        await miner.mine({ blocks: 1, interval: 0 })
+        const isIncluded = node && (await deps.store.settlements(run)).some(({ status }) => status === 'included')
+        await (isIncluded ? node.finalize() : miner.mine({ blocks: 1, interval: 0 }))
+        // A public chain is polled at the pace of its blocks.
+        if (node) await clock?.advance(isIncluded ? 20_000 : 1_000)
         for (const watcher of watchers) watcher.kick()
         const now = await storedRun(deps, run)
         if (now.endedMs === null) throw new Error(`Run ${run} is still ${now.status}: ${now.reason}`)

@@ -4,7 +4,7 @@
 
 import type { Hex } from 'viem'
 import { Fault, sightingSchema } from '../../../bricks/kit'
-import type { BlockRef, Chain, RestoreGap, RunRecord } from '../../interfaces'
+import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { sentMsOf } from '../../protocol/attest/report-time'
 import { retryKey } from '../../protocol/attest/retry'
@@ -14,9 +14,9 @@ import { triggerOf } from '../../protocol/schedule/due'
 import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
+import { isDeliveredOnEvm, type RunRef } from '../runs/evm-delivery'
 import { loadVersion, type PreparedRun } from '../runs/load'
 import { RESTORE_SKEW_MS } from '../runs/restore-skew'
-import { isDeliveredOnEvm } from '../runs/target-reader'
 import { DeliveryReverts } from './check-delivery'
 import { writesMovableFeed } from './movable-feed'
 
@@ -41,12 +41,11 @@ export function unrecordedSinceMs({ input, dueMs }: Pick<RunRecord, 'input' | 'd
 /** A call is rarely signed again more than once, so the search for its retries ends after this many. */
 const MAX_RETRY_DEPTH = 3
 
-/** Whether a retry of a run’s call has been delivered as of block `at` (default: the latest). A retry’s id follows from its call. */
-export async function isRetryDelivered(chain: Chain, { run }: PreparedRun, report: SlotReport, at?: BlockRef): Promise<boolean> {
-  const delivery = deliveryOf(report, run.prepared)
+/** Whether `isDelivered` holds for a retry of a run’s call. A retry’s id follows from its call. */
+export async function isRetryDelivered({ run }: PreparedRun, report: SlotReport, isDelivered: (retry: RunRef) => Promise<boolean>) {
   for (let [id, depth] = [run.id, 0]; depth < MAX_RETRY_DEPTH; depth++) {
     id = runIdOf(run.deploymentId, retryKey({ run: id, slot: report.slot }))
-    if (await isDeliveredOnEvm(chain, { deployment: run.deploymentId, run: id }, delivery, at)) return true
+    if (await isDelivered({ deployment: run.deploymentId, run: id })) return true
   }
   return false
 }
@@ -72,13 +71,15 @@ export async function lostRetryExpiryMs(deps: RuntimeDeps, { run, terms }: Prepa
  */
 export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport) {
   const { run } = loaded
-  if (deliveryOf(report, run.prepared).isFeed) {
+  const delivery = deliveryOf(report, run.prepared)
+  if (delivery.isFeed) {
     const hash = await findFeedWrite(deps, loaded, report)
     return hash && { hash }
   }
   // A message or a retry can come again at any time after the restore, under the same id.
   if (!deps.gaps?.length || (run.turn === null && unrecordedSinceMs(run, deps.gaps) === null)) return null
-  return (await isRetryDelivered(chainOf(deps, report.chain), loaded, report)) ? { hash: '', isRelayed: true as const } : null
+  const isDelivered = (retry: RunRef) => isDeliveredOnEvm(chainOf(deps, report.chain), retry, delivery)
+  return (await isRetryDelivered(loaded, report, isDelivered)) ? { hash: '', isRelayed: true as const } : null
 }
 
 /**

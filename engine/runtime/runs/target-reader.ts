@@ -1,21 +1,13 @@
-import { decodeFunctionResult, encodeFunctionData, type Hex, hexToBigInt } from 'viem'
-import { Fault, writeDecimal } from '../../../bricks/kit'
-import { anchorAbi, feedAbi, phatFeedAbi } from '../../contracts/abi.gen'
-import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
-import type { BlockRef, Chain, ChainId, SignedDelivery, SubstrateBlock, SubstrateChain } from '../../interfaces'
+import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
+import { writeDecimal } from '../../../bricks/kit'
+import { phatFeedAbi } from '../../contracts/abi.gen'
+import type { Chain, ChainId, SignedDelivery, SubstrateBlock, SubstrateChain } from '../../interfaces'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
-
-/** `Status.Delivered` in the v1 and v2 anchor contracts. */
-const DELIVERED = 1n
-
-interface RunRef {
-  deployment: Hex
-  run: Hex
-}
+import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef } from './evm-delivery'
 
 /** Returns a feed’s value in one block, or null if it has none. */
 export type ReadFeed = (target: ResolvedTarget, decimals: number) => Promise<SettledRead>
@@ -60,12 +52,12 @@ const evmReader = (chain: Chain): TargetReader => ({
     }
   },
   isDelivered: (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery),
-  isDeliveryFinal: async (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery, await chain.final()),
+  isDeliveryFinal: async (runRef, delivery) => isDeliveredBy(chain, runRef, delivery, await chain.final()),
   hasExpired: async ({ validUntilMs }) => (await chain.final()).timeMs > validUntilMs,
   outlivesExpiry: async () => false,
   async wasDelivered(runRef, delivery) {
     const final = await chain.final()
-    return final.timeMs > delivery.validUntilMs ? isDeliveredOnEvm(chain, runRef, delivery, final) : undefined
+    return final.timeMs > delivery.validUntilMs ? isDeliveredBy(chain, runRef, delivery, final) : undefined
   },
 })
 
@@ -115,29 +107,3 @@ function substrateReader(chain: SubstrateChain): TargetReader {
     },
   }
 }
-
-/**
- * Whether a report has reached its receiver as of block `at` (default: the latest). The v2 anchor contract stores no status for a direct
- * write to a feed, so such a write counts only while it is the feed’s latest.
- */
-export async function isDeliveredOnEvm(
-  chain: Pick<Chain, 'call'>,
-  { deployment, run }: RunRef,
-  { anchor, slot, receiver, isFeed, isGroup, observedAtMs }: SignedDelivery,
-  at?: BlockRef,
-): Promise<boolean> {
-  if (!isFeed || isGroup || anchor !== ANCHOR_ADDRESS) {
-    const data = encodeFunctionData({ abi: anchorAbi, functionName: 'statusOf', args: [deployment, run, slot] })
-    return isWord(await chain.call({ to: anchor, data }, at), DELIVERED)
-  }
-  const data = encodeFunctionData({ abi: feedAbi, functionName: 'latestObservedAtMs' })
-  const latest = await chain.call({ to: receiver, data }, at).catch(nullIfReverted)
-  return isWord(latest, BigInt(observedAtMs))
-}
-
-function nullIfReverted(error: unknown): null {
-  if (Fault.from(error).code === 'call_reverted') return null
-  throw error
-}
-
-const isWord = (data: Hex | null, value: bigint): boolean => data !== null && data !== '0x' && hexToBigInt(data) === value

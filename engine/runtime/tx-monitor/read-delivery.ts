@@ -1,6 +1,7 @@
 import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
 import { feedAbi, oracleAnchorAbi } from '../../contracts/abi.gen'
-import type { BlockRef, Chain, Receipt, SettlementRecord } from '../../interfaces'
+import type { Chain, Receipt, SettlementRecord } from '../../interfaces'
 import { decodeGroupWrite } from '../../protocol/attest/group-call'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
@@ -11,6 +12,7 @@ import { invalidateFeedCheck } from '../relayer/check-delivery'
 import { describeFailedDelivery } from '../relayer/delivery-failure'
 import { FEED_WRITE_SELECTOR, writesMovableFeed } from '../relayer/movable-feed'
 import { lowerAddress } from '../relayer/relay'
+import { isDeliveredBy, readAtOrAfter } from '../runs/evm-delivery'
 import { isPrepared, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { findUnwrittenFeeds } from './read-group-writes'
@@ -66,7 +68,7 @@ async function readGroupWrites(
  */
 export async function readFailedRedelivery(deps: RuntimeDeps, chain: Chain, settlement: SettlementRecord, receipt: Receipt) {
   // After a reorg has dropped a failed `settle`, the anchor no longer stores the report, so it is sent again.
-  if (receipt.status !== 'reverted' || (await storedDelivery(chain, settlement, receipt)) !== false) return undefined
+  if (receipt.status !== 'reverted' || (await readStatus(chain, settlement, receipt)).value !== false) return undefined
   return explainMinedFailure(deps, chain, settlement, receipt)
 }
 
@@ -127,19 +129,31 @@ function loggedDelivery({ anchor, run, slot, report }: SettlementRecord, { logs 
   return events.find((event) => event?.deployment === report.deployment && event.run === run && event.slot === slot)?.delivered ?? null
 }
 
-/**
- * Reads the anchor’s status of a report at the end of a receipt’s block, because only that block’s finality is awaited. A node that has
- * pruned that state is asked for the newest final block.
- */
-async function storedDelivery(chain: Chain, settlement: SettlementRecord, { blockNumber, blockHash }: Receipt): Promise<boolean | null> {
-  const { anchor, report, run, slot } = settlement
-  const call = { abi: oracleAnchorAbi, functionName: 'statusOf', args: [report.deployment, run, slot] } as const
-  const read = (at: Pick<BlockRef, 'hash' | 'number'>) => chain.call({ to: anchor, data: encodeFunctionData(call) }, at)
-  const answer = await read({ hash: blockHash, number: blockNumber }).catch(async (error: unknown) => {
-    const final = await chain.final()
-    if (final.number <= blockNumber) throw error
-    return read(final)
+/** Reads whether the anchor has delivered a report (true), keeps it (false) or does not know it (null), in a receipt’s block or later. */
+function readStatus(chain: Chain, { anchor, report, run, slot }: SettlementRecord, { blockNumber, blockHash }: Receipt) {
+  const data = encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'statusOf', args: [report.deployment, run, slot] })
+  return readAtOrAfter(chain, { hash: blockHash, number: blockNumber }, async (at) => {
+    const answer = await chain.call({ to: anchor, data }, at)
+    const status = answer === null ? 0 : decodeFunctionResult({ abi: oracleAnchorAbi, functionName: 'statusOf', data: answer })
+    return status === 0 ? null : status === 1
   })
-  const status = answer === null ? 0 : decodeFunctionResult({ abi: oracleAnchorAbi, functionName: 'statusOf', data: answer })
-  return status === 0 ? null : status === 1
+}
+
+/**
+ * Reads the anchor’s status of a report at the end of a receipt’s block, because only that block’s finality is awaited. If the node has
+ * pruned that state, a delivery counts once it is known to precede the end of that block, or to be final.
+ * @throws {Fault} `chain_behind` until then.
+ */
+async function storedDelivery(chain: Chain, settlement: SettlementRecord, receipt: Receipt): Promise<boolean | null> {
+  const { value, isLater } = await readStatus(chain, settlement, receipt)
+  if (!value || !isLater) return value
+  const { report, run } = settlement
+  const final = await chain.final()
+  const block = final.number < receipt.blockNumber ? await chain.block(receipt.blockNumber) : final
+  const delivery = { ...settlement, isFeed: false, observedAtMs: Number(report.observedAt) }
+  if (block && (await isDeliveredBy(chain, { deployment: report.deployment, run }, delivery, block))) return true
+  throw new Fault('chain_behind', `Another transaction has delivered the report on ${chain.settings.name}, and may not be final yet.`, {
+    remedy: 'No action is needed. The run continues at the latest when a block after the report’s expiry is final.',
+    retry: true,
+  })
 }
