@@ -9,11 +9,11 @@ import type { LoadedRun, PreparedRun } from '../runs/load'
 import type { SlotResult } from '../runs/slot-results'
 import type { ChainWatchers } from '../tx-monitor/watch-chains'
 
-/** What a run’s targets depend on besides the terms, by chain. */
+/** What a run’s targets on one chain depend on besides the terms. */
 export interface TargetPrerequisites {
   /** The version of the committee’s signer set. */
-  versions?: Record<ChainId, number>
-  accounts?: Record<ChainId, DeploymentAccount>
+  version?: number
+  account?: DeploymentAccount
 }
 
 /** Why a report was not sent, and how long to wait before the next attempt. */
@@ -27,8 +27,15 @@ export interface DeliveryAttemptFailure {
  * is the `TargetReader` in `runs/`.
  */
 export interface Destination {
-  /** Makes the run’s target chains of this family ready for a committee, before it observes. A retryable Fault postpones the run. */
-  open(deps: RuntimeDeps, loaded: LoadedRun, chains: readonly ChainId[], committee: Committee): Promise<TargetPrerequisites>
+  /** Makes one of a run’s target chains ready for a committee, before it observes. A retryable Fault postpones the run. */
+  open(deps: RuntimeDeps, loaded: LoadedRun, chain: ChainId, committee: Committee): Promise<TargetPrerequisites>
+  /** Predicts the result of `open` without the chain. `isConfirmed` says that the chain has shown this result before. */
+  predict?(
+    deps: RuntimeDeps,
+    loaded: LoadedRun,
+    chain: ChainId,
+    committee: Committee,
+  ): Promise<TargetPrerequisites & { isConfirmed: boolean }>
   /** Starts the delivery of a run’s unsent reports on one chain. It is idempotent, and is repeated until they expire. */
   deliver(
     deps: RuntimeDeps,

@@ -3,9 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { ChainCall, RunChange, SettlementRecord } from '../../interfaces'
 import type { Attestation, SlotReport } from '../../protocol/attest/attestation'
-import { operatorsOf } from '../../protocol/deploy/terms'
 import { encodeRedeliver, encodeSettle } from '../../protocol/settle/encode'
-import { createLruCachePerDeps } from '../async/lru-cache'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { mustYield } from '../relayer/blocking-nonces'
 import { answerProtocolOf, checkAnswer } from '../relayer/check-answer'
@@ -21,16 +19,11 @@ import { advanceRun } from '../runs/advance'
 import { endUndelivered, joinSentences, rememberSentRun, revertedReason } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { passesTurnOnceSent } from '../runs/outbox'
-import { anchorOf } from '../runs/targets'
 import { ensureGroupReady, ensureTargetReady } from '../signer-sets/ensure-target'
-import { findLostSet } from '../signer-sets/lost-sets'
-import { ensureOperatorSet } from '../signer-sets/operator-sets'
+import { assignSetVersion, predictSetVersion } from '../signer-sets/set-versions'
 import { findUnwrittenFeeds } from '../tx-monitor/read-group-writes'
 import { watchChains } from '../tx-monitor/watch-chains'
 import type { DeliveryAttemptFailure, Destination } from './destination'
-
-/** Caches signer set versions by chain. A version never changes once it is assigned. */
-const setVersions = createLruCachePerDeps<Promise<Record<string, number>>>(5_000)
 
 /** A chain counts as idle if it has made no block for at least this long after a report’s expiry. */
 const MIN_IDLE_MS = 15_000
@@ -40,28 +33,9 @@ const YIELD_RETRY_MS = 10_000
 
 /** EVM chains: the relayer sends each report with a quorum of signatures to an anchor contract, which verifies them. */
 export const evmDestination: Destination = {
-  /** Named operators are registered before they observe. A drawn committee only gets its version here, and is registered with its first report. */
-  async open(deps, loaded, chains, committee) {
-    const { run, deployment, terms, version } = loaded
-    if (operatorsOf(terms)) {
-      const register = async (id: string) => [id, await ensureOperatorSet(deps, chainOf(deps, id), loaded)] as const
-      return { versions: Object.fromEntries(await Promise.all(chains.map(register))) }
-    }
-    const anchors = chains.map((chain) => ({ chain, anchor: anchorOf(terms, chainOf(deps, chain).settings) }))
-    const set = {
-      deploymentId: deployment.id,
-      epoch: run.epoch,
-      members: committee.members.map(({ index, address }) => ({ index, address })),
-    }
-    const assignVersions = async () => {
-      const found = anchors.map(async (at) => ({
-        ...at,
-        lost: await findLostSet(deps, { ...at, deploymentId: deployment.id }, version.signedAct.act.nonce),
-      }))
-      return deps.store.ensureSignerSets(set, await Promise.all(found), deps.clock.nowMs())
-    }
-    return { versions: await setVersions(deps).once(JSON.stringify([set, anchors]), assignVersions) }
-  },
+  open: async (deps, loaded, chain, committee) => ({ version: await assignSetVersion(deps, chainOf(deps, chain), loaded, committee) }),
+
+  predict: (deps, loaded, chain, committee) => predictSetVersion(deps, chainOf(deps, chain), loaded, committee),
 
   async deliver(deps, loaded, slots, attestations) {
     const { id } = loaded.run

@@ -5,8 +5,9 @@ import type { RuntimeDeps } from '../deps'
 import type { LoadedRun } from '../runs/load'
 import { resolveTargets } from '../runs/targets'
 import type { ChainWatchers } from '../tx-monitor/watch-chains'
-import type { Destination, TargetPrerequisites } from './destination'
+import type { Destination } from './destination'
 import { evmDestination } from './evm'
+import { openIndependently } from './open-independently'
 import { substrateDestination } from './substrate'
 
 const destinations: Record<ChainFamily, Destination> = { evm: evmDestination, substrate: substrateDestination }
@@ -21,18 +22,22 @@ export async function openTargets(
   committee: Committee,
 ): Promise<Pick<Prepared, 'targets' | 'accounts'>> {
   const { bundle, terms, deployment } = loaded
-  const resolve = ({ versions, accounts }: TargetPrerequisites = {}) =>
-    resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
-  const chains = [...new Set(Object.values(resolve()).flatMap((targets) => targets.map(({ chain }) => chain)))]
-  const open = (destination: Destination) =>
-    destination.open(
-      deps,
-      loaded,
-      chains.filter((chain) => destinationOf(chain) === destination),
-      committee,
-    )
-  const opened: TargetPrerequisites = Object.assign({}, ...(await Promise.all([...new Set(chains.map(destinationOf))].map(open))))
-  return { targets: resolve(opened), ...(opened.accounts ? { accounts: opened.accounts } : {}) }
+  const unopened = Object.values(resolveTargets(bundle.content, terms, deployment.id, deps.chains)).flat()
+  const openings = [...new Set(unopened.map(({ chain }) => chain))].map((chain) => ({
+    key: `${deployment.id}/${chain}`,
+    open: async () => ({ chain, ...(await destinationOf(chain).open(deps, loaded, chain, committee)) }),
+    async predict() {
+      const predicted = await destinationOf(chain).predict?.(deps, loaded, chain, committee)
+      // A wrong prediction loses the chain’s reports. The next run makes that good for a feed, but not for a call.
+      const hasCall = unopened.some((target) => target.chain === chain && !target.feed)
+      return predicted && (predicted.isConfirmed || !hasCall) ? { chain, ...predicted } : undefined
+    },
+  }))
+  const opened = await openIndependently(deps, openings)
+  const versions = Object.fromEntries(opened.map(({ chain, version = 0 }) => [chain, version]))
+  const accounts = Object.fromEntries(opened.flatMap(({ chain, account }) => (account ? [[chain, account]] : [])))
+  const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
+  return { targets, ...(Object.keys(accounts).length > 0 && { accounts }) }
 }
 
 /** Starts the watchers of all destinations as one. */

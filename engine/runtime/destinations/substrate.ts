@@ -24,21 +24,18 @@ const MISSING_CHAIN_RETRY_MS = 10_000
  * sends a chain’s extrinsics (`substrate/`), because members’ nonces are shared by deployments.
  */
 export const substrateDestination: Destination = {
-  async open(deps, { deployment, terms }, chains) {
-    const accounts = chains.map(async (chain) => {
-      const settings = deps.substrateChains.get(chain)?.settings
-      if (!settings?.isWritable) throw unknownChainFault(chain)
-      const account = await deps.store.substrateAccount({ chain, deploymentId: deployment.id })
-      const hasFeed = Object.values(terms.targets).some((list) => list.some((one) => one.chain === chain && one.contract === 'feed'))
-      if (hasFeed && account?.collection === NO_COLLECTION) throw feedUnsupportedFault(settings.name)
-      if (account?.status === 'open' && account.pure && account.collection !== null)
-        return [chain, { ...account.pure, collection: account.collection }] as const
-      throw new Fault('account_opening', `The deployment’s account on ${settings.name} is not open yet.`, {
-        remedy: account?.problem ?? 'No action is needed: opening takes three finalized steps.',
-        retry: true,
-      })
+  async open(deps, { deployment, terms }, chain) {
+    const settings = deps.substrateChains.get(chain)?.settings
+    if (!settings?.isWritable) throw unknownChainFault(chain)
+    const account = await deps.store.substrateAccount({ chain, deploymentId: deployment.id })
+    const hasFeed = Object.values(terms.targets).some((list) => list.some((one) => one.chain === chain && one.contract === 'feed'))
+    if (hasFeed && account?.collection === NO_COLLECTION) throw feedUnsupportedFault(settings.name)
+    if (account?.status === 'open' && account.pure && account.collection !== null)
+      return { account: { ...account.pure, collection: account.collection } }
+    throw new Fault('account_opening', `The deployment’s account on ${settings.name} is not open yet.`, {
+      remedy: account?.problem ?? 'No action is needed: opening takes three finalized steps.',
+      retry: true,
     })
-    return { accounts: Object.fromEntries(await Promise.all(accounts)) }
   },
 
   async deliver(deps, loaded, slots) {

@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../../bricks/kit'
 import type { DrawnSet, MemberTask } from '../../interfaces'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
-import { checkRandomness } from './check-randomness'
+import { checkRandomness, survivesReorg } from './check-randomness'
 import type { SimulatedDeps } from './deps'
 import { createIdentityMemo } from './identity-memo'
 import { refuse } from './refuse'
@@ -11,7 +11,8 @@ const memoizeDraw = createIdentityMemo<number[]>()
 
 /**
  * Verifies a committee by repeating the draw: its members must be exactly those that the epoch’s randomness selects under these terms, each
- * with the correct address.
+ * with the correct address. A run needs the epoch’s current seal. A handover does not, because sets are registered in the order of their
+ * draws, so one from before a reorg would block all later ones.
  * @throws {Fault} `task_refused`.
  */
 export async function checkCommitteeDraw(
@@ -19,8 +20,9 @@ export async function checkCommitteeDraw(
   terms: DeploymentTerms,
   { id }: MemberTask['deployment'],
   deps: SimulatedDeps,
+  purpose: 'run' | 'handover',
 ): Promise<void> {
-  await checkRandomness({ epoch, randomness, block: BigInt(epochBlock) }, deps)
+  await checkRandomness({ epoch, randomness, block: BigInt(epochBlock) }, deps, purpose === 'handover' && survivesReorg(draw))
   const drawn = await memoizeDraw([draw, epoch, randomness, terms, id, deps], async () =>
     drawnIndexes(deps, terms, id, { epoch, randomness, draw }),
   )

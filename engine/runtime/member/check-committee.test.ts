@@ -120,7 +120,6 @@ describe('an epoch’s seal', () => {
 describe('an epoch’s randomness', () => {
   const START_MS = EPOCH * epochMs
 
-  /** Accepted blocks are cached for the whole process, so each call makes a chain of its own. */
   function chainWith(...times) {
     const homeChain = crypto.randomUUID()
     const block = async (number) => {

@@ -5,7 +5,7 @@ import { operatorCards } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { checkCommitteeDraw } from './check-committee-draw'
-import { checkRandomness } from './check-randomness'
+import { checkRandomness, survivesReorg } from './check-randomness'
 import type { MemberDeps } from './deps'
 import { requireSimulated } from './identity'
 import { refuse } from './refuse'
@@ -22,7 +22,7 @@ export async function checkCommittee({ run, deployment, prepared, draw }: Member
   } else {
     const simulated = requireSimulated(deps)
     if (!draw) throw refuse('The committee comes without its draw.')
-    await checkCommitteeDraw({ epoch: run.epoch, randomness, epochBlock, draw, members }, terms, deployment, simulated)
+    await checkCommitteeDraw({ epoch: run.epoch, randomness, epochBlock, draw, members }, terms, deployment, simulated, 'run')
   }
   const { n, f, q } = quorumOfTerms(terms)
   if (committee.n !== n || committee.f !== f || committee.q !== q) throw refuse('The quorum is not that of the committee’s size.')
@@ -40,6 +40,6 @@ export async function committeeOfState(
   const simulated = requireSimulated(deps)
   const { epoch, randomness, epochBlock, draw } = proof
   if (!draw) throw refuse('The state comes without its committee’s draw.')
-  await checkRandomness({ epoch, randomness, block: BigInt(epochBlock) }, simulated)
+  await checkRandomness({ epoch, randomness, block: BigInt(epochBlock) }, simulated, survivesReorg(draw))
   return drawnIndexes(simulated, terms, deployment, { epoch, randomness, draw }).map((index) => simulated.vault.worker(index).address)
 }

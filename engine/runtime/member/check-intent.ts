@@ -109,7 +109,7 @@ async function checkHandover({ nextKeys }: IntentOf<'handover'>, { task, terms, 
     if (!draw) throw refuse('The next committee comes without its draw.')
     // A report is valid for an epoch at most, so no run needs the committee of an earlier epoch than the last.
     if (Math.abs(draw.epoch - epochOf(deps.clock.nowMs())) > 1) throw refuse(`Epoch ${draw.epoch} is not current.`)
-    await checkCommitteeDraw(draw, terms, deployment, requireSimulated(deps))
+    await checkCommitteeDraw(draw, terms, deployment, requireSimulated(deps), 'handover')
   }
   const addresses = (operators ?? draw?.members ?? []).map(({ address }) => address)
   if (!areKeysOf(nextKeys, addresses)) throw refuse('The public keys are not those of the next committee.')

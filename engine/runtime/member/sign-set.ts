@@ -30,7 +30,7 @@ export async function signSetAsMember(task: SignSetTask, deps: SimulatedDeps): P
   if ('signedAct' in outgoing) await checkSuccession(task, outgoing, deps)
   // Sets are registered in order, so both may have been drawn before a key change.
   const terms = await verifyTerms(next.signedAct, deployment, deps, true)
-  await checkCommitteeDraw(next, terms, deployment, deps)
+  await checkCommitteeDraw(next, terms, deployment, deps, 'handover')
   const registeredMs = await checkRegistered(task, terms, deps)
   if (!('signedAct' in outgoing)) checkLostSet(task, registeredMs, deps)
 
@@ -49,12 +49,12 @@ export async function signSetAsMember(task: SignSetTask, deps: SimulatedDeps): P
 
 async function checkSuccession({ deployment, next }: SignSetTask, outgoing: DrawnSet, deps: SimulatedDeps) {
   if (next.epoch < outgoing.epoch) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${outgoing.epoch}.`)
-  // Within one epoch, the committee can only change through a newer act of the owner.
-  if (next.epoch === outgoing.epoch && next.signedAct.act.nonce <= outgoing.signedAct.act.nonce)
+  // Within one epoch, the committee can only change through a newer act of the owner, or a new seal after a reorg.
+  if (next.epoch === outgoing.epoch && next.randomness === outgoing.randomness && next.signedAct.act.nonce <= outgoing.signedAct.act.nonce)
     throw refuse(`Epoch ${next.epoch} is not newer than the outgoing set’s, and neither are the owner’s terms.`)
   // An owner’s acts have increasing nonces. Terms that have been superseded may not select the next set.
   if (next.signedAct.act.nonce < outgoing.signedAct.act.nonce) throw refuse('The new set is drawn by terms older than the outgoing set’s.')
-  await checkCommitteeDraw(outgoing, await verifyTerms(outgoing.signedAct, deployment, deps, true), deployment, deps)
+  await checkCommitteeDraw(outgoing, await verifyTerms(outgoing.signedAct, deployment, deps, true), deployment, deps, 'handover')
 }
 
 /**

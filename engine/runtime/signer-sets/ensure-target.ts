@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall, SignerSetRecord } from '../../interfaces'
 import type { ResolvedTarget, SlotReport } from '../../protocol/attest/attestation'
 import { generationOf, operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
@@ -11,16 +12,17 @@ import type { LoadedVersion } from '../runs/load'
 import { feedKeyOf } from '../runs/targets'
 import { encodeDrawnSet } from './handover'
 import { otherCopyRunningFault, requireRegisteredSet } from './lost-sets'
-import { invalidateOperatorSets } from './operator-sets'
+import { ensureOperatorSet } from './operator-sets'
 import { currentVersion, signerSetHash } from './registered-sets'
 import { sendAllOnce, sendOnce } from './send-once'
+import { invalidateSetVersions } from './set-versions'
 
 const readyTargets = new WeakMap<object, Set<string>>()
 
 /** Clears the cache of targets that are known to be ready. Call it after a reorg, which may have removed a feed or a signer set. */
 export function invalidateReadyTargets(deps: RuntimeDeps): void {
   readyTargets.delete(deps)
-  invalidateOperatorSets(deps)
+  invalidateSetVersions(deps)
 }
 
 function readyTargetsOf(deps: RuntimeDeps): Set<string> {
@@ -43,8 +45,7 @@ export async function ensureTargetReady(deps: RuntimeDeps, loaded: LoadedVersion
     const { feed, signerSet, settlement } = firstGasToCover(quorumOfTerms(loaded.terms).n, { generation: generationOf(loaded.terms) })
     await sendAllOnce(deps, chain, [{ ...feedCreation(chain, loaded, node, target.receiver), followedBy: (signerSet + settlement) / feed }])
   }
-  // Named operators are registered before they observe, by `ensureOperatorSet`.
-  if (!operatorsOf(loaded.terms)) await ensureSignerSet(deps, chain, loaded, target)
+  await ensureSignerSet(deps, chain, loaded, target)
   known.add(key)
 }
 
@@ -93,6 +94,17 @@ const creation = (chain: Chain, address: Hex, call: () => ChainCall) => ({
 async function ensureSignerSet(deps: RuntimeDeps, chain: Chain, loaded: LoadedVersion, { anchor, setVersion }: ResolvedTarget) {
   const at = { chain: chain.settings.id, anchor, deploymentId: loaded.deployment.id }
   const sets = await deps.store.signerSets({ ...at, upTo: setVersion })
+  // A run that did not wait for this chain has predicted its version.
+  const isAssigned = sets.at(-1)?.version === setVersion
+  if (operatorsOf(loaded.terms)) {
+    if (!isAssigned && (await currentVersion(chain, anchor, at.deploymentId)) < setVersion) await ensureOperatorSet(deps, chain, loaded)
+    return
+  }
+  if (!isAssigned)
+    throw new Fault('set_unvouched', `${chain.settings.name} did not confirm committee ${setVersion} when the run started.`, {
+      remedy: 'Check the chain’s RPC nodes. The next run asks them again.',
+      retry: true,
+    })
   for (const [index, set] of sets.entries()) {
     if (set.status === 'registered') continue
     const registered = async () => (await currentVersion(chain, anchor, set.deploymentId)) >= set.version

@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import type { RunRecord } from '../../interfaces'
@@ -6,10 +6,14 @@ import { epochMs, epochOf } from '../../protocol/schedule/due'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { chainOf } from '../deps'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
-import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
+import { counterGraph, latestOf, receiverOf } from '../member/counter.fixture'
+import { deployMinutely, drawnRun, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
 import { firstRoster, packRoster, unpackRoster } from '../simulator/roster'
+import { deployGraph, pressRun } from '../testing/installation.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
-import { sealEpoch } from './epoch'
+import { secondGeneration } from '../testing/second-generation.fixture'
+import { invalidateReadyTargets } from './ensure-target'
+import { invalidateSeals, sealEpoch } from './epoch'
 
 let coordinator: TestCoordinator | undefined
 afterEach(() => coordinator?.close())
@@ -66,7 +70,7 @@ test('a run’s evidence holds after its epoch was sealed again from the block o
   const ofOther = <Block extends { hash: string }>(block: Block) => ({ ...block, hash: `0x${'ab'.repeat(32)}` as const })
   const other = {
     ...chain,
-    final: async () => ofOther(await chain.final()),
+    head: async () => ofOther(await chain.head()),
     block: async (number: bigint) => {
       const block = await chain.block(number)
       return block && ofOther(block)
@@ -116,4 +120,40 @@ test('an epoch that began before rosters were sealed ends as it began, and the n
   forged.committee.draw.roster.groups[0].stakePha++
   const { checks } = await verifyEvidence(forged, catalogueOf(bricks))
   expect(checks.at(-1)).toMatchObject({ id: 'committee', ok: false })
+})
+
+test.each([
+  ['first', {}],
+  ['second', secondGeneration()],
+])('a %s-generation feed keeps its address and its state whenever its epoch is sealed again', { timeout: 120_000 }, async (_, terms) => {
+  const at = await openCoordinator()
+  coordinator = at
+  const { deps, installation } = at
+  const id = await deployGraph(installation, counterGraph(at), 4, terms)
+  const chain = chainOf(deps, deps.homeChain)
+  const { blockNumber, blockHash } = await sealEpoch(deps, epochOf(deps.clock.nowMs()))
+  const { block } = chain
+  function replaceBlock(hash: string) {
+    vi.spyOn(chain, 'block').mockImplementation(async (number) =>
+      number === blockNumber ? { ...(await block(number)), hash } : block(number),
+    )
+    invalidateSeals(deps)
+    invalidateReadyTargets(deps)
+    Object.assign(deps.workers, at.restart())
+  }
+  async function expectWrite(run: `0x${string}`, value: number, setVersion: number) {
+    expect(await settleRun(at, run)).toMatchObject({ status: 'settled', prepared: { targets: { write: [{ setVersion }] } } })
+    expect(await latestOf(at, await receiverOf(at, id))).toEqual({ round: value, value })
+  }
+  await expectWrite(await pressRun(installation, id), 1, 1)
+
+  // The committee of the second seal gets a version, and is replaced before it is registered.
+  replaceBlock(`0x${'02'.repeat(32)}`)
+  const run = await pressRun(installation, id)
+  await drawnRun(deps, run)
+  replaceBlock(`0x${'03'.repeat(32)}`)
+  await expectWrite(run, 2, 3)
+
+  replaceBlock(blockHash)
+  await expectWrite(await pressRun(installation, id), 3, 4)
 })

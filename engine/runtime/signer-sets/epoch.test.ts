@@ -10,12 +10,12 @@ const HOME = 'eip155:1'
 const RECHECK_MS = 30_000
 const hashOf = (branch: number) => numberToHex(branch, { size: 32 })
 
-/** Starts two engines on one database and one home chain, whose block 1 begins epoch 1. Both have cached that epoch’s seal. */
+/** Starts two engines on one database and one home chain, whose block 1 begins epoch 1 and is not final. Both have cached its seal. */
 async function openEngines() {
   const clock = createManualClock(epochMs + 60_000)
   const world = { branch: 1, stored: null }
   const blockAt = async (number: bigint) => ({ number, hash: hashOf(world.branch), timeMs: Number(number) * epochMs })
-  const chain = { block: vi.fn(blockAt), head: () => blockAt(1n), final: () => blockAt(1n) }
+  const chain = { block: vi.fn(blockAt), head: () => blockAt(1n), final: () => blockAt(0n) }
   const listeners = []
   const store = {
     epoch: async () => world.stored,
@@ -68,4 +68,21 @@ test.each([
   await clock.advance(RECHECK_MS)
   expect([await randomnessOf(follower), await randomnessOf(follower)]).toEqual([hashOf(1), hashOf(1)])
   expect(chain.block).toHaveBeenCalledOnce()
+})
+
+test('an epoch is sealed before its first block is final', async () => {
+  const { world } = await openEngines()
+  expect(world.stored).toMatchObject({ n: 1, blockNumber: 1n })
+})
+
+test('a run does not wait for a home chain that hangs, and a late answer still replaces the seal', async () => {
+  const { world, chain, clock, follower, randomnessOf } = await openEngines()
+  world.branch = 2
+  chain.block.mockImplementationOnce(() => clock.sleep(5_000).then(() => chain.block(1n)))
+  await clock.advance(RECHECK_MS)
+  const during = randomnessOf(follower)
+  await clock.advance(500)
+  expect(await during).toBe(hashOf(1))
+  await clock.advance(5_000)
+  await expect.poll(() => randomnessOf(follower)).toBe(hashOf(2))
 })

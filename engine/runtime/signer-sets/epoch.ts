@@ -1,6 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain, EpochSeal } from '../../interfaces'
 import { epochMs, epochOf } from '../../protocol/schedule/due'
+import { waitAtMost } from '../async/wait-at-most'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { relay } from '../relayer/relay'
 import { send } from '../relayer/send'
@@ -13,6 +14,10 @@ const MIN_BLOCK_AGE_MS = 2_000
 
 /** A cached seal is compared with the database and the chain this often, because the transaction monitor does not see every reorg. */
 const RECHECK_MS = 30_000
+/** A run waits this long for a periodic check, because the home chain may hang while the run’s other chains work. */
+const RECHECK_WAIT_MS = 500
+/** A home chain counts as mining on demand once it has made no block for three block times, and for at least this long. */
+const MIN_IDLE_MS = 15_000
 
 interface CachedSeal {
   seal: EpochSeal
@@ -45,9 +50,10 @@ async function isReplaced(deps: RuntimeDeps, { n, blockNumber, blockHash }: Epoc
 }
 
 /**
- * Returns the seal of epoch `n`, and creates it if needed. A seal fixes the roster and the randomness, which is the hash of the first final
- * block of the epoch’s day (the genesis block, on a younger chain). If a stored seal’s block is not on the current home chain, the epoch is
- * sealed again, because workers would otherwise refuse every run of that day.
+ * Returns the seal of epoch `n`, and creates it if needed. A seal fixes the roster and the randomness, which is the hash of the first block
+ * of the epoch’s day (the genesis block, on a younger chain). That block need not be final, because no run could start until it is. If a
+ * stored seal’s block is not on the current home chain, the epoch is sealed again, because workers would otherwise refuse every run of that
+ * day.
  */
 export async function sealEpoch(deps: RuntimeDeps, n: number): Promise<EpochSeal> {
   const seals = verifiedSeals.get(deps) ?? new Map<number, CachedSeal>()
@@ -55,16 +61,16 @@ export async function sealEpoch(deps: RuntimeDeps, n: number): Promise<EpochSeal
   const nowMs = deps.clock.monotonicMs()
   const cached = seals.get(n)
   if (cached) {
-    if (cached.recheckAtMs !== null) {
-      if (nowMs < cached.recheckAtMs) return cached.seal
-      // Other runs do not wait for a periodic check, because the home chain may hang.
-      cached.recheckAtMs = nowMs + RECHECK_MS
-    }
-    if (!(await isReplaced(deps, cached.seal))) {
-      cached.recheckAtMs = deps.clock.monotonicMs() + RECHECK_MS
-      return cached.seal
-    }
-    seals.delete(n)
+    if (cached.recheckAtMs !== null && nowMs < cached.recheckAtMs) return cached.seal
+    const isPeriodic = cached.recheckAtMs !== null
+    // Other runs do not wait for a periodic check at all.
+    if (isPeriodic) cached.recheckAtMs = nowMs + RECHECK_MS
+    const check = isReplaced(deps, cached.seal).then((isGone) => {
+      if (isGone) seals.delete(n)
+      else cached.recheckAtMs = deps.clock.monotonicMs() + RECHECK_MS
+      return isGone
+    })
+    if (!(await (isPeriodic ? waitAtMost(deps.clock, RECHECK_WAIT_MS, check) : check))) return cached.seal
   }
   const stored = await deps.store.epoch(n)
   if (stored && (await chainOf(deps, deps.homeChain).block(stored.blockNumber))?.hash === stored.blockHash) {
@@ -72,10 +78,10 @@ export async function sealEpoch(deps: RuntimeDeps, n: number): Promise<EpochSeal
     seals.set(n, { seal, recheckAtMs: nowMs + RECHECK_MS })
     return seal
   }
-  const block = await firstFinalBlock(chainOf(deps, deps.homeChain), n * epochMs)
+  const block = await firstBlock(chainOf(deps, deps.homeChain), n * epochMs)
   if (block === null) await forceBlock(deps, n)
   if (block === null || block.timeMs > deps.clock.nowMs() - (block.number === 0n ? 0 : MIN_BLOCK_AGE_MS)) {
-    throw new Fault('epoch_open', `Epoch ${n} has no final block yet on ${deps.homeChain}.`, {
+    throw new Fault('epoch_open', `Epoch ${n} has no block yet on ${deps.homeChain}.`, {
       remedy: 'No action is needed: the run waits for it.',
       retry: true,
     })
@@ -93,7 +99,9 @@ async function forceBlock(deps: RuntimeDeps, n: number): Promise<void> {
   const chain = chainOf(deps, deps.homeChain)
   const { timeMs } = await chain.head()
   const nowMs = deps.clock.nowMs()
-  if (nowMs < n * epochMs || timeMs >= n * epochMs || nowMs - timeMs <= chain.settings.finality.timeoutMs) return
+  const { finality, blockTimeMs } = chain.settings
+  const idleMs = Math.min(finality.timeoutMs, Math.max(3 * blockTimeMs, MIN_IDLE_MS))
+  if (nowMs < n * epochMs || timeMs >= n * epochMs || nowMs - timeMs <= idleMs) return
   const tx = await relay(deps, chain, { purpose: 'epoch', ref: String(n), call: { to: chain.relayer, data: '0x' } })
   if (tx) await send(deps, chain, tx)
 }
@@ -114,11 +122,11 @@ export async function sealEpochEarly(deps: RuntimeDeps, atMs: number): Promise<v
 }
 
 /**
- * Finds the first final block at or after `startMs` by binary search. A local chain prunes most old blocks, so a missing block is assumed
+ * Finds the first block at or after `startMs` by binary search. A local chain prunes most old blocks, so a missing block is assumed
  * to be earlier. The block just before the result must exist, to prove that the result is the first.
  */
-async function firstFinalBlock(chain: Chain, startMs: number): Promise<BlockRef | null> {
-  const newest = await chain.final()
+async function firstBlock(chain: Chain, startMs: number): Promise<BlockRef | null> {
+  const newest = await chain.head()
   if (newest.timeMs < startMs) return null
   let low = 0n
   let found = newest

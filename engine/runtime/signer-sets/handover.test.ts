@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import type { EpochSeal } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
 import { packRoster } from '../simulator/roster'
-import { createManualClock } from '../testing/test-clock.fixture'
 import { drawForEpoch } from './draw'
 import { drawnSetOf } from './handover'
 
@@ -13,10 +12,7 @@ test('a signer set is matched to older terms if the newest terms need more worke
   const signedBy = (n: number) => ({ signedAct: { act: { terms: { committee: { n, minConfidence: 5 } } } } })
   const [newest, older] = [signedBy(7), signedBy(4)]
   const deps = {
-    store: { epoch: async () => seal, versions: async () => [newest, older] },
-    clock: createManualClock(0),
-    homeChain: 'eip155:31337',
-    chains: new Map([['eip155:31337', { block: async () => ({ hash: '0xaa' }) }]]),
+    store: { epochSeals: async () => [seal], versions: async () => [newest, older] },
     roster: { seed: '0x01', size: 5 },
   } as unknown as RuntimeDeps
 

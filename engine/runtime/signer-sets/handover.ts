@@ -5,8 +5,7 @@ import type { DeploymentTerms } from '../../protocol/deploy/act'
 import type { RuntimeDeps } from '../deps'
 import type { LoadedVersion } from '../runs/load'
 import { collectAuthority, signAsRegistrars } from './collect-quorum'
-import { drawForEpoch } from './draw'
-import { sealEpoch } from './epoch'
+import { drawForEpoch, withSealSignatures } from './draw'
 import { readLostSet } from './lost-sets'
 import { chooseDeadline, encodeRegistration, registrationDigest } from './registration'
 
@@ -16,17 +15,18 @@ export async function drawnSetOf(
   { id: deployment }: LoadedVersion['deployment'],
   { version, epoch, members }: SignerSetRecord,
 ): Promise<{ set: DrawnSet; terms: DeploymentTerms }> {
-  const seal = await sealEpoch(deps, epoch)
-  const { randomness, blockNumber } = seal
+  const [seals, versions] = await Promise.all([deps.store.epochSeals(epoch), deps.store.versions(deployment)])
   const storedIndexes = canonicalJson(ascending(members))
-  // A set does not record its deployment version, so take the newest version whose terms produce the same members.
-  for (const { signedAct } of await deps.store.versions(deployment)) {
-    if (!('terms' in signedAct.act)) continue
-    const { terms } = signedAct.act
-    const found = tryDraw(deps, seal, terms, deployment)
-    if (found && canonicalJson(ascending(found.drawn)) === storedIndexes)
-      return { set: { version, epoch, randomness, epochBlock: String(blockNumber), draw: found.draw, signedAct, members }, terms }
-  }
+  // A set records neither its seal, which a reorg may have replaced, nor its deployment version. Take the newest that draw the same members.
+  for (const seal of seals)
+    for (const { signedAct } of versions) {
+      if (!('terms' in signedAct.act)) continue
+      const { terms } = signedAct.act
+      const { randomness, blockNumber } = seal
+      const found = tryDraw(deps, withSealSignatures(deps, seal), terms, deployment)
+      if (found && canonicalJson(ascending(found.drawn)) === storedIndexes)
+        return { set: { version, epoch, randomness, epochBlock: String(blockNumber), draw: found.draw, signedAct, members }, terms }
+    }
   throw new Error(`No terms of ${deployment} draw its signer set ${version}.`)
 }
 

@@ -4,12 +4,10 @@ import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import type { Chain, LostSet, SignerSetKey } from '../../interfaces'
 import { epochOf } from '../../protocol/schedule/due'
 import { chainOf, type RuntimeDeps } from '../deps'
-import { currentVersion, gapAt, registeredSet, signerSetHash } from './registered-sets'
+import { currentVersion, gapAt, MAX_SET_VERSION, registeredSet, signerSetHash } from './registered-sets'
 
 // A lost set is a signer set that was registered on chain after a backup was made, so the restored database does not know it. Only the
 // anchor’s newest set can sign its successor, so this file recovers that set from the chain.
-
-const MAX_VERSION = 2 ** 31 - 1
 
 /** Builds the fault for an anchor with an unknown set that no restore explains: another copy of this installation must be running. */
 export const otherCopyRunningFault = (chain: Chain, version: number): Fault =>
@@ -29,7 +27,7 @@ export async function findLostSet(
 ): Promise<{ version: number; epoch: number } | null> {
   const last = deps.gaps?.at(-1)
   if (!last) return null
-  const newestKnown = async () => (await deps.store.signerSets({ ...at, upTo: MAX_VERSION })).at(-1)
+  const newestKnown = async () => (await deps.store.signerSets({ ...at, upTo: MAX_SET_VERSION })).at(-1)
   if (((await newestKnown())?.epoch ?? 0) > epochOf(last.toMs)) return null
   const chain = chainOf(deps, at.chain)
   const version = await currentVersion(chain, at.anchor, at.deploymentId)

@@ -14,13 +14,12 @@ import { ciphertextsOfTask, deploymentOfTask, type LoadedVersion } from '../runs
 import { collectAuthority, collectQuorum, signAsRegistrars } from './collect-quorum'
 import { foundingOperators } from './founders'
 import { findWorkers, readSetAddresses, requireRegisteredSet } from './lost-sets'
-import { currentVersion, signerSetHash } from './registered-sets'
+import { currentVersion, MAX_SET_VERSION, signerSetHash } from './registered-sets'
 import { chooseDeadline, encodeRegistration, registrationDigest } from './registration'
 import { sendOnce } from './send-once'
 
 type Member = Pick<WorkerCard, 'index' | 'address' | 'operator'>
 
-const MAX_SET_VERSION = 2 ** 31 - 1
 const RECHECK_MS = 600_000
 const setVersions = createLruCachePerDeps<Promise<number>>(5_000)
 

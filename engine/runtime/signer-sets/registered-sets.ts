@@ -5,6 +5,9 @@ import type { Chain, DrawnSet, RestoreGap } from '../../interfaces'
 import { signersHash } from '../../protocol/settle/encode'
 import { RESTORE_SKEW_MS } from '../runs/restore-skew'
 
+/** The highest version that the database can store for a signer set. */
+export const MAX_SET_VERSION = 2 ** 31 - 1
+
 /**
  * Returns the restore gap (the period between a backup and its restore) in which a set was registered, if any. The database has lost the
  * draw of such a set.

@@ -165,8 +165,9 @@ export const workerCodes: CodeGroup = {
       remedy: 'Select the committee again, from workers with distinct keys.',
     },
     epoch_open: {
-      title: 'The epoch’s block is not final yet',
-      cause: 'A committee is selected using a block of the chain, and that block is not final.',
+      title: 'The epoch has no block yet',
+      cause:
+        'A committee is selected using the home chain’s first block of the day, and that block is missing or less than two seconds old.',
       remedy:
         'No action is needed, because the run waits for the block. If that takes long, check the chain that the installation was first started with, because the block comes from that chain.',
     },

@@ -65,6 +65,8 @@ export interface DeploymentStore extends RunStarts {
    * that earlier seal instead.
    */
   epoch(n: number, randomness?: Hex): Promise<EpochSeal | null>
+  /** Returns every seal that epoch `n` has had, newest first. */
+  epochSeals(n: number): Promise<EpochSeal[]>
   /**
    * Stores an epoch’s seal unless it already has one, and returns the seal in effect. After a reorg, pass the old seal’s block hash as
    * `instead` to replace that seal; the old one is archived.
@@ -208,6 +210,10 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       const found = replaced ?? row
       return found && toSeal(found)
     },
+    async epochSeals(n) {
+      const current = await db.epoch.findMany({ where: { n } })
+      return [...current, ...(await db.replacedEpoch.findMany({ where: { n }, orderBy: { createdMs: 'desc' } }))].map(toSeal)
+    },
     async sealEpoch(seal, atMs, instead) {
       const data = { ...seal, roster: seal.roster && Uint8Array.from(seal.roster), createdMs: atMs }
       if (instead !== undefined)
@@ -227,7 +233,12 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
         const rows = await from.signerSet.findMany({ where: { deploymentId, epoch }, orderBy: { version: 'asc' } })
         // Members are compared too, because a new version of the deployment may have drawn a different committee in the same epoch.
         const matching = rows.filter((row) => row.version > lostOn(row.chain) && canonicalJson(toSet(row).members) === wanted)
-        return new Map(matching.map(({ chain, version }) => [chain, version]))
+        // If a second reorg brings a seal back, its committee has handed over in between, and needs a new version.
+        const seal =
+          rows.length > matching.length ? await from.epoch.findUnique({ where: { n: epoch }, select: { createdMs: true } }) : null
+        const beforeSeal = rows.filter(({ createdMs }) => seal && createdMs < seal.createdMs)
+        const usable = matching.filter((row) => !beforeSeal.some(({ chain, version }) => chain === row.chain && version > row.version))
+        return new Map(usable.map(({ chain, version }) => [chain, version]))
       }
       const found = await versionsIn(db)
       if (anchors.every(({ chain }) => found.has(chain))) return Object.fromEntries(found)

@@ -1,0 +1,7 @@
+import type { Clock } from '../../interfaces'
+
+/** Returns the result of `work`, or undefined if it takes longer than `ms`. The work then goes on, and its failure is ignored. */
+export function waitAtMost<Result>(clock: Clock, ms: number, work: Promise<Result>): Promise<Result | undefined> {
+  const until = Promise.allSettled([work]).then(() => {})
+  return Promise.race([work, clock.sleep(ms, { until }).then(() => undefined)])
+}
