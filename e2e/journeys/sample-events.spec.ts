@@ -34,6 +34,6 @@ test('a button has the sample token emit an event, whose run shows what triggere
 
   await act('pause')
   await page.goto(`/deployments/${id}`)
-  await expect(page.getByText('Chain activity during the pause triggers no runs')).toBeVisible()
+  await expect(page.getByText('Resuming can catch up on missed events')).toBeVisible()
   await act('close')
 })

@@ -135,6 +135,16 @@ test('an event of a sample contract starts a run that writes back within two blo
     // The first run registers its signers too.
     if (at > 0) expect((await writes())[at]?.blockNumber).toBeLessThanOrEqual(event.blockNumber + 2n)
   }
+
+  await test.step('resuming catches up on an event of the pause', async () => {
+    await page.getByRole('button', { name: 'Pause', exact: true }).click()
+    await page.getByRole('button', { name: 'Resume', exact: true }).click()
+    await ann.approve(token, 4000n)
+    const dialog = page.getByRole('alertdialog')
+    await expect(dialog.getByRole('checkbox', { name: 'Catch up on missed events' })).toBeChecked()
+    await dialog.getByRole('button', { name: 'Resume' }).click()
+    await expect.poll(async () => (await writes()).map(({ args }) => args.price)).toEqual([...prices, 4000n])
+  })
 })
 
 test('a threshold on a balance alerts once, and again only after it was left', async ({ page }) => {

@@ -24,6 +24,7 @@ import { deployTexts } from './texts'
 type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry'>
 
 const NewOwnerHint = lazyComponent(async () => (await import('./approvers/new-owner')).NewOwnerHint, { rare: true })
+const ResumeDialog = lazyComponent(async () => (await import('./resume-dialog')).ResumeDialog, { rare: true })
 
 /**
  * The owner’s actions on a deployment: run now, pause or resume, and close. Each asks the wallet for one signature. With approvers, all
@@ -32,18 +33,18 @@ const NewOwnerHint = lazyComponent(async () => (await import('./approvers/new-ow
 export function DeploymentActions({ deployment, onDone }: { deployment: Deployment; onDone?: () => void }) {
   const { id, name, owner, instance, status, operatorStop, stakePha, approvers } = deployment
   const { account, isGone } = useWallet()
-  const [confirming, setConfirming] = useState<'pause' | 'close'>()
+  const [confirming, setConfirming] = useState<'pause' | 'resume' | 'close'>()
   const [lastAction, setLastAction] = useState<Action>()
   const [isSigning, setSigning] = useState(false)
   const walletRequest = useWalletRequest()
   const isLocal = useLocalMode()
-  const mutation = useMutation(async (action: Action, address: string) => {
+  const mutation = useMutation(async (action: Action, address: string, catchUp: boolean) => {
     const signal = walletRequest.start()
     const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
     const text = { version: 2 as const, name, address }
     const act = { action, text, instance, owner, nonce: nextNonce, expiryMs: expiryOfAct({ action }, approvers, nowMs), deployment: id }
     setSigning(true)
-    const signed = await signAct(act, signal).finally(() => setSigning(false))
+    const signed = await signAct(catchUp ? { ...act, catchUp } : act, signal).finally(() => setSigning(false))
     const sent = await sendAct({ signed }, approvers, (body) => send(action, id, body, deployment))
     if (!sent.isDone) announceProposal(sent.proposal)
     void refreshQueries('deployments')
@@ -55,12 +56,12 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
   const { problem } = mutation
   const busy = mutation.busy ? lastAction : undefined
 
-  function perform(action: Action) {
+  function perform(action: Action, catchUp = false) {
     if (!account) return
     setLastAction(action)
     // The dialog would cover the Cancel button while the wallet is open.
     setConfirming(undefined)
-    mutation.run(action, account.address)
+    mutation.run(action, account.address, catchUp)
   }
 
   const button = (action: Action) => ({
@@ -86,7 +87,11 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
             {operatorStop ? deployTexts.keepPaused : deployTexts.pause}
           </Button>
         ) : (
-          <Button icon={<Play size={14} aria-hidden="true" />} {...button('resume')} onClick={() => perform('resume')}>
+          <Button
+            icon={<Play size={14} aria-hidden="true" />}
+            {...button('resume')}
+            onClick={() => (deployment.wokenBy?.kind === 'event' ? setConfirming('resume') : perform('resume'))}
+          >
             {deployTexts.resume}
           </Button>
         )}
@@ -115,6 +120,9 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
         confirm={approvers ? proposalTexts.propose : deployTexts.close}
         onConfirm={() => perform('close')}
       />
+      {confirming === 'resume' && (
+        <ResumeDialog approvers={approvers} onClose={() => setConfirming(undefined)} onConfirm={(catchUp) => perform('resume', catchUp)} />
+      )}
       {approvers && (
         <Dialog
           open={confirming === 'pause'}
@@ -152,7 +160,7 @@ async function send(
     }
     case 'pause':
       await callApi(routes.pauseDeployment, input)
-      toast.ok(wokenBy ? deployTexts.pausedWatch : deployTexts.paused)
+      toast.ok(wokenBy?.kind === 'event' ? deployTexts.pausedWatch : deployTexts.paused)
       return
     case 'resume':
       await callApi(routes.resumeDeployment, input)

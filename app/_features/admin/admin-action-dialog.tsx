@@ -6,6 +6,7 @@ import { useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { ownerAddress } from '@/app/_features/deployments/owner-name'
 import type { UsageRow } from '@/app/_schemas'
+import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
@@ -25,12 +26,13 @@ export interface AdminAction extends Pick<UsageRow, 'owner' | 'stakePha'> {
 export function AdminActionDialog({ order, onClose }: { order: AdminAction; onClose: () => void }) {
   const { action, deployment } = order
   const [reason, setReason] = useState('')
+  const [catchUp, setCatchUp] = useState(true)
   const [isSubmitted, setSubmitted] = useState(false)
   const lacksReason = action !== 'resume' && reason.trim() === ''
 
   const mutation = useMutation(
     async () => {
-      toast.ok(await send(order, reason))
+      toast.ok(await send(order, reason, catchUp))
       onClose()
     },
     { onSettled: () => void refreshQueries('operator') },
@@ -52,6 +54,9 @@ export function AdminActionDialog({ order, onClose }: { order: AdminAction; onCl
       onClose={onClose}
     >
       <KeyValue dense facts={factsOf(order)} />
+      {action === 'resume' && !deployment.operatorStop?.ownerPaused && (
+        <Checkbox checked={catchUp} onCheckedChange={setCatchUp} label={texts.resume.catchUp} />
+      )}
       {action !== 'resume' && (
         <Field label={texts.reason} help={texts.reasonHelp} error={isSubmitted && lacksReason ? texts.noReason : undefined}>
           <TextInput autoFocus spellCheck maxLength={500} value={reason} onChange={(event) => setReason(event.target.value)} />
@@ -70,9 +75,9 @@ const factsOf = ({ deployment: { id, operatorStop }, owner, stakePha }: AdminAct
 ]
 
 /** Sends the action to the API and returns the success message. */
-async function send({ action, deployment: { id } }: AdminAction, reason: string): Promise<string> {
+async function send({ action, deployment: { id } }: AdminAction, reason: string, catchUp: boolean): Promise<string> {
   if (action === 'resume') {
-    const { status } = await callApi(routes.resumeAsOperator, { params: { id } })
+    const { status } = await callApi(routes.resumeAsOperator, { params: { id }, query: { catchUp: String(catchUp) } })
     return status === 'running' ? texts.done.running : texts.staysPaused
   }
   const route = action === 'pause' ? routes.pauseAsOperator : routes.closeAsOperator

@@ -69,6 +69,7 @@ export const adminTexts = {
     },
     resume: {
       verb: 'Resume',
+      catchUp: 'Catch up on missed events, if it watches a chain',
       title: (name: string) => `Resume “${name}”?`,
       text: 'The deployment runs again at its next due time, unless its owner has also paused it. Missed runs are skipped.',
     },

@@ -23,7 +23,7 @@ export const titleOfAct = (act: OwnerAct): string => (formerOwnerOf(act) ? 'New 
 export function explainAct(act: OwnerAct): string {
   switch (act.action) {
     case 'resume':
-      return 'The paused deployment starts runs again, with the version that it has.'
+      return `The paused deployment starts runs again, with the version that it has. ${act.catchUp ? 'It also runs the chain events that it has missed, within its trigger’s backfill window.' : 'If it watches a chain, it skips the events of the pause.'}`
     case 'pause':
       return 'The deployment starts no more runs.'
     case 'close':

@@ -206,7 +206,7 @@ function NotRunning({ deployment: { status, operatorStop: stop, wokenBy } }: { d
   const icon = <CircleSlash size={14} />
   if (status === 'running') return null
   const missed = wokenBy?.protocol ? texts.pausedRequests : wokenBy?.kind === 'state' ? texts.pausedThreshold : texts.pausedWatch
-  const missedTriggersText = status === 'paused' && wokenBy && ` ${missed}`
+  const missedTriggersText = status === 'paused' && wokenBy && wokenBy.kind !== 'block' && ` ${missed}`
   if (!stop)
     return (
       <Notice icon={icon} lead={texts[`${status}Lead`]}>

@@ -69,10 +69,10 @@ export const deploymentTexts = {
     toEditor: 'Open in the editor',
     pausedLead: 'Paused.',
     paused: 'No new run starts until the owner resumes the deployment.',
-    pausedWatch: 'Chain activity during the pause triggers no runs, even after resuming.',
+    pausedWatch: 'Resuming can catch up on missed events within the backfill window.',
     pausedThreshold:
       'Threshold crossings during the pause trigger no runs. If the value is past the threshold on resuming, one run starts.',
-    pausedRequests: 'Requests sent during the pause are not answered, even after resuming.',
+    pausedRequests: 'Requests sent during the pause are answered if it is resumed with catching up.',
     beaconLead: 'The random beacon cannot be read.',
     contractLead: 'The contract is missing.',
     notFollowedLead: 'The trigger cannot read its chain.',

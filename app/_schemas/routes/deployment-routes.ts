@@ -140,7 +140,12 @@ export const deploymentRoutes = {
     audit: { title: 'Deploy a new version', describe: describeSigner },
   }),
   pauseDeployment: act('pause', 'Pause deployment', 'Pauses a deployment. Runs in progress finish.'),
-  resumeDeployment: act('resume', 'Resume deployment', 'Resumes a paused deployment.', ['operator_stopped', 'approval_needed']),
+  resumeDeployment: act(
+    'resume',
+    'Resume deployment',
+    'Resumes a paused deployment. With `catchUp` in the action, it runs the chain events that it missed.',
+    ['operator_stopped', 'approval_needed'],
+  ),
   closeDeployment: act('close', 'Close deployment', 'Closes a deployment permanently and returns its stake.', ['approval_needed']),
   findRecoverableDeployments: defineRoute('POST', 'recoverable-deployments', {
     tag: 'Deployments',

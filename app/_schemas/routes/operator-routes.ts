@@ -1,3 +1,4 @@
+import * as z from 'zod'
 import * as allow from '../access'
 import { deploymentParams } from '../deployments'
 import * as operator from '../operator'
@@ -41,6 +42,12 @@ export const operatorRoutes = {
   resumeAsOperator: defineRoute('POST', 'operator/deployments/{id}/resume', {
     ...adminActionRoute,
     summary: 'Lifts an admin’s pause. A pause by the owner stays in force.',
+    query: z.object({
+      catchUp: z
+        .stringbool()
+        .optional()
+        .meta({ description: 'Runs the chain events that the pause has missed. Otherwise they become an open item.' }),
+    }),
     access: allow.admins,
     audit: { title: 'Resume as admin', describe: describeStop },
   }),

@@ -10,8 +10,11 @@ export async function pauseAsOperator({ params: { id }, body: { reason } }: Stop
 }
 
 /** Lifts an admin’s pause. */
-export async function resumeAsOperator({ params: { id } }: RouteCall<typeof routes.resumeAsOperator>): Promise<StopReply> {
-  return { id, ...(await installation().applyAdminOrder(id, { action: 'resume' })) }
+export async function resumeAsOperator({
+  params: { id },
+  query: { catchUp },
+}: RouteCall<typeof routes.resumeAsOperator>): Promise<StopReply> {
+  return { id, ...(await installation().applyAdminOrder(id, { action: 'resume', catchUp })) }
 }
 
 /** Closes a deployment without its owner’s key. */

@@ -202,7 +202,10 @@ test('a paused deployment stays paused, and a closed one needs --recreate', asyn
   expect(await deploy('--validity', '20')).toMatchObject({ action: 'upgrade', deployment: { status: 'paused' } })
   expect((await phat('deployments', '--owner', signer.address)).text).toMatch(new RegExp(`^ID.*\n${id}  paused +2 .*${graph.name}$`))
   expect((await set('run')).fault.remedy).toContain(`phat deployments resume ${id}`)
-  expect(await set('resume')).toMatchObject({ status: 'running', changed: true })
+  expect(await phat('deployments', 'resume', id, '--catch-up', '--key-file', keyFile, '--json')).toMatchObject({
+    status: 'running',
+    changed: true,
+  })
   const close = () => phat('deployments', 'close', path.join(folder, 'feed.json'), '--key-file', keyFile, '--json')
   expect(await close()).toMatchObject({ code: 0, id, status: 'closed', changed: true })
   expect(await close()).toMatchObject({ code: 0, id, changed: false })

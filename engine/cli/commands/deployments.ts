@@ -27,6 +27,7 @@ const OPTIONS = {
   from: { type: 'string' },
   keep: { type: 'string', multiple: true },
   out: { type: 'string' },
+  'catch-up': { type: 'boolean', default: false },
   follow: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
 } as const
@@ -38,6 +39,7 @@ export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
 phat deployments run ID|FILE --key-file KEY [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
+phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
@@ -67,6 +69,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --name NAME           select the deployment of this name instead of the workflow’s
+  --catch-up            run the chain events that the pause has missed, within the trigger’s backfill window; otherwise they become an open item
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
   --from EVIDENCE       the evidence of the deployment’s newest run
@@ -81,6 +84,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     const choice = readItemChoice(verb, values)
     if (verb !== 'replace-owner' && (values.from ?? values.keep ?? values.out) !== undefined)
       throw new UsageError('--from, --keep and --out apply only to replace-owner.')
+    if (values['catch-up'] && verb !== 'resume') throw new UsageError('--catch-up applies only to resume.')
     if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
       const { success, data: status } = deploymentStatusSchema.optional().safeParse(values.status)
@@ -117,7 +121,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
       else console[values.follow ? 'error' : 'log'](oneLine(`Started the run ${runId}.`))
       return values.follow ? showRun(runId, remote, values) : EXIT.ok
     }
-    const result = await setStatus(remote.client, signer, action, selected)
+    const result = await setStatus(remote.client, signer, action, selected, values['catch-up'])
     if ('proposal' in result) return printProposed(result.proposal, values.json, { id })
     const { name, status, changed } = result
     if (values.json) console.log(JSON.stringify({ ok: true, id, status, changed }))

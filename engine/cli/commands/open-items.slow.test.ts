@@ -72,7 +72,14 @@ test('the command line lists open items, cannot sign a valid report again, and d
   expect(await phat('deployments', 'dismiss', id, '--until', until, '--json')).toMatchObject({ ok: true, id, dismissed: 1 })
   await phat('deployments', 'pause', id)
   expect(await phat('deployments', 'items', id, '--json')).toMatchObject({ queue: null, items: [{ runNumber: 2 }, { runNumber: 2 }] })
-  for (const args of [['dismiss'], ['retry'], ['dismiss', '--until', 'yesterday'], ['retry', '--item', 'x'], ['pause', '--item', '2/0']])
+  for (const args of [
+    ['pause', '--catch-up'],
+    ['dismiss'],
+    ['retry'],
+    ['dismiss', '--until', 'yesterday'],
+    ['retry', '--item', 'x'],
+    ['pause', '--item', '2/0'],
+  ])
     expect((await phat('deployments', ...args, id)).text, args.join(' ')).toMatch(/--item|--until/)
 })
 

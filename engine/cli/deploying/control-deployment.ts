@@ -60,13 +60,13 @@ async function prepare(
   signer: Signer,
   action: 'run' | 'retry' | keyof typeof STATUSES,
   { id, name }: Selected,
-  call?: Call,
+  fields?: Call | { catchUp: true },
 ) {
   const { owner, address } = signer
   const next = await nextAction(client, owner)
   const deployment = await getOwnDeployment(client, id, owner, { name, mayBeClosed: action === 'close' })
   const text = { version: 2, name: deployment.name, address }
-  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...call })
+  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...fields })
   const hasApprovers = needsApprovals(act) && deployment.keyChanges !== undefined && (await runningVersion(deployment)).terms.approvers
   return {
     deployment,
@@ -77,14 +77,16 @@ async function prepare(
 }
 
 /** Pauses, resumes or closes a deployment, unless it is in that state already. If approvers must sign too, it only proposes that. */
-export function setStatus(client: Client, signer: Signer, action: keyof typeof STATUSES, selected: Selected) {
+export function setStatus(client: Client, signer: Signer, action: keyof typeof STATUSES, selected: Selected, catchUp = false) {
   const status = STATUSES[action]
   let changed = false
   return withRetries(async (): Promise<{ name: string; status: string; changed: boolean } | { proposal: Proposal }> => {
-    const { deployment, sign, proposeAct } = await prepare(client, signer, action, selected)
+    const { deployment, sign, proposeAct } = await prepare(client, signer, action, selected, catchUp ? { catchUp } : undefined)
     const { name, operatorStop } = deployment
     // An admin’s pause does not count as the owner’s. Unless the owner pauses too, the deployment runs again when the admin lifts it.
     if (deployment.status === status && (action === 'close' || (operatorStop?.ownerPaused ?? true))) return { name, status, changed }
+    if (action === 'resume' && !catchUp && !changed && deployment.wokenBy?.kind === 'event')
+      console.error('Warning: without --catch-up, the chain events of the pause start no runs. An open item names their blocks.')
     if (proposeAct) return { proposal: await proposeAct() }
     changed = true
     await client[`${action}Deployment`](sign())

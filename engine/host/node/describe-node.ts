@@ -5,6 +5,7 @@ import type { NodeAbout } from '../../interfaces'
 import {
   BLOCK_TIME_FEATURE,
   CALL_ONLY_CHAINS_FEATURE,
+  CATCH_UP_FEATURE,
   FEED_GROUPS_FEATURE,
   IN_ENCLAVE_FEATURE,
   QUEUES_FEATURE,
@@ -45,6 +46,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
       QUEUES_FEATURE,
       BLOCK_TIME_FEATURE,
       FEED_GROUPS_FEATURE,
+      CATCH_UP_FEATURE,
       ...PROTECTIONS.map(({ feature }) => feature),
     ],
   }

@@ -88,6 +88,8 @@ export interface ActChange {
   balancePha: number
   /** The deployment as it was read when the change was computed, for optimistic concurrency. Null for a new deployment. */
   seen: DeploymentRecord | null
+  /** Whether `seen` is paused and watches chain events, so that skipping blocks loses work. */
+  missesEvents?: boolean
   deployment: {
     id: Hex
     name?: string
@@ -111,7 +113,9 @@ export interface ActChange {
 }
 
 /** An admin’s action on a deployment: pausing it, lifting that pause, or closing it. Closing returns the stake to the owner. */
-export interface StopChange extends Pick<DeploymentRecord, 'status' | 'operatorStop' | 'nextMs'> {
+export interface StopChange extends Pick<DeploymentRecord, 'status' | 'operatorStop' | 'nextMs'>, Pick<ActChange, 'missesEvents'> {
+  /** Whether a chain trigger that runs again continues where it stopped. */
+  catchUp?: boolean
   /** The deployment as it was read when the change was computed, for optimistic concurrency. */
   seen: DeploymentRecord
   /** If set, runs that have not yet sent anything to a chain are cancelled with this reason. If null, they continue. */

@@ -192,8 +192,17 @@ export const deploymentActSchema = z.discriminatedUnion('action', [
   transferActSchema,
 ])
 
+const [deployActSchema, upgradeActSchema, statusActSchema] = deploymentActSchema.options
+const catchUpSchema = z.literal(true).meta({ description: 'For `resume` with a `text`: runs the chain events that the pause has missed.' })
+
 /** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
-export const ownerActSchema = z.discriminatedUnion('action', [...deploymentActSchema.options, retryActSchema])
+export const ownerActSchema = z.discriminatedUnion('action', [
+  deployActSchema,
+  upgradeActSchema,
+  statusActSchema.extend({ catchUp: catchUpSchema.exactOptional() }),
+  transferActSchema,
+  retryActSchema,
+])
 
 export type OwnerAct = z.output<typeof ownerActSchema>
 export type DeploymentTerms = z.output<typeof deploymentTermsSchema>

@@ -12,6 +12,8 @@ export const QUEUES_FEATURE = 'queues'
 export const BLOCK_TIME_FEATURE = 'block-time'
 /** The feature that a node reports if it knows the term `group`, and agree bricks whose value is optional. */
 export const FEED_GROUPS_FEATURE = 'feed-groups'
+/** The feature that a node reports if it knows a resume with `catchUp`. */
+export const CATCH_UP_FEATURE = 'catch-up'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */
 export const IN_ENCLAVE_FEATURE = 'in-enclave'
 

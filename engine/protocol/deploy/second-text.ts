@@ -36,6 +36,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     exact.length === 0 ? `Workflow: ${short}` : `Workflow, roughly: ${short}`,
     ...(terms ? places(terms.targets) : []),
     ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
+    ...('catchUp' in act ? ['Catch up: missed chain events start runs'] : []),
     `Good until: ${formatTime(act.expiryMs)}`,
     `Account: ${ownAddress(act.owner, address)}`,
     '',

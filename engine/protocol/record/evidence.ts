@@ -234,7 +234,9 @@ const protectedShape = {
     /** The key changes up to this version, if the deployment has had approvers. */
     keyChanges: keyChangesSchema.exactOptional(),
   }),
-  run: queuedShape.run.extend({ act: signedActSchema.nullable() }),
+  run: queuedShape.run.extend({
+    act: signedActSchema.extend({ act: z.discriminatedUnion('action', [...deploymentActSchema.options, retryActSchema]) }).nullable(),
+  }),
   /** If the terms have an enclave policy: the quote of each operator that observed or signed, in ascending order of address. */
   enclaves: z.array(evidenceEnclaveSchema).max(31).exactOptional(),
 }

@@ -3,7 +3,6 @@ import type { ChainCursor } from '../../adapters/prisma/store'
 import { type Blocks, blockBefore, blockUnlessPruned, finalBlock, requireBlock } from '../../protocol/chain-watch/blocks'
 import { nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { PlannedWatch } from '../../protocol/chain-watch/sighting'
-import type { WatchCursor } from '../../protocol/chain-watch/watch-cursor'
 import { type ChainTriggerDeps, type GapCause, pollSettingsOf, type Step, watchOf } from './deps'
 import { PRUNED_GAP, skipTo } from './gap'
 
@@ -27,8 +26,9 @@ export async function beginStep(deps: ChainTriggerDeps, blocks: Blocks, cursor: 
   const nowMs = deps.clock.nowMs()
   const watch = await watchOf(deps, cursor)
   const final = await finalBlock(blocks, watch.finality)
-  const place = cursor.place?.digest === watch.digest ? cursor.place : await initialCursor(blocks, cursor, watch, nowMs)
-  const step = { cursor, watch, final, place }
+  const start = cursor.place?.digest === watch.digest ? { place: cursor.place } : await initialCursor(blocks, cursor, watch, nowMs)
+  const step = { cursor, watch, final, ...start }
+  const { place } = step
   // A lagging node has a lower and older finalized block than the cursor’s. A lower and newer one belongs to another history.
   if (watch.kind === 'substrate-event' && final.number < place.block.number && final.timeMs > place.block.timeMs) throw chainReset(step)
   if (watch.kind === 'state' || final.number < place.block.number) return step
@@ -55,7 +55,7 @@ export async function beginStep(deps: ChainTriggerDeps, blocks: Blocks, cursor: 
 
 const chainReset = ({ watch, place }: Step): Fault =>
   new Fault('chain_reset', `${watch.chain} was reset: it no longer has the block ${place.block.number} that the trigger had reached.`, {
-    remedy: 'Pause and resume the deployment to continue from the chain’s newest block.',
+    remedy: 'Pause the deployment, and resume it without catching up, to continue from the chain’s newest block.',
   })
 
 /** Moves a cursor whose block the nodes have pruned to the oldest block that they keep. */
@@ -69,15 +69,20 @@ const skipToOldest = async (blocks: Blocks, step: Step, cause: GapCause): Promis
 async function initialCursor(
   blocks: Blocks,
   { place, sinceMs, changedMs }: ChainCursor,
-  { digest }: PlannedWatch,
+  { digest, kind }: PlannedWatch,
   nowMs: number,
-): Promise<WatchCursor> {
+): Promise<Pick<Step, 'place' | 'gap'>> {
   const head = await requireBlock(blocks, 'latest')
   // The clock of a development chain may have been set ahead of real time.
   const aheadMs = head.timeMs - nowMs > MIN_DOWNTIME_MS ? head.timeMs - nowMs : 0
   const before = await blockBefore(blocks, head, Math.floor(((place ? changedMs : sinceMs) + aheadMs) / 1000) * 1000)
   const block = place && place.block.number < before.number ? place.block : before
-  return { digest, from: block.number + 1, block, lookedMs: place?.lookedMs ?? sinceMs }
+  // If the nodes have pruned the first block since, its number is unknown.
+  const isPruned = !place && kind !== 'state' && nowMs - sinceMs > MIN_DOWNTIME_MS && block.timeMs > sinceMs + aheadMs
+  return {
+    place: { digest, from: block.number + 1, block, lookedMs: place?.lookedMs ?? sinceMs },
+    ...(isPruned && { gap: { first: null, causes: [PRUNED_GAP] } }),
+  }
 }
 
 /** Moves the cursor forward to `upTo` without searching. The step’s gap then names the omitted blocks. */

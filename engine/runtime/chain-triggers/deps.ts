@@ -23,8 +23,8 @@ export interface Step<Watch extends ChainWatch = ChainWatch> {
   /** The newest block that meets the trigger’s finality setting. */
   final: SightedBlock
   place: WatchCursor
-  /** Set if the blocks from `first` up to `place` were omitted. */
-  gap?: { first: number; causes: readonly GapCause[] }
+  /** Set if the blocks from `first` up to `place` were omitted. `first` is null if the nodes no longer show where the trigger began. */
+  gap?: { first: number | null; causes: readonly GapCause[] }
 }
 
 /** Why blocks were omitted, as a clause, and what the owner can do about it. */

@@ -146,7 +146,7 @@ test('what one engine hides, the next finds', async () => {
   await chain.untilWritten(id, [1, 2])
 })
 
-test('what happens in a pause starts nothing, and a new version loses nothing that was not final yet', async () => {
+test('a plain resume runs nothing from the pause, and a new version loses nothing that was not final yet', async () => {
   const { engine, owner } = installation
   const chain = await openWatched(installation)
   await chain.start()

@@ -18,18 +18,18 @@ export function skipTo<Watch extends ChainWatch>(step: Step<Watch>, block: Sight
   // After a reorg the step starts before its stored cursor. The blocks up to that cursor were searched, so they are no gap.
   const searchedTo = cursor.place?.digest === watch.digest ? Math.max(cursor.place.block.number, place.block.number) : place.block.number
   const causes = [...(step.gap?.causes ?? []).filter((other) => other !== cause), cause]
-  return { ...step, place: { ...place, block, from }, gap: { first: step.gap?.first ?? searchedTo + 1, causes } }
+  return { ...step, place: { ...place, block, from }, gap: { first: step.gap ? step.gap.first : searchedTo + 1, causes } }
 }
 
 /** Returns the skipped run that records a step’s gap, or undefined if the trigger could not have fired in it. */
 export function gapRun({ cursor: { deployment, version }, watch, place, gap }: Step, nowMs: number): NewRun | undefined {
   const every = watch.kind === 'block' ? watch.everyBlocks : 1
   const last = place.block.number
-  if (!gap || Math.floor(last / every) <= Math.floor((gap.first - 1) / every)) return undefined
-  const start = { deployment, version, triggerKey: `${watch.brick}:gap:${gap.first}`, input: null, dueMs: nowMs, atMs: nowMs }
+  if (!gap || Math.floor(last / every) <= Math.floor(((gap.first ?? 1) - 1) / every)) return undefined
+  const start = { deployment, version, triggerKey: `${watch.brick}:gap:${gap.first ?? last}`, input: null, dueMs: nowMs, atMs: nowMs }
   const why = {
     code: 'blocks_left_out',
-    reason: `Nothing in blocks ${gap.first} to ${last} of ${watch.chain} started a run: ${gap.causes.map(({ why }) => why).join(', or ')}.`,
+    reason: `Nothing in blocks ${gap.first ?? 'up'} to ${last} of ${watch.chain} started a run: ${gap.causes.map(({ why }) => why).join(', or ')}.`,
     remedy: gap.causes.at(-1)?.remedy ?? '',
   }
   // The next block replaces a missed one, but nothing replaces a missed event.

@@ -10,8 +10,10 @@ import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { graphSchema } from '../../workflow/graph/graph'
 import { createManualClock } from '../testing/test-clock.fixture'
+import { beginStep } from './begin-step'
 import { createCachedChainReader } from './cached-chain-reader'
 import type { ChainTriggerDeps } from './deps'
+import { gapRun } from './gap'
 import { createChainPoller } from './poll-chain'
 import { createLogRescanner } from './rescan-logs'
 import { CHAIN, CONTRACT, type Refusal, simulateChain } from './simulated-chain.fixture'
@@ -200,4 +202,12 @@ it.each([
   ['the method eth_getLogs does not exist/is not available', false],
 ])('“%s” means pruned history: %s', (message, isPruned) => {
   expect(isPrunedHistoryError({ code: -32000, message })).toBe(isPruned)
+})
+
+it('reports the blocks that were pruned before a trigger’s first poll, as after a pause that stored no cursor', async () => {
+  const pruned = error(4444, 'pruned history unavailable')
+  const { deps, cursor, reader, clock } = await follow([({ block, head }) => (head - block > 300 ? [200, pruned] : undefined)])
+  await clock.advance(1_000_000)
+  const step = await beginStep(deps, reader, { ...cursor, place: null })
+  expect(gapRun(step, clock.nowMs())?.openItems).toMatchObject([{ reason: expect.stringContaining('Nothing in blocks up to 10700') }])
 })

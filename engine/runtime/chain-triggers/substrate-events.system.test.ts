@@ -73,10 +73,10 @@ async function transfer(amounts: readonly number[]) {
   await node.build(2)
 }
 
-test('20 transfers give 20 runs although the engine is killed twice, and members refuse an invented event', {
+test('20 transfers give 20 runs although the engine is killed twice and the owner pauses, and members refuse an invented event', {
   timeout: 600_000,
 }, async () => {
-  const { engine, settings } = installation
+  const { engine, settings, owner } = installation
   const store = createStore(settings.databaseUrl, { connections: 1 })
   onTestFinished(() => store.close())
   const graph = await transfersGraph()
@@ -92,9 +92,14 @@ test('20 transfers give 20 runs although the engine is killed twice, and members
   await transfer(amounts.slice(8, 14))
   running = await startEngine()
   await untilRuns(10)
-  await transfer(amounts.slice(14))
+  await transfer(amounts.slice(14, 17))
   await running.kill()
   await startEngine()
+  await expect.poll(async () => (await runs())[16]?.status, soon).toBe('settled')
+  await engine.act(owner.act('pause', deployment))
+  await transfer(amounts.slice(17))
+  const text = { version: 2, name: graph.name, address: owner.key }
+  await engine.act(owner.sign({ ...owner.act('resume', deployment).act, text, catchUp: true }))
   await expect.poll(async () => (await runs()).map(({ status }) => status), soon).toEqual(amounts.map(() => 'settled'))
 
   const address = (await engine.getDeployment(deployment)).targets.write?.[0]?.receiver ?? '0x'

@@ -134,16 +134,6 @@ test('messages that wait when their deployment is closed are open items', async 
   expect(await openItems(queue)).toEqual([1, 2].map(triggerItem))
 })
 
-test('events that a pause drops are an open item', async () => {
-  const queue = await openOrders([])
-  const input = { kind: 'event', block: { number: 12 } }
-  await query(`insert into sighting values ($1, 'event:a', 'a', '{12,0}', $2, 0)`, [queue.id, input])
-  await queue.act('pause')
-  await queue.act('resume')
-  expect(await queue.runs()).toMatchObject([{ reason: expect.stringContaining('A queued event of blocks 12 to 12') }])
-  expect(await openItems(queue)).toEqual([triggerItem(1)])
-})
-
 test('a message that fails is an open item, which a later write supersedes only if the workflow writes nothing but one feed', async () => {
   const { address } = await placeReceiver(coordinator.installation, LOGGING)
   const feed = await openQueue(coordinator, rowGraph(bound, feedWrite), secondGeneration())

@@ -37,7 +37,7 @@ export async function openIndependently<Result>(deps: Pick<RuntimeDeps, 'clock'>
   return Promise.all(
     started.map(async ({ key, opening, predict }) => {
       const result = await waitAtMost(deps.clock, late.get(key) ? 0 : GRACE_MS, opening).catch((error: unknown) => {
-        if (error instanceof Fault && !RUN_FAULTS.has(error.code)) return undefined
+        if (!RUN_FAULTS.has(Fault.from(error).code)) return undefined
         throw error
       })
       if (result !== undefined) return result

@@ -70,7 +70,8 @@ export async function checkNewestTerms(
 }
 
 const boundNonces = createLruCachePerDeps<Promise<string>>(MAX_CACHE_ENTRIES)
-const contentOf = (act: OwnerAct): string => ('terms' in act ? termsHash(act.terms) : act.action === 'transfer' ? actHash(act) : act.action)
+const contentOf = (act: OwnerAct): string =>
+  'terms' in act ? termsHash(act.terms) : act.action === 'transfer' || 'catchUp' in act ? actHash(act) : act.action
 
 /** Refuses an act if the worker has seen a different one with the same nonce. An owner who is told that signing failed signs a nonce twice. */
 export async function bindNonce(

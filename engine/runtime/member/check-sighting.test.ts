@@ -14,6 +14,7 @@ const SIGNED_MS = named.signedAct.act.expiryMs - HOUR_MS
 const sighted = (timeMs, dueMs = NOW_MS) =>
   withRun(named, { dueMs, input: { kind: 'block', block: { number: 10, hash: word('block'), timeMs } } })
 const upgraded = (task) => ({ ...task, newestAct: upgradeOf(named, 2) })
+const resumedLater = (task, change) => ({ ...task, newestAct: { act: { action: 'resume', expiryMs: NOW_MS + 3 * HOUR_MS, ...change } } })
 
 /** The member’s chain is down, so a sighting that passes the checks of its times gets `ASKS_CHAIN`. */
 const check = (task) =>
@@ -26,6 +27,9 @@ test.each([
   ['from a minute before the owner’s signature', sighted(SIGNED_MS - 60_000), ASKS_CHAIN],
   ['from before that', sighted(SIGNED_MS - 60_001), TOO_OLD],
   ['from before a resume', { ...sighted(SIGNED_MS - 60_001), newestAct: actOf(named, 'resume', 2) }, TOO_OLD],
+  ['from a long pause', resumedLater(sighted(SIGNED_MS), {}), TOO_OLD],
+  ['from a long pause that the owner catches up on', resumedLater(sighted(SIGNED_MS), { catchUp: true }), ASKS_CHAIN],
+  ['from before the deployment, with catching up', resumedLater(sighted(SIGNED_MS - 60_001), { catchUp: true }), TOO_OLD],
   ['from before an upgrade', upgraded(sighted(SIGNED_MS - 60_001)), ASKS_CHAIN],
   ['of now whose run is due an hour and a minute ago', sighted(NOW_MS, NOW_MS - HOUR_MS - 60_000), ASKS_CHAIN],
   ['of now whose run is backdated further', sighted(NOW_MS, NOW_MS - HOUR_MS - 60_001), BACKDATED],

@@ -19,12 +19,14 @@ const SKEW_MS = 60_000
  */
 export async function checkSighting(task: MemberTask, watch: PlannedWatch, deps: MemberDeps): Promise<void> {
   const { run, signedAct } = task
-  const { act } = task.newestAct
+  // A resume that catches up reaches back to the signature of the terms. `refetch` still applies the backfill window.
+  const since = 'catchUp' in task.newestAct.act ? signedAct : task.newestAct
+  const { act } = since
   const sighting = readSighting(watch.kind, run.input)
   const { number, timeMs } = sighting.block
   // The block may not predate the owner’s signature, with two exceptions: a threshold’s value persists from earlier blocks, and an upgraded
   // version continues from the previous version’s cursor.
-  if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - maxLifeMs(task.newestAct) - SKEW_MS)
+  if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - maxLifeMs(since) - SKEW_MS)
     throw refuse(`Block ${number} is older than the owner’s signature.`)
   // Reject a backdated due time: it determines the epoch, so a coordinator could use it to choose the committee. The block’s time is capped
   // by the local clock, because a development chain’s clock may be ahead.

@@ -5,6 +5,7 @@ import type { SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, admitAct, checkName, commitAct, notRunning, requireAuthorized } from './admit-act'
+import { checkCatchUp } from './catch-up'
 import { checkRunLimit, startManualRun } from './manual-run'
 import { retryCall } from './retry-call'
 import { nextDue } from './version-start'
@@ -36,6 +37,7 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
   const { id, name, stakePha, version } = seen
   checkName(ownerAct, name)
   const next = stateAfter(ownerAct.action, seen)
+  await checkCatchUp(deps, ownerAct, seen)
   const isApplied = await commitAct(deps, {
     signed,
     message: actMessage(ownerAct),

@@ -3,10 +3,11 @@ import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord } from '../../interfaces'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, notRunning } from './admit-act'
+import { missesEvents } from './catch-up'
 import { nextDue } from './version-start'
 
 /** An admin’s command for a deployment. */
-export type AdminOrder = { action: 'pause' | 'close'; reason: string } | { action: 'resume' }
+export type AdminOrder = { action: 'pause' | 'close'; reason: string } | { action: 'resume'; catchUp?: boolean | undefined }
 
 type State = Pick<DeploymentRecord, 'status' | 'operatorStop'>
 
@@ -30,6 +31,8 @@ export async function applyAdminOrder(deps: Omit<ActDeps, 'runs'>, id: Hex, orde
     ...next,
     seen,
     atMs,
+    catchUp: order.action === 'resume' && order.catchUp === true,
+    missesEvents: await missesEvents(deps, seen),
     nextMs: next.status === 'running' ? await nextDue(deps, id, seen.version) : null,
     cancel: why && { code: why.code, reason: why.message, remedy: why.remedy },
   })

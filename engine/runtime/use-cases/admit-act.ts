@@ -4,6 +4,7 @@ import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { formerOwnerOf } from '../../protocol/deploy/approvers/key-changes'
 import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
+import { missesEvents } from './catch-up'
 import type { DeploymentCache } from './deployment-cache'
 import type { CaseDeps } from './deps'
 import type { RunRateLimiter } from './limits/run-rate-limit'
@@ -65,8 +66,9 @@ export function checkName({ text }: OwnerAct, name: string): void {
  * Stores an act and its changes atomically, with optimistic concurrency. Returns false if the deployment has changed since it was read; the
  * caller must then evaluate the act again.
  */
-export async function commitAct({ store, known }: ActDeps, change: ActChange): Promise<boolean> {
-  const outcome = await store.applyAct(change)
+export async function commitAct(deps: ActDeps, change: ActChange): Promise<boolean> {
+  const { store, known } = deps
+  const outcome = await store.applyAct({ ...change, missesEvents: await missesEvents(deps, change.seen) })
   const { act } = change.signed
   if (outcome === 'replayed') throw actReplayedFault(act)
   if (outcome === 'overtaken') throw actOvertakenFault()

@@ -82,12 +82,12 @@ export const reasonTexts: Record<ConsumerRequest['reason'], { label: string; ton
   not_running: {
     label: 'Open',
     tone: 'warn',
-    text: 'The deployment is not running. It will not answer this request, even after it is resumed.',
+    text: 'The deployment is not running. It answers this request only if it is resumed with catching up.',
   },
   no_run: {
     label: 'Open',
     tone: 'warn',
-    text: 'It has no run and will not be answered. A pause may have dropped it, or its consumer was listed later.',
+    text: 'It has no run and will not be answered. A resume may have skipped it, or its consumer was listed later.',
   },
   by_deployment: { label: 'Answered', tone: 'ok', text: '' },
   by_other: { label: 'Answered', tone: 'ok', text: 'None of the listed runs sent the answer.' },

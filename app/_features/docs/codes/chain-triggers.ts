@@ -41,7 +41,8 @@ export const chainTriggerCodes: CodeGroup = {
     chain_reset: {
       title: 'The watched chain was reset',
       cause: 'The Substrate chain was reset, so the last block that the trigger scanned no longer exists.',
-      remedy: 'Check that the chain’s nodes are the right ones. Then pause and resume the deployment to continue from the newest block.',
+      remedy:
+        'Check that the chain’s nodes are the right ones. Then pause the deployment, and resume it without catching up, to continue from the newest block.',
     },
     blocks_left_out: {
       title: 'Blocks were skipped',

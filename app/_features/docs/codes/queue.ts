@@ -66,8 +66,9 @@ export const queueCodes: CodeGroup = {
       remedy: 'If the run has an open item, check on the chain whether the earlier run’s writes arrived, then dismiss the item.',
     },
     events_dropped: {
-      title: 'Queued chain events were dropped',
-      cause: 'The deployment was paused, or its trigger was changed, while events were waiting for their runs. They are not run.',
+      title: 'Chain events were skipped',
+      cause:
+        'The deployment was resumed without catching up. Or events were still queued when it was closed, its trigger was changed, or a pause outlasted the backfill window.',
       remedy: 'Look up the events on the chain, handle them in another way if they matter, then dismiss the open item.',
     },
     state_recovered: {

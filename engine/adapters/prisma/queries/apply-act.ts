@@ -3,7 +3,7 @@ import type { AccountKey, ActChange } from '../../../interfaces'
 import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { type Database, Prisma, type Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
-import { resetChainCursor, updateChainCursorForVersion } from '../stores/chain-trigger-store'
+import { updateChainCursorForStatus, updateChainCursorForVersion } from './update-chain-cursor'
 
 /** The balance that a new owner starts with, in test PHA. */
 export const startingBalancePha = 10_000
@@ -30,7 +30,7 @@ export async function applyAct(db: Database, change: ActChange): Promise<Outcome
   }
 }
 
-async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment }: ActChange) {
+async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment, missesEvents = false }: ActChange) {
   const { act, signature, approvals } = signed
   await tx.owner.createMany({ data: [{ key: act.owner, balancePha: startingBalancePha, createdMs: atMs }], skipDuplicates: true })
   // This update locks the owner’s row, so that two concurrent acts cannot spend the same PHA.
@@ -58,7 +58,8 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
   await saveDeployment(tx, { signed, seen, atMs }, deployment)
   if (seen && seen.owner !== act.owner)
     await tx.owner.update({ where: { key: seen.owner }, data: { balancePha: { increment: seen.stakePha } } })
-  await (deployment.version ? updateChainCursorForVersion(tx, deployment, atMs) : resetChainCursor(tx, deployment.id, atMs))
+  const change = { ...deployment, atMs, missesEvents, catchUp: 'catchUp' in act }
+  await (deployment.version ? updateChainCursorForVersion(tx, change) : updateChainCursorForStatus(tx, change))
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
 

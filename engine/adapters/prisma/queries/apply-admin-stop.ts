@@ -5,12 +5,15 @@ import { triggerItem } from '../../../protocol/record/lost-work'
 import { CANCELLABLE } from '../../../protocol/record/run-status'
 import type { Database, Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
-import { resetChainCursor } from '../stores/chain-trigger-store'
+import { updateChainCursorForStatus } from './update-chain-cursor'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])
 
 /** Implements `DeploymentStore.applyStop`: updates the status, stake, schedule and cancellable runs in one transaction. */
-export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, cancel, atMs }: StopChange): Promise<number | 'stale'> =>
+export const applyStop = (
+  db: Database,
+  { seen, status, operatorStop, nextMs, cancel, atMs, ...resume }: StopChange,
+): Promise<number | 'stale'> =>
   db.$transaction(async (tx) => {
     const { id, owner, stakePha } = seen
     // Lock the owner and then the deployment, in the same order as `applyAct`, to avoid deadlocks. Creating a run also locks the
@@ -22,7 +25,7 @@ export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, ca
     if (changed === 0) return 'stale'
     if (status === 'closed') await tx.owner.update({ where: { key: owner }, data: { balancePha: { increment: stakePha } } })
     await tx.triggerCursor.updateMany({ where: { deploymentId: id }, data: { lastMs: atMs, nextMs, waitsMs: null } })
-    await resetChainCursor(tx, id, atMs)
+    await updateChainCursorForStatus(tx, { ...resume, id, status, atMs })
     await tx.$queryRaw`select pg_notify('phat_deployments', ${id})::text`
     return cancel ? cancelRuns(tx, id, cancel, atMs) : 0
   })

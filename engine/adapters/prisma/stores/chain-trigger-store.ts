@@ -1,17 +1,16 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import { type Sighting, sightingSchema } from '../../../../bricks/kit'
-import type { ActChange, ChainId, NewRun } from '../../../interfaces'
+import type { ChainId, NewRun } from '../../../interfaces'
 import { type WatchCursor, watchCursorSchema } from '../../../protocol/chain-watch/watch-cursor'
 import { toStorableJson } from '../../../protocol/observe/storable'
 import { MAX_QUEUE_LENGTH } from '../../../protocol/schedule/queue'
-import type { Database, Transaction } from '../client'
+import type { Database } from '../client'
 import { hex } from '../column-schemas'
-import { dropSightings } from '../queries/drop-sightings'
 
 /**
  * Identifies one uninterrupted period in which a deployment version watches a chain. It serves as a fencing token: the store discards scan
- * results that belong to another version, or to the time before the deployment was paused.
+ * results that belong to another version, or to the time before a resume that skipped blocks.
  */
 export interface WatchSession {
   deployment: Hex
@@ -149,33 +148,3 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
     await db.$executeRaw`delete from sighting where until_ms < ${atMs} and input is null`
   },
 })
-
-/** Resets a deployment’s chain cursor to `atMs` and empties its queue, so that nothing that happened during a pause starts a run. */
-export async function resetChainCursor(tx: Transaction, id: string, atMs: number): Promise<void> {
-  await dropSightings(tx, id, 'the deployment was paused or closed', atMs)
-  await tx.$executeRaw`update chain_cursor set since_ms = ${atMs}, place = null, problem = null where deployment_id = ${id}`
-}
-
-/** Updates the chain cursor for a new version. The cursor is kept if the chain and the trigger brick are the same, and reset otherwise. */
-export async function updateChainCursorForVersion(
-  tx: Transaction,
-  { id, version, wokenBy }: ActChange['deployment'],
-  atMs: number,
-): Promise<void> {
-  const where = { deploymentId: id }
-  const existing = await tx.chainCursor.findUnique({ where })
-  if (!existing && !wokenBy) return
-  if (existing?.chain === wokenBy?.chain && existing?.brick === wokenBy?.brick) {
-    // Members may now refuse a run of the old version that is in progress, so its sighting is queued again for the new version. If they
-    // agree on the old run after all, the new entry is dropped as a duplicate (`isRepeat`).
-    await tx.$executeRaw`insert into sighting (deployment_id, key, name, position, input, until_ms)
-      select s.deployment_id, regexp_replace(s.key, ':v[0-9]+$', '') || ${`:v${version?.n}`}, s.name, s.position, r.input, s.until_ms
-      from run r join sighting s on s.deployment_id = r.deployment_id and s.key = r.trigger_key
-      where r.deployment_id = ${id} and r.status in ('due', 'observing') on conflict do nothing`
-    return
-  }
-  await dropSightings(tx, id, 'a new version changed the trigger', atMs)
-  await tx.sighting.deleteMany({ where })
-  await tx.chainCursor.deleteMany({ where })
-  if (wokenBy) await tx.chainCursor.create({ data: { ...where, chain: wokenBy.chain, brick: wokenBy.brick, sinceMs: atMs } })
-}

@@ -160,6 +160,27 @@ test('a thief’s proposals neither move the next nonce nor crowd out a replacem
   expect(await engine.listProposals(id)).toEqual([])
 })
 
+test('catching up is part of what the owner and the approvers sign, and needs a quorum of upgraded nodes', async () => {
+  const { store } = home.deps
+  const text = { version: 2, name: graph.name, address: owner.key }
+  await engine.act(await sign({ action: 'pause' }))
+  for (const unfit of [{ action: 'resume' }, { action: 'close', text }])
+    expect(await codeOf(sign({ ...unfit, catchUp: true }))).toBe('act_unfit')
+  const plain = await sign({ action: 'resume', text })
+  expect(await codeOf(engine.propose({ signed: { ...plain, act: { ...plain.act, catchUp: true } }, proposer: null }))).toBe('act_altered')
+
+  async function downgrade({ address }) {
+    const { about } = await store.operator(address)
+    await store.recordPoll({ address, about: { ...about, features: ['queues'] }, signedMs: Date.now(), atMs: Date.now(), maxGapMs: 0 })
+  }
+  await downgrade(operators[0])
+  expect(await approveFully(await proposeAct('resume', { text, catchUp: true }))).toMatchObject({ status: 'applied' })
+  expect((await store.newestAct(id)).act).toMatchObject({ catchUp: true })
+  await engine.act(await sign({ action: 'pause' }))
+  await downgrade(operators[1])
+  await expect(proposeAct('resume', { text, catchUp: true })).rejects.toThrow('too old to catch up')
+})
+
 test('a newer act or another version outdates a proposal', async () => {
   const overtaken = await proposeAct('close')
   await engine.act(await sign({ action: 'pause' }))
