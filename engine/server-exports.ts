@@ -86,6 +86,7 @@ export { groupAddress } from './protocol/settle/second-generation'
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
 export {
   costWei,
+  groupMaxGasPriceWei,
   groupWorksOf,
   isGroupCostly,
   type Metering,

@@ -18,6 +18,7 @@ import type { Recoverability } from './protocol/health/recoverability'
 import type { OffenceFile } from './protocol/offences/offence-file'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
+import type { GroupGas, planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
 import type { Push } from './runtime/tx-monitor/push-transaction'
 import type { ActResult } from './runtime/use-cases/act'
@@ -123,6 +124,8 @@ export interface Engine
   /** Returns the data of a finished run that a rehearsal needs, or why it is not available. */
   getRecordedRun(id: Hex): Promise<LoadedRecording>
   relayers(): Promise<RelayerView[]>
+  /** Returns the gas that each group of these terms would reserve for a feed. */
+  groupGas(terms: Parameters<typeof planGroupGas>[1]): Promise<GroupGas[]>
   /** Returns the rejected or overdue transaction of each chain that has one. */
   blockingNonces(): Promise<HealthView['blockingNonces']>
   health(): Promise<HealthView>

@@ -30,6 +30,7 @@ import { MIN_FAILING } from './runtime/alerts/find-incidents'
 import { assessDeployments } from './runtime/health/assess-deployments'
 import { createChainProbe } from './runtime/health/chain-probes'
 import { findBlockingNonces } from './runtime/relayer/blocking-nonces'
+import { planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
 import { requestPush } from './runtime/tx-monitor/push-transaction'
 import { act } from './runtime/use-cases/act'
@@ -183,6 +184,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     getEvidence: (id) => buildEvidence(cases, id),
     getRecordedRun: (id) => loadRecordedRun(cases, id),
     relayers: () => viewRelayers(cases),
+    groupGas: (terms) => planGroupGas(cases, terms),
     blockingNonces: () => findBlockingNonces(cases.store, cases.clock.nowMs()),
     health: () => viewHealth(cases),
     deploymentHealth: (ids) => assessDeployments(cases, { ids, probeChain }),

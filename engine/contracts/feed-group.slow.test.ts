@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import type { Address } from 'viem'
 import { expect, test } from 'vitest'
 import { decodeGroupWrite, encodeGroupWrite, feedsPerReport, groupDeliveryGas } from '../protocol/attest/group-call'
+import { encodeStorageProbe, gasPerFeedFor } from '../protocol/settle/feed-probe'
 import { MAX_TRANSACTION_GAS } from '../protocol/settle/gas'
 import { feedAbi } from './abi.gen'
 import { isDelivered } from './anchor-lab.fixture'
@@ -53,6 +54,24 @@ test('the signed gas covers a first write, also of a full report within a transa
   // Gas beyond the cap pays for new state there, here for the forwarder, which a deployment’s first report creates.
   const gas = 18_000_000n
   expect([await firstWrite(1), await firstWrite(100, 1, gas), await firstWrite(feedsPerReport(4), 4, gas)]).toEqual([1, 100, 25])
+})
+
+test.each([
+  ['prague', 36_000],
+  ['amsterdam', 150_000],
+] as const)('under the rules of %s, the measured reserve of %i gas a feed covers a first write', async (hardfork, expected) => {
+  const lab = await createGroupLab()
+  const feeds: Address[] = []
+  while (feeds.length < 40) feeds.push(await lab.deployFeed(lab.group, true))
+  await lab.fork(hardfork)
+  const probed = await lab.send({ data: encodeStorageProbe(), gas: 2_000_000n })
+  const gasPerFeed = gasPerFeedFor(Number(probed.ok && probed.returned))
+  expect(gasPerFeed).toBe(expected)
+  for (const count of [1, 40]) {
+    const entries = feeds.slice(0, count).map((feed) => ({ feed, answer: -1n }))
+    const { settle } = lab.sign(entries, { deliveryGas: groupDeliveryGas(count, 1, gasPerFeed) })
+    expect(await lab.isolate(async () => roundsIn(await lab.toAnchor(settle, BigInt(MAX_TRANSACTION_GAS))))).toBe(count)
+  }
 })
 
 test('with 20 feeds, an update costs at most 22,000 gas a feed, or 39,000 with the full history', async () => {

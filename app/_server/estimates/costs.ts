@@ -23,7 +23,7 @@ const DAY_MS = 86_400_000
 const MONTH_DAYS = 30
 
 /** The facts about a deployment that its costs depend on. */
-interface CostInputs {
+export interface CostInputs {
   content: BundleContent
   /** `callGas` is the gas that a target contract used in a simulated call. */
   targets: readonly (Pick<DeploymentTarget, 'node' | 'chain' | 'feed'> & Pick<Write, 'callGas'>)[]
@@ -45,6 +45,8 @@ interface CostInputs {
   surcharges: ReadonlyMap<string, Surcharges | null>
   /** Each chain’s gas units per unit of Ethereum gas. The default is 1. */
   gasRatios?: ReadonlyMap<string, number>
+  /** The gas that each of the deployment’s groups reserves for a feed. */
+  groupGas?: readonly { chain: string; gasPerFeed: number }[]
 }
 
 /** Estimates a deployment’s costs on each target chain: for its first write, for each later write, and per month. */
@@ -72,8 +74,9 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const keepsAll = feeds.some((target) => keepsAllOf(target, terms))
   // A group that is only compared would be signed with the chain’s multiplier.
   const { deliveryMultiplier } = terms?.group ? terms : chain
+  const gasPerFeed = inputs.groupGas?.find((one) => one.chain === id)?.gasPerFeed
   const groupWorks = (count: number, hasFullHistory = keepsAll) =>
-    groupWorksOf(metering, { n, feeds: count, keepsAll: hasFullHistory, deliveryMultiplier })
+    groupWorksOf(metering, { n, feeds: count, keepsAll: hasFullHistory, deliveryMultiplier, gasPerFeed })
   const feedWorks = (hasFullHistory: boolean) =>
     worksOf(metering, { n, generation: 2, keepsAll: hasFullHistory, isFeed: true, deliveryGas: 0 })
   const feedValue = (hasFullHistory: boolean, isGrouped = grouped.length > 0) =>

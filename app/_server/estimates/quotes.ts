@@ -38,6 +38,7 @@ import { checkQuotedAnswer, checkQuotedTerms } from './check-quoted-terms'
 import { checkTarget, measureCallGas } from './check-target'
 import { costsOf } from './costs'
 import { loadOf, scheduleOf } from './estimate'
+import { feeCapWarnings } from './fee-cap-warnings'
 import { feedWarnings } from './feed-warnings'
 import { quoteOperators } from './quote-operators'
 import { operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
@@ -109,7 +110,7 @@ export async function quote(
   const mostRunsPerDay = watchQuote?.watch.mostRunsPerDay
   const answered = content.settlements.find(({ answer }) => answer)
   const answerTarget = views.find(({ node }) => node === answered?.node)
-  const [substrate, surcharges, checked, hasRequestContract] = await Promise.all([
+  const [substrate, surcharges, checked, hasRequestContract, groupGas] = await Promise.all([
     quoteSubstrate({ content, terms, deployment, calls, runsPerDay, mostRunsPerDay, validityMs }, substrateChains),
     readSurcharges(views.map(({ chain }) => chain)),
     Promise.all(
@@ -119,6 +120,7 @@ export async function quote(
       ),
     ),
     answerTarget && hasCode(answerTarget),
+    engine.groupGas(terms),
   ])
   const checks = checked.map(({ check }) => check)
   const costs = costsOf(
@@ -134,6 +136,7 @@ export async function quote(
       hasRequestContract,
       surcharges,
       gasRatios: gasRatios(),
+      groupGas,
     },
     chains,
   )
@@ -203,6 +206,7 @@ export async function quote(
       ...substrateCosts.flatMap(({ warnings }) => warnings),
       ...feedWarnings(feeds, views, { was: running?.terms.chains, now: terms.chains }),
       ...resourceWarnings(hosts, costs),
+      ...feeCapWarnings(costs, { n: policy.n, chains: terms.chains, groupGas }),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
       ...nodes.warnings,
       ...unprotectedSealWarnings(terms, running?.terms),

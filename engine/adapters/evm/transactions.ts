@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Address, type Hex, hexToBigInt, hexToNumber, numberToHex, type PublicClient, parseTransaction } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainCall, GasOffer, Receipt, SignedTransaction } from '../../interfaces/chain'
-import { gasLimitFor } from '../../protocol/settle/gas'
+import { gasLimitFor, LEAST_GAS_MARGIN } from '../../protocol/settle/gas'
 import { REACTIONS, type Rejection } from '../../protocol/settle/rejections/classes'
 import { createBroadcast, type SenderSettings } from './broadcast'
 import { chainNumber } from './chain-number'
@@ -13,8 +13,6 @@ import { toReceipt } from './receipts'
 import { isRevert, revertFault } from './reverts'
 import { readRpcError, toChainFault } from './rpc/rpc'
 
-/** The margin above a gas estimate that is kept even under a node’s fee cap. */
-const LEAST_GAS_MARGIN = 1.05
 const MAX_RECEIPT_RETRIES = 5
 const RECEIPT_RETRY_DELAY_MS = 40
 /**

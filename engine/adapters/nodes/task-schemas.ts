@@ -59,6 +59,7 @@ const target = z.object({
   setVersion: count,
   feed: z.boolean(),
   group: address.exactOptional(),
+  gasPerFeed: z.int().exactOptional(),
   deliveryMultiplier: z.int().exactOptional(),
 })
 

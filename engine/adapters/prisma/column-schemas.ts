@@ -27,6 +27,7 @@ export const preparedSchema = z.object({
       z.object({
         ...{ chain: z.string(), anchor: hex, receiver: hex, setVersion: z.int(), feed: z.boolean() },
         group: hex.exactOptional(),
+        gasPerFeed: z.int().exactOptional(),
         deliveryMultiplier: z.int().exactOptional(),
       }),
     ),

@@ -7,6 +7,7 @@ import {
   CALL_ONLY_CHAINS_FEATURE,
   CATCH_UP_FEATURE,
   FEED_GROUPS_FEATURE,
+  GROUP_GAS_FEATURE,
   IN_ENCLAVE_FEATURE,
   QUEUES_FEATURE,
   STATE_COPIES_FEATURE,
@@ -47,6 +48,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
       BLOCK_TIME_FEATURE,
       FEED_GROUPS_FEATURE,
       CATCH_UP_FEATURE,
+      GROUP_GAS_FEATURE,
       ...PROTECTIONS.map(({ feature }) => feature),
     ],
   }

@@ -48,6 +48,8 @@ export interface ResolvedTarget {
   feed: boolean
   /** The feed group that writes the feed, and so receives its reports. */
   group?: Hex
+  /** The gas that the group’s reports reserve for each feed, if it is less than `GAS_PER_FEED.max`. */
+  gasPerFeed?: number
   /** The factor by which a delivery’s gas on this chain exceeds that on Ethereum. The default is 1. */
   deliveryMultiplier?: number
 }

@@ -22,10 +22,14 @@ const MAX_FEEDS_PER_REPORT = 100
 export const feedsPerReport = (deliveryMultiplier = 1): number => Math.max(Math.floor(MAX_FEEDS_PER_REPORT / deliveryMultiplier), 1)
 
 /**
- * Returns the gas that a report with this many feeds gives its group. A round in a new storage slot needs 34,000 under Prague’s rules, and
- * 129,000 under Glamsterdam’s. Members sign the result, so it must never change.
+ * The range of the gas that a report reserves for each feed. A round in a new storage slot needs 34,000 under Prague’s rules, and 129,000
+ * under Glamsterdam’s. The max applies to a run that names no amount. Members sign the result, so neither bound may change.
  */
-export const groupDeliveryGas = (feeds: number, deliveryMultiplier = 1): number => (30_000 + 150_000 * feeds) * deliveryMultiplier
+export const GAS_PER_FEED = { min: 36_000, max: 150_000 } as const
+
+/** Returns the gas that a report with this many feeds gives its group. The transaction’s gas limit must cover all of it, used or not. */
+export const groupDeliveryGas = (feeds: number, deliveryMultiplier = 1, gasPerFeed: number = GAS_PER_FEED.max): number =>
+  (30_000 + gasPerFeed * feeds) * deliveryMultiplier
 
 const SELECTOR = '0x6db10323'
 const ANSWER_BITS = 176

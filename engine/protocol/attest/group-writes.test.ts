@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { feedGroupAbi } from '../../contracts/abi.gen'
 import { encodeFeedWrite } from '../settle/encode'
 import { decodeGroupWrite, encodeGroupWrite, feedsPerReport } from './group-call'
-import { groupWrites, writesFor, writesOf } from './group-writes'
+import { groupWrites, withGasPerFeed, writesFor, writesOf } from './group-writes'
 
 const NOW = 1_795_357_920_000
 const address = (number: number) => `0x${number.toString(16).padStart(40, '0')}` as const
@@ -80,4 +80,15 @@ test('a group’s calldata is that of the contract’s ABI, and no other calldat
   const oddLength = encodeFunctionData({ abi: feedGroupAbi, functionName: 'write', args: ['0x01', 1n] })
   for (const other of [payload.slice(0, -64), oddLength, encodeFeedWrite(64n, 1n), '0x']) expect(decodeGroupWrite(other)).toBeNull()
   expect(() => encodeGroupWrite([{ feed: address(1), answer: 2n ** 175n }], 1n)).toThrow(RangeError)
+})
+
+test.each([
+  [35_999, undefined],
+  [36_000, 36_000],
+  [149_999, 149_999],
+  [150_000, undefined],
+])('a claim of %i gas for each feed gives %s, and only in a group on its chain', (gasPerFeed, expected) => {
+  const targets = { feed: [{ chain: 'a', group: '0x01' }, { chain: 'a' }, { chain: 'b', group: '0x01' }] }
+  const { feed } = withGasPerFeed(targets, [{ chain: 'a', gasPerFeed }])
+  expect(feed.map((target) => target.gasPerFeed)).toEqual([expected, undefined, undefined])
 })

@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { ResolvedTarget, SlotReport } from './attestation'
-import { encodeGroupWrite, feedsPerReport, groupDeliveryGas } from './group-call'
+import { encodeGroupWrite, feedsPerReport, GAS_PER_FEED, groupDeliveryGas } from './group-call'
 
 type Targets = Readonly<Record<string, readonly ResolvedTarget[]>>
 
@@ -38,7 +38,7 @@ export function groupWrites(calls: readonly DueCall[], content: BundleContent, t
       ...{ slot, node: first.node, targetIndex: first.targetIndex, feeds },
       target: { ...first.target, receiver: first.target.group },
       payload: encodeGroupWrite(entries, BigInt(observedAtMs)),
-      deliveryGas: groupDeliveryGas(writes.length, first.target.deliveryMultiplier),
+      deliveryGas: groupDeliveryGas(writes.length, first.target.deliveryMultiplier, first.target.gasPerFeed),
     }
   })
   return merged.sort((a, b) => a.slot - b.slot)
@@ -61,6 +61,23 @@ function groupSlotsOf({ settlements }: BundleContent, targets: Targets): Map<num
       slots.set(slot, report.slot)
     }
   return slots
+}
+
+/**
+ * Sets `gasPerFeed` on the targets in a group, to the first amount that `claims` has for their chain. An amount outside `GAS_PER_FEED` is
+ * left out. Within that range the coordinator may choose: a group that runs out of gas writes no feed at all, and anyone can redeliver its
+ * report with more. So too low an amount does no more harm than withholding the report.
+ */
+export function withGasPerFeed(
+  targets: Targets,
+  claims: readonly Pick<ResolvedTarget, 'chain' | 'gasPerFeed'>[],
+): Record<string, ResolvedTarget[]> {
+  const valid = claims.filter(({ gasPerFeed = 0 }) => gasPerFeed >= GAS_PER_FEED.min && gasPerFeed < GAS_PER_FEED.max)
+  const withAmount = (target: ResolvedTarget): ResolvedTarget => {
+    const gasPerFeed = target.group && valid.find(({ chain }) => chain === target.chain)?.gasPerFeed
+    return gasPerFeed ? { ...target, gasPerFeed } : target
+  }
+  return Object.fromEntries(Object.entries(targets).map(([node, list]) => [node, list.map(withAmount)]))
 }
 
 /** Reads the first argument of a feed’s `write(int256,uint64)`. */

@@ -14,6 +14,8 @@ export const BLOCK_TIME_FEATURE = 'block-time'
 export const FEED_GROUPS_FEATURE = 'feed-groups'
 /** The feature that a node reports if it knows a resume with `catchUp`. */
 export const CATCH_UP_FEATURE = 'catch-up'
+/** The feature that a node reports if it takes a target’s `gasPerFeed`. */
+export const GROUP_GAS_FEATURE = 'group-gas'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */
 export const IN_ENCLAVE_FEATURE = 'in-enclave'
 

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
+import { GAS_PER_FEED } from '../attest/group-call'
 import type { ReportBody } from '../attest/report-digest'
 import {
   anyAnchor,
@@ -211,19 +212,19 @@ const groupedShape = {
   }),
   run: queuedShape.run,
 }
-const group = hexSchema(20).exactOptional()
+const groupFields = { group: hexSchema(20).exactOptional(), gasPerFeed: z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional() }
 
 /** Format 6 is for deployments with a feed group. It adds the group to the terms and targets of format 5, whether or not the run was queued. */
 const groupedSchema = z.discriminatedUnion('base', [
   secondGenerationSchema.extend({
     ...groupedShape,
     base: secondGenerationSchema.shape.format,
-    targets: z.record(z.string(), z.array(evidenceTargetSchema.extend({ group }))),
+    targets: z.record(z.string(), z.array(evidenceTargetSchema.extend(groupFields))),
   }),
   substrateEvidenceSchema.extend({
     ...groupedShape,
     base: substrateEvidenceSchema.shape.format,
-    targets: z.record(z.string(), z.array(substrateEvidenceSchema.shape.targets.valueType.element.extend({ group }))),
+    targets: z.record(z.string(), z.array(substrateEvidenceSchema.shape.targets.valueType.element.extend(groupFields))),
   }),
 ])
 

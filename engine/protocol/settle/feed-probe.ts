@@ -1,6 +1,7 @@
 import { concatHex, encodeDeployData, type Hex, numberToHex, size, zeroAddress } from 'viem'
 import { phatFeedAbi } from '../../contracts/abi.gen'
 import { phatFeedBytecode } from '../../contracts/bytecode.gen'
+import { GAS_PER_FEED } from '../attest/group-call'
 import { encodeFeedWrite } from './encode'
 
 const OPCODES = {
@@ -10,7 +11,11 @@ const OPCODES = {
   ADDRESS: '0x30',
   CODESIZE: '0x38',
   CODECOPY: '0x39',
+  EXTCODESIZE: '0x3b',
+  POP: '0x50',
   MSTORE: '0x52',
+  SLOAD: '0x54',
+  SSTORE: '0x55',
   GAS: '0x5a',
   PUSH4: '0x63',
   DUP1: '0x80',
@@ -50,3 +55,38 @@ export function encodeFeedProbe(gasLimit: number): Hex {
   ]
   return concatHex([assemble(steps.flat()), payload, creation])
 }
+
+/**
+ * Encodes a deployless call that returns the gas of the operations which dominate a feed’s round: the first access to an account, the first
+ * read of a storage slot, and filling an empty slot. A feed that the call itself created would hide the price of first accesses.
+ */
+export const encodeStorageProbe = (): Hex =>
+  assemble([
+    'GAS',
+    0xfeed_feed,
+    'EXTCODESIZE',
+    'POP',
+    0,
+    'SLOAD',
+    'POP',
+    1,
+    1,
+    'SSTORE',
+    'GAS',
+    'SWAP1',
+    'SUB',
+    0,
+    'MSTORE',
+    32,
+    0,
+    'RETURN',
+  ])
+
+/** What the storage probe returns under Prague’s rules. */
+const PRAGUE_STORAGE_GAS = 26_818
+
+/** Scales a feed’s reserve with the storage probe’s result. A result below Prague’s shows another way of metering, which gets the max. */
+export const gasPerFeedFor = (storageGas: number): number =>
+  storageGas < PRAGUE_STORAGE_GAS
+    ? GAS_PER_FEED.max
+    : Math.min(Math.ceil((GAS_PER_FEED.min * storageGas) / PRAGUE_STORAGE_GAS), GAS_PER_FEED.max)

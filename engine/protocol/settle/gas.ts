@@ -1,6 +1,6 @@
 import { quorumOf } from '../committee/committee'
 import type { Generation } from '../deploy/terms'
-import { profileOf } from './profiles/table'
+import { PROFILES, profileOf } from './profiles/table'
 
 /** The kind of feed that an estimate is for. The default is the first generation. */
 export interface FeedKind {
@@ -87,6 +87,12 @@ export const CHARGED_GAS_MULTIPLIER = 1.05
 /** Returns the `estimateMultiplier` in effect on a chain, given the one in its settings. */
 export const estimateMultiplierOn = (id: string, configured: number): number =>
   minChargedShareOf(id) > 0 ? Math.min(configured, CHARGED_GAS_MULTIPLIER) : configured
+
+/** The margin above a gas estimate that is kept even under a node’s fee cap. */
+export const LEAST_GAS_MARGIN = 1.05
+
+/** Returns the fee cap that a chain’s nodes have by default, or null if they have none. Without a profile it is Geth’s: one coin. */
+export const defaultFeeCapOf = (id: string): bigint | null => (profileOf(id) ?? PROFILES.ethereum).feeCapWei.value
 
 /** A transaction’s gas cap (EIP-7825). Where a higher limit is accepted, the excess pays for storage only (EIP-8037). */
 export const MAX_TRANSACTION_GAS = 2 ** 24

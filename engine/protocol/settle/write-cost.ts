@@ -1,7 +1,18 @@
 // The cost model behind every estimate that a user sees: a setup’s funding, a quote, a dry run and a backtest.
 
-import { feedsPerReport, groupDeliveryGas } from '../attest/group-call'
-import { CHARGED_GAS_MULTIPLIER, type FeedKind, firstBytes, firstGas, GROUP, MIN_FEEDS_TO_GROUP, minChargedShareOf, settleGas } from './gas'
+import { feedsPerReport, GAS_PER_FEED, groupDeliveryGas } from '../attest/group-call'
+import {
+  CHARGED_GAS_MULTIPLIER,
+  defaultFeeCapOf,
+  type FeedKind,
+  firstBytes,
+  firstGas,
+  GROUP,
+  LEAST_GAS_MARGIN,
+  MIN_FEEDS_TO_GROUP,
+  minChargedShareOf,
+  settleGas,
+} from './gas'
 import { type Surcharges, surchargeWei, type Work } from './surcharges'
 
 /**
@@ -11,6 +22,8 @@ import { type Surcharges, surchargeWei, type Work } from './surcharges'
 const CALL_OVERHEAD_GAS = { 1: -31_000, 2: 11_600 }
 /** The anchor and the forwarder each keep back 1/64 of the gas that is left when they make a call (EIP-150). */
 const RESERVE_FACTOR = (64 / 63) ** 2
+/** A feed’s entry in a group’s report has 42 bytes. */
+const ENTRY_CALLDATA_GAS = 42 * 16
 
 /** How a chain counts gas. */
 export interface Metering {
@@ -67,25 +80,45 @@ export function worksOf(metering: Metering, write: Write): Record<'feed' | 'sign
   }
 }
 
+/** A write to a number of a group’s feeds, by a committee of `n`. */
+interface GroupWrite {
+  n: number
+  feeds: number
+  keepsAll?: boolean | undefined
+  deliveryMultiplier?: number | undefined
+  /** The gas that is reserved for each feed. The default is right for Prague’s storage prices. */
+  gasPerFeed?: number | undefined
+}
+
+/**
+ * Returns the gas price above which a group’s largest report exceeds the default fee cap of a chain’s nodes, or null if they have none.
+ * The cap counts a transaction’s whole gas limit.
+ */
+export function groupMaxGasPriceWei(
+  chain: string,
+  { n, feeds, deliveryMultiplier, gasPerFeed = GAS_PER_FEED.min }: GroupWrite,
+): bigint | null {
+  const count = Math.min(feeds, feedsPerReport(deliveryMultiplier))
+  const anchorGas = settleGas(n, { generation: 2 }) + CALL_OVERHEAD_GAS[2] + count * ENTRY_CALLDATA_GAS
+  const limit = (anchorGas + groupDeliveryGas(count, deliveryMultiplier, gasPerFeed) * RESERVE_FACTOR) * LEAST_GAS_MARGIN
+  const capWei = defaultFeeCapOf(chain)
+  return capWei === null ? null : capWei / BigInt(Math.ceil(limit))
+}
+
 /**
  * Returns what a chain charges for creating a feed group, and for its first and later reports if each writes `feeds` feeds. Creating those
  * feeds and registering the committee cost what {@link worksOf} says. More feeds than fit in one report take several transactions.
  */
 export function groupWorksOf(
   metering: Metering,
-  {
-    n,
-    feeds,
-    keepsAll,
-    deliveryMultiplier = 1,
-  }: { n: number; feeds: number; keepsAll?: boolean | undefined; deliveryMultiplier?: number | undefined },
+  { n, feeds, keepsAll, deliveryMultiplier = 1, gasPerFeed = GAS_PER_FEED.min }: GroupWrite,
 ): Record<'group' | 'firstValues' | 'values', Work> {
   const size = feedsPerReport(deliveryMultiplier)
   const counts = Array.from({ length: Math.ceil(feeds / size) }, (_, at) => Math.min(size, feeds - at * size))
-  const reportOf = (count: number, gasPerFeed: number) =>
+  const reportOf = (count: number, roundGas: number) =>
     worksOf(metering, {
-      ...{ n, generation: 2, isFeed: false, deliveryGas: groupDeliveryGas(count, deliveryMultiplier) },
-      callGas: (GROUP.report + count * gasPerFeed) * (metering.gasRatio ?? 1),
+      ...{ n, generation: 2, isFeed: false, deliveryGas: groupDeliveryGas(count, deliveryMultiplier, gasPerFeed) },
+      callGas: (GROUP.report + count * roundGas) * (metering.gasRatio ?? 1),
       answer: { gas: 0, firstGas: 0, bytes: count * GROUP.feedBytes },
     })
   // Only the first report of all creates the forwarder.

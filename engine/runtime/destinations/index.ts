@@ -1,7 +1,9 @@
 import { type ChainFamily, familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { ChainId, Prepared } from '../../interfaces'
+import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import type { Committee } from '../../protocol/committee/committee'
 import type { RuntimeDeps } from '../deps'
+import { planGroupGas } from '../relayer/group-gas'
 import type { LoadedRun } from '../runs/load'
 import { resolveTargets } from '../runs/targets'
 import type { ChainWatchers } from '../tx-monitor/watch-chains'
@@ -33,11 +35,11 @@ export async function openTargets(
       return predicted && (predicted.isConfirmed || !hasCall) ? { chain, ...predicted } : undefined
     },
   }))
-  const opened = await openIndependently(deps, openings)
+  const [opened, groupGas] = await Promise.all([openIndependently(deps, openings), planGroupGas(deps, terms)])
   const versions = Object.fromEntries(opened.map(({ chain, version = 0 }) => [chain, version]))
   const accounts = Object.fromEntries(opened.flatMap(({ chain, account }) => (account ? [[chain, account]] : [])))
   const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
-  return { targets, ...(Object.keys(accounts).length > 0 && { accounts }) }
+  return { targets: withGasPerFeed(targets, groupGas), ...(Object.keys(accounts).length > 0 && { accounts }) }
 }
 
 /** Starts the watchers of all destinations as one. */

@@ -1,5 +1,6 @@
 import { canonicalJson, formatDuration } from '../../../bricks/kit'
 import type { MemberTask, StateProof } from '../../interfaces'
+import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import { bundleOfRun } from '../../protocol/attest/retry'
 import { type DeploymentTerms, startsRun } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
@@ -104,7 +105,8 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const versions = Object.fromEntries(
     Object.values(prepared.targets).flatMap((list) => list.map(({ chain, setVersion }) => [chain, setVersion])),
   )
-  const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, prepared.accounts)
+  const signed = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, prepared.accounts)
+  const targets = withGasPerFeed(signed, Object.values(prepared.targets).flat())
   if (!Object.values(prepared.accounts ?? {}).every((account) => isFoundedBy(account, deployment)))
     throw refuse('The deployment’s account was not created by its founders.')
   const hasOtherGas = canonicalJson(targets) !== canonicalJson(prepared.targets)

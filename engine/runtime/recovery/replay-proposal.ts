@@ -2,6 +2,7 @@ import type { MemberTask, RecalledProposal, StateProof } from '../../interfaces'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { evaluateTail, type TailResult } from '../../protocol/attest/evaluate-tail'
+import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import { operatorCards } from '../../protocol/committee/committee'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { observationHash } from '../../protocol/observe/witness'
@@ -54,7 +55,8 @@ export async function replayProposal(
     if (pure && typeof collection === 'number') accounts[chain] = { ...pure, collection }
   }
   const versions = Object.fromEntries(Object.values(claimed).flatMap((list) => list.map((one) => [one.chain, one.setVersion])))
-  const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
+  const signed = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
+  const targets = withGasPerFeed(signed, Object.values(claimed).flat())
   const { agreement } = result
   const outcome = await evaluateTail({
     ...{ bundle, catalogue, targets, agreement, deployment: deployment.id, run: run.id, trigger: run.input },

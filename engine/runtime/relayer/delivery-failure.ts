@@ -13,6 +13,7 @@ import type { Revert } from '../../protocol/settle/revert'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { PreparedRun } from '../runs/load'
 import { explainGroupRefusal } from './feed-group'
+import { discardGroupGas } from './group-gas'
 import { measureFeedWrite } from './measure-feed-write'
 import { readFeedWriter, writesMovableFeed } from './movable-feed'
 import { type Delivery, simulateDelivery } from './simulate-delivery'
@@ -43,6 +44,14 @@ export async function describeFailedDelivery(
   const failure = { slot, chain: chain.settings.id, receiver, sent, revert }
   const refusal = feeds && (await explainGroupRefusal(chain, terms, slotReport).catch(() => null))
   if (refusal) return { ...failure, ...refusal }
+  if (target?.gasPerFeed && (revert.kind === 'out_of_gas' || revert.kind === 'unknown')) discardGroupGas(chain)
+  if (target?.gasPerFeed && revert.kind === 'out_of_gas')
+    return {
+      ...failure,
+      code: 'delivery_out_of_gas',
+      message: `The feed group ${receiver} needs more gas than was measured on ${chain.settings.name}.`,
+      remedy: 'The next run reserves more. If this keeps happening, deploy a new version with a higher deliveryMultiplier in its terms.',
+    }
   if (isMovableFeed) {
     // The writer is read even if the revert is unknown, because some nodes cannot simulate a call from the forwarder.
     const [feed, head] = await Promise.all([readFeedWriter(chain, receiver), chain.head()]).catch(() => [null, null] as const)

@@ -1,11 +1,14 @@
-import { createWalletClient, encodeFunctionData, type Hex, http, parseEther } from 'viem'
+import { createWalletClient, encodeFunctionData, type Hex, http, parseEther, parseGwei } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
+import { GROUP_GAS_FEATURE } from '../../protocol/deploy/node-features'
 import { sealEvidence } from '../../protocol/record/evidence'
 import { encodeSettle } from '../../protocol/settle/encode'
+import { gasLimitFor, LEAST_GAS_MARGIN } from '../../protocol/settle/gas'
+import { groupMaxGasPriceWei } from '../../protocol/settle/write-cost'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { CHAIN, deviation, feedWrite, openQueue, rowGraph } from '../coordinator/queue.fixture'
 import { OPERATORS, openQueueSuite } from '../coordinator/queue-suite.fixture'
@@ -110,7 +113,7 @@ test('four nodes write the due feeds with one report, whose evidence verifies, a
   expect(await answers()).toEqual([10, -20, 30])
 
   const second = await write({ a: 10, b: -20, c: 60 })
-  expect(second).toMatchObject({ end: 'settled', settlements: [{ slot: 0, report: { deliveryGas: 180_000 } }] })
+  expect(second).toMatchObject({ end: 'settled', settlements: [{ slot: 0, report: { deliveryGas: 66_000 } }] })
   expect(await answers()).toEqual([10, -20, 60])
   const evidence = await evidenceOf(second.id)
   expect([evidence.format, await failedChecks(evidence)]).toEqual(['phat.evidence/6', []])
@@ -139,6 +142,26 @@ test('nothing is sent to a frozen group, and each lost value stays open until it
   await control(group, 'setFrozen', false)
   expect(await write({ a: 10, b: 80, c: 30 })).toMatchObject({ end: 'settled' })
   expect([await answers(), await openFeeds()]).toEqual([[10, 80, 30], ['feed 2']])
+})
+
+test('a group of 20 fits Polygon’s fee cap at its peak fee as quoted, once a quorum of its nodes is upgraded', async () => {
+  const { deps } = suite.coordinator
+  const { write } = await openGroup(graphOf(['a'], 19), { validityMs: 600_000 })
+  const { operator } = deps.store
+  const earlierNodes = vi.spyOn(deps.store, 'operator').mockImplementation(async (address) => {
+    const node = await operator(address)
+    return { ...node, about: { ...node.about, features: node.about.features.filter((one) => one !== GROUP_GAS_FEATURE) } }
+  })
+  const before = await write({ a: 7 })
+  expect(before).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 3_030_000 } }] })
+  expect(await failedChecks(await evidenceOf(before.id))).toEqual([])
+
+  earlierNodes.mockRestore()
+  const simulate = vi.spyOn(chainOf(deps, CHAIN), 'simulate')
+  expect(await write({ a: 14 })).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 750_000 } }] })
+  const maxPriceWei = parseEther('1') / gasLimitFor((await simulate.mock.results.at(-1).value).gas, LEAST_GAS_MARGIN)
+  expect(maxPriceWei).toBeGreaterThan(parseGwei('1030'))
+  expect(Number(groupMaxGasPriceWei('eip155:137', { n: 4, feeds: 20 })) / Number(maxPriceWei)).toBeCloseTo(1, 1)
 })
 
 test('a group of 100 feeds settles in one transaction', async () => {

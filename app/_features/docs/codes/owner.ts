@@ -214,6 +214,12 @@ export const ownerCodes: CodeGroup = {
       remedy:
         'As the controller, enter an account of yours on that chain, or explicitly choose to have none. Adding a controller later changes the address of the feed or router.',
     },
+    group_fee_cap: {
+      title: 'The feed group stops at a high gas price',
+      cause:
+        'RPC nodes cap a transaction’s total fee. This group’s report exceeds the default cap at a gas price that the chain can reach.',
+      remedy: 'Split the feeds over several deployments, or ask an admin for an RPC node with a higher fee cap.',
+    },
     short_history: {
       title: 'The feed stores only 16 rounds',
       cause: 'Reading any value but the last 16 reverts. A TWAP that stops at the first missing value silently returns a wrong average.',

@@ -1,0 +1,79 @@
+import { hexToNumber, size } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { Chain, ChainId, Clock } from '../../interfaces'
+import { GAS_PER_FEED } from '../../protocol/attest/group-call'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { GROUP_GAS_FEATURE } from '../../protocol/deploy/node-features'
+import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
+import { encodeStorageProbe, gasPerFeedFor } from '../../protocol/settle/feed-probe'
+import type { RuntimeDeps } from '../deps'
+
+const MEASUREMENT_TTL_MS = 600_000
+/** Only a chain’s first measurement is awaited, and only this long, so that a slow chain does not delay a run’s other chains. */
+const FIRST_WAIT_MS = 2_000
+/** This is below a transaction’s cap, because gas beyond the cap would pay for storage without being measured (EIP-8037). */
+const PROBE_GAS = 2_000_000n
+
+interface Measurement {
+  gasPerFeed: number
+  expiresMs: number
+  first?: Promise<void>
+}
+
+const measurements = new WeakMap<Chain, Measurement>()
+
+/** The gas that a deployment’s group reserves for each feed on a chain. */
+export interface GroupGas {
+  chain: ChainId
+  gasPerFeed: number
+}
+
+/** Decides the reserve of each of a deployment’s groups: what the chain’s storage prices require, or the max if its nodes are too old. */
+export async function planGroupGas(
+  deps: Pick<RuntimeDeps, 'store' | 'clock' | 'chains'>,
+  terms: Pick<DeploymentTerms, 'chains' | 'committee'>,
+): Promise<GroupGas[]> {
+  const chains = Object.entries(terms.chains ?? {}).flatMap(([id, { group }]) => (group ? (deps.chains.get(id) ?? []) : []))
+  const isSupported = chains.length > 0 && (await hasUpgradedQuorum(deps, terms))
+  const plan = async (chain: Chain) => ({
+    chain: chain.settings.id,
+    gasPerFeed: isSupported ? await readGasPerFeed(chain, deps.clock) : GAS_PER_FEED.max,
+  })
+  return Promise.all(chains.map(plan))
+}
+
+async function hasUpgradedQuorum({ store, clock }: Pick<RuntimeDeps, 'store' | 'clock'>, terms: Pick<DeploymentTerms, 'committee'>) {
+  const nodes = await Promise.all((operatorsOf(terms) ?? []).map(({ address }) => store.operator(address)))
+  const upgraded = nodes.filter((node) => node?.about?.features?.includes(GROUP_GAS_FEATURE))
+  const online = upgraded.filter((node) => node?.seenMs && clock.nowMs() - node.seenMs <= OFFLINE_AFTER_MS)
+  return upgraded.length === nodes.length || online.length >= quorumOfTerms(terms).q
+}
+
+/** Reserves the max on a chain until its next measurement. Call it when a group may have run out of gas, as at a hard fork. */
+export function discardGroupGas(chain: Chain): void {
+  const known = measurements.get(chain)
+  if (known) known.gasPerFeed = GAS_PER_FEED.max
+}
+
+async function readGasPerFeed(chain: Chain, clock: Clock): Promise<number> {
+  const known = measurements.get(chain) ?? { gasPerFeed: GAS_PER_FEED.max, expiresMs: 0 }
+  measurements.set(chain, known)
+  if (clock.monotonicMs() >= known.expiresMs) {
+    known.expiresMs = clock.monotonicMs() + MEASUREMENT_TTL_MS
+    const until = measure(chain, known)
+    known.first ??= clock.sleep(FIRST_WAIT_MS, { until })
+  }
+  await known.first
+  return known.gasPerFeed
+}
+
+async function measure(chain: Chain, known: Measurement): Promise<void> {
+  try {
+    const result = await chain.tryCall({ from: chain.relayer, data: encodeStorageProbe(), gas: PROBE_GAS })
+    known.gasPerFeed = result.ok && size(result.data) === 32 ? gasPerFeedFor(hexToNumber(result.data)) : GAS_PER_FEED.max
+  } catch (error) {
+    // The last amount stays in force. The run’s own requests report an outage, and the next run measures again.
+    if (Fault.from(error).code !== 'chain_refused') known.expiresMs = 0
+  }
+}
