@@ -935,7 +935,7 @@ BEGIN
   RETURN NEXT;
 END $function$;
 
--- Defined in 20261220170000_driven_runs, 20261226031048_failed_deliveries, 20261227070000_lighter_settlements
+-- Defined in 20261220170000_driven_runs, 20261226031048_failed_deliveries, 20261227070000_lighter_settlements, 20261231110153_nonce_deployments
 CREATE OR REPLACE FUNCTION public.reserve_nonces(chain_id text, account_address text, first integer, calls jsonb)
  RETURNS jsonb
  LANGUAGE plpgsql
@@ -953,8 +953,9 @@ BEGIN
   END IF;
   FOR call IN SELECT * FROM jsonb_array_elements(calls) LOOP
     at_ms := (call->>'atMs')::bigint;
-    INSERT INTO "nonce" ("chain", "address", "nonce", "purpose", "ref", "status", "to", "data", "created_ms")
-      VALUES (chain_id, account_address, first + place, call->>'purpose', call->>'ref', 'open', call->>'to', call->>'data', at_ms)
+    INSERT INTO "nonce" ("chain", "address", "nonce", "purpose", "ref", "status", "to", "data", "created_ms", "deployment_id")
+      VALUES (chain_id, account_address, first + place, call->>'purpose', call->>'ref', 'open', call->>'to', call->>'data', at_ms,
+        call->>'deployment')
       ON CONFLICT DO NOTHING;
     IF NOT FOUND THEN
       RAISE EXCEPTION 'taken' USING ERRCODE = 'PH001';

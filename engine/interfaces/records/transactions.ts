@@ -57,6 +57,8 @@ export interface Reservation {
   address: Hex
   purpose: NoncePurpose
   ref: string
+  /** The deployment that the call is made for, if any. */
+  deployment?: Hex | undefined
   to: Hex
   data: Hex
   atMs: number

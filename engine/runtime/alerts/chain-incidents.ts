@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { ChainCursor, ChainStall, SkippedTrigger, Store } from '../../adapters/prisma/store'
+import type { ChainCursor, ChainStall, NonceOwner, SkippedTrigger, Store } from '../../adapters/prisma/store'
 import type { Incident } from '../../interfaces'
 import { describeTriggerProblem } from '../../protocol/health/trigger-problem'
 import { findBlockingNonces } from '../relayer/blocking-nonces'
@@ -43,16 +43,21 @@ export async function chainIncidents(
   return [...incidents, ...(await rejectionIncidents(store, stalls, nowMs))]
 }
 
+const describeOwner = (deployment: NonceOwner): string =>
+  deployment ? ` The transaction belongs to the deployment “${deployment.name}” (${deployment.id.slice(0, 10)}).` : ''
+
 /** The incident lasts beyond a cancellation, because the cancelled call is signed again, and may well be rejected again. */
 async function rejectionIncidents(store: RejectionReader, stalls: readonly ChainStall[], nowMs: number): Promise<Incident[]> {
-  const cancelled = (await store.cancelledNonces(nowMs - CANCELLED_INCIDENT_MS)).map(({ chain, reason, atMs }) => ({
-    ...{ chain, code: 'transaction_refused', sinceMs: atMs, text: `${reason} The transaction was cancelled.` },
-    remedy: 'The chain’s page shows whose transaction it was. Its call is sent again while its report is valid.',
+  const cancelled = (await store.cancelledNonces(nowMs - CANCELLED_INCIDENT_MS)).map(({ chain, deployment, reason, atMs }) => ({
+    ...{ chain, code: 'transaction_refused', sinceMs: atMs, text: `${reason}${describeOwner(deployment)} It was cancelled.` },
+    remedy: 'Its call is sent again while its report is valid, and gives way to other deployments. If this persists, add another RPC node.',
   }))
-  const blocking = (await findBlockingNonces(store, nowMs, REJECTED_ALERT_MS)).map(({ chain, code, message, remedy, sinceMs }) => ({
-    ...{ chain, code, sinceMs, remedy },
-    text: `${message} Later writes to this chain wait behind it.`,
-  }))
+  const blocking = (await findBlockingNonces(store, nowMs, REJECTED_ALERT_MS)).map(
+    ({ chain, deployment, code, message, remedy, sinceMs }) => ({
+      ...{ chain, code, sinceMs, remedy },
+      text: `${message}${describeOwner(deployment)} Later writes to this chain wait behind it.`,
+    }),
+  )
   const byChain = new Map([...cancelled, ...blocking].map((one) => [one.chain, one]))
   // The stall of a chain has an incident of its own.
   for (const { chain } of stalls) byChain.delete(chain)

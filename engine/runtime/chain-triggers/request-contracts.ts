@@ -43,7 +43,7 @@ export function startContractCreator(deps: RuntimeDeps, chainId: string, options
       const controller = loaded.terms.chains?.[chainId]?.controller
       if (!controller) throw new Error(`The terms of ${deployment} have no entry for ${chainId}.`)
       const call = async () => (kind === 'requests' ? createRouterCall({ deployment, controller }) : createRandomnessCall(chainId))
-      await sendOnce(deps, chain, { purpose: 'request_contract', ref: `${deployment}/${address}`, call }, exists)
+      await sendOnce(deps, chain, { purpose: 'request_contract', deployment, ref: `${deployment}/${address}`, call }, exists)
     }
     foundAtMs.set(address, clock.monotonicMs())
   }
@@ -53,7 +53,7 @@ export function startContractCreator(deps: RuntimeDeps, chainId: string, options
     const sinceMs = missingSinceMs.get(address) ?? clock.nowMs()
     missingSinceMs.set(address, sinceMs)
     if (code === 'not_mined_yet' && clock.nowMs() - sinceMs < MINING_GRACE_MS) return undefined
-    const isRelayed = code === 'not_mined_yet' || code === 'simulation_reverted'
+    const isRelayed = code === 'not_mined_yet' || code === 'simulation_reverted' || code === 'deployment_held_back'
     return {
       code: 'request_contract_missing',
       message: `Creating ${address} has not succeeded. ${message}`,

@@ -5,7 +5,6 @@ import type { ChainCall, RunChange, SettlementRecord } from '../../interfaces'
 import type { Attestation, SlotReport } from '../../protocol/attest/attestation'
 import { encodeRedeliver, encodeSettle } from '../../protocol/settle/encode'
 import { chainOf, type RuntimeDeps } from '../deps'
-import { mustYield } from '../relayer/blocking-nonces'
 import { answerProtocolOf, checkAnswer } from '../relayer/check-answer'
 import { checkDelivery, DeliveryReverts, isKeptOnChain, wouldFail } from '../relayer/check-delivery'
 import { checkFeedWrite } from '../relayer/check-feed-write'
@@ -28,9 +27,6 @@ import type { DeliveryAttemptFailure, Destination } from './destination'
 /** A chain counts as idle if it has made no block for at least this long after a report’s expiry. */
 const MIN_IDLE_MS = 15_000
 
-/** A cancelled call that yields looks again much less often than queued runs do, so that these get their nonces first. */
-const YIELD_RETRY_MS = 10_000
-
 /** EVM chains: the relayer sends each report with a quorum of signatures to an anchor contract, which verifies them. */
 export const evmDestination: Destination = {
   open: async (deps, loaded, chain, committee) => ({ version: await assignSetVersion(deps, chainOf(deps, chain), loaded, committee) }),
@@ -43,10 +39,6 @@ export const evmDestination: Destination = {
     let hasProgressed = false
     for (const { report, settlement } of slots) {
       try {
-        if (settlement?.status === 'reverted' && (await mustYield(deps, chainOf(deps, report.chain), settlement))) {
-          failures.push({ reason: 'The call is signed again once the transactions that waited for it are mined.', waitMs: YIELD_RETRY_MS })
-          break
-        }
         const written = await findWriteBeforeRestore(deps, loaded, report)
         if (written) {
           const data = { slot: report.slot, chain: report.chain, receiver: report.receiver, ...written }
@@ -61,7 +53,7 @@ export const evmDestination: Destination = {
         }
         failures.push({ reason: describeFailure(deps, id, report, error), waitMs: retryDelayMs(deps, report, error) })
         // Later slots on this chain may depend on the waiting slot, so they must not overtake it.
-        if (Fault.from(error).code === 'delivery_waiting') break
+        if (['delivery_waiting', 'deployment_held_back'].includes(Fault.from(error).code)) break
       }
     }
     return { hasProgressed, failures }
@@ -213,6 +205,7 @@ async function relayReport(
   const isMovableFeed = !isRedelivery && (await writesMovableFeed(chain, run.prepared, slotReport))
   const tx = await relay(deps, chain, {
     purpose: 'settlement',
+    deployment: run.deploymentId,
     ref: `${run.id}/${slot}${earlier ? `#${earlier.nonce}` : ''}`,
     call,
     ...(isMovableFeed ? { limitGas: (estimate) => checkFeedWrite(deps, chain, loaded, slotReport, call, estimate) } : {}),

@@ -1,10 +1,7 @@
 import { chainName } from '../../../bricks/kit/chains/chain-names'
-import type { NonceRecord, Store } from '../../adapters/prisma/store'
-import type { Chain, ChainId, SettlementRecord } from '../../interfaces'
+import type { NonceOwner, NonceRecord, Store } from '../../adapters/prisma/store'
+import type { ChainId } from '../../interfaces'
 import { REACTIONS } from '../../protocol/settle/rejections/classes'
-import { createLruCachePerDeps } from '../async/lru-cache'
-import type { RuntimeDeps } from '../deps'
-import { lowerAddress } from './relay'
 
 /** A rejection that passes sooner than this, such as that of a nonce which has just been mined, is not shown on runs or in health checks. */
 export const SHOW_REJECTION_AFTER_MS = 5_000
@@ -15,6 +12,7 @@ export const MAX_UNMINED_MS = 600_000
 export interface BlockingNonce {
   chain: ChainId
   nonce: number
+  deployment: NonceOwner
   code: 'transaction_refused' | 'not_mined_yet'
   message: string
   remedy: string
@@ -28,10 +26,18 @@ export async function findBlockingNonces(
   minRejectedMs = SHOW_REJECTION_AFTER_MS,
 ): Promise<BlockingNonce[]> {
   const found = await store.rejectedOrOldNonces({ rejectedMs: nowMs - minRejectedMs, createdMs: nowMs - MAX_UNMINED_MS })
-  return found.map(({ chain, nonce, rejection, createdMs }) =>
+  return found.map(({ chain, nonce, deployment, rejection, createdMs }) =>
     rejection
-      ? { chain, nonce, code: 'transaction_refused', message: rejection.message, remedy: rejection.remedy, sinceMs: rejection.sinceMs }
-      : { chain, nonce, code: 'not_mined_yet', ...describeOverdue(chainName(chain)), sinceMs: createdMs },
+      ? {
+          chain,
+          nonce,
+          deployment,
+          code: 'transaction_refused',
+          message: rejection.message,
+          remedy: rejection.remedy,
+          sinceMs: rejection.sinceMs,
+        }
+      : { chain, nonce, deployment, code: 'not_mined_yet', ...describeOverdue(chainName(chain)), sinceMs: createdMs },
   )
 }
 
@@ -43,25 +49,6 @@ export const describeOverdue = (chain: string, cause?: { message: string; remedy
 
 /** Whether nothing but an earlier nonce is known to keep a pending transaction from being mined. */
 export const isOnlyWaiting = ({ rejection }: NonceRecord): boolean => !rejection || REACTIONS[rejection.class].mayFollowFromGap === true
-
-/** The cancelled nonces that have been seen with no transaction waiting behind them any more. */
-const seenUnblocked = createLruCachePerDeps<true>(10_000)
-
-/**
- * Whether a cancelled call must wait for a new nonce. It may block the account again, so the transactions that waited for it go first. The
- * monitor cancels whatever blocks those, so the wait ends. The call then waits once more, so that the runs queued behind them get nonces.
- */
-export async function mustYield(deps: RuntimeDeps, chain: Chain, { account, nonce }: SettlementRecord): Promise<boolean> {
-  const { id } = chain.settings
-  const key = `${id}/${account}/${nonce}`
-  if (account !== lowerAddress(chain.relayer) || seenUnblocked(deps).get(key)) return false
-  const [own] = await deps.store.minedNonces(id, account, 1, nonce + 1)
-  const cancelledMs = own?.nonce === nonce ? own.cancelledMs : null
-  if (cancelledMs === null) return false
-  const [, ...behind] = await deps.store.openNonces(id, account)
-  if (!behind.some((one) => one.createdMs < cancelledMs && isOnlyWaiting(one))) seenUnblocked(deps).set(key, true)
-  return true
-}
 
 /** Says, for a run’s page, that its transaction waits behind another. */
 export const describeWaitBehind = ({ nonce, message, remedy }: Pick<BlockingNonce, 'nonce' | 'message' | 'remedy'>) => ({

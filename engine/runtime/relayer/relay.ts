@@ -4,12 +4,14 @@ import type { Chain, ChainCall, NoncePurpose, Reservation, TxRecord } from '../.
 import { gasLimitFor } from '../../protocol/settle/gas'
 import type { RuntimeDeps } from '../deps'
 import { crashAfter } from '../runs/crash-point'
+import { admitCall } from './blockers'
+import { checkFeeCap } from './fee-cap'
 import { getGasPrice, invalidateGasPrice } from './gas-price'
 
 /** A contract call that the relayer must make exactly once. */
-export interface RelayRequest extends Pick<Reservation, 'settlement' | 'events' | 'change'> {
+export interface RelayRequest extends Pick<Reservation, 'deployment' | 'settlement' | 'events' | 'change'> {
   purpose: NoncePurpose
-  /** The idempotency key: only one nonce is ever reserved for it. */
+  /** The idempotency key: only one nonce is ever reserved for it. That of a repeated call has a suffix that starts with `#`. */
   ref: string
   call: ChainCall
   /**
@@ -26,14 +28,16 @@ export interface RelayRequest extends Pick<Reservation, 'settlement' | 'events' 
 /**
  * Simulates a call, signs it with the relayer’s next nonce and stores the signed transaction. The caller then broadcasts it with `send`, so
  * nothing is ever sent that is not stored. Returns null if another process was first.
- * @throws {Fault} `simulation_reverted`, `relayer_empty` or `chain_unreachable`, always before a nonce is reserved.
+ * @throws {Fault} `deployment_held_back`, `simulation_reverted`, `fee_above_node_cap`, `relayer_empty` or `chain_unreachable`, always
+ * before a nonce is reserved.
  */
 export async function relay(
   deps: RuntimeDeps,
   chain: Chain,
-  { purpose, ref, call, followedBy = 0, preflight, limitGas, ...rest }: RelayRequest,
+  { purpose, ref, deployment, call, followedBy = 0, preflight, limitGas, ...rest }: RelayRequest,
 ): Promise<TxRecord | null> {
   const { settings, relayer } = chain
+  if (deployment) await admitCall(deps, chain, deployment, ref.includes('#'))
   const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain, deps.clock)])
   if (!simulated.ok) {
     await preflight?.(undefined, simulated.reason)
@@ -46,6 +50,7 @@ export async function relay(
   }
   const gas = (await limitGas?.(simulated.gas)) ?? gasLimitFor(simulated.gas, settings.gas.estimateMultiplier)
   await preflight?.(gas)
+  await checkFeeCap(chain, simulated.gas, maxFeePerGasWei)
   const neededWei = ((gas * BigInt(Math.ceil(100 * (1 + followedBy)))) / 100n) * maxFeePerGasWei
   if (balanceWei < neededWei) {
     invalidateGasPrice(chain)
@@ -56,6 +61,7 @@ export async function relay(
     address: lowerAddress(relayer),
     purpose,
     ref,
+    deployment,
     to: call.to,
     data: call.data,
     atMs: deps.clock.nowMs(),

@@ -7,6 +7,7 @@ import { broadcastToFit } from '../../protocol/settle/rejections/broadcast-to-fi
 import { REACTIONS } from '../../protocol/settle/rejections/classes'
 import { TransactionRejected } from '../../protocol/settle/rejections/rejected'
 import type { RuntimeDeps } from '../deps'
+import { learnFeeCap } from './fee-cap'
 
 /** The version of a transaction that a node accepted, or why none did. `isSilent` is set if no node responded. */
 type SendResult = { accepted: TxRecord; rejection: null } | { accepted: null; rejection: StoredRejection; isSilent?: boolean }
@@ -48,8 +49,9 @@ export async function offerToNodes(deps: RuntimeDeps, chain: Chain, tx: TxRecord
     signToFit: (rejected, rejection) => chain.signToFit(rejected, rejection).then((fitted) => fitted && { ...rejected, ...fitted }),
   }
   try {
-    const accepted = await broadcastToFit(sender, tx, async (fitted, { message }) => {
-      deps.log(`Nonce ${tx.nonce} is signed again to fit. ${message}`, { chain: tx.chain })
+    const accepted = await broadcastToFit(sender, tx, async (fitted, cause) => {
+      learnFeeCap(chain, cause)
+      deps.log(`Nonce ${tx.nonce} is signed again to fit. ${cause.message}`, { chain: tx.chain })
       await deps.store.addTransaction(fitted, deps.clock.nowMs())
       recordBroadcast(deps, fitted.hash)
     })
@@ -59,6 +61,7 @@ export async function offerToNodes(deps: RuntimeDeps, chain: Chain, tx: TxRecord
       : { accepted, rejection: null }
   } catch (error) {
     if (!(error instanceof Fault)) throw error
+    learnFeeCap(chain, error)
     const message = hideNodeHosts(error.message, chain.settings.rpcUrls)
     const isSilent = !(error instanceof TransactionRejected)
     const found = isSilent ? 'busy' : error.rejection.class

@@ -59,7 +59,7 @@ export async function ensureGroupReady(deps: RuntimeDeps, loaded: LoadedVersion,
   if (!chainTerms) throw new Error(`The terms have no group on ${id}.`)
   const creations = [
     ...feeds.flatMap(({ node, receiver }) => (isOwnFeed(loaded, node, receiver) ? [feedCreation(chain, loaded, node, receiver)] : [])),
-    creation(chain, group, () => createGroupCall({ ...chainTerms, deployment: deployment.id })),
+    creation(chain, deployment.id, group, () => createGroupCall({ ...chainTerms, deployment: deployment.id })),
   ].filter(({ ref }) => !known.has(`${id}/${ref}`))
   const exist = await Promise.all(creations.map(({ done }) => done()))
   const missing = creations.filter((_, at) => !exist[at])
@@ -75,7 +75,7 @@ export async function ensureGroupReady(deps: RuntimeDeps, loaded: LoadedVersion,
 }
 
 function feedCreation(chain: Chain, { bundle, deployment, terms }: LoadedVersion, node: string, receiver: Hex) {
-  return creation(chain, receiver, () => {
+  return creation(chain, deployment.id, receiver, () => {
     const feed = bundle.content.settlements.find((point) => point.node === node)?.feed
     if (!feed) throw new Error(`Brick ${node} has no feed to create.`)
     const key = feedKeyOf(deployment.id, node, feed)
@@ -85,8 +85,8 @@ function feedCreation(chain: Chain, { bundle, deployment, terms }: LoadedVersion
 }
 
 /** The setup transaction that creates a feed or a group at `address`. */
-const creation = (chain: Chain, address: Hex, call: () => ChainCall) => ({
-  ...{ purpose: 'feed' as const, ref: address },
+const creation = (chain: Chain, deployment: Hex, address: Hex, call: () => ChainCall) => ({
+  ...{ purpose: 'feed' as const, ref: address, deployment },
   call: async () => call(),
   done: async () => (await chain.code(address)) !== '0x',
 })
@@ -115,7 +115,12 @@ async function ensureSignerSet(deps: RuntimeDeps, chain: Chain, loaded: LoadedVe
       return { to: anchor, data: await encodeDrawnSet(deps, chain, loaded, set, isKnown ? previousSet : undefined) }
     }
     const ref = `${set.deploymentId}/${set.version}`
-    await sendOnce(deps, chain, { purpose: 'signer_set', ref, call, followedBy: settlement / ownGas }, registered)
+    await sendOnce(
+      deps,
+      chain,
+      { purpose: 'signer_set', deployment: set.deploymentId, ref, call, followedBy: settlement / ownGas },
+      registered,
+    )
     if (await isOnChain(chain, set)) await deps.store.markRegistered({ ...at, version: set.version })
     else if (set.version === setVersion) throw otherCopyRunningFault(chain, set.version)
   }

@@ -90,7 +90,13 @@ async function register(deps: RuntimeDeps, chain: Chain, loaded: LoadedVersion):
       await requireNewest(deps, loaded)
       return { to: ANCHOR_ADDRESS, data }
     }
-    const request = { purpose: 'signer_set', ref, call, followedBy: (settlement + (createsFeed ? feed : 0)) / signerSet } as const
+    const request = {
+      purpose: 'signer_set',
+      deployment: id,
+      ref,
+      call,
+      followedBy: (settlement + (createsFeed ? feed : 0)) / signerSet,
+    } as const
     await sendOnce(deps, chain, request, async () => (await readVersion()) > version)
   }
 }

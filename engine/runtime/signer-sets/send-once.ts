@@ -1,3 +1,4 @@
+import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
@@ -11,7 +12,7 @@ const REMOTE_POLL_MS = 500
 const MAX_REVERTS = 5
 
 /** A one-time setup transaction. Its `call` is lazy, so that it is only built if it has to be sent. */
-type SetupTransaction = Omit<RelayRequest, 'call'> & { call(): Promise<ChainCall> }
+type SetupTransaction = Omit<RelayRequest, 'call'> & { deployment: Hex; call(): Promise<ChainCall> }
 
 /**
  * Sends a setup transaction unless `done` already holds or it has been sent, and waits until it is mined, whichever process sent it. A

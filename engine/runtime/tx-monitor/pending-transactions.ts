@@ -7,8 +7,9 @@ import type { BlockRef, Chain, Receipt, SettlementRecord, TxRecord } from '../..
 import type { RuntimeDeps } from '../deps'
 import { lowerAddress } from '../relayer/relay'
 import { advanceRun } from '../runs/advance'
+import type { QueuePosition } from './give-way'
 import { recordReceipt } from './record-receipt'
-import { type QueuePosition, rebroadcastIntervalMs, retryPending } from './retry-pending'
+import { rebroadcastIntervalMs, retryPending } from './retry-pending'
 import { type CheckedNonce, showDelays } from './show-delays'
 import { findFinalBlocks } from './watch-finality'
 
@@ -73,7 +74,8 @@ export async function watchNonces(
         return null
       }
       if (nonce < mined) return await handleMissingReceipt(deps, chain, record, pending.settlement).then(() => checked)
-      const position = { head, awaited: nonce === mined ? awaited : NOT_AWAITED, earlier, later: () => open.slice(index + 1) }
+      const isNext = nonce === mined
+      const position = { head, isNext, awaited: isNext ? awaited : NOT_AWAITED, earlier, later: () => open.slice(index + 1) }
       return { ...checked, rejection: await retryPending(deps, chain, pending, position) }
     } catch (error) {
       // An error with one nonce must not block the others.

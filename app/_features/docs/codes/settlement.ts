@@ -163,6 +163,12 @@ export const settlementCodes: CodeGroup = {
         'The RPC node rejects a transaction whose gas limit times its max fee exceeds a cap. The default cap is one native coin, such as 1 ETH. This transaction exceeds the cap even at the current gas price.',
       remedy: 'Wait until gas is cheaper, or add an RPC node with a higher cap. Geth and its forks set it with --rpc.txfeecap.',
     },
+    deployment_held_back: {
+      title: 'The deployment’s transactions are held back',
+      cause:
+        'The chain rejected or did not mine a transaction of this deployment, which blocked later ones and was cancelled. The engine now tries one of its transactions every 30 seconds, until one is mined.',
+      remedy: 'Read the cause in the message. If it persists, ask an admin to add another RPC node.',
+    },
     fee_kind_unsupported: {
       title: 'The chain has no base fee (EIP-1559)',
       cause: 'The chain’s settings specify a fee type that this chain does not support.',

@@ -122,12 +122,12 @@ function createAccountQueue(sql: Sql, chain: string, address: Reservation['addre
 
 /** Converts a signed call to the JSON that `reserve_nonces` expects. */
 function toCall(
-  { purpose, ref, to, data, atMs, signedAtBlock, settlement, events, change }: Reservation,
+  { purpose, ref, deployment, to, data, atMs, signedAtBlock, settlement, events, change }: Reservation,
   tx: SignedTransaction | undefined,
 ) {
   if (!tx) throw new Error(`The call for ${ref} was not signed.`)
   const call = {
-    ...{ purpose, ref, to, data, atMs, hash: tx.hash, raw: tx.raw },
+    ...{ purpose, ref, deployment, to, data, atMs, hash: tx.hash, raw: tx.raw },
     signedAtBlock: String(signedAtBlock),
     gas: String(tx.gas),
     maxFeePerGasWei: String(tx.maxFeePerGasWei),

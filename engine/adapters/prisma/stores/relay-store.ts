@@ -19,6 +19,7 @@ export interface NonceRecord {
   nonce: number
   purpose: NoncePurpose
   ref: string
+  deployment: Hex | null
   status: NonceStatus
   to: Hex
   /** `0x` while the nonce is mined and its run is packed. */
@@ -94,6 +95,7 @@ const toNonce = (row: Nonce): NonceRecord => ({
   nonce: row.nonce,
   purpose: purpose.parse(row.purpose),
   ref: row.ref,
+  deployment: toHexOrNull(row.deploymentId),
   status: nonceStatusSchema.parse(row.status),
   to: toHex(row.to),
   data: toHex(row.data),
@@ -173,7 +175,7 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
       const rows = await sql.ask<Nonce>(
         'open_nonces',
         `select chain, address, nonce, purpose, ref, status, "to", data, tx_hash as "txHash", block_number as "blockNumber", block_hash as "blockHash",
-           created_ms as "createdMs", rejection, cancelled_ms as "cancelledMs"
+           created_ms as "createdMs", rejection, cancelled_ms as "cancelledMs", deployment_id as "deploymentId"
          from nonce where chain = $1 and address = $2 and status = 'open' order by nonce`,
         [chain, address],
       )

@@ -8,14 +8,12 @@ import { createStage, type Stage } from './stage.fixture'
 
 const MINUTE_MS = 60_000
 /**
- * How long the manual lets a deployment’s `first` transaction block later ones, and each `further` one after that. The engine checks every
- * 3 blocks, and the empty transfer takes a block. `deferred` is for errors that say that the node is busy, or that it expects another nonce.
+ * How long the manual lets a deployment block others at first, however many transactions it has. The engine checks every 3 blocks.
+ * `deferred` is for errors that say that the node is busy, or that it expects another nonce.
  */
-const BLOCKS_OTHERS_MS = {
-  rejected: { first: MINUTE_MS, further: 0 },
-  deferred: { first: MINUTE_MS, further: MINUTE_MS + 4 * BLOCK_MS },
-  unmined: { first: 10 * MINUTE_MS, further: (8 + 4 + 1) * BLOCK_MS },
-}
+const BLOCKS_OTHERS_MS = { rejected: MINUTE_MS, deferred: MINUTE_MS, dropped: 4 * BLOCK_MS, withheld: 16 * BLOCK_MS }
+/** From then on, another deployment’s write is mined within this time, however long the fault lasts. */
+const BLOCKS_AGAIN_MS = 4 * BLOCK_MS
 /** The time for the empty transfer and the waiting transaction to fit the nodes’ rules, and to be mined. */
 const GRACE_MS = 8 * BLOCK_MS
 /** The time in which the engine must finish all work once the faults have stopped. */
@@ -55,8 +53,9 @@ async function playStep(stage: Stage, kinds: readonly number[], step: Step) {
 }
 
 function kindOfBlockade(fault: SendFault): keyof typeof BLOCKS_OTHERS_MS {
+  if (fault.kind === 'accepts and withholds') return 'withheld'
   // A node that claims to know a transaction which it does not have has accepted and dropped it.
-  if (!('error' in fault) || fault.error.class === 'known') return 'unmined'
+  if (!('error' in fault) || fault.error.class === 'known') return 'dropped'
   return REACTIONS[fault.error.class].about === 'transaction' ? 'rejected' : 'deferred'
 }
 
@@ -66,10 +65,11 @@ async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isV
   stage.network.set({ victim: { id: victim.deployment, fault } })
   for (let sent = 0; sent < messages; sent++) await stage.send(victim)
   const kind = kindOfBlockade(fault)
-  const limitMs = BLOCKS_OTHERS_MS[kind].first + (messages - 1) * BLOCKS_OTHERS_MS[kind].further + GRACE_MS
   const validityMs = bystander.committee.validityMs ?? 0
-  for (let write = 0; write < (kind === 'unmined' ? 1 : writes); write++) {
-    // The victim’s report may have expired, and then blocks nothing any more.
+  for (let write = 0; write < writes; write++) {
+    const limitMs = write === 0 ? BLOCKS_OTHERS_MS[kind] + GRACE_MS : BLOCKS_AGAIN_MS
+    if (write > 0) await stage.send(victim)
+    // A victim that gets no transaction to a node blocks nothing.
     if ((await stage.waitFor(GRACE_MS, async () => (stage.network.isVictimPending() ? [] : ['no transaction']))).length > 0) return
     const runs: Hex[] = []
     let nextMs = 0

@@ -5,29 +5,34 @@ import { REACTIONS } from '../../../protocol/settle/rejections/classes'
 import type { Tally } from '../model/ledger.fixture'
 import { openWorld, type World } from './open-world.fixture'
 import { playSequence, warmUp } from './play-sequence.fixture'
-import { sampleSequences } from './sequences.fixture'
+import { REGRESSIONS } from './regressions.fixture'
+import { type Sequence, sampleSequences } from './sequences.fixture'
 
-const SEQUENCES = 200
+const FULL_COUNT = 200
+const SEQUENCES = Number(process.env.PHAT_TEST_SEQUENCES ?? FULL_COUNT)
 
 const tally: Tally = {}
 let world: World | undefined
 afterAll(() => world?.close())
 
-test.for(sampleSequences(SEQUENCES))(
-  'sequence $number: every deployment writes again, and nothing is delivered twice',
-  async (sequence) => {
-    if (!world) {
-      world = await openWorld()
-      await warmUp(world)
-    }
-    const report = await playSequence(world, sequence, tally).catch((error: Error) => `${error.stack}`)
-    if (report === '') return
-    // What a failed sequence leaves behind would fail the next one too.
-    await world.close()
-    world = undefined
-    const replay = `PHAT_TEST_SEED=${fc.readConfigureGlobal().seed} npx vitest run rpc-nodes -t 'sequence ${sequence.number}:'`
-    expect.fail(`${report}\n\nThe sequence: ${stringify(sequence)}\nReplay it with: ${replay}`)
-  },
+async function play(sequence: Sequence, name: string) {
+  if (!world) {
+    world = await openWorld()
+    await warmUp(world)
+  }
+  const report = await playSequence(world, sequence, tally).catch((error: Error) => `${error.stack}`)
+  if (report === '') return
+  // What a failed sequence leaves behind would fail the next one too.
+  await world.close()
+  world = undefined
+  const replay = `PHAT_TEST_SEED=${fc.readConfigureGlobal().seed} npx vitest run rpc-nodes/relayer -t '${name} ${sequence.number}:'`
+  expect.fail(`${report}\n\nThe sequence: ${stringify(sequence)}\nReplay it with: ${replay}`)
+}
+
+test.for(REGRESSIONS)('regression $number: $title', (sequence) => play(sequence, 'regression'))
+
+test.for(sampleSequences(SEQUENCES))('sequence $number: every deployment writes again, and nothing is delivered twice', (sequence) =>
+  play(sequence, 'sequence'),
 )
 
 /** The counts vary with the seed, so each minimum is at most a third of the usual count. Faults of nodes are counted by request. */
@@ -59,9 +64,9 @@ const MIN_COUNTS = {
   'engine kills with an open nonce': 15,
   'new deployments': 25,
   'writes behind rejected transactions': 3,
-  'writes behind unmined transactions': 1,
+  'writes behind dropped transactions': 1,
 }
 
-test('each kind of fault has had an effect', () => {
+test.skipIf(SEQUENCES < FULL_COUNT)('each kind of fault has had an effect', () => {
   for (const [situation, min] of Object.entries(MIN_COUNTS)) expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(min)
 })

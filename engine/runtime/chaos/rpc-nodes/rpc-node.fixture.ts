@@ -67,7 +67,9 @@ export function createRpcNode(name: string, rules: NodeRules, around: Surroundin
 
   function send(raw: Hex): RpcReply {
     const tx = decodeTransaction(raw)
-    if (!received.has(tx.hash)) received.set(tx.hash, tx)
+    // An empty transfer with the long-used first nonce only asks for the node’s fee cap.
+    const isQuestion = tx.nonce === 0 && tx.data === '0x' && chain.head().nonce > 0
+    if (!isQuestion && !received.has(tx.hash)) received.set(tx.hash, tx)
     const reply = receive(tx)
     const what = `nonce ${tx.nonce} ${tx.hash.slice(0, 8)} (${tx.data.slice(0, 10)}, gas ${tx.gas}, fee ${tx.maxFeeWei}, tip ${tx.tipWei})`
     log(`${name} node, ${what}: ${reply ? ('error' in reply ? reply.error.message : 'accepted') : 'timeout'}`)

@@ -62,7 +62,7 @@ interface Setting {
 export interface Blockade {
   fault: SendFault
   isVictimNew: boolean
-  /** How many messages the victim gets at the start. */
+  /** How many messages the victim gets at the start. It gets another after each write of the second deployment. */
   messages: number
   /** How many times the second deployment must write before the fault ends. */
   writes: number
@@ -147,7 +147,7 @@ const blockade = fc.oneof(
   },
   {
     weight: 1,
-    arbitrary: blockadeWith(fc.record({ kind: fc.constantFrom('accepts and drops', 'accepts and withholds') }), fc.constant(1)),
+    arbitrary: blockadeWith(fc.record({ kind: fc.constantFrom('accepts and drops', 'accepts and withholds') }), fc.constant(3)),
   },
 )
 
