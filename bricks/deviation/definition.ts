@@ -66,6 +66,7 @@ export const deviationAt = (version: number, rules: Rules) =>
         deviationPath: 'percent',
         passes: (context) => passes(context, rules),
         outputs: outputsOf,
+        comparesWithFeeds: ({ direction = 'either' }) => direction === 'either',
         lastPass(state) {
           const last = memorySchema.safeParse(state).data
           return last && { amount: last.amount, updatedAtMs: last.timeMs }

@@ -1,7 +1,7 @@
 import { defineBrick, formatDuration, formatType, type PortValues } from '../kit'
 import { checkConfig, configSchema } from './config'
 import { heldValue, holds, quietRange } from './decide'
-import { afterWrite } from './state'
+import { afterWrite, readState } from './state'
 
 export default defineBrick({
   id: 'jump-limit',
@@ -22,7 +22,7 @@ export default defineBrick({
   },
   stateful: true,
   // `withheldOutputs` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
-  flow: { hold: { holds, quietRange, heldValue } },
+  flow: { hold: { holds, quietRange, heldValue, hasReference: (state) => readState(state).reference !== undefined } },
   check: ({ config }) => checkConfig(config),
   codes: {
     jump_limit_wide: {

@@ -26,6 +26,8 @@ export interface GateSpec<Config> {
   deviationPath: string
   passes(context: GateContext<Config>): boolean
   outputs(inputs: PortValues, passes: boolean): PortValues
+  /** Whether the brick compares with the feeds behind it, and so passes again after a lost write. Otherwise it compares with its state. */
+  comparesWithFeeds(config: Config): boolean
   /** Returns the value that passed last according to the brick’s state, and its time. */
   lastPass(state: unknown): Pick<SettledValue, 'amount' | 'updatedAtMs'> | undefined
   /**

@@ -26,6 +26,8 @@ export interface HoldSpec<Config> {
   holds(context: GateContext<Config>): boolean
   /** Returns a range in which `holds` is certain to be false and not to affect later runs, so that a backtest may skip the call. */
   quietRange(config: Config, state: Value): QuietRange | undefined
+  /** Whether the brick’s state has a value to compare with. Without one, it depends on what its feeds hold. */
+  hasReference(state: unknown): boolean
   /** Returns the value that is held according to the brick’s state, if any. */
   heldValue(config: Config, state: unknown): HeldValue | undefined
 }

@@ -6,7 +6,7 @@ export interface StateTraits<Config> {
   reads?: 'settled'
   /**
    * For stateful bricks that must know what was written: returns the state to store in place of `state` if the brick’s value reaches a
-   * write that is dated `timeMs`. Later runs wait for that write.
+   * write that is dated `timeMs`.
    */
   afterWrite?(state: Value, timeMs: number): Value
   /** Set if what follows the brick is written at most once. */

@@ -1,5 +1,11 @@
 import { bricks } from '../../../bricks'
-import { CATCH_UP_FEATURE, FEED_GROUPS_FEATURE, GROUP_GAS_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
+import {
+  CATCH_UP_FEATURE,
+  FEED_GROUPS_FEATURE,
+  GROUP_GAS_FEATURE,
+  PENDING_WRITES_FEATURE,
+  QUEUES_FEATURE,
+} from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { PROTECTIONS } from '../../protocol/deploy/protections'
 import { operatorsOf } from '../../protocol/deploy/terms'
@@ -20,7 +26,14 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
       chains: needs.chains,
       secrets: needs.secrets.map((secret) => ({ ...secret, owner: act.owner })),
       owners: [act.owner],
-      features: [QUEUES_FEATURE, FEED_GROUPS_FEATURE, GROUP_GAS_FEATURE, CATCH_UP_FEATURE, ...PROTECTIONS.map(({ feature }) => feature)],
+      features: [
+        QUEUES_FEATURE,
+        PENDING_WRITES_FEATURE,
+        FEED_GROUPS_FEATURE,
+        GROUP_GAS_FEATURE,
+        CATCH_UP_FEATURE,
+        ...PROTECTIONS.map(({ feature }) => feature),
+      ],
     }
     await store.deleteOperator(operator.address)
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())

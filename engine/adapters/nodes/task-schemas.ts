@@ -4,6 +4,7 @@ import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { AcceptTask, ExtrinsicTask, HandoverTask, MemberTask, RecallTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { sealedDrawSchema } from '../../protocol/committee/epoch-seal'
+import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
 import {
   deploymentIdSchema,
   foundersSchema,
@@ -92,6 +93,7 @@ const memberTask = z.object({
     stateVersion: count,
     stateOffset: z.int().exactOptional(),
     queue: queuedStartSchema.exactOptional(),
+    pendingWrites: pendingWritesSchema.exactOptional(),
     note: z.string(),
   }),
   draw: z.null(),

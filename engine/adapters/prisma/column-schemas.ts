@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { ReportBody } from '../../protocol/attest/report-digest'
+import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
 import { deploymentAccountSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
 
@@ -36,6 +37,7 @@ export const preparedSchema = z.object({
   stateVersion: z.int(),
   stateOffset: z.int().exactOptional(),
   queue: queuedStartSchema.exactOptional(),
+  pendingWrites: pendingWritesSchema.exactOptional(),
   note: z.string(),
 })
 

@@ -21,7 +21,7 @@ const counts = async () => ({
 async function sendAgain(number: number, end: string, code?: string) {
   const [[run, status] = []] = await select(`select id, status from run where number = ${number}`)
   const atMs = 2 * DAY_MS
-  const advance = (change: object) => database.client.query('select advance_run($1)', [{ run, atMs, events: [], ...change }])
+  const advance = (change: object) => database.client.query('select advance_run($1::jsonb)', [{ run, atMs, events: [], ...change }])
   await advance({ from: [status], to: 'settling', endedMs: null })
   await select('select count_usage(100)')
   await advance({ from: ['settling'], to: end, endedMs: atMs, events: [{ type: 'run.ended', data: { end, code } }] })

@@ -14,7 +14,7 @@ export const toHexOrNull = (text: string | null): `0x${string}` | null => (text 
 
 /** The select list for raw SQL queries on `run`, with the column aliases that {@link toRun} expects. */
 export const RUN_COLUMNS = `id, number, deployment_id as "deploymentId", version, trigger_key as "triggerKey", input, due_ms as "dueMs", epoch, status,
-  reason, act, turn, prepared, last_seq as "lastSeq", wake_ms as "wakeMs", deadline_ms as "deadlineMs", created_ms as "createdMs", ended_ms as "endedMs",
+  reason, act, turn, released, prepared, last_seq as "lastSeq", wake_ms as "wakeMs", deadline_ms as "deadlineMs", created_ms as "createdMs", ended_ms as "endedMs",
   pinned, cleared_ms as "clearedMs", retrying_since_ms as "retryingSinceMs"`
 
 const turnSchema = z.enum(['waiting', 'active', 'passed']).nullable()
@@ -34,6 +34,7 @@ export function toRun(row: Run): RunRecord {
     reason: row.reason,
     act: row.act === null ? null : signedActSchema.parse(row.act),
     turn: turnSchema.parse(row.turn),
+    isReleased: row.released,
     prepared: row.prepared === null ? null : preparedSchema.parse(row.prepared),
     deadlineMs: row.deadlineMs === null ? null : Number(row.deadlineMs),
     wakeMs: row.wakeMs === null ? null : Number(row.wakeMs),

@@ -9,6 +9,7 @@ import {
   FEED_GROUPS_FEATURE,
   GROUP_GAS_FEATURE,
   IN_ENCLAVE_FEATURE,
+  PENDING_WRITES_FEATURE,
   QUEUES_FEATURE,
   STATE_COPIES_FEATURE,
 } from '../../protocol/deploy/node-features'
@@ -45,6 +46,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
       CALL_ONLY_CHAINS_FEATURE,
       STATE_COPIES_FEATURE,
       QUEUES_FEATURE,
+      PENDING_WRITES_FEATURE,
       BLOCK_TIME_FEATURE,
       FEED_GROUPS_FEATURE,
       CATCH_UP_FEATURE,

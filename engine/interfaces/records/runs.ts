@@ -3,6 +3,7 @@ import type { RecipientProgress, Value } from '../../../bricks/kit'
 import type { Agreement } from '../../protocol/agree/agreement'
 import type { Attestation, ResolvedTarget } from '../../protocol/attest/attestation'
 import type { Committee } from '../../protocol/committee/committee'
+import type { PendingWrite } from '../../protocol/delivery/pending-writes'
 import type { SignedAct } from '../../protocol/deploy/act'
 import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { Exchange, Observation } from '../../protocol/observe/observation'
@@ -69,6 +70,8 @@ export interface Prepared {
   stateOffset?: number
   /** Set for a queued run whose members support it. */
   queue?: QueuedStart
+  /** The reports that are on their way to the feeds which bricks compare with. Set, even if empty, whenever the members support it. */
+  pendingWrites?: PendingWrite[]
   /** A remark that is added to the run’s final reason, for example about scheduled times that were missed before it. */
   note: string
 }
@@ -109,6 +112,8 @@ export interface RunRecord {
   act: SignedAct | null
   /** Null for a scheduled or manual run, which is not queued. */
   turn: Turn | null
+  /** Whether the run lets later runs start, although its writes are not final. */
+  isReleased: boolean
   prepared: Prepared | null
   deadlineMs: number | null
   /** The time from which an engine should claim the run, as of this read. Null if there is nothing to do for it. */
@@ -135,7 +140,7 @@ export interface NewRun {
   act?: SignedAct
   atMs: number
   endedMs?: number
-  /** If true, the run is not created while another run of the deployment has not ended. */
+  /** If true, the run is not created while another run of the deployment has neither ended nor been released. */
   exclusive: boolean
   /** Set for a queued run. An `ordered` one waits until the earlier ones have passed their turn. */
   queue?: 'ordered' | 'concurrent'
@@ -172,7 +177,7 @@ export interface SettlementChange {
   nonceStatus?: 'mined' | 'reverted'
 }
 
-/** One atomic change to a run, with its rows and events. It applies only if the run’s status is one of `from`. */
+/** One atomic change to a run, with its rows and events. It applies only if the run’s status is one of `from`. In SQL it is `run_change`. */
 export interface RunChange {
   run: Hex
   from: readonly RunStatus[]
@@ -182,12 +187,16 @@ export interface RunChange {
   /** A queued run takes the version and the epoch that are current when it starts. */
   version?: number
   epoch?: number
-  /** A queued run also passes its turn by ending, or by only retrying effects. */
-  turn?: Turn
+  /** Sends a run that took no turn to the queue. */
+  turn?: 'waiting'
+  /** Lets later runs start. A run also does that by ending, or by only retrying effects. */
+  release?: true
   /** When the run’s message was sent, and the time in its reports. */
   times?: { sentMs: number; reportMs: number }
   /** Replaces the run’s open items. */
   openItems?: NewOpenItem[]
+  /** Limits the items that `openItems` removes to that of the trigger, or to those of reports. */
+  itemScope?: 'trigger' | 'reports'
   /** Closes the open items of earlier runs that have one of these keys. */
   supersedes?: string[]
   /** When the run’s message was sent. It is stored with `openItems`, and `supersedes` closes no feed’s item that was sent later. */

@@ -29,8 +29,11 @@ export function explainUntrustedSigners(
   return 'The call was signed before the deployment’s approvers or owner changed, and not by a quorum of its current operators.'
 }
 
-/** Returns the distinct addresses that signed a retry’s old report. */
-export function signersOfRetried(input: RetryInput, recover: (digest: Hex, signature: Hex) => string | null | undefined): string[] {
+/** Returns the distinct addresses that signed a report. */
+export function signersOfReport(
+  input: Pick<RetryInput, 'chain' | 'anchor' | 'report' | 'signatures'>,
+  recover: (digest: Hex, signature: Hex) => string | null | undefined,
+): string[] {
   const digest = digestOfReport(withBigints(input.report), input)
   return [...new Set(input.signatures.flatMap((signature) => recover(digest, signature) ?? []))]
 }

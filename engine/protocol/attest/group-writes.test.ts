@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { feedGroupAbi } from '../../contracts/abi.gen'
 import { encodeFeedWrite } from '../settle/encode'
 import { decodeGroupWrite, encodeGroupWrite, feedsPerReport } from './group-call'
-import { groupWrites, withGasPerFeed, writesFor, writesOf } from './group-writes'
+import { groupWrites, withGasPerFeed, writesOf } from './group-writes'
 
 const NOW = 1_795_357_920_000
 const address = (number: number) => `0x${number.toString(16).padStart(40, '0')}` as const
@@ -57,7 +57,6 @@ test('grouping keeps every due write once, on its chain, and a report’s slot d
         const gas = (30_000 + 150_000 * feeds.length) * (target.deliveryMultiplier ?? 1)
         expect([receiver, decodeGroupWrite(payload), deliveryGas]).toEqual([target.group, { entries, observedAtMs: NOW }, gas])
         expect(everything.find((one) => one.slot === slot).feeds).toEqual(expect.arrayContaining(feeds))
-        expect([writesFor(report, [feeds.at(-1).node]), writesFor(report, ['other'])]).toEqual([true, false])
       }
       for (const { chain, deliveryMultiplier } of PLACES.slice(0, 2)) {
         const feeds = all.filter(({ places }) => places.some((place) => place.chain === chain)).length

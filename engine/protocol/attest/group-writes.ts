@@ -90,7 +90,3 @@ const answerOf = (payload: Hex): bigint => BigInt.asIntN(256, BigInt(`0x${payloa
 export function writesOf({ feeds, ...report }: SlotReport): SlotReport[] {
   return feeds ? feeds.map((feed) => ({ ...report, ...feed })) : [report]
 }
-
-/** Whether a report writes for one of the bricks `nodes`. */
-export const writesFor = (report: SlotReport, nodes: readonly string[]): boolean =>
-  writesOf(report).some(({ node }) => nodes.includes(node))

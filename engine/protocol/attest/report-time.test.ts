@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { feedOrderOf, isReadAtTrigger, latestReportMs, sentMsOf } from './report-time'
+import { feedOrderOf } from '../delivery/feed-order'
+import { isReadAtTrigger, latestReportMs, sentMsOf } from './report-time'
 
 const SLACK_MS = 3_000
 

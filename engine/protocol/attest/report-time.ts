@@ -2,7 +2,7 @@
 // carries about the time at which the message was sent, and reports are in the order of their messages.
 
 import { readSighting, type Value } from '../../../bricks/kit'
-import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
+import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { Trigger } from '../schedule/due'
 
@@ -14,29 +14,6 @@ export function isReadAtTrigger(
 ): boolean {
   const hasOtherTime = inputs.at !== undefined && steps.some(({ id, part }) => id === inputs.at?.node && part !== 'trigger')
   return !hasOtherTime && (findBrick(catalogue, brick, version)?.source?.readsAtTrigger?.(config) ?? false)
-}
-
-/**
- * Returns the order in which a workflow’s triggers count for its feeds, or null if no feed’s value comes from the trigger. It is `arrival`
- * if a value passes through a brick such as Counter, whose newest result includes all earlier runs, and `mixed` if there are
- * feeds of both kinds.
- */
-export function feedOrderOf({ plan, settlements }: BundleContent, catalogue: Catalogue): 'sent' | 'arrival' | 'mixed' | null {
-  const fromTrigger = new Set<string>()
-  const accumulated = new Set<string>()
-  const bricks = new Map(plan.steps.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)]))
-  const isAccumulating = ({ node, port }: { node: string; port: string }) =>
-    accumulated.has(node) || (bricks.get(node)?.stateful && (bricks.get(node)?.state?.accumulatingOutputs?.includes(port) ?? true))
-  for (const step of plan.steps) {
-    const sources = Object.entries(step.inputs).flatMap(([port, source]) => (port === 'run' ? [] : source))
-    const isOfTrigger = step.part === 'trigger' || isReadAtTrigger(step, plan.steps, catalogue)
-    if (isOfTrigger || sources.some(({ node }) => fromTrigger.has(node))) fromTrigger.add(step.id)
-    if (sources.some(isAccumulating)) accumulated.add(step.id)
-  }
-  const feeds = settlements.flatMap(({ node, feed }) => (feed ? node : []))
-  if (!feeds.some((node) => fromTrigger.has(node))) return null
-  if (!feeds.some((node) => accumulated.has(node))) return 'sent'
-  return feeds.some((node) => fromTrigger.has(node) && !accumulated.has(node)) ? 'mixed' : 'arrival'
 }
 
 /** Returns when a run’s message was sent or its block was made, in Unix ms. A clock that is ahead cannot put that after its arrival. */

@@ -1,7 +1,7 @@
 import { keccak256 } from 'viem'
 import { describe, expect, test } from 'vitest'
 import { addressOfKey, recoverSigner, signDigest } from '../observe/signature'
-import { explainInvalidRetry, signersOfRetried } from './check-retry'
+import { explainInvalidRetry, signersOfReport } from './check-retry'
 import { digestOfReport, withBigints } from './families'
 import { bundleOfRun, requireRetryTarget, retryKey } from './retry'
 
@@ -33,7 +33,7 @@ describe('a retry', () => {
     const secret = new Uint8Array(32).fill(7)
     const signature = signDigest(digestOfReport(withBigints(report), old), secret)
     const recover = (digest, one) => (one === '0x' ? null : recoverSigner(digest, one))
-    expect(signersOfRetried({ ...old, signatures: [signature, '0x', signature] }, recover)).toEqual([addressOfKey(secret)])
+    expect(signersOfReport({ ...old, signatures: [signature, '0x', signature] }, recover)).toEqual([addressOfKey(secret)])
   })
 
   test('runs no steps, unlike any other run', () => {

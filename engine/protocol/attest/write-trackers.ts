@@ -28,7 +28,7 @@ export const writeTrackersOf = cachePerPlan((steps, catalogue): readonly WriteTr
 
 /**
  * Tells each tracker whose value reaches one of the writes and effects in `made`, and returns the run’s new state. A brick cannot know
- * that itself, because a later brick may block the write. The engine stores the state only if the write is delivered.
+ * that itself, because a later brick may block the write. The delivery policy says when that state is stored.
  */
 export function withWrites(
   remembered: Record<string, Value>,

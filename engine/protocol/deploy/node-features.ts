@@ -1,6 +1,7 @@
 /** What a node’s version can do, according to the features that it reports. Version numbers cannot tell, because two releases are 0.2.0. */
 
 import type { NodeAbout } from '../../interfaces'
+import type { NodeSupport } from '../delivery/policy'
 
 /** The feature that a node reports if it can write to Substrate chains without an NFT pallet. */
 export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
@@ -8,6 +9,8 @@ export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
 export const STATE_COPIES_FEATURE = 'state-copies'
 /** The feature that a node reports if it takes `prepared.queue`, does not wait for a queued run’s call, and signs a call again. */
 export const QUEUES_FEATURE = 'queues'
+/** The feature that a node reports if it takes `prepared.pendingWrites`, and so lets a feed go on before its last write is final. */
+export const PENDING_WRITES_FEATURE = 'pending-writes'
 /** The feature that a node reports if it keeps measuring the block time of Substrate chains. */
 export const BLOCK_TIME_FEATURE = 'block-time'
 /** The feature that a node reports if it knows the term `group`, and agree bricks whose value is optional. */
@@ -18,6 +21,12 @@ export const CATCH_UP_FEATURE = 'catch-up'
 export const GROUP_GAS_FEATURE = 'group-gas'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */
 export const IN_ENCLAVE_FEATURE = 'in-enclave'
+
+/** Returns the newest delivery rules that at least `quorum` of these nodes support. */
+export function nodeSupportOf(nodes: readonly (Pick<NodeAbout, 'features'> | null | undefined)[], quorum: number): NodeSupport {
+  const hasQuorum = (feature: string) => nodes.filter((node) => node?.features?.includes(feature)).length >= quorum
+  return hasQuorum(PENDING_WRITES_FEATURE) ? 'current' : hasQuorum(QUEUES_FEATURE) ? 'queues' : 'earlier'
+}
 
 /** Whether a node keeps deployments for their recovery. The release that added this has no feature for it, and was the first to report any. */
 export const canRecover = ({ features = [] }: Pick<NodeAbout, 'features'>): boolean => features.length > 0

@@ -17,6 +17,7 @@ import {
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { digestOf, explainWatchMismatch, isKeyOf, type PlannedWatch, SLACK_MS } from '../chain-watch/sighting'
+import { stateKindOf } from '../delivery/state-kind'
 
 /** The length of an epoch, which is how long one committee serves a deployment. */
 export const epochMs = 24 * 3_600_000
@@ -98,7 +99,7 @@ export function triggerOf(
   const watch = declared?.kind === 'event' && requestContract ? { ...declared, address: requestContract } : declared
   const outputs = plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect')
   const isIdempotent =
-    watch?.kind === 'event' && watch.requests !== undefined && outputs.length === 1 && !runsSequentially({ plan }, catalogue)
+    watch?.kind === 'event' && watch.requests !== undefined && outputs.length === 1 && stateKindOf(plan.steps, catalogue) === 'none'
   return {
     brick: step.brick,
     watch: watch ? { ...watch, brick: step.brick, digest: digestOf(config), ...(isIdempotent && { isIdempotent }) } : null,
@@ -162,14 +163,6 @@ export function explainInvalidTrigger(
   return triggerKey === scheduledKey(trigger.brick, dueMs) && trigger.next(dueMs - 1) === dueMs
     ? undefined
     : 'The schedule has no such time.'
-}
-
-/** Whether a bundle’s runs must execute sequentially, because each starts from the previous run’s result. */
-export function runsSequentially({ plan }: Pick<BundleContent, 'plan'>, catalogue: Catalogue): boolean {
-  return plan.steps.some(({ brick, version }) => {
-    const found = findBrick(catalogue, brick, version)
-    return found?.stateful === true || found?.state?.reads === 'settled'
-  })
 }
 
 /** The due times that have passed since a schedule’s cursor. */

@@ -1,17 +1,11 @@
 import * as z from 'zod'
-import type { BundleContent } from '../../workflow/bundle/bundle'
-import type { Catalogue } from '../../workflow/compile/resolve'
-import { runsSequentially, type Trigger } from './due'
+import type { Trigger } from './due'
 
 /** The most messages or chain events of one deployment that may wait for their turn. */
 export const MAX_QUEUE_LENGTH = 1_000
 
 /** Whether a trigger’s runs are queued. A message or a chain event carries work that no later run would do. */
 export const isQueuedTrigger = ({ delivery, watch }: Pick<Trigger, 'delivery' | 'watch'>): boolean => delivery !== null || watch !== null
-
-/** Whether a workflow’s messages take turns. Those of a workflow without state and without a write start in order, and run concurrently. */
-export const takesTurns = (content: Pick<BundleContent, 'plan' | 'settlements'>, catalogue: Catalogue): boolean =>
-  content.settlements.length > 0 || runsSequentially(content, catalogue)
 
 /** What the coordinator fixes when a queued run starts. Members check its times, which are Unix ms, in `checkQueuedStart`. */
 export const queuedStartSchema = z.object({
@@ -20,7 +14,7 @@ export const queuedStartSchema = z.object({
   /** The latest time that the run’s reports may carry. See `latestReportMs`. */
   notAfterMs: z.int().exactOptional(),
   /**
-   * Set while an earlier write to the run’s feeds is not final, so that a final block does not show what they will hold. With `last_pass`
+   * Set for nodes that do not take `pendingWrites`, while an earlier write to the run’s feeds is not final. With `last_pass`
    * they will hold the value that passed their gate last, and with `unknown` the run must write. Members cannot verify it: a false claim
    * adds or drops a write of an agreed value, and a coordinator can drop a run anyway.
    */

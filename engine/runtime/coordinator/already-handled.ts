@@ -29,8 +29,7 @@ export async function isWrittenSince(deps: RuntimeDeps, { run, bundle }: Prepare
       const reader = targetReaderOf(deps, target.chain)
       const times = { observedAtMs: observedMs, validUntilMs: observedMs }
       if (!target.feed) return reader?.isDelivered(runRef, { ...target, ...times, slot: slot * 256 + index, isFeed: false })
-      const readFeed = await reader?.feedsAt(deps.clock.nowMs())
-      const held = await readFeed?.(target, feed?.decimals ?? 0)
+      const held = await (await reader?.feeds())?.value(target, feed?.decimals ?? 0)
       // A feed keeps its time in seconds.
       return held && held.updatedAtMs >= observedMs - (observedMs % 1_000)
     }),

@@ -14,7 +14,7 @@ import { observe } from './observe'
 import { recheckDeployment } from './postpone'
 import { prepare } from './prepare'
 import { admitQueuedRun } from './queue-head'
-import { handOverTurn, settle } from './settle'
+import { releaseIfDue, settle } from './settle'
 import { uploadBeforeSettling } from './store-first'
 
 /**
@@ -33,13 +33,15 @@ export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void>
         hasReportsToSend ? settle(deps, attestedRun) : hasEndedIncomplete ? followReports(deps, attestedRun) : null,
         performEffects(deps, attestedRun),
       ])
-  const next = times.filter((time) => time !== null)
+  const { wakeMs = null, ...release } = hasReportsToSend && !held ? await releaseIfDue(deps, attestedRun) : {}
+  // A report that is being retried has a schedule of its own, which spares its RPC node.
+  const next = [times[0] ?? wakeMs, ...times].filter((time) => time !== null)
   await advanceRun(deps, {
     run: run.id,
     from: [...ATTESTED_STATUSES, 'cancelled'],
     wakeMs: next.length > 0 ? Math.min(...next) : null,
     seenWakeMs: run.wakeMs,
-    ...(hasReportsToSend && !held ? await handOverTurn(deps, attestedRun) : {}),
+    ...release,
   })
 }
 

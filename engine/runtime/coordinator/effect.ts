@@ -12,6 +12,7 @@ import { advanceRun } from '../runs/advance'
 import { crashAfter } from '../runs/crash-point'
 import { finishByEffects, finishIfSettled, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
+import { itemsOfEffect } from '../runs/open-items'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { findSupersedingRun } from '../runs/superseded-effect'
 import { effectRetrySchedule, isTransient, shouldTryAnotherWorker } from './effect-retry'
@@ -50,12 +51,11 @@ export async function performEffects(deps: RuntimeDeps, loaded: AttestedRun): Pr
 
 /** Attempts the pending effects among `rows` that are due, and stores the results. `isOnlyWaiting` means that some are pending, but none was due. */
 export async function attemptDueEffects(deps: RuntimeDeps, loaded: AttestedRun, rows: readonly EffectRecord[]) {
-  const { id } = loaded.run
   const nowMs = deps.clock.nowMs()
   const isDue = ({ nextMs, updatedMs }: EffectRecord) => nextMs === null || nextMs <= nowMs || updatedMs > nowMs + MAX_CLOCK_SKEW_MS
   const pending = rows.filter(({ status }) => status === 'pending')
   const times = await Promise.all(
-    pending.map(async (row) => (isDue(row) ? saveAttempt(deps, id, await attempt(deps, loaded, row)) : row.nextMs)),
+    pending.map(async (row) => (isDue(row) ? saveAttempt(deps, loaded, await attempt(deps, loaded, row)) : row.nextMs)),
   )
   const left = times.filter((time) => time !== null)
   const nextMs = left.length > 0 ? Math.min(...left, deps.clock.nowMs() + MAX_SLEEP_MS) : null
@@ -86,7 +86,7 @@ export async function performSingleEffect(deps: RuntimeDeps, loaded: AttestedRun
     const { effect, event } = result
     if (await finishByEffects(deps, loaded, outcome, [{ ...row, ...effect }], { effects: [effect], events: [event] })) return true
   }
-  await saveAttempt(deps, loaded.run.id, result)
+  await saveAttempt(deps, loaded, result)
   return false
 }
 
@@ -100,9 +100,11 @@ interface Attempt {
 }
 
 /** Stores the result of an attempt. Returns the time of the next retry, or null if the effect is done or given up. */
-async function saveAttempt(deps: RuntimeDeps, run: Hex, result: Attempt | null): Promise<number | null> {
-  if (result) await advanceRun(deps, { run, from: ATTESTED_STATUSES, effects: [result.effect], events: [result.event] })
-  return result?.effect.nextMs ?? null
+async function saveAttempt(deps: RuntimeDeps, { run }: PreparedRun, result: Attempt | null): Promise<number | null> {
+  if (!result) return null
+  const { effect, event } = result
+  await advanceRun(deps, { run: run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...itemsOfEffect(run, effect) })
+  return effect.nextMs ?? null
 }
 
 /**

@@ -10,12 +10,12 @@ import { destinationOf } from '../destinations'
 import { lostRetryExpiryMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
+import { originOfCall } from '../runs/call-origin'
 import { deliveryOf } from '../runs/delivered'
-import { latestValueVersion } from '../runs/latest-value'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
-import { isNextStateUndecided, reservesState } from '../runs/state'
+import { isNextStateUndecided, loadStateUse } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { MAX_SLEEP_MS } from './effect'
 
@@ -127,7 +127,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   if (!retries || !failure || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
   // A redelivery can get more gas than the owner signed for, so the owner must ask for it.
   if (failure.revert?.kind === 'out_of_gas') return 'never'
-  if (!(await reservesState(deps, loaded, await outcomeOf(deps, loaded))))
+  if ((await loadStateUse(deps, loaded, await outcomeOf(deps, loaded))) !== 'reserved')
     if (!(await retries.isKept(deps, report)) || (await isSuperseded(deps, loaded, report.slot))) return 'never'
   const [deployment, events] = await Promise.all([deps.store.deployment(loaded.deployment.id), deps.store.events(loaded.run.id, 0)])
   if (deployment?.version !== loaded.run.version || deployment.status === 'closed') return 'never'
@@ -142,7 +142,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
  */
 async function isSuperseded(deps: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
   const trigger = triggerOf(bundle.content, deps.catalogue, run.deploymentId)
-  const hasOwnWork = (!trigger || isQueuedTrigger(trigger)) && (await latestValueVersion(deps, run, slot)) === null
+  const hasOwnWork = (!trigger || isQueuedTrigger(trigger)) && !(await originOfCall(deps, run, slot)).isLatestValue
   return !hasOwnWork && deps.store.hasNewerAttestation(run, slot)
 }
 

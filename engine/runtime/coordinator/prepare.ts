@@ -8,8 +8,10 @@ import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { openTargets } from '../destinations'
 import type { LoadedRun, LoadedVersion, PreparedRun } from '../runs/load'
+import { availableSupport } from '../runs/node-presence'
 import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
+import { findPendingWrites } from './pending-writes'
 import { endOrPostpone, noteOf } from './postpone'
 import { planQueuedStart } from './queued-start'
 import { startingState } from './starting-state'
@@ -18,12 +20,15 @@ import { startingState } from './starting-state'
 export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<PreparedRun | null> {
   const note = noteOf(due)
   try {
-    const queue = await planQueuedStart(deps, due)
+    const nodes = await availableSupport(deps, due.terms)
+    const queue = await planQueuedStart(deps, due, nodes)
     const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
     const targets = await openTargets(deps, loaded, chosen.committee)
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
-    const prepared = { ...chosen, ...targets, ...(await startingState(deps, loaded, queue !== undefined)), ...(queue && { queue }), note }
+    const state = await startingState(deps, loaded, nodes)
+    const pending = nodes === 'current' && { pendingWrites: await findPendingWrites(deps, loaded, { ...chosen, ...targets }) }
+    const prepared = { ...chosen, ...targets, ...state, ...pending, ...(queue && { queue }), note }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
     if (!(error instanceof Fault)) throw error

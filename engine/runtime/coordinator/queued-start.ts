@@ -1,13 +1,14 @@
 import { Fault, readSighting } from '../../../bricks/kit'
 import type { RunChange } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
-import { feedOrderOf, latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
+import { latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry } from '../../protocol/attest/retry'
+import type { NodeSupport } from '../../protocol/delivery/policy'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { QueuedStart } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedRun, loadVersion, type PreparedRun } from '../runs/load'
-import { supportsQueues } from '../runs/node-presence'
+import { policyOfVersion } from '../runs/policy'
 
 /** A message’s timestamp may be rounded down to a second, and a run needs a moment to start. */
 const MESSAGE_SLACK_MS = 3_000
@@ -18,10 +19,11 @@ const DEFAULT_FINALITY_MS = 1_800_000
  * Fixes the times of a queued run as it starts. Returns undefined for any other run, and if its nodes are too old to use them.
  * @throws {Fault} `message_late`.
  */
-export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun): Promise<QueuedStart | undefined> {
-  const { run, terms, bundle } = loaded
+export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun, nodes: NodeSupport): Promise<QueuedStart | undefined> {
+  const { run, bundle } = loaded
   if (run.turn === null) return undefined
-  const [hasQueues, place] = await Promise.all([supportsQueues(deps, terms), placeInTime(deps, loaded)])
+  const hasQueues = nodes !== 'earlier'
+  const place = await placeInTime(deps, loaded)
   // The reports of a run have one time, so either all of its feeds ignore it or none does.
   if (place?.lateIn === 'mixed')
     throw lateFault(
@@ -34,7 +36,7 @@ export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun): Pro
   const startedMs = Math.max(deps.clock.nowMs(), run.dueMs)
   if (!place) return { startedMs }
   const hasGate = bundle.content.plan.steps.some(({ guards }) => guards?.length)
-  const pendingWrite = hasGate ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
+  const pendingWrite = hasGate && nodes === 'queues' ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
   return { startedMs, ...(place.notAfterMs !== undefined && { notAfterMs: place.notAfterMs }), ...(pendingWrite && { pendingWrite }) }
 }
 
@@ -57,10 +59,11 @@ export async function reportTimesOf(
 async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   const { store, catalogue } = deps
   // A retry has no steps of its own. It is dated too, because a Substrate chain takes reports only in the order of their times.
-  const { content } = (await loadVersion(deps, run.deploymentId, run.version)).bundle
+  const version = await loadVersion(deps, run.deploymentId, run.version)
+  const { content } = version.bundle
   const trigger = content.settlements.some(({ feed }) => feed) ? triggerOf(content, catalogue) : null
   if (!trigger) return undefined
-  const feedOrder = feedOrderOf(content, catalogue)
+  const { feedOrder } = policyOfVersion(catalogue, version)
   // After a reorg, a higher block may be older than the one that it follows in the queue. It is not late for that.
   const block = feedOrder && trigger.watch && !isRetry(run) ? readSighting(trigger.watch.kind, run.input).block : null
   const newestBlock = block && (await store.newestSentBlock(run.deploymentId))

@@ -6,13 +6,17 @@ import { unrecordedSinceMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
-import { passesTurnOnceSent, usesOutbox } from '../runs/outbox'
 import { outcomeOf } from '../runs/outcome'
+import { policyOfRun, ruleOf } from '../runs/policy'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
+import { decideRelease, isReleasedOnceSigned } from '../runs/release'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
-import { reservesState, statesOf } from '../runs/state'
+import { loadStateUse, statesOf, withoutLateState } from '../runs/state'
 import { checkUndelivered, pollIntervalMs } from './follow-reports'
 import { reportTimesOf } from './queued-start'
+
+/** How often a run looks in the database whether its transactions are mined. */
+const MINED_POLL_MS = 1_000
 
 /**
  * Step 6 of a run that has just been attested: moves it to `settling` and stores `change`, which holds the attestations. With a single
@@ -27,18 +31,23 @@ export async function settleAttested(
   change: Partial<RunChange>,
 ): Promise<AttestedRun | null> {
   const { run } = loaded
-  const outbox = outcome.reports.length > 0 && usesOutbox(deps.catalogue, loaded) ? statesOf(outcome, run.prepared) : {}
-  const transition = { ...change, ...outbox, ...(await reportTimesOf(deps, loaded, outcome)), from: ['attesting'], to: 'settling' } as const
+  const policy = policyOfRun(deps.catalogue, loaded)
+  const { stateStoredAt, nextRunAfter } = ruleOf(policy, outcome.reports)
+  const isReleased = isReleasedOnceSigned(policy, outcome.reports)
+  const early = { ...(stateStoredAt === 'signed' && statesOf(outcome, run.prepared)), ...(isReleased && { release: true as const }) }
+  const transition = { ...change, ...early, ...(await reportTimesOf(deps, loaded, outcome)), from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   const deliverImmediately = report && destinationOf(report.chain).deliverImmediately
   // An upload that could not start has no effect row, but still holds the reports back.
   const hasEffects = change.effects || stepsBeforeSettlement(deps.catalogue, loaded.bundle).length > 0
   const isSimple =
     others.length === 0 && !hasEffects && (run.turn === null ? unrecordedSinceMs(run, deps.gaps) === null : !deps.gaps?.length)
+  // Sending may hang, or wait for a feed’s creation, and the next run must not wait for that.
+  const isNextRunWaiting = nextRunAfter === 'signed' || nextRunAfter === 'mined'
   // Later runs need these signatures to prove their state, so the signatures are stored before an RPC node can see them.
-  if (!deliverImmediately || !isSimple || (await reservesState(deps, loaded, outcome))) {
+  if (!deliverImmediately || !isSimple || isNextRunWaiting || (await loadStateUse(deps, loaded, outcome)) === 'reserved') {
     const isStored = await advanceRun(deps, { ...transition, run: run.id })
-    return isStored ? { ...loaded, run: { ...run, status: 'settling' }, attestations } : null
+    return isStored ? { ...loaded, run: { ...run, status: 'settling', isReleased }, attestations } : null
   }
   await deliverImmediately(deps, loaded, report, attestations, transition)
   return null
@@ -75,13 +84,13 @@ export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<nu
   return waits.length === 0 ? null : deps.clock.nowMs() + Math.min(...waits)
 }
 
-/** Returns the change that lets the next queued run start, if each of this run’s reports has a transaction or has failed. */
-export async function handOverTurn(deps: RuntimeDeps, loaded: PreparedRun): Promise<Pick<RunChange, 'turn' | 'states'>> {
+/** Returns the change that releases a run if its delivery policy allows that by now, or else the time at which to ask again. */
+export async function releaseIfDue(deps: RuntimeDeps, loaded: PreparedRun): Promise<Pick<RunChange, 'release' | 'states' | 'wakeMs'>> {
   const { run } = loaded
-  if (run.turn !== 'active') return {}
+  if (run.isReleased) return {}
   const outcome = await outcomeOf(deps, loaded)
-  if (!passesTurnOnceSent(deps.catalogue, loaded, outcome)) return {}
-  if ((await loadSlotResults(deps, run.id, outcome.reports)).some(({ state }) => state === 'unsent')) return {}
-  // The state is stored already, unless an earlier release attested the run.
-  return { turn: 'passed', ...statesOf(outcome, run.prepared) }
+  const decision = decideRelease(policyOfRun(deps.catalogue, loaded), await loadSlotResults(deps, run.id, outcome.reports))
+  if (decision === 'keep') return {}
+  if (decision === 'poll') return { wakeMs: deps.clock.nowMs() + MINED_POLL_MS }
+  return { release: true, ...(decision === 'release' && statesOf(await withoutLateState(deps, loaded, outcome), run.prepared)) }
 }

@@ -1,5 +1,5 @@
 import type { StateSnapshot } from '../../interfaces'
-import { writesFor } from '../../protocol/attest/group-writes'
+import type { NodeSupport } from '../../protocol/delivery/policy'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
@@ -8,39 +8,30 @@ import { catchUpState } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
 import { isPrepared, type LoadedRun, type LoadedVersion, loadRun } from '../runs/load'
-import { usesOutbox } from '../runs/outbox'
 import { outcomeOf } from '../runs/outcome'
+import { hasWrite, policyOfRun, policyOfVersion } from '../runs/policy'
 import { failureOf, loadSlotResults } from '../runs/slot-results'
-import {
-  countsAsCall,
-  isStateful,
-  locateState,
-  reservesState,
-  type StateLocation,
-  statesOf,
-  writerOf,
-  writesThatStoreState,
-} from '../runs/state'
+import { loadStateUse, locateState, type StateLocation, statesOf, writerOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
 import { checkNewGuard } from './new-guard'
 
 /**
  * Chooses the state that a deployment’s next run starts from: the newest one, or the empty one after a reset.
- * `hasQueues` says that its members need not wait for a call in the outbox.
  * @throws {Fault} `state_reserved`, `state_unavailable`.
  */
-export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, hasQueues: boolean): Promise<StateLocation> {
+export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes: NodeSupport): Promise<StateLocation> {
   const { store, catalogue } = deps
-  const { deployment, bundle, terms, version } = loaded
-  if (!isStateful(catalogue, bundle)) return { stateVersion: 0 }
+  const { run, deployment, terms, version } = loaded
+  const policy = policyOfVersion(catalogue, loaded, nodes, run.turn !== null)
+  if (policy.state === 'none') return { stateVersion: 0 }
   if (operatorsOf(terms)) await catchUpState(deps, loaded)
   await checkNewGuard(deps, loaded)
   let newest = await store.state(deployment.id)
   // Members also remember the reports of an earlier version, whatever this one does.
-  const mayHaveDelivered = version.n > 1 || writesThatStoreState(catalogue, bundle).length > 0
+  const mayHaveDelivered = version.n > 1 || policy.writes.some(({ commitsState }) => commitsState)
   if (mayHaveDelivered) {
-    await reconcileUndeliveredRun(deps, loaded, newest, hasQueues && usesOutbox(catalogue, loaded))
+    await reconcileUndeliveredRun(deps, loaded, newest, nodes === 'earlier' || policy.awaitsRecordedCalls)
     // A run that was retried may also have ended meanwhile.
     newest = await store.state(deployment.id)
   }
@@ -50,13 +41,18 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, hasQue
 /**
  * Deals with the last run whose signed reports were not all delivered. A signed call counts as possibly executed until a final block shows
  * that it was delivered or has expired, and no run may choose its state before that. If someone else has delivered a report, that run’s
- * state is stored. A run with an outbox does not wait for the call of the run whose state it starts from.
+ * state is stored. With `awaitsRecordedCalls`, a run also waits for the call of the run whose state it starts from.
  * @throws {Fault} `state_reserved`.
  */
-async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion, newest: StateSnapshot, isOutbox: boolean): Promise<void> {
+async function reconcileUndeliveredRun(
+  deps: RuntimeDeps,
+  loaded: LoadedVersion,
+  newest: StateSnapshot,
+  awaitsRecordedCalls: boolean,
+): Promise<void> {
   const newestWriter = newest.run
   const id = await deps.store.lastUndeliveredRun(loaded.deployment.id, newestWriter)
-  if (!id || (isOutbox && id === newestWriter)) return
+  if (!id || (!awaitsRecordedCalls && id === newestWriter)) return
   const earlier = await loadRun(deps, id, ['failed', 'cancelled', 'settling', 'partly_settled'])
   // That run has just been completed.
   if (!earlier || !isPrepared(earlier)) return
@@ -64,12 +60,12 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   // A state from the nodes has superseded this run’s, and its writer may have no row that would end the search.
   const isEarlier = run.prepared.stateVersion + (run.prepared.stateOffset ?? 0) < newest.version
   if (isEarlier && id !== newestWriter && (await deps.store.recoveredState(run.deploymentId, newest.version))) return
-  const storing = writesThatStoreState(deps.catalogue, earlier.bundle)
-  if (storing.length === 0) return
+  const policy = policyOfRun(deps.catalogue, earlier)
+  if (!policy.writes.some(({ commitsState }) => commitsState)) return
   // The outcome of a run with a brick that has since been removed is unknown, which must not stop the version that replaced it.
   if (earlier.bundle.content.plan.steps.some(({ brick, version }) => !findBrick(deps.catalogue, brick, version))) return
   const outcome = await outcomeOf(deps, earlier)
-  const isReserved = await reservesState(deps, earlier, outcome)
+  const isReserved = (await loadStateUse(deps, earlier, outcome)) === 'reserved'
   const hasUnstoredState = id !== newestWriter
   // A state reset is the recovery for a chain that never shows the expiry, so in that case this engine’s clock decides whether a call has
   // expired.
@@ -78,11 +74,11 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   const nowMs = deps.clock.nowMs()
   let isDelivered = false
   for (const slot of await loadSlotResults(deps, id, outcome.reports)) {
-    if (!writesFor(slot.report, storing)) continue
+    if (!hasWrite(policy, slot.report, 'commitsState')) continue
     const delivery = deliveryOf(slot.report, run.prepared)
     const reader = targetReaderOf(deps, delivery.chain)
     if (!reader || slot.state === 'delivered') isDelivered ||= slot.state === 'delivered'
-    else if (!isReserved || !countsAsCall(deps.catalogue, earlier.bundle, delivery) || (isReset && nowMs > delivery.validUntilMs))
+    else if (!isReserved || !hasWrite(policy, slot.report, 'isAtMostOnce') || (isReset && nowMs > delivery.validUntilMs))
       isDelivered ||= hasUnstoredState && (await reader.isDelivered(runRef, delivery).catch(() => false))
     else if (hasUnstoredState || !isLongExpired(delivery, nowMs)) {
       const result = await finalResultOf(deps, reader, runRef, delivery)

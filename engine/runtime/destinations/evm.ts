@@ -17,7 +17,7 @@ import { findWriteBeforeRestore } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { endUndelivered, joinSentences, rememberSentRun, revertedReason } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
-import { passesTurnOnceSent } from '../runs/outbox'
+import { policyOfRun, ruleOf } from '../runs/policy'
 import { ensureGroupReady, ensureTargetReady } from '../signer-sets/ensure-target'
 import { assignSetVersion, predictSetVersion } from '../signer-sets/set-versions'
 import { findUnwrittenFeeds } from '../tx-monitor/read-group-writes'
@@ -61,10 +61,10 @@ export const evmDestination: Destination = {
 
   async deliverImmediately(deps, loaded, report, attestations, transition) {
     const { run } = loaded
-    const turn = passesTurnOnceSent(deps.catalogue, loaded, { reports: [report] }) ? ({ turn: 'passed' } as const) : {}
+    const release = ruleOf(policyOfRun(deps.catalogue, loaded), [report]).nextRunAfter === 'sent' && ({ release: true } as const)
     let isSent = false
     try {
-      isSent = await submitReport(deps, loaded, report, attestations, { change: { ...transition, ...turn, wakeMs: null } })
+      isSent = await submitReport(deps, loaded, report, attestations, { change: { ...transition, ...release, wakeMs: null } })
     } catch (error) {
       if (error instanceof DeliveryReverts) {
         const { to: _, ...change } = transition

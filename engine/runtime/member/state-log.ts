@@ -5,11 +5,10 @@ import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
-import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
-import { waitsForCalls } from '../runs/outbox'
-import { consumesState, countsAsCall, isStateful } from '../runs/state'
+import { hasWrite, policyOfVersion, supportOf } from '../runs/policy'
+import { stateUseOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import type { StateTask } from './check-state'
 import type { MemberDeps } from './deps'
@@ -36,17 +35,18 @@ const checks = createLruCachePerDeps<Promise<void>>(5_000)
  */
 export async function advanceStateLog(task: MemberTask, verified: VerifiedTask, deps: MemberDeps, outcome?: Outcome): Promise<void> {
   const { bundle, catalogue } = verified
-  if (!isStateful(catalogue, bundle)) return
+  const policy = policyOfVersion(catalogue, verified, supportOf(task.prepared))
+  if (policy.state === 'none') return
   const position = positionOf(task, verified)
   const isAnswer = (node: string) => bundle.content.settlements.some((point) => point.node === node && point.answer)
   const toDelivery = (report: SlotReport): SignedDelivery => {
     const delivery = deliveryOf(report, task.prepared)
-    const isOnlyWrite = delivery.isFeed && countsAsCall(catalogue, bundle, delivery)
+    const isOnlyWrite = delivery.isFeed && hasWrite(policy, report, 'isAtMostOnce')
     return { ...delivery, ...(isAnswer(report.node) && { isAnswer: true }), ...(isOnlyWrite && { isOnlyWrite }) }
   }
-  const deliveries = outcome && consumesState(catalogue, bundle, outcome, task.state) ? outcome.reports.map(toDelivery) : []
+  const deliveries = outcome && stateUseOf(policy, outcome, task.state) !== 'reusable' ? outcome.reports.map(toDelivery) : []
   const key = canonicalJson([task.run.id, position, task.state.proof?.run ?? null, outcome?.outcomeDigest ?? null, deliveries])
-  const isOutbox = isQueuedTrigger(verified.trigger) && !waitsForCalls(catalogue, verified)
+  const isOutbox = !policy.awaitsRecordedCalls
   await checks(deps).once(key, () => append(task, { ...position, isOutbox }, deliveries, deps))
 }
 

@@ -1,13 +1,12 @@
 import type { MemberTask } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { effectsHash } from '../../protocol/attest/evaluate-tail'
-import { writesFor } from '../../protocol/attest/group-writes'
 import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
 import { deliveryOf, stateReservedFault } from '../runs/delivered'
-import { waitsForCalls } from '../runs/outbox'
-import { consumesState, countsAsCall, NO_DRAW, writesThatStoreState } from '../runs/state'
+import { hasWrite } from '../runs/policy'
+import { NO_DRAW, stateUseOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { askOperators, isRefused, stateUnavailableFault } from './ask-operators'
 import type { ReplayedProposal } from './replay-proposal'
@@ -34,19 +33,19 @@ export async function findNextState(
     if (kind === 'fail' || Object.keys(state).length === 0 || (await isRecordedHere(deps, proposal))) continue
     const isNewest = proposal.run.id === newestRun
     if (isNewest && reports.length === 0) withoutReports.push(proposal)
-    else if (isNewest && isInOutbox(deps, proposal)) delivered.push(proposal)
+    else if (isNewest && isInOutbox(proposal)) delivered.push(proposal)
     else if (reports.length > 0 && (await isDelivered(deps, sender, proposal))) delivered.push(proposal)
   }
   let shortfall: Error | undefined
   for (const proposal of [...delivered, ...withoutReports]) {
-    const { run, bundle, outcome, state, prepared } = proposal
+    const { run, policy, outcome, state, prepared } = proposal
     if (shortfall && outcome.reports.length === 0 && delivered.length > 0) break
     const { proved, responses } = await prove(deps, sender, proposal)
     if (proved) return proved
     const { n } = prepared.committee
     // If the nodes refuse a run that delivered nothing, no quorum has ever attested it.
     const mayCount = outcome.reports.length > 0 || !isRefused(responses, n)
-    if (mayCount && consumesState(deps.catalogue, bundle, outcome, state))
+    if (mayCount && stateUseOf(policy, outcome, state) !== 'reusable')
       shortfall ??= stateUnavailableFault(responses, n, `signed the state that run ${run.id} has left`)
   }
   if (shortfall) throw shortfall
@@ -54,9 +53,7 @@ export async function findNextState(
 }
 
 /** A call in the outbox may have been signed again by a run that left no state, so its state counts whatever the chain says of it. */
-function isInOutbox({ catalogue }: RuntimeDeps, { prepared, bundle, signedAct: { act } }: ReplayedProposal): boolean {
-  return prepared.queue !== undefined && 'terms' in act && !waitsForCalls(catalogue, { bundle, terms: act.terms })
-}
+const isInOutbox = ({ prepared, policy }: ReplayedProposal): boolean => prepared.queue !== undefined && !policy.awaitsRecordedCalls
 
 /** Whether the database knows how a run ended, or has what `startingState` needs to find out. */
 async function isRecordedHere({ store, gaps = [] }: RuntimeDeps, { run, outcome }: ReplayedProposal): Promise<boolean> {
@@ -68,13 +65,14 @@ async function isRecordedHere({ store, gaps = [] }: RuntimeDeps, { run, outcome 
 }
 
 /** Applies the rule for this engine’s own runs. @throws {Fault} `state_reserved` while a call can still be delivered. */
-async function isDelivered(deps: RuntimeDeps, { deployment }: Sender, { run, bundle, outcome, prepared, state }: ReplayedProposal) {
+async function isDelivered(deps: RuntimeDeps, { deployment }: Sender, { run, policy, outcome, prepared, state }: ReplayedProposal) {
   const runRef = { deployment: deployment.id, run: run.id }
-  const isReserved = consumesState(deps.catalogue, bundle, outcome, state)
+  const isReserved = stateUseOf(policy, outcome, state) === 'reserved'
   const results: boolean[] = []
-  for (const delivery of outcome.reports.map((report) => deliveryOf(report, prepared))) {
+  for (const report of outcome.reports) {
+    const delivery = deliveryOf(report, prepared)
     const reader = targetReaderOf(deps, delivery.chain)
-    const mustWait = isReserved && countsAsCall(deps.catalogue, bundle, delivery)
+    const mustWait = isReserved && hasWrite(policy, report, 'isAtMostOnce')
     const result = !reader
       ? false
       : mustWait
@@ -83,12 +81,15 @@ async function isDelivered(deps: RuntimeDeps, { deployment }: Sender, { run, bun
     if (typeof result === 'string') throw stateReservedFault(run.id, delivery, result)
     results.push(result)
   }
-  const storing = writesThatStoreState(deps.catalogue, bundle)
-  return results.every(Boolean) || outcome.reports.some((report, at) => results[at] && writesFor(report, storing))
+  return results.every(Boolean) || outcome.reports.some((report, at) => results[at] && hasWrite(policy, report, 'commitsState'))
 }
 
 /** Asks a run’s operators to sign its outcome, which proves its state and delivers nothing. */
-async function prove({ nodes, clock, recover }: RuntimeDeps, sender: Sender, { bundle, agreement, outcome, ...request }: ReplayedProposal) {
+async function prove(
+  { nodes, clock, recover }: RuntimeDeps,
+  sender: Sender,
+  { bundle, agreement, outcome, policy: _, ...request }: ReplayedProposal,
+) {
   const responses = await askOperators(clock, request.prepared.committee.members, async (worker) => {
     const [signed] = await nodes.attestOutcome({ ...sender, ...request, draw: null, secrets: [], faults: null, worker }, agreement)
     if (!signed || recover(outcome.outcomeDigest, signed.signature) !== worker.address) throw new Error('It signed another outcome.')

@@ -4,6 +4,7 @@ import type { Agreement } from '../../protocol/agree/agreement'
 import { evaluateTail, type TailResult } from '../../protocol/attest/evaluate-tail'
 import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import { operatorCards } from '../../protocol/committee/committee'
+import type { DeliveryPolicy } from '../../protocol/delivery/policy'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { observationHash } from '../../protocol/observe/witness'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
@@ -11,6 +12,7 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { RuntimeDeps } from '../deps'
 import { basisOf } from '../runs/basis'
+import { policyOfVersion, supportOf } from '../runs/policy'
 import { resolveTargets } from '../runs/targets'
 import { isOwnersAct, isSameState } from './verify-recalled'
 
@@ -19,6 +21,8 @@ export interface ReplayedProposal extends Pick<MemberTask, 'run' | 'signedAct' |
   bundle: Bundle
   agreement: Agreement
   outcome: TailResult
+  /** Nodes do not keep `pendingWrites`, so this is the stricter policy of older nodes. */
+  policy: DeliveryPolicy
 }
 
 /**
@@ -68,5 +72,15 @@ export async function replayProposal(
     ...(queue && { queue }),
     ...{ targets, stateVersion: state.version, note: '', ...(Object.keys(accounts).length > 0 && { accounts }) },
   }
-  return { run, signedAct, bundleText, prepared, state, bundle, agreement, outcome }
+  return {
+    run,
+    signedAct,
+    bundleText,
+    prepared,
+    state,
+    bundle,
+    agreement,
+    outcome,
+    policy: policyOfVersion(catalogue, { bundle, terms }, supportOf(prepared)),
+  }
 }

@@ -6,7 +6,8 @@ import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, type LoadedVersion, loadVersion } from '../runs/load'
-import { isStateful, locateState, writerOf } from '../runs/state'
+import { policyOfVersion } from '../runs/policy'
+import { locateState, writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
 import { compareStates, isSameState, termsNonceOfState } from './verify-recalled'
 
@@ -58,7 +59,7 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
 /** Returns the stored state from which the next run would start, or null if that is empty. */
 async function loadStartingState(deps: RuntimeDeps, loaded: LoadedVersion): Promise<StateProof | null> {
   const { id } = loaded.deployment
-  if (!isStateful(deps.catalogue, loaded.bundle)) return null
+  if (policyOfVersion(deps.catalogue, loaded).state === 'none') return null
   const newest = await deps.store.state(id)
   const location = locateState(loaded, newest, await writerOf(deps, id, newest))
   return location.stateVersion === 0 ? null : stateProof(deps, id, location)

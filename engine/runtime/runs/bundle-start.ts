@@ -1,9 +1,9 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import { deliveryPolicyOf } from '../../protocol/delivery/policy'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { type BundleRequests, bundleRequests } from '../../protocol/schedule/contention'
-import { runsSequentially, type Trigger, triggerOf } from '../../protocol/schedule/due'
-import { takesTurns } from '../../protocol/schedule/queue'
+import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -11,7 +11,7 @@ import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 
 /** The properties of a bundle that are needed to start its runs. */
 export interface BundleStart {
-  /** Whether the bundle’s runs must not overlap. */
+  /** Whether a run can start only once the previous one has ended or been released. */
   exclusive: boolean
   /** How its messages are queued. */
   queue: 'ordered' | 'concurrent'
@@ -32,10 +32,11 @@ export function readBundleStart(bundleText: string, bundleId: string, catalogue:
   const waits = content.plan.steps.map(
     ({ brick, version, config }) => findBrick(catalogue, brick, version)?.effect?.answer?.withinMs(config) ?? 0,
   )
+  const policy = deliveryPolicyOf({ content, isQueued: true }, catalogue)
   return {
     answerMs: Math.max(0, ...waits),
-    exclusive: runsSequentially(content, catalogue),
-    queue: takesTurns(content, catalogue) ? 'ordered' : 'concurrent',
+    exclusive: policy.state !== 'none',
+    queue: policy.queue === 'ordered' ? 'ordered' : 'concurrent',
     requests: bundleRequests(content, catalogue),
     triggerFor: (deployment, terms = {}) =>
       triggerOf({ plan }, catalogue, deployment, requestContractOf({ settlements }, terms, deployment)),

@@ -2,7 +2,6 @@ import type { Hex } from 'viem'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
-import { writesFor } from '../../protocol/attest/group-writes'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RunEnd } from '../../protocol/record/statuses'
@@ -12,12 +11,13 @@ import type { RuntimeDeps } from '../deps'
 import { advanceRun } from './advance'
 import { blockedFeedsAfter } from './blocked-feeds'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
+import { loadEndFacts, type SignedRun } from './end-facts'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
-import { itemsOfEnd, itemsOfLastWrite, itemsOfReports } from './open-items'
-import { usesOutbox } from './outbox'
+import { openItemsOf } from './open-items'
 import { cacheSizeOf, outcomeOf } from './outcome'
+import { hasWrite, policyOfRun, ruleOf } from './policy'
 import { failureOf, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
-import { reservesState, statesOf, withoutLateState, writesThatStoreState } from './state'
+import { loadStateUse, statesOf, withoutLateState } from './state'
 import { whyExpired } from './why-expired'
 
 /** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
@@ -50,6 +50,7 @@ export async function endRun(
   end: RunEnd,
   why: RecordedEnd,
   change: Partial<RunChange> = {},
+  signed?: SignedRun,
 ): Promise<boolean> {
   const note = run.prepared?.note ?? (run.status === 'due' ? run.reason : '')
   const reason = joinSentences([why.reason, note])
@@ -60,7 +61,8 @@ export async function endRun(
     to: end,
     reason,
     endedMs,
-    ...(await itemsOfEnd(deps, run, end, { ...why, reason })),
+    // The next run replaces a scheduled one that signed nothing. Such a run must also end if its bundle cannot be read.
+    ...((signed || run.turn !== null) && openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed))),
     ...change,
     events: [...(change.events ?? []), { type: 'run.ended', data: { ...why, end, reason } }],
   })
@@ -74,18 +76,18 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
   if (!loaded || !isPrepared(loaded)) return true
   const { run } = loaded
   const outcome = await outcomeOf(deps, loaded)
-  if (outcome.reports.length === 0) return finishEffects(deps, loaded, outcome)
+  if (outcome.reports.length === 0) return finishEffects(deps, { loaded, outcome, slots: [], why: outcome }, outcome)
   const slots = await loadSlotResults(deps, id, outcome.reports)
   if (slots.some(({ state }) => state === 'unsent' || state === 'pending')) return false
   const delivered = slots.filter(({ state }) => state === 'delivered')
   const stored = await withoutLateState(deps, loaded, outcome)
   const blockedFeeds = blockedFeedsAfter(loaded.bundle, outcome, slots)
   if (delivered.length === slots.length) {
-    const items = await itemsOfReports(deps, loaded, outcome, slots)
-    return finishEffects(deps, loaded, { ...outcome, ...stored, ...settledReason(outcome, delivered), blockedFeeds }, items)
+    const result = { ...outcome, ...stored, ...settledReason(outcome, delivered), blockedFeeds }
+    return finishEffects(deps, { loaded, outcome, slots, why: outcome }, result)
   }
-  const storing = writesThatStoreState(deps.catalogue, loaded.bundle)
-  const states = delivered.some(({ report }) => writesFor(report, storing)) ? statesOf(stored, run.prepared) : {}
+  const policy = policyOfRun(deps.catalogue, loaded)
+  const states = delivered.some(({ report }) => hasWrite(policy, report, 'commitsState')) ? statesOf(stored, run.prepared) : {}
   const why = { ...undeliveredReason(run, slots), ...(blockedFeeds && { blockedFeeds }) }
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', why, states)
   return true
@@ -102,13 +104,15 @@ export async function endUndelivered(
   const outcome = await outcomeOf(deps, loaded)
   const nowMs = deps.clock.nowMs()
   const untilMs = Math.max(...outcome.reports.map(({ report }) => Number(report.validUntil)))
-  const isReserved = nowMs < untilMs && !usesOutbox(deps.catalogue, loaded) && (await reservesState(deps, loaded, outcome))
+  const { stateStoredAt } = ruleOf(policyOfRun(deps.catalogue, loaded), outcome.reports)
+  const isAwaited = nowMs < untilMs && stateStoredAt !== 'signed' && !loaded.run.isReleased
+  const isReserved = isAwaited && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
   const waiting = isReserved ? `Later runs wait until the call is delivered, or expires at ${new Date(untilMs).toISOString()}.` : ''
-  const items = await itemsOfReports(deps, loaded, outcome, await loadSlotResults(deps, loaded.run.id, outcome.reports), why)
-  // The outbox has stored the state already, unless an earlier release attested the run.
-  const states = usesOutbox(deps.catalogue, loaded) ? statesOf(outcome, loaded.run.prepared) : {}
+  const slots = await loadSlotResults(deps, loaded.run.id, outcome.reports)
+  // Such a state is stored already, unless an earlier release attested the run.
+  const states = stateStoredAt === 'signed' ? statesOf(outcome, loaded.run.prepared) : {}
   const reason = joinSentences([why.reason, waiting])
-  await endRun(deps, loaded.run, end, { ...why, reason }, { ...items, ...states, ...change, wakeMs: nowMs })
+  await endRun(deps, loaded.run, end, { ...why, reason }, { ...states, ...change, wakeMs: nowMs }, { loaded, outcome, slots, why })
 }
 
 const sentRuns = createLruCachePerDeps<PreparedRun>(1_000)
@@ -134,15 +138,14 @@ export async function finishSingleReport(deps: RuntimeDeps, settlement: Settleme
   const [report, ...others] = outcome.reports
   if (!report || others.length > 0 || outcome.code !== undefined || dueEffects(loaded.bundle, outcome.traces).length > 0) return false
   const slots = [{ report, settlement, state: 'delivered' }] as const
-  return endRun(deps, loaded.run, 'settled', settledReason(outcome, slots), {
-    ...statesOf(firstAttempt ? outcome : await withoutLateState(deps, loaded, outcome), loaded.run.prepared),
-    ...(await itemsOfReports(deps, loaded, outcome, slots)),
-    ...change,
-  })
+  const states = statesOf(firstAttempt ? outcome : await withoutLateState(deps, loaded, outcome), loaded.run.prepared)
+  const why = settledReason(outcome, slots)
+  return endRun(deps, loaded.run, 'settled', why, { ...states, ...change }, { loaded, outcome, slots, why })
 }
 
 /** Ends a run that has no undelivered report, as its effects decide. While one is pending, the run stays `settling` and false is returned. */
-async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: TailResult, items: Partial<RunChange> = {}): Promise<boolean> {
+async function finishEffects(deps: RuntimeDeps, signed: SignedRun, outcome: TailResult): Promise<boolean> {
+  const { loaded } = signed
   const { run, bundle } = loaded
   const verdict = verdictOf(deps, loaded, outcome, dueEffects(bundle, outcome.traces).length > 0 ? await deps.store.effects(run.id) : [])
   if (verdict.kind === 'sending') return false
@@ -152,7 +155,7 @@ async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: Tail
     await advanceRun(deps, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...statesToStore(run, outcome) })
     return false
   }
-  await endByVerdict(deps, loaded, outcome, verdict, { ...items, unlessEffectPending: true })
+  await endByVerdict(deps, signed, outcome, verdict, { unlessEffectPending: true })
   return true
 }
 
@@ -162,13 +165,13 @@ async function finishEffects(deps: RuntimeDeps, loaded: LoadedRun, outcome: Tail
  */
 export async function finishByEffects(
   deps: RuntimeDeps,
-  loaded: LoadedRun,
+  loaded: PreparedRun,
   outcome: TailResult,
   effects: JudgedEffects,
   change: Pick<RunChange, 'effects' | 'events'>,
 ): Promise<boolean> {
   const verdict = verdictOf(deps, loaded, outcome, effects)
-  return 'end' in verdict && endByVerdict(deps, loaded, outcome, verdict, change)
+  return 'end' in verdict && endByVerdict(deps, { loaded, outcome, slots: [], why: outcome }, outcome, verdict, change)
 }
 
 type JudgedEffects = Parameters<typeof judgeEffects>[1]
@@ -187,12 +190,12 @@ const statesToStore = (run: RunRecord, outcome: TailResult) => (run.retryingSinc
 
 async function endByVerdict(
   deps: RuntimeDeps,
-  loaded: LoadedRun,
+  signed: SignedRun,
   outcome: TailResult,
   verdict: Extract<EffectsVerdict, { end: RunEnd }>,
   change: Partial<RunChange>,
 ): Promise<boolean> {
-  const { run } = loaded
+  const { run } = signed.loaded
   const reason = joinSentences(verdict.details)
   const { code, blockedFeeds } = outcome
   const why =
@@ -200,8 +203,7 @@ async function endByVerdict(
       ? { reason, code: verdict.code, remedy: verdict.remedy, ...(blockedFeeds && verdict.code === code && { blockedFeeds }) }
       : { reason }
   const states = verdict.kind === 'done' || verdict.storesState ? statesToStore(run, outcome) : {}
-  const items = verdict.kind === 'failed' ? await itemsOfLastWrite(deps, loaded, outcome, why, verdict.storesState) : {}
-  return endRun(deps, run, verdict.end, why, { ...change, ...states, ...items })
+  return endRun(deps, run, verdict.end, why, { ...change, ...states }, signed)
 }
 
 /** Returns the end reason of a run whose reports were all delivered. It has a code if a feed of a group rejected its value. */

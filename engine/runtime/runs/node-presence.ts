@@ -1,5 +1,6 @@
+import type { NodeSupport } from '../../protocol/delivery/policy'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
-import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
+import { nodeSupportOf } from '../../protocol/deploy/node-features'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
 import type { RuntimeDeps } from '../deps'
@@ -9,20 +10,26 @@ type Deps = Pick<RuntimeDeps, 'store' | 'clock'>
 interface NodeStatus {
   /** Whether a quorum of the nodes is connected. */
   hasQuorum: boolean
-  /** Whether a quorum supports queues. It is `offline` if one does, but the connected nodes only form a quorum with older ones. */
-  queues: 'supported' | 'offline' | 'unsupported'
+  /** What a quorum of all nodes supports. */
+  installed: NodeSupport
+  /** What a run can rely on now. It is less than `installed` while the connected nodes only form a quorum with older ones. */
+  available: NodeSupport
 }
 
-/** Checks which of a committee’s nodes are connected, and which support queues. */
+/** Checks which of a committee’s nodes are connected, and what they support. */
 export async function checkNodes({ store, clock }: Deps, terms: DeploymentTerms): Promise<NodeStatus> {
   const nodes = await Promise.all((operatorsOf(terms) ?? []).map(({ address }) => store.operator(address)))
   const online = nodes.filter((node) => node?.seenMs && clock.nowMs() - node.seenMs <= OFFLINE_AFTER_MS)
   const { q } = quorumOfTerms(terms)
-  const hasQueues = (some: typeof nodes) => some.filter((node) => node?.about?.features?.includes(QUEUES_FEATURE)).length >= q
+  const supportOf = (some: typeof nodes) =>
+    nodeSupportOf(
+      some.map((node) => node?.about),
+      q,
+    )
   const hasQuorum = online.length >= q
-  return { hasQuorum, queues: !hasQueues(nodes) ? 'unsupported' : hasQuorum && !hasQueues(online) ? 'offline' : 'supported' }
+  return { hasQuorum, installed: supportOf(nodes), available: supportOf(hasQuorum ? online : nodes) }
 }
 
-/** Whether a quorum of a committee accepts a message that has waited, does not wait for the previous call, and can sign a call again. */
-export const supportsQueues = async (deps: Deps, terms: DeploymentTerms): Promise<boolean> =>
-  !operatorsOf(terms) || (await checkNodes(deps, terms)).queues === 'supported'
+/** Returns the delivery rules that a committee can follow now. */
+export const availableSupport = async (deps: Deps, terms: DeploymentTerms): Promise<NodeSupport> =>
+  operatorsOf(terms) ? (await checkNodes(deps, terms)).available : 'current'

@@ -1,9 +1,9 @@
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { RetryInput } from '../../protocol/attest/retry'
 import type { RuntimeDeps } from '../deps'
-import { latestValueVersion } from './latest-value'
+import { originOfCall } from './call-origin'
 import { loadVersion } from './load'
-import { isStateful, tracksWritesOnly } from './state'
+import { policyOfVersion } from './policy'
 
 /** Why a call must not be signed again. A superseded call leaves no open item. */
 interface RetryConflict {
@@ -20,11 +20,11 @@ export async function findRetryConflict(
   const { store, catalogue } = deps
   const old = await store.run(report.run)
   if (!old) return undefined
-  const madeBy = await latestValueVersion(deps, old, report.slot)
-  if (madeBy !== null && (await store.hasNewerAttestation(old, report.slot)))
-    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: madeBy === version }
-  const { bundle } = await loadVersion(deps, old.deploymentId, version)
-  if (familyOf(chain) !== 'substrate' || !isStateful(catalogue, bundle) || tracksWritesOnly(catalogue, bundle)) return undefined
+  const origin = await originOfCall(deps, old, report.slot)
+  if (origin.isLatestValue && (await store.hasNewerAttestation(old, report.slot)))
+    return { reason: 'A later run has signed this call with a newer value.', isSuperseded: origin.version === version }
+  const { state } = policyOfVersion(catalogue, await loadVersion(deps, old.deploymentId, version))
+  if (familyOf(chain) !== 'substrate' || state === 'none' || state === 'last_write') return undefined
   // A Substrate chain records only its last run. After a retry, members would take the undelivered run for delivered, and refuse every run.
   const { run: writer } = await store.state(old.deploymentId)
   const undelivered = await store.lastUndeliveredRun(old.deploymentId, writer)

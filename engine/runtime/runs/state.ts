@@ -1,18 +1,16 @@
 import type { Hex } from 'viem'
 import { canonicalJson } from '../../../bricks/kit'
 import type { Store } from '../../adapters/prisma/store'
-import type { Prepared, RunChange, SignedDelivery, StateSnapshot } from '../../interfaces'
+import type { Prepared, RunChange, StateSnapshot } from '../../interfaces'
 import { OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
-import { writeTrackersOf } from '../../protocol/attest/write-trackers'
+import type { DeliveryPolicy } from '../../protocol/delivery/policy'
 import { operatorsOf } from '../../protocol/deploy/terms'
-import { cachePerPlan } from '../../protocol/evaluate/per-plan'
 import { anyJson } from '../../protocol/observe/storable'
-import type { Bundle } from '../../workflow/bundle/bundle'
-import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
-import { deliveryOf } from './delivered'
 import { type LoadedVersion, loadVersion, type PreparedRun } from './load'
-import { usesOutbox } from './outbox'
+import { hasWrite, policyOfRun, ruleOf } from './policy'
+
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
 
 /** Locates a run’s state: the version that members sign, and the offset to add to get the version of its database row. */
 export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
@@ -20,85 +18,53 @@ export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
 /** The fields of a state’s proof that only a drawn committee needs. */
 export const NO_DRAW = { epoch: 0, randomness: '0x', epochBlock: '0', draw: null } as const
 
-const statefulBricksOf = cachePerPlan((steps, catalogue) =>
-  steps.flatMap(({ brick, version }) => findBrick(catalogue, brick, version) ?? []).filter(({ stateful }) => stateful),
-)
-
-const statefulBricks = (catalogue: Catalogue, { content }: Bundle) => statefulBricksOf(content.plan.steps, catalogue)
-
-/** Whether a workflow remembers anything between runs. */
-export const isStateful = (catalogue: Catalogue, bundle: Bundle): boolean => statefulBricks(catalogue, bundle).length > 0
-
-/** Whether a workflow’s state only records what it last wrote, as that of Deviation and Jump limit does. */
-export const tracksWritesOnly = (catalogue: Catalogue, bundle: Bundle): boolean =>
-  statefulBricks(catalogue, bundle).every(({ state }) => state?.reads === 'settled')
-
 /**
- * Returns the writes whose delivery to one target makes a run store its state, even if its other reports fail. Usually that is every write,
- * because a counter that ran twice would repeat its action on the other targets. Deviation’s state is dropped instead, so that the next
- * run writes again, unless a Jump limit needs the delivered value as its reference.
+ * What a run does with the state that it started from.
+ * - `reusable`: another run from that state would repeat nothing, because the state is unchanged or only tracks writes.
+ * - `consumed`: another run from it would count or write the same thing again.
+ * - `reserved`: it would repeat a write that must happen at most once, so it must wait until that write has expired.
  */
-export function writesThatStoreState(catalogue: Catalogue, bundle: Bundle): string[] {
-  const writes = bundle.content.settlements.map(({ node }) => node)
-  if (!tracksWritesOnly(catalogue, bundle)) return writes
-  const tracked = writeTrackersOf(bundle.content.plan.steps, catalogue).flatMap(({ outputs }) => outputs)
-  return writes.filter((node) => tracked.includes(node))
+type StateUse = 'reusable' | 'consumed' | 'reserved'
+
+/** Applies a delivery policy to the outcome of a run that started from the state `from`. */
+export function stateUseOf(policy: DeliveryPolicy, { state, reports }: Outcome, from: Pick<StateSnapshot, 'values'>): StateUse {
+  const isConsumed = policy.state === 'guard' || (policy.state === 'history' && canonicalJson(state) !== canonicalJson(from.values))
+  if (!isConsumed) return 'reusable'
+  return reports.some((report) => hasWrite(policy, report, 'isAtMostOnce')) ? 'reserved' : 'consumed'
 }
 
-/** Whether a workflow has a brick such as Perform once. */
-export const preventsRepeats = (catalogue: Catalogue, bundle: Bundle): boolean =>
-  statefulBricks(catalogue, bundle).some((brick) => brick.state?.preventsRepeats)
+/** Does the same for a stored run. */
+export async function loadStateUse({ store, catalogue }: Deps, loaded: PreparedRun, outcome: Outcome): Promise<StateUse> {
+  const { deploymentId, prepared } = loaded.run
+  const policy = policyOfRun(catalogue, loaded)
+  return stateUseOf(policy, outcome, policy.state === 'history' ? await loadState(store, deploymentId, prepared) : { values: {} })
+}
 
-/** Whether a workflow has a brick such as Only once, after whose write no other may follow. */
-const writesOnce = (catalogue: Catalogue, bundle: Bundle): boolean =>
-  statefulBricks(catalogue, bundle).some((brick) => brick.state?.writesOnce)
-
-/** Whether later runs must treat a report as a call. A feed write cannot be repeated to any effect, unless it must be the only one. */
-export const countsAsCall = (catalogue: Catalogue, bundle: Bundle, { isFeed }: Pick<SignedDelivery, 'isFeed'>): boolean =>
-  !isFeed || writesOnce(catalogue, bundle)
-
-/** Whether another run from the state `from` could repeat what this outcome does. It cannot if the state is unchanged or only tracks writes. */
-export const consumesState = (catalogue: Catalogue, bundle: Bundle, { state }: Outcome, from: Pick<StateSnapshot, 'values'>): boolean =>
-  preventsRepeats(catalogue, bundle) || (!tracksWritesOnly(catalogue, bundle) && canonicalJson(state) !== canonicalJson(from.values))
-
-/** Whether a run signed a call that another run from the same state could repeat. */
-export async function reservesState(
-  { store, catalogue }: Pick<RuntimeDeps, 'store' | 'catalogue'>,
-  { run, bundle }: PreparedRun,
-  outcome: Outcome,
-): Promise<boolean> {
-  const hasCall = outcome.reports.some((report) => countsAsCall(catalogue, bundle, deliveryOf(report, run.prepared)))
-  if (!hasCall || tracksWritesOnly(catalogue, bundle)) return false
-  return consumesState(catalogue, bundle, outcome, await loadState(store, run.deploymentId, run.prepared))
+/** Whether a later run may start from the same state as this one, so that either of them may store the next state. */
+async function competesForNextState(deps: Deps, loaded: PreparedRun, outcome: Outcome): Promise<boolean> {
+  const policy = policyOfRun(deps.catalogue, loaded)
+  if (policy.state === 'last_write' || loaded.run.isReleased || ruleOf(policy, outcome.reports).stateStoredAt === 'signed') return false
+  return (await loadStateUse(deps, loaded, outcome)) !== 'reserved'
 }
 
 /**
  * Removes the state from the outcome of a run that was delivered after it had ended, if later runs did not wait for it. Storing it would take
  * the version that a later run’s state needs.
  */
-export async function withoutLateState(
-  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
-  loaded: PreparedRun,
-  outcome: Outcome,
-): Promise<Outcome> {
-  const { store, catalogue } = deps
-  const { run, bundle } = loaded
-  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, bundle) || (await reservesState(deps, loaded, outcome))) return outcome
+export async function withoutLateState(deps: Deps, loaded: PreparedRun, outcome: Outcome): Promise<Outcome> {
+  const { store } = deps
+  const { run } = loaded
+  if (!(await competesForNextState(deps, loaded, outcome))) return outcome
   if (!(await store.events(run.id, 0)).some(({ type }) => type === 'run.ended')) return outcome
   // Until a later run has started from the old state, members accept only the new one.
-  const isChanged = consumesState(catalogue, bundle, outcome, await loadState(store, run.deploymentId, run.prepared))
+  const isChanged = (await loadStateUse(deps, loaded, outcome)) === 'consumed'
   return isChanged && !(await store.hasNewerAttestation(run, OUTCOME_SLOT)) ? outcome : { ...outcome, state: {} }
 }
 
 /** Whether a later run is in progress that did not wait for this one, so that it is not yet known which of them stores the next state. */
-export async function isNextStateUndecided(
-  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
-  loaded: PreparedRun,
-  outcome: Outcome,
-): Promise<boolean> {
-  const { store, catalogue } = deps
-  if (usesOutbox(catalogue, loaded) || tracksWritesOnly(catalogue, loaded.bundle) || (await reservesState(deps, loaded, outcome)))
-    return false
+export async function isNextStateUndecided(deps: Deps, loaded: PreparedRun, outcome: Outcome): Promise<boolean> {
+  const { store } = deps
+  if (!(await competesForNextState(deps, loaded, outcome))) return false
   return (await store.hasNewerRunInProgress(loaded.run)) && !(await store.hasNewerAttestation(loaded.run, OUTCOME_SLOT))
 }
 

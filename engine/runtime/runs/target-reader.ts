@@ -9,13 +9,18 @@ import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
 import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef } from './evm-delivery'
 
-/** Returns a feed’s value in one block, or null if it has none. */
-export type ReadFeed = (target: ResolvedTarget, decimals: number) => Promise<SettledRead>
+/** Reads the feeds of one chain. */
+export interface FeedReader {
+  /** Returns a feed’s value, or null if it has none. */
+  value(target: ResolvedTarget, decimals: number): Promise<SettledRead>
+  /** Returns when a feed’s value was observed, which orders its writes, or 0 if it has none. */
+  observedAtMs(target: ResolvedTarget): Promise<number>
+}
 
 /** The read-only part of a `Destination`, which committee members use too. It reads what has been written to one chain. */
 export interface TargetReader {
-  /** Finds the newest final block at or before `timeMs`, and returns a function that reads feeds in it. */
-  feedsAt(timeMs: number): Promise<ReadFeed>
+  /** Reads feeds in the latest block, or in the newest final block at or before `finalAtMs`, whose state a full node may have pruned. */
+  feeds(finalAtMs?: number): Promise<FeedReader>
   /** Whether a report has reached its receiver as of the latest block. */
   isDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
   /** Whether a report has reached its receiver in a final block. */
@@ -40,15 +45,27 @@ export function targetReaderOf(
 }
 
 const evmReader = (chain: Chain): TargetReader => ({
-  async feedsAt(timeMs) {
-    const block = await chain.finalAt(timeMs)
-    const data = encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' })
-    return async ({ receiver }, decimals) => {
+  async feeds(finalAtMs) {
+    const block = finalAtMs === undefined ? undefined : await chain.finalAt(finalAtMs)
+    async function readRound(to: Hex) {
+      const call = { abi: phatFeedAbi, functionName: 'latestRoundData' } as const
       // `latestRoundData` reverts on a feed that has no round yet.
-      const result = await chain.call({ to: receiver, data }, block).catch(nullIfReverted)
-      if (result === null) return null
-      const [, answer, , updatedAtS] = decodeFunctionResult({ abi: phatFeedAbi, functionName: 'latestRoundData', data: result })
-      return { amount: writeDecimal({ coefficient: answer, scale: decimals }), updatedAtMs: Number(updatedAtS) * 1000 }
+      const data = await chain.call({ to, data: encodeFunctionData(call) }, block).catch(nullIfReverted)
+      if (data === null) return null
+      const [, answer, startedAtS, updatedAtS] = decodeFunctionResult({ ...call, data })
+      return { answer, startedAtMs: Number(startedAtS) * 1000, updatedAtMs: Number(updatedAtS) * 1000 }
+    }
+    return {
+      async value({ receiver }, decimals) {
+        const round = await readRound(receiver)
+        return round && { amount: writeDecimal({ coefficient: round.answer, scale: decimals }), updatedAtMs: round.updatedAtMs }
+      },
+      async observedAtMs({ anchor, receiver }) {
+        // A first-generation feed shows that time only in seconds.
+        if (anchor !== ANCHOR_ADDRESS) return (await readRound(receiver))?.startedAtMs ?? 0
+        const data = encodeFunctionData({ abi: feedAbi, functionName: 'latestObservedAtMs' })
+        return Number(await chain.call({ to: receiver, data }, block).catch(nullIfReverted))
+      },
     }
   },
   isDelivered: (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery),
@@ -80,14 +97,15 @@ function substrateReader(chain: SubstrateChain): TargetReader {
   }
 
   return {
-    async feedsAt(timeMs) {
-      const { hash } = await chain.finalAt(timeMs)
-      return async ({ anchor, receiver }) => {
+    async feeds(finalAtMs) {
+      const { hash } = await (finalAtMs === undefined ? chain.head() : chain.finalAt(finalAtMs))
+      const read = async ({ anchor, receiver }: ResolvedTarget) => {
         // The coordinator names the collection, and could name one of its own.
         if ((await readCollectionOwner(chain, parseReceiver(receiver).collection, hash)) !== anchor) return null
         const value = await readFeedValue(chain, receiver, hash)
         return value && { amount: writeDecimal({ coefficient: value.answer, scale: value.decimals }), updatedAtMs: value.observedAtMs }
       }
+      return { value: read, observedAtMs: async (target) => (await read(target))?.updatedAtMs ?? 0 }
     },
     isDelivered: async ({ run }, delivery) => (await markAt(delivery, (await chain.head()).hash))?.run === run,
     isDeliveryFinal: async ({ run }, delivery) => (await markAt(delivery, (await chain.final()).hash))?.run === run,

@@ -5,13 +5,14 @@ import { withDecimalStrings } from '../../protocol/attest/families'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { type AccountState, readAccountState, readCollectionOwner, readProxies } from '../../protocol/polkadot/account-state'
 import { multisigAccount } from '../../protocol/polkadot/accounts'
-import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
+import { isAfterMark } from '../../protocol/polkadot/feed-value'
 import { deliveryCallEndMs, PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
 import { holdersOf } from '../../protocol/polkadot/proxies'
 import type { AccountCommittee, ProposalPlan } from '../../protocol/polkadot/records'
 import type { DeploymentAccount, Intent } from '../../protocol/polkadot/request'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion } from '../runs/load'
 import { collectAcceptances } from '../signer-sets/operator-sets'
+import { givesWay, isCall } from './backlog'
 import { checkCalls } from './check-calls'
 import { committeeOfRun, currentCommittee, findHolder, foundersOf, keysOf, type NextCommittee } from './committees'
 import { planLastBlock } from './plan-last-block'
@@ -24,8 +25,6 @@ import type { ChainView } from './view'
  */
 const EARLIER_RUN_WAIT_MS = 30_000
 
-/** The validity that a run must have left to be sent while a later one waits. */
-const MIN_VALIDITY_LEFT_MS = 30_000
 /** How long after its expiry a run waits for the cancellation of its approvals. */
 const CANCEL_WAIT_MS = 300_000
 /**
@@ -163,10 +162,7 @@ async function planDelivery(
   }
   const nowMs = deps.clock.nowMs()
   if (nowMs > first.validUntilMs) return void ((await mayStillExecute(view, first)) || (await abandon(deps, rows)))
-  // When runs come faster than finality, the oldest is always about to expire. Without this rule, none would ever settle.
-  const minLeftMs = Math.max(MIN_VALIDITY_LEFT_MS, rows.some(isCall) ? 0 : (first.validUntilMs - observedAtMs) / 2)
-  if (first.status === 'signed' && waiting.length > rows.length && first.validUntilMs - nowMs < minLeftMs)
-    return void (await abandon(deps, rows, DROPPED_FOR_BACKLOG))
+  if (givesWay(first, waiting, nowMs)) return void (await abandon(deps, rows, DROPPED_FOR_BACKLOG))
   if (nowMs < observedAtMs + EARLIER_RUN_WAIT_MS && (await deps.store.hasUnqueuedRun(record, first.run, observedAtMs))) return undefined
 
   const loaded = await loadRun(deps, first.run, ['settling'])
@@ -197,8 +193,6 @@ async function planDelivery(
   const intent = { kind: 'deliver', account, counter: state.counter, lastBlock, reports } as const
   return { ...planOf(view, intent, committee, loaded.version.n), expiresMs: first.validUntilMs }
 }
-
-const isCall = ({ receiver }: SettlementRecord): boolean => parseReceiver(receiver).key === undefined
 
 /** A member can complete an expired run’s approvals until their cancellation is final, so the run’s outcome is open until then. */
 async function mayStillExecute({ deps, final }: ChainView, { chain, run, validUntilMs }: SettlementRecord): Promise<boolean> {

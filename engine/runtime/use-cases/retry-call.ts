@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord } from '../../interfaces'
-import { explainUntrustedSigners, signersOfRetried } from '../../protocol/attest/check-retry'
+import { explainUntrustedSigners, signersOfReport } from '../../protocol/attest/check-retry'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
@@ -12,10 +12,10 @@ import { stoppedByAdmin } from '../runs/admin-stop'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
 import { isLost } from '../runs/lost-call'
 import { newRun } from '../runs/new-run'
-import { supportsQueues } from '../runs/node-presence'
+import { availableSupport } from '../runs/node-presence'
 import { outcomeOf } from '../runs/outcome'
+import { policyOfVersion } from '../runs/policy'
 import { findRetryConflict } from '../runs/retry-conflict'
-import { preventsRepeats } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
@@ -90,13 +90,13 @@ async function retryInputOf(deps: ActDeps, old: PreparedRun, slot: number): Prom
 async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: LoadedVersion, old: PreparedRun, input: RetryInput) {
   const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, {}, old.run.prepared.accounts)
   requireRetryTarget(bundle, targets, input)
-  if (preventsRepeats(deps.catalogue, bundle))
+  if (policyOfVersion(deps.catalogue, { bundle, terms }).state === 'guard')
     throw refused('The newest version has Perform once, which makes the call itself if it is due.', 'Dismiss the item.')
   if (operatorsOf(terms) && !operatorsOf(old.terms))
     throw refused('Simulated workers signed the call, and operators cannot verify their signatures.', BY_HAND)
-  const distrust = explainUntrustedSigners(input, signersOfRetried(input, deps.recover), { ...deployment, terms })
+  const distrust = explainUntrustedSigners(input, signersOfReport(input, deps.recover), { ...deployment, terms })
   if (distrust) throw refused(distrust, BY_HAND)
-  if (!(await supportsQueues(deps, terms)))
+  if ((await availableSupport(deps, terms)) === 'earlier')
     throw refused('Too few of the operators’ nodes can sign a call again.', 'Ask the operators to upgrade Phat Bricks.')
 }
 

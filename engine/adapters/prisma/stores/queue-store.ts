@@ -8,11 +8,11 @@ import { createRunIn } from './run-store'
 
 type RunPlace = Pick<RunRecord, 'deploymentId' | 'number'>
 
-/** Answers what a queued run must know about the runs before it. */
+/** Answers what a run must know about the runs before it. */
 export interface QueueStore {
   /** Gives the turn to the first waiting run of each deployment that has no active one. Claiming runs does this by itself. */
   advanceQueues(nowMs: number): Promise<void>
-  /** Whether an earlier scheduled or manual run has not ended, and may still store its state. */
+  /** Whether an earlier scheduled or manual run has neither ended nor been released, and may still store its state. */
   hasUnqueuedRunBefore(run: RunPlace): Promise<boolean>
   /** Counts a deployment’s transactions on these chains that are not mined, and returns when the first was signed. */
   unminedSettlements(deployment: Hex, chains: readonly string[]): Promise<{ count: number; sinceMs: number | null }>
@@ -22,6 +22,8 @@ export interface QueueStore {
   newestSentBlock(deployment: Hex): Promise<number | null>
   /** Returns the newest queued run that has signed a report for a workflow with a feed and is not final, with its `sentMs`. */
   lastPendingWrite(deployment: Hex): Promise<{ run: Hex; sentMs: number } | null>
+  /** Returns the settling runs with a report that is not mined, or was mined since `sinceMs`. The run with the newest values comes first. */
+  runsWithRecentWrites(deployment: Hex, sinceMs: number, limit: number): Promise<Hex[]>
   /** Returns the runs of versions before `version` that have not ended, still follow a report, or have ended since `sinceMs`. */
   unconcludedRuns(deployment: Hex, version: number, sinceMs: number): Promise<Hex[]>
   /** Returns whether an item may be signed again and how it was closed, or null if the run has no item for that slot. */
@@ -39,7 +41,7 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
   },
   async hasUnqueuedRunBefore({ deploymentId, number }) {
     const text = `select 1 from run where deployment_id = $1 and ended_ms is null and retrying_since_ms is null and turn is null
-      and number + 0 < $2 limit 1`
+      and not released and number + 0 < $2 limit 1`
     return (await sql.ask('unqueued_run', text, [deploymentId, number])).length > 0
   },
   async unminedSettlements(deployment, chains) {
@@ -78,6 +80,16 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
       [deployment],
     )
     return row ? { run: toHex(row.id), sentMs: Number(row.sentMs) } : null
+  },
+  async runsWithRecentWrites(deployment, sinceMs, limit) {
+    const rows = await sql.ask<{ id: string }>(
+      'runs_with_recent_writes',
+      `select id from run r where deployment_id = $1 and status = 'settling' and retrying_since_ms is null and (wake_ms is not null
+         or (select bool_or(s.status not in ('included', 'final') or s.updated_ms >= $2) from settlement s where s.run_id = r.id))
+       order by coalesce(report_ms, created_ms) desc, number desc limit $3`,
+      [deployment, sinceMs, limit],
+    )
+    return rows.map(({ id }) => toHex(id))
   },
   async unconcludedRuns(deployment, version, sinceMs) {
     const rows = await sql.ask<{ id: string }>(

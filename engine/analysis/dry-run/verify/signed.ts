@@ -1,7 +1,7 @@
 import { readSighting } from '../../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../../bricks/kit/chains/chain-id'
 import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
-import { explainInvalidRetry, signersOfRetried } from '../../../protocol/attest/check-retry'
+import { explainInvalidRetry, signersOfReport } from '../../../protocol/attest/check-retry'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../../protocol/attest/retry'
 import { quorumOf } from '../../../protocol/committee/committee'
 import type { RetryAct, SignedAct } from '../../../protocol/deploy/act'
@@ -106,7 +106,7 @@ async function checkRetry(replay: Replay, signed: SignedAct, act: RetryAct): Pro
   if (!('terms' in signedAct.act)) return throwDifference('The old report’s signed action sets no terms.')
   const { terms } = signedAct.act
   const isMember = (signer: string) => operatorsOf(terms)?.some(({ address }) => address === signer) ?? true
-  const signers = signersOfRetried(input, tryRecoverSigner).filter(isMember)
+  const signers = signersOfReport(input, tryRecoverSigner).filter(isMember)
   const { q } = quorumOfTerms(terms)
   if (signers.length < q) throwDifference(`The old report has ${signers.length} signatures; ${q} are needed.`)
   replay.bundle = bundleOfRun(replay.bundle, run)

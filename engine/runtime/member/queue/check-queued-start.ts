@@ -1,6 +1,6 @@
 import type { MemberTask } from '../../../interfaces'
 import { MAX_SKEW_MS } from '../../../protocol/agree/observation-times'
-import { feedOrderOf, sentMsOf } from '../../../protocol/attest/report-time'
+import { sentMsOf } from '../../../protocol/attest/report-time'
 import { isRetry } from '../../../protocol/attest/retry'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { generationOf } from '../../../protocol/deploy/terms'
@@ -9,6 +9,7 @@ import { epochOf, OLDEST_DUE_MS, type Trigger } from '../../../protocol/schedule
 import { isQueuedTrigger } from '../../../protocol/schedule/queue'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import type { Catalogue } from '../../../workflow/compile/resolve'
+import { policyOfVersion } from '../../runs/policy'
 import type { MemberDeps } from '../deps'
 import { CHECK_CLOCKS, refuse } from '../refuse'
 
@@ -38,7 +39,7 @@ export function checkQueuedStart(task: MemberTask, { bundle, catalogue, terms, t
   const { act } = signedAct
   const isForeign = act.action === 'deploy' && run.dueMs < act.expiryMs - MAX_ACT_LIFE_MS - MAX_SKEW_MS
   const isDated = generationOf(terms) === 2 && notAfterMs !== undefined && notAfterMs <= run.dueMs + trigger.freshMs
-  return !isForeign && (isDated || feedOrderOf(bundle.content, catalogue) === null) ? OLDEST_DUE_MS : trigger.freshMs
+  return !isForeign && (isDated || policyOfVersion(catalogue, { bundle, terms }).feedOrder === null) ? OLDEST_DUE_MS : trigger.freshMs
 }
 
 /**

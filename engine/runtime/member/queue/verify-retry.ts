@@ -1,5 +1,5 @@
 import type { MemberTask } from '../../../interfaces'
-import { explainInvalidRetry, explainUntrustedSigners, signersOfRetried } from '../../../protocol/attest/check-retry'
+import { explainInvalidRetry, explainUntrustedSigners, signersOfReport } from '../../../protocol/attest/check-retry'
 import { retryInputSchema } from '../../../protocol/attest/retry'
 import type { DeploymentTerms, RetryAct } from '../../../protocol/deploy/act'
 import { quorumOfTerms } from '../../../protocol/deploy/terms'
@@ -23,7 +23,7 @@ export async function verifyRetry(
   if (reason) throw refuse(reason)
   const terms = await verifyTerms(input.committee.signedAct, deployment, deps, true)
   const members = new Set<string>(await committeeOfState(input.committee, terms, deployment.id, deps))
-  const signers = signersOfRetried(input, deps.recover).filter((signer) => members.has(signer))
+  const signers = signersOfReport(input, deps.recover).filter((signer) => members.has(signer))
   const { q } = quorumOfTerms(terms)
   if (signers.length < q) throw refuse(`Only ${signers.length} of ${q} members signed the old report.`)
   const distrust = explainUntrustedSigners(input, signers, { ...deployment, terms: currentTerms })

@@ -1,7 +1,7 @@
 import type { MemberTask } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import { type Attestation, OUTCOME_SLOT } from '../../../protocol/attest/attestation'
-import { isStateful } from '../../runs/state'
+import { policyOfVersion } from '../../runs/policy'
 import { signOnce } from '../attest'
 import { bindNonce, checkNewestTerms } from '../check-acts'
 import { bindSighting } from '../check-sighting'
@@ -22,8 +22,8 @@ export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement,
   const { deployment, signedAct } = task
   const signer = signerFor(task.worker, deps)
   const evaluated = await evaluateProposal(task, proposal, deps, { graceMs: Number.POSITIVE_INFINITY, isPast: true })
-  const { agreement, outcome, catalogue, bundle, trigger } = evaluated
-  if (!isStateful(catalogue, bundle)) throw refuse('The workflow has no state to prove.')
+  const { agreement, outcome, catalogue, trigger } = evaluated
+  if (policyOfVersion(catalogue, evaluated).state === 'none') throw refuse('The workflow has no state to prove.')
   checkObservationAge(agreement, deps.node.journalSinceMs)
   // A state names its terms only by their nonce, so other terms with the same nonce must not produce one.
   await bindNonce(deployment.id, signer.address, signedAct, deps)

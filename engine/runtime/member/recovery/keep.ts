@@ -4,7 +4,8 @@ import { canonicalJson } from '../../../../bricks/kit'
 import type { AcceptTask, MemberTask, Prepared, RecoveryContent, RecoveryRecord, StateProof } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import { createLruCachePerDeps } from '../../async/lru-cache'
-import { isStateful, NO_DRAW } from '../../runs/state'
+import { policyOfVersion } from '../../runs/policy'
+import { NO_DRAW } from '../../runs/state'
 import type { NodeDeps } from '../deps'
 import { positionOf } from '../state-log'
 import type { VerifiedTask } from '../verify-task'
@@ -78,7 +79,7 @@ const isTarget = ({ targets }: AccountsTask, chain: string): boolean =>
 
 /** Keeps the attest request of a stateful run, from which another installation can compute the next state. */
 export async function keepProposal(task: MemberTask, evaluated: VerifiedTask & { agreement: Agreement }, deps: NodeDeps): Promise<void> {
-  if (!isStateful(evaluated.catalogue, evaluated.bundle)) return
+  if (policyOfVersion(evaluated.catalogue, evaluated).state === 'none') return
   const { run, signedAct, prepared } = task
   const { termsNonce, version } = positionOf(task, evaluated)
   const { targets, queue } = prepared

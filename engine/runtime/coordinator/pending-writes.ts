@@ -1,0 +1,66 @@
+import type { Prepared } from '../../interfaces'
+import { withDecimalStrings } from '../../protocol/attest/families'
+import { writesOf } from '../../protocol/attest/group-writes'
+import type { Committee } from '../../protocol/committee/committee'
+import { MAX_PENDING_WRITES, type PendingWrite } from '../../protocol/delivery/pending-writes'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import type { RuntimeDeps } from '../deps'
+import { isPrepared, type LoadedRun, loadRun } from '../runs/load'
+import { outcomeOf } from '../runs/outcome'
+import { loadSlotResults, type SlotResult } from '../runs/slot-results'
+
+/** A mined write still counts as pending for this long, because a member’s RPC node may be behind. */
+const MAX_NODE_LAG_MS = 60_000
+
+/**
+ * Returns the newest report on its way to each feed that the workflow compares with. A write that has failed or expired is left out, so
+ * the run sees what the feed really holds, and writes again.
+ */
+export async function findPendingWrites(
+  deps: RuntimeDeps,
+  { run, bundle }: LoadedRun,
+  { committee, targets }: Pick<Prepared, 'committee' | 'targets'>,
+): Promise<PendingWrite[]> {
+  const guarded = bundle.content.plan.steps.flatMap(({ guards = [] }) => guards.flatMap((node) => ownEntryOf(targets, node) ?? []))
+  const missing = new Set(guarded.filter(({ feed }) => feed).map(feedIdOf))
+  if (missing.size === 0) return []
+  const nowMs = Math.max(deps.clock.nowMs(), run.dueMs)
+  const found: PendingWrite[] = []
+  for (const id of await deps.store.runsWithRecentWrites(run.deploymentId, nowMs - MAX_NODE_LAG_MS, MAX_PENDING_WRITES)) {
+    const earlier = await loadRun(deps, id, ['settling'])
+    if (!earlier || !isPrepared(earlier)) continue
+    for (const slot of await loadSlotResults(deps, id, (await outcomeOf(deps, earlier)).reports)) {
+      if (!isOnItsWay(slot, nowMs)) continue
+      const isNewest = writesOf(slot.report).filter((write) => missing.delete(feedIdOf(write))).length > 0
+      if (!isNewest) continue
+      const write = await withSignatures(deps, slot, committee)
+      // Members cannot verify a previous committee’s write, so they read it from the chain once it is mined.
+      if (write.signatures.length === committee.q || slot.settlement?.status !== 'included') found.push(write)
+    }
+    if (missing.size === 0) break
+  }
+  return found.slice(0, MAX_PENDING_WRITES)
+}
+
+const feedIdOf = ({ chain, receiver }: { chain: string; receiver: string }): string => `${chain}/${receiver}`
+
+function isOnItsWay({ state, settlement, report }: SlotResult, nowMs: number): boolean {
+  const isRejected = settlement?.delivered === false || settlement?.unwritten?.some(({ failure }) => failure)
+  const validUntilMs = Math.min(
+    Number(report.report.validUntil),
+    state === 'pending' ? (settlement?.validUntilMs ?? 0) : Number.POSITIVE_INFINITY,
+  )
+  return (state === 'unsent' || state === 'pending') && !isRejected && nowMs <= validUntilMs
+}
+
+async function withSignatures(
+  { store }: RuntimeDeps,
+  { report: slotReport }: SlotResult,
+  { members, q }: Committee,
+): Promise<PendingWrite> {
+  const { chain, anchor, payload, report, digest } = slotReport
+  const signatures = (await store.attestations(report.run))
+    .filter((one) => one.digest === digest && members.some(({ address }) => address === one.worker))
+    .map(({ signature }) => signature)
+  return { chain, anchor, payload, report: withDecimalStrings(report), signatures: signatures.slice(0, q) }
+}

@@ -1,0 +1,68 @@
+import { canonicalJson } from '../../../bricks/kit'
+import type { RunChange, RunRecord } from '../../interfaces'
+import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { writesOf } from '../../protocol/attest/group-writes'
+import { sentMsOf } from '../../protocol/attest/report-time'
+import { dueEffects } from '../../protocol/attest/tail-result'
+import { writeTrackersOf } from '../../protocol/attest/write-trackers'
+import { triggerOf } from '../../protocol/schedule/due'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import type { RuntimeDeps } from '../deps'
+import { originOfCall } from './call-origin'
+import { loadVersion, type PreparedRun } from './load'
+import type { EndFacts, SignedFacts } from './open-items'
+import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
+import { loadStateUse } from './state'
+
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
+
+/** A run that a quorum has signed, with the results of all of its reports. */
+export interface SignedRun extends Pick<SignedFacts, 'slots' | 'why'> {
+  loaded: PreparedRun
+  outcome: TailResult
+}
+
+/** Loads what `openItemsOf` needs. `change` is stored with the run’s end. */
+export async function loadEndFacts(
+  deps: Deps,
+  { run, end, why }: Pick<EndFacts, 'end' | 'why'> & { run: RunRecord },
+  change: Partial<RunChange>,
+  signed: SignedRun | undefined,
+): Promise<EndFacts> {
+  const { catalogue } = deps
+  const version = await loadVersion(deps, run.deploymentId, run.version)
+  const { content } = version.bundle
+  const policy = signed ? policyOfRun(catalogue, signed.loaded) : policyOfVersion(catalogue, version)
+  const trigger = run.turn === null ? null : triggerOf(content, catalogue)
+  const hasEffectSteps = content.plan.steps.some(({ kind }) => kind === 'effect')
+  const mayHaveLostEffect = hasEffectSteps && (end === 'failed' || end === 'partly_settled')
+  return {
+    ...{ run, end, why, policy, hasEffectSteps },
+    watch: trigger?.watch?.kind,
+    effects: mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : [],
+    sentMs: trigger && !run.act && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) : undefined,
+    isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
+    signed: signed && (await loadSignedFacts(deps, signed, change)),
+  }
+}
+
+async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<RunChange>): Promise<SignedFacts> {
+  const { loaded, outcome, slots, why } = signed
+  const latestValueSlots: number[] = []
+  for (const { slot, isFeed } of writePoliciesOf(policyOfRun(deps.catalogue, loaded), ...outcome.reports)) {
+    const origin = isFeed ? undefined : await originOfCall(deps, loaded.run, slot)
+    if (origin?.isLatestValue && origin.version === loaded.run.version) latestValueSlots.push(slot)
+  }
+  const isReserved = slots.some(({ state }) => state !== 'delivered') && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
+  return { outcome, slots, why, isReserved, latestValueSlots, isLastWrite: await isLastWrite(deps, signed, change) }
+}
+
+/** Whether a brick such as Only once passes nothing on after this run. Its state is stored with the end, or was stored earlier. */
+async function isLastWrite({ catalogue, store }: Deps, { loaded: { run, bundle }, outcome }: SignedRun, { states }: Partial<RunChange>) {
+  const trackers = writeTrackersOf(bundle.content.plan.steps, catalogue).filter(({ writesOnce }) => writesOnce)
+  const made = [...outcome.reports.flatMap(writesOf).map(({ node }) => node), ...dueEffects(bundle, outcome.traces)]
+  const finished = trackers.filter(({ outputs }) => outputs.some((output) => made.includes(output)))
+  if (finished.length === 0) return false
+  const { values } = states ? { values: outcome.state } : await store.state(run.deploymentId)
+  return finished.some(({ id }) => canonicalJson(ownEntryOf(values, id) ?? null) === canonicalJson(ownEntryOf(outcome.state, id) ?? null))
+}

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { policyOf } from '../../protocol/delivery/workflows.fixture'
+import { decideRelease, isReleasedOnceSigned } from './release'
+
+const RESULTS = {
+  unsent: { state: 'unsent' },
+  sent: { state: 'pending', settlement: { status: 'broadcast', delivered: null } },
+  mined: { state: 'pending', settlement: { status: 'included', delivered: true } },
+  reverted: { state: 'pending', settlement: { status: 'included', delivered: false } },
+  final: { state: 'delivered' },
+  failed: { state: 'failed' },
+}
+
+test.each([
+  ['webhook call@AB', 'sent unsent', 'keep'],
+  ['webhook call@AB', 'sent failed', 'release'],
+  ['interval perform-once call', 'mined', 'keep'],
+  ['interval deviation call', 'unsent', 'poll'],
+  ['interval deviation call', 'sent', 'poll'],
+  ['interval deviation call', 'mined', 'release'],
+  ['interval deviation call', 'reverted', 'keep'],
+  ['interval deviation call@AB', 'final mined', 'release'],
+  ['interval deviation call@AB', 'mined sent', 'poll'],
+  ['interval deviation call@AB', 'mined reverted', 'release_without_state'],
+  ['interval deviation call, feed@B', 'mined unsent', 'release'],
+  ['interval deviation call, feed', 'failed mined', 'release_without_state'],
+  ['interval dedupe feed@AB', 'sent sent', 'poll'],
+  ['interval dedupe feed@AB', 'unsent mined', 'release'],
+])('%s, whose writes are %s: %s', (text, results, decision) => {
+  const policy = policyOf(text)
+  const slots = results.split(' ').map((result, at) => ({ ...RESULTS[result], report: policy.writes[at] }))
+  expect(decideRelease(policy, slots)).toBe(decision)
+})
+
+test.each([
+  ['interval deviation feed', [{ slot: 0 }], true],
+  ['interval deviation feed', [], false],
+  ['interval feed, call', [{ slot: 0 }], true],
+  ['interval feed, call', [{ slot: 0 }, { slot: 256 }], false],
+  ['webhook feed', [{ slot: 0 }], false],
+  ['interval once feed, feed', [{ slot: 0, feeds: [{ slot: 256 }] }], true],
+  ['interval feed, once feed', [{ slot: 0, feeds: [{ slot: 0 }, { slot: 256 }] }], false],
+])('a run of %s with the reports %j is released once signed: %s', (text, reports, expected) => {
+  expect(isReleasedOnceSigned(policyOf(text), reports)).toBe(expected)
+})
