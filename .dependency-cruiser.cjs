@@ -8,6 +8,7 @@ const STAGES = [
     'protocol/enclave',
     'protocol/agree',
     'protocol/attest',
+    'protocol/delivery',
     'protocol/settle',
     'protocol/record',
     'protocol/offences',

@@ -2,14 +2,12 @@ import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { DeploymentTerms } from '../deploy/act'
+import type { NodeSupport } from '../deploy/node-features'
 import { type FeedOrder, feedOrderOf } from './feed-order'
 import type { PlannedWrites } from './plan-traits'
 import { type PlanTraits, planTraitsOf } from './plan-traits'
 import { DELIVERY_RULES, type DeliveryReason, type DeliveryRule } from './rules'
 import type { StateKind } from './state-kind'
-
-/** What a quorum of a committee supports: the feature `pending-writes`, only `queues`, or neither. Simulated workers are `current`. */
-export type NodeSupport = 'current' | 'queues' | 'earlier'
 
 /** A workflow as it is deployed. */
 export interface PolicyInput {

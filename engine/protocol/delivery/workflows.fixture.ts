@@ -2,7 +2,8 @@ import { bricks } from '../../../bricks'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from '../deploy/act'
-import { deliveryPolicyOf, type NodeSupport } from './policy'
+import type { NodeSupport } from '../deploy/node-features'
+import { deliveryPolicyOf } from './policy'
 
 export const catalogue = catalogueOf(bricks)
 export const CHAINS: Record<string, string> = { A: 'eip155:1', B: 'eip155:2', S: `polkadot:${'ab'.repeat(16)}` }

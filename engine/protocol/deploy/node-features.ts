@@ -1,7 +1,6 @@
 /** What a node’s version can do, according to the features that it reports. Version numbers cannot tell, because two releases are 0.2.0. */
 
 import type { NodeAbout } from '../../interfaces'
-import type { NodeSupport } from '../delivery/policy'
 
 /** The feature that a node reports if it can write to Substrate chains without an NFT pallet. */
 export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
@@ -21,6 +20,9 @@ export const CATCH_UP_FEATURE = 'catch-up'
 export const GROUP_GAS_FEATURE = 'group-gas'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */
 export const IN_ENCLAVE_FEATURE = 'in-enclave'
+
+/** What a quorum of a committee supports: the feature `pending-writes`, only `queues`, or neither. Simulated workers are `current`. */
+export type NodeSupport = 'current' | 'queues' | 'earlier'
 
 /** Returns the newest delivery rules that at least `quorum` of these nodes support. */
 export function nodeSupportOf(nodes: readonly (Pick<NodeAbout, 'features'> | null | undefined)[], quorum: number): NodeSupport {

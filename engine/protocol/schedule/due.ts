@@ -17,7 +17,6 @@ import {
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { digestOf, explainWatchMismatch, isKeyOf, type PlannedWatch, SLACK_MS } from '../chain-watch/sighting'
-import { stateKindOf } from '../delivery/state-kind'
 
 /** The length of an epoch, which is how long one committee serves a deployment. */
 export const epochMs = 24 * 3_600_000
@@ -99,7 +98,10 @@ export function triggerOf(
   const watch = declared?.kind === 'event' && requestContract ? { ...declared, address: requestContract } : declared
   const outputs = plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect')
   const isIdempotent =
-    watch?.kind === 'event' && watch.requests !== undefined && outputs.length === 1 && stateKindOf(plan.steps, catalogue) === 'none'
+    watch?.kind === 'event' &&
+    watch.requests !== undefined &&
+    outputs.length === 1 &&
+    !plan.steps.some((one) => findBrick(catalogue, one.brick, one.version)?.stateful)
   return {
     brick: step.brick,
     watch: watch ? { ...watch, brick: step.brick, digest: digestOf(config), ...(isIdempotent && { isIdempotent }) } : null,

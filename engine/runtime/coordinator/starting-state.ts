@@ -1,5 +1,5 @@
 import type { StateSnapshot } from '../../interfaces'
-import type { NodeSupport } from '../../protocol/delivery/policy'
+import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'

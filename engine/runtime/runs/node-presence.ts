@@ -1,5 +1,5 @@
-import type { NodeSupport } from '../../protocol/delivery/policy'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { nodeSupportOf } from '../../protocol/deploy/node-features'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'

@@ -1,7 +1,8 @@
 import type { Prepared } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
-import { type DeliveryPolicy, deliveryPolicyOf, type NodeSupport, type WritePolicy } from '../../protocol/delivery/policy'
+import { type DeliveryPolicy, deliveryPolicyOf, type WritePolicy } from '../../protocol/delivery/policy'
 import { type DeliveryRule, strictestRule } from '../../protocol/delivery/rules'
+import type { NodeSupport } from '../../protocol/deploy/node-features'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { LoadedVersion, PreparedRun } from './load'
 
