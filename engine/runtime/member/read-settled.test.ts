@@ -96,7 +96,7 @@ function readLatest(prepared, { steps = [gate], other = () => new Promise(() => 
     [CHAIN, { call }],
     [OTHER, { call: other }],
   ])
-  const deps = { chains, recover: (_, signature) => signature, clock: { sleep: () => new Promise(setImmediate) } }
+  const deps = { chains, recover: (_, signature) => signature, clock: { sleep: () => new Promise((resolve) => setTimeout(resolve)) } }
   const committee = { q: 3, members: [...'abcd'].map((address) => ({ address })) }
   const own = { committee, targets: { write: [feedOn(CHAIN)] }, pendingWrites: [], ...prepared }
   const task = { run: { dueMs: NOW_MS }, deployment: { id: DEPLOYMENT }, prepared: own, state: { values } }

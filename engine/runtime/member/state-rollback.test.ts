@@ -2,6 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 import counter from '../../../bricks/counter'
 import once from '../../../bricks/once'
 import performOnce from '../../../bricks/perform-once'
+import { workflowOf } from '../../protocol/delivery/workflows.fixture'
 import { ACCEPTED, CHAIN, catalogue, NOW_MS, nodeDeps, OPERATORS, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
 import { advanceStateLog, logStartingState } from './state-log'
 import { RECEIVER } from './task.fixture'
@@ -22,15 +23,15 @@ const STATES = {
   'a later state': stateOf(6, 'other'),
 }
 
-/** Returns the requests to a member for a workflow with one stateful brick and one write. */
-function openLog({ deps = simulatedDeps(), brick = counter, isFeed = false, isAnswer = false, isQueued = false } = {}) {
-  const settlements = [
-    { node: 'other', answer: {} },
-    { node: 'write', ...(isAnswer && { answer: {} }) },
-  ]
-  const bundle = { content: { plan: { steps: [{ brick: brick.id, version: brick.version }] }, settlements } }
-  const trigger = { delivery: isQueued ? {} : null, watch: null }
-  const place = { chain: CHAIN, anchor: RECEIVER, slot: 0, receiver: RECEIVER, node: 'write', targetIndex: 0 }
+/** Returns the requests to a member for a workflow with one stateful brick, whose runs make the first of its two writes. */
+function openLog({ deps = simulatedDeps(), brick = counter, isFeed = false, isAnswer = false, isQueued = false, beside = 'call' } = {}) {
+  const {
+    content,
+    terms: { targets },
+  } = workflowOf(`${isQueued ? 'webhook' : 'interval'} ${brick.id} ${isFeed ? 'feed' : 'call'}, ${beside}`)
+  const [{ node }] = content.settlements
+  for (const point of content.settlements) if (isAnswer || point.node !== node) point.answer = {}
+  const place = { chain: CHAIN, anchor: RECEIVER, slot: 0, receiver: RECEIVER, node, targetIndex: 0 }
   const report = { ...place, report: { observedAt: BigInt(NOW_MS), validUntil: BigInt(EXPIRY_MS) } }
   function advance(run, state, { nonce = 1, ...terms }, outcome = undefined) {
     const task = {
@@ -38,9 +39,9 @@ function openLog({ deps = simulatedDeps(), brick = counter, isFeed = false, isAn
       deployment,
       signedAct: termsAct(nonce),
       state,
-      prepared: { targets: { write: [{ feed: isFeed }] } },
+      prepared: { targets: { [node]: [{ feed: isFeed }] }, pendingWrites: [] },
     }
-    return verdictOf(advanceStateLog(task, { bundle, catalogue, terms: { targets: {}, ...terms }, trigger }, deps, outcome))
+    return verdictOf(advanceStateLog(task, { bundle: { content }, catalogue, terms: { targets, ...terms } }, deps, outcome))
   }
   return {
     deps,
@@ -65,6 +66,7 @@ const WORKFLOWS = {
   'a call': {},
   'a feed write': { isFeed: true },
   'a feed write behind Only once': { isFeed: true, brick: once },
+  'a call beside a feed': { beside: 'feed' },
   'an answer': { isAnswer: true },
   'a queued call': { isQueued: true },
   'a queued call behind Perform once': { isQueued: true, brick: performOnce },
@@ -86,6 +88,9 @@ test.each([
   ['a feed write', 'delivered', 'the same state', 'is refused'],
   ['a feed write', 'delivered', 'another run’s next state', 'starts'],
   ['a feed write behind Only once', 'pending', 'the state that it left', 'waits'],
+  ['a feed write behind Only once', 'pending', 'the same state', 'waits'],
+  ['a call beside a feed', 'pending', 'the same state', 'waits'],
+  ['a call beside a feed', 'pending', 'the state that it left', 'starts'],
   ['an answer', 'pending', 'the same state', 'waits'],
   ['an answer', 'pending', 'the state that it left', 'starts'],
   ['an answer', 'pending', 'another run’s next state', 'waits'],
