@@ -1,6 +1,6 @@
 // The home chain prunes state as geth does, and none of these tests’ writes becomes final.
 
-import { type Hex, zeroAddress } from 'viem'
+import { zeroAddress } from 'viem'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import { openChains } from '../../host/start/open-chains'
@@ -55,8 +55,8 @@ async function open(graph, terms) {
     /** Runs the workflow with a value, until the next run may start. */
     async move(value: number) {
       installation.setPrice(String(value))
-      const run: Hex = await (graph.nodes[0].brick === 'webhook' ? queue.send(value) : pressRun(installation, queue.id))
-      await after(() => deps.store.run(run)).toSatisfy(({ isReleased, status }) => isReleased || status === 'skipped')
+      await (graph.nodes[0].brick === 'webhook' ? queue.send(value) : pressRun(installation, queue.id))
+      await after(() => queue.runs().then((runs) => runs.at(-1))).toSatisfy(({ isReleased, status }) => isReleased || status === 'skipped')
     },
   }
 }
@@ -73,7 +73,7 @@ describe.each([
     })
     await feed.move(100)
     await feed.shows(100)
-    for (const method of ['call', 'head', 'estimateGas']) vi.spyOn(chainOf(deps, OTHER), method).mockRejectedValue(down)
+    for (const method of ['call', 'head', 'sign']) vi.spyOn(chainOf(deps, OTHER), method).mockRejectedValue(down)
     for (const value of [90, 91, 75, 10, 76, 65]) await feed.move(value)
     await feed.shows(100, 90, 75, 65)
   })
@@ -111,7 +111,7 @@ test('the next run makes an expired write good', async () => {
   const feed = await open(polled(rowGraph(limit, deviation, feedWrite)), { ...secondGeneration(OPERATORS), validityMs: 60_000 })
   await feed.move(100)
   await feed.shows(100)
-  const outage = vi.spyOn(chainOf(deps, CHAIN), 'estimateGas').mockRejectedValue(down)
+  const outage = vi.spyOn(chainOf(deps, CHAIN), 'sign').mockRejectedValue(down)
   await feed.move(90)
   await at.pass(61_000)
   outage.mockRestore()

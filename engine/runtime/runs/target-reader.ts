@@ -1,6 +1,7 @@
 import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import { writeDecimal } from '../../../bricks/kit'
-import { phatFeedAbi } from '../../contracts/abi.gen'
+import { feedAbi, phatFeedAbi } from '../../contracts/abi.gen'
+import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { Chain, ChainId, SignedDelivery, SubstrateBlock, SubstrateChain } from '../../interfaces'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { SettledRead } from '../../protocol/observe/observation'
