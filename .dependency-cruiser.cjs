@@ -15,7 +15,7 @@ const STAGES = [
     'protocol/health',
     'protocol/sealing',
   ],
-  ...['analysis/dry-run', 'analysis/offences', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],
+  ...['analysis/dry-run', 'analysis/offences', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse', 'analysis/timing'],
 ]
 /** The groups that do I/O, which no stage may import. */
 const IMPURE = ['host', 'adapters', 'runtime', 'cli', 'sdk']

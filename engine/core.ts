@@ -188,3 +188,4 @@ export { type Json, pathIn, valueAt, withValueAt } from './workflow/graph/settin
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './workflow/graph/share'
 export { applyUpgrades, upgradeFixOf } from './workflow/graph/upgrade'
 export { type BrickRename, carryState } from './workflow/upgrade/carry-state'
+export { setConfirmations } from './workflow/upgrade/set-confirmations'

@@ -6,6 +6,9 @@ export { feedStreaksSchema } from './adapters/prisma/column-schemas'
 export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/retention/read-packed'
 export { unknownRun } from './adapters/prisma/retention/unknown-run'
 export type { AlertRecord, SecretRecord } from './adapters/prisma/store'
+export { assumePace, measurePace } from './analysis/timing/measure-pace'
+export { timingOf } from './analysis/timing/timing'
+export type { ChainPace } from './analysis/timing/waits'
 export {
   anchorAbi,
   feedAbi,
@@ -46,6 +49,7 @@ export { explainWatchMismatch, isKeyOf } from './protocol/chain-watch/sighting'
 export { surveyWatch } from './protocol/chain-watch/survey-watch'
 export { type WatchCursor as ChainPlace, watchCursorSchema as chainPlaceSchema } from './protocol/chain-watch/watch-cursor'
 export { checkChainTerms } from './protocol/deploy/check-generation'
+export { nodeSupportOf } from './protocol/deploy/node-features'
 export { exceededLimit, missingCapabilities, operatorNeeds } from './protocol/deploy/operator-needs'
 export { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from './protocol/health/engine-outage'
 export { type DeploymentHealth, healthOf } from './protocol/health/health-of'

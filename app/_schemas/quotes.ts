@@ -84,6 +84,20 @@ export const chainCostSchema = z.object({
 })
 export type ChainCost = z.output<typeof chainCostSchema>
 
+/** Estimates for a deployment in which nothing fails. A time is null if a chain’s pace could not be measured. */
+const timingSchema = z.object({
+  /** The time from a change, event or message to the block with its write. `chain` is null for a workflow without writes. */
+  reactions: z.array(z.object({ chain: z.string().nullable(), withinMs: z.number().nullable() })),
+  /** The shortest time between two runs that act. */
+  everyMs: z.number().nullable(),
+  /** The same in words, with the reason for any long wait. */
+  lines: z.array(z.string()),
+  /** The bricks that can wait for confirmations. `confirmations` is null while one waits for finality, and fewer than `minConfirmations` are not advised. */
+  choices: z.array(
+    z.object({ node: z.string(), title: z.string(), confirmations: z.int().nullable(), minConfirmations: z.int(), risk: z.string() }),
+  ),
+})
+
 const warningSchema = z.object({ code: z.string(), message: z.string(), remedy: z.string() })
 
 /** A warning about a deployment. It never makes a request fail. */
@@ -230,6 +244,7 @@ export const quoteSchema = z.object({
       warnings: z.array(warningSchema),
     })
     .exactOptional(),
+  timing: timingSchema,
   hosts: z.array(hostLoadSchema),
   /** A description of each effect that one worker performs after an agreement, such as sending a notification or storing a value. */
   effects: z.array(z.string()),

@@ -23,6 +23,7 @@ import { readEvent, readFunction } from '../kit/abi/signature'
 import { logRecordOf } from '../kit/abi/values'
 import { chainName } from '../kit/chains/chain-names'
 import { finalityLagOf } from '../kit/chains/finality-lag'
+import { clockBlockRead } from '../kit/chains/trigger-block'
 import { type EvmReadConfig, evmReadConfig } from './config'
 import { callType, readCall } from './read-call'
 import { readLogs, topicsOf } from './read-logs'
@@ -91,7 +92,7 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
     ],
     permissions: ({ chain }) => ({ chainsRead: [chain] }),
     limits: (config) => chainLimits(config, config.mode === 'block' ? 0 : 1),
-    source: { finalityLag: finalityLagOf },
+    source: { finalityLag: finalityLagOf, blockRead: clockBlockRead },
     summaryPhrase: (config) => `read ${describeRead(config)} on ${chainName(config.chain)}`,
     data: {
       outputName: ({ mode, function: signature }) =>

@@ -1,7 +1,7 @@
 import { defineBrick } from '../kit'
 import { amountScales } from '../kit/abi/amount-fields'
 import { decodeReturn } from '../kit/abi/decode-return'
-import { pinTriggerBlock, readsAtTrigger } from '../kit/chains/trigger-block'
+import { pinTriggerBlock, readsAtTrigger, triggerBlockRead } from '../kit/chains/trigger-block'
 import { amountsOf } from './amounts'
 import { checkArgumentScale } from './check-arguments'
 import { evmReadAt } from './definition'
@@ -18,6 +18,7 @@ export default defineBrick({
   source: {
     ...shared.source,
     readsAtTrigger,
+    blockRead: triggerBlockRead,
     tokenAmounts: amountsOf,
   },
   codes: {

@@ -17,6 +17,7 @@ import {
 import { chainName } from '../kit/chains/chain-names'
 import { finalityLagOf } from '../kit/chains/finality-lag'
 import type { PinContext } from '../kit/chains/trigger-block'
+import { clockBlockRead } from '../kit/chains/trigger-block'
 import { checkSequencer } from './aggregator'
 import { type FeedReadConfig, feedReadConfig } from './config'
 import { readPyth } from './pyth'
@@ -57,7 +58,7 @@ export const feedReadDefinition = defineBrick({
   ],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits(config, (config.kind === 'pyth' ? 1 : 3) + (config.sequencer === '' ? 0 : 1)),
-  source: { finalityLag: finalityLagOf },
+  source: { finalityLag: finalityLagOf, blockRead: clockBlockRead },
   summaryPhrase: (config) => `read ${nameOf(config)} from a feed on ${chainName(config.chain)}`,
   data: { outputName: ({ gives, pair }) => (gives === 'price' ? pair : undefined) },
   editor: {

@@ -1,5 +1,5 @@
 import { chainLimits, defineBrick, type Limits, requireExamples } from '../kit'
-import { pinTriggerBlock, readsAtTrigger } from '../kit/chains/trigger-block'
+import { pinTriggerBlock, readsAtTrigger, triggerBlockRead } from '../kit/chains/trigger-block'
 import { MAX_LIMIT_CALLS, MAX_PROXY_DEPTH } from './answer-limits'
 import { type LimitCheckingConfig, limitCheckingConfig } from './config'
 import { feedReadDefinition, readFeed } from './definition'
@@ -18,7 +18,7 @@ const v2 = defineBrick({
     limitMargin: { kind: ['aggregator'], checkLimits: ['true'] },
   },
   limits: limitsOf,
-  source: { ...feedReadDefinition.source, readsAtTrigger },
+  source: { ...feedReadDefinition.source, readsAtTrigger, blockRead: triggerBlockRead },
   codes: {
     ...feedReadDefinition.codes,
     feed_at_limit: {

@@ -16,11 +16,19 @@ export default defineBrick({
   keywords: ['keeper', 'upkeep', 'automation', 'duplicate', 'twice', 'pending'],
   icon: 'shield-check',
   needs: [],
-  config: z.object({}),
+  config: z.object({
+    confirmations: z.int().min(1).max(1000).optional().meta({
+      title: 'Confirmations',
+      widget: 'number',
+      unit: 'blocks',
+      description:
+        'Blocks on top of a write before the next may follow. A deeper reorg can repeat a call. If empty, it waits for finality.',
+    }),
+  }),
   inputs: { due: { title: 'Due', accepts: ['bool'] }, time: { title: 'Block time', accepts: ['time'] } },
   outputs: { pass: 'signal' },
   stateful: true,
-  state: { preventsRepeats: true },
+  state: { preventsRepeats: true, confirmations: ({ confirmations }) => confirmations },
   summaryPhrase: () => 'continue once each time it is due',
   editor: { subtitle: () => 'Each time it is due' },
   codes: {

@@ -47,6 +47,8 @@ export default defineBrick({
   icon: 'dices',
   needs: [],
   config: z.object({ chain: watchedChainSetting(), consumers: consumersSetting(), ...requestPaceSettings() }),
+  // This is the wait for the round of a request with three confirmations.
+  source: { proofDelayMs: 69_000 },
   settingConditions: { confirmations: { finality: ['confirmations'] } },
   inputs: {},
   outputs: { run: 'signal', request: REQUEST_TYPES.vrf, consumer: 'address(evm)', round: 'decimal', words: 'list<decimal>' },

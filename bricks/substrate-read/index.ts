@@ -4,7 +4,7 @@ import { readsAtTrigger } from '../kit/chains/trigger-block'
 import { entryName } from '../kit/substrate/excerpt-schema'
 import { argumentPorts, checkEntrySettings } from '../kit/substrate/settings'
 import { type SubstrateReadConfig, substrateReadConfig } from './config'
-import { pinFinalBlock } from './pin-block'
+import { finalBlockRead, pinFinalBlock } from './pin-block'
 import { BLOCK_OUTPUTS, OWN_INPUTS, resultPorts } from './ports'
 import { readEntry } from './read-entry'
 
@@ -30,7 +30,7 @@ export default defineBrick({
     const used = resultPorts(config).map(({ field }) => field.name)
     return [...checkEntrySettings(config, used), ...checkResults(config, used), ...checkBlockNumber(config)]
   },
-  source: { readsAtTrigger },
+  source: { readsAtTrigger, blockRead: finalBlockRead },
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits({ ...config, finality: 'finalized', behindMs: 0, gridMs: DEFAULT_GRID_MS }, REQUESTS),
   summaryPhrase: (config) => `read ${nameOf(config)} on ${substrateChainName(config.chain)}`,

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { DEFAULT_GRID_MS, type ExecuteContext, Fault, findBlockAtTime, formatDuration, hexSchema, type PinnedBlock } from '../kit'
 import { LOCAL_SUBSTRATE_CHAIN } from '../kit/chains/chain-id'
+import type { BlockRead } from '../kit/definition/finality-lag'
 import { triggerBlockOf, triggerTimeMs } from '../kit/time/event-time'
 import { requestParsed } from './ask-node'
 import type { SubstrateReadConfig } from './config'
@@ -20,6 +21,17 @@ const MAX_TIME_MS = 8_640_000_000_000_000
 const blockSchema = z
   .object({ number: z.int().min(0).transform(BigInt), hash: hexSchema(32), timeMs: z.int().min(0).max(MAX_TIME_MS) })
   .nullable()
+
+const offsetMsOf = ({ chain, behindMs }: SubstrateReadConfig): number =>
+  behindMs ?? (chain === LOCAL_SUBSTRATE_CHAIN ? 0 : DEFAULT_BEHIND_MS)
+
+/** Describes the block that `pinFinalBlock` chooses. */
+export function finalBlockRead(config: SubstrateReadConfig): BlockRead | undefined {
+  const { chain, block, behindMs } = config
+  if (block === 'given') return undefined
+  const isAtTime = block === 'final-at-time'
+  return { chain, tag: 'finalized', offsetMs: isAtTime ? offsetMsOf(config) : 0, followsTrigger: isAtTime && !behindMs }
+}
 
 /**
  * Resolves the block settings to one finalized block. Behind a trigger on the same chain, that is the trigger’s own block.
@@ -49,7 +61,7 @@ export async function pinFinalBlock(context: ExecuteContext<SubstrateReadConfig,
   if (triggerBlock?.timeMs === atMs && !config.behindMs && !SAMPLE_HASH.test(triggerBlock.hash))
     return { ...triggerBlock, number: BigInt(triggerBlock.number) }
   const isLocal = config.chain === LOCAL_SUBSTRATE_CHAIN
-  const timeMs = atMs - (config.behindMs ?? (isLocal ? 0 : DEFAULT_BEHIND_MS))
+  const timeMs = atMs - offsetMsOf(config)
   const newest = await read('finalized')
   if (newest.timeMs < timeMs && !isLocal)
     explain(

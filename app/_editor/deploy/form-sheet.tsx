@@ -33,6 +33,7 @@ import { PurposeSection } from './sections/purpose-section'
 import { RunBySection } from './sections/run-by-section'
 import { DeployAction, SignSection } from './sections/sign-section'
 import { TargetsSection } from './sections/targets-section'
+import { TimingSection } from './sections/timing-section'
 import { WatchSection } from './sections/watch-section'
 import { SubstrateSection } from './substrate/substrate-section'
 import { listTermChanges } from './term-changes'
@@ -63,7 +64,7 @@ export interface DeploySheetProps {
   dryRun?: DryRunControl
   /** Gives the workflow the name that it was deployed under, if the sheet asked for one. */
   onRename?: (name: string) => void
-  /** Replaces the workflow with one in which a warning is resolved. Absent outside the editor. */
+  /** Replaces the workflow with one in which a warning is resolved or confirmations are chosen. Absent outside the editor. */
   onEdit?: (graph: Graph) => void
   /** Opens the stress test’s findings. Absent outside the editor, where no guard can be added. */
   onOpenStressTest?: () => void
@@ -183,6 +184,7 @@ export function FormSheet(props: FormSheetProps) {
           {compiled && <PermissionsSection compiled={compiled} quote={quote} chains={chains} />}
           {settlements.length > 0 && <TargetsSection {...policy} {...{ graph, settlements, chains, isQuoted }} problem={quoteProblem} />}
           {!isReplacing && runBy}
+          {quote && isQuoted && <TimingSection timing={quote.timing} graph={graph} onEdit={props.onEdit} />}
           {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />}
           <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />
           {quote && <WatchSection quote={quote} />}

@@ -40,6 +40,12 @@ export const deployTexts = {
   oldFeed: 'Old',
   nextFeed: 'New',
   feedWords: (description: string, decimals: number, chain: string) => `${description}, ${decimals} decimals, on ${chain}`,
+  timing: {
+    title: 'Delay',
+    waitsFor: (brick: string) => `${brick} waits for`,
+    finality: 'Finality',
+    confirmations: (count: number) => `${count} ${count === 1 ? 'confirmation' : 'confirmations'}`,
+  },
   watch: {
     title: 'Trigger',
     hint: 'Each worker verifies it on chain',

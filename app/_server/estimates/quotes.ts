@@ -41,6 +41,7 @@ import { loadOf, scheduleOf } from './estimate'
 import { feeCapWarnings } from './fee-cap-warnings'
 import { feedWarnings } from './feed-warnings'
 import { quoteOperators } from './quote-operators'
+import { quoteTiming } from './quote-timing'
 import { operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 import { quoteWatch } from './quote-watch'
 import { viewReach } from './reach'
@@ -79,7 +80,7 @@ export async function quote(
   const founders = generation === 2 && !before ? (named?.map(({ address }) => address) ?? (await engine.registrars())) : undefined
   const known = deployment ?? (owner ? deploymentIdOf({ instance, owner: owner.key, nonce: owner.nextNonce, founders }) : null)
   const evm = evmPartOf(content, terms)
-  const [views, { chains }, substrateChains, othersPha, nodes, stateVersion, chainFacts] = await Promise.all([
+  const [views, { chains }, substrateChains, othersPha, nodes, stateVersion, chainFacts, timing] = await Promise.all([
     viewTargets(evm.content, evm.terms, known ?? ZERO_KEY, before ? engine.chains : skipAbsentFeeds(engine.chains, terms.targets)),
     listChains(PRICE_MS),
     // A quote without Substrate targets does not wait for any Substrate node.
@@ -88,6 +89,7 @@ export async function quote(
     generation === 2 ? quoteOperators({ content, owner: owner?.key, deployment }, terms) : { operators: [], warnings: [] },
     generation === 2 && deployment !== undefined ? engine.newestStateVersion(deployment) : null,
     readChainFacts(terms),
+    quoteTiming(content, terms),
   ])
   const { operators } = nodes
   const base = generation === 2 && deployment !== undefined ? await engine.upgradeBase(deployment) : null
@@ -180,6 +182,7 @@ export async function quote(
     reach: viewReach(content, policy, roster),
     othersPha,
     schedule,
+    timing,
     ...(watchQuote && { watch: watchQuote.watch }),
     hosts,
     effects: describeEffects(content, catalogue),

@@ -1,9 +1,9 @@
+import { createShortCache, type ShortCache } from '../short-cache'
 import { badgeAt } from './badge'
 import type { PublishedPage } from './find-page'
 import { evidenceWithheld, loadPublicEvidence } from './load-evidence'
 import { loadStatus, type StatusSnapshot } from './load-status'
 import { type PublicFile, publicFile, publicRoute, toPublicError } from './public-reply'
-import { createShortCache, type ShortCache } from './short-cache'
 
 export const STATUS_TTL_MS = 5_000
 const EVIDENCE_TTL_MS = 60_000

@@ -1,4 +1,5 @@
 import type { ExecuteContext } from '../definition/execute'
+import type { BlockRead } from '../definition/finality-lag'
 import { triggerBlockOf, triggerTimeMs } from '../time/event-time'
 import type { ChainRequestOptions } from './chain'
 import { type BlockSettings, DEFAULT_GRID_MS, type PinnedBlock, pinBlock } from './pinned-block'
@@ -15,6 +16,19 @@ export const pinClockBlock = ({ config, inputs, host, nowMs }: PinContext): Prom
 
 /** Whether these settings choose the block by the trigger’s time, in a brick that uses `pinTriggerBlock` or follows its rule. */
 export const readsAtTrigger = ({ block }: { block: string }): boolean => block === 'final-at-time'
+
+/** Describes the block that `pinClockBlock` chooses. */
+export function clockBlockRead({ chain, block, finality, behindMs, gridMs }: BlockSettings & { chain: string }): BlockRead | undefined {
+  if (block === 'given') return undefined
+  const isAtTime = block === 'final-at-time'
+  return { chain, tag: isAtTime ? finality : block, offsetMs: isAtTime ? behindMs + gridMs : 0, followsTrigger: false }
+}
+
+/** Describes the block that `pinTriggerBlock` chooses. */
+export function triggerBlockRead(config: BlockSettings & { chain: string }): BlockRead | undefined {
+  const read = clockBlockRead({ ...config, gridMs: config.gridMs > DEFAULT_GRID_MS ? config.gridMs : 0 })
+  return read && { ...read, followsTrigger: readsAtTrigger(config) && read.offsetMs === 0 }
+}
 
 /** The made-up block of a dry run’s sample has this hash, and exists on no chain. */
 const SAMPLE_HASH = /^0x0+$/

@@ -6,3 +6,13 @@ export interface FinalityLag extends Pick<ConfigIssue, 'fix'> {
   tag: 'finalized' | 'safe'
   path: string
 }
+
+/** The block that a brick reads: the newest one that `tag` has reached, and that is older than the run by an offset. */
+export interface BlockRead {
+  chain: string
+  tag: 'finalized' | 'safe' | 'latest'
+  /** The largest offset, which includes any rounding of the time. */
+  offsetMs: number
+  /** Whether it reads the trigger’s own block instead, behind a trigger on the same chain. */
+  followsTrigger: boolean
+}

@@ -1,5 +1,5 @@
 import type { Json } from '../json/json'
-import type { FinalityLag } from './finality-lag'
+import type { BlockRead, FinalityLag } from './finality-lag'
 import type { TokenAmount } from './token-amount'
 
 /** What a brick reads from the outside. The compiler’s checks, stress tests and source health use it. */
@@ -16,6 +16,10 @@ export interface SourceTraits<Config> {
   lookbackWindow?(config: Config): { forMs: number; path: string } | undefined
   /** For bricks that read a chain: how far their block is behind the head. A faster schedule reads the same state several times. */
   finalityLag?(config: Config): FinalityLag | undefined
+  /** For bricks that read a chain: which block they read, or undefined if it is always the same one. The deploy sheet shows its age. */
+  blockRead?(config: Config): BlockRead | undefined
+  /** For a trigger whose events need a proof: how long after an event its proof is usually published. */
+  proofDelayMs?: number
   /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited, unless its input `at` gives another. */
   readsAtTrigger?(config: Config): boolean
   /** The token amounts that the brick reads from a contract. `settings` are the raw settings in the graph, without defaults. */

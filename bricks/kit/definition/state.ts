@@ -13,6 +13,8 @@ export interface StateTraits<Config> {
   writesOnce?: true
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
   preventsRepeats?: true
+  /** For such a brick: its setting `confirmations`, after which the workflow’s writes count as final. Undefined leaves that to the chain. */
+  confirmations?(config: Config): number | undefined
   /**
    * For stateful bricks that store a key for each value of `input`. The keys stop matching if that input or `format` changes, and only
    * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.

@@ -82,6 +82,23 @@ function falsify(operation: string, pattern: string | RegExp, replacement: strin
     name === operation ? new Response((await (await reply()).text()).replaceAll(pattern, replacement)) : reply()
 }
 
+test('says how soon a keeper reacts, and signs the confirmations that are chosen for it', async () => {
+  const keeper = ['deploy', 'public/templates/upkeep.json', ...deployArgs().slice(2), '--confirmations']
+  const { text } = await phat(...keeper, '3', '--dry-run')
+  expect(text).toMatch(
+    /A change reaches Local chain within about 38\ss\.\nIt can act about every .*\n.*more than 3 blocks can make it call twice/,
+  )
+  expect(await phat(...keeper, '3', '--json')).toMatchObject({
+    action: 'deploy',
+    timing: { choices: [{ node: 'once', confirmations: 3 }] },
+  })
+  const upgraded = await phat(...keeper, '12', '--json')
+  expect(upgraded.changes).toContainEqual({ kind: 'setting', subject: 'once.confirmations', before: '3', after: '12' })
+  expect(await phat('deployments', 'close', upgraded.deployment.id, '--key-file', keyFile)).toMatchObject({ code: 0 })
+  expect(await phat(...keeper, '0')).toMatchObject({ code: 2 })
+  expect((await phat(...deployArgs(), '--confirmations', '3')).text).toContain('takes no confirmations')
+})
+
 test('a dry run stores nothing, a second deploy does nothing, and an edit is an upgrade that keeps the feed', async () => {
   const db = database()
   const rows = () => Promise.all([db.auditEntry.count(), db.workflow.count(), db.bundle.count(), db.deployment.count(), db.owner.count()])

@@ -8,7 +8,8 @@ import { compile } from '../../workflow/compile/compile'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import { withoutPins } from '../../workflow/graph/graph'
 import { type BrickRename, carryState } from '../../workflow/upgrade/carry-state'
-import { type Command, EXIT, onlyFile, UsageError } from '../command'
+import { setConfirmations } from '../../workflow/upgrade/set-confirmations'
+import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { deployWorkflow } from '../deploying/deploy-workflow'
 import { withRemoteHostWarnings } from '../deploying/host-warnings'
 import { loadWorkflow, setParameters } from '../deploying/load-workflow'
@@ -29,6 +30,7 @@ const OPTIONS = {
   ...TERMS_OPTIONS,
   ...ENCLAVE_OPTIONS,
   set: { type: 'string', multiple: true },
+  confirmations: { type: 'string' },
   seal: { type: 'string', multiple: true },
   name: { type: 'string' },
   deployment: { type: 'string' },
@@ -46,7 +48,7 @@ export const command: Command = {
   help: `phat deploy FILE --url URL --key-file KEY [options]
 
 Deploys the workflow in FILE. If this key already has a deployment of the same name, the command upgrades it.
-It prints the changes first. If there are none, it signs nothing.
+It first prints the changes, how soon the workflow reacts, and how often it can act. If nothing changes, it signs nothing.
 FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a workflow.
 
   --url URL                      the installation (default: PHAT_URL)
@@ -56,9 +58,11 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --password-file FILE           the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --dry-run                      print the changes, rehearse an upgrade over the last 100 runs, and change nothing
   --owner ADDRESS                the owner’s address; a dry run can use it instead of --key-file
-  --json                         print {ok, action, dryRun, name, owner, bundleId, deployment, changes, warnings, diagnostics}
+  --json                         print {ok, action, dryRun, name, owner, bundleId, deployment, timing, changes, warnings, diagnostics}
   --set NAME=VALUE               set a parameter of the workflow or of a shipped template; repeatable
                                  Write numbers, booleans, lists and objects as JSON
+  --confirmations N              make a chain trigger and Perform once wait for N blocks, from 1 to 1000, instead of finality
+                                 A deeper reorg can repeat a call, or remove an event that was acted on. Like --set, repeat it in each upgrade
   --name NAME                    deploy under this name instead of the workflow’s
   --deployment ID                upgrade this deployment, whatever its name
   --recreate                     deploy again if the deployment of this name was closed
@@ -105,6 +109,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const choices = { ...readTermsOverrides(values), ...(await readEnclaveChoices(values)) }
     const seal = readSealRequest(values, choices)
     const renames = (values['carry-state'] ?? []).map(readRename)
+    const confirmations = values.confirmations === undefined ? undefined : wholeNumber(values.confirmations, '--confirmations', 1, 1_000)
     const deploymentId = values.deployment === undefined ? undefined : readId(values.deployment, 'deployment')
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')
     if (values.owner !== undefined && (!isDryRun || values['key-file'] !== undefined))
@@ -116,7 +121,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const signer = values.owner === undefined ? await readKey(values) : undefined
     const account = signer ?? accountOf(values.owner ?? '')
 
-    const { graph, bundle, diagnostics: found } = await compileFile(file, values.set ?? [], values.name, renames)
+    const { graph, bundle, diagnostics: found } = await compileFile(file, values.set ?? [], values.name, renames, confirmations)
     if (!graph || !bundle) {
       const diagnostics = graph ? await withRemoteHostWarnings(found, remote.client, graph) : found
       if (json) console.log(JSON.stringify({ ok: false, diagnostics }))
@@ -160,13 +165,21 @@ function accountOf(address: string) {
   return { owner, address: addressOf(owner) }
 }
 
-async function compileFile(file: string, settings: readonly string[], name: string | undefined, renames: readonly BrickRename[]) {
+async function compileFile(
+  file: string,
+  settings: readonly string[],
+  name: string | undefined,
+  renames: readonly BrickRename[],
+  confirmations: number | undefined,
+) {
   const loaded = await loadWorkflow(file)
   const filled = loaded.ok ? await setParameters(loaded.graph, file, settings) : loaded
   if (!filled.ok) return { diagnostics: filled.diagnostics }
+  const catalogue = await loadWholeCatalogue()
+  const chosen = confirmations === undefined ? filled.graph : setConfirmations(filled.graph, catalogue, confirmations)
   // Pinned values may have been fetched with a secret, so they never leave this machine.
-  const graph = withoutPins({ ...renames.reduce(carryState, filled.graph), name: name?.trim() ?? filled.graph.name })
-  const result = compile(graph, await loadWholeCatalogue(), { deploying: true })
+  const graph = withoutPins({ ...renames.reduce(carryState, chosen), name: name?.trim() ?? filled.graph.name })
+  const result = compile(graph, catalogue, { deploying: true })
   const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...(filled.warnings ?? []), ...result.diagnostics]
   return { graph, bundle: result.compiled && makeBundle(result.compiled), diagnostics }
 }

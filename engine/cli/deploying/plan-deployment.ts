@@ -42,6 +42,8 @@ export interface Plan {
   terms: DeploymentTerms
   changes: Change[]
   warnings: Warning[]
+  /** Absent if nothing changes, and on installations before 0.4.0. */
+  timing?: ReplyOf<'quote'>['timing']
   /** Advice about terms that cannot be changed later. */
   hints?: string[]
   /** What the operators’ quotes show, if the terms have an enclave policy. */
@@ -113,7 +115,8 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   if ('terms' in act.data) checkApprovers(act.data)
   const needsApprovals = running?.terms.approvers !== undefined
   const hints = running ? [] : suggestGroups(quote.costs, choices)
-  return { ...plan, terms, hints, needsApprovals, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
+  const warnings = quote.warnings.filter((warning) => !isChosen(warning, choices))
+  return { ...plan, terms, hints, needsApprovals, warnings, timing: quote.timing, act: act.data }
 }
 
 /** Suggests a feed group for each chain on which it would save gas, unless the command line has decided. */

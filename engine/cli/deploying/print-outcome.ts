@@ -30,7 +30,7 @@ interface Outcome extends Subject {
 
 /** Prints what a plan changes, and its warnings. With `json` it prints only the prominent warnings, which a CI log would otherwise lack. */
 export function printPlan(
-  plan: Pick<Plan, 'deployment' | 'terms' | 'changes' | 'warnings' | 'hints' | 'enclaves'>,
+  plan: Pick<Plan, 'deployment' | 'terms' | 'changes' | 'warnings' | 'hints' | 'enclaves' | 'timing'>,
   diagnostics: readonly Diagnostic[],
   { name, owner, url }: Subject,
   json: boolean,
@@ -39,6 +39,7 @@ export function printPlan(
   const action = deployment ? `Upgrade “${name}” from version ${deployment.version}` : `Deploy “${name}”`
   if (!json && changes.length > 0)
     console.log([oneLine(`${action} on ${url}, as ${owner}:`), ...changes.map((change) => `  ${formatChange(change)}`), ''].join('\n'))
+  if (!json && plan.timing) console.log([...formatTiming(plan.timing), ''].map(oneLine).join('\n'))
   const all = [
     ...(json ? [] : diagnostics).map((diagnostic) => ({ harm: harmOf(diagnostic.code), text: oneLine(formatDiagnostic(diagnostic)) })),
     ...(json ? warnings.filter(isProminent) : warnings).map((warning) => ({ harm: harmOf(warning.code), text: formatWarning(warning) })),
@@ -52,6 +53,15 @@ export function printPlan(
       console.error(`note: This version keeps the seal of ${seal.name}: ${seal.hash}. Check that it is the newest one that you made.`)
   if (!json) for (const hint of hints) console.error(oneLine(`hint: ${hint}`))
 }
+
+const formatTiming = ({ lines, choices }: NonNullable<Plan['timing']>): string[] => [
+  ...lines,
+  ...choices.map(({ title, confirmations, minConfirmations, risk }) =>
+    confirmations === null
+      ? `To shorten the wait of ${title}, add --confirmations N, with ${minConfirmations} or more. ${risk}`
+      : `${title} does not wait for finality. ${risk}`,
+  ),
+]
 
 const isProminent = ({ code, needsConfirmation }: Warning): boolean =>
   needsConfirmation === true || code === 'first_generation' || harmOf(code) === 'consumers'
@@ -91,8 +101,8 @@ export function printOutcome(outcome: Outcome, json: boolean): void {
         ? oneLine(`Warning: an admin has paused the deployment: ${deployment.operatorStop.reason}`)
         : `Warning: the deployment is paused. Resume it with: phat deployments resume ${deployment.id}`,
     )
-  const { terms, changes, warnings } = plan
-  const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null }
+  const { terms, changes, warnings, timing = null } = plan
+  const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null, timing }
   if (proposal) {
     printProposed(proposal, json, { ...result, changes, warnings, diagnostics })
     return

@@ -21,14 +21,18 @@ export function writeGapsOf(content: BundleContent, catalogue: Catalogue, nowMs:
 }
 
 /** Returns the longest interval between two due times, or null if no schedule starts the runs. */
-function longestInterval({ next, wake }: Trigger, nowMs: number): number | null {
-  let before = wake ? null : next(nowMs)
-  let longest: number | null = null
-  for (let sampleCount = 0; sampleCount < SAMPLED_DUE_TIMES && before !== null; sampleCount++) {
+function longestInterval(trigger: Trigger, nowMs: number): number | null {
+  const intervals = trigger.wake ? [] : sampleIntervals(trigger, nowMs)
+  return intervals.length > 0 ? Math.max(...intervals) : null
+}
+
+/** Returns the intervals between a trigger’s next due times, in ms. For a polling trigger, those are the times of its checks. */
+export function sampleIntervals({ next }: Pick<Trigger, 'next'>, nowMs: number): number[] {
+  const intervals: number[] = []
+  for (let before = next(nowMs); before !== null && intervals.length < SAMPLED_DUE_TIMES; ) {
     const after: number | null = next(before)
-    if (after === null) break
-    longest = Math.max(after - before, longest ?? 0)
+    if (after !== null) intervals.push(after - before)
     before = after
   }
-  return longest
+  return intervals
 }

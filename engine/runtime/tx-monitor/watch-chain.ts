@@ -22,7 +22,7 @@ export interface ChainWatcher {
 const LOCK_RETRY_MS = 700
 const BACKOFF_MS = { least: 1_000, most: 15_000 }
 /**
- * On a chain whose finality is only a count of confirmations, polling continues for this many blocks after the last pending transaction in
+ * Where finality is only a count of confirmations, polling continues for this many blocks after the last pending transaction in
  * order to detect reorgs. A deeper reorg is detected at the next settlement.
  */
 const REORG_WINDOW_BLOCKS = 64n
@@ -172,8 +172,8 @@ async function poll(
   if (waiting < open.nonces.length) found.recheckAtMs = nextRecheckMs
   found.isRejected = open.nonces.some(({ rejection }) => rejection)
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
-  const followTo =
-    isWaiting && finality.tag === 'latest' && !hasInstantFinality(chain.settings) ? head.number + REORG_WINDOW_BLOCKS : previous.followTo
+  const countsConfirmations = settled.isEarly || (finality.tag === 'latest' && !hasInstantFinality(chain.settings))
+  const followTo = isWaiting && countsConfirmations ? head.number + REORG_WINDOW_BLOCKS : previous.followTo
   return { ...found, open: waiting, ...settled, followTo, isFollowed: head.number < followTo }
 }
 

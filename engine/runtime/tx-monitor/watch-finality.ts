@@ -5,6 +5,7 @@ import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled, finishSingleReport } from '../runs/finish'
 import { finalityOverdueFault } from './chain-incidents'
+import { loadConfirmations } from './chosen-confirmations'
 import { recheckSettlement } from './reorg'
 import type { ChainPoll } from './watch-pace'
 
@@ -12,14 +13,47 @@ import type { ChainPoll } from './watch-pace'
 export interface FinalityStatus extends Pick<ChainPoll, 'settling' | 'finalInMs'> {
   /** Set when finality takes longer than the chain’s timeout. */
   overdue: Fault | null
+  /** Set if a settlement has just become final by its deployment’s own confirmations, so that a reorg can still remove it. */
+  isEarly?: boolean
 }
 
 const MAX_POLL_DELAY_MS = 60_000
 /** For each non-local chain, the earliest time at which block `number` may be final. Finality is not requested before then. */
 const nextFinalityCheck = new WeakMap<Chain, { atMs: number; number: bigint; overdue: Fault | null }>()
 
-/** Marks mined settlements as final once their block is final, and finishes their runs. `open` lists all settlements that are not final. */
+/**
+ * Marks mined settlements as final, and finishes their runs. That happens once their block is final, or has the confirmations that their
+ * owner has signed for. `open` lists all settlements that are not final.
+ */
 export async function watchFinality(
+  deps: RuntimeDeps,
+  chain: Chain,
+  open: readonly SettlementRecord[],
+  head: BlockRef,
+): Promise<FinalityStatus> {
+  const confirmed = new Set<SettlementRecord>()
+  let nextInMs = Number.POSITIVE_INFINITY
+  for (const settlement of open) {
+    const { status, delivered, blockNumber, blockHash } = settlement
+    // A call that reverted can still be delivered, so its confirmations decide nothing.
+    const confirmations = status === 'included' && delivered ? await loadConfirmations(deps, chain, settlement) : null
+    if (confirmations === null || blockNumber === null) continue
+    const missing = confirmations - Number(head.number - blockNumber)
+    const canonicalHash = missing > 0 ? undefined : (await chain.block(blockNumber))?.hash
+    if (canonicalHash === blockHash) {
+      await markFinal(deps, settlement, Number(blockNumber))
+      confirmed.add(settlement)
+      continue
+    }
+    if (canonicalHash !== undefined) await recheckSettlement(deps, settlement)
+    nextInMs = Math.min(nextInMs, Math.max(missing, 1) * chain.settings.blockTimeMs)
+  }
+  const others = open.filter((settlement) => !confirmed.has(settlement))
+  const status = await watchChainFinality(deps, chain, others, head)
+  return { ...status, finalInMs: status.finalInMs && Math.min(status.finalInMs, nextInMs), isEarly: confirmed.size > 0 }
+}
+
+async function watchChainFinality(
   deps: RuntimeDeps,
   chain: Chain,
   open: readonly SettlementRecord[],

@@ -75,6 +75,7 @@ export const BRICK_RULES: Readonly<Record<string, Rules>> = {
   condition: { operator: [always, 'cases'], right: [always, 'cases'] },
   'jump-limit': { percent: [raised, 'jump'], releaseAfterMs: [shortened, 'jump'] },
   'rate-limit': { most: [raised, 'rate'], windowMs: [lowered, 'rate'] },
+  'perform-once': { confirmations: [shortened, 'repeat'] },
   dedupe: { keep: [lowered, 'repeat'] },
   deviation: { percent: [raised, 'drift'], heartbeatMs: [raised, 'slower'] },
   'mean-trimmed': { trim: [lowered, 'workers'] },

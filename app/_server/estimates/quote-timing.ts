@@ -1,0 +1,36 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Quote } from '@/app/_schemas'
+import { type BundleContent, type DeploymentTerms, operatorsOf, quorumOfTerms } from '@/engine/core'
+import { assumePace, type ChainPace, chainOverHttp, chainReaderOf, createHttp, measurePace, nodeSupportOf, timingOf } from '@/engine/server'
+import { catalogue } from '../catalogue'
+import { installation } from '../installation'
+import { createShortCache } from '../short-cache'
+
+/** How long a quote waits for a chain. A slower measurement still serves the next quote. */
+const MEASURE_MS = 3_000
+const measured = createShortCache<ChainPace>({ ttlMs: 30_000, maxSize: 100 })
+
+/** Says how soon a workflow would react and how often it could act, on its chains and with its committee’s nodes. */
+export async function quoteTiming(content: BundleContent, terms: Pick<DeploymentTerms, 'targets' | 'committee'>): Promise<Quote['timing']> {
+  const named = operatorsOf(terms)
+  const known = named ? await installation().listOperators() : []
+  const abouts = named?.map(({ address }) => known.find((operator) => operator.address === address)?.about)
+  const nodes = abouts ? nodeSupportOf(abouts, quorumOfTerms(terms).q) : 'current'
+  const written = Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain))
+  const chains = [...new Set([...written, ...content.permissions.chainsRead])]
+  const paces = new Map(await Promise.all(chains.map(async (chain) => [chain, await readPace(chain)] as const)))
+  return timingOf({ content, terms, nodes, paceOf: (chain) => paces.get(chain) ?? assumePace(chain), nowMs: Date.now() }, catalogue)
+}
+
+function readPace(chain: string): Promise<ChainPace> {
+  const { chains, substrateChains } = installation()
+  const assumed = assumePace(chain, (chains.get(chain) ?? substrateChains.get(chain))?.settings)
+  const measuring = measured(JSON.stringify([chain, assumed]), async () => {
+    const clock = { nowMs: () => Date.now() }
+    const http = createHttp({ clock })
+    const reader = chainReaderOf(chainOverHttp(installation().withChainReads(http, clock)), chain)
+    return measurePace(reader, assumed).finally(() => http.close())
+  })
+  // Without a measurement, the timing uses the chain’s profile, or says that it is unknown.
+  return Promise.race([measuring.catch(() => assumed), sleep(MEASURE_MS, assumed, { ref: false })])
+}
