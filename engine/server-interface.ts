@@ -129,8 +129,8 @@ export interface Engine
   /** Returns the rejected or overdue transaction of each chain that has one. */
   blockingNonces(): Promise<HealthView['blockingNonces']>
   health(): Promise<HealthView>
-  /** Returns the health of deployments by id. It probes the chains that they use. */
-  deploymentHealth(ids: readonly string[]): Promise<Map<string, DeploymentHealth>>
+  /** Returns the health of deployments by id, by default of all running ones. It probes the chains that they use. */
+  deploymentHealth(ids?: readonly string[]): Promise<Map<string, DeploymentHealth>>
   /** Returns by id whether deployments would survive the loss of this installation, if they name operators and are not closed. */
   recoverability(ids: readonly string[]): Promise<Map<string, Recoverability>>
   /** Whether the database responds to a trivial query. Returns within seconds. */

@@ -67,6 +67,12 @@ export const deploymentHealthSchema = z.object({
     .array(failingFeedSchema)
     .optional()
     .meta({ description: 'The feeds that are not being updated while others are, the longest failing first. Absent if there are none.' }),
+  lateFeeds: z
+    .array(z.object({ node: z.string(), chain: z.string() }))
+    .optional()
+    .meta({
+      description: 'The feeds whose due value is not on their chain, or whose sources were not read on time. Absent if there are none.',
+    }),
   otherFeedsState: healthStateSchema
     .optional()
     .meta({ description: 'Present with `failingFeeds`: the state of the runs without those feeds. It ignores the age of each value.' }),

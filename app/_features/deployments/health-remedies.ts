@@ -16,6 +16,8 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   backlog_full: 'Senders must send them again. An admin can add engines, or raise PHAT_MAX_BACKLOG.',
   queue_full: 'Senders must send them again when the queue has room.',
   messages_throttled: 'Senders must send them again. The list of messages shows which limit to raise.',
+  write_late: 'Open the run that signed it to see why.',
+  read_late: 'The list of runs shows what they are waiting for, or why they were skipped.',
   run_stuck: 'Open the oldest unfinished run to see what it is waiting for.',
   run_overdue: 'The engine is overloaded or hangs. An admin should check its log.',
   trigger_behind: 'Check the source or RPC node that the trigger reads, and the engine’s log.',

@@ -34,6 +34,8 @@ const texts = deploymentTexts.notices
 const HEADLINES: Readonly<Record<string, string>> = {
   source_gone: texts.sourceLead,
   feed_stopped: texts.staleLead,
+  write_late: `${HEALTH_LABELS.late.label}.`,
+  run_late: `${HEALTH_LABELS.late.label}.`,
   chain_stalled: texts.stalledLead,
   effect_retrying: texts.retryingLead,
   committee_degraded: texts.committeeLead,
@@ -146,6 +148,7 @@ function HealthNotice({ deployment: { health, lastFailure, watch, notices } }: {
     cause === 'queue_delayed' ||
     (cause === 'runs_failing' && (lastFailure !== undefined || notices.some(({ subject }) => subject === ''))) ||
     (cause === 'write_overdue' && notices.some(({ code }) => code === 'feed_stopped')) ||
+    (health.state === 'late' && notices.some(({ code }) => code === 'write_late' || code === 'run_late')) ||
     (cause === 'run_stuck' && notices.some(({ code }) => code === 'effect_retrying')) ||
     (cause === 'trigger_failing' && Boolean(watch?.problem))
   if (isExplained) return null

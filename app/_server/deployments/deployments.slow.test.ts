@@ -528,20 +528,24 @@ describe('health', () => {
       await expect.poll(() => causeOf(idle)).toBeUndefined()
     })
 
-    test('is late while a run is stuck in settling, but not while it waits for finality', async () => {
+    test('is late while a write is not mined, but not while it waits for finality', async () => {
       const where = { deploymentId: feed, number: 1 }
-      const { id: runId, endedMs } = await database().run.findFirstOrThrow({ where })
-      const setSettlement = (status: string) => database().settlement.updateMany({ where: { runId }, data: { status } })
+      const { id: runId, createdMs, endedMs } = await database().run.findFirstOrThrow({ where })
+      const setSettlement = (status: string) =>
+        database().settlement.updateMany({ where: { runId }, data: { status, delivered: status === 'included' || null } })
       // The engine must not finish the run, so the settlement is moved to a chain that it does not watch.
       await database().settlement.updateMany({ where: { runId }, data: { chain: 'eip155:1' } })
-      await database().agreement.update({ where: { runId }, data: { createdMs: Date.now() - 2.5 * MINUTE } })
-      await database().run.updateMany({ where, data: { status: 'settling', endedMs: null } })
+      const { updatedMs } = await database().deployment.findUniqueOrThrow({ where: { id: feed } })
+      const setChanged = (atMs: bigint | number) => database().deployment.update({ where: { id: feed }, data: { updatedMs: atMs } })
+      await setChanged(Date.now() - 3 * MINUTE)
+      onTestFinished(async () => void (await setChanged(updatedMs)))
+      await database().run.updateMany({ where, data: { status: 'settling', createdMs: Date.now() - 2.5 * MINUTE, endedMs: null } })
       await setSettlement('broadcast')
-      expect((await view(feed)).health).toMatchObject({ state: 'late', problem: { cause: 'run_stuck' } })
+      expect((await view(feed)).health).toMatchObject({ state: 'late', problem: { cause: 'write_late' }, lateFeeds: [{ chain: CHAIN }] })
       await setSettlement('included')
       expect((await view(feed)).health.state).toBe('healthy')
       await database().settlement.updateMany({ where: { runId }, data: { chain: CHAIN, status: 'final' } })
-      await database().run.updateMany({ where, data: { status: 'settled', endedMs } })
+      await database().run.updateMany({ where, data: { status: 'settled', createdMs, endedMs } })
     })
   })
 

@@ -7,7 +7,7 @@ const streakSchema = z.object({ id: z.string(), runs: z.int(), statuses: z.array
 type Streak = z.output<typeof streakSchema>
 
 /**
- * Finds which statuses the runs of each deployment’s failure streak have, newest first. Each status takes one index lookup.
+ * Finds which statuses the runs of each deployment’s failure streak have, newest first. A mined run counts with the end that it will have.
  * For a deployment of which only some feeds fail, it is the status of the last run.
  */
 export async function findFailureStreaks(db: Database, ids: readonly string[]): Promise<Map<string, Streak>> {
@@ -15,7 +15,10 @@ export async function findFailureStreaks(db: Database, ids: readonly string[]): 
     await db.$queryRaw`select f.deployment_id as id, f.runs, array(
         select ended.status from unnest(${failureStatusSchema.options}::text[]) as ended(status)
         cross join lateral (
-          select number from run where deployment_id = f.deployment_id and status = ended.status order by created_ms desc limit 1
+          select greatest(
+            (select number from run where deployment_id = f.deployment_id and status = ended.status order by created_ms desc limit 1),
+            (select number from run where deployment_id = f.deployment_id and status = 'settling' and mined_end = ended.status
+              order by created_ms desc limit 1)) as number
         ) as newest
         where newest.number >= f.first_run_number order by newest.number desc limit f.runs
       ) as statuses

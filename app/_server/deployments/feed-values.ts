@@ -35,11 +35,10 @@ export async function getFeedValues({
   const db = database()
   const deployment = await db.deployment.findUnique({ where: { id }, select: { version: true } })
   if (!deployment) throw deploymentUnknown(id)
-  const [settled, partly] = await Promise.all([
-    findRuns(db, { deployment: id, status: 'settled', limit }),
-    findRuns(db, { deployment: id, status: 'partly_settled', limit }),
-  ])
-  const recent = await loadValues(db, id, [...settled, ...partly], node)
+  // A run whose write is mined stays in `settling` until its block is final.
+  const statuses = ['settling', 'settled', 'partly_settled'] as const
+  const runs = await Promise.all(statuses.map((status) => findRuns(db, { deployment: id, status, limit })))
+  const recent = await loadValues(db, id, runs.flat(), node)
   const quiet = node === undefined ? [] : await findQuietFeeds(db, id, { version: deployment.version, node }, recent)
   const older = await loadValues(db, id, await findLastWriteRuns(db, id, quiet), node)
   const skipped = await findRuns(db, { deployment: id, status: 'skipped', limit })

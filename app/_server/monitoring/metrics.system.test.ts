@@ -39,6 +39,7 @@ test('metrics follow runs from the queue to their ends, name none, and are those
     'phat_runs_total{end="settled"}': 1,
     [`phat_run_codes_total{end="refused",code="${code}"}`]: 1,
     'phat_deployments{status="running"}': 1,
+    'phat_deployments_health{state="failing"}': 1,
     [`phat_settlements_total${CHAIN}`]: 1,
     phat_queue_wait_seconds: 0,
     phat_engines: 1,

@@ -19,13 +19,14 @@ function queryOrUndefined<Answer>(what: string, ask: () => Promise<Answer>): Pro
 const read = singleFlight(async () => {
   await waitForChains()
   const nowMs = Date.now()
-  const [health, tallies, relayers, diskSpace] = await Promise.all([
+  const [health, assessed, tallies, relayers, diskSpace] = await Promise.all([
     queryOrUndefined('the components', () => installation().health()),
+    queryOrUndefined('the health of deployments', () => installation().deploymentHealth()),
     queryOrUndefined('runs', () => installation().tallies()),
     queryOrUndefined('balances', () => installation().relayers()),
     queryOrUndefined('the disk', () => checkDiskSpace(installation().settings.phatDir)),
   ])
-  return writeMetrics({ nowMs, health, tallies, relayers, diskSpace })
+  return writeMetrics({ nowMs, health, assessed, tallies, relayers, diskSpace })
 })
 
 /** Serves the Prometheus metrics of the whole installation. */

@@ -4,12 +4,13 @@ import { type Engine, isOnline } from '@/engine/server'
 import packageJson from '@/package.json'
 import type { DiskSpace } from './disk-space'
 
-type EngineResult<Case extends 'health' | 'tallies' | 'relayers'> = Awaited<ReturnType<Engine[Case]>>
+type EngineResult<Case extends 'health' | 'deploymentHealth' | 'tallies' | 'relayers'> = Awaited<ReturnType<Engine[Case]>>
 
 /** The data collected from the components. A field is undefined if its component did not respond. */
 interface MetricsData {
   nowMs: number
   health: EngineResult<'health'> | undefined
+  assessed: EngineResult<'deploymentHealth'> | undefined
   tallies: EngineResult<'tallies'> | undefined
   relayers: EngineResult<'relayers'> | undefined
   diskSpace: DiskSpace | undefined
@@ -26,11 +27,12 @@ const WEI_PER_COIN = 1e18
  * of 0 like an empty account.
  */
 export function writeMetrics(metricsData: MetricsData): Promise<string> {
-  const { nowMs, health, tallies } = metricsData
+  const { nowMs, health, assessed, tallies } = metricsData
   const chains = health?.chains.map(({ id }) => id) ?? []
   const registry = new Registry()
   for (const [name, help, given] of [
     ...componentMetrics(metricsData),
+    ...(assessed ? [healthMetric(assessed)] : []),
     ...(tallies ? [...runMetrics(tallies, nowMs), ...operatorMetrics(tallies, nowMs), ...chainMetrics(tallies, chains, nowMs)] : []),
   ]) {
     const samples: Sample[] = typeof given === 'number' ? [[{}, given]] : given
@@ -71,6 +73,11 @@ function componentMetrics({ health, relayers = [], diskSpace }: MetricsData): Me
     ['phat_disk_free_bytes', 'Free space on the disk of the data folder.', diskSpace?.freeBytes ?? []],
     ['phat_relayer_balance_coins', 'The balance of the gas account.', balances],
   ]
+}
+
+function healthMetric(assessed: EngineResult<'deploymentHealth'>): Metric {
+  const rows = [...assessed.values()].map(({ state }) => ({ status: state, count: 1 }))
+  return ['phat_deployments_health', 'Running deployments by their health.', byStatus('state', ['healthy', 'late', 'failing'], rows)]
 }
 
 function runMetrics(

@@ -6,6 +6,7 @@ export const MAX_PUBLIC_INCIDENTS = 20
 
 const KINDS = new Map<string, PublicIncident['kind']>([
   ['feed_stopped', 'feed_stale'],
+  ['write_late', 'feed_stale'],
   ['value_held', 'feed_stale'],
   ['feeds_failing', 'feed_stale'],
   ['chain_stalled', 'chain'],

@@ -1,10 +1,13 @@
+import type { Hex } from 'viem'
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentStatus } from '../record/statuses'
 import type { FeedStreak, Streak } from './failing-feeds'
 import type { HeldAt } from './held-values'
+import type { MissingWrite, WriteTarget } from './missing-writes'
 
 /** A chain that a deployment writes to, or that triggers it. */
 export interface ChainFacts {
+  id: string
   /** The default is `evm`. */
   family?: ChainFamily
   name: string
@@ -18,6 +21,8 @@ export interface ChainFacts {
 
 /** The oldest of a deployment’s active runs in one phase. */
 export interface OpenRun {
+  runId: Hex
+  createdMs: number
   /**
    * `agreeing`: before the agreement. `settling`: until its transactions are mined. `finality`: until they are final. `retrying`: only a
    * message or an upload is left, which has failed and waits for a retry.
@@ -40,8 +45,13 @@ export interface ActivityFacts {
   status: DeploymentStatus
   /** When the deployment was last deployed, upgraded, paused or resumed. */
   changedMs: number
-  /** The last write that its receiver accepted. `runEndedMs` is null while the write’s run may hold up later runs. */
+  /** The last write that its receiver accepted: when it was mined, and when its run ended. */
   lastWrite: { atMs: number; runEndedMs: number | null } | null
+  /** The newest run that has read its sources and signed a result. `hasTurn` is true while the queue waits for it. */
+  lastRead: { atMs: number; endedMs: number | null; hasTurn: boolean } | null
+  missingWrites: readonly MissingWrite[]
+  /** When the newest committee was given a signer set, which must be registered before its first write. */
+  handoverMs?: number | null
   /** Whether a run has delivered a write, has settled, or has agreed that nothing needs doing. */
   hasSucceeded: boolean
   /** Whether the deployment was upgraded, and no run of its newest version has succeeded yet. */
@@ -66,6 +76,9 @@ export interface ActivityFacts {
 /** Everything that decides a deployment’s health. */
 export interface HealthFacts extends ActivityFacts {
   isEngineUp: boolean
+  targets: readonly WriteTarget[]
+  /** Whether the delivery policy lets no run start until the previous one’s write is final. */
+  awaitsFinality: boolean
   /** The messages and chain events whose runs have not started. */
   queue?: Outstanding | null
   heldValues?: HeldAt[]

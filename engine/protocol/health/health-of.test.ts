@@ -10,14 +10,19 @@ const NOW = 100 * DAY + 12 * HOUR
 
 const every = (intervalMs: number) => (afterMs: number) => (Math.floor(afterMs / intervalMs) + 1) * intervalMs
 const written = (ageMs: number) => ({ lastWrite: { atMs: NOW - ageMs, runEndedMs: NOW - ageMs + 1000 } })
-const chain: ChainFacts = { name: 'Base', blockTimeMs: 2000, finalityTimeoutMs: 30 * MINUTE, problem: null }
+const chain: ChainFacts = { id: 'base', name: 'Base', blockTimeMs: 2000, finalityTimeoutMs: 30 * MINUTE, problem: null }
+const target = { node: 'out', slot: 0, chain: 'base', feed: 'ETH/USD', isGrouped: false, isUnconditional: false }
+const read = (ageMs: number, hasTurn = false) => ({ lastRead: { atMs: NOW - ageMs, endedMs: null, hasTurn } })
 /** A feed that runs every minute and has a heartbeat of an hour. */
 const feed: HealthFacts = {
   ...{ status: 'running', changedMs: 0, isEngineUp: true, chains: [chain], ...written(10 * MINUTE) },
   ...{ trigger: 'schedule', nextDue: every(MINUTE), maxSkipMs: HOUR, nextDueMs: NOW + MINUTE },
+  ...{ targets: [target], awaitsFinality: false, missingWrites: [], ...read(0) },
   ...{ hasSucceeded: true, failures: null, openRuns: [], checkedMs: null, triggerErrorSinceMs: null },
 }
-const webhook: Partial<HealthFacts> = { trigger: 'on_demand', nextDue: () => null, nextDueMs: null, lastWrite: null }
+const webhook: Partial<HealthFacts> = { trigger: 'on_demand', nextDue: () => null, nextDueMs: null, lastWrite: null, targets: [] }
+const pushedFeed = { ...webhook, targets: [target] }
+const keeper = { targets: [{ ...target, feed: null }], awaitsFinality: true, maxSkipMs: null, ...read(14 * MINUTE, true) }
 const watcher: Partial<HealthFacts> = { ...webhook, trigger: 'chain', checkedMs: NOW - 10_000 }
 const openItems = { count: 1, oldestMs: NOW - 9 * DAY }
 const health = (change: Partial<HealthFacts>) => healthOf({ ...feed, ...change }, NOW)
@@ -31,14 +36,21 @@ it.each<[string, Partial<HealthFacts>]>([
   ['a webhook that was throttled some minutes ago', { ...webhook, lastThrottled: { code: 'backlog_full', atMs: NOW - 3 * MINUTE } }],
   ['a webhook that last wrote long ago', { ...webhook, ...written(90 * DAY) }],
   ['a keeper whose condition has not held for months', { maxSkipMs: null, ...written(90 * DAY) }],
+  ['a keeper whose next message waits for finality', { ...webhook, ...keeper, queue: { count: 1, oldestMs: NOW - 13 * MINUTE } }],
+  ['a keeper whose checks wait for finality', { ...keeper, trigger: 'poll', checkedMs: NOW - 14 * MINUTE }],
+  [
+    'a feed whose failed run is retried in five minutes',
+    { nextDue: every(5 * MINUTE), ...read(9 * MINUTE), failures: { runs: 1, sinceMs: NOW - 299_000 } },
+  ],
   ['a trigger on a quiet chain', watcher],
   ['a long queue that is being worked off', { ...webhook, queue: { count: 900, oldestMs: NOW - 4 * MINUTE } }],
   ['a chain trigger that lost one request', { ...watcher, triggerErrorSinceMs: NOW - 5000 }],
   ['a polling trigger that missed one check', { ...webhook, trigger: 'poll', nextDue: every(HOUR), checkedMs: NOW - 2 * HOUR }],
   ['one failed run that is retried within a minute', { failures: { runs: 1, sinceMs: NOW - 1000 } }],
   [
-    'a write that waits for finality',
+    'a keeper’s write that waits for finality',
     {
+      ...keeper,
       maxSkipMs: 0,
       lastWrite: { atMs: NOW - 15 * MINUTE, runEndedMs: null },
       openRuns: [{ phase: 'finality', sinceMs: NOW - 15 * MINUTE }],
@@ -66,6 +78,11 @@ it.each<[string, string, Partial<HealthFacts>]>([
   ['late', 'run_stuck', { openRuns: [{ phase: 'agreeing', sinceMs: NOW - 6 * MINUTE }] }],
   ['late', 'run_stuck', { openRuns: [{ phase: 'finality', sinceMs: NOW - HOUR }] }],
   ['late', 'run_stuck', { openRuns: [{ phase: 'retrying', sinceMs: NOW - 3 * MINUTE }] }],
+  ['late', 'read_late', { ...read(3 * MINUTE), openRuns: [{ phase: 'finality', sinceMs: NOW - 3 * MINUTE }] }],
+  ['late', 'read_late', { ...pushedFeed, openRuns: [{ phase: 'agreeing', sinceMs: NOW, createdMs: NOW - 67_000 }] }],
+  ['late', 'read_late', { ...pushedFeed, queue: { count: 1, oldestMs: NOW - 67_000 } }],
+  ['late', 'read_late', { ...watcher, targets: [target], ...read(2 * MINUTE, true), queue: { count: 1, oldestMs: NOW } }],
+  ['late', 'queue_delayed', { ...webhook, ...keeper, queue: { count: 9, oldestMs: NOW - HOUR } }],
   ['late', 'run_overdue', { nextDueMs: NOW - 3 * MINUTE }],
   ['late', 'trigger_behind', { ...watcher, checkedMs: NOW - 6 * MINUTE }],
   ['late', 'trigger_behind', { ...watcher, checkedMs: null }],
@@ -101,6 +118,49 @@ it('reports a paused or closed deployment as such during an outage', () => {
 
 it('reports a stale feed beside the failure that causes it', () => {
   expect(health({ isEngineUp: false, ...written(2 * HOUR) })).toMatchObject({ state: 'failing', staleSinceMs: NOW - HOUR + MINUTE })
+})
+
+describe('a due value', () => {
+  const missing = (ageMs: number, change = {}) => ({
+    ...{ runId: '0x01', slot: 0, dueMs: NOW - ageMs, startedMs: NOW - ageMs, lostMs: null, idleMs: null },
+    ...{ isOvertaken: false, deliveredSlots: [], hasEnded: false, hasReason: false, ...change },
+  })
+  const lost = { lostMs: NOW - 3000, idleMs: NOW - 1000, hasEnded: true }
+
+  it.each<[string, number, Partial<HealthFacts>]>([
+    ['one interval and three blocks', 66_000, {}],
+    ['15 s and three blocks on a faster schedule', 21_000, { nextDue: every(1000) }],
+    ['two minutes and three blocks on a daily schedule', 126_000, { nextDue: every(DAY) }],
+    ['a minute and three blocks without a schedule', 66_000, { trigger: 'on_demand', nextDue: () => null }],
+    ['the blocks of its own chain', 66_000, { chains: [chain, { ...chain, id: 'slow', blockTimeMs: 12_000 }] }],
+    ['the grace period if it creates its feed', 140_000, { lastWrite: null, changedMs: NOW - 3 * MINUTE }],
+    ['the grace period after a handover', 140_000, { handoverMs: NOW - 5 * MINUTE }],
+    ['three more minutes on a Substrate chain', 246_000, { chains: [{ ...chain, writeMs: 3 * MINUTE }] }],
+  ])('is late after %s', (_, limitMs, change) => {
+    const causes = [limitMs, limitMs + 1].map((ageMs) => health({ ...change, missingWrites: [missing(ageMs)] }).problem?.cause)
+    expect(causes).toEqual([undefined, 'write_late'])
+  })
+
+  it('is not made good by a run that counted on a pending write', () => {
+    expect(health({ missingWrites: [missing(HOUR, lost)] }).state).toBe('healthy')
+    expect(health({ missingWrites: [missing(HOUR, lost), missing(0)] }).state).toBe('healthy')
+    expect(health({ missingWrites: [missing(HOUR, lost), missing(2000)] }).problem?.sinceMs).toBe(NOW - HOUR)
+  })
+
+  it('is late only on the chain that lacks it, until it is written there', () => {
+    const targets = [target, { ...target, slot: 1, chain: 'other' }]
+    const { lateFeeds } = health({ targets, missingWrites: [missing(HOUR, { ...lost, deliveredSlots: [1] })] })
+    expect(lateFeeds).toEqual([{ node: 'out', chain: 'base' }])
+    const apart = [target, { ...target, node: 'second', slot: 256, chain: 'other' }]
+    expect(health({ targets: apart, missingWrites: [missing(HOUR, lost)] }).lateFeeds).toEqual(lateFeeds)
+  })
+
+  it('is made good by a later report only if that must contain its feed', () => {
+    const group = (isUnconditional: boolean) => [0, 256].map((slot) => ({ ...target, slot, isGrouped: true, isUnconditional }))
+    const missingWrites = [missing(HOUR, { isOvertaken: true })]
+    const states = [[target], group(true), group(false), keeper.targets].map((targets) => health({ targets, missingWrites }).state)
+    expect(states).toEqual(['healthy', 'healthy', 'late', 'late'])
+  })
 })
 
 describe('the heartbeat', () => {

@@ -1,7 +1,9 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { HealthState, LastOutcome } from '../record/statuses'
+import { isTolerated } from './deadlines'
 import type { ChainFacts, HealthFacts, Outstanding } from './facts'
-import { describeFailingFeeds, type FailingFeed, type Streak } from './failing-feeds'
+import { describeFailingFeeds, type FailingFeed } from './failing-feeds'
+import { type Delay, findDelays } from './find-delays'
 import type { HeldAt } from './held-values'
 import { describeOpenItems } from './open-items'
 import { THROTTLED_FOR_MS } from './throttling'
@@ -23,11 +25,7 @@ export type HealthCause =
   | 'feeds_failing'
   | 'value_held'
   | 'open_items'
-  | 'run_stuck'
-  | 'queue_delayed'
-  | 'run_overdue'
-  | 'trigger_behind'
-  | 'write_overdue'
+  | Delay['cause']
 
 interface Finding {
   cause: HealthCause
@@ -60,23 +58,21 @@ export interface DeploymentHealth {
   failingFeeds?: FailingFeed[]
   /** The state without the failing feeds, whose problem hides lesser ones. Present only with `failingFeeds`. */
   otherFeedsState?: HealthState
+  /** Everything that is overdue, whichever problem is reported. Alerts are raised from it. */
+  delays: Delay[]
+  /** The feeds that may be out of date, because their write or their sources are late. Absent if there are none. */
+  lateFeeds?: { node: string; chain: string }[]
 }
 
-/** The time that a run may need from its due time to its block, apart from the chain’s own block time. */
-const GRACE_MS = 120_000
-const GRACE_BLOCKS = 10
-/** A run may wait this long for workers or in the queue, and a chain trigger may lag this long. */
-const MAX_WAIT_MS = 300_000
 /** How long a trigger’s error is tolerated. RPC nodes occasionally drop a request, and the next poll retries it. */
 const TRIGGER_RETRY_MS = 30_000
 
 /**
- * Decides whether a deployment is healthy. `failing` means that something is known to be broken; `late` means that something is overdue
- * without a known error.
+ * Decides whether a deployment is healthy. It is `late` if its sources were not read on time or a due write is not on its chain, for
+ * whatever reason. It is `failing` if an error is known, which then explains the delay or announces one.
  * @example healthOf(facts, Date.now()).state // 'late'
  */
 export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
-  const graceMs = GRACE_MS + Math.max(0, ...facts.chains.map(({ blockTimeMs, writeMs = 0 }) => GRACE_BLOCKS * blockTimeMs + writeMs))
   const { heartbeatMs, writeDueMs } = expectedWrite(facts, nowMs)
   const { queue = null, openItems = null, heldValues = [], feedStreaks = [] } = facts
   const lastOutcome: LastOutcome = facts.failures || feedStreaks.length > 0 ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
@@ -89,29 +85,34 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
     lastWriteMs: facts.lastWrite?.atMs ?? null,
     heartbeatMs,
   }
-  if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null }
-  const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
+  if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null, delays: [] }
+  const delays = findDelays(facts, writeDueMs, nowMs)
+  const staleSinceMs = delays.find(({ cause }) => cause === 'write_overdue')?.sinceMs ?? null
+  const lateFeeds = [...new Set(delays.flatMap(({ targets }) => targets))].flatMap(({ node, chain, feed }) =>
+    feed === null ? [] : { node, chain },
+  )
   const failingFeeds = feedStreaks.filter((streak) => !isTolerated(streak, facts, nowMs)).map(({ runs: _, ...feed }) => feed)
   // Open items come last, because they can stay for days and would hide a problem that is happening now.
   const urgent = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs)
   const lasting = findHold(heldValues) ?? findOpenItems(facts)
   const failure = urgent ?? findFailingFeeds(failingFeeds) ?? lasting
-  const problem = failure ?? findDelay(facts, staleSinceMs, graceMs, nowMs)
+  const problem = failure ?? firstDelay(delays)
   const state = failure ? 'failing' : problem ? 'late' : 'healthy'
-  const health: DeploymentHealth = { ...base, state, problem, writeDueMs, staleSinceMs }
+  const health: DeploymentHealth = { ...base, state, problem, writeDueMs, staleSinceMs, delays, ...(lateFeeds.length > 0 && { lateFeeds }) }
   if (failingFeeds.length === 0) return health
   // An overdue write is left out, because it may be that of a failing feed. Each feed is checked against its own heartbeat.
-  const otherFeedsState = urgent || lasting ? 'failing' : findDelay(facts, null, graceMs, nowMs) ? 'late' : 'healthy'
+  const otherFeedsState = urgent || lasting ? 'failing' : delays.some(({ cause }) => cause !== 'write_overdue') ? 'late' : 'healthy'
   return { ...health, failingFeeds, otherFeedsState }
 }
 
 /** A write is due at the schedule’s first time after the heartbeat has expired, so a weekday schedule is not late on Sunday. */
-function expectedWrite({ trigger, nextDue, maxSkipMs, lastWrite, changedMs }: HealthFacts, nowMs: number) {
+function expectedWrite(facts: HealthFacts, nowMs: number) {
+  const { trigger, nextDue, maxSkipMs, lastWrite, changedMs } = facts
   if (trigger !== 'schedule' || maxSkipMs === null) return { heartbeatMs: null, writeDueMs: null }
   const writtenMs = lastWrite?.atMs ?? changedMs
-  // A stateful workflow starts no run until the previous one has ended, which takes as long as the chain’s finality.
-  const freeMs = lastWrite ? (lastWrite.runEndedMs ?? nowMs) : changedMs
-  const writeDueMs = nextDue(Math.max(writtenMs + maxSkipMs, freeMs, changedMs))
+  const finalMs = facts.awaitsFinality && lastWrite ? (lastWrite.runEndedMs ?? nowMs) : writtenMs
+  const freeMs = Math.max(finalMs, changedMs)
+  const writeDueMs = nextDue(Math.max(writtenMs + maxSkipMs, freeMs))
   const afterMs = writeDueMs === null ? null : nextDue(writeDueMs)
   const intervalMs = writeDueMs === null || afterMs === null ? 0 : afterMs - writeDueMs
   // The gap before the next write can be longer than the one after it, for example over a weekend.
@@ -149,12 +150,6 @@ function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
   return { cause: 'runs_failing', message: `The last ${runs === 1 ? 'run' : `${runs} runs`} did not succeed.`, sinceMs }
 }
 
-/** A single failure is tolerated if the schedule retries within minutes. */
-function isTolerated({ runs, sinceMs }: Streak, { trigger, nextDue }: HealthFacts, nowMs: number): boolean {
-  const isRetriedSoon = runs === 1 && trigger === 'schedule' && (nextDue(sinceMs) ?? Number.POSITIVE_INFINITY) - sinceMs <= MAX_WAIT_MS
-  return isRetriedSoon && nowMs - sinceMs <= MAX_WAIT_MS + GRACE_MS
-}
-
 const findFailingFeeds = ([first, ...others]: readonly FailingFeed[]): Finding | null =>
   first ? { cause: 'feeds_failing', message: describeFailingFeeds(first, others.length), sinceMs: first.sinceMs } : null
 
@@ -174,34 +169,5 @@ const findHold = ([held]: readonly HeldAt[]): Finding | null =>
 const findOpenItems = ({ openItems }: HealthFacts): Finding | null =>
   openItems ? { cause: 'open_items', message: describeOpenItems(openItems.count), sinceMs: openItems.oldestMs } : null
 
-const STUCK_MESSAGES = {
-  agreeing: 'A run is still waiting for its workers.',
-  settling: 'A run is stuck in settling.',
-  finality: 'A run’s transaction is mined, but its block does not become final.',
-  retrying: 'A message or an upload has failed and is being retried.',
-}
-
-function findDelay(facts: HealthFacts, staleSinceMs: number | null, graceMs: number, nowMs: number): Finding | null {
-  const { openRuns, queue, nextDueMs, chains } = facts
-  const finalityMs = Math.max(0, ...chains.map(({ finalityTimeoutMs }) => finalityTimeoutMs))
-  const limitsMs = { agreeing: MAX_WAIT_MS, settling: graceMs, finality: graceMs + finalityMs, retrying: graceMs }
-  const stuck = openRuns.find(({ phase, sinceMs }) => nowMs - sinceMs > limitsMs[phase])
-  if (stuck) return { cause: 'run_stuck', message: STUCK_MESSAGES[stuck.phase], sinceMs: stuck.sinceMs }
-  if (queue && nowMs - queue.oldestMs > MAX_WAIT_MS)
-    return { cause: 'queue_delayed', message: 'A message or event has been queued for more than five minutes.', sinceMs: queue.oldestMs }
-  if (nextDueMs !== null && nowMs - nextDueMs > GRACE_MS)
-    return { cause: 'run_overdue', message: 'A scheduled run has not started.', sinceMs: nextDueMs }
-  const checkedMs = Math.max(facts.checkedMs ?? 0, facts.changedMs)
-  if (isTriggerBehind(facts, checkedMs, nowMs))
-    return { cause: 'trigger_behind', message: 'The trigger’s checks have stopped or fallen behind.', sinceMs: checkedMs }
-  return staleSinceMs === null ? null : { cause: 'write_overdue', message: 'The next write is overdue.', sinceMs: staleSinceMs }
-}
-
-function isTriggerBehind({ trigger, nextDue }: HealthFacts, checkedMs: number, nowMs: number): boolean {
-  if (trigger === 'chain') return nowMs - checkedMs > MAX_WAIT_MS
-  if (trigger !== 'poll') return false
-  // One failed check is tolerated, because the next one is its retry.
-  const missedMs = nextDue(checkedMs)
-  const retryMs = missedMs === null ? null : nextDue(missedMs)
-  return retryMs !== null && nowMs - retryMs > GRACE_MS
-}
+const firstDelay = ([delay]: readonly Delay[]): Finding | null =>
+  delay ? { cause: delay.cause, message: delay.message, sinceMs: delay.sinceMs } : null

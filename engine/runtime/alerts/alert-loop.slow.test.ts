@@ -36,13 +36,13 @@ const id = `0x${'d1'.repeat(32)}` as const
 const catalogue = catalogueOf([cron, httpFetch, jsonSelect, median, deviation, feedWrite, notify, newBlock])
 const node = (id: string, version = 1, config = {}) => ({ id, brick: id, version, config, position: { x: 0, y: 0 } })
 const wire = (from: string, out: string, to: string, into: string) => ({ from: { node: from, port: out }, to: { node: to, port: into } })
-/** Every minute; written when it moved, or once an hour. */
+/** Every hour, 28 minutes after the tests begin; written when it moved, or once an hour. */
 const { compiled } = compile(
   graphSchema.parse({
     format: 'phat.graph/1',
     name: 'Feed',
     nodes: [
-      node('cron'),
+      node('cron', 1, { expression: '0 * * * *' }),
       node('http-fetch', httpFetch.version, { url: 'https://api.example.com/price' }),
       node('json-select', jsonSelect.version, { path: '$.price', as: 'decimal' }),
       node('median', median.version),
@@ -134,6 +134,10 @@ async function end(how: RunEnd, reason = 'the median of 5 of 7', { code = 'agree
 /** A minute passes, at whose end an engine looks that has only just begun. */
 async function look(minutes = 1) {
   nowMs += minutes * MINUTE
+  // A chain trigger that works keeps checking its chain.
+  await client.query('update chain_cursor set place = $1', [
+    { digest: id, from: 2, block: { number: 1, hash: id, timeMs: 0 }, lookedMs: nowMs },
+  ])
   await createAlertScanner(deps).fullScan()
 }
 const cases = () => alertCases(deps, vault)
@@ -199,10 +203,11 @@ test('a feed that is written no more is told where its deployment has a place of
   await cases().putDestination(owner, null, { channel: 'webhook', url: 'https://hooks.example.com/all' })
   await cases().putDestination(owner, id, { channel: 'slack', url: `${hook.origin}/services/T0/B0/XYZ` })
   await client.query(`delete from notice`)
+  nowMs += 89 * MINUTE
   await end('settled')
-  await look(60)
+  await look()
   expect(await store.alerts(id)).toEqual([])
-  await look(15)
+  await look(2)
   // Slack takes the same road with another body.
   expect(await store.alerts(id)).toMatchObject([{ code: 'feed_stopped', state: 'told', problem: null }])
   await client.query(`update deployment set status = 'paused'`)
@@ -250,7 +255,7 @@ test('what befalls many deployments at once comes as one message', async () => {
   await look()
   expect(told).toHaveLength(2)
   expect(told[1]?.message).toMatch(
-    /^Alerts: 30 new, 0 recovered\n(?:- Alert: Feed \d+\. The feed is stale.*\n){10}and 20 more\n\/deployments$/,
+    /^Alerts: 30 new, 0 recovered\n(?:- Alert: Feed \d+\. The sources have not been read.*\n){10}and 20 more\n\/deployments$/,
   )
 })
 
@@ -414,7 +419,7 @@ test('open items raise an alert of their own at once, which lasts through later 
   ])
 })
 
-test('a queued run is late after five minutes and alerts with its reason after ten, and its wait does not make it stuck', async () => {
+test('a queued run is late after five minutes and alerts with its reason a minute later, and its wait does not make it stuck', async () => {
   await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
   await client.query('delete from notice')
   const run = numberToHex(++endedRuns, { size: 32 })
@@ -425,8 +430,8 @@ test('a queued run is late after five minutes and alerts with its reason after t
   )
   await look(6)
   expect([(await health())?.problem?.cause, messages()]).toEqual(['queue_delayed', []])
-  await look(5)
-  expect(messages()).toEqual([expect.stringMatching(/length is 1, .* 11\smin\. Waiting until Base responds\./)])
+  await look()
+  expect(messages()).toEqual([expect.stringMatching(/length is 1, .* 7\smin\. Waiting until Base responds\./)])
   await client.query(`update run set status = 'observing'`)
   await client.query(`insert into event (run_id, seq, type, data, at_ms) values ($1, 1, 'committee.ready', '{}', $2)`, [run, nowMs])
   await look()

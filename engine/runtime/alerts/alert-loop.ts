@@ -9,6 +9,7 @@ import { CLOSE_ALERT_TTL_MS, incidentsOfStop, isStopAlertActive } from './admin-
 import { alertMessage, digestMessage, testMessage } from './alert-messages'
 import { isDue, keyOf, markAlertSent, nextAlertState } from './alert-state'
 import { chainIncidents } from './chain-incidents'
+import { alertedDelayOf } from './delay-incident'
 import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { feedIncidentsOf } from './feed-incidents'
@@ -85,11 +86,15 @@ export function createAlertScanner(deps: AlertDeps) {
   /** Returns the incidents that concern a whole deployment, or its open items, and with `isFullScan` its held values and failing feeds. */
   async function findOwnIncidents(watched: readonly WatchedDeployment[], { isFullScan = false } = {}): Promise<OpenIncident[]> {
     const health = await assessDeployments(deps, { ids: watched.map(({ id }) => id), isEngineUp: true })
-    return watched.flatMap((one) => {
+    const nowMs = clock.nowMs()
+    const found: (OpenIncident | undefined)[] = []
+    for (const one of watched) {
       const own = health.get(one.id)
-      const ofBricks = isFullScan ? [...holdIncidentsOf(one.id, own?.heldValues), ...feedIncidentsOf(one, own, clock.nowMs())] : []
-      return [incidentOf(one, own, clock.nowMs()), openItemsIncidentOf(one, own), ...ofBricks].filter((found) => found !== undefined)
-    })
+      const runId = own && alertedDelayOf(one, own, nowMs)?.runId
+      found.push(incidentOf(one, own, nowMs, runId && (await store.run(runId))), openItemsIncidentOf(one, own))
+      if (isFullScan) found.push(...holdIncidentsOf(one.id, own?.heldValues), ...feedIncidentsOf(one, own, nowMs))
+    }
+    return found.filter((incident) => incident !== undefined)
   }
 
   /** Returns the incidents of data sources. Stored ones stay open until their sources have been checked again, also after a restart. */

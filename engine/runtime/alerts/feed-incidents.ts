@@ -3,7 +3,12 @@ import type { Incident } from '../../interfaces'
 import { describeFailingFeeds } from '../../protocol/health/failing-feeds'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import { MIN_FAILING, OVERDUE_MS } from './find-incidents'
+import { MIN_FAILING } from './find-incidents'
+
+/** How long a feed may fail before it raises an alert, however few runs that is. */
+const MAX_FAILING_MS = 180_000
+/** An owner who has chosen a threshold is alerted at the latest this long after the heartbeat. */
+const OVERDUE_MS = 600_000
 
 /**
  * Returns an incident for each feed that enough runs in a row have left out, or that has failed for so long that it must be stale. Each
@@ -15,7 +20,7 @@ export function feedIncidentsOf(
   nowMs: number,
 ): Incident[] {
   if (!stored || !health?.failingFeeds) return []
-  const staleAfterMs = (health.heartbeatMs ?? Number.POSITIVE_INFINITY) + OVERDUE_MS
+  const staleAfterMs = alertAfter === null ? MAX_FAILING_MS : (health.heartbeatMs ?? Number.POSITIVE_INFINITY) + OVERDUE_MS
   return health.failingFeeds.flatMap((feed) => {
     const { node, description, sinceMs } = feed
     const runs = ownEntryOf(stored.streaks, node)?.runs ?? 0

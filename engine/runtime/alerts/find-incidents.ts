@@ -1,26 +1,34 @@
 import { formatDuration } from '../../../bricks/kit'
 import type { WatchedDeployment } from '../../adapters/prisma/store'
-import type { OpenIncident } from '../../interfaces'
+import type { OpenIncident, RunRecord } from '../../interfaces'
+import type { Delay } from '../../protocol/health/find-delays'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
 import { describeOpenItems, formatCapped, OPEN_ITEMS_SUBJECT } from '../../protocol/health/open-items'
+import { alertedDelayOf, DELAY_TEXTS } from './delay-incident'
 
 /** The number of consecutive runs that must fail before the owner is alerted, unless the owner chooses another number. */
 export const MIN_FAILING = 5
-/** How long a write, a trigger’s check or a queued run must be overdue to raise an alert. The deployment’s page shows it as late much sooner. */
-export const OVERDUE_MS = 600_000
 /** How long a message must have been retried to raise an alert. Its run only fails hours later, when it is given up. */
 const RETRYING_MS = 300_000
 
+type DelayedRun = Pick<RunRecord, 'number' | 'status' | 'reason'>
 type Problem = Omit<OpenIncident, 'deploymentId' | 'subject' | 'mend'>
 
-/** Returns the incident that concerns a deployment as a whole. Of several problems, it reports the one that explains the most. */
-export function incidentOf(deployment: WatchedDeployment, health: DeploymentHealth | undefined, nowMs: number): OpenIncident | undefined {
+/**
+ * Returns the incident that concerns a deployment as a whole. Of several problems, it reports the one that explains the most. `run` is the
+ * one that `alertedDelayOf` names.
+ */
+export function incidentOf(
+  deployment: WatchedDeployment,
+  health: DeploymentHealth | undefined,
+  nowMs: number,
+  run?: DelayedRun | null,
+): OpenIncident | undefined {
   const { id, failing, alertAfter, hasOpenIncident } = deployment
   const streak = failing && failingRuns(failing)
   const problem =
     (failing && failing.runs >= (alertAfter ?? MIN_FAILING) ? streak : undefined) ??
-    (health &&
-      (blockedRuns(deployment, health, nowMs) ?? staleFeed(deployment, health, nowMs) ?? delayedQueue(deployment, health, nowMs))) ??
+    (health && (spentBudget(health, nowMs) ?? lateWork(deployment, health, nowMs, run))) ??
     retriedMessage(deployment, nowMs) ??
     // A deployment has not recovered while its last run has failed, for example because the retried message was given up.
     (hasOpenIncident ? streak : undefined)
@@ -52,54 +60,41 @@ function failingRuns(failing: NonNullable<WatchedDeployment['failing']>): Proble
   return { code, text, remedy, overText: 'Runs succeed again.', sinceMs, streak: { runs, lastRunId } }
 }
 
-/** Finds the problems that keep runs from starting, and therefore cause no failed run. */
-function blockedRuns({ hasChainTrigger }: WatchedDeployment, { problem }: DeploymentHealth, nowMs: number): Problem | undefined {
-  if (problem?.cause === 'budget_spent')
-    return {
-      code: 'budget_spent',
-      text: `${problem.message} Runs are skipped.`,
-      remedy: 'Ask an admin to raise the budget, or wait for the next day (UTC).',
-      overText: 'The gas budget allows runs again.',
-      sinceMs: nowMs,
-    }
-  // The problems of a chain trigger are reported, with their causes, by `chainIncidents`.
-  if (hasChainTrigger) return undefined
-  if (problem?.cause !== 'trigger_behind' || problem.sinceMs === null || nowMs - problem.sinceMs <= OVERDUE_MS) return undefined
+function spentBudget({ problem }: DeploymentHealth, nowMs: number): Problem | undefined {
+  if (problem?.cause !== 'budget_spent') return undefined
   return {
-    code: 'trigger_behind',
-    text: problem.message,
-    remedy: 'Check that the trigger’s sources respond.',
-    overText: 'The trigger is up to date again.',
-    sinceMs: problem.sinceMs,
+    code: 'budget_spent',
+    text: `${problem.message} Runs are skipped.`,
+    remedy: 'Ask an admin to raise the budget, or wait for the next day (UTC).',
+    overText: 'The gas budget allows runs again.',
+    sinceMs: nowMs,
   }
 }
 
-function staleFeed({ lastRun, hasOpenIncident }: WatchedDeployment, health: DeploymentHealth, nowMs: number): Problem | undefined {
-  const { staleSinceMs, heartbeatMs } = health
-  if (staleSinceMs === null || nowMs - staleSinceMs <= OVERDUE_MS) return undefined
-  // A hold has its own alert. An earlier incident goes on, because the feed has not recovered.
-  if (health.heldValues && !hasOpenIncident) return undefined
-  const expected = heartbeatMs === null ? '' : `, and is expected every ${formatMinutes(heartbeatMs)}`
-  const last = lastRun ? ` The last run: ${asSentence(lastRun.reason)}` : ''
-  return {
-    code: 'feed_stopped',
-    text: `The feed is stale: a write is ${formatMinutes(nowMs - staleSinceMs)} overdue${expected}.${last}`,
-    remedy: 'Check its runs, the chain’s node and the relayer’s balance.',
-    overText: 'The feed is being written again.',
-    sinceMs: staleSinceMs,
-  }
+function lateWork(deployment: WatchedDeployment, health: DeploymentHealth, nowMs: number, run?: DelayedRun | null): Problem | undefined {
+  const delay = alertedDelayOf(deployment, health, nowMs)
+  if (!delay) return undefined
+  // Failed runs explain unread sources best, and have a remedy of their own.
+  if (delay.cause === 'read_late' && deployment.failing) return failingRuns(deployment.failing)
+  const text = `${describeDelay(delay, health, nowMs)} ${explainDelay(deployment, health, run)}`.trim()
+  return { ...DELAY_TEXTS[delay.cause], text, sinceMs: delay.sinceMs }
 }
 
-function delayedQueue({ queueReason }: WatchedDeployment, { queue }: DeploymentHealth, nowMs: number): Problem | undefined {
-  if (!queue || nowMs - queue.oldestMs <= OVERDUE_MS) return undefined
-  const wait = `The queue’s length is ${formatCapped(queue.count)}, and its oldest item has waited for ${formatMinutes(nowMs - queue.oldestMs)}.`
-  return {
-    code: 'queue_delayed',
-    text: `${wait} ${asSentence(queueReason)}`.trim(),
-    remedy: 'Open the oldest unfinished run to see what it is waiting for.',
-    overText: 'The queue has caught up.',
-    sinceMs: queue.oldestMs,
-  }
+function describeDelay({ cause, message, sinceMs }: Delay, { heartbeatMs, queue }: DeploymentHealth, nowMs: number): string {
+  const age = formatMinutes(nowMs - sinceMs)
+  if (cause === 'queue_delayed' && queue)
+    return `The queue’s length is ${formatCapped(queue.count)}, and its oldest item has waited for ${age}.`
+  if (cause !== 'write_overdue') return `${message} The delay is ${age}.`
+  return `The feed is stale: a write is ${age} overdue${heartbeatMs === null ? '' : `, and is expected every ${formatMinutes(heartbeatMs)}`}.`
+}
+
+function explainDelay({ lastRun, queueReason }: WatchedDeployment, { queue }: DeploymentHealth, run?: DelayedRun | null): string {
+  if (run)
+    return run.reason
+      ? `Run ${run.number}: ${asSentence(run.reason)}`
+      : `Run ${run.number} is still ${run.status}, and has reported no error.`
+  if (queue) return asSentence(queueReason) || 'The queue is waiting for an earlier run.'
+  return lastRun ? `The last run: ${asSentence(lastRun.reason)}` : ''
 }
 
 function retriedMessage({ retrying }: WatchedDeployment, nowMs: number): Problem | undefined {

@@ -1,6 +1,7 @@
 import type { DeploymentActivity } from '../../adapters/prisma/store'
 import { type Holder, holdersOf } from '../../protocol/attest/holders'
 import { MAX_QUEUE_WAIT_MS } from '../../protocol/chain-watch/sighting'
+import { deliveryFactsOf } from '../../protocol/health/delivery-facts'
 import type { HealthFacts } from '../../protocol/health/facts'
 import { feedStreaksOf } from '../../protocol/health/failing-feeds'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
@@ -20,7 +21,7 @@ export type HealthDeps = Pick<RuntimeDeps, 'store' | 'clock' | 'chains' | 'subst
 
 interface AssessOptions {
   /** The deployments to assess. The default is all running ones. */
-  ids?: readonly string[]
+  ids?: readonly string[] | undefined
   /**
    * Without it, no node is contacted, and an unreachable node or an empty relayer account shows only once it delays a run or a write. The
    * engine’s loops omit it, to stay within public nodes’ rate limits.
@@ -30,7 +31,7 @@ interface AssessOptions {
   isEngineUp?: true
 }
 
-type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs'> & {
+type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'targets' | 'awaitsFinality'> & {
   watchedChain: string | undefined
   backfillMs: number
   holders: Holder[]
@@ -53,7 +54,7 @@ export async function assessDeployments(
   const texts = new Map<string, Promise<string>>()
   const deployments = await Promise.all(
     activities.map(async (activity) => {
-      const plan = await plans(store).once(`${activity.id} ${activity.bundleId}`, () => loadPlan(deps, activity, texts))
+      const plan = await plans(store).once(`${activity.id} ${activity.version} ${activity.bundleId}`, () => loadPlan(deps, activity, texts))
       const chainIds = new Set([...activity.targetChains, ...(plan.watchedChain ? [plan.watchedChain] : [])])
       return { activity, plan, chainIds: activity.status === 'running' ? [...chainIds] : [] }
     }),
@@ -83,18 +84,23 @@ function queueOf({ queuedRuns: runs, queuedSightings: sightings, changedMs }: De
   return { count: Math.min(sightings.count + (runs?.count ?? 0), MAX_COUNTED), oldestMs: Math.min(sightedMs, runs?.oldestMs ?? nowMs) }
 }
 
-/** Loads the facts that depend only on a deployment’s bundle. `texts` lets deployments of the same bundle share one query. */
-async function loadPlan({ store, catalogue }: HealthDeps, { id, bundleId }: DeploymentActivity, texts: Map<string, Promise<string>>) {
+/** Loads the facts that depend only on a deployment’s version. `texts` lets deployments of the same bundle share one query. */
+async function loadPlan(
+  { store, catalogue }: HealthDeps,
+  { id, bundleId, terms }: DeploymentActivity,
+  texts: Map<string, Promise<string>>,
+) {
   const text = texts.get(bundleId) ?? store.bundleText(bundleId)
   texts.set(bundleId, text)
   const { content } = readBundle(await text, bundleId)
   const trigger = triggerOf(content, catalogue, id)
   // Evaluating a cron expression is slow, and every assessment until the next write needs the same due times.
-  const dueTimes = createLruCache<number | null>(4)
+  const dueTimes = createLruCache<number | null>(16)
   return {
     trigger: kindOf(trigger),
     nextDue: (afterMs: number) => dueTimes.once(String(afterMs), () => trigger?.next(afterMs) ?? null),
     maxSkipMs: maxSkipMsOf(content, catalogue),
+    ...deliveryFactsOf(content, terms, catalogue),
     watchedChain: trigger?.watch?.chain,
     backfillMs: trigger?.watch?.backfillMs ?? 0,
     holders: holdersOf(content.plan.steps, catalogue),

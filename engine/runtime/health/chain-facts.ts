@@ -50,16 +50,23 @@ export async function loadChainFacts(
     const substrate = substrateChains.get(id)?.settings
     if (substrate) {
       const times = deployment.targetChains.includes(id) ? SUBSTRATE_TIMES : { finalityTimeoutMs: 0 }
-      return { family: 'substrate', name: substrate.name, blockTimeMs: substrate.blockTimeMs, ...times, problem: problemOf(id, deployment) }
+      return {
+        id,
+        family: 'substrate',
+        name: substrate.name,
+        blockTimeMs: substrate.blockTimeMs,
+        ...times,
+        problem: problemOf(id, deployment),
+      }
     }
     const settings = chains.get(id)?.settings
     if (!settings) {
       // A trigger may use a chain that is only read. Such a chain has no client here, and its trigger reports its errors.
       const problem = deployment.targetChains.includes(id) ? 'removed' : stallOf(id) ? 'stalled' : null
-      return { name: stallOf(id)?.name ?? id, blockTimeMs: 0, finalityTimeoutMs: 0, problem }
+      return { id, name: stallOf(id)?.name ?? id, blockTimeMs: 0, finalityTimeoutMs: 0, problem }
     }
     const { name, blockTimeMs, finality } = settings
-    return { name, blockTimeMs, finalityTimeoutMs: finality.timeoutMs, problem: problemOf(id, deployment) }
+    return { id, name, blockTimeMs, finalityTimeoutMs: finality.timeoutMs, problem: problemOf(id, deployment) }
   }
 }
 

@@ -207,7 +207,7 @@ async function endByVerdict(
 }
 
 /** Returns the end reason of a run whose reports were all delivered. It has a code if a feed of a group rejected its value. */
-function settledReason({ reason }: Outcome, delivered: readonly SlotResult[]): EndReason {
+export function settledReason({ reason }: Outcome, delivered: readonly SlotResult[]): EndReason {
   const writes = delivered.flatMap(writeResultsOf)
   const ignored = writes.flatMap(({ report, isIgnored }) => (isIgnored ? report.receiver : []))
   const notes = [

@@ -3,6 +3,7 @@ import type { NewRunEvent } from '../../protocol/record/events'
 import type { RuntimeDeps } from '../deps'
 import { isEmptyTransfer } from '../relayer/send'
 import { advanceRun } from '../runs/advance'
+import { countMinedRun } from '../runs/count-mined'
 import { finishSingleReport } from '../runs/finish'
 import { clearDelayReason } from './chain-incidents'
 import { type MinedDelivery, readDelivery, readFailedRedelivery } from './read-delivery'
@@ -104,5 +105,15 @@ async function recordSettlementReceipt(
     ))
   // Wake the run after a failed call: the anchor has stored it, and the coordinator redelivers it at once if it can.
   const wake = failure ? { wakeMs: deps.clock.nowMs() } : {}
-  return isEnded || advanceRun(deps, { run, from: ['settling'], ...cleared, ...wake, settlement: { ...mined, status: 'included' }, events })
+  if (isEnded) return true
+  const isStored = await advanceRun(deps, {
+    run,
+    from: ['settling'],
+    ...cleared,
+    ...wake,
+    settlement: { ...mined, status: 'included' },
+    events,
+  })
+  if (isStored) await countMinedRun(deps, run)
+  return isStored
 }

@@ -65,6 +65,7 @@ export function feedStateOf(deployment: Context, target: DeploymentTarget | Subs
   const failure = failureStateOf(deployment, target.chain)
   if (failure === 'stopped') return failure
   if (feed.staleAtMs !== undefined && nowMs >= feed.staleAtMs) return 'late'
+  if (health.lateFeeds?.some(({ node, chain }) => node === target.node && chain === target.chain)) return 'late'
   if (failure) return failure
   if (group && group.state === 'unknown') return 'unknown'
   return feed.staleAtMs === undefined ? 'on_demand' : 'current'

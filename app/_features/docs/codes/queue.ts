@@ -14,7 +14,7 @@ export const queueCodes: CodeGroup = {
     },
     queue_delayed: {
       title: 'The queue is delayed',
-      cause: 'A message or a chain event has waited for its run for more than ten minutes. It is still queued.',
+      cause: 'A message or a chain event has waited for its run for more than five minutes. It is still queued.',
       remedy: 'Open the oldest unfinished run to see what it is waiting for, such as a chain, funds or operators.',
     },
     queue_timeout: {

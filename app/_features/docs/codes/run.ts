@@ -18,6 +18,17 @@ export const runCodes: CodeGroup = {
       cause: 'The feed has not been updated for longer than the workflow’s schedule and heartbeat allow.',
       remedy: 'Check the latest runs. The engine may be stopped, the chain unreachable, or the relayer out of funds.',
     },
+    write_late: {
+      title: 'A due write is not on its chain',
+      cause: 'A run has signed a value or a call, but no transaction has delivered it in time.',
+      remedy: 'The alert quotes the run’s reason. Check the chain’s RPC node, its fees and the relayer’s balance.',
+    },
+    run_late: {
+      title: 'A run is late',
+      cause: 'The sources were not read on time because runs were skipped or did not start, or a run is stuck.',
+      remedy:
+        'The alert quotes the run’s reason. If a feed’s runs wait for the previous one to settle, ask its operators to upgrade their nodes.',
+    },
     feeds_failing: {
       title: 'Some feeds are not being updated',
       cause:

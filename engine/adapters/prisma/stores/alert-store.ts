@@ -51,7 +51,8 @@ export interface WatchedDeployment {
   bundleId: string
   /** Whether an incident that concerns the deployment as a whole is open. */
   hasOpenIncident: boolean
-  hasChainTrigger: boolean
+  /** Whether its chain trigger’s last request failed. */
+  hasTriggerError: boolean
   /** The message or upload that has been retried for the longest time, with its last error. */
   retrying: { sinceMs: number; detail: string; remedy: string } | null
   /** What the first run in the queue waits for. Empty if it only waits for an earlier run, or if nothing is queued. */
@@ -125,7 +126,7 @@ const watchedSchema = z.array(
     name: z.string(),
     bundleId: z.string(),
     hasOpenIncident: z.boolean(),
-    hasChainTrigger: z.boolean(),
+    hasTriggerError: z.boolean(),
     retrying: z.object({ sinceMs: z.int(), detail: z.string(), remedy: z.string() }).nullable(),
     queueReason: z.string(),
     firstOpenItem: z.object({ runNumber: z.int(), reason: z.string() }).nullable(),
@@ -166,7 +167,7 @@ export function createAlertStore(db: Database): AlertStore {
       return watchedSchema.parse(
         await db.$queryRaw`select d.id, d.owner_key as owner, d.name, v.bundle_cid as "bundleId", ${alertAfter} as "alertAfter", retried.retrying,
             exists (select 1 from incident where deployment_id = d.id and subject = '' and ended_ms is null) as "hasOpenIncident",
-            exists (select 1 from chain_cursor where deployment_id = d.id) as "hasChainTrigger",
+            exists (select 1 from chain_cursor where deployment_id = d.id and problem->>'code' is not null) as "hasTriggerError",
             (select to_jsonb(f) from (select runs, code, reason, remedy, since_ms as "sinceMs", last_run_id as "lastRunId"
               from failing where deployment_id = d.id) f) as failing,
             (select to_jsonb(f) from (select streaks, reason, remedy from failing_feeds where deployment_id = d.id) f) as "failingFeeds",

@@ -1,19 +1,25 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
+import { type DeploymentTerms, deploymentTermsSchema } from '../../../protocol/deploy/act'
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import type { Streak } from '../../../protocol/health/failing-feeds'
 import { MAX_COUNTED } from '../../../protocol/health/open-items'
 import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
+import type { RunEventData } from '../../../protocol/record/events'
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { feedStreaksSchema, hex } from '../column-schemas'
 import { recordHeartbeat, uptimeStatements } from '../queries/record-uptime'
+import { LAST_READ, MISSING_WRITES } from '../queries/run-outcomes'
 
 /** A deployment with its recorded activity. */
 export interface DeploymentActivity extends ActivityFacts {
   id: Hex
   owner: Hex
+  version: number
   bundleId: string
+  /** The newest version’s targets, and the chains on which a group writes its feeds. */
+  terms: Pick<DeploymentTerms, 'targets'> & { groupChains: string[] }
   /** The chains that its newest version writes to. */
   targetChains: string[]
   /** The gas that its last delivered write used on each chain, if known. */
@@ -38,6 +44,10 @@ export interface DaySpending {
 export interface HealthStore {
   /** Returns the activity of the given deployments, or of all running ones. The cost does not grow with the number of runs. */
   deploymentActivity(ids?: readonly string[]): Promise<DeploymentActivity[]>
+  /** Whether one of a run’s transactions is waiting for a block. */
+  hasUnminedReport(run: Hex): Promise<boolean>
+  /** Counts a run whose reports are mined but not final in the failure streaks, by the end that it will have. */
+  countMinedRun(run: Hex, end: RunEventData<'run.ended'>, atMs: number): Promise<void>
   /** Returns what the given steps have stored in their deployment’s newest state, by deployment and step. */
   newestStates(steps: readonly (readonly [deployment: Hex, step: string])[]): Promise<Map<Hex, Record<string, unknown>>>
   /** Returns every deployment’s spending on a day (UTC, days since 1970). */
@@ -58,21 +68,41 @@ const time = z.coerce.number()
 
 const outstandingSchema = z.object({ count: z.int(), oldestMs: time }).nullable()
 
+const missingWriteSchema = z.object({
+  runId: hex,
+  slot: z.int(),
+  dueMs: time,
+  startedMs: time,
+  lostMs: time.nullable(),
+  idleMs: time.nullable(),
+  isOvertaken: z.boolean(),
+  deliveredSlots: z.array(z.int()),
+  hasEnded: z.boolean(),
+  hasReason: z.boolean(),
+})
+
 const activitySchema = z.array(
   z.object({
     id: hex,
     owner: hex,
+    version: z.int(),
     bundleId: z.string(),
+    terms: z.object({ targets: deploymentTermsSchema.shape.targets, groupChains: z.array(z.string()) }),
     status: deploymentStatusSchema,
     changedMs: time,
     targetChains: z.array(z.string()).transform((chains) => [...new Set(chains)]),
     lastWrite: z.object({ atMs: time, runEndedMs: time.nullable() }).nullable(),
+    lastRead: z.object({ atMs: time, endedMs: time.nullable(), hasTurn: z.boolean() }).nullable(),
+    missingWrites: z.array(missingWriteSchema),
+    handoverMs: time.nullable(),
     lastGas: z.record(z.string(), z.number()),
     hasSucceeded: z.boolean(),
     isUpgradeUntested: z.boolean(),
     failures: z.object({ runs: z.int(), sinceMs: time }).nullable(),
     blockedFeeds: feedStreaksSchema.nullable(),
-    openRuns: z.array(z.object({ phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time })),
+    openRuns: z.array(
+      z.object({ runId: hex, createdMs: time, phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time }),
+    ),
     openItems: outstandingSchema,
     queuedRuns: outstandingSchema,
     queuedSightings: z.object({ count: z.int(), untilMs: time }).nullable(),
@@ -109,13 +139,15 @@ const hasSucceededSince = (version: Prisma.Sql) => Prisma.sql`(coalesce(w.versio
     cross join lateral (select from agreement where run_id = skipped.id limit 1) agreed where skipped.version >= ${version}))`
 
 /** The oldest active run of deployment `d` in each phase. A queued run’s time in the queue does not count. */
-const OPEN_RUNS = Prisma.sql`select phase, min("sinceMs") as "sinceMs" from (
-    select coalesce((select created_ms from agreement where run_id = r.id and r.status = 'settling'),
-        (select max(at_ms) from event where run_id = r.id and type = 'committee.ready' and r.turn is not null), r.created_ms) as "sinceMs",
-      case when r.status <> 'settling' then 'agreeing' when r.retrying_since_ms is not null then 'retrying'
-        when (select bool_or(status = 'included') and bool_and(status in ('included', 'final')) from settlement where run_id = r.id)
+const OPEN_RUNS = Prisma.sql`select phase, id as "runId", created_ms as "createdMs",
+    coalesce((select created_ms from agreement where run_id = r.id and phase <> 'agreeing'),
+      (select max(at_ms) from event where run_id = r.id and type = 'committee.ready' and r.turn is not null), r.created_ms) as "sinceMs"
+  from (select distinct on (phase) id, created_ms, turn,
+      case when status <> 'settling' then 'agreeing' when retrying_since_ms is not null then 'retrying'
+        when mined_seq = last_seq then 'finality'
+        when (select bool_or(status = 'included') and bool_and(status in ('included', 'final')) from settlement where run_id = run.id)
         then 'finality' else 'settling' end as phase
-    from run r where r.deployment_id = d.id and r.ended_ms is null and (r.turn is null or r.status <> 'due')) active group by phase`
+    from run where deployment_id = d.id and ended_ms is null and (turn is null or status <> 'due') order by phase, number) r`
 
 /** The first entries of deployment `d`’s queue, and its first open items. Each follows an index, and stops at `MAX_COUNTED` rows. */
 const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'oldestMs', min(created_ms)) from (
@@ -138,6 +170,10 @@ export function createHealthStore(db: Database): HealthStore {
         db.$queryRaw`select d.id, d.owner_key as owner, v.bundle_cid as "bundleId", d.status, d.updated_ms as "changedMs",
             jsonb_path_query_array(v.signed_act, '$.act.terms.targets.*[*].chain') as "targetChains",
             case when w.at_ms is not null then jsonb_build_object('atMs', w.at_ms, 'runEndedMs', w.ended_ms) end as "lastWrite",
+            d.version, jsonb_build_object('targets', coalesce(v.signed_act #> '{act,terms,targets}', '{}'), 'groupChains',
+              jsonb_path_query_array(v.signed_act, '$.act.terms.chains.keyvalue() ? (exists(@.value.group)).key')) as terms,
+            ${LAST_READ} as "lastRead", ${MISSING_WRITES} as "missingWrites",
+            (select created_ms from signer_set where deployment_id = d.id order by epoch desc, created_ms desc limit 1) as "handoverMs",
             coalesce(w.gas, '{}') as "lastGas",
             ${hasSucceededSince(Prisma.sql`1`)} as "hasSucceeded",
             d.version > 1 and not ${hasSucceededSince(Prisma.sql`d.version`)} as "isUpgradeUntested",
@@ -158,6 +194,10 @@ export function createHealthStore(db: Database): HealthStore {
           where ${ids ? Prisma.sql`d.id = any(${ids})` : Prisma.sql`d.status = 'running'`}`,
       ])
       return activitySchema.parse(rows)
+    },
+    hasUnminedReport: async (runId) => (await db.settlement.count({ where: { runId, status: { in: ['signed', 'broadcast'] } } })) > 0,
+    async countMinedRun(run, end, atMs) {
+      await db.$executeRaw`select count_mined_run(${run}, ${JSON.stringify(end)}::jsonb, ${atMs}::bigint)`
     },
     async newestStates(steps) {
       if (steps.length === 0) return new Map()
