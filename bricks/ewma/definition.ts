@@ -60,6 +60,7 @@ export const ewmaAt = (version: number, timing: Timing, { warnsOfZero = true } =
     inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
     outputs: ({ inputs }) => ({ value: computedType(inputs.value) }),
     stateful: true,
+    state: { averages: true },
     summaryPhrase: (settings) => `smooth it with ${weightOf(settings)}`,
     editor: {
       subtitle: (settings) => weightOf(settings),

@@ -32,6 +32,7 @@ export const twapDefinition = defineBrick({
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: ({ inputs }) => ({ value: computedType(inputs.value), covered: 'decimal(ms)', full: 'bool' }),
   stateful: true,
+  state: { averages: true },
   summaryPhrase: ({ windowMs }) => `average it over ${formatDuration(windowMs)}`,
   editor: {
     autoWireHints: { aside: ['covered', 'full'] },

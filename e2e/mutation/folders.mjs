@@ -6,8 +6,17 @@ export const NEARBY_TESTS = {
   'engine/protocol/agree': [],
   'engine/protocol/attest': [],
   'engine/protocol/committee': [],
+  'engine/protocol/delivery': ['engine/protocol/attest/report-time.test.ts', 'engine/runtime/member/read-settled.test.ts'],
   'engine/protocol/deploy': [],
   'engine/protocol/settle': [],
+  'engine/runtime/coordinator': [],
   'engine/runtime/member': [],
+  'engine/runtime/runs': [],
   'app/_server/access': ['app/_server/api', 'app/_server/routing', 'app/_server/owners', 'app/_server/team'],
+}
+
+/** In these folders, only the decisions about the queue and open items are changed. Their other files need the slower tests. */
+export const MUTATED_FILES = {
+  'engine/runtime/coordinator': '{queue-head,chain-wait}',
+  'engine/runtime/runs': '{open-items,policy,release}',
 }

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import provideUntrackedSources from '../../scripts/prisma/vitest-setup.mjs'
-import { NEARBY_TESTS } from './folders.mjs'
+import { MUTATED_FILES, NEARBY_TESTS } from './folders.mjs'
 import { describeResults, keepCaught } from './results.mjs'
 
 const STRYKER = path.join(import.meta.dirname, 'node_modules/@stryker-mutator')
@@ -22,6 +22,7 @@ const UNUSED_BY_UNIT_TESTS = [
   '/docs',
   '/packaging',
   '*.md',
+  '!/engine/README.md',
   '/e2e/**/*.*',
   '!/e2e/mutation/*.mjs',
   '!/e2e/released/*/evidence.json',
@@ -41,7 +42,11 @@ function installStryker() {
 /** Returns the unit and integration tests in and near a folder. Only these count, because `npm test` runs no others. */
 function findTests(folder) {
   const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard', folder, ...NEARBY_TESTS[folder]], { encoding: 'utf8' })
-  return files.split('\n').filter((file) => /(?<!\.slow|\.system|\.heavy|\.long)\.test\.tsx?$/.test(file) && existsSync(file))
+  // The decisions in `MUTATED_FILES` need no database.
+  const isWanted = (file) => !(folder in MUTATED_FILES && file.includes('.integration.'))
+  return files
+    .split('\n')
+    .filter((file) => isWanted(file) && /(?<!\.slow|\.system|\.heavy|\.long)\.test\.tsx?$/.test(file) && existsSync(file))
 }
 
 const { values, positionals } = parseArgs({ options: { all: { type: 'boolean' } }, allowPositionals: true })
@@ -67,7 +72,7 @@ const config = {
   plugins: [path.join(STRYKER, 'vitest-runner/dist/src/index.js')],
   testRunner: 'vitest',
   vitest: { configFile: 'e2e/mutation/vitest.config.mjs', related: false },
-  mutate: [`${folder}/**/*.ts`, '!**/*.{test,fixture}.ts'],
+  mutate: [`${folder}/${MUTATED_FILES[folder] ?? '**/*'}.ts`, '!**/*.{test,fixture}.ts'],
   // Nearly all strings are messages. Signed texts and digests are compared with fixed vectors instead.
   mutator: { excludedMutations: ['StringLiteral', ...(values.all ? [] : OPTIONAL_MUTATORS)] },
   // Stryker mutates a copy in this folder, and never the checkout.

@@ -52,7 +52,7 @@ export interface ExecuteContext<Config, Needs extends Need> {
   triggerChain?: string | undefined
   /** True after agreement if the brick’s inputs depend on an HTTP request, and so can change without an event on a chain. */
   offChain?: boolean | undefined
-  /** The value passed to `remember` in the last run that settled or was skipped, or null at first. Only for `stateful` bricks. */
+  /** The value passed to `remember` in the last run that stored its state, or null at first. Only for `stateful` bricks. */
   state: Value
   /** Stores a value as the next run’s `state`. */
   remember(state: Value): void

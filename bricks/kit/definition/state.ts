@@ -9,6 +9,8 @@ export interface StateTraits<Config> {
    * write that is dated `timeMs`.
    */
   afterWrite?(state: Value, timeMs: number): Value
+  /** Set if the brick averages its input over time. A sample then counts whether or not its run’s feed write is delivered. */
+  averages?: true
   /** Set if what follows the brick is written at most once. */
   writesOnce?: true
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */

@@ -6,12 +6,12 @@ import { writeTrackersOf } from '../attest/write-trackers'
 import { stateKindOf } from './state-kind'
 
 /** The parts of a bundle that its delivery policy depends on. */
-export type PlannedWrites = Pick<BundleContent, 'settlements' | 'types'> & { plan: Pick<BundleContent['plan'], 'steps'> }
+export type PlannedWrites = Pick<BundleContent, 'settlements'> & { plan: Pick<BundleContent['plan'], 'steps'> }
 
 type Step = BundleStep & { definition: Brick | undefined }
 
 /** Collects what the delivery policy must know about a plan. The sets hold step ids. `isFeed` says whether a write goes only to feeds. */
-export function planTraitsOf({ plan, types }: PlannedWrites, catalogue: Catalogue, isFeed: (node: string) => boolean) {
+export function planTraitsOf({ plan }: PlannedWrites, catalogue: Catalogue, isFeed: (node: string) => boolean) {
   const steps = plan.steps.map((step): Step => ({ ...step, definition: findBrick(catalogue, step.brick, step.version) }))
   const trigger = steps.find(({ part }) => part === 'trigger')?.definition?.trigger
   const trackers = writeTrackersOf(plan.steps, catalogue)
@@ -26,7 +26,7 @@ export function planTraitsOf({ plan, types }: PlannedWrites, catalogue: Catalogu
     trackers,
     // A brick that only holds outliers passes every other value, so each call behind it still does work of its own.
     gated: withDependents(steps, ({ definition }) => definition?.stateful && !definition.flow?.hold),
-    filtered: filteredSteps(steps, types, isFeed),
+    counted: countedSteps(steps, isFeed),
   }
 }
 
@@ -39,18 +39,14 @@ function withDependents(steps: readonly Step[], isRoot: (step: Step) => boolean 
 }
 
 /**
- * Returns the steps that the workflow’s own state may skip, as Change and Rate limit do. The next run would not repeat a lost write among
- * them. A brick that compares with the feed itself notices the loss, so it does not count.
+ * Returns the steps that depend on state such as that of Counter or Rate limit. Once that state is stored, no run would repeat a lost write
+ * among them. A brick that compares with the feed itself notices the loss, and an average’s next value replaces it.
  */
-function filteredSteps(steps: readonly Step[], types: BundleContent['types'], isFeed: (node: string) => boolean): Set<string> {
-  const comparesWithFeed = ({ definition, config, guards }: Step) =>
-    definition?.flow?.hold !== undefined || (definition?.flow?.gate?.comparesWithFeeds(config) && guards?.every(isFeed))
-  const fromState = withDependents(steps, (step) => step.definition?.stateful && !comparesWithFeed(step))
-  const deciders = new Map(steps.filter((step) => fromState.has(step.id) && !comparesWithFeed(step)).map((step) => [step.id, step]))
-  const canStop = [...deciders.values()].some(({ definition }) => definition?.flow?.stopsRun)
-  const isWithheld = ({ node, port }: BundleStep['inputs'][string]) => {
-    const source = deciders.get(node)
-    return source && (types[`${node}.${port}`] === 'signal' || source.definition?.flow?.withheldOutputs?.includes(port))
-  }
-  return withDependents(steps, ({ inputs }) => canStop || Object.values(inputs).some(isWithheld))
+function countedSteps(steps: readonly Step[], isFeed: (node: string) => boolean): Set<string> {
+  const counted = withDependents(steps, ({ definition, config, guards }) => {
+    const { stateful, state, flow } = definition ?? {}
+    return stateful && !state?.averages && !flow?.hold && !(flow?.gate?.comparesWithFeeds(config) && guards?.every(isFeed))
+  })
+  const canStop = steps.some(({ id, definition }) => counted.has(id) && definition?.flow?.stopsRun)
+  return canStop ? new Set(steps.map(({ id }) => id)) : counted
 }

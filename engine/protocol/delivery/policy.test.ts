@@ -17,7 +17,7 @@ test.each([
   ['interval ewma feed, condition stop', 'feed', 'old_nodes'],
   ['interval dedupe deviation feed@AB', 'filtered_feed filtered_feed', 'old_nodes old_nodes'],
   ['interval deviation-up feed', 'filtered_feed', 'old_nodes'],
-  ['interval previous condition feed', 'filtered_feed', 'old_nodes'],
+  ['interval counter feed', 'filtered_feed', 'old_nodes'],
   ['interval feed, previous condition stop', 'filtered_feed', 'old_nodes'],
   ['interval dedupe feed, feed@B', 'feed feed', 'old_nodes old_nodes'],
   ['interval deviation feed@S', 'substrate_feed', 'old_nodes'],

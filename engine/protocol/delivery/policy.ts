@@ -82,7 +82,7 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
       ...{ ...write, reason, ...DELIVERY_RULES[reason] },
       commitsState: state === 'history' || state === 'guard' || isTracked || reason === 'filtered_feed',
       isLatestValue: write.isFeed || (state === 'last_write' && traits.gated.has(write.node)),
-      isRepeatedIfLost: write.isFeed && !traits.filtered.has(write.node),
+      isRepeatedIfLost: write.isFeed && !traits.counted.has(write.node),
     }
   })
   const isOrdered = state !== 'none' || content.settlements.length > 0
@@ -105,8 +105,8 @@ function reasonOf(write: Write, workflow: Workflow): DeliveryReason {
   return nodes === 'earlier' && readsFeeds ? 'nodes_without_queues' : 'queued'
 }
 
-function reasonOfFeed({ node, chain }: Write, { state, isQueued, filtered, writes }: Workflow): DeliveryReason {
-  if (state === 'guard' && filtered.has(node)) return 'perform_once'
+function reasonOfFeed({ node, chain }: Write, { state, isQueued, counted, writes }: Workflow): DeliveryReason {
+  if (state === 'guard' && counted.has(node)) return 'perform_once'
   const hasOneChain = writes.every((other) => other.chain === chain)
   // Nonces keep the rounds in the order of their messages, but waiting for one on a failing chain would delay the other chains.
   if (isQueued) return hasOneChain ? 'queued' : 'feed'
@@ -114,7 +114,7 @@ function reasonOfFeed({ node, chain }: Write, { state, isQueued, filtered, write
   if (hasOneChain && familyOf(chain) === 'substrate') return 'substrate_feed'
   // The first delivery ends the wait, so it delays no chain that this step writes to.
   const ownChains = writes.flatMap((other) => (other.node === node ? other.chain : []))
-  return filtered.has(node) && writes.every((other) => ownChains.includes(other.chain)) ? 'filtered_feed' : 'feed'
+  return counted.has(node) && writes.every((other) => ownChains.includes(other.chain)) ? 'filtered_feed' : 'feed'
 }
 
 function reasonOfCall({ node, chain }: Write, workflow: Workflow): DeliveryReason {

@@ -15,8 +15,6 @@ const ALIASES: Record<string, [string, BundleStep['config']]> = {
   'read-latest': ['evm-read', { chain: CHAINS.A, block: 'latest' }],
   'read-at-trigger': ['evm-read', { chain: CHAINS.A, block: 'final-at-time' }],
 }
-/** The bricks that lead to the next one by a signal. */
-const SIGNALS = ['deviation', 'condition', 'perform-once']
 
 /**
  * Builds the parts of a workflow that its delivery policy depends on. The text names a trigger, and then branches of bricks, separated by
@@ -27,17 +25,14 @@ export function workflowOf(text: string) {
   const [trigger = '', ...rest] = text.split(' ')
   const steps: BundleStep[] = []
   const settlements: BundleContent['settlements'] = []
-  const types: BundleContent['types'] = {}
   const targets: DeploymentTerms['targets'] = {}
   function addStep(name: string, id: string, previous?: BundleStep, guards: string[] = []) {
     const [brick, config] = ALIASES[name] ?? [name, {}]
     const definition = bricks.find((one) => one.id === brick)
     if (!definition) throw new Error(`There is no brick ${brick}.`)
     const { version, kind, state } = definition
-    const port = SIGNALS.includes(previous?.brick ?? '') ? 'pass' : 'value'
     const part = kind === 'trigger' ? 'trigger' : kind === 'observe' ? 'head' : 'tail'
-    const inputs = previous ? { value: { node: previous.id, port } } : {}
-    types[`${id}.pass`] = 'signal'
+    const inputs = previous ? { value: { node: previous.id, port: 'value' } } : {}
     steps.push({ id, brick, version, kind, part, config, inputs, ...(state?.reads && { guards }) })
   }
   addStep(trigger, trigger)
@@ -55,7 +50,7 @@ export function workflowOf(text: string) {
       })
       targets[node] = [...chains].map((chain) => ({ chain: CHAINS[chain] ?? '', contract: name }))
     }
-  return { content: { plan: { steps }, settlements, types }, terms: { targets } }
+  return { content: { plan: { steps }, settlements }, terms: { targets } }
 }
 
 /** Returns the policy of the workflow that `workflowOf` builds. */

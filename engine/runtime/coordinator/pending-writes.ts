@@ -1,3 +1,4 @@
+import { canonicalJson } from '../../../bricks/kit'
 import type { Prepared } from '../../interfaces'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { writesOf } from '../../protocol/attest/group-writes'
@@ -30,7 +31,7 @@ export async function findPendingWrites(
     const earlier = await loadRun(deps, id, ['settling'])
     if (!earlier || !isPrepared(earlier)) continue
     for (const slot of await loadSlotResults(deps, id, (await outcomeOf(deps, earlier)).reports)) {
-      if (!isOnItsWay(slot, nowMs)) continue
+      if (!isOnItsWay(slot, nowMs) || (run.turn === null && mayBeStuck(slot, earlier.run.prepared.targets, targets))) continue
       const isNewest = writesOf(slot.report).filter((write) => missing.delete(feedIdOf(write))).length > 0
       if (!isNewest) continue
       const write = await withSignatures(deps, slot, committee)
@@ -52,6 +53,13 @@ function isOnItsWay({ state, settlement, report }: SlotResult, nowMs: number): b
   )
   return (state === 'unsent' || state === 'pending') && !isRejected && nowMs <= validUntilMs
 }
+
+/**
+ * Whether a new report could get through where this one has not: its transaction was cancelled, or it was signed for another signer set or
+ * gas reserve. A queued run counts such a report all the same, because no run may follow to correct what it writes.
+ */
+const mayBeStuck = ({ state, settlement }: SlotResult, signedFor: Prepared['targets'], targets: Prepared['targets']): boolean =>
+  state === 'unsent' && (settlement !== undefined || canonicalJson(signedFor) !== canonicalJson(targets))
 
 async function withSignatures(
   { store }: RuntimeDeps,

@@ -7,6 +7,7 @@ import type { SettledRead } from '../../protocol/observe/observation'
 import { decodeFeedWrites, type FeedWrite } from '../../protocol/settle/feed-writes'
 import { findBrick } from '../../workflow/compile/resolve'
 import { ownEntryOf } from '../../workflow/graph/of-node'
+import { waitAtMost } from '../async/wait-at-most'
 import { type FeedReader, targetReaderOf } from '../runs/target-reader'
 import type { MemberDeps } from './deps'
 import { createIdentityMemo } from './identity-memo'
@@ -94,10 +95,7 @@ async function readLatest(task: MemberTask, feeds: readonly GuardedFeed[], deps:
     return reader.value(feed.target, feed.decimals)
   }).map(async (reading) => void Object.assign(reads, await reading))
   await Promise.any(chains).catch(() => Promise.all(chains))
-  if (chains.length > 1) {
-    const all = Promise.allSettled(chains)
-    await Promise.race([all, deps.clock.sleep(SLOW_CHAIN_MS, { until: all })])
-  }
+  if (chains.length > 1) await waitAtMost(deps.clock, SLOW_CHAIN_MS, Promise.allSettled(chains))
   // A step writes the same value to all of its targets, so members that can read a chain and those that cannot usually still agree.
   const twinOf = (feed: GuardedFeed) => feeds.find(({ key, node }) => node === feed.node && key in reads)
   if (feeds.some((feed) => feed.isOnlyReference && !twinOf(feed))) await Promise.all(chains)

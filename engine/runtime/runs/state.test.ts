@@ -34,7 +34,7 @@ test.each([
   ['dedupe feed', { hasNewer: true }, false],
   ['dedupe feed', { isInProgress: false }, false],
   ['dedupe feed', { isReleased: true }, false],
-  ['counter feed', {}, false],
+  ['ewma feed', {}, false],
   ['counter call', {}, false],
   ['deviation call', {}, false],
 ])('after %s with %j, a later run may still take the next state: %s', async (text, given, expected) => {
