@@ -32,7 +32,6 @@ export const twapDefinition = defineBrick({
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: ({ inputs }) => ({ value: computedType(inputs.value), covered: 'decimal(ms)', full: 'bool' }),
   stateful: true,
-  state: { averages: true },
   summaryPhrase: ({ windowMs }) => `average it over ${formatDuration(windowMs)}`,
   editor: {
     autoWireHints: { aside: ['covered', 'full'] },
@@ -42,7 +41,7 @@ export const twapDefinition = defineBrick({
       { label: 'Until full', value: untilFull },
     ],
   },
-  state: { comparisonWindow: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }) },
+  state: { averages: true, comparisonWindow: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }) },
 })
 
 /** Parses the stored state, or returns undefined if it holds no history. */
