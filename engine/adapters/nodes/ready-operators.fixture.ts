@@ -1,11 +1,5 @@
 import { bricks } from '../../../bricks'
-import {
-  CATCH_UP_FEATURE,
-  FEED_GROUPS_FEATURE,
-  GROUP_GAS_FEATURE,
-  PENDING_WRITES_FEATURE,
-  QUEUES_FEATURE,
-} from '../../protocol/deploy/node-features'
+import { CATCH_UP_FEATURE, FEED_GROUPS_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { PROTECTIONS } from '../../protocol/deploy/protections'
 import { operatorsOf } from '../../protocol/deploy/terms'
@@ -30,7 +24,6 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
         QUEUES_FEATURE,
         PENDING_WRITES_FEATURE,
         FEED_GROUPS_FEATURE,
-        GROUP_GAS_FEATURE,
         CATCH_UP_FEATURE,
         ...PROTECTIONS.map(({ feature }) => feature),
       ],

@@ -7,7 +7,6 @@ import {
   CALL_ONLY_CHAINS_FEATURE,
   CATCH_UP_FEATURE,
   FEED_GROUPS_FEATURE,
-  GROUP_GAS_FEATURE,
   IN_ENCLAVE_FEATURE,
   PENDING_WRITES_FEATURE,
   QUEUES_FEATURE,
@@ -50,7 +49,6 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
       BLOCK_TIME_FEATURE,
       FEED_GROUPS_FEATURE,
       CATCH_UP_FEATURE,
-      GROUP_GAS_FEATURE,
       ...PROTECTIONS.map(({ feature }) => feature),
     ],
   }

@@ -8,7 +8,10 @@ export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
 export const STATE_COPIES_FEATURE = 'state-copies'
 /** The feature that a node reports if it takes `prepared.queue`, does not wait for a queued run’s call, and signs a call again. */
 export const QUEUES_FEATURE = 'queues'
-/** The feature that a node reports if it takes `prepared.pendingWrites`, and so lets a feed go on before its last write is final. */
+/**
+ * The feature that a node reports if it takes `prepared.pendingWrites`, and so lets a feed go on before its last write is final. Such a node
+ * also takes a target’s `gasPerFeed`.
+ */
 export const PENDING_WRITES_FEATURE = 'pending-writes'
 /** The feature that a node reports if it keeps measuring the block time of Substrate chains. */
 export const BLOCK_TIME_FEATURE = 'block-time'
@@ -16,8 +19,6 @@ export const BLOCK_TIME_FEATURE = 'block-time'
 export const FEED_GROUPS_FEATURE = 'feed-groups'
 /** The feature that a node reports if it knows a resume with `catchUp`. */
 export const CATCH_UP_FEATURE = 'catch-up'
-/** The feature that a node reports if it takes a target’s `gasPerFeed`. */
-export const GROUP_GAS_FEATURE = 'group-gas'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */
 export const IN_ENCLAVE_FEATURE = 'in-enclave'
 

@@ -4,7 +4,7 @@ import { bricks } from '../../../bricks'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
-import { GROUP_GAS_FEATURE } from '../../protocol/deploy/node-features'
+import { PENDING_WRITES_FEATURE } from '../../protocol/deploy/node-features'
 import { sealEvidence } from '../../protocol/record/evidence'
 import { encodeSettle } from '../../protocol/settle/encode'
 import { gasLimitFor, LEAST_GAS_MARGIN } from '../../protocol/settle/gas'
@@ -150,7 +150,7 @@ test('a group of 20 fits Polygon’s fee cap at its peak fee as quoted, once a q
   const { operator } = deps.store
   const earlierNodes = vi.spyOn(deps.store, 'operator').mockImplementation(async (address) => {
     const node = await operator(address)
-    return { ...node, about: { ...node.about, features: node.about.features.filter((one) => one !== GROUP_GAS_FEATURE) } }
+    return { ...node, about: { ...node.about, features: node.about.features.filter((one) => one !== PENDING_WRITES_FEATURE) } }
   })
   const before = await write({ a: 7 })
   expect(before).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 3_030_000 } }] })

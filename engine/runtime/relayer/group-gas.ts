@@ -3,11 +3,9 @@ import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainId, Clock } from '../../interfaces'
 import { GAS_PER_FEED } from '../../protocol/attest/group-call'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
-import { GROUP_GAS_FEATURE } from '../../protocol/deploy/node-features'
-import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
-import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
 import { encodeStorageProbe, gasPerFeedFor } from '../../protocol/settle/feed-probe'
 import type { RuntimeDeps } from '../deps'
+import { availableSupport } from '../runs/node-presence'
 
 const MEASUREMENT_TTL_MS = 600_000
 /** Only a chain’s first measurement is awaited, and only this long, so that a slow chain does not delay a run’s other chains. */
@@ -35,19 +33,12 @@ export async function planGroupGas(
   terms: Pick<DeploymentTerms, 'chains' | 'committee'>,
 ): Promise<GroupGas[]> {
   const chains = Object.entries(terms.chains ?? {}).flatMap(([id, { group }]) => (group ? (deps.chains.get(id) ?? []) : []))
-  const isSupported = chains.length > 0 && (await hasUpgradedQuorum(deps, terms))
+  const isSupported = chains.length > 0 && (await availableSupport(deps, terms)) === 'current'
   const plan = async (chain: Chain) => ({
     chain: chain.settings.id,
     gasPerFeed: isSupported ? await readGasPerFeed(chain, deps.clock) : GAS_PER_FEED.max,
   })
   return Promise.all(chains.map(plan))
-}
-
-async function hasUpgradedQuorum({ store, clock }: Pick<RuntimeDeps, 'store' | 'clock'>, terms: Pick<DeploymentTerms, 'committee'>) {
-  const nodes = await Promise.all((operatorsOf(terms) ?? []).map(({ address }) => store.operator(address)))
-  const upgraded = nodes.filter((node) => node?.about?.features?.includes(GROUP_GAS_FEATURE))
-  const online = upgraded.filter((node) => node?.seenMs && clock.nowMs() - node.seenMs <= OFFLINE_AFTER_MS)
-  return upgraded.length === nodes.length || online.length >= quorumOfTerms(terms).q
 }
 
 /** Reserves the max on a chain until its next measurement. Call it when a group may have run out of gas, as at a hard fork. */

@@ -17,7 +17,7 @@ interface NodeStatus {
 }
 
 /** Checks which of a committee’s nodes are connected, and what they support. */
-export async function checkNodes({ store, clock }: Deps, terms: DeploymentTerms): Promise<NodeStatus> {
+export async function checkNodes({ store, clock }: Deps, terms: Pick<DeploymentTerms, 'committee'>): Promise<NodeStatus> {
   const nodes = await Promise.all((operatorsOf(terms) ?? []).map(({ address }) => store.operator(address)))
   const online = nodes.filter((node) => node?.seenMs && clock.nowMs() - node.seenMs <= OFFLINE_AFTER_MS)
   const { q } = quorumOfTerms(terms)
@@ -31,5 +31,5 @@ export async function checkNodes({ store, clock }: Deps, terms: DeploymentTerms)
 }
 
 /** Returns the delivery rules that a committee can follow now. */
-export const availableSupport = async (deps: Deps, terms: DeploymentTerms): Promise<NodeSupport> =>
+export const availableSupport = async (deps: Deps, terms: Pick<DeploymentTerms, 'committee'>): Promise<NodeSupport> =>
   operatorsOf(terms) ? (await checkNodes(deps, terms)).available : 'current'

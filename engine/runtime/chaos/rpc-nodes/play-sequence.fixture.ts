@@ -84,7 +84,7 @@ async function playBlockade(stage: Stage, kinds: readonly number[], { fault, isV
       return [`It has not written for ${limitMs / 1_000} s.`]
     })
     demand(`A deployment waits behind another’s ${kind} transaction.`, late)
-    count(stage.tally, `writes behind ${kind} transactions`)
+    count(stage.tally, `writes behind ${kind === 'dropped' || kind === 'withheld' ? 'unmined' : kind} transactions`)
   }
   if (reorg) await stage.network.reorg(reorg)
 }

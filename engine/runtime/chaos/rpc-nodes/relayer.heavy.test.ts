@@ -64,7 +64,7 @@ const MIN_COUNTS = {
   'engine kills with an open nonce': 15,
   'new deployments': 25,
   'writes behind rejected transactions': 3,
-  'writes behind dropped transactions': 1,
+  'writes behind unmined transactions': 1,
 }
 
 test.skipIf(SEQUENCES < FULL_COUNT)('each kind of fault has had an effect', () => {
