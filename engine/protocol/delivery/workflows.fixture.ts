@@ -12,8 +12,8 @@ const ALIASES: Record<string, [string, BundleStep['config']]> = {
   feed: ['feed-write', {}],
   call: ['contract-write', {}],
   'deviation-up': ['deviation', { direction: 'up' }],
-  'read-latest': ['evm-read', { chain: CHAINS.A, block: 'latest' }],
-  'read-at-trigger': ['evm-read', { chain: CHAINS.A, block: 'final-at-time' }],
+  'read-latest': ['evm-read', { chain: 'eip155:1', block: 'latest' }],
+  'read-at-trigger': ['evm-read', { chain: 'eip155:1', block: 'final-at-time' }],
 }
 
 /**
