@@ -36,7 +36,7 @@ export function settledFor(
 }
 
 /** Whether `written` is the guard’s `value` output, or the output that is wired to the guard’s `value` input. */
-const isValueOf = ({ id, inputs }: BundleStep, written: PortRef | undefined): boolean =>
+export const isValueOf = ({ id, inputs }: BundleStep, written: PortRef | undefined): boolean =>
   written !== undefined &&
   [{ node: id, port: 'value' }, inputs.value].some((ref) => ref?.node === written.node && ref.port === written.port)
 

@@ -2,6 +2,7 @@ import type { Brick } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import { isReadAtTrigger } from '../attest/report-time'
+import { isValueOf } from '../attest/settled-feeds'
 import { writeTrackersOf } from '../attest/write-trackers'
 import { stateKindOf } from './state-kind'
 
@@ -43,9 +44,13 @@ function withDependents(steps: readonly Step[], isRoot: (step: Step) => boolean 
  * among them. A brick that compares with the feed itself notices the loss, and an average’s next value replaces it.
  */
 function countedSteps(steps: readonly Step[], isFeed: (node: string) => boolean): Set<string> {
-  const counted = withDependents(steps, ({ definition, config, guards }) => {
-    const { stateful, state, flow } = definition ?? {}
-    return stateful && !state?.averages && !flow?.hold && !(flow?.gate?.comparesWithFeeds(config) && guards?.every(isFeed))
+  const inputs = new Map(steps.map(({ id, inputs }) => [id, inputs.value]))
+  const comparesWithFeeds = (step: Step) =>
+    step.definition?.flow?.gate?.comparesWithFeeds(step.config) &&
+    step.guards?.every((node) => isFeed(node) && isValueOf(step, inputs.get(node)))
+  const counted = withDependents(steps, (step) => {
+    const { stateful, state, flow } = step.definition ?? {}
+    return stateful && !state?.averages && !flow?.hold && !comparesWithFeeds(step)
   })
   const canStop = steps.some(({ id, definition }) => counted.has(id) && definition?.flow?.stopsRun)
   return canStop ? new Set(steps.map(({ id }) => id)) : counted

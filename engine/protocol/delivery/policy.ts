@@ -117,14 +117,16 @@ function reasonOfFeed({ node, chain }: Write, { state, isQueued, counted, writes
   return counted.has(node) && writes.every((other) => ownChains.includes(other.chain)) ? 'filtered_feed' : 'feed'
 }
 
-function reasonOfCall({ node, chain }: Write, workflow: Workflow): DeliveryReason {
-  const { state, trackers, hasFeedWrite, writes } = workflow
+function reasonOfCall({ node, chain, isFeed }: Write, workflow: Workflow): DeliveryReason {
+  const { state, isQueued, trackers, hasFeedWrite, writes } = workflow
   if (state === 'guard') return 'perform_once'
   if (readsCalledChain(workflow)) return 'reads_called_chain'
   if (hasOutbox(workflow)) return familyOf(chain) === 'evm' ? 'queued' : 'substrate_call'
   const once = trackers.find(({ writesOnce, outputs }) => writesOnce && outputs.includes(node))
   if (once && writes.every((other) => !other.isFeed || once.outputs.includes(other.node))) return 'only_once'
-  return hasFeedWrite || state === 'last_write' ? 'call_with_feed' : 'stateful_call'
+  // A call that reverts or cannot be sent must not stop a feed. Unlike a feed’s only write, it can be signed again if it is lost.
+  if (!isFeed && familyOf(chain) === 'evm' && writes.some((other) => !other.isAtMostOnce)) return isQueued ? 'queued' : 'call_with_feed'
+  return hasFeedWrite || state === 'last_write' ? 'mined_call' : 'stateful_call'
 }
 
 /** Such a workflow could top up a balance twice. Waiting would not change what a queued run reads as of its trigger’s time. */

@@ -12,10 +12,11 @@ export interface DeliveryRule {
 export const DELIVERY_RULES = {
   independent: { nextRunAfter: 'start', stateStoredAt: 'signed' },
   feed: { nextRunAfter: 'signed', stateStoredAt: 'signed' },
+  call_with_feed: { nextRunAfter: 'signed', stateStoredAt: 'signed' },
   queued: { nextRunAfter: 'sent', stateStoredAt: 'signed' },
   filtered_feed: { nextRunAfter: 'mined', stateStoredAt: 'mined' },
   substrate_feed: { nextRunAfter: 'mined', stateStoredAt: 'mined' },
-  call_with_feed: { nextRunAfter: 'mined', stateStoredAt: 'mined' },
+  mined_call: { nextRunAfter: 'mined', stateStoredAt: 'mined' },
   substrate_call: { nextRunAfter: 'final', stateStoredAt: 'signed' },
   only_once: { nextRunAfter: 'final', stateStoredAt: 'final' },
   perform_once: { nextRunAfter: 'final', stateStoredAt: 'final' },

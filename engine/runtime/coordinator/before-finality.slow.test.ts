@@ -79,7 +79,7 @@ describe.each([
   })
 })
 
-test('a mined call lets the feed beside it go on, and is made once', async () => {
+test('a call lets the feed beside it go on, and is made once', async () => {
   const graph = polled(rowGraph(sum, feedWrite))
   graph.nodes.push({ ...graph.nodes[0], ...pay, id: 'pay' })
   graph.wires.push({ from: { node: 'sum', port: 'value' }, to: { node: 'pay', port: 'value' } })

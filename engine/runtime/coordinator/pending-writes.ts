@@ -8,6 +8,7 @@ import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { isPrepared, type LoadedRun, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
+import { isMined } from '../runs/release'
 import { loadSlotResults, type SlotResult } from '../runs/slot-results'
 
 /** A mined write still counts as pending for this long, because a member’s RPC node may be behind. */
@@ -26,17 +27,19 @@ export async function findPendingWrites(
   const missing = new Set(guarded.filter(({ feed }) => feed).map(feedIdOf))
   if (missing.size === 0) return []
   const nowMs = Math.max(deps.clock.nowMs(), run.dueMs)
+  // A local chain has one node, which shows every write that is final.
+  const mayLag = guarded.some(({ chain }) => !deps.chains.get(chain)?.settings.local)
   const found: PendingWrite[] = []
-  for (const id of await deps.store.runsWithRecentWrites(run.deploymentId, nowMs - MAX_NODE_LAG_MS, MAX_PENDING_WRITES)) {
-    const earlier = await loadRun(deps, id, ['settling'])
+  for (const id of await deps.store.runsWithRecentWrites(run.deploymentId, nowMs - MAX_NODE_LAG_MS, MAX_PENDING_WRITES, mayLag)) {
+    const earlier = await loadRun(deps, id, ['settling', 'settled', 'partly_settled'])
     if (!earlier || !isPrepared(earlier)) continue
     for (const slot of await loadSlotResults(deps, id, (await outcomeOf(deps, earlier)).reports)) {
-      if (!isOnItsWay(slot, nowMs) || (run.turn === null && mayBeStuck(slot, earlier.run.prepared.targets, targets))) continue
+      if (!isPending(slot, nowMs) || (run.turn === null && mayBeStuck(slot, earlier.run.prepared.targets, targets))) continue
       const isNewest = writesOf(slot.report).filter((write) => missing.delete(feedIdOf(write))).length > 0
       if (!isNewest) continue
       const write = await withSignatures(deps, slot, committee)
       // Members cannot verify a previous committee’s write, so they read it from the chain once it is mined.
-      if (write.signatures.length === committee.q || slot.settlement?.status !== 'included') found.push(write)
+      if (write.signatures.length === committee.q || !isMined(slot)) found.push(write)
     }
     if (missing.size === 0) break
   }
@@ -45,13 +48,13 @@ export async function findPendingWrites(
 
 const feedIdOf = ({ chain, receiver }: { chain: string; receiver: string }): string => `${chain}/${receiver}`
 
-function isOnItsWay({ state, settlement, report }: SlotResult, nowMs: number): boolean {
+function isPending({ state, settlement, report }: SlotResult, nowMs: number): boolean {
   const isRejected = settlement?.delivered === false || settlement?.unwritten?.some(({ failure }) => failure)
   const validUntilMs = Math.min(
     Number(report.report.validUntil),
     state === 'pending' ? (settlement?.validUntilMs ?? 0) : Number.POSITIVE_INFINITY,
   )
-  return (state === 'unsent' || state === 'pending') && !isRejected && nowMs <= validUntilMs
+  return (state === 'unsent' || state === 'pending' || settlement?.status === 'final') && !isRejected && nowMs <= validUntilMs
 }
 
 /**

@@ -9,14 +9,11 @@ import type { AttestedRun, PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { policyOfRun, ruleOf } from '../runs/policy'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
-import { decideRelease, isReleasedOnceSigned } from '../runs/release'
+import { isReleasedOnceSigned } from '../runs/release'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
-import { loadStateUse, statesOf, withoutLateState } from '../runs/state'
+import { loadStateUse, statesOf } from '../runs/state'
 import { checkUndelivered, pollIntervalMs } from './follow-reports'
 import { reportTimesOf } from './queued-start'
-
-/** How often a run looks in the database whether its transactions are mined. */
-const MINED_POLL_MS = 1_000
 
 /**
  * Step 6 of a run that has just been attested: moves it to `settling` and stores `change`, which holds the attestations. With a single
@@ -82,15 +79,4 @@ export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<nu
   const reason = [...new Set(failures.map((failure) => failure.reason))].join(' ')
   if (reason !== '' || (hasProgressed && loaded.run.reason !== '')) await advanceRun(deps, { run: id, from: ['settling'], reason })
   return waits.length === 0 ? null : deps.clock.nowMs() + Math.min(...waits)
-}
-
-/** Returns the change that releases a run if its delivery policy allows that by now, or else the time at which to ask again. */
-export async function releaseIfDue(deps: RuntimeDeps, loaded: PreparedRun): Promise<Pick<RunChange, 'release' | 'states' | 'wakeMs'>> {
-  const { run } = loaded
-  if (run.isReleased) return {}
-  const outcome = await outcomeOf(deps, loaded)
-  const decision = decideRelease(policyOfRun(deps.catalogue, loaded), await loadSlotResults(deps, run.id, outcome.reports))
-  if (decision === 'keep') return {}
-  if (decision === 'poll') return { wakeMs: deps.clock.nowMs() + MINED_POLL_MS }
-  return { release: true, ...(decision === 'release' && statesOf(await withoutLateState(deps, loaded, outcome), run.prepared)) }
 }

@@ -86,7 +86,7 @@ test.each([
   const targets = { write: receivers.map(({ address }) => ({ chain: 'eip155:31337', contract: address })) }
   const id = await deployGraph(installation, counterGraph(coordinator, true), 4, { ...terms, targets })
   expect(await runOnce(coordinator, id)).toMatchObject({ status: 'partly_settled' })
-  await expect(startingState(deps, await nextRunOf(id, 1))).rejects.toMatchObject({ code: 'state_reserved' })
+  await expect(startingState(deps, await nextRunOf(id, 1), 'current')).rejects.toMatchObject({ code: 'state_reserved' })
   const impatient = { ...deps, store: { ...deps.store, lastUndeliveredRun: async () => null } }
   const [task] = await tasksOf(impatient, await pressRun(installation, id))
   await expect((terms.committee ? deps.nodes : deps.workers).observe(task)).rejects.toMatchObject({ code: 'state_reserved' })
@@ -99,7 +99,7 @@ test('a failed run whose brick has been removed does not block the version that 
   await runOnce(coordinator, id)
   await upgradeTo(coordinator, id, counterGraph(coordinator))
   const catalogue = catalogueOf(bricks.filter((brick) => brick.id !== 'median'))
-  expect(await startingState({ ...deps, catalogue }, await nextRunOf(id, 2))).toEqual({ stateVersion: 0 })
+  expect(await startingState({ ...deps, catalogue }, await nextRunOf(id, 2), 'current')).toEqual({ stateVersion: 0 })
 })
 
 test('the owner’s stateFrom lets the state of operators go back once', async () => {

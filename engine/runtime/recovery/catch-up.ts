@@ -5,11 +5,10 @@ import { operatorCards } from '../../protocol/committee/committee'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
 import { lostWorkRun } from '../../protocol/record/lost-work'
-import { triggerOf } from '../../protocol/schedule/due'
-import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, type LoadedVersion } from '../runs/load'
+import { policyOfVersion } from '../runs/policy'
 import { writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
 import { askOperators, stateUnavailableFault } from './ask-operators'
@@ -104,14 +103,14 @@ async function storeNewestState(deps: RuntimeDeps, loaded: LoadedVersion, sender
   return store.saveRecoveredState(deployment.id, row.version + 1, newest)
 }
 
-/** The state of a queued workflow counts a message as done once its call is signed, and nodes do not know which calls were then lost. */
+/** A state may count a call as made once it is signed, and nodes do not know which calls were then lost. */
 async function reportUnknownCalls(
   { store, catalogue, clock }: RuntimeDeps,
-  { bundle, deployment, version }: LoadedVersion,
+  { bundle, terms, deployment, version }: LoadedVersion,
   state: ProvedState,
 ) {
-  const trigger = triggerOf(bundle.content, catalogue)
-  if (!trigger || !isQueuedTrigger(trigger) || bundle.content.settlements.every(({ feed }) => feed)) return
+  const { queue, writes } = policyOfVersion(catalogue, { bundle, terms })
+  if (!writes.some(({ isFeed, stateStoredAt }) => !isFeed && (queue !== 'none' || stateStoredAt === 'signed'))) return
   const why = {
     code: 'state_recovered',
     reason:

@@ -75,7 +75,7 @@ test.each([
   ['interval counter call', 'expired', {}, true, /signed again\.$/],
   ['interval counter call', 'expired', reserved, false, /makes this call again/],
   ['interval counter call@AB', 'expired delivered', reserved, true, /signed again\.$/],
-  ['interval counter call, feed', 'expired', { ...reserved, run: { isReleased: true } }, true, /signed again\.$/],
+  ['interval counter call@S, feed', 'expired', { ...reserved, run: { isReleased: true } }, true, /signed again\.$/],
   ['interval perform-once call@AB', 'expired delivered', reserved, false, /makes this call again/],
 ])('a lost call of %s (%s, %j) can be signed again: %s', (text, results, facts, canRetry, remedy) => {
   const reason = results.startsWith('expired') ? why.reason : 'It reverted.'

@@ -22,8 +22,8 @@ test.each([
   ['interval deviation call@AB', 'final mined', 'release'],
   ['interval deviation call@AB', 'mined sent', 'poll'],
   ['interval deviation call@AB', 'mined reverted', 'release_without_state'],
-  ['interval deviation call, feed@B', 'mined unsent', 'release'],
-  ['interval deviation call, feed', 'failed mined', 'release_without_state'],
+  ['interval deviation call@S, feed', 'mined unsent', 'release'],
+  ['interval deviation call@S, feed', 'failed mined', 'release_without_state'],
   ['interval dedupe feed@AB', 'sent sent', 'poll'],
   ['interval dedupe feed@AB', 'unsent mined', 'release'],
 ])('%s, whose writes are %s: %s', (text, results, decision) => {

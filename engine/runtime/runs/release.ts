@@ -14,7 +14,9 @@ export const isReleasedOnceSigned = (policy: DeliveryPolicy, reports: readonly S
   writePoliciesOf(policy, ...reports).every(({ nextRunAfter, isFeed }) => nextRunAfter === 'signed' || (nextRunAfter === 'start' && isFeed))
 
 const isInBlock = ({ settlement }: SlotResult): boolean => settlement?.status === 'included'
-const isMined = (slot: SlotResult): boolean => slot.state === 'delivered' || (isInBlock(slot) && slot.settlement?.delivered !== false)
+/** Whether a report has reached its receiver in a block, final or not. */
+export const isMined = (slot: SlotResult): boolean =>
+  slot.state === 'delivered' || (isInBlock(slot) && slot.settlement?.delivered !== false)
 const isOnItsWay = (slot: SlotResult): boolean => slot.state === 'unsent' || (slot.state === 'pending' && !isInBlock(slot))
 
 /**

@@ -5,6 +5,7 @@ import { isEmptyTransfer } from '../relayer/send'
 import { advanceRun } from '../runs/advance'
 import { countMinedRun } from '../runs/count-mined'
 import { finishSingleReport } from '../runs/finish'
+import { releaseOnReceipt } from '../runs/release-run'
 import { clearDelayReason } from './chain-incidents'
 import { type MinedDelivery, readDelivery, readFailedRedelivery } from './read-delivery'
 import type { PendingNonce } from './retry-pending'
@@ -103,6 +104,7 @@ async function recordSettlementReceipt(
       { ...settlement, superseded: false, ...result },
       { settlement: { ...mined, status: 'final' }, events: [...events, { type: 'settlement.final', data: { slot, hash, block } }] },
     ))
+  if (isEnded) return true
   // Wake the run after a failed call: the anchor has stored it, and the coordinator redelivers it at once if it can.
   const wake = failure ? { wakeMs: deps.clock.nowMs() } : {}
   if (isEnded) return true
@@ -114,6 +116,6 @@ async function recordSettlementReceipt(
     settlement: { ...mined, status: 'included' },
     events,
   })
-  if (isStored) await countMinedRun(deps, run)
+  if (isStored) await Promise.all([releaseOnReceipt(deps, run), countMinedRun(deps, run)])
   return isStored
 }

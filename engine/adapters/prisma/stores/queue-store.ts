@@ -22,8 +22,8 @@ export interface QueueStore {
   newestSentBlock(deployment: Hex): Promise<number | null>
   /** Returns the newest queued run that has signed a report for a workflow with a feed and is not final, with its `sentMs`. */
   lastPendingWrite(deployment: Hex): Promise<{ run: Hex; sentMs: number } | null>
-  /** Returns the settling runs with a report that is not mined, or was mined since `sinceMs`. The run with the newest values comes first. */
-  runsWithRecentWrites(deployment: Hex, sinceMs: number, limit: number): Promise<Hex[]>
+  /** Returns the runs with a report that is on its way, or was mined since `sinceMs`. The run with the newest values comes first. */
+  runsWithRecentWrites(deployment: Hex, sinceMs: number, limit: number, includesEnded: boolean): Promise<Hex[]>
   /** Returns the runs of versions before `version` that have not ended, still follow a report, or have ended since `sinceMs`. */
   unconcludedRuns(deployment: Hex, version: number, sinceMs: number): Promise<Hex[]>
   /** Returns whether an item may be signed again and how it was closed, or null if the run has no item for that slot. */
@@ -81,13 +81,18 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
     )
     return row ? { run: toHex(row.id), sentMs: Number(row.sentMs) } : null
   },
-  async runsWithRecentWrites(deployment, sinceMs, limit) {
+  async runsWithRecentWrites(deployment, sinceMs, limit, includesEnded) {
     const rows = await sql.ask<{ id: string }>(
       'runs_with_recent_writes',
-      `select id from run r where deployment_id = $1 and status = 'settling' and retrying_since_ms is null and (wake_ms is not null
-         or (select bool_or(s.status not in ('included', 'final') or s.updated_ms >= $2) from settlement s where s.run_id = r.id))
+      `select id from (
+         select id, number, report_ms, created_ms from run r where deployment_id = $1 and status = 'settling'
+           and ((wake_ms is not null and retrying_since_ms is null)
+             or (select bool_or(s.status not in ('included', 'final') or s.updated_ms >= $2) from settlement s where s.run_id = r.id))
+         union all select id, number, report_ms, created_ms from run where $4 and deployment_id = $1 and ended_ms >= $2
+           and coalesce(deadline_ms, created_ms) >= $2 and status in ('settled', 'partly_settled') and cleared_ms is null and not pinned
+       ) recent
        order by coalesce(report_ms, created_ms) desc, number desc limit $3`,
-      [deployment, sinceMs, limit],
+      [deployment, sinceMs, limit, includesEnded],
     )
     return rows.map(({ id }) => toHex(id))
   },
