@@ -5,6 +5,7 @@ import { withSecrets } from '../../protocol/observe/secrets'
 import { associatedDataOf, hashCiphertexts, TOKEN_LENGTH } from '../../protocol/sealing/ciphertexts'
 import { deriveSealingKeyPair, encrypt } from '../../protocol/sealing/hpke'
 import { sealValues } from '../../protocol/sealing/seal-values'
+import { findBrick } from '../../workflow/compile/catalogue'
 import { ACCEPTED, catalogue, nodeDeps, verdictOf, word } from './fake-deps.fixture'
 import { openNodeSecrets } from './open-secrets'
 import { feedBundle, taskOf, termsOf } from './task.fixture'
@@ -127,4 +128,20 @@ test('the owner’s key alone cannot replace, add or remove a seal beside one wi
 test('a node that does not verify certificates opens nothing', async () => {
   const careless = { ...node, decrypt: decryptWith(keyPair, { NODE_TLS_REJECT_UNAUTHORIZED: '0' }) }
   expect(await verdictOf(open(await sealFor(plain), plain, [], careless))).toContain('does not verify TLS certificates')
+})
+
+test('a node checks the requests that carry a sealed secret itself, before it decrypts anything', async () => {
+  const { seal, ciphertexts } = await sealFor(plain)
+  const terms = { ...plain, sealed: [seal] }
+  const task = { deployment: named.deployment, signedAct: actOf(terms, 5), ciphertexts: [ciphertexts] }
+  const decrypt = vi.fn(node.decrypt)
+  function openFor(scheme: string) {
+    const config = findBrick(catalogue, 'http-fetch', 1).config.parse({ url: `${scheme}://api.example.com/?key={secret:KEY}` })
+    const steps = [{ id: 'fetch', brick: 'http-fetch', version: 1, kind: 'observe', config, inputs: {} }]
+    const content = { ...bundle.content, plan: { ...bundle.content.plan, steps } }
+    return openNodeSecrets(task, { bundle: { ...bundle, content }, catalogue, terms }, { node: { ...node, decrypt } })
+  }
+  await expect(openFor('http')).rejects.toMatchObject({ code: 'seal_unfit' })
+  expect(decrypt).not.toHaveBeenCalled()
+  expect(await openFor('https')).toMatchObject([{ value: VALUE }])
 })
