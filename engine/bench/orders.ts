@@ -3,53 +3,29 @@
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Hex, publicActions, zeroAddress } from 'viem'
-import { privateKeyToAddress } from 'viem/accounts'
 import { providePrograms } from '../../scripts/build/programs.mjs'
-import { deployContracts, deployProxied, fundLocal, secondAnchor, startAnvil } from '../adapters/evm'
 import { connect } from '../adapters/prisma/connect'
 import { openNodeHub, runBy } from '../host/node/installation.fixture'
-import { firstChain } from '../host/start/settings'
 import { startEngine } from '../host/start/start-engine'
-import type { ChainSettings } from '../interfaces'
 import type { DeploymentTerms } from '../protocol/deploy/act'
 import { compilePayroll, REVERTING_ORDER, readPayments } from '../runtime/chaos/payroll.fixture'
 import { webhookGraph } from '../runtime/chaos/webhook-graphs.fixture'
 import { deployGraph, FULL_SIZE, openInstallation } from '../runtime/testing/installation.fixture'
 import { placeReceiver } from '../runtime/testing/receivers.fixture'
-import { chainKeys, minerOf } from '../runtime/testing/saved-chain.fixture'
+import { minerOf } from '../runtime/testing/saved-chain.fixture'
 import { openTestEngine } from '../runtime/testing/test-engine.fixture'
 import { signedMessage, started } from '../runtime/testing/webhook.fixture'
+import { BLOCK_S, startLaggingChain } from './lagging-chain'
 import { print } from './print'
 
 const ORDERS = Array.from({ length: 100 }, (_, at) => at + 1)
 /** The reverting order comes early, so that it could hold up most of the others. */
 const BURST = [...ORDERS.slice(0, 10), REVERTING_ORDER, ...ORDERS.slice(10)]
 const BURST_MS = 59_000
-const BLOCK_S = 2
-const FINALITY_BLOCKS = 64
 const MAX_WAIT_MS = 600_000
-/** Nodes take the blocks of an installation’s own chain as final at once, so the orders go to a second anvil with another id. */
-const CHAIN_ID = 777_001
-
-async function setUpChain(rpcUrl: string): Promise<ChainSettings> {
-  for (const key of [chainKeys.deployer, chainKeys.relayer]) await fundLocal(rpcUrl, privateKeyToAddress(key))
-  const deployer = { rpcUrl, deployerKey: chainKeys.deployer }
-  const registrars = chainKeys.registrars.map((key) => privateKeyToAddress(key))
-  const contracts = await deployContracts({ ...deployer, registrars, pauser: privateKeyToAddress(chainKeys.pauser), recoveryDelayS: 3_600 })
-  const obstacle = await deployProxied(deployer, secondAnchor())
-  if (obstacle) throw new Error(obstacle.problem)
-  await minerOf(rpcUrl).mine({ blocks: FINALITY_BLOCKS + 1, interval: 0 })
-  await minerOf(rpcUrl).setIntervalMining({ interval: BLOCK_S })
-  const finality = { tag: 'finalized', confirmations: 0, timeoutMs: 1_200_000 } as const
-  return { ...firstChain(rpcUrl, { chainId: CHAIN_ID, ...contracts, local: false }), blockTimeMs: BLOCK_S * 1_000, finality }
-}
 
 await providePrograms(path.resolve(import.meta.dirname, '../..'))
-const [base, anvil] = await Promise.all([
-  openInstallation({}, FULL_SIZE),
-  startAnvil({ accounts: 0, chainId: CHAIN_ID, blocksPerEpoch: FINALITY_BLOCKS / 2 }),
-])
-const chain = await setUpChain(anvil.url)
+const [base, { anvil, chain }] = await Promise.all([openInstallation({}, FULL_SIZE), startLaggingChain()])
 const engine = openTestEngine({ ...base.settings, chains: [...base.settings.chains, chain] }, { run: startEngine })
 const installation = { ...base, engine, anvil }
 const [hub, database] = await Promise.all([openNodeHub(installation), connect(base.settings.databaseUrl)])

@@ -1,0 +1,35 @@
+import { createHash } from 'node:crypto'
+
+/** A price, or a feed’s round, with the time from which it holds. */
+export interface Point {
+  atMs: number
+  price: number
+}
+
+export const FIRST_PRICE = 2_400
+const TOTAL_FALL = 0.25
+const JUMPS = 14
+/** The largest random change of one step, as a fraction. */
+const NOISE = 0.0008
+
+/** Returns a number from 0 to 1 that depends only on its arguments. */
+const uniform = (...key: (string | number)[]) => createHash('sha256').update(key.join()).digest().readUInt32BE() / 2 ** 32
+
+/**
+ * Generates one pair’s prices in a crash. They are synthetic, and the same in every run: a fall of about 25 % in 14 jumps at random times,
+ * of which every fifth is a rebound, over a random walk. A steady fall would keep any feed outside its threshold all the time, and so
+ * could not tell a fast feed from a slow one.
+ */
+export function crashPrices(pair: number, steps: number): number[] {
+  const jumps = Array.from({ length: JUMPS }, (_, at) => ({
+    step: 1 + Math.floor(((at + uniform('time', pair, at)) * (steps - 1)) / JUMPS),
+    weight: (at % 5 === 4 ? -1 : 1) * (0.5 + uniform('size', pair, at)),
+  }))
+  const total = jumps.reduce((sum, { weight }) => sum + weight, 0)
+  let price = FIRST_PRICE
+  return Array.from({ length: steps }, (_, step) => {
+    for (const jump of jumps) if (jump.step === step) price *= (1 - TOTAL_FALL) ** (jump.weight / total)
+    if (step > 0) price *= 1 + NOISE * (2 * uniform('noise', pair, step) - 1)
+    return Number(price.toFixed(2))
+  })
+}
