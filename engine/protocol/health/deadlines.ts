@@ -9,6 +9,8 @@ export const MAX_WAIT_MS = 300_000
 const DEADLINE_BLOCKS = 3
 /** A shorter interval counts as this one, because fetching, agreeing and signing take some seconds on any schedule. */
 const MIN_INTERVAL_MS = 15_000
+/** A scheduled run gets this long on a chain with fast blocks, because its start may be staggered and its sources may be slow. */
+const MIN_RUN_MS = 45_000
 /** The interval of a trigger that has no schedule. */
 const ON_DEMAND_INTERVAL_MS = 60_000
 
@@ -18,15 +20,17 @@ const blocksMs = (chains: readonly ChainFacts[], blocks: number): number =>
 export const graceMsOf = (chains: readonly ChainFacts[]): number => GRACE_MS + blocksMs(chains, GRACE_BLOCKS)
 
 /**
- * Returns when work that became due at `dueMs` is late: after one interval and three blocks. A long interval is capped, so that a daily
- * feed is not healthy for a day without its value. A workflow without feeds gets the grace period.
+ * Returns when work that became due at `dueMs` is late: after one interval and three blocks. On a schedule, the source may have
+ * moved one interval before `dueMs`, so only the blocks remain. A workflow without feeds gets the grace period.
  */
 export function deadlineOf(facts: HealthFacts, dueMs: number, chains = facts.chains): number {
   const { nextDue, targets } = facts
   const nextMs = nextDue(dueMs)
   const afterMs = nextMs === null ? null : nextDue(nextMs)
   const intervalMs = nextMs === null || afterMs === null ? ON_DEMAND_INTERVAL_MS : afterMs - nextMs
-  const usualMs = dueMs + Math.min(Math.max(intervalMs, MIN_INTERVAL_MS), GRACE_MS) + blocksMs(chains, DEADLINE_BLOCKS)
+  const miningMs = blocksMs(chains, DEADLINE_BLOCKS)
+  const withIntervalMs = Math.min(Math.max(intervalMs, MIN_INTERVAL_MS), GRACE_MS) + miningMs
+  const usualMs = dueMs + (facts.trigger === 'schedule' ? Math.min(withIntervalMs, Math.max(miningMs, MIN_RUN_MS)) : withIntervalMs)
   return targets.every(({ feed }) => feed === null) || isSettingUp(facts, dueMs, usualMs) ? dueMs + graceMsOf(chains) : usualMs
 }
 

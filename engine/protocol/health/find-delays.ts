@@ -47,7 +47,9 @@ function dueWrites(facts: HealthFacts): Delay[] {
   const oldest = owed.filter((write) => write === owed.find(({ slot }) => slot === write.slot))
   return oldest.map((write) => {
     const chains = facts.chains.filter(({ id }) => id === write.target.chain)
-    const sinceMs = Math.max(isLiveFeed(facts) ? write.dueMs : write.startedMs, facts.changedMs)
+    // The value may have been due since a scheduled time that was missed, so the run that follows does not restart the deadline.
+    const firstDueMs = facts.trigger === 'schedule' && write.previousRunMs ? facts.nextDue(write.previousRunMs) : null
+    const sinceMs = Math.max(isLiveFeed(facts) ? Math.min(write.dueMs, firstDueMs ?? write.dueMs) : write.startedMs, facts.changedMs)
     const message = `${describeWrite(write)} is due, but has not reached ${chains[0]?.name ?? write.target.chain}.`
     const { runId } = owed.findLast(({ slot, hasReason }) => slot === write.slot && hasReason) ?? write
     const deadlineMs = write.target.feed === null ? sinceMs + graceMsOf(chains) : deadlineOf(facts, sinceMs, chains)

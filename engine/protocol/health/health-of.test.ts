@@ -128,17 +128,23 @@ describe('a due value', () => {
   const lost = { lostMs: NOW - 3000, idleMs: NOW - 1000, hasEnded: true }
 
   it.each<[string, number, Partial<HealthFacts>]>([
-    ['one interval and three blocks', 66_000, {}],
+    ['45 s on a chain with fast blocks', 45_000, {}],
+    ['three blocks on a chain with slow ones', 60_000, { chains: [{ ...chain, blockTimeMs: 20_000 }] }],
     ['15 s and three blocks on a faster schedule', 21_000, { nextDue: every(1000) }],
-    ['two minutes and three blocks on a daily schedule', 126_000, { nextDue: every(DAY) }],
+    ['the same time on a daily schedule', 45_000, { nextDue: every(DAY) }],
     ['a minute and three blocks without a schedule', 66_000, { trigger: 'on_demand', nextDue: () => null }],
-    ['the blocks of its own chain', 66_000, { chains: [chain, { ...chain, id: 'slow', blockTimeMs: 12_000 }] }],
+    ['the blocks of its own chain', 45_000, { chains: [chain, { ...chain, id: 'slow', blockTimeMs: 20_000 }] }],
     ['the grace period if it creates its feed', 140_000, { lastWrite: null, changedMs: NOW - 3 * MINUTE }],
     ['the grace period after a handover', 140_000, { handoverMs: NOW - 5 * MINUTE }],
-    ['three more minutes on a Substrate chain', 246_000, { chains: [{ ...chain, writeMs: 3 * MINUTE }] }],
+    ['three more minutes on a Substrate chain', 186_000, { chains: [{ ...chain, writeMs: 3 * MINUTE }] }],
   ])('is late after %s', (_, limitMs, change) => {
     const causes = [limitMs, limitMs + 1].map((ageMs) => health({ ...change, missingWrites: [missing(ageMs)] }).problem?.cause)
     expect(causes).toEqual([undefined, 'write_late'])
+  })
+
+  it('counts from a scheduled time that was missed before its run', () => {
+    const states = [1, 2].map((minutes) => health({ missingWrites: [missing(0, { previousRunMs: NOW - minutes * MINUTE })] }).state)
+    expect(states).toEqual(['healthy', 'late'])
   })
 
   it('is not made good by a run that counted on a pending write', () => {

@@ -7,6 +7,8 @@ export interface MissingWrite {
   /** When its run was created, and when that run left the queue. */
   dueMs: number
   startedMs: number
+  /** When the last run before it was created that tried to read the sources. */
+  previousRunMs?: number | null
   /** When it failed, or when it expires. Until then, later runs may count on it and find nothing due. Null if that is not known yet. */
   lostMs: number | null
   /** When the first run after `lostMs` began that had nothing to write in this slot. */

@@ -106,6 +106,7 @@ test('a feed is late exactly while a reading or a due value is missing for an in
       const n = index + 2
       const signs = run === 'writes' || run === 'is dropped'
       await feed.start(n, signs ? 'signed' : run === 'is skipped' ? 'due' : 'agreed')
+      const followsGap = lastRead < n - 1
       if (run !== 'is skipped') lastRead = n
       if (!signs) await feed.end(n, 'skipped')
       if (run === 'writes') await mine(n)
@@ -115,9 +116,10 @@ test('a feed is late exactly while a reading or a due value is missing for an in
       if (oldest) await (pending === 'expires' ? feed.end(oldest, 'failed', n * MINUTE + 1000) : mine(oldest))
 
       const { state, delays } = await feed.health(n * MINUTE + 37_000)
-      expect(delays.some(({ cause }) => cause === 'write_late')).toBe(owed.some((one) => one < n))
+      expect(delays.some(({ cause }) => cause === 'write_late')).toBe(owed.some((one) => one < n || followsGap))
       if (lastRead < n - 2) expect(state).not.toBe('healthy')
-      if (!(await feed.watched()).failing) expect(state).toBe(lastRead < n - 1 || owed.some((one) => one < n) ? 'late' : 'healthy')
+      if (!(await feed.watched()).failing)
+        expect(state).toBe(lastRead < n - 1 || owed.some((one) => one < n || followsGap) ? 'late' : 'healthy')
     }
   })
   await fc.assert(property, { numRuns: 25 })
@@ -126,9 +128,9 @@ test('a feed is late exactly while a reading or a due value is missing for an in
 test('a write that a reorg removes is due again', async () => {
   const feed = await openFeed()
   for (const n of [1, 2]) await feed.start(n, 'signed').then(() => feed.mine(n))
-  expect((await feed.health(4 * MINUTE)).state).toBe('healthy')
+  expect((await feed.health(3 * MINUTE)).state).toBe('healthy')
   await feed.reorg(2)
-  expect(await feed.health(4 * MINUTE)).toMatchObject({ problem: { cause: 'write_late' }, lastWriteMs: MINUTE })
+  expect(await feed.health(3 * MINUTE)).toMatchObject({ problem: { cause: 'write_late' }, lastWriteMs: MINUTE })
 })
 
 test('failure streaks follow mined writes and the order of runs, whenever the runs end', async () => {

@@ -62,11 +62,18 @@ const FIRST_IDLE = Prisma.sql`(select min(first.created_ms) from unnest(array['s
         and (select true from settlement where run_id = run.id and slot = u.slot) is null end
     order by created_ms limit 1) first)`
 
+/** When the newest run before that of report `u` was created which did not skip its sources. A failed one is judged as a failure. */
+const PREVIOUS_RUN = Prisma.sql`(select max(previous.created_ms)
+  from unnest(array['settling', 'settled', 'partly_settled', 'skipped', 'failed', 'refused']) as wanted(status) cross join lateral (
+    select created_ms from (select * from run where deployment_id = d.id and status = wanted.status and created_ms < u.created_ms
+      order by created_ms desc limit ${MAX_SKIPPED_RUNS}) run
+    where status <> 'skipped' or ${hasAgreed} order by created_ms desc limit 1) previous)`
+
 /** The `MissingWrite`s of deployment `d` with the newest version `v`, oldest first. */
 export const MISSING_WRITES = Prisma.sql`(with undelivered as materialized (${UNDELIVERED}), written as materialized (${NEWEST_DELIVERIES})
   select coalesce(jsonb_agg(jsonb_build_object('runId', u.id, 'slot', u.slot, 'dueMs', u.created_ms, 'lostMs', u.lost_ms,
       'startedMs', coalesce((select max(at_ms) from event where run_id = u.id and type = 'committee.ready' and u.turn is not null), u.created_ms),
       'hasReason', u.reason <> '', 'hasEnded', u.ended_ms is not null, 'isOvertaken', coalesce(w.number > u.number, false),
-      'idleMs', ${FIRST_IDLE},
+      'idleMs', ${FIRST_IDLE}, 'previousRunMs', ${PREVIOUS_RUN},
       'deliveredSlots', array(select slot from settlement where run_id = u.id and delivered)) order by u.number, u.slot), '[]')
   from undelivered u left join written w using (slot) where (w.created_ms > u.lost_ms) is not true)`
