@@ -2,6 +2,9 @@ import { createServer, type IncomingMessage } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { type Anvil, type AnvilOptions, startAnvil } from './anvil'
 import { asFullNode, FINALITY_LAG, type FinalityLag, type SendRpc } from './full-node.fixture'
+import { postLoopback } from './rpc/post-loopback'
+
+const ANVIL_TIMEOUT_MS = 300_000
 
 /** A private anvil chain behind a proxy that behaves like a public RPC node. Its final block lags, and it prunes state. */
 export interface PublicNode {
@@ -66,7 +69,7 @@ export async function servePublicNode(
 ): Promise<PublicNode> {
   const send: SendRpc = async (method, params) => {
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-    return (await fetch(anvil.url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).json()
+    return JSON.parse((await postLoopback(anvil.url, body, ANVIL_TIMEOUT_MS)).text)
   }
   const fullNode = asFullNode(send, lag)
   const asked = new Map<string, number>()

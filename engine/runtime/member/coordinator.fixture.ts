@@ -1,5 +1,6 @@
 import { bricks } from '../../../bricks'
-import { withChainReads } from '../../adapters/evm'
+import { createEvmChain, withChainReads } from '../../adapters/evm'
+import type { RpcOptions } from '../../adapters/evm/rpc/rpc'
 import { createHttp, createHttpCache, guardedSocket } from '../../adapters/http'
 import { createMail } from '../../adapters/mail'
 import { readyOperators } from '../../adapters/nodes/ready-operators.fixture'
@@ -8,11 +9,12 @@ import { createStore } from '../../adapters/prisma/store'
 import { openVault, recoverSigner } from '../../adapters/vault'
 import { signerOf } from '../../adapters/vault/keys'
 import { loadBricksOf } from '../../host/start/load-catalogue'
-import { openChains, openSubstrateChains } from '../../host/start/open-chains'
-import type { Journal, Nodes, RecoveryJournal, Workers } from '../../interfaces'
+import { openSubstrateChains } from '../../host/start/open-chains'
+import type { Http, Journal, Nodes, RecoveryJournal, Workers } from '../../interfaces'
+import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { defaultTimeouts, type RuntimeDeps } from '../deps'
-import { type Installation, openInstallation } from '../testing/installation.fixture'
+import { type Installation, type InstallationOptions, openInstallation } from '../testing/installation.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
 import type { TestOperator } from '../testing/second-generation.fixture'
 import { createRunningClock, type TestClock } from '../testing/test-clock.fixture'
@@ -38,16 +40,28 @@ export interface TestCoordinator {
   close(): Promise<void>
 }
 
+interface CoordinatorOptions extends InstallationOptions {
+  /** The installation’s own clock is left alone: its owner signs acts that expire by real time. */
+  clock?: TestClock
+  /** Responds to the members’ requests in place of the network, except for reads of the home chain. */
+  sources?: Http
+  rpc?: RpcOptions
+}
+
 /** Opens an installation whose engine does not run. */
-export async function openCoordinator(...options: Parameters<typeof openInstallation>): Promise<TestCoordinator> {
-  const installation = await openInstallation(...options)
+export async function openCoordinator(
+  change?: Parameters<typeof openInstallation>[0],
+  { clock = createRunningClock(), sources, rpc, ...options }: CoordinatorOptions = {},
+): Promise<TestCoordinator> {
+  const installation = await openInstallation(change, options)
   const { settings, anvil } = installation
-  // The installation’s own clock is left alone: its owner signs acts that expire by real time.
-  const clock = createRunningClock()
   const vault = openVault(settings.phatDir)
   const store = createStore(settings.databaseUrl, { connections: 4 })
-  const http = withChainReads(createHttp({ clock, allow: () => true }), { nodes: settings.chains, clock })
-  const chains = openChains(settings, vault.relayerKey())
+  const network = withChainReads(createHttp({ clock, allow: () => true }), { nodes: settings.chains, clock })
+  const http: Http = sources
+    ? { request: (request) => (chainOfUrl(request.url) === settings.homeChain ? network : sources).request(request) }
+    : network
+  const chains = new Map(settings.chains.map((one) => [one.id, createEvmChain({ settings: one, relayerKey: vault.relayerKey(), ...rpc })]))
   const substrateChains = openSubstrateChains(settings)
   const shared = { chains, substrateChains, homeChain: settings.homeChain, clock, catalogue: catalogueOf(bricks), recover: recoverSigner }
   const cache = createHttpCache(clock.nowMs)
@@ -126,7 +140,7 @@ export async function openCoordinator(...options: Parameters<typeof openInstalla
       clock.shiftWallClock(ms)
     },
     async close() {
-      await Promise.all([store.close(), http.close(), ...journals.map((journal) => journal.close())])
+      await Promise.all([store.close(), network.close(), ...journals.map((journal) => journal.close())])
       await installation.close()
     },
   }

@@ -58,6 +58,8 @@ export interface InstallationOptions {
   saveChainEveryS?: number
   /** Makes the chain a public one, which prunes state and is final after this many blocks. Otherwise it is the product’s local chain. */
   finalityLag?: number
+  /** For a test that mines the blocks itself: the time of the first, and the block time in the chain’s settings. */
+  pace?: { startMs: number; blockTimeMs: number }
 }
 
 /** Options for an installation that works as the product’s does, for benchmarks and smoke tests. */
@@ -86,21 +88,23 @@ function writeKeys(dir: string, rosterSize: number): Keys {
 /** Opens an installation whose engine is not started yet. `change` overrides the engine’s settings. */
 export async function openInstallation(
   change: Partial<EngineSettings> = {},
-  { databaseServer, hasThreads = false, rosterSize = 1_000, saveChainEveryS = 3_600, finalityLag }: InstallationOptions = {},
+  { databaseServer, hasThreads = false, rosterSize = 1_000, saveChainEveryS = 3_600, finalityLag, pace }: InstallationOptions = {},
 ): Promise<Installation> {
   const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-engine-'))
   const stateFile = path.join(dir, 'state.json')
   const { instance } = writeKeys(dir, rosterSize)
+  const mining = pace ? { startedAtS: pace.startMs / 1_000 } : { blockTimeSeconds: 1, mixedMining: true }
   let price = '1999.25'
   const [database, { anvil, contracts }, source] = await Promise.all([
     createTestDatabase(databaseServer),
-    startSavedChain({ stateFile, saveEveryS: saveChainEveryS, blockTimeSeconds: 1, mixedMining: true }),
+    startSavedChain({ stateFile, saveEveryS: saveChainEveryS, ...mining }),
     startLoopback((_, response) => response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ price }))),
   ])
   const node = finalityLag === undefined ? undefined : await servePublicNode(anvil, finalityLag)
   await node?.finalize()
   const chain = firstChain((node ?? anvil).url, { chainId: 31_337, ...contracts, local: !node })
   if (node) chain.finality = { tag: 'finalized', confirmations: 0, timeoutMs: 1_200_000 }
+  if (pace) chain.blockTimeMs = pace.blockTimeMs
   const settings: EngineSettings = {
     databaseUrl: database.url,
     workersUrl: database.workersUrl,

@@ -27,6 +27,15 @@ export const createManualClock = (startMs: number): TestClock => createTestClock
  */
 export const createRunningClock = (): TestClock => createTestClock(null)
 
+/**
+ * A clock whose wall time and monotonic time move only in `shiftWallClock`, while its sleeps take real time. It suits a test that calls the
+ * engine’s steps itself.
+ */
+export function createSteppedClock(startMs: number): TestClock {
+  const { nowMs, shiftWallClock } = createManualClock(startMs)
+  return { ...createRunningClock(), nowMs, shiftWallClock, monotonicMs: () => nowMs() - startMs }
+}
+
 function createTestClock(startMs: number | null): TestClock {
   const isRunning = startMs === null
   const timers = new Set<Timer>()

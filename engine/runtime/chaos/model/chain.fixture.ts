@@ -2,7 +2,6 @@ import { type Hex, numberToHex, parseEther, parseGwei } from 'viem'
 import { postLoopback } from '../../../adapters/evm/rpc/post-loopback'
 import { createRpc } from '../../../adapters/evm/rpc/rpc'
 import { feedAbi } from '../../../contracts/abi.gen'
-import { epochMs } from '../../../protocol/schedule/due'
 import { chainOf } from '../../deps'
 import type { TestCoordinator } from '../../member/coordinator.fixture'
 import { placeReceiver } from '../../testing/receivers.fixture'
@@ -13,7 +12,7 @@ export const CHAIN = 'eip155:31337'
 export const CONFIRMATIONS = 2
 export const VALIDITY_MS = 60_000
 /** The transport that the engine uses for a local chain. It takes much less CPU time than one `fetch` for each request. */
-export const BATCHED = { batch: true, post: postLoopback }
+export const BATCHED = { batch: true, post: postLoopback, timeoutMs: 60_000 }
 const BLOCK_MS = 2_000
 /** The outsider’s accounts. The first pays to be mined before the relayer, and the second is mined after it. */
 const OUTSIDERS = [parseGwei('100'), 1n].map((tip, at) => ({ tip, from: `0x${testKey(`outsider ${at}`).slice(-40)}` as const }))
@@ -21,7 +20,7 @@ const OUTSIDERS = [parseGwei('100'), 1n].map((tip, at) => ({ tip, from: `0x${tes
 export type ModelChain = Awaited<ReturnType<typeof openModelChain>>
 
 /** Takes over a coordinator’s chain, which from then on makes a block only when the model says so. */
-export async function openModelChain({ installation, clock, deps }: TestCoordinator) {
+export async function openModelChain({ installation, clock, deps }: TestCoordinator, blockTimeMs = BLOCK_MS) {
   const [miner, payrollCode] = [minerOf(installation.anvil.url), compilePayroll()]
   const reader = createRpc(chainOf(deps, CHAIN).settings, BATCHED)
   for (const { from } of OUTSIDERS) {
@@ -29,13 +28,11 @@ export async function openModelChain({ installation, clock, deps }: TestCoordina
     await miner.impersonateAccount({ address: from })
   }
   await miner.setIntervalMining({ interval: 0 })
-  // The sequences skip several hours, which must not reach the next epoch.
-  clock.shiftWallClock(epochMs - (clock.nowMs() % epochMs))
 
-  async function mine(blocks: number, skippedMs = 0) {
+  async function mine(blocks: number, skippedMs = 0, blockMs = blockTimeMs) {
     clock.shiftWallClock(skippedMs)
     for (let block = 0; block < blocks; block++) {
-      clock.shiftWallClock(BLOCK_MS)
+      clock.shiftWallClock(blockMs)
       await miner.setNextBlockTimestamp({ timestamp: BigInt(Math.floor(clock.nowMs() / 1000)) })
       await miner.mine({ blocks: 1, interval: 0 })
     }
@@ -47,12 +44,12 @@ export async function openModelChain({ installation, clock, deps }: TestCoordina
     setAutomine: (isOn: boolean) => miner.setAutomine(isOn),
     placePayroll: async () => (await placeReceiver(installation, payrollCode)).address,
     /** Replaces the newest blocks, none of which is final, and drops their transactions. */
-    async reorg(depth: number) {
+    async reorg(depth: number, blockMs = blockTimeMs) {
       await miner.request<{ Method: 'anvil_rollback'; Parameters: [number]; ReturnType: null }>({
         method: 'anvil_rollback',
         params: [depth],
       })
-      await mine(depth)
+      await mine(depth, 0, blockMs)
     },
     /** Delays the relayer’s pending transactions until it broadcasts them again. */
     dropPending: () =>

@@ -35,7 +35,9 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
   const { clock, installation } = coordinator
   const { phatDir, databaseUrl } = installation.settings
   const vault = openVault(phatDir)
-  const chains = installation.settings.chains.map((one) => ({ ...one, finality: { ...one.finality, confirmations: CONFIRMATIONS } }))
+  const chains = installation.settings.chains.map((one) =>
+    one.local ? { ...one, finality: { ...one.finality, confirmations: CONFIRMATIONS } } : one,
+  )
   const openApi = () => openTestEngine({ ...installation.settings, chains }, { clock, connections: 2 })
   const { store } = coordinator.deps
   const database = await openModelDatabase(
@@ -97,7 +99,7 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
     owner.sign({ ...act, expiryMs: clock.nowMs() + 600_000 })
 
   return {
-    ...{ clock, store, database, drive, sign, instance: vault.instance },
+    ...{ clock, store, database, drive, monitor, sign, instance: vault.instance },
     api: () => api,
     deps: () => deps,
     /** Each subject has its own owner, because one owner’s test PHA would not cover all the stakes. */

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { epochMs } from '../../../protocol/schedule/due'
 import { openCoordinator } from '../../member/coordinator.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
 import { account } from './accounting.fixture'
@@ -10,7 +11,7 @@ import { createWebhookOwner, type WebhookKind } from './owner.fixture'
 import { createScheduler, type ScheduledSubject } from './scheduled.fixture'
 import { createSender } from './sender.fixture'
 
-const OPERATORS = testOperators('North', 'East', 'South', 'West')
+export const OPERATORS = testOperators('North', 'East', 'South', 'West')
 /** Simulated workers with each generation of contracts, and four nodes. */
 export const COMMITTEES = [{}, secondGeneration([], { keepsAll: true }), secondGeneration(OPERATORS, { keepsAll: true })]
 
@@ -25,6 +26,8 @@ export async function openModel() {
   const coordinator = await openCoordinator()
   const tally: Tally = {}
   const chain = await openModelChain(coordinator)
+  // The sequences skip several hours, which must not reach the next epoch.
+  coordinator.clock.shiftWallClock(epochMs - (coordinator.clock.nowMs() % epochMs))
   const engine = await openModelEngine(coordinator, OPERATORS)
   const scheduler = createScheduler(engine, chain, coordinator.installation.source.origin)
   const [outsider, send, owner] = [createOutsider(engine, chain), createSender(engine, tally), createWebhookOwner(engine, chain, tally)]
