@@ -75,6 +75,7 @@ const missingWriteSchema = z.object({
   startedMs: time,
   lostMs: time.nullable(),
   idleMs: time.nullable(),
+  previousRunMs: time.nullable(),
   isOvertaken: z.boolean(),
   deliveredSlots: z.array(z.int()),
   hasEnded: z.boolean(),
