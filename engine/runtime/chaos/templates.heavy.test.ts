@@ -132,10 +132,10 @@ test('every template writes, runs again before that write is final, and settles 
 test('the request templates answer a second request before their first answer is final', async () => {
   const installation = await openInstallation({}, { finalityLag: FINALITY_LAG })
   onTestFinished(installation.close)
+  await installation.engine.start()
   const all = []
   for (const protocol of PROTOCOLS) all.push(await openRequests(installation, protocol))
   const statuses = async () => (await Promise.all(all.map(({ runs }) => runs()))).flat().map(({ status }) => status)
-  await installation.engine.start()
   const answers = all.map(async ({ ask, calls, runs }) => {
     await ask()
     await ask()
