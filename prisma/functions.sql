@@ -563,7 +563,8 @@ DECLARE
 BEGIN
   PERFORM 1 FROM "deployment" WHERE "id" = change->>'deployment' FOR UPDATE;
   IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" WHERE "deployment_id" = change->>'deployment' AND "ended_ms" IS NULL
-      AND "retrying_since_ms" IS NULL AND NOT "released" AND "trigger_key" <> change->>'triggerKey') THEN
+      AND "retrying_since_ms" IS NULL AND NOT "released"
+      AND NOT ("status" = 'due' AND "reason" <> '' AND starts_with("trigger_key", 'retry/')) AND "trigger_key" <> change->>'triggerKey') THEN
     RETURN 'busy';
   END IF;
   IF change ? 'retries' THEN
@@ -580,14 +581,14 @@ BEGIN
   END IF;
   SELECT COALESCE(MAX("number"), 0) + 1 INTO next_number FROM "run" WHERE "deployment_id" = change->>'deployment';
   INSERT INTO "run" ("id", "number", "deployment_id", "version", "trigger_key", "input", "due_ms", "epoch", "status", "reason", "act",
-      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn")
+      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn", "start_delay_ms")
     VALUES (change->>'run', next_number, change->>'deployment', (change->>'version')::int, change->>'triggerKey', change->'input',
       (change->>'dueMs')::bigint, (change->>'epoch')::int, change->>'status', COALESCE(change->>'reason', ''),
       NULLIF(change->'act', 'null'), (change->>'atMs')::bigint, (change->>'endedMs')::bigint,
       -- No clock that is ahead makes a run wait that is not put off.
       CASE WHEN change->>'endedMs' IS NULL AND own_turn IS DISTINCT FROM 'waiting'
         THEN COALESCE((change->>'wakeMs')::bigint, LEAST((change->>'atMs')::bigint, clock_ms())) END,
-      jsonb_array_length(change->'events'), own_turn)
+      jsonb_array_length(change->'events'), own_turn, (change->>'startDelayMs')::int)
     ON CONFLICT ("deployment_id", "trigger_key") DO NOTHING;
   IF NOT FOUND THEN
     RETURN 'exists';
@@ -650,7 +651,8 @@ CREATE OR REPLACE FUNCTION public.has_active_run(deployment text)
 AS $function$
 BEGIN
   RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "ended_ms" IS NULL AND "retrying_since_ms" IS NULL
-    AND NOT "released");
+    AND NOT "released"
+      AND NOT ("status" = 'due' AND "reason" <> '' AND starts_with("trigger_key", 'retry/')));
 END $function$;
 
 -- Defined in 20261229051000_deleted_runs
@@ -685,7 +687,7 @@ AS $function$
   SELECT CASE WHEN pg_try_advisory_lock_shared(hashtextextended(run_id, 1)) THEN pg_advisory_unlock_shared(hashtextextended(run_id, 1)) ELSE FALSE END
 $function$;
 
--- Defined in 20261225110000_chain_triggers, 20261226170000_requests
+-- Defined in 20261225110000_chain_triggers, 20261226170000_requests, 20261231105000_delivery_policy
 CREATE OR REPLACE FUNCTION public.keep_sighted(changes jsonb)
  RETURNS SETOF text
  LANGUAGE plpgsql
@@ -698,11 +700,11 @@ BEGIN
     IF change ? 'gap' THEN
       PERFORM create_run(change->'gap');
     END IF;
-    INSERT INTO "sighting" ("deployment_id", "key", "name", "position", "input", "until_ms")
+    INSERT INTO "sighting" ("deployment_id", "key", "name", "position", "input", "until_ms", "queued_ms")
       SELECT change->>'deployment', s."key", s."name",
-        COALESCE(s."readyAtMs", (s."sighting"#>>'{block,number}')::bigint) || s."position", s."sighting", s."untilMs"
+        COALESCE(s."readyAtMs", (s."sighting"#>>'{block,number}')::bigint) || s."position", s."sighting", s."untilMs", s."queuedMs"
       FROM jsonb_to_recordset(change->'sighted') AS s("key" TEXT, "name" TEXT, "position" BIGINT[], "sighting" JSONB, "untilMs" BIGINT,
-        "readyAtMs" BIGINT)
+        "readyAtMs" BIGINT, "queuedMs" BIGINT)
       ON CONFLICT DO NOTHING;
     IF change ? 'moved' THEN
       UPDATE "chain_cursor" SET "place" = NULLIF(change#>'{moved,place}', 'null'), "problem" = NULLIF(change#>'{moved,problem}', 'null')

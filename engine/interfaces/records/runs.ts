@@ -151,6 +151,8 @@ export interface NewRun {
   events: NewRunEvent[]
   /** The earliest time at which an engine may claim the run. Defaults to `atMs`. */
   wakeMs?: number
+  /** By how much the scheduler has staggered the run’s start. */
+  startDelayMs?: number
 }
 
 /** An observation together with its hash, its recorded HTTP exchanges and its step trace. */

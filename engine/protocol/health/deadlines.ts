@@ -9,7 +9,7 @@ export const MAX_WAIT_MS = 300_000
 const DEADLINE_BLOCKS = 3
 /** A shorter interval counts as this one, because fetching, agreeing and signing take some seconds on any schedule. */
 const MIN_INTERVAL_MS = 15_000
-/** A scheduled run gets this long on a chain with fast blocks, because its start may be staggered and its sources may be slow. */
+/** A scheduled run gets this long on a chain with fast blocks, because its sources may be slow. */
 const MIN_RUN_MS = 45_000
 /** The interval of a trigger that has no schedule. */
 const ON_DEMAND_INTERVAL_MS = 60_000
@@ -30,7 +30,9 @@ export function deadlineOf(facts: HealthFacts, dueMs: number, chains = facts.cha
   const intervalMs = nextMs === null || afterMs === null ? ON_DEMAND_INTERVAL_MS : afterMs - nextMs
   const miningMs = blocksMs(chains, DEADLINE_BLOCKS)
   const withIntervalMs = Math.min(Math.max(intervalMs, MIN_INTERVAL_MS), GRACE_MS) + miningMs
-  const usualMs = dueMs + (facts.trigger === 'schedule' ? Math.min(withIntervalMs, Math.max(miningMs, MIN_RUN_MS)) : withIntervalMs)
+  // A deployment’s starts are all staggered alike, so its readings are still one interval apart.
+  const staggeredMs = (facts.lastRead?.startDelayMs ?? 0) + Math.max(miningMs, MIN_INTERVAL_MS)
+  const usualMs = dueMs + (facts.trigger === 'schedule' ? Math.min(withIntervalMs, Math.max(staggeredMs, MIN_RUN_MS)) : withIntervalMs)
   return targets.every(({ feed }) => feed === null) || isSettingUp(facts, dueMs, usualMs) ? dueMs + graceMsOf(chains) : usualMs
 }
 

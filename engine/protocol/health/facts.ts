@@ -48,7 +48,7 @@ export interface ActivityFacts {
   /** The last write that its receiver accepted: when it was mined, and when its run ended. */
   lastWrite: { atMs: number; runEndedMs: number | null } | null
   /** The newest run that has read its sources and signed a result. `hasTurn` is true while the queue waits for it. */
-  lastRead: { atMs: number; endedMs: number | null; hasTurn: boolean } | null
+  lastRead: { atMs: number; endedMs: number | null; hasTurn: boolean; startDelayMs?: number } | null
   missingWrites: readonly MissingWrite[]
   /** When the newest committee was given a signer set, which must be registered before its first write. */
   handoverMs?: number | null

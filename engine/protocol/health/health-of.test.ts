@@ -131,6 +131,7 @@ describe('a due value', () => {
     ['45 s on a chain with fast blocks', 45_000, {}],
     ['three blocks on a chain with slow ones', 60_000, { chains: [{ ...chain, blockTimeMs: 20_000 }] }],
     ['15 s and three blocks on a faster schedule', 21_000, { nextDue: every(1000) }],
+    ['15 s from a staggered start', 65_000, { nextDue: every(DAY), lastRead: { ...read(0).lastRead, startDelayMs: 50_000 } }],
     ['the same time on a daily schedule', 45_000, { nextDue: every(DAY) }],
     ['a minute and three blocks without a schedule', 66_000, { trigger: 'on_demand', nextDue: () => null }],
     ['the blocks of its own chain', 45_000, { chains: [chain, { ...chain, id: 'slow', blockTimeMs: 20_000 }] }],

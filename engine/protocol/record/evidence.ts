@@ -212,19 +212,19 @@ const groupedShape = {
   }),
   run: queuedShape.run,
 }
-const groupFields = { group: hexSchema(20).exactOptional(), gasPerFeed: z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional() }
+const group = hexSchema(20).exactOptional()
 
 /** Format 6 is for deployments with a feed group. It adds the group to the terms and targets of format 5, whether or not the run was queued. */
 const groupedSchema = z.discriminatedUnion('base', [
   secondGenerationSchema.extend({
     ...groupedShape,
     base: secondGenerationSchema.shape.format,
-    targets: z.record(z.string(), z.array(evidenceTargetSchema.extend(groupFields))),
+    targets: z.record(z.string(), z.array(evidenceTargetSchema.extend({ group }))),
   }),
   substrateEvidenceSchema.extend({
     ...groupedShape,
     base: substrateEvidenceSchema.shape.format,
-    targets: z.record(z.string(), z.array(substrateEvidenceSchema.shape.targets.valueType.element.extend(groupFields))),
+    targets: z.record(z.string(), z.array(substrateEvidenceSchema.shape.targets.valueType.element.extend({ group }))),
   }),
 ])
 
@@ -246,12 +246,30 @@ const [groupedOnEvm, groupedOnSubstrate] = groupedSchema.options
 /** Format 7 is for deployments whose terms have a protection, or that have had approvers. It adds those to format 6. */
 const protectedSchema = z.discriminatedUnion('base', [groupedOnEvm.extend(protectedShape), groupedOnSubstrate.extend(protectedShape)])
 
+const featuredShape = { ...protectedShape, format: z.literal('phat.evidence/8'), features: z.array(z.enum(['group-gas'])).min(1) }
+const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional()
+
+/**
+ * Format 8 adds to format 7 the names of the features that a verifier needs, so that a new feature needs no new format. With `group-gas`,
+ * a group’s targets say how much gas it reserves.
+ */
+const featuredSchema = z.discriminatedUnion('base', [
+  groupedOnEvm.extend({
+    ...featuredShape,
+    targets: z.record(z.string(), z.array(groupedOnEvm.shape.targets.valueType.element.extend({ gasPerFeed }))),
+  }),
+  groupedOnSubstrate.extend({
+    ...featuredShape,
+    targets: z.record(z.string(), z.array(groupedOnSubstrate.shape.targets.valueType.element.extend({ gasPerFeed }))),
+  }),
+])
+
 /** Everything about one run that a replay needs; secrets are masked by name. Times are Unix ms, wei and PHA decimal or whole. */
 export const evidenceSchema = z.discriminatedUnion(
   'format',
-  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema, groupedSchema, protectedSchema],
+  [firstGenerationSchema, secondGenerationSchema, substrateEvidenceSchema, queuedSchema, groupedSchema, protectedSchema, featuredSchema],
   {
-    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/7.' : undefined),
+    error: ({ code }) => (code === 'invalid_union' ? 'This version reads phat.evidence/1 to phat.evidence/8.' : undefined),
   },
 )
 

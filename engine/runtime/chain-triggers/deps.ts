@@ -59,6 +59,7 @@ export const toQueuedSighting = (
   name: nameOf(watch, sighting),
   sighting,
   position,
+  queuedMs: nowMs,
   ...(watch.kind === 'event' && watch.proof && sighting.kind === 'event' ? { readyAtMs: watch.proof.readyAtMs(sighting.log) } : {}),
   untilMs: nowMs + watch.backfillMs + MAX_QUEUE_WAIT_MS - (final.timeMs - sighting.block.timeMs),
 })

@@ -6,7 +6,7 @@ import type { Committee } from '../../protocol/committee/committee'
 import { MAX_PENDING_WRITES, type PendingWrite } from '../../protocol/delivery/pending-writes'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
-import { isPrepared, type LoadedRun, loadRun } from '../runs/load'
+import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { isMined } from '../runs/release'
 import { loadSlotResults, type SlotResult } from '../runs/slot-results'
@@ -34,7 +34,7 @@ export async function findPendingWrites(
     const earlier = await loadRun(deps, id, ['settling', 'settled', 'partly_settled'])
     if (!earlier || !isPrepared(earlier)) continue
     for (const slot of await loadSlotResults(deps, id, (await outcomeOf(deps, earlier)).reports)) {
-      if (!isPending(slot, nowMs) || (run.turn === null && mayBeStuck(slot, earlier.run.prepared.targets, targets))) continue
+      if (!isPending(slot, nowMs) || (run.turn === null && mayBeStuck(slot, earlier.run, run.version, targets))) continue
       const isNewest = writesOf(slot.report).filter((write) => missing.delete(feedIdOf(write))).length > 0
       if (!isNewest) continue
       const write = await withSignatures(deps, slot, committee)
@@ -58,11 +58,13 @@ function isPending({ state, settlement, report }: SlotResult, nowMs: number): bo
 }
 
 /**
- * Whether a new report could get through where this one has not: its transaction was cancelled, or it was signed for another signer set or
- * gas reserve. A queued run counts such a report all the same, because no run may follow to correct what it writes.
+ * Whether a new report could get through where this one has not: its transaction was cancelled, or it was signed for another version,
+ * signer set or gas reserve. A queued run counts such a report all the same, because no run may follow to correct what it writes.
  */
-const mayBeStuck = ({ state, settlement }: SlotResult, signedFor: Prepared['targets'], targets: Prepared['targets']): boolean =>
-  state === 'unsent' && (settlement !== undefined || canonicalJson(signedFor) !== canonicalJson(targets))
+function mayBeStuck(slot: SlotResult, signer: PreparedRun['run'], version: number, targets: Prepared['targets']): boolean {
+  if (signer.version !== version) return !isMined(slot)
+  return slot.state === 'unsent' && (slot.settlement !== undefined || canonicalJson(signer.prepared.targets) !== canonicalJson(targets))
+}
 
 async function withSignatures(
   { store }: RuntimeDeps,

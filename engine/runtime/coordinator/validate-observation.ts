@@ -9,7 +9,7 @@ import { exchangesHash, observationHash } from '../../protocol/observe/witness'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { RuntimeDeps } from '../deps'
-import type { basisOf } from '../runs/basis'
+import type { basisOf } from '../member/basis'
 import type { LoadedRun } from '../runs/load'
 import type { MemberRefusal, MemberResponse } from './ask-members'
 

@@ -80,7 +80,7 @@ export async function assessDeployments(
  */
 function queueOf({ queuedRuns: runs, queuedSightings: sightings, changedMs }: DeploymentActivity, plan: PlanFacts, nowMs: number) {
   if (!sightings) return runs
-  const sightedMs = Math.max(sightings.untilMs - plan.backfillMs - MAX_QUEUE_WAIT_MS, changedMs)
+  const sightedMs = Math.max(sightings.queuedMs ?? sightings.untilMs - plan.backfillMs - MAX_QUEUE_WAIT_MS, changedMs)
   return { count: Math.min(sightings.count + (runs?.count ?? 0), MAX_COUNTED), oldestMs: Math.min(sightedMs, runs?.oldestMs ?? nowMs) }
 }
 

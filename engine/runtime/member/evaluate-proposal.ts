@@ -5,7 +5,7 @@ import { evaluateTail, type TailResult } from '../../protocol/attest/evaluate-ta
 import { quorumOfTerms, termsNonceOf } from '../../protocol/deploy/terms'
 import { observationHash } from '../../protocol/observe/witness'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { basisOf } from '../runs/basis'
+import { basisOf } from './basis'
 import type { MemberDeps } from './deps'
 import { createIdentityMemo } from './identity-memo'
 import { refuse } from './refuse'

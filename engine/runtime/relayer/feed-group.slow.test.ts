@@ -116,7 +116,7 @@ test('four nodes write the due feeds with one report, whose evidence verifies, a
   expect(second).toMatchObject({ end: 'settled', settlements: [{ slot: 0, report: { deliveryGas: 66_000 } }] })
   expect(await answers()).toEqual([10, -20, 60])
   const evidence = await evidenceOf(second.id)
-  expect([evidence.format, await failedChecks(evidence)]).toEqual(['phat.evidence/6', []])
+  expect([evidence.format, await failedChecks(evidence)]).toEqual(['phat.evidence/8', []])
   evidence.targets.a[0].group = STRANGER
   expect(JSON.stringify(await failedChecks(sealEvidence(evidence)))).toContain('targets.a.0.group')
 

@@ -16,9 +16,9 @@ import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
 import { isDeliveredOnEvm, type RunRef } from '../runs/evm-delivery'
 import { loadVersion, type PreparedRun } from '../runs/load'
-import { RESTORE_SKEW_MS } from '../runs/restore-skew'
 import { DeliveryReverts } from './check-delivery'
 import { writesMovableFeed } from './movable-feed'
+import { RESTORE_SKEW_MS } from './restore-skew'
 
 /** The search starts with this block range, and divides it by `RANGE_DIVISOR` whenever a node rejects it. */
 const FIRST_RANGE = 10_000n

@@ -45,7 +45,7 @@ export function newRun({
     exclusive,
     reason,
     events: [dueEvent(start)],
-    ...(delayMs > 0 ? { wakeMs: start.atMs + delayMs } : {}),
+    ...(delayMs > 0 ? { wakeMs: start.atMs + delayMs, startDelayMs: delayMs } : {}),
   }
 }
 

@@ -151,9 +151,12 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
   const hasGroup = Object.values(act.terms.chains ?? {}).some(({ group }) => group)
   const isProtected = keys.keyChanges !== undefined || protectionsOf(act.terms).length > 0
-  const extension = isProtected ? 7 : hasGroup ? 6 : isFormat5 && 5
+  const features = Object.values(prepared.targets)
+    .flat()
+    .some(({ gasPerFeed }) => gasPerFeed) && { features: ['group-gas'] }
+  const extension = features ? 8 : isProtected ? 7 : hasGroup ? 6 : isFormat5 && 5
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
-  return evidenceSchema.parse({ ...parts, ...format, ...quotes, contentHash: `0x${'00'.repeat(32)}` })
+  return evidenceSchema.parse({ ...parts, ...format, ...features, ...quotes, contentHash: `0x${'00'.repeat(32)}` })
 }
 
 /** @throws {Fault} `run_unknown`, `details_cleared`. */

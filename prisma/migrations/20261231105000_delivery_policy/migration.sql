@@ -1,7 +1,11 @@
 -- installation only
 -- A released run lets later runs start, although it stays `settling` until its writes are final.
 ALTER TABLE "run" ADD COLUMN "released" BOOLEAN NOT NULL DEFAULT false;
+-- Health must not take a staggered start, or a block's wait for finality, for a delay.
+ALTER TABLE "run" ADD COLUMN "start_delay_ms" INTEGER;
+ALTER TABLE "sighting" ADD COLUMN "queued_ms" BIGINT;
 
+-- A call that waits to be signed again holds up no scheduled run, because its chain may be down for days.
 CREATE OR REPLACE FUNCTION has_active_run(deployment text)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -11,7 +15,8 @@ CREATE OR REPLACE FUNCTION has_active_run(deployment text)
 AS $function$
 BEGIN
   RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "ended_ms" IS NULL AND "retrying_since_ms" IS NULL
-    AND NOT "released");
+    AND NOT "released"
+      AND NOT ("status" = 'due' AND "reason" <> '' AND starts_with("trigger_key", 'retry/')));
 END $function$;
 
 CREATE OR REPLACE FUNCTION create_run(change jsonb)
@@ -24,7 +29,8 @@ DECLARE
 BEGIN
   PERFORM 1 FROM "deployment" WHERE "id" = change->>'deployment' FOR UPDATE;
   IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" WHERE "deployment_id" = change->>'deployment' AND "ended_ms" IS NULL
-      AND "retrying_since_ms" IS NULL AND NOT "released" AND "trigger_key" <> change->>'triggerKey') THEN
+      AND "retrying_since_ms" IS NULL AND NOT "released"
+      AND NOT ("status" = 'due' AND "reason" <> '' AND starts_with("trigger_key", 'retry/')) AND "trigger_key" <> change->>'triggerKey') THEN
     RETURN 'busy';
   END IF;
   IF change ? 'retries' THEN
@@ -41,14 +47,14 @@ BEGIN
   END IF;
   SELECT COALESCE(MAX("number"), 0) + 1 INTO next_number FROM "run" WHERE "deployment_id" = change->>'deployment';
   INSERT INTO "run" ("id", "number", "deployment_id", "version", "trigger_key", "input", "due_ms", "epoch", "status", "reason", "act",
-      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn")
+      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn", "start_delay_ms")
     VALUES (change->>'run', next_number, change->>'deployment', (change->>'version')::int, change->>'triggerKey', change->'input',
       (change->>'dueMs')::bigint, (change->>'epoch')::int, change->>'status', COALESCE(change->>'reason', ''),
       NULLIF(change->'act', 'null'), (change->>'atMs')::bigint, (change->>'endedMs')::bigint,
       -- No clock that is ahead makes a run wait that is not put off.
       CASE WHEN change->>'endedMs' IS NULL AND own_turn IS DISTINCT FROM 'waiting'
         THEN COALESCE((change->>'wakeMs')::bigint, LEAST((change->>'atMs')::bigint, clock_ms())) END,
-      jsonb_array_length(change->'events'), own_turn)
+      jsonb_array_length(change->'events'), own_turn, (change->>'startDelayMs')::int)
     ON CONFLICT ("deployment_id", "trigger_key") DO NOTHING;
   IF NOT FOUND THEN
     RETURN 'exists';
@@ -265,4 +271,30 @@ BEGIN
   parsed."setsBlockHash" := change->'settlement' ? 'blockHash';
   parsed."setsDelivered" := change->'settlement' ? 'delivered';
   RETURN advance_run(parsed);
+END $function$;
+
+CREATE OR REPLACE FUNCTION keep_sighted(changes jsonb)
+ RETURNS SETOF text
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  change JSONB;
+BEGIN
+  FOR change IN SELECT c FROM jsonb_array_elements(changes) AS c ORDER BY c->>'deployment' COLLATE "C" LOOP
+    CONTINUE WHEN NOT still_follows(change);
+    IF change ? 'gap' THEN
+      PERFORM create_run(change->'gap');
+    END IF;
+    INSERT INTO "sighting" ("deployment_id", "key", "name", "position", "input", "until_ms", "queued_ms")
+      SELECT change->>'deployment', s."key", s."name",
+        COALESCE(s."readyAtMs", (s."sighting"#>>'{block,number}')::bigint) || s."position", s."sighting", s."untilMs", s."queuedMs"
+      FROM jsonb_to_recordset(change->'sighted') AS s("key" TEXT, "name" TEXT, "position" BIGINT[], "sighting" JSONB, "untilMs" BIGINT,
+        "readyAtMs" BIGINT, "queuedMs" BIGINT)
+      ON CONFLICT DO NOTHING;
+    IF change ? 'moved' THEN
+      UPDATE "chain_cursor" SET "place" = NULLIF(change#>'{moved,place}', 'null'), "problem" = NULLIF(change#>'{moved,problem}', 'null')
+        WHERE "deployment_id" = change->>'deployment';
+    END IF;
+    RETURN NEXT change->>'deployment';
+  END LOOP;
 END $function$;

@@ -56,7 +56,7 @@ export const runCodes: CodeGroup = {
     },
     trigger_behind: {
       title: 'The trigger has fallen behind',
-      cause: 'A trigger that polls a price has not completed a check for more than ten minutes, so it starts no runs.',
+      cause: 'A trigger that polls a price or watches a chain has not completed its checks on time, so it starts no runs.',
       remedy: 'Check that the trigger’s sources respond.',
     },
     effect_retrying: {

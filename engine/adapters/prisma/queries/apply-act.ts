@@ -58,7 +58,8 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
   await saveDeployment(tx, { signed, seen, atMs }, deployment)
   if (seen && seen.owner !== act.owner)
     await tx.owner.update({ where: { key: seen.owner }, data: { balancePha: { increment: seen.stakePha } } })
-  const change = { ...deployment, atMs, missesEvents, catchUp: 'catchUp' in act }
+  // A running deployment that is transferred keeps its place in the chain.
+  const change = { ...deployment, atMs, missesEvents, catchUp: 'catchUp' in act || seen?.status === 'running' }
   await (deployment.version ? updateChainCursorForVersion(tx, change) : updateChainCursorForStatus(tx, change))
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }

@@ -13,13 +13,14 @@ const hasAgreed = Prisma.sql`(last_seq <> 2 and (select true from agreement wher
 /** The newest run whose workers have read their sources and signed a result. A run that only left out some feeds has read the others. */
 export const LAST_READ = Prisma.sql`(select jsonb_build_object(
     'atMs', greatest(r.created_ms, (select created_ms from agreement where run_id = r.id)),
+    'startDelayMs', coalesce(r.start_delay_ms, 0),
     'endedMs', coalesce(r.retrying_since_ms, r.ended_ms), 'hasTurn', r.turn is not distinct from 'active')
   from (
     select newest.* from unnest(array['settling', 'settled', 'partly_settled', 'skipped']) as wanted(status) cross join lateral (
-      select id, created_ms, ended_ms, retrying_since_ms, turn from (
+      select id, created_ms, ended_ms, retrying_since_ms, turn, start_delay_ms from (
         select * from run where deployment_id = d.id and status = wanted.status order by created_ms desc limit ${MAX_SKIPPED_RUNS}) run
       where status <> 'skipped' or ${hasAgreed} order by created_ms desc limit 1) newest
-    union all select id, created_ms, ended_ms, retrying_since_ms, turn from run
+    union all select id, created_ms, ended_ms, retrying_since_ms, turn, start_delay_ms from run
       where id = (select last_run_id from failing_feeds where deployment_id = d.id)
     order by created_ms desc limit 1) r)`
 

@@ -46,6 +46,7 @@ export interface QueuedSighting {
   position: readonly number[]
   /** When the proof that the run needs is published, in Unix ms. It orders the queue in place of the block’s number. */
   readyAtMs?: number | undefined
+  queuedMs: number
   /** After this time, in Unix ms, the sighting is too old and its run is skipped. */
   untilMs: number
 }
@@ -60,7 +61,7 @@ export interface CursorChange extends WatchSession {
 }
 
 /** The sighting at the front of a deployment’s queue. */
-export interface NextSighting extends WatchSession, Omit<QueuedSighting, 'position' | 'readyAtMs'> {
+export interface NextSighting extends WatchSession, Omit<QueuedSighting, 'position' | 'readyAtMs' | 'queuedMs'> {
   /** An earlier run of the deployment has not passed its turn on. */
   isBusy: boolean
   /** The same occurrence already had a run that was agreed or cancelled, for example in another block before a reorg. */

@@ -29,7 +29,7 @@ export interface DeploymentActivity extends ActivityFacts {
   /** The runs of messages and chain events that have not started. */
   queuedRuns: Outstanding | null
   /** The chain events that have no run yet, and the earliest time at which one of them becomes too old. */
-  queuedSightings: { count: number; untilMs: number } | null
+  queuedSightings: { count: number; untilMs: number; queuedMs: number | null } | null
 }
 
 /** What a deployment has spent on a chain on one day. */
@@ -93,7 +93,7 @@ const activitySchema = z.array(
     changedMs: time,
     targetChains: z.array(z.string()).transform((chains) => [...new Set(chains)]),
     lastWrite: z.object({ atMs: time, runEndedMs: time.nullable() }).nullable(),
-    lastRead: z.object({ atMs: time, endedMs: time.nullable(), hasTurn: z.boolean() }).nullable(),
+    lastRead: z.object({ atMs: time, endedMs: time.nullable(), hasTurn: z.boolean(), startDelayMs: time }).nullable(),
     missingWrites: z.array(missingWriteSchema),
     handoverMs: time.nullable(),
     lastGas: z.record(z.string(), z.number()),
@@ -106,7 +106,7 @@ const activitySchema = z.array(
     ),
     openItems: outstandingSchema,
     queuedRuns: outstandingSchema,
-    queuedSightings: z.object({ count: z.int(), untilMs: time }).nullable(),
+    queuedSightings: z.object({ count: z.int(), untilMs: time, queuedMs: time.nullable() }).nullable(),
     nextDueMs: time.nullable(),
     checkedMs: time.nullable(),
     triggerErrorSinceMs: time.nullable(),
@@ -154,8 +154,8 @@ const OPEN_RUNS = Prisma.sql`select phase, id as "runId", created_ms as "created
 const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'oldestMs', min(created_ms)) from (
     select created_ms from run where deployment_id = d.id and status = 'due' and turn is not null
     order by created_ms limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedRuns",
-  (select jsonb_build_object('count', count(*), 'untilMs', min(until_ms)) from (
-    select until_ms from sighting where deployment_id = d.id and input is not null
+  (select jsonb_build_object('count', count(*), 'untilMs', min(until_ms), 'queuedMs', min(queued_ms)) from (
+    select until_ms, queued_ms from sighting where deployment_id = d.id and input is not null
     order by position, key limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedSightings",
   (select jsonb_build_object('count', count(*), 'oldestMs', min(opened_ms)) from (
     select opened_ms from open_item where deployment_id = d.id and closed_ms is null

@@ -12,7 +12,7 @@ type RunPlace = Pick<RunRecord, 'deploymentId' | 'number'>
 export interface QueueStore {
   /** Gives the turn to the first waiting run of each deployment that has no active one. Claiming runs does this by itself. */
   advanceQueues(nowMs: number): Promise<void>
-  /** Whether an earlier scheduled or manual run has neither ended nor been released, and may still store its state. */
+  /** Whether a scheduled or manual run that started first has neither ended nor been released, and may still store its state. */
   hasUnqueuedRunBefore(run: RunPlace): Promise<boolean>
   /** Counts a deployment’s transactions on these chains that are not mined, and returns when the first was signed. */
   unminedSettlements(deployment: Hex, chains: readonly string[]): Promise<{ count: number; sinceMs: number | null }>
@@ -41,7 +41,7 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
   },
   async hasUnqueuedRunBefore({ deploymentId, number }) {
     const text = `select 1 from run where deployment_id = $1 and ended_ms is null and retrying_since_ms is null and turn is null
-      and not released and number + 0 < $2 limit 1`
+      and not released and (number + 0 < $2 or status in ('observing', 'attesting')) limit 1`
     return (await sql.ask('unqueued_run', text, [deploymentId, number])).length > 0
   },
   async unminedSettlements(deployment, chains) {

@@ -28,6 +28,7 @@ test.each([
   ],
   ['the field “run.lane”', { ...evidence, run: { ...evidence.run, lane: 1 } }, catalogue],
   ['the field “queue” of the bundle', withBundle({ queue: 1 }), catalogue],
+  ['“lanes” as “features.0”', { ...evidence, format: 'phat.evidence/8', base: 'phat.evidence/3', features: ['lanes'] }, catalogue],
   ['“phat.evidence/99” as “format”', { ...evidence, format: 'phat.evidence/99' }, catalogue],
 ])('asks for an upgrade if it does not know %s', async (part, file, known) => {
   const { ok, needsUpgrade, checks } = await verifyEvidence(file, known)
@@ -51,8 +52,11 @@ const fieldsOf = (schema, path = '') =>
       ]
     : []
 
+/** A format that lists its `features` may gain fields, each with a new feature. */
+const isFixed = ({ options }) => !options?.[0].shape.features
+
 test('a released format of evidence keeps its fields', () => {
-  const digests = evidenceSchema.options.map((format) => {
+  const digests = evidenceSchema.options.filter(isFixed).map((format) => {
     const fields = fieldsOf(z.toJSONSchema(format, { io: 'input', unrepresentable: 'any' }))
     return hashOf('test', [...new Set(fields)].sort()).slice(0, 18)
   })

@@ -1,11 +1,11 @@
-import { Fault } from '../../../bricks/kit'
-import type { DeploymentRecord } from '../../interfaces'
-import type { OwnerAct } from '../../protocol/deploy/act'
-import { CATCH_UP_FEATURE } from '../../protocol/deploy/node-features'
-import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
-import { loadVersion } from '../runs/load'
-import type { CaseDeps } from './deps'
-import { versionStart } from './version-start'
+import { Fault } from '../../../../bricks/kit'
+import type { DeploymentRecord } from '../../../interfaces'
+import type { OwnerAct } from '../../../protocol/deploy/act'
+import { CATCH_UP_FEATURE } from '../../../protocol/deploy/node-features'
+import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
+import { loadVersion } from '../../runs/load'
+import type { CaseDeps } from '../deps'
+import { versionStart } from '../version-start'
 
 /** Whether a deployment is paused and watches chain events. The next block replaces a missed block or reading, but not a missed event. */
 export async function missesEvents(deps: CaseDeps, deployment: DeploymentRecord | null): Promise<boolean> {
