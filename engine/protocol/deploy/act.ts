@@ -230,8 +230,11 @@ export const signedActSchema = z.strictObject({
 })
 export type SignedAct = z.output<typeof signedActSchema>
 
-/** The acts that gave a deployment its approvers and owners, oldest first. */
-export const keyChangesSchema = z.array(signedActSchema).min(1).max(APPROVER_LIMITS.keyChanges)
+/** The acts that gave a deployment its approvers and owners, oldest first. Evidence has them, so they keep their released fields. */
+export const keyChangesSchema = z
+  .array(signedActSchema.extend({ act: z.discriminatedUnion('action', [...deploymentActSchema.options, retryActSchema]) }))
+  .min(1)
+  .max(APPROVER_LIMITS.keyChanges)
 
 export const signedTransferSchema = signedActSchema.extend({ act: transferActSchema })
 export type TransferAct = z.output<typeof transferActSchema>

@@ -1,5 +1,5 @@
 import type { MemberTask } from '../../interfaces'
-import { inputHash, stateHash } from '../../protocol/observe/witness'
+import { inputHash, stateHash } from '../observe/witness'
 
 /**
  * Returns the hashes of a run’s trigger input and state snapshot. Every member of the committee must start from the same input and state.
