@@ -96,7 +96,10 @@ export async function openSubstrateLab({ isRelayChain = false } = {}) {
     async approve(members: readonly Signatory[], deployment: Hex, call: Uint8Array, count = quorumOf(members.length).q) {
       const multisig = multisigOf(keysOf({ members: [...members] }), deployment)
       let result: ExtrinsicResult | undefined
-      for (const { index, key } of members) {
+      // A member whose extrinsic is in the pool comes last, because this approval would take the same nonce.
+      const pending = (await store.openExtrinsics(CHAIN)).filter(({ status }) => status === 'pending')
+      const isBusy = ({ key }: Signatory) => Number(pending.some(({ signer }) => signer === accountOfKey(key)))
+      for (const { index, key } of members.toSorted((a, b) => isBusy(a) - isBusy(b))) {
         const at = await chain.head()
         const runtime = await chain.runtimeAt(at.hash)
         const operation = await readOperation(chain, multisig.address, blake2b256(call), at.hash)
