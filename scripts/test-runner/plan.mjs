@@ -39,8 +39,9 @@ export function planStages(suites, args) {
     // These checks use the core that is idle while Playwright starts its instance.
     ifSelected(['checks'], () => SLOW_CHECKS.map(checkPhase)),
   ]
+  // These tests keep the CPU busy, and with a fourth worker their requests time out.
   const heavy = ifSelected(['heavy'], () => [
-    [vitestPhase('heavy tests', ['heavy'], 4, args.vitest), playwrightPhase('heavy journeys', ['heavy'], args.playwright)],
+    [vitestPhase('heavy tests', ['heavy'], 3, args.vitest), playwrightPhase('heavy journeys', ['heavy'], args.playwright)],
   ])
   return [fast, preparation, slower, journeys, heavy]
 }

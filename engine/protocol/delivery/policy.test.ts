@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { confirmationsOf } from './confirmations'
 import { deliveryPolicyOf } from './policy'
 import { DELIVERY_RULES, strictestRule } from './rules'
 import { catalogue, policyOf, workflowOf } from './workflows.fixture'
@@ -93,6 +94,15 @@ test('the terms decide whether a write goes to a feed, and a Deviation cannot co
     { slot: 1, reason: 'call_with_feed' },
     { slot: 256, reason: 'feed', isRepeatedIfLost: true },
   ])
+})
+
+test.each([
+  [[], null],
+  [[3, 12], 12],
+  [[3, undefined], null],
+])('Perform once bricks with the confirmations %j wait for %s', (chosen, expected) => {
+  const steps = chosen.map((confirmations) => ({ brick: 'perform-once', version: 1, config: { confirmations } }))
+  expect(confirmationsOf(steps, catalogue)).toBe(expected)
 })
 
 test('a run follows the strictest rule among its writes', () => {

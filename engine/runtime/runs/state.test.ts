@@ -4,7 +4,7 @@ import { isNextStateUndecided, stateUseOf, withoutLateState } from './state'
 
 const outcomeOf = (count) => ({ state: { count }, reports: [{ slot: 0 }] })
 
-function runOf(text, { wasEnded = true, hasNewer = false, isInProgress = true, isReleased = false }) {
+function runOf(text, { wasEnded = true, hasNewer = false, isInProgress = true, isReleased = false, turn = null }) {
   const store = {
     state: async () => ({ version: 1, values: { count: 1 } }),
     events: async () => [{ type: wasEnded ? 'run.ended' : 'run.due' }],
@@ -14,7 +14,7 @@ function runOf(text, { wasEnded = true, hasNewer = false, isInProgress = true, i
   const { content, terms } = workflowOf(`interval ${text}`)
   return [
     { store, catalogue },
-    { run: { turn: null, isReleased, prepared: { stateVersion: 1, pendingWrites: [] } }, bundle: { content }, terms },
+    { run: { turn, isReleased, prepared: { stateVersion: 1, pendingWrites: [] } }, bundle: { content }, terms },
   ]
 }
 
@@ -34,6 +34,7 @@ test.each([
   ['dedupe feed', { hasNewer: true }, false],
   ['dedupe feed', { isInProgress: false }, false],
   ['dedupe feed', { isReleased: true }, false],
+  ['dedupe feed', { turn: 'active' }, false],
   ['ewma feed', {}, false],
   ['counter call', {}, false],
   ['deviation call', {}, false],
