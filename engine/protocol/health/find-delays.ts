@@ -76,13 +76,24 @@ function dueReads(facts: HealthFacts, nowMs: number): Delay[] {
 /** Returns the earliest time at which the sources should have been read, and have not been since. */
 function unreadSinceMs(facts: HealthFacts, agreeingSinceMs: number | undefined, nowMs: number): number | null {
   const { trigger, lastRead, queue, changedMs } = facts
-  // Some workflows start no run until their write is mined, which has a deadline of its own.
-  if (trigger === 'schedule') return facts.nextDue(Math.max(lastRead?.atMs ?? 0, facts.lastWrite?.atMs ?? 0, freeSinceMs(facts, nowMs)))
+  if (trigger === 'schedule') return unreadDueMs(facts, agreeingSinceMs, nowMs)
   if (!isLiveFeed(facts)) return null
   // A new block replaces the one that waits, so the queue’s age does not show how long a run has been blocking it.
   const blockedMs = trigger === 'chain' && queue && lastRead?.hasTurn ? lastRead.atMs : undefined
   const times = [agreeingSinceMs, queue?.oldestMs, blockedMs].filter((atMs) => atMs !== undefined)
   return times.length === 0 ? null : Math.max(Math.min(...times), changedMs)
+}
+
+/**
+ * Some workflows skip their runs until their write is mined, which has a deadline of its own. That does not excuse a scheduled time whose
+ * run was never created, or has not finished reading.
+ */
+function unreadDueMs(facts: HealthFacts, agreeingSinceMs: number | undefined, nowMs: number): number | null {
+  const { lastRead, lastWrite, nextDue, nextDueMs } = facts
+  const readMs = Math.max(lastRead?.atMs ?? 0, freeSinceMs(facts, nowMs))
+  const [afterReadMs, afterWriteMs] = [nextDue(readMs), nextDue(Math.max(readMs, lastWrite?.atMs ?? 0))]
+  if (afterReadMs === null || afterWriteMs === null) return null
+  return Math.max(afterReadMs, Math.min(afterWriteMs, nextDueMs ?? afterWriteMs, agreeingSinceMs ?? afterWriteMs))
 }
 
 const STUCK_MESSAGES = {

@@ -143,6 +143,12 @@ describe('a due value', () => {
     expect(causes).toEqual([undefined, 'write_late'])
   })
 
+  it('excuses only the scheduled times that were skipped while it was being mined', () => {
+    const minedLate = { ...read(2 * MINUTE), lastWrite: { atMs: NOW - 1000, runEndedMs: null } }
+    const causes = [NOW + MINUTE, NOW - MINUTE].map((nextDueMs) => health({ ...minedLate, nextDueMs }).problem?.cause)
+    expect(causes).toEqual([undefined, 'read_late'])
+  })
+
   it('counts from a scheduled time that was missed before its run', () => {
     const states = [1, 2].map((minutes) => health({ missingWrites: [missing(0, { previousRunMs: NOW - minutes * MINUTE })] }).state)
     expect(states).toEqual(['healthy', 'late'])
