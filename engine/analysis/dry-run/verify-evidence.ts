@@ -1,4 +1,4 @@
-import { describeRelease, Fault } from '../../../bricks/kit'
+import { Fault } from '../../../bricks/kit'
 import { evidenceHash, evidenceSchema, isSecondGeneration } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -160,7 +160,7 @@ export async function replayEvidence(
     ok: true,
     checks,
     ...(isSecondGeneration(evidence) && { signers: summarizeSigners(replay, quoteLimits(evidence, quoteSteps.length > 0)) }),
-    ...(replay.needed.size > 0 && { releases: [...replay.needed].map(describeRelease) }),
+    ...(replay.needed.size > 0 && { releases: [...replay.needed] }),
     ...(replay.warnings.size > 0 && { warnings: [...replay.warnings].map(([step, warning]) => `${step}: ${warning}`) }),
     replay,
   }

@@ -1,4 +1,4 @@
-import { canonicalJson, type PastRelease, truncate } from '../../../../bricks/kit'
+import { canonicalJson, truncate } from '../../../../bricks/kit'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import type { ResolvedTarget } from '../../../protocol/attest/attestation'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -50,7 +50,7 @@ export interface Replay {
   catalogue: Catalogue
   pastRules: readonly PastRules[]
   /** The past releases whose rules a check needed. */
-  needed: Set<PastRelease>
+  needed: Set<string>
   /** Step → its warning in the replay. */
   warnings: Map<string, string>
   bundle: Bundle

@@ -1,4 +1,4 @@
-import { canonicalJson, type PastRelease } from '../../../../bricks/kit'
+import { canonicalJson } from '../../../../bricks/kit'
 import { agreeOn } from '../../../protocol/agree/agree-on'
 import { evaluateSigned } from '../../../protocol/attest/evaluate-signed'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -58,7 +58,7 @@ export async function checkReplay(replay: Replay): Promise<string> {
   )
   const { f } = quorumOf(evidence.committee.members.length)
   let equal = 0
-  const equalByRelease = new Map<PastRelease, number>()
+  const equalByRelease = new Map<string, number>()
   const inlierTraces: Record<string, StepTrace>[] = []
   const divergentInliers: string[] = []
   const divergentOutliers: string[] = []
