@@ -81,7 +81,7 @@ const csv = defineBrick({
 
 const replaced: VersionDifference<CsvConfig> = {
   differs: (config, _, workflow) =>
-    workflow?.needs50df2656
+    workflow?.expectsReaderChecks
       ? describePickedTotals(config.column === '' ? { ...config, take: 'all' } : config)
       : 'This version only warns about a row that may be a total, a fill value such as -999, a row whose cells may have moved, and a doubtful decimal mark; version 2 refuses them.',
 }

@@ -65,8 +65,8 @@ export function readTable(file: string, config: CsvConfig, reading: Reading): Ta
 }
 
 /**
- * Finds the header and splits the rows. Release 48f47810 knew neither commented headers nor tables aligned by spaces, so under its rules they
- * are only tried if its header lacks a wanted column.
+ * Finds the header and splits the rows. Commented headers and tables aligned by spaces came with the reader checks, so without those they
+ * are only tried if the plain header lacks a wanted column.
  */
 function splitRows(text: string, declared: string | undefined, config: CsvConfig, { doubts, explain }: Reading) {
   const plain = doubts === 'refuse' ? undefined : findHeader(text, declared, config, false)

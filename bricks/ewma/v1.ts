@@ -1,3 +1,4 @@
+import { hadRule, type PastRelease } from '../kit'
 import { ewmaAt } from './definition'
 
 const timing = ({ nowMs }: { nowMs: number }) => ({ timeMs: nowMs, previousHeld: false })
@@ -6,7 +7,7 @@ const timing = ({ nowMs }: { nowMs: number }) => ({ timeMs: nowMs, previousHeld:
 export default {
   ...ewmaAt(1, timing),
   // The check for a result that rounds to 0 overflows on an average of more than 400 digits, and the first release had no such check.
-  asReleased: (release: string) => (release === 'bcccaf7' ? ewmaAt(1, timing, { warnsOfZero: false }) : undefined),
+  asReleased: (release: PastRelease) => (hadRule(release, 'zeroAverageWarning') ? undefined : ewmaAt(1, timing, { warnsOfZero: false })),
   replaced: {
     differs: ({ by }: { by: string }) =>
       by === 'half-life'

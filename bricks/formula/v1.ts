@@ -1,4 +1,4 @@
-import { type Brick, Fault } from '../kit'
+import { type Brick, Fault, hadRule, type PastRelease } from '../kit'
 import { formulaAt } from './definition'
 
 const version1 = formulaAt(1, 'value * 1.02')
@@ -13,7 +13,7 @@ const executeInFirstRelease: Brick['execute'] = (context) => {
 /** Version 1 defaults to `value * 1.02`, so inserting it into a wire changes the value before the user has written a formula. */
 export default {
   ...version1,
-  asReleased: (release: string) => (release === 'bcccaf7' ? { execute: executeInFirstRelease } : undefined),
+  asReleased: (release: PastRelease) => (hadRule(release, 'computedIndexes') ? undefined : { execute: executeInFirstRelease }),
   replaced: {
     differs: (_config: unknown, settings: Readonly<Record<string, unknown>>) =>
       settings.expression === undefined

@@ -82,7 +82,7 @@ function join(values: Json[], joinLists: (lists: Json[][], keys: string[]) => Js
   return Object.fromEntries(Object.keys(last).map((key) => [key, join(fieldOfEach(values, key), joinLists, [...keys, key])]))
 }
 
-/** Joins two pages as release 48f47810 did, which lost the earlier items if a page had null in place of its list. */
+/** Joins two pages without the reader checks, which loses the earlier items if a page has null in place of its list. */
 function append(whole: Json | undefined, page: Json): Json {
   if (Array.isArray(whole) && Array.isArray(page)) return [...whole, ...page]
   if (!isJsonObject(whole) || !isJsonObject(page)) return page

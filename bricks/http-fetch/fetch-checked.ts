@@ -11,8 +11,8 @@ import { readList } from './read-list'
 import { readReply } from './reply'
 
 /** The cursors that say that no page follows. `LTE=` is −1 in Base64. */
-const END_CURSORS_OF_48F47810 = ['', '0', '-1']
-const END_CURSORS = [...END_CURSORS_OF_48F47810, 'LTE=']
+const PLAIN_END_CURSORS = ['', '0', '-1']
+const END_CURSORS = [...PLAIN_END_CURSORS, 'LTE=']
 
 type Send = (request: HttpRequest) => Promise<HttpReply>
 
@@ -27,7 +27,7 @@ export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequ
   const pagingEvidence =
     config.partialList === 'accept'
       ? undefined
-      : findMorePages(request, reply, body, reading.doubts === 'ignore' ? END_CURSORS_OF_48F47810 : END_CURSORS)
+      : findMorePages(request, reply, body, reading.doubts === 'ignore' ? PLAIN_END_CURSORS : END_CURSORS)
   if (pagingEvidence)
     throw new Fault('more_pages', `${hostOf(request.url)} sent only part of a list: ${pagingEvidence.evidence}.`, {
       remedy: 'Set “Pagination” to read all pages. If you need only the first page, choose that in “If there are more pages”.',

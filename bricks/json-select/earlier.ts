@@ -52,7 +52,7 @@ const uncheckedVersion = (newest: Brick, version: 1 | 2): Brick => ({
 const upgrade = (settings: Readonly<Record<string, unknown>>) => ({ path: '$.price', ...settings })
 
 const doubtRisk: VersionDifference<JsonSelectConfig>['differs'] = ({ as, take }, _, workflow) => {
-  if (as !== 'decimal' || workflow?.needs50df2656) return undefined
+  if (as !== 'decimal' || workflow?.expectsReaderChecks) return undefined
   const doubt = take === 'all' ? 'an item that may be a total' : 'a fill value such as -999'
   return `This version only warns about ${doubt}; version 4 refuses it.`
 }

@@ -55,7 +55,7 @@ function findTotalItems(json: Json, matches: readonly PathMatch[], { path, total
   })
   if (!rows.some(({ cells }) => cells.some((text) => isTotalLabel(text) || ALL_ITEMS.test(text)))) return new Set()
   const found = [...findingsOf({ rows, table: rows, column: 1 }, reading)].filter(
-    // Versions 1 to 3 keep a subtotal that only the table’s total reveals, as they did in release 50df2656.
+    // Versions 1 to 3 keep a subtotal that only the table’s total reveals, as they did when they were released.
     ([, { role, isItem }]) => role === 'total' || role === 'likely' || (isItem === false && reading.refusesPickedTotals),
   )
   const [row, finding] = found.find(([, { role }]) => role === 'total') ?? found[0] ?? []

@@ -48,7 +48,11 @@ export interface VersionDifference<Config> {
    * Returns one sentence on how the newest version behaves differently with this config, or undefined if it behaves the same. `settings`
    * are the raw settings in the graph, without defaults.
    */
-  differs(config: Config, settings: Readonly<Record<string, unknown>>, workflow?: Pick<WorkflowFacts, 'needs50df2656'>): string | undefined
+  differs(
+    config: Config,
+    settings: Readonly<Record<string, unknown>>,
+    workflow?: Pick<WorkflowFacts, 'expectsReaderChecks'>,
+  ): string | undefined
   /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
   upgrade?(settings: Readonly<Record<string, unknown>>): Record<string, unknown>
 }

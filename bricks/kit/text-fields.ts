@@ -60,7 +60,7 @@ export interface MarkContext {
   pointIsUsual: boolean
 }
 
-/** The evidence for a decimal mark. `unchecked` is what release 48f47810 accepted, such as the point in the month 10.2026. */
+/** The evidence for a decimal mark. `unchecked` counts only without the reader checks, such as the point in the month 10.2026. */
 export interface DocumentMarks {
   checked: MarkContext
   unchecked: MarkContext

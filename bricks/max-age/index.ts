@@ -1,13 +1,5 @@
-import { defineBrick, type ExecuteContext, Fault, formatDuration, formatType, orMissing } from '../kit'
-import {
-  ageOf,
-  formatAge,
-  formatTimestamp,
-  isInFuture,
-  readTimestamp,
-  readTimestampBefore50df2656,
-  type Timestamp,
-} from '../kit/time/timestamp'
+import { defineBrick, type ExecuteContext, Fault, formatDuration, formatType, hadRule, orMissing } from '../kit'
+import { ageOf, formatAge, formatTimestamp, isInFuture, readStandardTimestamp, readTimestamp, type Timestamp } from '../kit/time/timestamp'
 import { checkTimeSource } from './check'
 import { type MaxAgeConfig, maxAgeConfig } from './config'
 import { findTimestamps } from './find-timestamps'
@@ -65,7 +57,8 @@ export default defineBrick({
     },
   },
   execute: (context) => checkAge(context, readTimestamp),
-  asReleased: (release) => (release === '50df2656' ? undefined : { execute: (context) => checkAge(context, readTimestampBefore50df2656) }),
+  asReleased: (release) =>
+    hadRule(release, 'regionalDates') ? undefined : { execute: (context) => checkAge(context, readStandardTimestamp) },
 })
 
 function checkAge(

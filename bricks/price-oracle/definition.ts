@@ -1,5 +1,5 @@
-import { defineBrick, type ExecuteContext, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
-import { readTimestampBefore50df2656 } from '../kit/time/timestamp'
+import { defineBrick, type ExecuteContext, hadRule, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
+import { readStandardTimestamp } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, combine } from './aggregate-leg'
 import { ask } from './ask'
@@ -101,10 +101,10 @@ export const definePriceOracle = (version: MarketContext['version']) => {
     execute: (context) => fetchPrice(context, { version, atMs: context.nowMs }),
     asReleased(release) {
       // The first release kept requesting OKX’s dollar markets after they had closed.
-      if (version === 1 && release === 'bcccaf7')
+      if (version === 1 && !hadRule(release, 'updatedMarkets'))
         return { execute: (context) => fetchPrice(context, { version, atMs: 0, isFirstRelease: true }) }
-      if (version < 3 || release === '50df2656') return undefined
-      return { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readTimestampBefore50df2656 }) }
+      if (version < 3 || hadRule(release, 'regionalDates')) return undefined
+      return { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readStandardTimestamp }) }
     },
   })
 }

@@ -47,7 +47,7 @@ export interface Leg {
 export interface MarketContext {
   version: 1 | 2 | 3
   atMs: number
-  /** Set to replay bcccaf7, which lacked two symbols, and blamed a missing USDT rate on the market that needed it. */
+  /** Set to replay the first release, which lacked two symbols, and blamed a missing USDT rate on the market that needed it. */
   isFirstRelease?: boolean
   /** Set to read the timestamps of custom sources as a past release did. */
   readTimestamp?: typeof readTimestamp | undefined

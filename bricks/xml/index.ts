@@ -61,7 +61,7 @@ const xml = defineBrick({
 
 const replaced: VersionDifference<XmlConfig> = {
   differs(config, _, workflow) {
-    if (workflow?.needs50df2656) return config.path !== '' && config.take === 'all' ? describePickedTotals(config) : undefined
+    if (workflow?.expectsReaderChecks) return config.path !== '' && config.take === 'all' ? describePickedTotals(config) : undefined
     return 'This version only warns about an item that may be a total, a fill value such as -999, a count that suggests more pages, and a doubtful decimal mark; version 2 refuses them.'
   },
 }

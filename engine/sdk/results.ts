@@ -149,7 +149,7 @@ export interface VerifyResult {
   checks: { id: string; title: string; ok: boolean; detail: string }[]
   /** Set if the evidence states that the run failed or settled only partly. No signature covers this. */
   failure?: { end: string; reason: string }
-  /** Set if the run matches only under the rules of past releases, such as `0.2.0 (48f47810)`. */
+  /** Set if the run matches only under the rules of past releases. Each is written as `VERSION (COMMIT)`. */
   releases?: string[]
   /** Set if steps doubted their input, such as a row that may be a total. Each starts with the step’s id. */
   warnings?: string[]

@@ -20,8 +20,8 @@ export type ItemUse = 'sums' | 'combines' | 'passes' | 'filters' | 'picks'
 
 /** What a brick may know about the workflow around it. It follows from the bundle alone. */
 export interface WorkflowFacts {
-  /** Whether the workflow has a setting or a source that no release before 50df2656 had. */
-  needs50df2656: boolean
+  /** Whether the workflow has a setting or a source that came with the reader checks, so that its owner signed for them. */
+  expectsReaderChecks: boolean
   /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. A filter counts as a pick, and a sum behind it as `sums-some`. */
   itemUses: readonly (Exclude<ItemUse, 'passes' | 'filters'> | 'sums-some' | 'other')[]
 }

@@ -36,9 +36,12 @@ type JoinConfig = z.output<z.ZodObject<ReturnType<typeof joinSettings>>>
 /** The fix for a total that does not count the items. */
 export const IGNORE_TOTAL = { title: 'Ignore the total', settings: { statedTotal: 'ignore' } }
 
-/** Says how the newest version of a brick that reads pages differs from those that release 48f47810 had. */
-export const describeTotalRisk = ({ statedTotal }: JoinConfig, workflow?: Pick<WorkflowFacts, 'needs50df2656'>): string | undefined =>
-  statedTotal === 'ignore' || workflow?.needs50df2656
+/** Says how the newest version of a brick that reads pages differs from those that were released without the reader checks. */
+export const describeTotalRisk = (
+  { statedTotal }: JoinConfig,
+  workflow?: Pick<WorkflowFacts, 'expectsReaderChecks'>,
+): string | undefined =>
+  statedTotal === 'ignore' || workflow?.expectsReaderChecks
     ? undefined
     : 'This version only warns if a total in the response differs from the number of items; the newest refuses such a list.'
 

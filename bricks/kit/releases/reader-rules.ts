@@ -4,7 +4,8 @@ import type { Fault } from '../fault'
 import type { Need } from '../host'
 import type { PortValues } from '../types/values'
 import { asWarning } from '../warning'
-import { needs50df2656 } from './added-in-50df2656'
+import { expectsReaderChecks } from './expects-reader-checks'
+import { hadRule } from './past-releases'
 
 /**
  * How a brick that reads tables or lists treats input that it may misread. Release 50df2656 added checks to versions that 48f47810 had
@@ -73,10 +74,10 @@ export function ignoreEmptyErrors<Released extends Brick, Config, Needs extends 
  */
 export function releasedTwice<Config extends Record<string, unknown>, Needs extends Need>(id: string, read: Read<Config, Needs>) {
   const asReleased: Brick['asReleased'] = (release) => ({
-    execute: readingWith(release === '50df2656' ? { doubts: 'refuse', dropsSums: true } : { doubts: 'ignore' }, read),
+    execute: readingWith(hadRule(release, 'readerChecks') ? { doubts: 'refuse', dropsSums: true } : { doubts: 'ignore' }, read),
   })
   const execute = (context: ExecuteContext<Config, Needs>) => {
-    const isChecked = context.workflow?.needs50df2656 ?? needs50df2656([{ brick: id, version: 1, config: context.config }])
+    const isChecked = context.workflow?.expectsReaderChecks ?? expectsReaderChecks([{ brick: id, version: 1, config: context.config }])
     return readingWith({ doubts: isChecked ? 'refuse' : 'warn' }, read)(context)
   }
   return { execute, asReleased }

@@ -12,7 +12,7 @@ interface Cells {
 /** The rows that the settings select from a table. */
 export interface RowSelection<Row> {
   rows: readonly Row[]
-  /** The selected rows that release 48f47810 read as data. */
+  /** The selected rows that count as data without the reader checks. */
   unchecked: readonly Row[]
   /** All rows of the table, since a total may add up rows that a filter leaves out. */
   table: readonly Row[]

@@ -70,8 +70,8 @@ export function readStandardTimestamp(value: Json): Timestamp | undefined {
   return text === undefined || text.length > 64 ? undefined : (readUnixTime(text, UNIX_UNITS) ?? readStandardText(text))
 }
 
-/** Reads a timestamp as the releases before 50df2656 did: only Unix times and standard notations, with 99 as the year 2099. */
-export function readTimestampBefore50df2656(value: Json, format: TimestampFormat = 'auto'): Timestamp | undefined {
+/** Reads a timestamp as the releases without regional dates did: only Unix times and standard notations, with 99 as the year 2099. */
+export function readStandardTimestamp(value: Json, format: TimestampFormat = 'auto'): Timestamp | undefined {
   const text = decimalLiteral(value)?.trim()
   if (text === undefined || text.length > 64 || format === 'period') return undefined
   if (format !== 'auto' && format !== 'date') return readUnixTime(text, [format])

@@ -12,7 +12,7 @@ const SYMBOL_ALIASES: Partial<Record<ExchangeId, Readonly<Record<string, string>
     ...{ LUNA: 'LUNA2', LUNC: 'LUNA', USDC: 'UDC', USDT: 'UST' },
   },
 }
-/** The symbols that bcccaf7 did not map yet. */
+/** The symbols that the first release did not map yet. */
 const LATER_ALIASES = ['CELO', 'BCH']
 const CONFLICTING_SYMBOLS: Partial<Record<ExchangeId, readonly string[]>> = { bitfinex: ['AMP', 'UDC', 'UST'] }
 

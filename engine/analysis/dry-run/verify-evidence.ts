@@ -41,7 +41,7 @@ export interface Verification {
   checks: EvidenceCheck[]
   /** Present for valid evidence of a second-generation deployment. */
   signers?: SignerSummary
-  /** Present if valid evidence needed the rules of past releases, such as `0.2.0 (48f47810)`. */
+  /** Present if valid evidence needed the rules of past releases. Each is written as `VERSION (COMMIT)`. */
   releases?: string[]
   /** Present if steps of a valid run doubted their input, such as a row that may be a total. Each starts with the step’s id. */
   warnings?: string[]

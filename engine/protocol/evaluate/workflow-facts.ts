@@ -1,4 +1,4 @@
-import { type Brick, needs50df2656, type WorkflowFacts } from '../../../bricks/kit'
+import { type Brick, expectsReaderChecks, type WorkflowFacts } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 
@@ -6,7 +6,7 @@ type Plan = readonly (Omit<BundleStep, 'config'> & { config: Record<string, unkn
 
 /** Returns what a step’s brick may know about the plan around it. Results of released brick versions depend on it, so it must not change. */
 export const workflowFactsOf = (id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts => ({
-  needs50df2656: needs50df2656(plan),
+  expectsReaderChecks: expectsReaderChecks(plan),
   itemUses: itemUsesOf(id, plan, catalogue),
 })
 

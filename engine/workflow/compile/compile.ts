@@ -1,4 +1,4 @@
-import { describeNearest, needs50df2656 } from '../../../bricks/kit'
+import { describeNearest, expectsReaderChecks } from '../../../bricks/kit'
 import { bypass } from '../graph/bypass'
 import { findDefinition } from '../graph/custom/definitions'
 import { expandGraph } from '../graph/custom/expand'
@@ -102,7 +102,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
   /** Bricks whose output types are guessed because of an upstream error. A guessed type must not cause a wire to be reported. */
   const guessed = new Set<string>()
   const resolved: ResolvedNode[] = []
-  const workflow = { needs50df2656: needs50df2656(graph.nodes) }
+  const workflow = { expectsReaderChecks: expectsReaderChecks(graph.nodes) }
   for (const id of [...order, ...cyclic]) {
     const node = nodesById.get(id)
     if (!node) continue

@@ -1,4 +1,4 @@
-import { type Brick, needs50df2656, type WorkflowFacts } from '../../../bricks/kit'
+import { type Brick, expectsReaderChecks, type WorkflowFacts } from '../../../bricks/kit'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Catalogue, newestBrick } from './catalogue'
@@ -6,13 +6,13 @@ import { type Catalogue, newestBrick } from './catalogue'
 /** Warns if a newer version of the brick would behave differently with these settings, and offers the upgrade. */
 export function checkVersion(
   { node, brick, config }: { node: GraphNode; brick: Brick; config?: Record<string, unknown> },
-  workflow: Pick<WorkflowFacts, 'needs50df2656'>,
+  workflow: Pick<WorkflowFacts, 'expectsReaderChecks'>,
   catalogue: Catalogue,
 ): Diagnostic[] {
   const message = config && brick.replaced?.differs(config, node.config, workflow)
   const newest = message === undefined ? undefined : newestBrick(catalogue, brick.id)
   if (message === undefined || !newest) return []
-  const changesReaders = !workflow.needs50df2656 && needs50df2656([{ brick: newest.id, version: newest.version, config: {} }])
+  const changesReaders = !workflow.expectsReaderChecks && expectsReaderChecks([{ brick: newest.id, version: newest.version, config: {} }])
   const advice = changesReaders
     ? ' Upgrade any CSV, XML or JSON select brick with it, because they then leave out or refuse more totals.'
     : ''

@@ -5,7 +5,7 @@ import { graphSchema } from '../../../workflow/graph/graph'
 import { judgeEvidence } from '../../offences/judge-evidence'
 import { feed, makeEvidence } from '../evidence.fixture'
 import { verifyEvidence } from '../verify-evidence'
-import reserves from './evidence-of-48f47810.json'
+import reserves from './evidence-of-picked-total.json'
 
 const catalogue = catalogueOf(bricks)
 const everyMember = (release) => Array(7).fill(release)

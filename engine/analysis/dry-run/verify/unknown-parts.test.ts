@@ -5,7 +5,7 @@ import { hashOf } from '../../../protocol/observe/witness'
 import { evidenceSchema } from '../../../protocol/record/evidence'
 import { catalogueOf } from '../../../workflow/compile/catalogue'
 import { verifyEvidence } from '../verify-evidence'
-import evidence from './evidence-of-48f47810.json'
+import evidence from './evidence-of-picked-total.json'
 
 const catalogue = catalogueOf(bricks)
 const csv = catalogue.get('csv@1')

@@ -31,7 +31,7 @@ const SOURCES = ['graphql@3', 'graphql@4', 'http-fetch@4', 'http-fetch@5', 'stor
  * Whether a workflow has a setting or a source that release 50df2656 introduced. No earlier release can have run it, so its owner signed
  * for the results of 50df2656.
  */
-export const needs50df2656 = (bricks: readonly PlacedBrick[]): boolean =>
+export const expectsReaderChecks = (bricks: readonly PlacedBrick[]): boolean =>
   bricks.some(
     ({ brick, version, config }) => SOURCES.includes(`${brick}@${version}`) || SETTINGS.get(brick)?.some((one) => isSet(config, one)),
   )

@@ -1,0 +1,23 @@
+import { spawnSync } from 'node:child_process'
+import path from 'node:path'
+import { expect, test } from 'vitest'
+import { readReleases } from '../release/release-list.mjs'
+
+const root = path.resolve(import.meta.dirname, '../..')
+
+/** Tests name the folders of released data, and the manual keeps its published anchors. */
+const PRODUCT = ['app', 'bricks', 'engine', ':!bricks/kit/releases', ':!*.test.*', ':!*.fixture.*', ':!*/published-anchors.txt']
+
+/** @param {string[]} args */
+function git(...args) {
+  const { stdout, stderr } = spawnSync('git', [...args, '--', ...PRODUCT], { cwd: root, encoding: 'utf8' })
+  expect(stderr).toBe('')
+  return stdout.split('\n').filter(Boolean)
+}
+
+test('the product’s source names the commit of a release only in bricks/kit/releases', () => {
+  const hashes = readReleases().map(({ commit }) => commit.slice(0, 7))
+  const inText = git('grep', '--untracked', '-nIioF', ...hashes.flatMap((hash) => ['-e', hash]))
+  const inNames = git('ls-files', '-co', '--exclude-standard').filter((file) => hashes.some((hash) => file.includes(hash)))
+  expect([...inText, ...inNames], 'Name the rule after what it does, and map it in bricks/kit/releases/past-releases.ts.').toEqual([])
+})
