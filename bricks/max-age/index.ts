@@ -1,5 +1,13 @@
 import { defineBrick, type ExecuteContext, Fault, formatDuration, formatType, hadRule, orMissing } from '../kit'
-import { ageOf, formatAge, formatTimestamp, isInFuture, readStandardTimestamp, readTimestamp, type Timestamp } from '../kit/time/timestamp'
+import {
+  ageOf,
+  formatAge,
+  formatTimestamp,
+  isInFuture,
+  readTimestamp,
+  readTimestampWithoutRegionalDates,
+  type Timestamp,
+} from '../kit/time/timestamp'
 import { checkTimeSource } from './check'
 import { type MaxAgeConfig, maxAgeConfig } from './config'
 import { findTimestamps } from './find-timestamps'
@@ -58,7 +66,7 @@ export default defineBrick({
   },
   execute: (context) => checkAge(context, readTimestamp),
   asReleased: (release) =>
-    hadRule(release, 'regionalDates') ? undefined : { execute: (context) => checkAge(context, readStandardTimestamp) },
+    hadRule(release, 'regionalDates') ? undefined : { execute: (context) => checkAge(context, readTimestampWithoutRegionalDates) },
 })
 
 function checkAge(

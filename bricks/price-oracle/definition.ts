@@ -1,5 +1,5 @@
 import { defineBrick, type ExecuteContext, hadRule, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
-import { readStandardTimestamp } from '../kit/time/timestamp'
+import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, combine } from './aggregate-leg'
 import { ask } from './ask'
@@ -104,7 +104,9 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       if (version === 1 && !hadRule(release, 'updatedMarkets'))
         return { execute: (context) => fetchPrice(context, { version, atMs: 0, isFirstRelease: true }) }
       if (version < 3 || hadRule(release, 'regionalDates')) return undefined
-      return { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readStandardTimestamp }) }
+      return {
+        execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readTimestampWithoutRegionalDates }),
+      }
     },
   })
 }

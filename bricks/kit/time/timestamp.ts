@@ -71,7 +71,7 @@ export function readStandardTimestamp(value: Json): Timestamp | undefined {
 }
 
 /** Reads a timestamp as the releases without regional dates did: only Unix times and standard notations, with 99 as the year 2099. */
-export function readStandardTimestamp(value: Json, format: TimestampFormat = 'auto'): Timestamp | undefined {
+export function readTimestampWithoutRegionalDates(value: Json, format: TimestampFormat = 'auto'): Timestamp | undefined {
   const text = decimalLiteral(value)?.trim()
   if (text === undefined || text.length > 64 || format === 'period') return undefined
   if (format !== 'auto' && format !== 'date') return readUnixTime(text, [format])
