@@ -6,7 +6,7 @@ import { readReleases } from '../release/release-list.mjs'
 const root = path.resolve(import.meta.dirname, '../..')
 
 /** Tests name the folders of released data, and the manual keeps its published anchors. */
-const PRODUCT = ['app', 'bricks', 'engine', ':!bricks/kit/releases', ':!*.test.*', ':!*.fixture.*', ':!*/published-anchors.txt']
+const PRODUCT = ['app', 'bricks', 'engine', ':!bricks/kit/releases', ':!*.test.*', ':!*.fixture.*', ':!app/_features/docs/manual']
 
 /** @param {string[]} args */
 function git(...args) {
