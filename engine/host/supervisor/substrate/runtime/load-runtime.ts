@@ -46,10 +46,13 @@ export function loadRuntime(code: string): Runtime {
         throw new Error(`The local chain does not implement the host function ${name}.`)
       })
 
+  // Calls share one memory, because allocating one for each makes V8 run a full garbage collection every few blocks.
+  const imported = new WebAssembly.Memory({ initial: INITIAL_PAGES })
+
   return {
     call(method, input, state) {
-      // Like a real node, every call gets a fresh instance, because a runtime does not free its memory.
-      const imported = new WebAssembly.Memory({ initial: INITIAL_PAGES })
+      // Like a real node, every call gets a fresh instance and zeroed memory, because a runtime does not free its memory.
+      new Uint8Array(imported.buffer).fill(0)
       const { exports } = new WebAssembly.Instance(module, { env: { ...env, memory: imported } })
       const { [method]: entryPoint, __heap_base: heapBase, memory } = exports
       if (typeof entryPoint !== 'function' || !(heapBase instanceof WebAssembly.Global))
