@@ -27,7 +27,7 @@ const shell: Shell = {
   focusInspector: unused,
   toggleTheme: unused,
   say: unused,
-  refuse: unused,
+  refuse: () => {},
   writeClipboard: unused,
   readClipboard: unused,
   download: unused,
@@ -52,7 +52,7 @@ function openEditor(): EditorStore {
     fitAfter: unused,
     zoomBy: unused,
     zoomTo: unused,
-    reveal: unused,
+    reveal: () => {},
     focus: unused,
     focusCanvas: unused,
     wirePopoverPosition: unused,
@@ -62,7 +62,7 @@ function openEditor(): EditorStore {
   return store
 }
 
-/** The snapshot that the browser would take. Variants change only `nodes`; the other fields have their initial values. */
+/** The snapshot that the browser would take. Variants change only `nodes` and `wires`; the other fields have their initial values. */
 function snapshotOf(store: EditorStore): EditorSnapshot {
   const { selection, history } = store.getState()
   return {
@@ -101,8 +101,9 @@ function setUp(store: EditorStore, from: CommandCase['from']): void {
     return
   }
   const { select } = store.getState()
-  select(['agree'])
-  if (from === 'brick') return
+  if (from === 'drawn') return
+  select([from === 'deviation' ? 'deviation' : 'agree'])
+  if (from === 'brick' || from === 'deviation') return
   for (const keys of ['Shift+Down', 'Shift+Right']) press(store, keys)
   select(from === 'two' ? ['agree', 'deviation'] : ['agree', 'deviation', 'feed'])
 }

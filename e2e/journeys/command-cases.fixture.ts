@@ -4,7 +4,7 @@ import type { EditorSnapshot, setups } from './command-setups.fixture'
 export interface CommandCase {
   from: keyof typeof setups
   works: (after: EditorSnapshot, before: EditorSnapshot) => boolean
-  /** The command differs from one that the browser tests only in a parameter. `e2e/command-variants.test.ts` tests it on the editor's store. */
+  /** The command only changes the graph or the selection, so `e2e/command-variants.test.ts` tests it on the editor's store. */
   variant?: true
   /** The command starts a download. */
   downloads?: true
@@ -74,8 +74,8 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'edit.cut': { from: 'brick', works: (after, before) => count(after) === count(before) - 1 },
   'edit.copy': { from: 'brick', works: () => true },
   'edit.paste': { from: 'copied', works: (after, before) => count(after) === count(before) + 1 },
-  'edit.duplicate': { from: 'brick', works: (after, before) => count(after) === count(before) + 1 },
-  'edit.select-all': { from: 'drawn', works: (after) => selectedIds(after).length === count(after) && count(after) > 1 },
+  'edit.duplicate': { from: 'brick', variant: true, works: (after, before) => count(after) === count(before) + 1 },
+  'edit.select-all': { from: 'drawn', variant: true, works: (after) => selectedIds(after).length === count(after) && count(after) > 1 },
   'edit.select-none': { from: 'brick', works: (after) => selectedIds(after).length === 0 },
   'edit.delete': { from: 'brick', works: (after, before) => count(after) === count(before) - 1 },
   'edit.add-note': { from: 'drawn', works: (after) => count(after, 'note:') === 1 && after.edits },
@@ -84,12 +84,12 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'edit.ungroup': { from: 'group', works: (after) => count(after, 'group:') === 0 },
   'edit.fold-group': { from: 'group', works: (after, before) => count(after) < count(before) },
   'edit.colour-grey': { from: 'note', variant: true, works: colours('grey') },
-  'edit.colour-blue': { from: 'note', works: colours('blue') },
+  'edit.colour-blue': { from: 'note', variant: true, works: colours('blue') },
   'edit.colour-green': { from: 'note', variant: true, works: colours('green') },
   'edit.colour-amber': { from: 'note', variant: true, works: colours('amber') },
   'edit.colour-red': { from: 'note', variant: true, works: colours('red') },
   'edit.colour-violet': { from: 'note', variant: true, works: colours('violet') },
-  'edit.note-wider': { from: 'note', works: resizes('width', 1) },
+  'edit.note-wider': { from: 'note', variant: true, works: resizes('width', 1) },
   'edit.note-narrower': { from: 'note', variant: true, works: resizes('width', -1) },
   'edit.note-taller': { from: 'note', variant: true, works: resizes('height', 1) },
   'edit.note-shorter': { from: 'note', variant: true, works: resizes('height', -1) },
@@ -112,11 +112,16 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'edit.insert': { from: 'wire', works: opens(/brick/i) },
   'edit.remove-keeping': {
     from: 'deviation',
+    variant: true,
     works: (after, before) => count(after) === count(before) - 1 && after.wires >= before.wires - 2,
   },
   'edit.connect': { from: 'brick', works: opens(/connect/i) },
-  'edit.remove-wires': { from: 'brick', works: (after, before) => after.wires === before.wires - 2 && count(after) === count(before) },
-  'edit.nudge-left': { from: 'brick', works: moves(-1, 0) },
+  'edit.remove-wires': {
+    from: 'brick',
+    variant: true,
+    works: (after, before) => after.wires === before.wires - 2 && count(after) === count(before),
+  },
+  'edit.nudge-left': { from: 'brick', variant: true, works: moves(-1, 0) },
   'edit.nudge-right': { from: 'brick', variant: true, works: moves(1, 0) },
   'edit.nudge-up': { from: 'brick', variant: true, works: moves(0, -1) },
   'edit.nudge-down': { from: 'brick', variant: true, works: moves(0, 1) },

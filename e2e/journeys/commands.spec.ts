@@ -132,10 +132,12 @@ test('the help sheet names every command with its keys', async ({ workerPage: pa
 for (const command of commands) {
   const testCase = commandCases[command.id]
   if (!testCase || testCase.variant) continue
-  test(`${command.title}: ${keysOf(command).join(', ') || 'from the list'}`, async ({ workerPage: page }) => {
-    for (const keys of keysOf(command)) await expectEffect(page, command, testCase, () => page.keyboard.press(pressOf(keys)), keys)
+  test(`${command.title}: ${keysOf(command)[0] ?? 'from the list'}`, async ({ workerPage: page }) => {
+    // `commands.test.ts` checks that a command’s other shortcuts resolve to it too.
+    const [keys] = keysOf(command)
+    if (keys) await expectEffect(page, command, testCase, () => page.keyboard.press(pressOf(keys)), keys)
     // The palette runs all commands in the same way, so only those without a shortcut and the refused ones are run from it.
-    if (keysOf(command).length > 0 && !testCase.refused) return
+    if (keys && !testCase.refused) return
     await expectEffect(page, command, testCase, () => runFromPalette(page, command), 'from the list')
   })
 }

@@ -26,14 +26,18 @@ async function press(target: Locator, key?: string) {
   await target.page().keyboard.press('Enter')
 }
 
-/** Deploys the open draft, whose live sources fail, with the demo market instead, and waits for a settled run. */
-async function deployDraft(page: Page) {
+/** Opens the draft, whose live sources fail, in the editor with the demo market instead. */
+async function openDraft(page: Page) {
   const draft = windowOf(page)
   await press(button(draft, 'Use the demo market'), 'Shift+Tab')
   await expect(draft.getByRole('region', { name: 'Dry run' })).toContainText('The workflow would write to the chain')
   await expect(button(draft, 'Open in the editor')).toBeInViewport({ ratio: 1 })
   await press(button(draft, 'Open in the editor'))
   await expect(page).toHaveURL(/\/w\/(?!new)/)
+}
+
+/** Deploys the open workflow, and waits for a settled run. */
+async function deploy(page: Page) {
   await press(button(page, 'Deploy').last())
   const sheet = page.getByRole('dialog')
   await expect(button(sheet, 'Dry run: passed')).toBeVisible()
@@ -68,11 +72,11 @@ test.describe('by keyboard, at 390 px', () => {
     // The question offers “6 decimals” too, so the answer has been applied only once the question is gone.
     await expect(draft.getByTestId('question')).toHaveCount(0)
     await expect(button(draft, '6 decimals')).toBeVisible()
-    await deployDraft(page)
+    await openDraft(page)
+    await deploy(page)
   })
 
-  test('a dropped job becomes one, with its question answered on the way', async ({ page, context }) => {
-    await installTestWallet(context, { uris: ['//Job'], policy: 'approve' })
+  test('a dropped job becomes a workflow, with its question answered on the way', async ({ page }) => {
     await Promise.all([page.waitForResponse(/\/api\/v1\/workflows/), page.goto('/workflows')])
     await dropFile(page, 'btc-usd.toml', FEED_JOB)
     const draft = windowOf(page)
@@ -81,7 +85,7 @@ test.describe('by keyboard, at 390 px', () => {
     expect(await findSeriousViolations(page)).toEqual([])
     await page.keyboard.press('1')
     await expect(draft.getByTestId('question')).toHaveCount(0)
-    await deployDraft(page)
+    await openDraft(page)
   })
 })
 

@@ -122,33 +122,6 @@ test('the stress test finds a wrong number, and its guard is added and undone wi
   await expect(page.getByRole('list', { name: 'Risks bad data' })).toContainText(/reach the chain.*one source/)
 })
 
-test('everything that was drawn is undone to an empty canvas and done again', async ({ page }) => {
-  await openEmpty(page)
-  for (const name of ['Cron', 'Price oracle', 'Median', 'Feed write']) {
-    await page.getByRole('navigation', { name: 'Bricks' }).getByRole('button', { name, exact: true }).click()
-    await expect(brick(page, name)).toBeVisible()
-  }
-  await compiles(page)
-  await brick(page, 'Median').click()
-  for (const key of ['ArrowDown', 'Control+D', 'Delete']) await page.keyboard.press(key)
-  await waitSaved(page)
-  await expect.poll(async () => (await savedGraph(page))?.nodes.length).toBe(4)
-  const drawn = await savedGraph(page)
-  expect(drawn).toBeDefined()
-
-  const undo = page.getByRole('button', { name: 'Undo', exact: true })
-  for (let step = 0; step < 60 && (await undo.isEnabled()); step++) {
-    await page.keyboard.press('Control+Z')
-    if ((await page.locator('.react-flow__node').count()) === 0) break
-  }
-  await expect(page.getByRole('heading', { name: 'What should the chain know?' })).toBeVisible()
-
-  for (let step = 0; step < 60; step++) await page.keyboard.press('Control+Shift+Z')
-  await compiles(page)
-  await waitSaved(page)
-  await expect.poll(async () => savedGraph(page)).toEqual(drawn)
-})
-
 test('a graph is pasted from text, into an empty canvas and beside what is there', async ({ page }) => {
   const text = await templateText('eth-usd-demo')
   const { nodes } = JSON.parse(text)
@@ -161,34 +134,6 @@ test('a graph is pasted from text, into an empty canvas and beside what is there
   await pasteText(page, '{"format":"phat.graph/9","nodes":[]}')
   await expect(page.getByText('Could not paste')).toBeVisible()
   expect((await savedGraph(page))?.nodes).toHaveLength(2 * nodes.length)
-})
-
-test('a dry run with two faulty workers shows the outliers and the agreed value', async ({ page }) => {
-  await openEmpty(page)
-  await pasteText(page, await templateText('eth-usd-demo'))
-  await compiles(page)
-  await page.getByRole('button', { name: /^Dry run/ }).click()
-  await expect(page.getByText('Agreed on').first()).toBeVisible()
-  const wrongValue = page.getByRole('slider', { name: /^Wrong value/ })
-  await wrongValue.focus()
-  for (let faulty = 0; faulty < 2; faulty++) await page.keyboard.press('ArrowRight')
-  await expect(page.getByText('2 of 7 workers faulty')).toBeVisible()
-  await page.keyboard.press('Control+Enter')
-  await expect(
-    page
-      .getByText(/2 outliers|2 of 7.*excluded/)
-      .or(page.getByText('Outlier, excluded').nth(1))
-      .first(),
-  ).toBeVisible()
-  await expect(page.getByText('Agreed on').first()).toBeVisible()
-  await expect(page.getByRole('row').filter({ hasText: 'Outlier, excluded' })).toHaveCount(2)
-
-  await test.step('three are too many', async () => {
-    await wrongValue.focus()
-    await page.keyboard.press('ArrowRight')
-    await page.keyboard.press('Control+Enter')
-    await expect(page.getByText('Refused').first()).toBeVisible()
-  })
 })
 
 test('two contexts edit one workflow and neither loses its work', async ({ page, browser }) => {

@@ -3,6 +3,7 @@ import { findSeriousViolations } from '../accessibility'
 import { LIMITS_KB, openAndWeighKb } from '../page-weight'
 import { test } from './test.fixture'
 
+/** One page of each layout. The simulator’s pages under `/network/server` share theirs with those under `/network`. */
 const pages = [
   '/workflows',
   '/w/new',
@@ -14,12 +15,8 @@ const pages = [
   '/operator',
   '/operators',
   '/network',
-  '/network/workers/13208',
   '/network/strikes',
-  '/network/governance',
   '/network/server/governance',
-  '/network/operators',
-  '/network/operators/3',
   '/network/server/operators',
   '/network/server/operators/3',
   '/network/server/workers/7',
@@ -31,10 +28,8 @@ const pages = [
   '/docs/configuration',
   '/docs/bricks',
   '/docs/bricks/price-oracle',
-  '/docs/bricks/median',
   '/docs/bricks/script',
   '/settings',
-  '/docs/trust',
   '/docs/errors',
 ]
 

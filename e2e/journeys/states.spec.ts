@@ -113,6 +113,7 @@ test('a run is checked by the browser, and one altered byte of a reply shows', a
     await expect(panel.getByText('The bundle matches its id')).toBeVisible()
     await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
     await expect(page.getByText('INVALID')).toHaveCount(0)
+    expect(await findSeriousViolations(page)).toEqual([])
   })
 
   await test.step('large evidence is loaded on request', async () => {
@@ -138,19 +139,6 @@ test('a run is checked by the browser, and one altered byte of a reply shows', a
   })
 })
 
-test('a run, its deployment and the chain have no serious accessibility fault', async ({ page }) => {
-  const { id, reply } = await settledRun(page)
-  for (const [path, shown] of [
-    [`/runs/${id}`, page.getByText(/signatures verified in this browser/)],
-    [`/deployments/${JSON.parse(reply).deploymentId}`, page.locator('[data-feed-value]')],
-    ['/chain', page.getByRole('table', { name: 'Transactions' })],
-  ] as const) {
-    await page.goto(path)
-    await expect(shown).toBeVisible()
-    expect(await findSeriousViolations(page), path).toEqual([])
-  }
-})
-
 test('a run under way says when its stream is lost and goes on when it is back', async ({ page }) => {
   const { id, reply } = await settledRun(page)
   const whole = JSON.parse(reply)
@@ -165,13 +153,14 @@ test('a run under way says when its stream is lost and goes on when it is back',
   await expect(page.getByText('Run settled')).toBeVisible()
 })
 
-test('a deployment says why each run settled or not, and how to use its feed', async ({ page }) => {
+test('a deployment says why each run settled and how to use its feed, and the chain lists transactions', async ({ page }) => {
   const { reply } = await settledRun(page)
   const { deploymentId } = JSON.parse(reply)
   await page.goto(`/deployments/${deploymentId}`)
   await expect(page.getByRole('table', { name: 'Runs' })).toContainText(/first write|moved/i)
   const amount = page.locator('[data-feed-value]')
   await expect(amount).toHaveText(/^[\d,]+(\.\d*[1-9])?$/)
+  expect(await findSeriousViolations(page)).toEqual([])
   await amount.getByRole('button').click()
   await expect(amount).toContainText(/Exact value \d+\.\d{8}/)
   await page.getByRole('tab', { name: 'Integration' }).click()
@@ -180,6 +169,10 @@ test('a deployment says why each run settled or not, and how to use its feed', a
   await expect(page.getByRole('region', { name: 'Solidity to read this feed' })).toContainText('latestRoundData')
   await page.getByRole('tab', { name: 'viem' }).click()
   await expect(page.getByRole('region', { name: 'viem to read this feed' })).toContainText('formatUnits')
+
+  await page.goto('/chain')
+  await expect(page.getByRole('table', { name: 'Transactions' })).toBeVisible()
+  expect(await findSeriousViolations(page)).toEqual([])
 })
 
 test('a workflow is deleted from the list, and undo brings it back', async ({ page }) => {

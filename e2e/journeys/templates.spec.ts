@@ -7,8 +7,8 @@ import { test } from './test.fixture'
 
 const run = promisify(execFile)
 
-// One of each kind: a page and a process for every template would take minutes.
-const KINDS = ['eth-usd-feed', 'http-json-feed', 'conditional-write', 'large-transfer', 'liquidation-alert', 'gas-price', 'stored-report']
+// A price feed, a chain trigger and an upload. The browser and the command line share the compiler, so more would prove nothing.
+const KINDS = ['eth-usd-feed', 'large-transfer', 'stored-report']
 
 for (const file of KINDS.map((slug) => `${slug}.json`))
   test(`${file} has one bundle id in the browser and on the command line`, async ({ page }) => {

@@ -25,7 +25,7 @@ test('without a wallet the sheet says so, and a throwaway key of this browser fi
   await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
 })
 
-test('a wallet that appears late is still found, and what was typed before it came stays', async ({ page, context }) => {
+test('a late wallet is found, and the text to sign has the stake typed before and the regions picked after', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Late'], appearAfterMs: 400 })
   const sheet = await openSheet(page)
   await sheet.getByRole('heading', { name: 'Advanced' }).click()
@@ -35,6 +35,18 @@ test('a wallet that appears late is still found, and what was typed before it ca
   await expect(sheet.getByRole('textbox', { name: 'Stake' })).toHaveValue('1234')
   await sheet.getByRole('heading', { name: 'Advanced' }).click()
   await expect(sheet.getByRole('heading', { name: 'Advanced' })).toContainText('stake of 1,234 test PHA')
+
+  const text = sheet.getByRole('region', { name: 'Text to sign' })
+  await expect(text).toContainText('Confidence: levels 1 to 3')
+  await expect(text).not.toContainText('Region:')
+  await sheet.getByRole('heading', { name: 'Advanced' }).click()
+  await sheet.getByRole('button', { name: 'Nearest to my sources' }).click()
+  await expect(text).toContainText('Region: "Europe"')
+  await expect(sheet.getByText(/^Average latency to your sources from the selected regions: \d+\sms/)).toBeVisible()
+  await sheet.getByRole('checkbox', { name: 'Asia' }).click()
+  await expect(text).toContainText('Region: "Asia"')
+  await sheet.getByRole('button', { name: 'Any region' }).click()
+  await expect(text).not.toContainText('Region:')
 })
 
 test('a wallet that refuses this page, or is locked, is told apart, and accounts shared later are noticed', async ({ page, context }) => {
@@ -50,28 +62,20 @@ test('a wallet that refuses this page, or is locked, is told apart, and accounts
   await expect(sheet.getByRole('button', { name: /^Signing account: Shy/ })).toBeVisible()
 })
 
-test('the regions that an owner picks are in the text to sign, and none are by default', async ({ page, context }) => {
-  await installTestWallet(context, { uris: ['//Near'] })
-  const sheet = await openSheet(page)
-  await sheet.getByRole('button', { name: 'Connect wallet' }).click()
-  const text = sheet.getByRole('region', { name: 'Text to sign' })
-  await expect(text).toContainText('Confidence: levels 1 to 3')
-  await expect(text).not.toContainText('Region:')
-  await sheet.getByRole('heading', { name: 'Advanced' }).click()
-  await sheet.getByRole('button', { name: 'Nearest to my sources' }).click()
-  await expect(text).toContainText('Region: "Europe"')
-  await expect(sheet.getByText(/^Average latency to your sources from the selected regions: \d+\sms/)).toBeVisible()
-  await sheet.getByRole('checkbox', { name: 'Asia' }).click()
-  await expect(text).toContainText('Region: "Asia"')
-  await sheet.getByRole('button', { name: 'Any region' }).click()
-  await expect(text).not.toContainText('Region:')
-})
-
-test('a rejected signature deploys nothing, and approving the same sheet deploys', async ({ page, context }) => {
-  await installTestWallet(context, { uris: ['//Careful'], policy: 'reject-sign' })
+test('a withdrawn account and a rejected signature deploy nothing, and approving the same sheet deploys', async ({ page, context }) => {
+  await installTestWallet(context, { uris: ['//Careful', '//Stayer'], policy: 'reject-sign' })
   const sheet = await openSheet(page)
   await sheet.getByRole('button', { name: 'Connect wallet' }).click()
   const sign = sheet.getByRole('button', { name: 'Sign and deploy' })
+  await expect(sheet.getByRole('region', { name: 'Text to sign' })).toBeVisible()
+
+  await changeWallet(page, { hidden: ['//Careful'] })
+  await expect(sheet.getByRole('alert')).toContainText('no longer shares the account “Careful”')
+  await expect(sheet.getByRole('button', { name: /^Signing account: Careful/ })).toBeVisible()
+  await expect(sign).toHaveAttribute('aria-disabled', 'true')
+
+  await changeWallet(page, { hidden: [] })
+  await expect(sheet.getByRole('alert')).toHaveCount(0)
   await sign.click()
   await expect(sheet.getByRole('alert')).toContainText('rejected in the wallet')
   expect(await shownByWallet(page)).toEqual([expect.stringContaining('Phat Bricks: deploy a workflow\n')])
@@ -111,31 +115,6 @@ test('a request whose popup was closed can be cancelled, and approving it later 
   expect(deploys).toEqual([])
 })
 
-test('a second deployment of the workflow is offered as a new version, and the owner alone may pause it', async ({ page, context }) => {
-  await installTestWallet(context, { uris: ['//Owner', '//Stranger'] })
-  const sheet = await openSheet(page)
-  await sheet.getByRole('button', { name: 'Connect wallet' }).click()
-  await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
-  await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
-  await page.keyboard.press('Escape')
-
-  await page.getByRole('button', { name: 'Deploy', exact: true }).click()
-  await sheet.getByRole('button', { name: 'Sign the new version' }).click()
-  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
-  await page.waitForURL(/\/deployments\/0x/)
-  await expect(page.getByRole('navigation', { name: 'Breadcrumb' }).getByText('version 2', { exact: true })).toBeVisible()
-
-  const pause = page.getByRole('button', { name: 'Pause' })
-  await page.getByRole('button', { name: /^Account Owner/ }).click()
-  await page.getByRole('menuitem', { name: /^Stranger/ }).click()
-  await expect(pause).toHaveAttribute('aria-disabled', 'true')
-  await expect(page.getByRole('link', { name: 'Admin page' })).toBeVisible()
-  await page.getByRole('button', { name: /^Account Stranger/ }).click()
-  await page.getByRole('menuitem', { name: /^Owner/ }).click()
-  await pause.click()
-  await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible()
-})
-
 test('a deployment with an outdated brick says so, and one click prepares its upgrade', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Upgrader'] })
   const graph = JSON.parse(await templateText('eth-usd-demo'))
@@ -150,25 +129,6 @@ test('a deployment with an outdated brick says so, and one click prepares its up
   await sheet.getByRole('button', { name: 'Sign the new version' }).click()
   await expect(page.getByRole('navigation', { name: 'Breadcrumb' }).getByText('version 2', { exact: true })).toBeVisible()
   await expect(page.getByText('Outdated bricks')).toBeHidden()
-})
-
-test('an account taken away from the site is said to be gone, and no other signs in its place', async ({ page, context }) => {
-  await installTestWallet(context, { uris: ['//Leaver', '//Stayer'] })
-  const sheet = await openSheet(page)
-  await sheet.getByRole('button', { name: 'Connect wallet' }).click()
-  const sign = sheet.getByRole('button', { name: 'Sign and deploy' })
-  await expect(sheet.getByRole('region', { name: 'Text to sign' })).toBeVisible()
-
-  await changeWallet(page, { hidden: ['//Leaver'] })
-  await expect(sheet.getByRole('alert')).toContainText('no longer shares the account “Leaver”')
-  await expect(sheet.getByRole('button', { name: /^Signing account: Leaver/ })).toBeVisible()
-  await expect(sign).toHaveAttribute('aria-disabled', 'true')
-
-  await changeWallet(page, { hidden: [] })
-  await expect(sheet.getByRole('alert')).toHaveCount(0)
-  await sign.click()
-  await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
-  expect(await shownByWallet(page)).toHaveLength(1)
 })
 
 test('a text that expired while it was read is renewed by the server’s clock, whatever the browser’s says', async ({ page, context }) => {
@@ -199,8 +159,8 @@ test('a text that expired while it was read is renewed by the server’s clock, 
   await wrongClock.dispose()
 })
 
-test('a new version for another pair can be signed only once the abandoned feed is accepted', async ({ page, context }) => {
-  await installTestWallet(context, { uris: ['//Mover'] })
+test('a new version is signed only once its abandoned feed is accepted, and the owner alone may pause it', async ({ page, context }) => {
+  await installTestWallet(context, { uris: ['//Mover', '//Stranger'] })
   const sheet = await openSheet(page)
   await sheet.getByRole('button', { name: 'Connect wallet' }).click()
   await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
@@ -245,4 +205,17 @@ test('a new version for another pair can be signed only once the abandoned feed 
   expect(await shownByWallet(page)).toEqual([])
   await sign.click()
   await expect(sheet.getByText('New version deployed')).toBeVisible()
+  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
+  await page.waitForURL(/\/deployments\/0x/)
+  await expect(page.getByRole('navigation', { name: 'Breadcrumb' }).getByText('version 2', { exact: true })).toBeVisible()
+
+  const pause = page.getByRole('button', { name: 'Pause' })
+  await page.getByRole('button', { name: /^Account Mover/ }).click()
+  await page.getByRole('menuitem', { name: /^Stranger/ }).click()
+  await expect(pause).toHaveAttribute('aria-disabled', 'true')
+  await expect(page.getByRole('link', { name: 'Admin page' })).toBeVisible()
+  await page.getByRole('button', { name: /^Account Stranger/ }).click()
+  await page.getByRole('menuitem', { name: /^Mover/ }).click()
+  await pause.click()
+  await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible()
 })

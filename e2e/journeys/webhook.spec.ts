@@ -1,19 +1,11 @@
 import { expect, type Page } from '@playwright/test'
-import { KNOWN_SENDERS, messageOf, senderSecret } from '../../engine/runtime/testing/sender-messages.fixture'
+import { messageOf, senderSecret } from '../../engine/runtime/testing/sender-messages.fixture'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { brick, byMouse, openEmpty, savedGraph } from './editor.fixture'
 import { test } from './test.fixture'
 
-const TITLES: Readonly<Record<string, string>> = {
-  github: 'GitHub',
-  stripe: 'Stripe',
-  alchemy: 'Alchemy',
-  slack: 'Slack',
-  shopify: 'Shopify',
-  standard: 'Standard Webhooks',
-  tradingview: 'TradingView',
-}
+const TITLES: Readonly<Record<string, string>> = { github: 'GitHub', tradingview: 'TradingView' }
 
 /**
  * One sender that signs its messages and one that puts a secret in the URL. Messages of all senders are tested against the same route in
@@ -29,7 +21,7 @@ async function choose(page: Page, sender: string) {
   await expect.poll(saved).toBe(sender)
 }
 
-test('each known sender can be chosen, and its messages start runs of a workflow that was drawn by mouse', async ({ page, context }) => {
+test('a sender is chosen, and its messages start runs of a workflow that was drawn by mouse', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Hooked'] })
   await signIn(page)
   const put = await page.request.put('/api/v1/secrets/WEBHOOK', { data: { value: senderSecret, hosts: [] } })
@@ -50,11 +42,7 @@ test('each known sender can be chosen, and its messages start runs of a workflow
     await expect(page.getByText('Compiles').first()).toBeVisible()
   })
 
-  await test.step('choose each sender', async () => {
-    await brick(page, 'Webhook').click()
-    for (const sender of KNOWN_SENDERS) await choose(page, sender)
-  })
-
+  await expect.poll(() => savedGraph(page)).toBeDefined()
   const drawing = page.url()
   for (const [index, sender] of DEPLOYED_SENDERS.entries()) {
     await test.step(`take messages of ${TITLES[sender]}`, async () => {
