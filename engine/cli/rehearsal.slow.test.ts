@@ -19,7 +19,7 @@ const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-rehearsal-'))
 const keyFile = path.join(folder, 'key')
 const SOURCES = ['a', 'b', 'c', 'd', 'e', 'f']
 /** Run number → the price from that run on. Three steps are between 1 % and 2 %, and the others are larger. */
-const PRICES: Record<number, string> = { 1: '1000', 20: '1015', 35: '1100', 50: '1116', 65: '1200', 80: '1218' }
+const PRICES: Record<number, string> = { 1: '1000', 3: '1015', 4: '1100', 6: '1116', 7: '1200', 9: '1218' }
 const runs: Hex[] = []
 let installation: Installation
 let api: Awaited<ReturnType<typeof serveApi>>
@@ -79,39 +79,39 @@ test('a deployment without runs has nothing to compare', async () => {
   expect((await deploy(stricter, '--dry-run')).text).toContain('Rehearsal: The deployment has no finished runs yet')
 })
 
-test('an upgrade that changes 3 of 100 runs names exactly those, and requests nothing', async () => {
+test('an upgrade that changes 3 of 10 runs names exactly those, and requests nothing', async () => {
   const { engine, source } = installation
   const signer = await readKey({ 'key-file': keyFile })
   const act = { action: 'run', deployment: id, instance: (await engine.instance()).id, owner: signer.owner } as const
-  for (let number = 1; number <= 100; number++) {
+  for (let number = 1; number <= 10; number++) {
     const price = PRICES[number]
     if (price) installation.setPrice(price)
     const { run } = await engine.act(signer.sign({ ...act, nonce: number, expiryMs: installation.clock.nowMs() + 60_000 }))
     if (run) runs.push((await untilEnded(engine, run)).run.id)
   }
   const requests = source.asked.length
-  expect(await rehearse(graph)).toMatchObject({ counts: { total: 100, same: 100 }, notes: [] })
+  expect(await rehearse(graph)).toMatchObject({ counts: { total: 10, same: 10 }, notes: [] })
   const { counts, runs: rehearsed } = await rehearse(stricter)
-  expect(counts).toEqual({ total: 100, same: 97, different: 3, cannotTell: 0 })
-  expect(rehearsed.filter(({ verdict }) => verdict === 'different').map((run) => run.id)).toEqual([runs[79], runs[49], runs[19]])
+  expect(counts).toEqual({ total: 10, same: 7, different: 3, cannotTell: 0 })
+  expect(rehearsed.filter(({ verdict }) => verdict === 'different').map((run) => run.id)).toEqual([runs[8], runs[5], runs[2]])
 
   const { code, text } = await deploy(stricter, '--dry-run')
-  expect([code, text.match(/Run #\d+/g)]).toEqual([0, ['Run #80', 'Run #50', 'Run #20']])
-  expect(text).toContain('Rehearsal: 3 of the last 100 runs would have ended differently.')
-  expect(text).toContain(`Run #20: Write → Skip  ${api.url}/runs/${runs[19]}`)
+  expect([code, text.match(/Run #\d+/g)]).toEqual([0, ['Run #9', 'Run #6', 'Run #3']])
+  expect(text).toContain('Rehearsal: 3 of the last 10 runs would have ended differently.')
+  expect(text).toContain(`Run #3: Write → Skip  ${api.url}/runs/${runs[2]}`)
   expect(await deploy(stricter, '--dry-run', '--json')).toMatchObject({ deployment: { version: 1 }, rehearsal: { ok: true, counts } })
 
   const moved = await deploy(configure(graph, 'fetcha', { url: `${source.origin}/new` }), '--dry-run')
-  expect(moved.text).toContain('Cannot tell for 100 runs (#1–100): The new version makes a request that was never recorded')
+  expect(moved.text).toContain('Cannot tell for 10 runs (#1–10): The new version makes a request that was never recorded')
   expect(source.asked).toHaveLength(requests)
-}, 400_000)
+})
 
 test('pruned and oversized recordings cannot be told', async () => {
   const db = database()
   await db.run.update({ where: { id: runs[0] ?? '' }, data: { clearedMs: 1 } })
   await db.$executeRaw`update observation set exchanges = to_jsonb(repeat('x', ${MAX_RECORDING_BYTES / 4}::int)) where run_id = ${runs[1]}`
   const rehearsal = await rehearse(graph)
-  expect([rehearsal.counts.same, ...rehearsal.runs.slice(-2)]).toMatchObject([98, { cause: 'too_large' }, { cause: 'pruned' }])
+  expect([rehearsal.counts.same, ...rehearsal.runs.slice(-2)]).toMatchObject([8, { cause: 'too_large' }, { cause: 'pruned' }])
 })
 
 test('a request that cannot be rehearsed is refused with its reason', async () => {

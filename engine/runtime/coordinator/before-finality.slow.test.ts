@@ -24,6 +24,9 @@ const chains = [{ ...settings.chains[0], id: OTHER, chainId: 7331, name: 'Other 
 for (const known of [deps.chains, engine.chains]) known.set(OTHER, openChains({ ...settings, chains }, chainKeys.relayer).get(OTHER))
 for (const operator of OPERATORS) at.startNode(operator)
 const watchers = watchChains(deps)
+// Without these kicks, an idle monitor notices a transaction only after 20 s.
+deps.kick = watchers.kick
+await deps.store.listen('phat_chains', watchers.kick)
 await watchers.open()
 afterAll(() => watchers.stop().then(anvil.stop).then(at.close))
 
@@ -73,6 +76,9 @@ describe.each([
     })
     await feed.move(100)
     await feed.shows(100)
+    // While a setup transaction is open on the other chain, every step would wait 8 s for each run.
+    const [first] = await feed.runs()
+    await feed.after(() => deps.store.settlements(first.id)).toHaveLength(2)
     for (const method of ['call', 'head', 'sign']) vi.spyOn(chainOf(deps, OTHER), method).mockRejectedValue(down)
     for (const value of [90, 91, 75, 10, 76, 65]) await feed.move(value)
     await feed.shows(100, 90, 75, 65)

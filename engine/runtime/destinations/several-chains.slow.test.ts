@@ -26,6 +26,8 @@ beforeAll(async () => {
   for (const known of [at.deps.chains, engine.chains]) known.set(OTHER, openChains({ ...settings, chains }, chainKeys.relayer).get(OTHER))
   for (const operator of operators) at.startNode(operator)
   watchers = watchChains(at.deps)
+  // Without a kick, an idle monitor notices a transaction only after 20 s.
+  at.deps.kick = watchers.kick
   await watchers.open()
 })
 afterAll(() => watchers.stop().then(anvil.stop).then(at.close))
