@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -9,6 +8,7 @@ import { configure, graphOf } from '../analysis/rehearse/record.fixture'
 import { MAX_RECORDING_BYTES } from '../analysis/rehearse/rehearse'
 import type { Hex } from '../protocol/observe/witness'
 import { type Installation, untilEnded } from '../runtime/testing/installation.fixture'
+import { seededKey } from '../runtime/testing/seed.fixture'
 import { type Client, createClient } from '../sdk/client'
 import type { Graph } from '../workflow/graph/graph'
 import { type Interceptor, serveApi } from './deploying/api.fixture'
@@ -61,7 +61,7 @@ beforeAll(async () => {
   installation = await serveInstallation()
   api = await serveApi((...call) => intercept(...call))
   client = createClient({ url: api.url })
-  writeFileSync(keyFile, randomBytes(32).toString('hex'), { mode: 0o600 })
+  writeFileSync(keyFile, seededKey('owner').slice(2), { mode: 0o600 })
   graph = sixSources(installation.source.origin)
   stricter = configure(graph, 'guard', { percent: '2' })
   id = (await deploy(graph, '--json')).deployment.id

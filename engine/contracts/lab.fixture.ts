@@ -2,7 +2,6 @@ import {
   type Abi,
   type Address,
   BaseError,
-  bytesToHex,
   concatHex,
   createTestClient,
   createWalletClient,
@@ -29,6 +28,7 @@ import {
   signersHash,
 } from '../protocol/settle/encode'
 import { createAnchorCall, encodeHandOver, encodeOpen } from '../protocol/settle/second-generation'
+import { seededKey } from '../runtime/testing/seed.fixture'
 import { feedFactoryAbi, forwarderAbi, oracleAnchorAbi, phatFeedAbi } from './abi.gen'
 import { ANCHOR_ADDRESS } from './addresses.gen'
 
@@ -200,4 +200,4 @@ function hasData(error: unknown): error is { data: Hex } {
 }
 
 /** A random bytes32, for runs that only need to differ. */
-export const freshId = (): Hex => bytesToHex(crypto.getRandomValues(new Uint8Array(32)))
+export const freshId = (): Hex => seededKey('id')

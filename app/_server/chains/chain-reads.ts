@@ -120,7 +120,8 @@ const responseCache = new Map<string, { atMs: number; answer: Promise<unknown> }
 
 function cached<T>(key: string, load: () => Promise<T>): Promise<T> {
   const nowMs = Date.now()
-  for (const [old, { atMs }] of responseCache) if (nowMs - atMs > CACHE_TTL_MS) responseCache.delete(old)
+  // The distance is absolute, so that an entry also expires if the clock is set back.
+  for (const [old, { atMs }] of responseCache) if (Math.abs(nowMs - atMs) > CACHE_TTL_MS) responseCache.delete(old)
   const cacheEntry = responseCache.get(key)
   // The cast is safe because each key is used for only one query.
   if (cacheEntry) return cacheEntry.answer as Promise<T>

@@ -53,7 +53,20 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   const exited = new Promise<number | null>((resolve) => child.once('close', resolve))
   const port = await awaitPort(child, options.port)
   if (child.pid === undefined) throw startFailedFault('it has no process id')
-  return { url: `http://127.0.0.1:${port}`, port, pid: child.pid, exited, stop: () => stop(child, exited) }
+  const url = `http://127.0.0.1:${port}`
+  if (options.startedAtS === undefined) await syncAnvilClock(url)
+  return { url, port, pid: child.pid, exited, stop: () => stop(child, exited) }
+}
+
+const nowS = () => Math.floor(Date.now() / 1_000)
+
+/** Sets anvil’s clock to that of this process. Anvil counts whole seconds, so the request must arrive within the second that it names. */
+export async function syncAnvilClock(url: string): Promise<void> {
+  for (let sentS = 0; sentS !== nowS(); ) {
+    sentS = nowS()
+    const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'evm_setTime', params: [sentS] })
+    await (await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).text()
+  }
 }
 
 /** Path of the anvil binary that npm installed for this system. */
@@ -78,7 +91,7 @@ function toArguments(options: AnvilOptions): string[] {
     ...(stateFile ? ['--state', stateFile, '--state-interval', `${options.saveEveryS ?? 1}`] : []),
     ...(blockTimeSeconds ? ['--block-time', `${blockTimeSeconds}`] : []),
     ...(blockTimeSeconds && mixedMining ? ['--mixed-mining'] : []),
-    ...(startedAtS === undefined ? [] : ['--timestamp', `${startedAtS}`]),
+    ...['--timestamp', `${startedAtS ?? nowS()}`],
     ...(baseFeeWei === undefined ? [] : ['--block-base-fee-per-gas', `${baseFeeWei}`]),
   ]
 }

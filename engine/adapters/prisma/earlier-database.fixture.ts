@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { Client } from 'pg'
 import { connect } from './connect'
 import { applyMigrations } from './schema/migrate'
-import { testDatabaseServer } from './test-database'
+import { shiftDatabaseClock, testDatabaseServer } from './test-database'
 
 const all = path.resolve(import.meta.dirname, '../../../prisma/migrations')
 
@@ -30,6 +30,7 @@ export async function openDatabaseBefore(migration: string): Promise<EarlierData
   for (const one of (await readdir(all)).filter((other) => other < migration))
     await cp(path.join(all, one), path.join(folder, one), { recursive: true })
   await applyMigrations(url, { migrationsDir: folder })
+  await shiftDatabaseClock(url)
   const client = await connect(url)
   return {
     client,

@@ -37,6 +37,19 @@ function templateName(): string {
   return `template_${hash.digest('hex').slice(0, 16)}`
 }
 
+/** Gives new sessions of a database the test’s clock, with a function that precedes Postgres’s `clock_timestamp` in the search path. */
+export async function shiftDatabaseClock(url: string): Promise<void> {
+  const offsetMs = Number(process.env.PHAT_TEST_CLOCK_OFFSET_MS ?? 0)
+  if (offsetMs === 0) return
+  const client = await connect(url)
+  const sql = `create schema test_clock;
+    grant usage on schema test_clock to public;
+    create function test_clock.clock_timestamp() returns timestamptz
+      return pg_catalog.clock_timestamp() + make_interval(secs => ${offsetMs / 1_000});
+    alter database ${new URL(url).pathname.slice(1)} set search_path = "$user", public, test_clock, pg_catalog`
+  await client.query(sql).finally(() => client.end())
+}
+
 /** Creates a fresh, migrated database in milliseconds by copying a template. The first caller creates and migrates the template. */
 export async function createTestDatabase(server = testDatabaseServer()): Promise<TestDatabase> {
   const urlOf = databaseUrlOn(server)
@@ -56,6 +69,7 @@ export async function createTestDatabase(server = testDatabaseServer()): Promise
   } finally {
     await admin.end()
   }
+  await shiftDatabaseClock(urlOf(name))
   const workersUrl = await provideWorkersRole(urlOf(name), randomUUID())
   if (workersUrl === undefined) throw new Error("The test run's Postgres user may not create roles.")
   return {

@@ -1,19 +1,19 @@
-import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
+import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { openNodeHub } from '../../host/node/installation.fixture'
 import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { serveApi } from '../deploying/api.fixture'
 import { readKey } from '../deploying/read-key'
 import { main } from '../main'
 
 const WITHIN_MS = 120_000
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-approve-'))
-const ledger = privateKeyToAccount(generatePrivateKey())
+const ledger = privateKeyToAccount(seededKey('account'))
 let installation: Installation
 let api: Awaited<ReturnType<typeof serveApi>>
 let [ada, bob] = []
@@ -25,7 +25,7 @@ function save(name: string, content: unknown): string {
 }
 
 async function createKey(name: string, type = 'sr25519') {
-  const file = save(name, randomBytes(32).toString('hex'))
+  const file = save(name, seededKey('owner').slice(2))
   return { ...(await readKey({ 'key-file': file, 'key-type': type })), args: ['--key-file', file, '--key-type', type] }
 }
 

@@ -11,6 +11,7 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { database } from '@/app/_server/database'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { type Client, createClient } from '../../sdk/client'
 import { type Graph, withReusables } from '../../workflow/graph/graph'
 import { payoutGraph } from '../../workflow/upgrade/payout.fixture'
@@ -41,7 +42,7 @@ afterAll(async () => {
 beforeEach(async () => {
   intercept = (_, reply) => reply()
   graph = { ...feedGraph(installation.source.origin), name: `Feed ${randomBytes(4).toString('hex')}` }
-  writeFileSync(keyFile, randomBytes(32).toString('hex'), { mode: 0o600 })
+  writeFileSync(keyFile, seededKey('owner').slice(2), { mode: 0o600 })
   signer = await readKey({ 'key-file': keyFile })
   for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation((line) => printed.push(line))
 })
@@ -367,6 +368,6 @@ test('the built command loads a TypeScript module with its imports, and a key fr
   const file = save('feed.ts', "import { graph } from './graph.js'\nconsole.log('noise')\nexport default { toJSON: (): object => graph }")
   const args = [path.resolve(import.meta.dirname, '../../../phat.mjs'), 'deploy', file, '--url', api.url, '--key-file', '-', '--json']
   const running = promisify(execFile)(process.execPath, [...args, '--confidence', '5'])
-  running.child.stdin?.end(`${randomBytes(32).toString('hex')}\n`)
+  running.child.stdin?.end(`${seededKey('owner').slice(2)}\n`)
   expect(JSON.parse((await running).stdout)).toMatchObject({ ok: true, action: 'deploy', name: graph.name })
 })

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -8,6 +7,7 @@ import { database } from '@/app/_server/database'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
 import { placeReceiver, revertingWith } from '../../runtime/testing/receivers.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { type Client, createClient } from '../../sdk/client'
 import { serveApi } from '../deploying/api.fixture'
 import { readKey } from '../deploying/read-key'
@@ -33,7 +33,7 @@ afterAll(async () => {
 /** Deploys a workflow that calls two contracts, which both revert. */
 beforeEach(async () => {
   for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation((line) => printed.push(line))
-  writeFileSync(keyFile, randomBytes(32).toString('hex'), { mode: 0o600 })
+  writeFileSync(keyFile, seededKey('owner').slice(2), { mode: 0o600 })
   const feed = feedGraph(installation.source.origin)
   const write = { brick: 'contract-write', version: 2, config: { signature: 'setPrice(uint256 value)', decimalsOf: { value: 8 } } }
   const receivers = await Promise.all(['locked', 'paused'].map((reason) => placeReceiver(installation, revertingWith(reason))))
@@ -96,7 +96,7 @@ test('the API pages the items, and lets only their owner dismiss those that were
 
   await expect(dismiss(createClient({ url: api.url }))).rejects.toMatchObject({ status: 401 })
   await expect(dismiss(await ownerClient('secrets'))).rejects.toMatchObject({ status: 401 })
-  writeFileSync(keyFile, randomBytes(32).toString('hex'))
+  writeFileSync(keyFile, seededKey('owner').slice(2))
   await expect(dismiss(await ownerClient())).rejects.toMatchObject({ code: 'act_foreign' })
   // An item that was committed after the list was read can have an earlier time than the list’s newest.
   await expect(dismiss(client, total - 1)).rejects.toMatchObject({ status: 409, code: 'open_items_changed' })

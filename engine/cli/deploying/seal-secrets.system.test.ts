@@ -19,6 +19,7 @@ import { operatorsOf } from '../../protocol/deploy/terms'
 import { sealValues } from '../../protocol/sealing/seal-values'
 import { verifyRecipients } from '../../protocol/sealing/sealing-key'
 import { feedGraph, readerOf, untilEnded } from '../../runtime/testing/installation.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { createClient } from '../../sdk/client'
 import { main } from '../main'
 import { serveApi } from './api.fixture'
@@ -57,7 +58,7 @@ test('four nodes settle a feed with a sealed key that the installation can neith
   const api = await serveApi(async (_, reply, body) => reply().finally(() => seen.push(body)))
   const client = createClient({ url: api.url })
   const createKey = (name: string) => {
-    writeFileSync(file(name), randomBytes(32).toString('hex'), { mode: 0o600 })
+    writeFileSync(file(name), seededKey('owner').slice(2), { mode: 0o600 })
     return readKey({ 'key-file': file(name) })
   }
   const [{ owner }, heir, approver] = await Promise.all(['owner.key', 'heir.key', 'approver.key'].map(createKey))

@@ -20,6 +20,7 @@ import type { EvidenceEnclave } from '../../protocol/enclave/claim'
 import { sealEvidence } from '../../protocol/record/evidence'
 import { loadContent } from '../../runtime/publishing/load-content'
 import { feedGraph, untilEnded } from '../../runtime/testing/installation.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { verifyRun } from '../../sdk/run/verify'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { serveApi } from '../deploying/api.fixture'
@@ -66,7 +67,7 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
     rmSync(folder, { recursive: true })
   })
 
-  const keyFile = save('owner.key', randomBytes(32).toString('hex'))
+  const keyFile = save('owner.key', seededKey('owner').slice(2))
   const { owner } = await readKey({ 'key-file': keyFile })
   const config = save('config.json', { at: hub.origin, rpc: { [LOCAL_CHAIN]: [anvil.url] }, policy: { owners: [owner] } })
   const nodes = await Promise.all(['A', 'B', 'C', 'D'].map((name) => hub.add(name, { owners: [], allow: [] })))
@@ -168,7 +169,7 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   )
   trust.mockReturnValue(verifyQuote)
 
-  const otherKey = save('other.key', randomBytes(32).toString('hex'))
+  const otherKey = save('other.key', seededKey('owner').slice(2))
   await main(['deployments', 'replace-owner', deployment.id, '--key-file', otherKey, '--from', file, '--out', `${file}.out`, '--json'])
   expect(printed.slice(-3).join()).toContain('nobody can run “phat node tell”')
 

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -6,6 +5,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { createClient } from '../../sdk/client'
 import { serveApi } from '../deploying/api.fixture'
 import { readKey } from '../deploying/read-key'
@@ -69,7 +69,7 @@ test('explain_run names the brick that failed, and at how many workers', async (
   const nodes = graph.nodes.map((node) => (node === select ? { ...node, config: { ...node.config, path: '$.missing' } } : node))
   const [file, keyFile] = [path.join(folder, 'feed.json'), path.join(folder, 'key')]
   writeFileSync(file, JSON.stringify({ ...graph, nodes }))
-  writeFileSync(keyFile, randomBytes(32).toString('hex'), { mode: 0o600 })
+  writeFileSync(keyFile, seededKey('owner').slice(2), { mode: 0o600 })
   vi.spyOn(console, 'log').mockImplementation(() => {})
   expect(await main(['deploy', file, '--url', api.url, '--key-file', keyFile, '--committee', '4', '--confidence', '5'])).toBe(0)
   const client = createClient({ url: api.url })

@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { onTestFinished } from 'vitest'
 import { connect } from '../../adapters/prisma/connect'
-import { createTestDatabase, testDatabaseServer } from '../../adapters/prisma/test-database'
+import { createTestDatabase, shiftDatabaseClock, testDatabaseServer } from '../../adapters/prisma/test-database'
 import { openVault } from '../../adapters/vault'
 import { backUp } from './back-up'
 import { restore } from './restore'
@@ -45,6 +45,7 @@ export async function plainDatabase({ isOwned = true } = {}) {
     await ask(server, `drop role ${name}`)
   })
   const adminUrl = Object.assign(new URL(server), { pathname: `/${name}` }).href
+  await shiftDatabaseClock(adminUrl)
   return { name, adminUrl, url: Object.assign(new URL(adminUrl), { username: name, password: 'hush-hush' }).href }
 }
 

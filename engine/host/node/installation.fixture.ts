@@ -1,10 +1,21 @@
+import { writeFileSync } from 'node:fs'
 import type { Hex } from 'viem'
 import { serveNodes } from '../../adapters/nodes/serve-nodes.fixture'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import type { Installation } from '../../runtime/testing/installation.fixture'
 import { secondGeneration } from '../../runtime/testing/second-generation.fixture'
+import { seededKey } from '../../runtime/testing/seed.fixture'
 import { LOCAL_CHAIN } from './chains'
+import { initFolder, type NodeFolder } from './folder'
 import { createTestNode, type TestNode, type TestNodeOptions } from './node-process.fixture'
+
+/** Creates a folder whose key the seed decides, because operators take turns in the order of their addresses. */
+function provideFolder(dir: string): NodeFolder {
+  const folder = initFolder(dir, seededKey('node'))
+  // A node assumes that an imported key has signed before, unless it has this mark.
+  writeFileSync(folder.paths.unusedKey, folder.signer.address, { mode: 0o600 })
+  return folder
+}
 
 /** Serves a test installation’s node endpoint, and creates nodes that admit its owner and may reach its chain and its source. */
 export async function openNodeHub({ engine, anvil, owner, source }: Installation) {
@@ -13,7 +24,7 @@ export async function openNodeHub({ engine, anvil, owner, source }: Installation
 
   function create(name: string, options: Partial<TestNodeOptions> = {}): TestNode {
     const defaults = { name, at: server.origin, rpc: { [LOCAL_CHAIN]: anvil.url }, owners: [owner.key], allow: [source.host] }
-    const node = createTestNode({ ...defaults, ...options })
+    const node = createTestNode({ ...defaults, provideFolder, ...options })
     nodes.push(node)
     return node
   }

@@ -4,6 +4,7 @@ import { epochDigest } from '../../protocol/committee/epoch-seal'
 import { makeRoster } from '../../protocol/committee/roster'
 import { epochMs } from '../../protocol/schedule/due'
 import { rosterOf } from '../../simulator/roster'
+import { seededKey } from '../testing/seed.fixture'
 import { checkCommittee } from './check-committee'
 import { checkRandomness } from './check-randomness'
 import { ACCEPTED, CHAIN, EPOCH, keyAt, nodeDeps, REGISTRARS, STRANGER, simulatedDeps, vault, verdictOf, word } from './fake-deps.fixture'
@@ -80,7 +81,7 @@ describe('an epoch’s seal', () => {
   /** Accepted seals are cached for the whole process, so each call makes a network of its own. */
   function sealedBy(signers, roster = null) {
     const deps = simulatedDeps()
-    deps.vault.rosterSeed = word(crypto.randomUUID())
+    deps.vault.rosterSeed = seededKey('roster')
     const digest = epochDigest({ network: deps.vault.rosterSeed, epoch: EPOCH, randomness, roster: roster?.hash ?? null })
     const gatekeepers = signers.map((address) => ({ address, signature: keyAt(address).sign(digest) }))
     const members = drawCommittee({

@@ -1,7 +1,7 @@
 import { afterAll, expect, test, vi } from 'vitest'
 import { dedupe, feedWrite, rowGraph } from '../coordinator/queue.fixture'
 import { bundleOf } from '../testing/installation.fixture'
-import { minerOf, testKey } from '../testing/saved-chain.fixture'
+import { testKey } from '../testing/saved-chain.fixture'
 import { signedMessage, started } from '../testing/webhook.fixture'
 import { openSubstrateLab, payingGraph, TOKEN } from './substrate.fixture'
 
@@ -11,7 +11,7 @@ const lab = await openSubstrateLab()
 afterAll(() => lab.close())
 
 test('orders are paid once, and one that fails holds up no other and can be signed again', { timeout: 240_000 }, async () => {
-  const { engine, owner, clock, anvil } = lab.installation
+  const { engine, owner, clock } = lab.installation
   const payee = testKey('payee')
   const call = (await payingGraph(lab, payee, { arguments: { dest: payee } })).nodes.find(({ id }) => id === 'pay')
   const row = rowGraph(dedupe, call)
@@ -44,9 +44,6 @@ test('orders are paid once, and one that fails holds up no other and can be sign
   // A block takes its time from `Date.now`, and is never older than its parent.
   const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + EXPIRY_MS)
   await lab.node.build().finally(() => now.mockRestore())
-  // The home chain’s time moves too, because shortly before midnight the retry falls into the next epoch.
-  await minerOf(anvil.url).increaseTime({ seconds: EXPIRY_MS / 1_000 })
-  await minerOf(anvil.url).mine({ blocks: 3 })
   clock.shiftWallClock(EXPIRY_MS)
   await fund(1_000n)
   expect([(await lab.ended((await retry()).run)).run.status, await paid()]).toEqual(['settled', 503n])

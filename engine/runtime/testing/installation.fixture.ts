@@ -26,6 +26,7 @@ import type { Graph } from '../../workflow/graph/graph'
 import { defaultTimeouts } from '../deps'
 import { startEngineInProcess } from './in-process-workers.fixture'
 import { chainKeys, minerOf, startSavedChain, testKey } from './saved-chain.fixture'
+import { seededKey } from './seed.fixture'
 import { createRunningClock, type TestClock } from './test-clock.fixture'
 import { openTestEngine, type TestEngine } from './test-engine.fixture'
 
@@ -68,18 +69,16 @@ export const FULL_SIZE: InstallationOptions = { hasThreads: true, rosterSize: de
 /** A `lagMs` that outlasts any test: lagging members hold their observations until the test calls `clock.wakeSleepers(HELD_MS, count)`. */
 export const HELD_MS = 3_600_001
 
-let opened = 0
-
-/** Writes a key file with fixed keys. Only the instance name differs between installations, and with it every deployment’s and run’s id. */
+/** Writes a key file. The seed decides the instance name, and with it the owner’s key and every deployment’s and run’s id. */
 function writeKeys(dir: string, rosterSize: number): Keys {
   const keys: Keys = {
     ...chainKeys,
-    instance: `phat-${(++opened).toString(16).padStart(8, '0')}`,
+    instance: `phat-${seededKey('instance').slice(2, 10)}`,
     rosterSeed: testKey('roster'),
     rosterSize,
     workerSeed: testKey('workers'),
     workersPassword: testKey('workers’ password').slice(2, 50),
-    secretsKeys: [testKey(`secrets ${opened}`)],
+    secretsKeys: [seededKey('secrets')],
   }
   writeFileSync(path.join(dir, 'keys.json'), JSON.stringify(keys), { mode: 0o600 })
   return keys

@@ -12,7 +12,9 @@ import {
   secondAnchor,
   startAnvil,
 } from '../../adapters/evm'
+import { syncAnvilClock } from '../../adapters/evm/anvil'
 import type { DeployedContracts } from '../../adapters/evm/deploy'
+import { clockStartS } from './seed.fixture'
 
 /** A private key or seed that is the same in every test run. */
 export const testKey = (name: string): Hex => keccak256(stringToHex(`phat test key: ${name}`))
@@ -30,7 +32,7 @@ export const minerOf = (url: string) => createTestClient({ mode: 'anvil', transp
 
 let saved: Promise<{ state: string; contracts: DeployedContracts }> | undefined
 
-/** Deploys the contracts on a scratch chain. Only its accounts are saved, so every test chain gets a first block with the current time. */
+/** Deploys the contracts on a scratch chain. Only its accounts are saved, so every test chain gets a first block of its own. */
 async function deployAndSave() {
   const anvil = await startAnvil({ accounts: 0 })
   try {
@@ -53,14 +55,22 @@ async function deployAndSave() {
   }
 }
 
-/** Starts a chain that already has the contracts. They are deployed once per test process. */
+/**
+ * Starts a chain that already has the contracts. They are deployed once per test process. The genesis block has the time at which the test
+ * file began, so the seed decides its hash, which is the epoch’s randomness.
+ */
 export async function startSavedChain(
   options: AnvilOptions & { stateFile: string },
 ): Promise<{ anvil: Anvil; contracts: DeployedContracts }> {
   saved ??= deployAndSave()
   const { state, contracts } = await saved
   writeFileSync(options.stateFile, state)
-  const anvil = await startAnvil(options)
+  const anvil = await startAnvil({ startedAtS: clockStartS(), ...options })
+  if (options.startedAtS === undefined) {
+    await syncAnvilClock(anvil.url)
+    // The genesis block may be minutes old, so it must not be the newest final block.
+    await minerOf(anvil.url).mine({ blocks: 1, interval: 0 })
+  }
   // These empty blocks make sure that the contracts exist in a final block from the start.
   await minerOf(anvil.url).mine({ blocks: 2, interval: 0 })
   return { anvil, contracts }
