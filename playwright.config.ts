@@ -23,9 +23,9 @@ export default defineConfig({
     // Tests that need an install, real time or servers of their own. They take longest, so they start first.
     { name: 'system', testDir: 'e2e/system', grepInvert: HEAVY, outputDir: 'test-results/system' },
     // User journeys against one shared instance of this clone's build.
-    { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, outputDir: 'test-results/journeys' },
-    // The system journeys that take minutes of CPU time each. `npm run test:heavy` runs them.
-    { name: 'heavy', testDir: 'e2e/system', grep: HEAVY, outputDir: 'test-results/heavy' },
+    { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, grepInvert: HEAVY, outputDir: 'test-results/journeys' },
+    // The journeys that `.ci/run` leaves to `npm run test:all`: installs, other programs and the simulator's pages.
+    { name: 'heavy', testDir: 'e2e', testMatch: /e2e.(journeys|system).[^/]+\.spec\.ts$/, grep: HEAVY, outputDir: 'test-results/heavy' },
   ],
   // Tests often wait for blocks and processes, so three workers keep two cores busy.
   workers: 3,

@@ -18,7 +18,7 @@ const V8_FLAGS = [
 ]
 
 /** The kinds of test files, each with its timeout in minutes. A file's name gives its kind, as in `x.slow.test.ts`; without one it is `unit`. */
-const TIMEOUT_MINUTES: Readonly<Record<string, number>> = { unit: 1, integration: 1, slow: 2, system: 10, heavy: 10, long: 30 }
+const TIMEOUT_MINUTES: Readonly<Record<string, number>> = { unit: 1, integration: 1, slow: 2, system: 10, model: 10, heavy: 10, long: 30 }
 
 /** A project of one or more kinds of test files. Any kind but `unit` gets Postgres and the built programs. */
 function project(...kinds: string[]): TestProjectInlineConfiguration {
@@ -39,7 +39,7 @@ function project(...kinds: string[]): TestProjectInlineConfiguration {
 function chooseProjects(): TestProjectInlineConfiguration[] {
   // scripts/test.mjs runs several kinds as one project, because each project compiles and imports the code base again.
   if (process.env.PHAT_TEST_KINDS) return [project(...process.env.PHAT_TEST_KINDS.split(','))]
-  const kinds = process.env.PHAT_TEST_LONG === '1' ? ['unit', 'slow', 'long'] : ['unit', 'integration', 'slow', 'system', 'heavy']
+  const kinds = process.env.PHAT_TEST_LONG === '1' ? ['unit', 'slow', 'long'] : ['unit', 'integration', 'slow', 'system', 'model', 'heavy']
   return kinds.map((kind) => project(kind))
 }
 

@@ -1,5 +1,5 @@
 // Installs what the system tests and the journeys need beyond `npm ci`. This needs the network once; `npm test` needs none of it.
-// With --previous-release it also builds the release that the heavy suite upgrades from.
+// With --heavy it also installs the other programs that the heavy suite tests, and builds the release that it upgrades from.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
@@ -9,8 +9,15 @@ import { findPreviousVersion } from './release/release-list.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 
+const isHeavy = process.argv.includes('--heavy')
+const TOOLS = [
+  'promtool',
+  ...(isHeavy ? ['kubo', 'minio-server', 'docker-compose'] : []),
+  ...(isHeavy || process.env.PHAT_TEST_FULL === '1' ? ['temporalio-cli'] : []),
+]
+
 /** Packages of their own: Temporal's SDK (optional for users), Arweave's libraries, Forge and Hardhat, and a relay chain's runtime. */
-const PACKAGES = ['packaging/temporal', 'e2e/arweave', 'e2e/solidity', 'e2e/relay-chain']
+const PACKAGES = ['packaging/temporal', ...(isHeavy ? ['e2e/arweave', 'e2e/solidity', 'e2e/relay-chain'] : [])]
 
 /** @param {string} file @param {string[]} args @param {boolean} [shell] */
 async function run(file, args, shell = false) {
@@ -29,11 +36,11 @@ await Promise.all([
   ),
   // Tests would otherwise install Chainlink's consumers on first use, within a timeout.
   run(process.execPath, ['e2e/consumers/build.mjs']),
-  run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server', 'docker-compose', 'promtool']),
+  run(process.execPath, ['scripts/test-tools.mjs', ...TOOLS]),
 ])
 
 // The upgrade tests would otherwise build the previous release on first use, within a timeout.
-if (process.argv.includes('--previous-release')) {
+if (isHeavy) {
   const previous = findPreviousVersion()
   if (previous) provideVersion(root, previous)
   else console.warn('This clone lacks the previous release, so its upgrade test is skipped. Run “git fetch --unshallow”.')

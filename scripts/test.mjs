@@ -1,6 +1,6 @@
 // Runs the suites that are named, or the fast one. CONTRIBUTING.md describes them.
 //
-//   node scripts/test.mjs [fast] [checks] [slow] [system] [journeys] [heavy] [--since REV] [--shard 1/2]
+//   node scripts/test.mjs [fast] [checks] [slow] [system] [model] [journeys] [heavy] [--full] [--since REV] [--shard 1/2]
 import { parseArgs } from 'node:util'
 import { VITEST } from './test-runner/phases.mjs'
 import { planStages, SUITES } from './test-runner/plan.mjs'
@@ -21,13 +21,17 @@ async function filtersSince(revision) {
   }
 }
 
-const { values, positionals } = parseArgs({ options: { since: { type: 'string' }, shard: { type: 'string' } }, allowPositionals: true })
+const { values, positionals } = parseArgs({
+  options: { full: { type: 'boolean' }, since: { type: 'string' }, shard: { type: 'string' } },
+  allowPositionals: true,
+})
 const unknown = positionals.find((name) => !SUITES.includes(name))
 if (unknown !== undefined) {
   console.error(`There is no suite “${unknown}”. The suites are ${SUITES.join(', ')}. To run one file: npx vitest run FILE`)
   process.exit(2)
 }
 isolateTemporaryFiles()
+if (values.full) process.env.PHAT_TEST_FULL = '1'
 const filters = values.since === undefined ? { vitest: [], playwright: [] } : await filtersSince(values.since)
 const shard = values.shard === undefined ? [] : [`--shard=${values.shard}`]
 const args = { vitest: [...filters.vitest, ...shard], playwright: [...filters.playwright, ...shard] }

@@ -23,8 +23,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest major version that package.json allows, and that of the container image.
-        node: [20, 24]
+        # Bricks and evidence must give the same results on every supported version.
+        node: [20, 22, 24]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -35,7 +35,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      - if: failure()
+      - if: always()
         uses: actions/upload-artifact@v4
         with:
           name: test-results-fast-${{ matrix.node }}
@@ -50,25 +50,18 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 24]
-        suites: [checks slow, system, journeys --shard 1/2, journeys --shard 2/2, heavy]
+        suites: [checks slow, system, model, journeys]
     steps:
       - uses: actions/checkout@v4
         with:
-          # The upgrade tests build the previous release, and a journey installs the package by its git URL. Both need the history.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # scripts/test-tools.mjs installs Temporal's server, an IPFS node, an S3 server and Docker Compose with micromamba.
-      - if: matrix.suites != 'checks slow'
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
       - run: npm ci
       - run: node scripts/test.mjs ${{ matrix.suites }}
-      - if: failure()
+      - if: always()
         uses: actions/upload-artifact@v4
         with:
           name: test-results-slower-${{ strategy.job-index }}

@@ -50,7 +50,9 @@ const SMALL_VIEWPORTS = [
 ]
 
 for (const path of new Set([...pages, ...Object.keys(LIMITS_KB)]))
-  test(`${path} is light, accessible and no wider than a small screen`, async ({ page }) => {
+  test(`${path} is light, accessible and no wider than a small screen`, { tag: path.startsWith('/network/') ? '@heavy' : [] }, async ({
+    page,
+  }) => {
     const limitKb = LIMITS_KB[path]
     if (limitKb === undefined) await page.goto(path)
     else {

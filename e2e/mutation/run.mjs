@@ -46,7 +46,7 @@ function findTests(folder) {
   const isWanted = (file) => !(folder in MUTATED_FILES && file.includes('.integration.'))
   return files
     .split('\n')
-    .filter((file) => isWanted(file) && /(?<!\.slow|\.system|\.heavy|\.long)\.test\.tsx?$/.test(file) && existsSync(file))
+    .filter((file) => isWanted(file) && /(?<!\.slow|\.system|\.model|\.heavy|\.long)\.test\.tsx?$/.test(file) && existsSync(file))
 }
 
 const { values, positionals } = parseArgs({ options: { all: { type: 'boolean' } }, allowPositionals: true })

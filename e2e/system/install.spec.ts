@@ -43,7 +43,7 @@ test('installed from a git URL, the product starts and settles a run', { tag: '@
   await expectRunToSettle(browser, installed).finally(installed.remove)
 })
 
-test.describe('installed from a tarball', () => {
+test.describe('installed from a tarball', { tag: '@heavy' }, () => {
   test.describe.configure({ mode: 'default' })
   let installed: Installed
 

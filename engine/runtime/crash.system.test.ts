@@ -70,7 +70,7 @@ const moments = [
   'settlement.final',
 ]
 
-// Both dispatchers drive a run's steps with the same code. dispatch/temporal.system.test.ts kills engines under Temporal.
+// Both dispatchers drive a run's steps with the same code. dispatch/temporal.heavy.test.ts kills engines under Temporal.
 test('runs whose engine is killed −9 after each of their steps in turn settle exactly once, without a nonce gap', {
   timeout: 600_000,
 }, async () => {

@@ -1,7 +1,7 @@
 import { FAST_CHECKS, SLOW_CHECKS, TYPES } from '../checks/list.mjs'
 import { checkPhase, playwrightPhase, vitestPhase } from './phases.mjs'
 
-export const SUITES = ['fast', 'checks', 'slow', 'system', 'journeys', 'heavy']
+export const SUITES = ['fast', 'checks', 'slow', 'system', 'model', 'journeys', 'heavy']
 
 const BUILD = 'scripts/build/build.mjs'
 const TEMPORAL_TYPES = { name: 'Temporal types', args: ['node_modules/typescript-native/bin/tsc', '--project', 'packaging/temporal'] }
@@ -21,13 +21,13 @@ export function planStages(suites, args) {
     [vitestPhase('unit, integration', ['unit', 'integration'], 2, args.vitest)],
     FAST_CHECKS.map(checkPhase),
   ])
-  const prerequisites = ['scripts/test-prerequisites.mjs', ...ifSelected(['heavy'], () => ['--previous-release'])]
+  const prerequisites = ['scripts/test-prerequisites.mjs', ...ifSelected(['heavy'], () => ['--heavy'])]
   const preparation = ifSelected(['system', 'journeys', 'heavy'], () => [
     [checkPhase({ name: 'test tools', args: prerequisites })],
     [checkPhase({ name: 'package build', args: [BUILD] })],
   ])
   // These tests spend half of their time waiting, so it takes four workers to keep two cores busy. A fifth makes the run slower.
-  const kinds = ['slow', 'system'].filter((kind) => suites.includes(kind))
+  const kinds = ['slow', 'system', 'model'].filter((kind) => suites.includes(kind))
   const slower = ifSelected(kinds, () => [
     [vitestPhase(kinds.join(', '), kinds, 4, args.vitest)],
     ifSelected(['system'], () => [checkPhase(TEMPORAL_TYPES)]),

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs'
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { provideGeneratedSources } from '../generate/untracked.mjs'
 import { providePrismaClient } from '../prisma/client.mjs'
@@ -17,7 +17,8 @@ const formatMinutes = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.fl
 
 /**
  * Runs stages in order, the lanes of a stage concurrently, and the phases of a lane in order. A failed phase does not stop the others.
- * Prints the progress meanwhile, then the slowest files, the failures and each phase's time.
+ * Prints the progress meanwhile, then the slowest files, the failures and each phase's time. A runner's output and the times of
+ * all its files are kept beside its report.
  * @param {...Phase[][]} stages @returns {Promise<import('./count.mjs').Count>} the total over all phases
  */
 export async function runPhases(...stages) {
@@ -26,6 +27,7 @@ export async function runPhases(...stages) {
   const root = path.resolve(import.meta.dirname, '../..')
   providePrismaClient(root)
   provideGeneratedSources(root)
+  mkdirSync(path.join(root, 'test-results'), { recursive: true })
   const elapsed = () => (performance.now() - startMs) / 1000
   /** The running phases, each with its last `done/total`. @type {Map<string, string>} */
   const running = new Map()
@@ -34,15 +36,18 @@ export async function runPhases(...stages) {
 
   /** @param {Phase} phase */
   async function runPhase(phase) {
+    const [logFile, timesFile] = ['.log', '.times.txt'].map((ending) => phase.report?.replace(/\.json$/, ending))
     // A runner that crashes must not be judged by the report of an earlier run.
-    if (phase.report !== undefined) rmSync(phase.report, { force: true })
+    for (const file of [phase.report, logFile]) if (file !== undefined) rmSync(file, { force: true })
     running.set(phase.name, '')
     const outcome = await runProgram(phase, (text) => {
+      if (logFile !== undefined) appendFileSync(logFile, text)
       const progress = [...text.matchAll(/\[(\d+\/\d+)\]/g)].at(-1)?.[1]
       if (progress !== undefined) running.set(phase.name, progress)
     })
     running.delete(phase.name)
     const results = phase.read(outcome)
+    if (timesFile !== undefined) writeFileSync(timesFile, `${formatSlowest(results.times, results.times.length)}\n`)
     if (results.count.failed > 0) console.log(outcome.output.replaceAll(/^.*\[\d+\/\d+\].*\n/gm, '').trimEnd())
     printRow(phase.name, formatCount(results.count), outcome.seconds)
     finished.push({ ...outcome, ...results })

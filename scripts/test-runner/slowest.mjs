@@ -1,4 +1,3 @@
-import path from 'node:path'
 import { readReport } from './read-report.mjs'
 
 /**
@@ -6,12 +5,9 @@ import { readReport } from './read-report.mjs'
  * @typedef {{ suites?: Suite[], specs?: { tests: { results: { duration: number }[] }[] }[] }} Suite a file or `describe` block of Playwright
  */
 
-/** How long each file of a Vitest report took. @param {string} report @returns {FileTime[]} */
-export function vitestTimes(report) {
-  /** @type {{ name: string, startTime: number, endTime: number }[]} */
-  const files = readReport(report)?.testResults ?? []
-  return files.map(({ name, startTime, endTime }) => ({ file: path.relative(process.cwd(), name), seconds: (endTime - startTime) / 1000 }))
-}
+/** How long each Vitest file took, from the lines of progress-reporter.mjs. @param {string} output @returns {FileTime[]} */
+export const vitestTimes = (output) =>
+  [...output.matchAll(/\[\d+\/\d+\] (\d+) ms (.+)/g)].map(([, ms, file = '']) => ({ file, seconds: Number(ms) / 1000 }))
 
 /** @param {Suite} suite @returns {number[]} */
 const durationsMs = ({ suites = [], specs = [] }) => [

@@ -1,17 +1,25 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
+import ProgressReporter from './progress-reporter.mjs'
 import { formatSlowest, playwrightTimes, vitestTimes } from './slowest.mjs'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-slowest-'))
 const report = path.join(folder, 'report.json')
 afterAll(() => rmSync(folder, { recursive: true }))
 
-test('the slowest Vitest files come first, up to the limit', () => {
-  const file = (name, ms) => ({ name: path.resolve(name), startTime: 1_000, endTime: 1_000 + ms })
-  writeFileSync(report, JSON.stringify({ testResults: [file('a.test.ts', 900), file('b.test.ts', 12_000), file('c.test.ts', 100)] }))
-  expect(formatSlowest(vitestTimes(report), 2)).toBe('    12.0 s  b.test.ts\n     0.9 s  a.test.ts')
+test('the slowest Vitest files come first, with their imports, up to the limit', () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+  const reporter = new ProgressReporter()
+  for (const [name, duration] of Object.entries({ 'a.test.ts': 800, 'b.test.ts': 11_900, 'c.test.ts': 0 }))
+    reporter.onTestModuleEnd({
+      moduleId: path.resolve(name),
+      diagnostic: () => ({ collectDuration: 100, duration }),
+      errors: () => [],
+      children: { allTests: () => [] },
+    })
+  expect(formatSlowest(vitestTimes(log.mock.calls.join('\n')), 2)).toBe('    12.0 s  b.test.ts\n     0.9 s  a.test.ts')
 })
 
 test('a Playwright file takes the time of all its tests, including those in describe blocks', () => {
@@ -21,5 +29,5 @@ test('a Playwright file takes the time of all its tests, including those in desc
 })
 
 test('a runner that left no report has no times', () => {
-  expect([...vitestTimes(path.join(folder, 'none')), ...playwrightTimes(path.join(folder, 'none'))]).toEqual([])
+  expect([...vitestTimes(''), ...playwrightTimes(path.join(folder, 'none'))]).toEqual([])
 })

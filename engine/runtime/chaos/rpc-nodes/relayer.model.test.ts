@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { stringify } from 'viem'
 import { afterAll, expect, test } from 'vitest'
+import { minCountOf, shareOf } from '../../../contracts/model-share.fixture'
 import { REACTIONS } from '../../../protocol/settle/rejections/classes'
 import type { Tally } from '../model/ledger.fixture'
 import { openWorld, type World } from './open-world.fixture'
@@ -8,8 +9,7 @@ import { playSequence, warmUp } from './play-sequence.fixture'
 import { REGRESSIONS } from './regressions.fixture'
 import { type Sequence, sampleSequences } from './sequences.fixture'
 
-const FULL_COUNT = 200
-const SEQUENCES = Number(process.env.PHAT_TEST_SEQUENCES ?? FULL_COUNT)
+const SEQUENCES = shareOf(200)
 
 const tally: Tally = {}
 let world: World | undefined
@@ -25,7 +25,7 @@ async function play(sequence: Sequence, name: string) {
   // What a failed sequence leaves behind would fail the next one too.
   await world.close()
   world = undefined
-  const replay = `PHAT_TEST_SEED=${fc.readConfigureGlobal().seed} npx vitest run rpc-nodes/relayer -t '${name} ${sequence.number}:'`
+  const replay = `PHAT_TEST_FULL=1 PHAT_TEST_SEED=${fc.readConfigureGlobal().seed} npx vitest run rpc-nodes/relayer -t '${name} ${sequence.number}:'`
   expect.fail(`${report}\n\nThe sequence: ${stringify(sequence)}\nReplay it with: ${replay}`)
 }
 
@@ -67,6 +67,7 @@ const MIN_COUNTS = {
   'writes behind unmined transactions': 1,
 }
 
-test.skipIf(SEQUENCES < FULL_COUNT)('each kind of fault has had an effect', () => {
-  for (const [situation, min] of Object.entries(MIN_COUNTS)) expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(min)
+test('each kind of fault has had an effect', () => {
+  for (const [situation, min] of Object.entries(MIN_COUNTS))
+    expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(minCountOf(min))
 })

@@ -1,21 +1,26 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { FINALITY_LAG } from '../../../adapters/evm/full-node.fixture'
+import { shareOf } from '../../../contracts/model-share.fixture'
 import { count } from '../model/ledger.fixture'
 import { openFeeds } from './open-feeds.fixture'
+import { REGRESSIONS } from './regressions.fixture'
 import { sampleSteps } from './sequences.fixture'
 import { INTERVAL_BLOCKS } from './workflows.fixture'
 
-const SEEDS = Array.from({ length: Number(process.env.PHAT_TEST_SEED_COUNT ?? 2) }, (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at)
+const SEEDS = Array.from(
+  { length: Number(process.env.PHAT_TEST_SEED_COUNT ?? shareOf(6)) },
+  (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at,
+)
 /** With the first lag, runs become final among the disturbances. With the second, they do so afterwards, when their state is pruned. */
 const LAGS = [20, FINALITY_LAG]
 /** After a disturbance, the relayer takes four blocks to broadcast again. The rule’s own time follows. */
 const RECOVERY_BLOCKS = 4 + INTERVAL_BLOCKS + 3
 const tally = {}
 
-test.for(SEEDS)('seed %i: a due value is on chain within one interval and three blocks, or the deployment is not healthy', async (seed) => {
+/** Plays the steps, and checks the rule after each. */
+async function playSteps(seed, steps) {
   const model = await openFeeds(seed, LAGS[Math.floor(seed / 2) % 2], tally)
   onTestFinished(model.close)
-  const steps = sampleSteps(seed)
   const faults = new Map()
 
   /** Records a feed’s first fault of each kind. */
@@ -45,6 +50,17 @@ test.for(SEEDS)('seed %i: a due value is on chain within one interval and three 
       if (!isHealthy && disturbedAt < 0) await report(at, feed, 'is not healthy without a disturbance')
     }
   }
+  return { model, report, describeFaults: () => [...faults.values()].join('\n') }
+}
+
+test.for(REGRESSIONS)('regression $seed: no overdue feed is healthy', async ({ seed, steps }) => {
+  const { describeFaults } = await playSteps(seed, steps)
+  expect(describeFaults()).toBe('')
+})
+
+test.for(SEEDS)('seed %i: a due value is on chain within one interval and three blocks, or the deployment is not healthy', async (seed) => {
+  const steps = sampleSteps(seed)
+  const { model, report, describeFaults } = await playSteps(seed, steps)
 
   // The first finality ends the lost writes, and the second ends those that replace them.
   for (let round = 0; round < 2; round++) {
@@ -59,7 +75,7 @@ test.for(SEEDS)('seed %i: a due value is on chain within one interval and three 
     const runs = await model.engine.store.runs({ deployment: feed.deployment, limit: 1_000 })
     if (runs.some(({ reason }) => /expired/.test(reason))) count(tally, 'expired writes')
   }
-  expect.soft([...faults.values()].join('\n')).toBe('')
+  expect.soft(describeFaults()).toBe('')
   expect(await model.finishRuns()).toEqual([])
 })
 

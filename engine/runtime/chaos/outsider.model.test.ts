@@ -1,10 +1,11 @@
 import { afterAll, expect, test } from 'vitest'
+import { minCountOf, shareOf } from '../../contracts/model-share.fixture'
 import { SCHEDULED_SEQUENCES, sampleBatches, WEBHOOK_SEQUENCES } from './model/batches.fixture'
 import { CONFIRMATIONS, VALIDITY_MS } from './model/chain.fixture'
 import { count, originalRun } from './model/ledger.fixture'
 import { openModel } from './model/open-model.fixture'
 
-const BATCHES = 12
+const BATCHES = shareOf(12)
 const MAX_QUIET_ROUNDS = 20
 const GUARDS = Array.from({ length: SCHEDULED_SEQUENCES }, (_, at) => (at % 2 === 0 ? 'perform-once' : 'dedupe'))
 
@@ -137,7 +138,8 @@ const MIN_COUNTS = {
 }
 
 test('the batches have reached every situation, and have paid most orders', () => {
-  for (const [situation, min] of Object.entries(MIN_COUNTS)) expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(min)
+  for (const [situation, min] of Object.entries(MIN_COUNTS))
+    expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(minCountOf(min))
   // An engine that only opened items would keep the rule too.
   expect(tally['orders open']).toBeLessThan(tally['orders paid once'] / 10)
 })
