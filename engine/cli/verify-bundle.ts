@@ -1,6 +1,7 @@
 import { Fault } from '../../bricks/kit'
 import { BUNDLE_FORMAT, type Bundle } from '../workflow/bundle/bundle'
 import { readBundle } from '../workflow/bundle/make-bundle'
+import { UnknownPart } from '../workflow/bundle/unknown-parts'
 
 /** What a bundle does and may reach. */
 export interface BundleSummary extends Pick<Bundle['content'], 'permissions' | 'limits'> {
@@ -12,6 +13,7 @@ interface BundleVerdict {
   ok: boolean
   checks: { id: string; title: string; ok: boolean; detail: string }[]
   bundle?: BundleSummary
+  needsUpgrade?: true
 }
 
 /** Whether parsed JSON declares itself a bundle. */
@@ -32,7 +34,11 @@ export function verifyBundle(bytes: Uint8Array): BundleVerdict {
     }
   } catch (error) {
     const { message, remedy } = Fault.from(error)
-    return { ok: false, checks: [{ ...check, ok: false, detail: `${message} ${remedy}` }] }
+    return {
+      ok: false,
+      checks: [{ ...check, ok: false, detail: `${message} ${remedy}` }],
+      ...(error instanceof UnknownPart && { needsUpgrade: true }),
+    }
   }
 }
 

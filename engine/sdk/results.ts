@@ -155,6 +155,6 @@ export interface VerifyResult {
   warnings?: string[]
   /** Set if the owner requires enclaves: what the nodes’ quotes do not prove. The check `quotes` says which nodes met the policy. */
   caveats?: string[]
-  /** Set if the file has a brick version or a field that this version lacks. It is then neither confirmed nor refuted. */
+  /** Set if the file has a feature, a brick version or a field that this version lacks. It is then neither confirmed nor refuted. */
   needsUpgrade?: true
 }

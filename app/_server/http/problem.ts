@@ -120,6 +120,7 @@ export const statuses: Readonly<Record<string, number>> = {
   past_missing: 422,
   bundle_differs: 422,
   bundle_altered: 422,
+  upgrade_needed: 422,
   target_missing: 422,
   target_no_feed: 422,
   target_unfit: 422,

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { backoffDelayMs, Fault, type FaultData } from '../../../bricks/kit'
 import type { Clock, NodeAbout, Signer } from '../../interfaces'
 import type { SignedAct } from '../../protocol/deploy/act'
+import { findUnknownPart } from '../../workflow/bundle/unknown-parts'
 import { appendCheckpoint, type Checkpoints } from './checkpoint'
 import { invalidReply, type PostResult, postSigned } from './post-signed'
 import {
@@ -91,7 +92,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
   async function run(task: { id: string }, from: string): Promise<string> {
     try {
       const parsed = nodeTaskSchema.safeParse(task)
-      if (!parsed.success) throw invalidTask(describeIssue(parsed.error))
+      if (!parsed.success) throw invalidTask(describeIssue(parsed.error), findUnknownPart(parsed.error.issues, task))
       const answer = await handle(parsed.data, { instance: from })
       const text = encodeAnswer(task.id, answer)
       // A list of an owner’s deployments changes nothing in the journal. It is all that a guest serves, so a guest cannot move the position.
@@ -214,8 +215,8 @@ const backoffMs = (failures: number): number => backoffDelayMs(failures, INITIAL
 const encodeAnswer = (id: string, answer: NodeAnswer): string =>
   JSON.stringify('fault' in answer ? { id, fault: answer.fault, newestAct: answer.newestAct } : { id, result: answer.result })
 
-const invalidTask = (issue: string): Fault =>
-  new Fault('node_task_invalid', `The node cannot read the task, at ${issue}.`, {
+const invalidTask = (issue: string, unknown: string | undefined): Fault =>
+  new Fault('node_task_invalid', `The node cannot read the task, at ${issue}.${unknown ? ` Its version does not know ${unknown}.` : ''}`, {
     remedy: 'Its operator should upgrade Phat Bricks to the installation’s version.',
   })
 

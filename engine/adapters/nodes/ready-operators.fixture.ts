@@ -1,7 +1,7 @@
 import { bricks } from '../../../bricks'
-import { CATCH_UP_FEATURE, FEED_GROUPS_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
+import { FEATURES } from '../../protocol/deploy/features'
+import { CATCH_UP_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
-import { PROTECTIONS } from '../../protocol/deploy/protections'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeployRequest } from '../../runtime/use-cases/deploy'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -20,13 +20,7 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
       chains: needs.chains,
       secrets: needs.secrets.map((secret) => ({ ...secret, owner: act.owner })),
       owners: [act.owner],
-      features: [
-        QUEUES_FEATURE,
-        PENDING_WRITES_FEATURE,
-        FEED_GROUPS_FEATURE,
-        CATCH_UP_FEATURE,
-        ...PROTECTIONS.map(({ feature }) => feature),
-      ],
+      features: [QUEUES_FEATURE, PENDING_WRITES_FEATURE, CATCH_UP_FEATURE, ...FEATURES.map(({ name }) => name)],
     }
     await store.deleteOperator(operator.address)
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())

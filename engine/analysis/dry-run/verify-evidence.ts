@@ -2,7 +2,9 @@ import { Fault } from '../../../bricks/kit'
 import { evidenceHash, evidenceSchema, isSecondGeneration } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
 import type { Bundle } from '../../workflow/bundle/bundle'
+import { assertKnownBricks } from '../../workflow/bundle/known-bricks'
 import { readBundle } from '../../workflow/bundle/make-bundle'
+import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { checkCommittee } from './verify/committee'
 import { pastRulesOf, underRulesOf } from './verify/past-rules'
@@ -11,7 +13,6 @@ import { Difference, type Replay, throwDifference } from './verify/replay'
 import { checkAgreement, checkReplay, checkReports } from './verify/replayed'
 import { checkAttestations, checkObservations, checkOwner, checkTrigger } from './verify/signed'
 import { type SignerSummary, summarizeSigners } from './verify/signers'
-import { assertKnownBricks, assertKnownFields, findUnknownPart, UnknownPart } from './verify/unknown-parts'
 
 /** One thing that a replay compared. */
 export interface EvidenceCheck {
@@ -45,7 +46,7 @@ export interface Verification {
   releases?: string[]
   /** Present if steps of a valid run doubted their input, such as a row that may be a total. Each starts with the step’s id. */
   warnings?: string[]
-  /** Set if the check failed because the file has a brick version or a field that this version lacks. */
+  /** Set if the check failed because the file has a feature, a brick version or a field that this version lacks. */
   needsUpgrade?: true
 }
 
@@ -105,14 +106,14 @@ export async function replayEvidence(
     } catch (error) {
       needsUpgrade = error instanceof UnknownPart
       const detail = error instanceof Difference ? error.message : Fault.from(error).message
-      checks.push({ id, title: titles[id], ok: false, detail })
+      checks.push({ id, title: titles[id], ok: false, detail: error instanceof UnknownPart ? `${detail} ${error.remedy}` : detail })
       return false
     }
   }
   const formatOk = await check('format', () => {
     if (parsed.success) return parsed.data.format
     const unknown = findUnknownPart(parsed.error.issues, input)
-    if (unknown) throw unknown
+    if (unknown) throw new UnknownPart(unknown)
     const [issue] = parsed.error.issues
     return throwDifference(`${issue?.path.join('.') || 'The file'}: ${issue?.message}`)
   })
@@ -121,7 +122,6 @@ export async function replayEvidence(
   let bundle: Bundle | undefined
   let catalogue: Catalogue | undefined
   const bundleOk = await check('bundle', async () => {
-    assertKnownFields(evidence.bundle.text)
     bundle = readBundle(evidence.bundle.text, evidence.bundle.id)
     catalogue = typeof bricks === 'function' ? await bricks(bundle) : bricks
     assertKnownBricks(bundle, catalogue)
@@ -195,4 +195,9 @@ function checkFile({ evidence }: Replay): string {
       `The file’s content hash is ${hash}, but it states ${evidence.contentHash}. A part that no signature covers was changed.`,
     )
   return hash
+}
+
+/** Throws if this version could neither confirm nor refute the evidence, for callers that would report it as invalid. @throws {Fault} */
+export function assertCheckable({ needsUpgrade, checks }: Verification, remedy: string): void {
+  if (needsUpgrade) throw new Fault('upgrade_needed', checks.at(-1)?.detail ?? '', { remedy })
 }

@@ -6,14 +6,16 @@ import { type Basis, findOutlierOffence, isOnBasis, judgeAgreement } from '../..
 import type { Strike, WrongWork } from '../../protocol/offences/strike'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { basisOf, type Replay } from '../dry-run/verify/replay'
-import { type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
+import { assertCheckable, type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 
 /**
  * Finds the late and the wrong members of a run by replaying their statements from its evidence.
- * @throws {Fault} `evidence_differs` if the evidence is invalid, in which case it proves nothing against anybody.
+ * @throws {Fault} `evidence_differs` if the evidence is invalid, in which case it proves nothing against anybody; `upgrade_needed`.
  */
 export async function judgeEvidence(evidence: unknown, bricks: BricksOf): Promise<Strike[]> {
-  const { replay, checks } = await replayEvidence(evidence, bricks)
+  const verification = await replayEvidence(evidence, bricks)
+  assertCheckable(verification, 'Use the release of the installation that made the evidence, or a later one.')
+  const { replay, checks } = verification
   if (!replay) throw evidenceDiffers(checks.at(-1)?.detail ?? 'It is empty.')
   const { agreement } = replay
   const early = observedBeforeOutage(replay)

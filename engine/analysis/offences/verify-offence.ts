@@ -3,8 +3,8 @@ import { equivocationIn } from '../../protocol/offences/equivocation'
 import { type OffenceFile, offenceHash, offenceSchema } from '../../protocol/offences/offence-file'
 import type { Strike } from '../../protocol/offences/strike'
 import { labelIn, operatorsIn } from '../../protocol/record/evidence-members'
+import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
 import type { Replay } from '../dry-run/verify/replay'
-import { findUnknownPart } from '../dry-run/verify/unknown-parts'
 import { type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 import { disprovedIn, outlierOffenceIn } from './judge-evidence'
 
@@ -26,23 +26,33 @@ export interface OffenceVerdict {
    * Whether the offence would survive an appeal. A value that follows from the worker’s own recording is not a lie, however far off it is.
    */
   upheld: boolean
+  /** Set if the file has a part that this version lacks. */
+  needsUpgrade?: true
 }
 
 /** Verifies an offence from its file alone by replaying the run. The result is deterministic. */
 export async function verifyOffence(input: unknown, bricks: BricksOf): Promise<OffenceVerdict> {
   const checks: OffenceCheck[] = []
   const addCheck = (id: string, title: string, ok: boolean, detail: string) => void checks.push({ id, title, ok, detail })
-  const failedVerdict = (): OffenceVerdict => ({ ok: false, checks, strike: null, upheld: false })
+  const failedVerdict = (needsUpgrade = false): OffenceVerdict => ({
+    ok: false,
+    checks,
+    strike: null,
+    upheld: false,
+    ...(needsUpgrade && { needsUpgrade }),
+  })
 
   const { data: file, error } = offenceSchema.safeParse(input)
   const [issue] = error?.issues ?? []
+  const part = findUnknownPart(error?.issues ?? [], input)
+  const unknown = part && new UnknownPart(part)
   addCheck(
     'offence-format',
     'The file is proof of an offence',
     !!file,
-    file?.format ?? findUnknownPart(error?.issues ?? [], input)?.message ?? `${issue?.path.join('.') || 'The file'}: ${issue?.message}`,
+    file?.format ?? (unknown ? `${unknown.message} ${unknown.remedy}` : `${issue?.path.join('.') || 'The file'}: ${issue?.message}`),
   )
-  if (!file) return failedVerdict()
+  if (!file) return failedVerdict(part !== undefined)
   const hash = offenceHash(file)
   const isUnmodified = hash === file.contentHash
   addCheck(
@@ -70,9 +80,9 @@ export async function verifyOffence(input: unknown, bricks: BricksOf): Promise<O
       return failedVerdict()
     }
   }
-  const { replay, checks: replayed } = await replayEvidence(file.evidence, bricks)
+  const { replay, checks: replayed, needsUpgrade } = await replayEvidence(file.evidence, bricks)
   checks.push(...replayed)
-  if (!replay) return failedVerdict()
+  if (!replay) return failedVerdict(needsUpgrade)
   const { strike, upheld } = strikeIn(replay, file)
   const label = labelIn(file.evidence, file.worker)
   addCheck('offence', title, !!strike, strike ? describeStrike(strike, label) : `The run’s evidence shows no such offence by ${label}.`)

@@ -2,6 +2,7 @@ import { renameSync, writeFileSync } from 'node:fs'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { keyChangesSchema, signedActSchema } from '../../protocol/deploy/act'
+import { parseKnown } from '../../workflow/bundle/unknown-parts'
 import { readPlain } from '../read-graph'
 
 const FORMAT = 'phat.proposal/1'
@@ -18,9 +19,9 @@ export type ProposalContent = z.output<typeof proposalContentSchema>
 
 const fileSchema = proposalContentSchema.extend({ format: z.literal(FORMAT) })
 
-/** @throws {Fault} `proposal_invalid`, and those of `readPlain`. */
+/** @throws {Fault} `proposal_invalid`, `upgrade_needed`, and those of `readPlain`. */
 export async function readProposalFile(file: string): Promise<ProposalContent> {
-  const { data } = fileSchema.safeParse(await readPlain(file))
+  const { data } = parseKnown(fileSchema, await readPlain(file), 'the proposal')
   if (data) return data
   throw new Fault('proposal_invalid', `${file} is not a proposal in the format ${FORMAT}.`, {
     remedy: 'Give a proposal’s link, or the file that “phat deployments replace-owner --out” wrote.',

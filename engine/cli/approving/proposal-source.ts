@@ -2,6 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import { rehearsalSchema } from '../../analysis/rehearse/result'
 import type { Approval } from '../../protocol/deploy/act'
 import { createClient } from '../../sdk/client'
+import { parseKnown } from '../../workflow/bundle/unknown-parts'
 import { rehearsalLines } from '../deploying/rehearse-plan'
 import { type ProposalContent, proposalContentSchema, readProposalFile, writeProposalFile } from './proposal-file'
 import { isLink, readProposalLink } from './proposal-link'
@@ -42,7 +43,7 @@ async function openLink(link: string): Promise<ProposalSource> {
     })
   const { signed, signedAct, keyChanges, comparison, noRehearsal } = reply
   const running = { signedAct, keyChanges, bundle: comparison?.before.bundle }
-  const { data: content } = proposalContentSchema.safeParse({ signed, bundle: comparison?.after.bundle, running })
+  const { data: content } = parseKnown(proposalContentSchema, { signed, bundle: comparison?.after.bundle, running }, 'the proposal')
   if (!content)
     throw new Fault('proposal_invalid', 'The installation’s reply lacks something that is needed to verify the proposal.', {
       remedy: 'Use the same version of phat-bricks as the installation. If you do, do not approve it.',

@@ -23,10 +23,10 @@ export interface Review {
   lacksRunningBundle: boolean
 }
 
-/** Verifies a proposal from an untrusted source, and works out what it changes. @throws {Fault} `proposal_invalid`. */
+/** Verifies a proposal from an untrusted source, and works out what it changes. @throws {Fault} `proposal_invalid`, `upgrade_needed`. */
 export const reviewProposal = (content: ProposalContent): Promise<Review> =>
   review(content).catch((cause: unknown) => {
-    if (!(cause instanceof Fault) || cause.code === 'proposal_invalid') throw cause
+    if (!(cause instanceof Fault) || cause.code === 'proposal_invalid' || cause.code === 'upgrade_needed') throw cause
     throw invalidFault(cause.message, cause)
   })
 

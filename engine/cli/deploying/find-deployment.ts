@@ -7,6 +7,7 @@ import { movableFeedAddress } from '../../protocol/settle/second-generation'
 import { feedKeyOf } from '../../runtime/runs/targets'
 import type { Client, ReplyOf } from '../../sdk/client'
 import { readBundle } from '../../workflow/bundle/make-bundle'
+import { parseKnown, UnknownPart } from '../../workflow/bundle/unknown-parts'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { oneLine } from '../terminal/safe-console'
 import type { Version } from './list-changes'
@@ -50,7 +51,7 @@ export async function findByName(client: Client, owner: OwnerKey, name: string, 
   return { open, closed: named.find(({ status }) => status === 'closed') }
 }
 
-/** @throws {Fault} `act_foreign`, `not_running`, `reply_unexpected`. */
+/** @throws {Fault} `act_foreign`, `not_running`, `reply_unexpected`, `upgrade_needed`. */
 export async function getOwnDeployment(
   client: Client,
   id: string,
@@ -68,8 +69,14 @@ export async function getOwnDeployment(
       remedy: 'A closed deployment cannot be changed. Deploy the workflow again, without its id and with --recreate.',
     })
   // The signed name counts, so that the server cannot pass off another of the owner’s deployments as this one.
-  if (name !== undefined && (await runningVersion(deployment)).name !== name) throw signatureMismatchFault(id)
+  if (name !== undefined && (await runningVersion(deployment).catch(suggestPauseById)).name !== name) throw signatureMismatchFault(id)
   return deployment
+}
+
+/** An owner may have no time for an upgrade in an emergency, and a pause by id reads no terms. */
+function suggestPauseById(cause: unknown): never {
+  if (!(cause instanceof UnknownPart)) throw cause
+  throw new Fault(cause.code, cause.message, { remedy: `${cause.remedy} This version can still pause it by its id.`, cause })
 }
 
 /** A deployment’s verified newest version, with the key changes that decide who had to sign it. */
@@ -78,9 +85,10 @@ export type RunningVersion = Version & { signedAct: SignedAct; keyChanges: KeyCh
 /** The newest version of a deployment. An upgrade inherits its terms, so they count only with all the signatures that they needed. @throws {Fault} */
 export async function runningVersion(deployment: Deployment): Promise<RunningVersion> {
   const { id, owner, name, version, versions, bundle } = deployment
-  const { data: signedAct } = signedActSchema.safeParse(versions.find(({ n }) => n === version)?.signed)
+  const subject = `the deployment ${id}`
+  const { data: signedAct } = parseKnown(signedActSchema, versions.find(({ n }) => n === version)?.signed, subject)
   if (!signedAct) throw signatureMismatchFault(id)
-  const { data: keyChanges } = keyChangesSchema.safeParse(deployment.keyChanges)
+  const { data: keyChanges } = parseKnown(keyChangesSchema, deployment.keyChanges, subject)
   const act = await verifyNewestVersion(signedAct, { id, owner, keyChanges }).catch((cause: unknown) =>
     Promise.reject(signatureMismatchFault(id, cause)),
   )

@@ -3,6 +3,7 @@ import { type SignedAct, signedTransferSchema } from '../../protocol/deploy/act'
 import { draftTransfer } from '../../protocol/deploy/draft-transfer'
 import { recoveryRequestMessage, type SignedRecoveryRequest } from '../../protocol/deploy/recovery-request'
 import { ApiError, type Client, type ReplyOf } from '../../sdk/client'
+import { requireKnown } from '../../workflow/bundle/unknown-parts'
 import { isSameRequest, type Proposal, type ProposalSummary, signProposal, summarizeProposal } from '../approving/propose'
 import { getOwnDeployment, verifyFeedAddresses } from './find-deployment'
 import { targetsOf } from './print-outcome'
@@ -65,7 +66,7 @@ export async function openRecovery(client: Client, signer: Signer) {
     else if (proposal?.status === 'approved') signed = proposal.signed
     else if (proposal && isSameRequest(proposal.signed.act, act)) return proposal
     else return client.createProposal({ body: { recovery, signed: signProposal(signer, act) } }, WAIT_FOR_NODES)
-    const body = { recovery, signed: signedTransferSchema.parse(signed) }
+    const body = { recovery, signed: requireKnown(signedTransferSchema, signed, 'the transfer') }
     await client.transferDeployment({ params: { id: offer.id }, body }, WAIT_FOR_NODES)
     return undefined
   }

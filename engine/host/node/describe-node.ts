@@ -2,17 +2,16 @@ import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import packageJson from '../../../package.json'
 import { MAX_HOST_LENGTH, MAX_REPORTED_HOSTS } from '../../adapters/nodes/protocol'
 import type { NodeAbout } from '../../interfaces'
+import { FEATURES } from '../../protocol/deploy/features'
 import {
   BLOCK_TIME_FEATURE,
   CALL_ONLY_CHAINS_FEATURE,
   CATCH_UP_FEATURE,
-  FEED_GROUPS_FEATURE,
   IN_ENCLAVE_FEATURE,
   PENDING_WRITES_FEATURE,
   QUEUES_FEATURE,
   STATE_COPIES_FEATURE,
 } from '../../protocol/deploy/node-features'
-import { PROTECTIONS } from '../../protocol/deploy/protections'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Policy } from './policy'
 import type { NodeSecret } from './secrets'
@@ -47,9 +46,8 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
       QUEUES_FEATURE,
       PENDING_WRITES_FEATURE,
       BLOCK_TIME_FEATURE,
-      FEED_GROUPS_FEATURE,
       CATCH_UP_FEATURE,
-      ...PROTECTIONS.map(({ feature }) => feature),
+      ...FEATURES.map(({ name }) => name),
     ],
   }
   if (!offer) return { ...basics, secrets: [], owners: [] }

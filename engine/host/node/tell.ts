@@ -5,6 +5,7 @@ import { createJournal } from '../../adapters/prisma/journal'
 import { recoverSigner } from '../../adapters/vault/keys'
 import { type OwnerAct, type SignedAct, signedActSchema, startsRun } from '../../protocol/deploy/act'
 import { notifyNodeOfAct } from '../../runtime/member/recovery/notify'
+import { parseKnown } from '../../workflow/bundle/unknown-parts'
 import type { NodeFolder } from './folder'
 import { withJournalUrl } from './journal-url'
 import { readSettings } from './settings'
@@ -16,13 +17,13 @@ const embeddedActSchema = signedActSchema.strip()
 
 function searchActs(value: unknown, depth: number): SignedAct[] {
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return []
-  const signed = 'act' in value && embeddedActSchema.safeParse(value).data
+  const signed = 'act' in value && 'signature' in value && parseKnown(embeddedActSchema, value).data
   return signed ? [signed] : Object.values(value).flatMap((inner) => searchActs(inner, depth + 1))
 }
 
 /**
  * Finds the owner’s signed acts in a document, oldest first: a bare act, an API request or response, or a run’s evidence. Acts that only
- * start a run are left out. @throws {Fault} `act_unfit` if none is left.
+ * start a run are left out. @throws {Fault} `act_unfit` if none is left; `upgrade_needed`.
  */
 export function findActs(document: unknown): SignedAct[] {
   const found = searchActs(document, 0)

@@ -3,7 +3,7 @@ import { type ChainFamily, familyOf, hasSubstrateTarget } from '../../../bricks/
 import type { ChainTerms, OwnerAct, TermsAct } from './act'
 import { checkApprovers } from './approvers/check-approvers'
 import { checkEnclaveTerms } from './enclave-terms'
-import { protectionsOf } from './protections'
+import { featuresOfTerms } from './features'
 import { operatorsOf } from './terms'
 
 /**
@@ -20,9 +20,9 @@ export function checkGeneration(act: OwnerAct): void {
       'Only text version 3 shows founders, operators, chains, stateFrom, existing feeds and Substrate targets.',
       'Set text.version to 3.',
     )
-  else if (protectionsOf(act.terms).length > 0 || (act.action === 'upgrade' && (act.replaces || act.lastKeyChange || act.keyChange)))
+  else if (featuresOfTerms(act.terms).length > 0 || (act.action === 'upgrade' && (act.replaces || act.lastKeyChange || act.keyChange)))
     throw actUnfitFault(
-      `Only text version 3 shows ${protectionsOf(act.terms)[0]?.title ?? 'changes under approvers'}.`,
+      `Only text version 3 shows ${featuresOfTerms(act.terms)[0]?.title ?? 'changes under approvers'}.`,
       'Use the second generation of contracts, and set text.version to 3.',
     )
 }

@@ -14,7 +14,7 @@ interface TransferOffer extends Pick<TransferAct, 'move' | 'status'> {
 /**
  * Builds the transfer that an owner signs. The installation is not trusted: the terms that stay in force, and the name that the wallet
  * shows, must be those of an act that this owner signed for this deployment, with the approvals that it needed.
- * @throws {Fault} `reply_unexpected`.
+ * @throws {Fault} `reply_unexpected`, `upgrade_needed`.
  */
 export async function draftTransfer(
   { id, name, move, status, signedAct, keyChanges }: TransferOffer,
@@ -26,11 +26,13 @@ export async function draftTransfer(
       remedy: 'Check the installation’s URL. If it is right, tell its admin.',
       cause,
     })
-  const { data: signed } = signedActSchema.safeParse(signedAct)
-  if (signed?.act.text?.name !== name) throw mismatch()
-  // The list of deployments imports this file and rarely recovers one, so the checks of approvals load on demand.
+  // The list of deployments imports this file and rarely recovers one, so the checks load on demand.
   const { verifyNewestVersion } = await import('./approvers/verify-version')
-  const keys = { id, owner, keyChanges: keyChangesSchema.safeParse(keyChanges).data }
+  const { parseKnown } = await import('../../workflow/bundle/unknown-parts')
+  const subject = `the deployment ${id}`
+  const { data: signed } = parseKnown(signedActSchema, signedAct, subject)
+  if (signed?.act.text?.name !== name) throw mismatch()
+  const keys = { id, owner, keyChanges: parseKnown(keyChangesSchema, keyChanges, subject).data }
   const act = await verifyNewestVersion(signed, keys).catch((cause: unknown) => Promise.reject(mismatch(cause)))
   const common = { text: { version: 2, name, address }, instance, owner, nonce, expiryMs }
   const transfer = transferActSchema.safeParse({ action: 'transfer', ...common, deployment: id, move, termsAct: termsActRef(act), status })

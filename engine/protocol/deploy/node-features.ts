@@ -15,8 +15,6 @@ export const QUEUES_FEATURE = 'queues'
 export const PENDING_WRITES_FEATURE = 'pending-writes'
 /** The feature that a node reports if it keeps measuring the block time of Substrate chains. */
 export const BLOCK_TIME_FEATURE = 'block-time'
-/** The feature that a node reports if it knows the term `group`, and agree bricks whose value is optional. */
-export const FEED_GROUPS_FEATURE = 'feed-groups'
 /** The feature that a node reports if it knows a resume with `catchUp`. */
 export const CATCH_UP_FEATURE = 'catch-up'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */

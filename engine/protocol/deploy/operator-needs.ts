@@ -6,8 +6,8 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-import { CALL_ONLY_CHAINS_FEATURE, FEED_GROUPS_FEATURE, IN_ENCLAVE_FEATURE } from './node-features'
-import { type Protection, protectionsOf } from './protections'
+import { FEED_GROUPS, type Feature, featuresOfTerms } from './features'
+import { CALL_ONLY_CHAINS_FEATURE, IN_ENCLAVE_FEATURE } from './node-features'
 
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {
@@ -16,10 +16,8 @@ export interface OperatorNeeds {
   chains: string[]
   /** The target chains that have no NFT pallet, which older nodes cannot write to. */
   callOnlyChains?: string[]
-  /** Set if the terms have a feed group, or the workflow has an optional agreed value. Older nodes know neither. */
-  feedGroups?: true
-  /** The optional terms that older nodes do not know. */
-  protections?: Protection[]
+  /** The features of the terms and the workflow that older nodes do not know. */
+  features?: Feature[]
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
   /** The secrets that its operator must store, which are those that the owner has not sealed. */
@@ -39,29 +37,26 @@ export interface NodeLoad extends Record<'owner' | 'total', { least: number; mos
 /** Returns what each operator’s node needs to run a bundle under the given terms. */
 export function operatorNeeds(
   content: BundleContent,
-  terms: Pick<DeploymentTerms, 'targets' | 'chains' | Protection['term']>,
+  terms: Pick<DeploymentTerms, 'targets'> & Partial<DeploymentTerms>,
   owner: `0x${string}`,
   catalogue: Catalogue,
   callOnlyChains: string[] = [],
 ): OperatorNeeds {
-  const { targets, chains = {} } = terms
-  const protections = protectionsOf(terms)
   const bricks = new Map(content.plan.steps.map(({ brick, version }) => [`${brick}@${version}`, { id: brick, version }]))
-  const written = Object.values(targets).flatMap((list) => list.map(({ chain }) => chain))
+  const written = Object.values(terms.targets).flatMap((list) => list.map(({ chain }) => chain))
   const requested = content.plan.steps.flatMap(({ part, brick, version, config }) =>
     part === 'head' ? (findBrick(catalogue, brick, version)?.permissions?.(config).hosts ?? []) : [],
   )
   const hasOptionalValue = content.plan.steps.some(({ brick, version, config }) =>
     findBrick(catalogue, brick, version)?.flow?.isOptional?.(config),
   )
-  const feedGroups = hasOptionalValue || Object.values(chains).some(({ group }) => group)
+  const features = [...new Set([...(hasOptionalValue ? [FEED_GROUPS] : []), ...featuresOfTerms(terms)])]
   return {
     owner,
     bricks: [...bricks.values()],
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
     ...(callOnlyChains.length > 0 && { callOnlyChains }),
-    ...(feedGroups && { feedGroups }),
-    ...(protections.length > 0 && { protections }),
+    ...(features.length > 0 && { features }),
     calls: callsIn({}, content),
     secrets: secretNeeds(content, catalogue, 'nodes').filter(({ name }) => !terms.sealed?.some((seal) => seal.name === name)),
     hosts: content.permissions.hosts,
@@ -114,13 +109,10 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
   const unwritable = isOutdated || about.features?.includes(CALL_ONLY_CHAINS_FEATURE) ? [] : (needs.callOnlyChains ?? [])
   return [
     ...unwritable.map((chain) => `an upgrade to a version of Phat Bricks that can write without an NFT pallet, as ${chain} needs`),
-    ...(needs.feedGroups && !about.features?.includes(FEED_GROUPS_FEATURE)
-      ? ['an upgrade to a version of Phat Bricks that supports feed groups and “Skip if not agreed”']
-      : []),
-    ...(needs.protections ?? [])
-      .filter(({ feature }) => !about.features?.includes(feature))
+    ...(needs.features ?? [])
+      .filter(({ name }) => !about.features?.includes(name))
       .map(({ title }) => `an upgrade to a version of Phat Bricks that supports ${title}`),
-    ...(needs.protections?.some(({ term }) => term === 'enclave') && !about.features?.includes(IN_ENCLAVE_FEATURE) ? ['an enclave'] : []),
+    ...(needs.features?.some(({ name }) => name === 'enclaves') && !about.features?.includes(IN_ENCLAVE_FEATURE) ? ['an enclave'] : []),
     ...(isOutdated ? ['an upgrade to a version of Phat Bricks that supports Substrate chains'] : []),
     ...(about.owners === 'any' || about.owners.includes(owner) ? [] : ['this owner in its policy']),
     ...bricks

@@ -25,7 +25,7 @@ import {
   retryActSchema,
   signedActSchema,
 } from '../deploy/act'
-import { PROTECTION_MASK } from '../deploy/protections'
+import { FEATURES } from '../deploy/features'
 import { evidenceEnclaveSchema } from '../enclave/claim'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
@@ -58,7 +58,7 @@ export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: R
 })
 
 // Earlier verifiers refuse a field that they do not know, so formats 1 to 6 have no protections, and formats 1 to 5 no feed group.
-const groupedTerms = deploymentTermsSchema.omit(PROTECTION_MASK)
+const groupedTerms = deploymentTermsSchema.omit({ approvers: true, enclave: true, sealed: true })
 const terms = groupedTerms.extend({
   chains: z.record(deploymentTermsSchema.shape.chains.unwrap().keyType, chainTermsSchema.omit({ group: true })).exactOptional(),
 })
@@ -246,7 +246,11 @@ const [groupedOnEvm, groupedOnSubstrate] = groupedSchema.options
 /** Format 7 is for deployments whose terms have a protection, or that have had approvers. It adds those to format 6. */
 const protectedSchema = z.discriminatedUnion('base', [groupedOnEvm.extend(protectedShape), groupedOnSubstrate.extend(protectedShape)])
 
-const featuredShape = { ...protectedShape, format: z.literal('phat.evidence/8'), features: z.array(z.enum(['group-gas'])).min(1) }
+const featuredShape = {
+  ...protectedShape,
+  format: z.literal('phat.evidence/8'),
+  features: z.array(z.enum(FEATURES.map(({ name }) => name))).min(1),
+}
 const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional()
 
 /**
@@ -254,6 +258,7 @@ const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptio
  * a group’s targets say how much gas it reserves.
  */
 const featuredSchema = z.discriminatedUnion('base', [
+  queuedSchema.options[0].extend({ format: featuredShape.format, features: featuredShape.features }),
   groupedOnEvm.extend({
     ...featuredShape,
     targets: z.record(z.string(), z.array(groupedOnEvm.shape.targets.valueType.element.extend({ gasPerFeed }))),

@@ -10,6 +10,7 @@ import { isFoundedBy } from '../../protocol/polkadot/accounts'
 import { epochMs, epochOf, explainInvalidTrigger, OLDEST_DUE_MS, type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { Bundle } from '../../workflow/bundle/bundle'
+import { assertKnownBricks } from '../../workflow/bundle/known-bricks'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { createLruCache } from '../async/lru-cache'
@@ -96,7 +97,11 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const bundle = isCached ? bundles.once(`${terms.bundleId}/${task.bundleText}`, read) : read()
   if ('node' in deps) await deps.node.admit({ deployment, terms, bundle })
   if (run.id !== runIdOf(deployment.id, run.triggerKey)) throw refuse('The run’s id is not that of its trigger.')
-  const catalogue = await memoizeCatalogue([bundle, deps], () => deps.bricksOf(bundle))
+  const catalogue = await memoizeCatalogue([bundle, deps], async () => {
+    const bricks = await deps.bricksOf(bundle)
+    if ('node' in deps) assertKnownBricks(bundle, bricks, 'the workflow')
+    return bricks
+  })
   const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps, isPast)
   const maxAgeMs = checkQueuedStart(task, { bundle, catalogue, terms, trigger }, deps.clock.nowMs())
   if (run.epoch !== epochOf(prepared.queue?.startedMs ?? run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')

@@ -7,7 +7,7 @@ import { bundleOfRun, isRetry } from '../../protocol/attest/retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
-import { protectionsOf } from '../../protocol/deploy/protections'
+import { evidenceNeedsOf } from '../../protocol/deploy/features'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
 import {
   ALREADY_ANSWERED,
@@ -149,12 +149,10 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const quotes = act.terms.enclave && { enclaves: await store.enclaveClaims(participantsOf(parts), agreement?.nowMs ?? dueMs) }
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
-  const hasGroup = Object.values(act.terms.chains ?? {}).some(({ group }) => group)
-  const isProtected = keys.keyChanges !== undefined || protectionsOf(act.terms).length > 0
-  const features = Object.values(prepared.targets)
-    .flat()
-    .some(({ gasPerFeed }) => gasPerFeed) && { features: ['group-gas'] }
-  const extension = features ? 8 : isProtected ? 7 : hasGroup ? 6 : isFormat5 && 5
+  const earlierTerms = (keys.keyChanges ?? []).flatMap((change) => ('terms' in change.act ? change.act.terms : []))
+  const needs = evidenceNeedsOf([act.terms, ...earlierTerms], prepared)
+  const features = needs.features.length > 0 && { features: needs.features }
+  const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
   return evidenceSchema.parse({ ...parts, ...format, ...features, ...quotes, contentHash: `0x${'00'.repeat(32)}` })
 }

@@ -6,6 +6,7 @@ import { create } from 'multiformats/hashes/digest'
 import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { Compiled } from '../compile/plan'
 import { BUNDLE_FORMAT, type Bundle, type BundleContent, type BundleId, bundleSchema } from './bundle'
+import { requireKnown, UnknownPart } from './unknown-parts'
 
 const SHA2_256 = 0x12
 
@@ -24,7 +25,7 @@ function toBundle(content: BundleContent, text: string): Bundle {
   return { id: contentId(text) as BundleId, digest: `0x${bytesToHex(sha256(utf8ToBytes(text)))}`, content, text }
 }
 
-/** Parses a bundle’s text. @throws {Fault} `bundle_altered` if the text is not canonical or does not match the id. */
+/** Parses a bundle’s text. @throws {Fault} `bundle_altered` if the text is not canonical or does not match the id; `upgrade_needed`. */
 export function readBundle(text: string, id?: string): Bundle {
   const altered = (what: string, cause?: unknown) =>
     new Fault('bundle_altered', what, {
@@ -33,8 +34,10 @@ export function readBundle(text: string, id?: string): Bundle {
     })
   let content: BundleContent
   try {
-    content = bundleSchema.parse(JSON.parse(text))
+    content = requireKnown(bundleSchema, JSON.parse(text), 'the bundle')
   } catch (cause) {
+    // No release accepts a text that differs from its id.
+    if (cause instanceof UnknownPart && (id === undefined || id === contentId(text))) throw cause
     throw altered('The bundle is not in the format phat.bundle/1.', cause)
   }
   const bundle = toBundle(content, text)

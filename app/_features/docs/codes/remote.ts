@@ -27,6 +27,13 @@ export const remoteCodes: CodeGroup = {
       remedy:
         'Check the URL with its base path, and that the installation is running. Use the same version of the phat-bricks package as the installation.',
     },
+    upgrade_needed: {
+      title: 'A newer version of Phat Bricks is needed',
+      cause:
+        'Signed terms, a proposal, a bundle or evidence use a feature that this version does not know. It can neither confirm nor refute them.',
+      remedy:
+        'Upgrade the command or node that reports this to the installation’s version. Until then, you can pause a deployment by its id.',
+    },
     key_invalid: {
       title: 'The key file has no valid key',
       cause: 'The file is empty, has a mistyped mnemonic, or has something other than one key.',

@@ -1,6 +1,7 @@
 import { bricks } from '@/bricks'
 import { canonicalJson } from '@/bricks/kit'
 import {
+  assertCheckable,
   cardsIn,
   catalogueOf,
   type Evidence,
@@ -41,7 +42,9 @@ export async function checkEvidence(text: string, view: RunView, now: () => numb
   const startedMs = now()
   const bytes = new TextEncoder().encode(text).length
   const input = readJson(text)
-  const { ok, checks, signers, releases, warnings } = await verifyEvidence(input, catalogueOf(bricks))
+  const verification = await verifyEvidence(input, catalogueOf(bricks))
+  assertCheckable(verification, 'Reload the page to get the installation’s current version.')
+  const { ok, checks, signers, releases, warnings } = verification
   const lines: EvidenceLine[] = [...checks]
   const parsed = evidenceSchema.safeParse(input)
   if (ok && parsed.success) {

@@ -1,5 +1,5 @@
 import { bricks } from '@/bricks'
-import { catalogueOf, evidenceSchema, QUOTES_NOT_CHECKED, verifyEvidence } from '@/engine/core'
+import { assertCheckable, catalogueOf, evidenceSchema, QUOTES_NOT_CHECKED, verifyEvidence } from '@/engine/core'
 import type { CheckLine } from './check-proof'
 import { verifyTexts } from './texts'
 
@@ -7,7 +7,9 @@ const { title, detail, otherRun } = verifyTexts.replay
 
 /** Replays evidence, and checks that it leads to the reports with these digests. This module loads every brick, so import it on demand. */
 export async function checkReplay(evidence: unknown, digests: readonly string[]): Promise<CheckLine> {
-  const { checks, signers } = await verifyEvidence(evidence, catalogueOf(bricks))
+  const verification = await verifyEvidence(evidence, catalogueOf(bricks))
+  assertCheckable(verification, 'Reload the page to get the installation’s current version.')
+  const { checks, signers } = verification
   const failed = checks.find(({ ok }) => !ok)
   if (failed) return { title, ok: false, detail: failed.detail }
   const replayed = new Set<string>(evidenceSchema.parse(evidence).reports.map(({ digest }) => digest))

@@ -2,8 +2,8 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { NodeAbout } from '../../../interfaces'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
+import { featuresOfTerms } from '../../../protocol/deploy/features'
 import { missingCapabilities, operatorNeeds } from '../../../protocol/deploy/operator-needs'
-import { protectionsOf } from '../../../protocol/deploy/protections'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import type { CaseDeps } from '../deps'
 import type { OperatorCases } from '../operators'
@@ -39,25 +39,25 @@ export async function checkOperators(
   })
 }
 
-/** The current operators sign the handover to the next, and a node cannot do so for terms with a protection that its version lacks. */
+/** The current operators sign the handover to the next, and a node cannot do so for terms with a feature that its version lacks. */
 async function checkOutgoing(
   { store }: Pick<CaseDeps, 'store'>,
   deployment: Hex | undefined,
   terms: DeploymentTerms,
   known: ReadonlyMap<Hex, NodeAbout | null>,
 ): Promise<void> {
-  const protections = protectionsOf(terms)
-  const running = deployment && protections.length > 0 ? (await store.versions(deployment))[0]?.signedAct.act : undefined
+  const features = featuresOfTerms(terms)
+  const running = deployment && features.length > 0 ? (await store.versions(deployment))[0]?.signedAct.act : undefined
   if (!running || !('terms' in running)) return
   const outdated = (operatorsOf(running.terms) ?? []).filter(({ address }) => {
     const about = known.get(address)
-    return about && protections.some(({ feature }) => !about.features?.includes(feature))
+    return about && features.some(({ name }) => !about.features?.includes(name))
   })
   if (outdated.length <= quorumOfTerms(running.terms).f) return
   const list = (texts: string[]) => new Intl.ListFormat('en-GB').format(texts)
   throw new Fault(
     'operators_not_ready',
-    `The current operators must sign the handover, and the nodes of ${list(outdated.map(({ name }) => name))} do not support ${list(protections.map(({ title }) => title))}.`,
+    `The current operators must sign the handover, and the nodes of ${list(outdated.map(({ name }) => name))} do not support ${list(features.map(({ title }) => title))}.`,
     { remedy: 'Ask them to upgrade Phat Bricks. Or first deploy a version that only changes the operators.' },
   )
 }

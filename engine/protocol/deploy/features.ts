@@ -1,0 +1,55 @@
+import type { DeploymentTerms } from './act'
+
+/** What decides which features a run needs, apart from its terms. */
+interface RunFacts {
+  targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
+}
+
+/** Something in terms or evidence that an earlier release would misread. */
+export interface Feature {
+  /** The name that nodes report and evidence lists. It never changes. */
+  name: string
+  title: string
+  /** Whether terms use it. It must be a signed field of its own, so that a reader which lacks it cannot overlook it. */
+  inTerms?(terms: Partial<DeploymentTerms>): boolean
+  /** Whether a run uses it, although its terms do not say so. */
+  inRun?(run: RunFacts): boolean
+  /** The evidence format that implies it. Only features from before `phat.evidence/8` have one, and evidence lists all others. */
+  format?: 6 | 7
+}
+
+/** This feature also covers agree bricks whose value is optional. */
+export const FEED_GROUPS: Feature = {
+  name: 'feed-groups',
+  title: 'feed groups and “Skip if not agreed”',
+  inTerms: ({ chains = {} }) => Object.values(chains).some(({ group }) => group),
+  format: 6,
+}
+
+/** With an entry here, nodes report a feature, deploying checks that they have it, and evidence names it. */
+export const FEATURES: readonly Feature[] = [
+  FEED_GROUPS,
+  { name: 'approvers', title: 'approvers', inTerms: ({ approvers }) => approvers !== undefined, format: 7 },
+  { name: 'enclaves', title: 'enclave policies', inTerms: ({ enclave }) => enclave !== undefined, format: 7 },
+  { name: 'sealed-secrets', title: 'sealed secrets', inTerms: ({ sealed }) => sealed !== undefined, format: 7 },
+  {
+    name: 'group-gas',
+    title: 'feed groups that reserve less gas',
+    inRun: ({ targets }) => Object.values(targets).some((list) => list.some(({ gasPerFeed }) => gasPerFeed)),
+  },
+]
+
+/** Returns the features that terms use. */
+export const featuresOfTerms = (terms: Partial<DeploymentTerms>): Feature[] => FEATURES.filter(({ inTerms }) => inTerms?.(terms))
+
+/**
+ * Returns the lowest evidence format that has the features of a run and of all terms in its file, or 0 if any will do, and the features
+ * that the file must list.
+ */
+export function evidenceNeedsOf(terms: readonly Partial<DeploymentTerms>[], run: RunFacts): { format: number; features: string[] } {
+  const used = FEATURES.filter(({ inTerms, inRun }) => inRun?.(run) || (inTerms && terms.some(inTerms)))
+  return {
+    format: Math.max(0, ...used.map(({ format = 8 }) => format)),
+    features: used.flatMap(({ name, format }) => (format ? [] : name)),
+  }
+}

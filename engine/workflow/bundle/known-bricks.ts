@@ -1,0 +1,17 @@
+import { type Catalogue, findBrick } from '../compile/catalogue'
+import type { Bundle } from './bundle'
+import { findUnknownPart, UnknownPart } from './unknown-parts'
+
+/**
+ * Refuses a bundle with a brick version or a setting that the catalogue lacks. A node would ignore a setting that the owner signed for, and
+ * a replay would blame honest workers. @throws {UnknownPart}
+ */
+export function assertKnownBricks({ content }: Bundle, catalogue: Catalogue, subject?: string): void {
+  for (const { brick: id, version, config } of content.plan.steps) {
+    const brick = findBrick(catalogue, id, version)
+    const name = `version ${version} of the brick “${id}”`
+    if (!brick) throw new UnknownPart(name, subject)
+    const part = findUnknownPart(brick.config.strict().safeParse(config).error?.issues ?? [], config)
+    if (part) throw new UnknownPart(`${part} in ${name}`, subject)
+  }
+}
