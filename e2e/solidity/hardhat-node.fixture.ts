@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 
-/** Starts Hardhat’s node on a free port, with chain id 424242. scripts/test-prerequisites.mjs installs it. */
+/** Starts Hardhat’s node on a free port, with chain id 424242. `scripts/test-prerequisites.mjs --heavy` installs it. */
 export async function startHardhatNode(): Promise<{ url: string; stop(): Promise<void> }> {
   const program = path.join(import.meta.dirname, 'node_modules/hardhat/internal/cli/bootstrap.js')
   const child = spawn(process.execPath, [program, '--config', 'node.config.cjs', 'node', '--hostname', '127.0.0.1', '--port', '0'], {

@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
-/** Where scripts/test-prerequisites.mjs installs Forge, Hardhat and the oldest compiler. */
+/** Where `scripts/test-prerequisites.mjs --heavy` installs Forge, Hardhat and the oldest compiler. */
 export const TOOLS = path.join(import.meta.dirname, 'node_modules')
 
 const manual = readFileSync(path.join(root, 'docs/contracts.md'), 'utf8')

@@ -41,7 +41,7 @@ const templates = readdirSync('public/templates')
 const targetsOf = ({ settlements }, receiver) =>
   Object.fromEntries(settlements.map(({ node, feed }) => [node, [{ chain: CHAIN, contract: feed ? 'feed' : receiver }]]))
 
-/** Makes a schedule due at every block. The demo beacon stands in for drand, and a Webhook, which is queued too, for Polkadot’s events. */
+/** Makes a schedule due at every block. The demo beacon replaces drand, and a Webhook, which is queued too, replaces Polkadot’s events. */
 function adapt(node, contract) {
   if (['cron', 'interval', 'manual'].includes(node.brick))
     return { ...node, brick: 'interval', version: 1, config: { everyMs: BLOCK_MS, spreadMs: 0 } }
@@ -56,7 +56,7 @@ function adapt(node, contract) {
 
 /** Responds with sample data, and confirms uploads as a bucket, kubo and an Arweave bundler do. */
 async function respond(sent, nowMs) {
-  // A draw waits for the beacon’s next round, during which the model’s clock stands still.
+  // A draw waits for the beacon’s next round, during which the model’s clock does not advance.
   if (isDemoUrl(sent.url)) return answerDemo(sent, DEFAULT_DEMO_SEED, sent.url.includes('/public/') ? nowMs + BLOCK_MS : SAMPLE_NOW_MS)
   const { pathname, searchParams } = new URL(sent.url)
   const reply = (body) => ({ status: 200, headers: {}, body: JSON.stringify(body), receivedAtMs: SAMPLE_NOW_MS })

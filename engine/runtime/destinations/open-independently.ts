@@ -14,7 +14,7 @@ interface Opening<Result> {
   /** Names the deployment and the chain. */
   key: string
   open(): Promise<Result>
-  /** Returns what stands in for a late or failed `open`, or undefined if the run must wait for it. */
+  /** Returns the fallback for a late or failed `open`, or undefined if the run must wait for it. */
   predict(): Promise<Result | undefined>
 }
 

@@ -21,7 +21,7 @@ const BLOCKS_AFTER_RAISE = 4n
 /** A transaction may arrive too late for the next block, so it has only been passed over after this many. */
 export const PASSED_OVER_BLOCKS = 2n
 
-/** Where a pending nonce stands among the others of its account. */
+/** The position of a pending nonce among the others of its account. */
 export interface QueuePosition {
   head: BlockRef
   /** For how long this nonce has been the account’s next one to be mined. Both are 0 while an earlier nonce is pending. */

@@ -36,7 +36,7 @@ async function deploySubjects({ engine }: LaggingModel, seed: number) {
   return subjects
 }
 
-/** Opens a model whose feeds exist and hold their first values. Its clock then stands at a due time. */
+/** Opens a model whose feeds exist and hold their first values. Its clock is then at a due time. */
 export async function openFeeds(seed: number, finalityLag: number, tally: Tally) {
   let polled = { reading: FIRST_READING, atMs: 0 }
   let pushed = polled
