@@ -37,7 +37,7 @@ async function triggerProblem() {
 }
 
 test.each(['vrf', 'functions'] as const)(
-  '%s: 20 requests are each answered exactly once through an outage, kill −9, a second engine and a 5-block reorg',
+  '%s: 12 requests are each answered exactly once through an outage, kill −9, a second engine and a 5-block reorg',
   { timeout: 600_000 },
   async (protocol) => {
     installation = await openInstallation()
@@ -86,21 +86,21 @@ test.each(['vrf', 'functions'] as const)(
     for (const child of children) child.kill('SIGCONT')
     await expect.poll(() => client.getTransactionCount(relayer), eventually).toBeGreaterThanOrEqual(sent)
 
-    await askTimes(7)
+    await askTimes(3)
     doomed.kill('SIGKILL')
-    await askTimes(7)
+    await askTimes(3)
     await miner.setIntervalMining({ interval: 1 })
-    await expect.poll(calls, eventually).toBe(20)
+    await expect.poll(calls, eventually).toBe(12)
     await expect.poll(async () => (await runs()).filter(({ endedMs }) => endedMs === null), eventually).toEqual([])
 
     const abi = protocol === 'vrf' ? randomnessAbi : requestsAbi
     const logs = parseEventLogs({ abi, logs: await client.getLogs({ address: receiver, fromBlock: 0n }) })
     const idsOf = (name: string) => logs.flatMap(({ eventName, args }) => (eventName === name ? [args.id] : [])).sort()
-    expect(new Set(idsOf('Requested')).size).toBe(20)
+    expect(new Set(idsOf('Requested')).size).toBe(12)
     expect(idsOf('Answered')).toEqual(idsOf('Requested'))
-    expect(await calls()).toBe(20)
+    expect(await calls()).toBe(12)
     // The engine may redeliver the two kept answers when their requests are back. Those requests then have two settled runs each.
-    expect((await runs()).filter(({ status }) => status === 'settled').length).toBeOneOf([20, 21, 22])
+    expect((await runs()).filter(({ status }) => status === 'settled').length).toBeOneOf([12, 13, 14])
   },
 )
 

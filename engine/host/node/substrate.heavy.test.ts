@@ -128,16 +128,12 @@ async function settle(id: Hex, tokens: bigint, operators: readonly TestNode[]) {
   return { target: onSubstrate, committee }
 }
 
-test('two deployments with the same operators have different multisig accounts, owner accounts and feeds', async () => {
+test('four nodes write separate feeds for two deployments on both chain families, and a feed keeps its address when an operator is replaced', async () => {
   const one = await settle(deployment, 3n, nodes)
   const other = await settle(twin, 5n, nodes)
   expect(other.committee).not.toBe(one.committee)
   expect(other.target.anchor).not.toBe(one.target.anchor)
   expect(await readFeedValue(chain, one.target.receiver, (await chain.final()).hash)).toMatchObject({ answer: 3n * 10n ** 8n })
-}, 900_000)
-
-test('four operators’ nodes write a feed on both chain families, and it keeps its address when one operator is replaced', async () => {
-  const first = await settle(deployment, 7n, nodes)
   expect(nodes[0]?.status().chains).toContainEqual(expect.objectContaining({ id: LOCAL_SUBSTRATE_CHAIN, finality: '“finalized”' }))
 
   await nodes[3]?.stop()
@@ -145,7 +141,7 @@ test('four operators’ nodes write a feed on both chain families, and it keeps 
   const bundle = bundleOf(graph)
   const signed = installation.owner.upgrade(deployment, { ...termsOf(bundle, 4), ...termsFor(next) })
   await installation.engine.deploy({ signed, bundleText: bundle.text, name: graph.name })
-  expect((await settle(deployment, 9n, next)).target).toEqual(first.target)
+  expect((await settle(deployment, 9n, next)).target).toEqual(one.target)
   nodes = next
 }, 900_000)
 

@@ -39,6 +39,8 @@ test('a rejected creation is quoted everywhere, gives way to other deployments, 
     expect.poll(() => clock.advance(500).then(read), { timeout: 60_000, interval: 50 })
   const reasonOf = (run: Hex) => async () => (await engine.getRun(run)).run.reason
   const rejected = async () => (await store.openNonces(FAR, relayer)).find(({ rejection }) => rejection)
+  // A run waits for its creation by the wall clock, which `advance` does not move.
+  const pass = (seconds: number) => miner.increaseTime({ seconds }).then(() => clock.shiftWallClock(seconds * 1_000))
   const blocked = await (await deployFeed('Blocked'))()
   await eventually(rejected).toMatchObject({ purpose: 'feed' })
 
@@ -47,7 +49,9 @@ test('a rejected creation is quoted everywhere, gives way to other deployments, 
     const nonce = (await rejected())?.nonce ?? -1
     const hash = (await store.transactions(FAR, relayer, [nonce])).at(-1)?.hash ?? '0x'
     await engine.pushTransaction({ chain: FAR, nonce, hash, act: 'cancel' })
-    await eventually(rejected).toMatchObject({ purpose: 'feed', nonce: nonce + 1 })
+    // The skipped time is limited, so that the report cannot expire on a slow machine.
+    let polls = 0
+    await eventually(() => pass(polls++ < 15 ? 1 : 0).then(rejected)).toMatchObject({ purpose: 'feed', nonce: nonce + 1 })
   }
 
   const behind = await press()
@@ -67,6 +71,8 @@ test('a rejected creation is quoted everywhere, gives way to other deployments, 
   expect(await chainIncidents(store, clock.nowMs())).toMatchObject([alert, alert])
 
   delete answers.eth_sendRawTransaction
+  // A cancelled call is held back for this long.
+  await pass(45)
   await settle(blocked)
   expect((await engine.health()).blockingNonces).toEqual([])
 })
