@@ -43,6 +43,8 @@ const PURE = [
   'croner',
   're2js',
   'papaparse',
+  'tr46',
+  '@exodus/bytes',
   'cborg',
   '@types/papaparse',
   '@rgrove/parse-xml',

@@ -26,6 +26,8 @@ const config: NextConfig = {
       '**/zod/v4/locales/index.js': { loaders: [loader('empty-module')] },
       // It would try whether it may make code of text, which the content security policy forbids and reports.
       '**/zod/v4/core/util.js': { condition: 'browser', loaders: replacing('globalConfig.jitless', 'true') },
+      // The tables for international domain names are large, so a page imports them only when it needs them.
+      '**/require-tr46.cjs': { condition: 'browser', loaders: replacing("require('tr46')", 'undefined') },
       // Radix names all its functions for debuggers, which keeps its unused code in every page.
       '**/@radix-ui/*/dist/index.mjs': { condition: { all: ['production', 'browser'] }, loaders: [loader('drop-function-names')] },
       // Each user of the catalogue would otherwise get its own copy of every brick.

@@ -1,20 +1,17 @@
 import * as z from 'zod'
 import { authSettings, ioSettings } from '../kit'
 import { joinSettings } from '../kit/http/join-pages'
+import { httpUrl } from '../kit/standards/url/http-url'
 
 /** Settings of the GraphQL brick. */
 export const graphqlConfig = z.object({
-  url: z
-    .url({ protocol: /^https?$/, error: 'Use a full URL such as https://api.example.com/graphql.' })
-    .max(2000)
-    .default('https://market.demo.invalid/graphql')
-    .meta({
-      title: 'Endpoint',
-      widget: 'url',
-      exampleDefault: 'endpoint',
-      placeholder: 'https://api.example.com/graphql',
-      description: 'The brick can only send requests to this URL’s host.',
-    }),
+  url: httpUrl('Use a full URL such as https://api.example.com/graphql.').max(2000).default('https://market.demo.invalid/graphql').meta({
+    title: 'Endpoint',
+    widget: 'url',
+    exampleDefault: 'endpoint',
+    placeholder: 'https://api.example.com/graphql',
+    description: 'The brick can only send requests to this URL’s host.',
+  }),
   query: z.string().max(20_000).default('query Pool($id: ID!) {\n  pool(id: $id) {\n    token0Price\n  }\n}').meta({
     title: 'Query',
     widget: 'code',

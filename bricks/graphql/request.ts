@@ -1,4 +1,5 @@
 import { badInput, type HttpRequest, isLosslessNumber, refuseHeader, type Value, withAuth, withoutSecrets, writeJson } from '../kit'
+import { parseUrl } from '../kit/standards/url/url'
 import type { GraphqlConfig } from './config'
 
 /** Builds a run’s request. Wired variables override those of the settings, and numbers are kept exact. */
@@ -12,7 +13,7 @@ export function buildRequest(config: GraphqlConfig, wired: Value | undefined): H
   const body = writeJson({ query: config.query, variables: { ...config.variables, ...variablesOf(wired) } })
   const request: HttpRequest = {
     method: 'POST',
-    url: new URL(config.url).href,
+    url: parseUrl(config.url).href,
     headers,
     body,
     timeoutMs: config.timeoutMs,

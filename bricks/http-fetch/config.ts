@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { authSettings, durationSetting, failureSettings, signedAuthSettings } from '../kit'
+import { httpUrl } from '../kit/standards/url/http-url'
 import { pageSettings, version1PageSettings } from './page-settings'
 
 const requestSettings = {
   method: z.enum(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD']).default('GET').meta({ title: 'Method', widget: 'select' }),
-  url: z
-    .url({ protocol: /^https?$/, error: 'Use a full URL such as https://api.example.com/price.' })
+  url: httpUrl('Use a full URL such as https://api.example.com/price.')
     .max(2000)
     .default('https://market.demo.invalid/coinbase/products/ETH-USD/ticker')
     .meta({

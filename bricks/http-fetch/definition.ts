@@ -15,6 +15,7 @@ import {
   UNSET,
 } from '../kit'
 import { type Reading, releasedTwice } from '../kit/releases/reader-rules'
+import { parseUrl } from '../kit/standards/url/url'
 import { checkCount, checkSettings } from './check'
 import { checkedFetchConfig, type HttpFetchConfig, httpFetchConfig, pageLimit, version1Config } from './config'
 import { fetchChecked } from './fetch-checked'
@@ -76,7 +77,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       autoWireHints: { aside: ['status'] },
       subtitle: (config) => hostOf(config.url),
       rows: (config) => [
-        { label: config.method, value: new URL(config.url).pathname },
+        { label: config.method, value: parseUrl(config.url).pathname },
         ...(isPaged(config) ? [{ label: 'Pages', value: `at most ${pageLimit(config)}` }] : []),
         { label: 'Timeout', value: formatDuration(config.timeoutMs) },
         { label: 'Retries', value: String(config.retries) },

@@ -3,6 +3,8 @@ import { type CountedList, findTotalMismatch, IGNORE_TOTAL } from '../kit/http/j
 import { normalizeName } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
 import { onlyPicksItems, type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import { parseQuery } from '../kit/standards/url/query'
+import { parseUrl } from '../kit/standards/url/url'
 import { asWarning } from '../kit/warning'
 import type { HttpFetchConfig } from './config'
 import type { Field } from './more-pages'
@@ -79,7 +81,7 @@ function startsInsideList(config: HttpFetchConfig, { url, body = '' }: HttpReque
   if (isPagedByIndex(config)) return config.pages === 'number' && (config.firstPage ?? 1) > 1
   const name = config.pageParam?.split('.').at(-1)
   const inBody = [...body.matchAll(/"([^"]+)"\s*:\s*"?([^",}]*)/g)].map(([, key = '', value = '']) => [key, value] as const)
-  return [...new URL(url).searchParams, ...inBody].some(
+  return [...parseQuery(parseUrl(url).search), ...inBody].some(
     ([key, value]) => (key === name || START_PARAM.test(normalizeName(key))) && !/^(?:|0|1|\*|null|MA==)$/.test(value),
   )
 }

@@ -1,6 +1,8 @@
 import { decimalLiteral, type HttpReply, type HttpRequest, type Json, type SettingsFix } from '../kit'
 import { isJsonObject, normalizeName } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
+import { parseQuery } from '../kit/standards/url/query'
+import { parseUrl } from '../kit/standards/url/url'
 import { saysIncomplete } from '../kit/tables/incomplete'
 import { nextLinkInHeader } from './next-page'
 import { countsItems } from './page-settings'
@@ -86,7 +88,7 @@ export function findMorePages(
     Array.isArray(value) ? [{ keys, items: value }] : [],
   )
   const [list] = lists.toSorted((a, b) => b.items.length - a.items.length)
-  const query = [...new URL(request.url).searchParams]
+  const query = parseQuery(parseUrl(request.url).search)
   // A request for a single item, such as the newest, is not meant to return the whole list.
   const asksForOne =
     query.some(([name, value]) => PAGE_SIZE.test(normalizeName(name)) && /^[01]$/.test(value)) ||

@@ -1,4 +1,6 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '../kit'
+import type { Query } from '../kit/standards/url/query'
+import { parseUrl, tryParseUrl, withQuery } from '../kit/standards/url/url'
 import type { HttpFetchConfig } from './config'
 import { buildPageRequest } from './page-request'
 
@@ -57,13 +59,13 @@ export function nextLinkInHeader(header: string | undefined): string | undefined
 export function linkedPage(config: HttpFetchConfig, request: HttpRequest, next: string | undefined): HttpRequest | undefined {
   if (next === undefined) return undefined
   if (config.pages === 'cursor') return buildPageRequest(config, request, next)
-  const from = new URL(request.url)
-  const url = URL.canParse(next, from) ? new URL(next, from) : undefined
+  const from = parseUrl(request.url)
+  const url = tryParseUrl(next, from)
   if (!url || url.origin !== from.origin || url.username !== '' || url.password !== '')
     throw new Fault('page_elsewhere', `The next page of ${from.host} is said to be at “${next.slice(0, 100)}”.`, {
       remedy: 'The brick may only reach the host of its URL. Use a cursor or a page number, if the source has one.',
     })
   // The next page’s link rarely includes the API key, so it is added again.
-  if (config.auth === 'query' && config.authName) url.searchParams.set(config.authName, config.authValue ?? '')
-  return { ...request, url: url.href }
+  const key: Query = config.auth === 'query' && config.authName ? [[config.authName, config.authValue ?? '']] : []
+  return { ...request, url: withQuery(url, key).href }
 }

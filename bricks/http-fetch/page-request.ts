@@ -1,19 +1,14 @@
 import { badInput, type HttpRequest, isLosslessNumber, type Json, parseLossless, writeJson } from '../kit'
+import { formatQuery, parseQuery, type Query, setFields } from '../kit/standards/url/query'
+import { parseUrl, withQuery } from '../kit/standards/url/url'
 import type { HttpFetchConfig } from './config'
 
 /** Builds the request for another page, with its number, offset or cursor in the query or the body. @throws {Fault} `bad_input`. */
 export function buildPageRequest(config: HttpFetchConfig, request: HttpRequest, page: string | number): HttpRequest {
   const name = config.pageParam || (config.pages === 'offset' ? 'offset' : 'page')
-  if (config.pageIn !== 'body') {
-    const url = new URL(request.url)
-    url.searchParams.set(name, String(page))
-    return { ...request, url: url.href }
-  }
-  if (config.bodyAs === 'form') {
-    const fields = new URLSearchParams(request.body)
-    fields.set(name, String(page))
-    return { ...request, body: fields.toString() }
-  }
+  const fields: Query = [[name, String(page)]]
+  if (config.pageIn !== 'body') return { ...request, url: withQuery(parseUrl(request.url), fields).href }
+  if (config.bodyAs === 'form') return { ...request, body: formatQuery(setFields(parseQuery(request.body ?? ''), fields)) }
   const body = writeJson(withField(parseLossless(request.body || '{}'), name.split('.'), page))
   return { ...request, body, headers: { 'content-type': 'application/json', ...request.headers } }
 }

@@ -1,12 +1,13 @@
 import { badInput, type HttpRequest, type PortValues, refuseHeader, wiredPairs, wiredText, withAuth, writeJson } from '../kit'
+import { formatQuery, setFields } from '../kit/standards/url/query'
+import { parseUrl, withPath, withQuery } from '../kit/standards/url/url'
 import type { HttpFetchConfig } from './config'
 
 /** Builds a run’s request from the settings, overridden by wired inputs. Scheme, host and port always come from the settings. */
 export function buildRequest(config: HttpFetchConfig, inputs: PortValues): HttpRequest {
-  const url = new URL(config.url)
-  if (inputs.path !== undefined) url.pathname = wiredText('path', inputs.path)
-  for (const [name, value] of Object.entries(config.query)) url.searchParams.set(name, value)
-  for (const [name, value] of wiredPairs('query', inputs.query)) url.searchParams.set(name, value)
+  let url = parseUrl(config.url)
+  if (inputs.path !== undefined) url = withPath(url, wiredText('path', inputs.path))
+  url = withQuery(url, [...Object.entries(config.query), ...wiredPairs('query', inputs.query)])
   const headers = headersOf(config, inputs)
   const body = bodyOf(config, inputs)
   if (body && headers['content-type'] === undefined) headers['content-type'] = body.type
@@ -43,9 +44,8 @@ interface Body {
 function bodyOf(config: HttpFetchConfig, { body }: PortValues): Body | undefined {
   if (config.method === 'GET' || config.method === 'HEAD') return undefined
   if (config.bodyAs === 'form') {
-    const fields = new URLSearchParams(config.form)
-    for (const [name, value] of wiredPairs('body', body)) fields.set(name, value)
-    return { text: fields.toString(), type: 'application/x-www-form-urlencoded' }
+    const fields = setFields(Object.entries(config.form ?? {}), wiredPairs('body', body))
+    return { text: formatQuery(fields), type: 'application/x-www-form-urlencoded' }
   }
   const text = body === undefined ? config.body : typeof body === 'string' ? body : writeJson(body)
   if (text === '') return undefined

@@ -1,6 +1,8 @@
 import { decimalLiteral, type HttpRequest, type Json, keysOfPath } from '../kit'
 import { isJsonObject, normalizeName } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
+import { parseQuery } from '../kit/standards/url/query'
+import { parseUrl } from '../kit/standards/url/url'
 import { type HttpFetchConfig, pageLimit } from './config'
 import { type Field, fieldsOf, PAGE_COUNT } from './more-pages'
 import { isSumOf, PAGING_OBJECT, totalInHeaders } from './page-signs'
@@ -90,7 +92,7 @@ function describesPages({ name }: Field, values: StatedTotal['values'], { first,
   const [total] = values
   const filled = pages.filter(({ length }) => length > 0).length
   if (name.includes('total')) return name === 'total' && total === filled && total !== items.length
-  const isRequested = [...new URL(first.url).searchParams].some(([key, value]) => normalizeName(key) === name && value === String(total))
+  const isRequested = parseQuery(parseUrl(first.url).search).some(([key, value]) => normalizeName(key) === name && value === String(total))
   return isRequested || isPageLength(values, pages) || (total !== items.length && (total === filled || total === pages[0]?.length))
 }
 

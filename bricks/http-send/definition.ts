@@ -17,14 +17,14 @@ import {
 } from '../kit'
 import { bodyOf, bodyPreview } from '../kit/http/body'
 import { type BodyErrorPolicy, sendRequest } from '../kit/messages/send-request'
+import { httpUrl } from '../kit/standards/url/http-url'
 
 const MAX_REPLY_BYTES = 262_144
 
 /** The settings that every version has. */
 export const sendSettings = z.object({
   method: z.enum(['POST', 'PUT', 'PATCH', 'DELETE', 'GET']).default('POST').meta({ title: 'Method', widget: 'select' }),
-  url: z
-    .url({ protocol: /^https?$/, error: 'Use a full URL such as https://api.example.com/orders.' })
+  url: httpUrl('Use a full URL such as https://api.example.com/orders.')
     .max(2000)
     .default('https://api.example.com/values')
     .meta({ title: 'URL', widget: 'url', exampleDefault: 'endpoint', description: 'The brick can only send requests to this URL’s host.' }),

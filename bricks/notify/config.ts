@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { authSettings, durationSetting } from '../kit'
+import { httpUrl } from '../kit/standards/url/http-url'
 
 /** Where a notification goes. */
 export const CHANNELS = ['webhook', 'slack', 'discord', 'telegram', 'email'] as const
@@ -20,17 +21,13 @@ export const notifyConfig = z.object({
     .max(2000)
     .default('The agreed value is {{value}}.')
     .meta({ title: 'Message', widget: 'text', description: 'Each {{name}} placeholder adds an input with that name.' }),
-  url: z
-    .url({ protocol: /^https?$/, error: 'Enter a full URL, such as https://hooks.example.com/phat.' })
-    .max(2000)
-    .default('https://hooks.example.com/phat')
-    .meta({
-      title: 'URL',
-      widget: 'url',
-      exampleDefault: 'endpoint',
-      placeholder: 'https://hooks.slack.com/services/{secret:SLACK_HOOK}',
-      description: 'The webhook URL. Put any token that it contains in a secret.',
-    }),
+  url: httpUrl('Enter a full URL, such as https://hooks.example.com/phat.').max(2000).default('https://hooks.example.com/phat').meta({
+    title: 'URL',
+    widget: 'url',
+    exampleDefault: 'endpoint',
+    placeholder: 'https://hooks.slack.com/services/{secret:SLACK_HOOK}',
+    description: 'The webhook URL. Put any token that it contains in a secret.',
+  }),
   ...authSettings(),
   token: z
     .string()

@@ -1,4 +1,5 @@
 import { type ConfigIssue, checkAuth, defineBrick, type InputPort, keysInUrl, plaintextKeyIssue, secretNames, truncate } from '../kit'
+import { parseUrl } from '../kit/standards/url/url'
 import type { Compose } from './compose'
 import { type NotifyConfig, notifyConfig } from './config'
 import { destinationHost, secretTexts, send } from './send'
@@ -126,7 +127,7 @@ function plainKeyWarning({ channel, url, token, password }: NotifyConfig): Confi
 }
 
 function checkUrl(text: string): ConfigIssue[] {
-  const url = new URL(text)
+  const url = parseUrl(text)
   if (url.username !== '' || url.password !== '')
     return [
       {

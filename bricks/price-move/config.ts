@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { decimalSetting, durationSetting, isDecimal, pairSetting } from '../kit'
+import { httpUrl } from '../kit/standards/url/http-url'
 
 /** The markets that can be watched. */
 export const MARKET_IDS = ['coinbase', 'kraken', 'bitstamp', 'okx'] as const
@@ -16,7 +17,7 @@ export const priceMoveConfig = z.object({
     }),
   pair: pairSetting().default('ETH/USD').meta({ title: 'Pair', widget: 'pair', exampleDefault: 'value' }),
   url: z
-    .union([z.literal(''), z.url({ protocol: /^https?$/, error: 'Enter a full URL, such as https://api.example.com/price.' }).max(2000)])
+    .union([z.literal(''), httpUrl('Enter a full URL, such as https://api.example.com/price.').max(2000)])
     .default('')
     .meta({ title: 'URL', widget: 'url', placeholder: 'https://api.example.com/price' }),
   path: z

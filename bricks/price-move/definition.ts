@@ -13,6 +13,7 @@ import {
   readDecimal,
   requestWithRetries,
 } from '../kit'
+import { parseUrl } from '../kit/standards/url/url'
 import { MARKET_IDS, type PriceMoveConfig, priceMoveConfig } from './config'
 import { evaluatePoll } from './judge'
 import { checkPrice, watchedSourceOf } from './markets'
@@ -119,7 +120,7 @@ function checkSettings(config: PriceMoveConfig): ConfigIssue[] {
   if (config.source === 'url') {
     if (config.url === '') issues.push({ code: 'no_url', path: 'url', message: 'Enter the URL to poll, or choose a market.' })
     else {
-      const { username, password } = new URL(config.url)
+      const { username, password } = parseUrl(config.url)
       if (username !== '' || password !== '')
         issues.push({
           code: 'credentials_in_url',

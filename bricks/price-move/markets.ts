@@ -1,5 +1,6 @@
 import { compilePath, decimalLiteral, Fault, type Json, readDecimal, splitPair } from '../kit'
 import { assertTrading, exchanges, marketOf, readQuoteByMeasure } from '../kit/exchanges'
+import { parseUrl } from '../kit/standards/url/url'
 import type { PriceMoveConfig } from './config'
 
 /** The watched price source: its URL, its display name, and how to read the price from a reply. */
@@ -20,7 +21,7 @@ export function watchedSourceOf({ source, url, path, pair, demo }: PriceMoveConf
     return {
       url,
       isListed: true,
-      title: url === '' ? 'a URL' : new URL(url).host,
+      title: url === '' ? 'a URL' : parseUrl(url).host,
       priceIn: (reply, version) => checkPrice({ source }, literalAt(reply, path), version),
     }
   const { base, quote } = splitPair(pair)

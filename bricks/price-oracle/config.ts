@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { currencySetting, decimalSetting, durationSetting, MEDIAN_CONVENTIONS, pairSetting } from '../kit'
 import { EXCHANGE_IDS, exchanges, FIRST_EXCHANGE_IDS, MEASURES } from '../kit/exchanges'
+import { httpUrl } from '../kit/standards/url/http-url'
 import { dateOrderSetting } from '../kit/time/date-order'
 
 const exchangeId = z.enum(EXCHANGE_IDS).meta({ names: Object.fromEntries(EXCHANGE_IDS.map((id) => [id, exchanges[id].title])) })
@@ -11,10 +12,7 @@ const customSource = z.object({
     .regex(/^[a-z][a-z0-9-]{0,31}$/, 'Use lower-case letters, digits and “-”.')
     .refine((name) => !FIRST_EXCHANGE_IDS.some((id) => id === name), 'An exchange already has this name.')
     .meta({ title: 'Name', widget: 'text' }),
-  url: z
-    .url({ protocol: /^https?$/, error: 'Enter a full URL.' })
-    .max(2000)
-    .meta({ title: 'URL', widget: 'url' }),
+  url: httpUrl('Enter a full URL.').max(2000).meta({ title: 'URL', widget: 'url' }),
   path: z
     .string()
     .min(1)

@@ -1,9 +1,10 @@
 import * as z from 'zod'
 import { ioSettings } from '../kit'
+import { httpUrl } from '../kit/standards/url/http-url'
 import { MAX_ADDRESS_LENGTH } from '../kit/storage/read-address'
 import { MAX_GATEWAYS } from '../kit/storage/read-document'
 
-const urlSetting = (example: string) => z.url({ protocol: /^https?$/, error: `Enter a full URL, such as ${example}.` }).max(4000)
+const urlSetting = (example: string) => httpUrl(`Enter a full URL, such as ${example}.`).max(4000)
 
 const gateway = urlSetting('https://ipfs.example.com')
 const GATEWAY_HELP =

@@ -18,6 +18,7 @@ import {
   wiredText,
 } from '../kit'
 import { parseJsonReply } from '../kit/http/json-reply'
+import { parseUrl, withPath } from '../kit/standards/url/url'
 import { bytesOfReply } from '../kit/storage/read-gateway'
 import {
   checkHashSetting,
@@ -65,7 +66,7 @@ export const defineStorageRead = (version: keyof typeof CONFIGS) =>
       rows: (config) => [
         config.from === 'ipfs'
           ? { label: 'CID', value: config.cid === '' ? 'wired' : config.cid }
-          : { label: 'Object', value: new URL(config.url).pathname },
+          : { label: 'Object', value: parseUrl(config.url).pathname },
         ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
         { label: 'Timeout', value: formatDuration(config.timeoutMs) },
       ],
@@ -105,9 +106,9 @@ const gatewayName = ({ gateway }: StorageReadConfig): string => (gateway === und
 const isSigned = ({ from, access }: StorageReadConfig): boolean => from === 'object' && access === 'signed'
 
 function buildRequest(config: StorageReadConfig, { path }: PortValues, cid: string | undefined): HttpRequest {
-  const url = new URL(sourceOf(config))
-  if (cid !== undefined) url.pathname = `${url.pathname.replace(/\/$/, '')}/ipfs/${cid}`
-  else if (path !== undefined) url.pathname = wiredText('path', path)
+  let url = parseUrl(sourceOf(config))
+  if (cid !== undefined) url = withPath(url, `${url.pathname.replace(/\/$/, '')}/ipfs/${cid}`)
+  else if (path !== undefined) url = withPath(url, wiredText('path', path))
   const { timeoutMs, maxBytes, region, accessKey, secretKey } = config
   return {
     method: 'GET',

@@ -1,4 +1,5 @@
 import { defineBrick, formatDuration, hostOf, ioLimits, requireExamples, secretNames } from '../kit'
+import { parseUrl } from '../kit/standards/url/url'
 import { readLimits } from '../kit/storage/read-document'
 import { commonConditions, commonFields, inputPorts, outputPorts } from './common'
 import { type FailoverStorageReadConfig, failoverStorageReadConfig } from './config'
@@ -52,7 +53,7 @@ const v5 = defineBrick({
     subtitle: (config) => (config.from === 'object' ? hostOf(config.url) : `${NETWORK_NAMES[config.from]} · ${gatewayNames(config)}`),
     rows: (config) => [
       config.from === 'object'
-        ? { label: 'Object', value: new URL(config.url).pathname }
+        ? { label: 'Object', value: parseUrl(config.url).pathname }
         : { label: config.from === 'ipfs' ? 'CID' : 'ID', value: addressOf(config, {}) || 'wired' },
       ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
       { label: 'Timeout', value: formatDuration(config.timeoutMs) },

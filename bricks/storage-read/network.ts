@@ -1,6 +1,8 @@
 // Version 5’s reads from IPFS and Arweave.
+
 import { type ConfigIssue, checkFallback, checkUrl, Fault, orFallback, type PortValues, wiredText } from '../kit'
 import { parseJsonReply } from '../kit/http/json-reply'
+import { decodeUtf } from '../kit/standards/encoding/utf'
 import { DEFAULT_ARWEAVE_GATEWAY, parseArweaveId, parseIpfsAddress } from '../kit/storage/read-address'
 import { readDocument } from '../kit/storage/read-document'
 import { describeFailure } from '../kit/storage/read-failover'
@@ -85,7 +87,7 @@ function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes
   const charset = first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
   try {
-    return new TextDecoder(charset, { fatal: true }).decode(bytes)
+    return decodeUtf(bytes, charset, { fatal: true })
   } catch (cause) {
     throw notTextFault(`The file is not valid ${charset} text.`, 'Store text as UTF-8.', cause)
   }

@@ -1,5 +1,6 @@
 import { type ConfigIssue, type Host, type HttpRequest, hostOf } from '../kit'
 import { sendRequest } from '../kit/messages/send-request'
+import { parseUrl } from '../kit/standards/url/url'
 import { MAX_REPLY_BYTES } from '../kit/storage/upload-request'
 import type { StorageWriteConfig } from './config'
 import { contentTypeOf, unknownPlaceholders } from './content'
@@ -21,20 +22,20 @@ export async function putObject(http: Host['http'], config: ObjectConfig, text: 
     sign: { kind: 'aws4', region, accessKey, secretKey },
   }
   await sendRequest(http, request, { code: 'receiver_refused', rejectsHtml: true })
-  return `Stored at ${hostOf(url)}${new URL(url).pathname}.`
+  return `Stored at ${hostOf(url)}${parseUrl(url).pathname}.`
 }
 
 /** Decodes a URL’s path. Returns undefined if its percent-encoding is invalid. */
 function decodedPath(url: string): string | undefined {
   try {
-    return decodeURI(new URL(url).pathname)
+    return decodeURI(parseUrl(url).pathname)
   } catch {
     return undefined
   }
 }
 
 /** Returns an object’s path for display. */
-export const objectNameOf = (url: string): string => decodedPath(url) ?? new URL(url).pathname
+export const objectNameOf = (url: string): string => decodedPath(url) ?? parseUrl(url).pathname
 
 /** Checks the percent-encoding and the placeholders of an object’s URL. */
 export function checkObjectName(url: string): ConfigIssue[] {

@@ -14,6 +14,7 @@ import {
   type WireType,
 } from '../kit'
 import { addressToHex } from '../kit/chains/accounts'
+import { parseQuery, type Query } from '../kit/standards/url/query'
 import type { WebhookConfig } from './config'
 import type { BodyForm } from './senders'
 
@@ -30,7 +31,7 @@ const BEGINS_AS_JSON = /^\s*[[{]/
 
 /** Parses a message’s body, with numbers kept exact. @throws {Fault} `webhook_payload`. */
 export function readBody(bodies: readonly BodyForm[], body: string): Json {
-  if (bodies.includes('form') && !BEGINS_AS_JSON.test(body)) return readForm(new URLSearchParams(body))
+  if (bodies.includes('form') && !BEGINS_AS_JSON.test(body)) return readForm(parseQuery(body))
   try {
     return parseLossless(body)
   } catch (cause) {
@@ -40,9 +41,9 @@ export function readBody(bodies: readonly BodyForm[], body: string): Json {
 }
 
 /** Senders that post forms put their JSON in the field `payload`. Any other form becomes an object of strings. */
-function readForm(form: URLSearchParams): Json {
-  const payload = form.get('payload')
-  return payload === null ? Object.fromEntries(form) : readBody(['json'], payload)
+function readForm(form: Query): Json {
+  const payload = form.find(([name]) => name === 'payload')?.[1]
+  return payload === undefined ? Object.fromEntries(form) : readBody(['json'], payload)
 }
 
 /** Serializes JSON as a message’s body. @throws {Fault} `webhook_payload`. */

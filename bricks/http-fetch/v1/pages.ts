@@ -1,4 +1,6 @@
 import { compilePath, decimalLiteral, Fault, type HttpRequest, type Json } from '../../kit'
+import type { Query } from '../../kit/standards/url/query'
+import { parseUrl, tryParseUrl, withQuery } from '../../kit/standards/url/url'
 import { type HttpFetchConfig, pageLimit } from '../config'
 import type { PagedList, Page as Reply } from '../pages'
 
@@ -51,24 +53,23 @@ function nextPage(config: HttpFetchConfig, request: HttpRequest, { body, found, 
   const [next] = compilePath(config.nextPath ?? '').select(body)
   const text = next === undefined || next === false ? '' : (decimalLiteral(next) ?? '')
   if (text === '' || text === config.endCursor) return undefined
-  if (config.pages === 'cursor') return withQuery(request, config.pageParam ?? '', text)
-  const from = new URL(request.url)
-  const url = URL.canParse(text, from) ? new URL(text, from) : undefined
+  if (config.pages === 'cursor') return withParameter(request, config.pageParam ?? '', text)
+  const from = parseUrl(request.url)
+  const url = tryParseUrl(text, from)
   if (!url || url.origin !== from.origin || url.username !== '' || url.password !== '')
     throw new Fault('page_elsewhere', `The next page of ${from.host} is said to be at “${text.slice(0, 100)}”.`, {
       remedy: 'The brick may only reach the host of its URL. Use a cursor or a page number, if the source has one.',
     })
   // The next page’s link rarely includes the API key, so it is added again.
-  if (config.auth === 'query' && config.authName) url.searchParams.set(config.authName, config.authValue ?? '')
-  return { ...request, url: url.href }
+  const key: Query = config.auth === 'query' && config.authName ? [[config.authName, config.authValue ?? '']] : []
+  return { ...request, url: withQuery(url, key).href }
 }
 
 function numbered(config: HttpFetchConfig, request: HttpRequest, offset: number): HttpRequest {
-  return config.pages === 'number' ? withQuery(request, config.pageParam ?? 'page', String((config.firstPage ?? 1) + offset)) : request
+  return config.pages === 'number' ? withParameter(request, config.pageParam ?? 'page', String((config.firstPage ?? 1) + offset)) : request
 }
 
-function withQuery(request: HttpRequest, name: string, value: string): HttpRequest {
-  const url = new URL(request.url)
-  url.searchParams.set(name, value)
+function withParameter(request: HttpRequest, name: string, value: string): HttpRequest {
+  const url = withQuery(parseUrl(request.url), [[name, value]])
   return { ...request, url: url.href }
 }

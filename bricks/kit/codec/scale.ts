@@ -1,5 +1,6 @@
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 import { Fault } from '../fault'
+import { decodeUtf8 } from '../standards/encoding/utf'
 import type { Plain } from './plain'
 import type { Field, Shape } from './shape'
 
@@ -134,7 +135,7 @@ class Reader {
   text(): string {
     const bytes = this.take(this.length())
     try {
-      return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+      return decodeUtf8(bytes, { fatal: true, keepBom: true })
     } catch (cause) {
       throw badEncoding(this.at - bytes.length, 'the text is no UTF-8', cause)
     }

@@ -1,6 +1,7 @@
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 import { base64pad, base64url, base64urlpad } from 'multiformats/bases/base64'
 import { Fault } from '../fault'
+import { decodeUtf8 } from '../standards/encoding/utf'
 
 /** The supported text encodings of bytes. */
 export const TEXT_FORMS = ['hex', 'base64', 'base64url'] as const
@@ -55,7 +56,7 @@ export function utf8Bytes(text: string): string {
 /** Decodes UTF-8 bytes, given as 0x-hex, to text. @throws {Fault} `bad_encoding`. */
 export function utf8Text(hex: string): string {
   try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(hexToBytes(hex.slice(2)))
+    return decodeUtf8(hexToBytes(hex.slice(2)), { fatal: true, keepBom: true })
   } catch (cause) {
     throw badEncoding(hex, 'its bytes are no UTF-8 text', cause)
   }

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { ConfigIssue } from '../definition/config-issue'
 import type { HttpRequest } from '../host'
+import { parseUrl, withQuery } from '../standards/url/url'
 import { checkExchangeAuth, type ExchangeAuth, exchangeAuthSettings } from './exchange-auth'
 import { plaintextKeyIssue } from './plaintext-key'
 import { refuseHeader } from './request-parts'
@@ -88,8 +89,7 @@ export function withAuth(request: HttpRequest, settings: AuthSettings): HttpRequ
         ? { ...request, sign: { kind: 'exchange', exchange: authExchange, key: authKey, secret: authValue, passphrase: authPhrase } }
         : request
     case 'query': {
-      const url = new URL(request.url)
-      url.searchParams.set(authName, authValue)
+      const url = withQuery(parseUrl(request.url), [[authName, authValue]])
       return { ...request, url: url.href }
     }
   }

@@ -1,6 +1,7 @@
 import { Fault } from '../fault'
 import { parseLossless } from '../json/json'
 import { serializeValue } from '../plain'
+import { formatQuery } from '../standards/url/query'
 import { truncate } from '../truncate'
 import type { Value } from '../types/values'
 
@@ -42,7 +43,7 @@ function serialize(value: Value, contentType: string): string {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw badBody('must be a record to be sent as a form', 'Wire a record to it.')
   const fields: [string, Value][] = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))
-  return String(new URLSearchParams(fields.map(([name, field]) => [name, typeof field === 'string' ? field : serializeValue(field)])))
+  return formatQuery(fields.map(([name, field]) => [name, typeof field === 'string' ? field : serializeValue(field)]))
 }
 
 const badBody = (why: string, remedy: string): Fault => new Fault('bad_input', `The body ${why}.`, { remedy })

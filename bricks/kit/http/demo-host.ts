@@ -1,3 +1,5 @@
+import { tryParseUrl } from '../standards/url/url'
+
 /** The host that stands for the demo market; `.invalid` never resolves, so no request for it can leave the machine. */
 export const DEMO_HOST = 'market.demo.invalid'
 
@@ -5,4 +7,4 @@ export const DEMO_HOST = 'market.demo.invalid'
 export const DEMO_API_KEY = 'demo-api-key'
 
 /** True for a URL of the demo market. */
-export const isDemoUrl = (url: string): boolean => URL.canParse(url) && new URL(url).hostname === DEMO_HOST
+export const isDemoUrl = (url: string): boolean => tryParseUrl(url)?.hostname === DEMO_HOST

@@ -1,6 +1,7 @@
 import { Fault } from '../fault'
 import type { HttpReply } from '../host'
 import { storeError } from '../messages/store-error'
+import { parseUrl } from '../standards/url/url'
 import { hasEnded, sunsetMs } from './sunset'
 
 /**
@@ -92,7 +93,7 @@ export function refuseStatus(url: string, reply: HttpReply): Fault | undefined {
   const { code, state, remedy } = hasEnded(reply) ? serviceEnded : statusErrorOf(status)
   const store = storeError(reply.body)
   const detail = store?.detail ?? (reply.body.trim().startsWith('<') ? '' : reply.body.trim().replace(/\s+/g, ' ').slice(0, 120))
-  return new Fault(code, `${new URL(url).host} ${describeSunset(reply)}answered ${status}${detail ? `: “${detail}”` : ''}.`, {
+  return new Fault(code, `${parseUrl(url).host} ${describeSunset(reply)}answered ${status}${detail ? `: “${detail}”` : ''}.`, {
     remedy: code === serviceEnded.code ? remedy : (store?.remedy ?? remedy),
     retry: state === 'retryable',
   })

@@ -27,7 +27,7 @@ export interface IoDefaults {
  * - Wrap the body of `execute` in {@link orFallback}.
  *
  * @example
- * const config = z.object({ url: z.url(), ...ioSettings({ retries: 2 }) })
+ * const config = z.object({ url: httpUrl('Enter a full URL.'), ...ioSettings({ retries: 2 }) })
  * const { timeoutMs, retries } = config.parse({ url: 'https://api.example.com' })
  * timeoutMs // => 5000
  * retries // => 2

@@ -1,4 +1,5 @@
 import { Fault } from '../fault'
+import { tryParseUrl, type Url } from '../standards/url/url'
 
 /** The statuses that redirect to the address in their Location header. */
 export const REDIRECT_STATUSES: readonly number[] = [301, 302, 303, 307, 308]
@@ -8,9 +9,9 @@ const MAX_ADDRESS_LENGTH = 200
 const TOKEN_SEGMENT = /^(?=.*[\dA-Z]).{20,}$/
 
 /** Resolves a Location header against the request’s URL. Returns undefined if the header is missing or is not an http(s) URL. */
-export function redirectTarget(location: string | undefined, from: string | URL): URL | undefined {
-  if (location === undefined || !URL.canParse(location, from)) return undefined
-  const target = new URL(location, from)
+export function redirectTarget(location: string | undefined, from: string): Url | undefined {
+  const target = location === undefined ? undefined : tryParseUrl(location, tryParseUrl(from))
+  if (!target) return undefined
   return /^https?:$/.test(target.protocol) ? target : undefined
 }
 
@@ -18,16 +19,16 @@ export function redirectTarget(location: string | undefined, from: string | URL)
  * Formats a redirect’s target for an error message. The query and long tokens are left out, because they may be credentials.
  *
  * @example
- * formatRedirectTarget(new URL('https://example.com/new?key=1')) // => 'https://example.com/new'
+ * formatRedirectTarget(parseUrl('https://example.com/new?key=1')) // => 'https://example.com/new'
  */
-export function formatRedirectTarget({ origin, pathname }: URL): string {
+export function formatRedirectTarget({ origin, pathname }: Url): string {
   const segments = pathname.replaceAll('%7B', '{').replaceAll('%7D', '}').split('/')
   const address = origin + segments.map((segment) => (TOKEN_SEGMENT.test(segment) ? '…' : segment)).join('/')
   return address.length > MAX_ADDRESS_LENGTH ? `${address.slice(0, MAX_ADDRESS_LENGTH)}…` : address
 }
 
 /** Builds the fault for a redirect that was not followed. After a 302 or 303 the server may have acted on the request, and the message says so. */
-export function unfollowedRedirect(host: string, method: string, status: number, target: URL | undefined): Fault {
+export function unfollowedRedirect(host: string, method: string, status: number, target: Url | undefined): Fault {
   const to = target ? `to ${formatRedirectTarget(target)}` : 'without a valid address'
   const result = status === 302 || status === 303 ? 'did not confirm that it processed' : 'did not process'
   return new Fault('http_redirect', `${host} answered ${status}, a redirect ${to}, and ${result} the ${method} request.`, {

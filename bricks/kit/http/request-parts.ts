@@ -1,6 +1,7 @@
 import type { ConfigIssue } from '../definition/config-issue'
 import { Fault } from '../fault'
 import { isLosslessNumber } from '../json/json'
+import { parseUrl } from '../standards/url/url'
 import type { Value } from '../types/values'
 import { keysInFields, keysInUrl } from './plaintext-key'
 import { namesSecret } from './secret'
@@ -83,7 +84,7 @@ export const badInput = (port: string, why: string): Fault =>
  */
 export function checkUrl(address: string, path: string, takesSecrets = true): ConfigIssue[] {
   const issues = keysInUrl(address, path, takesSecrets)
-  const url = new URL(address)
+  const url = parseUrl(address)
   if (url.username !== '' || url.password !== '')
     issues.push({
       code: 'credentials_in_url',

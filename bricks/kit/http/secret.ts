@@ -19,7 +19,7 @@ export const secretReference = (name: string): string => `{secret:${name}}`
 /**
  * Returns the sorted, distinct names of the secrets that `texts` reference as `{secret:NAME}`. A brick sends the reference unchanged and
  * the worker substitutes the value, so neither the brick nor a recording ever holds a secret. The worker also recognizes the
- * percent-encoded form, `%7Bsecret%3ANAME%7D`, so a brick may pass a reference through `URL` and `URLSearchParams`.
+ * percent-encoded form, `%7Bsecret%3ANAME%7D`, so a brick may pass a reference through `parseUrl` and `formatQuery`.
  *
  * @example
  * secretNames(['https://api.example.com/?key={secret:API_KEY}', 'Bearer {secret:API_KEY}']) // => ['API_KEY']

@@ -1,4 +1,5 @@
 import { Fault } from '../fault'
+import { decodeUtf } from '../standards/encoding/utf'
 import { positionAt, TextFault } from './position'
 
 /** The magic bytes, as Latin-1 strings, of file formats that users may supply by mistake instead of text. */
@@ -31,9 +32,9 @@ export function textOfBytes(bytes: Uint8Array): string {
     })
   const encoding = encodingOf(bytes)
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
+    return decodeUtf(bytes, encoding, { fatal: true })
   } catch {
-    return throwDecodingFault(new TextDecoder(encoding).decode(bytes), encoding)
+    return throwDecodingFault(decodeUtf(bytes, encoding), encoding)
   }
 }
 

@@ -4,6 +4,7 @@ import { EMPTY_ERROR_REMEDY } from '../http/error-body'
 import { hostOf } from '../http/host-of'
 import { refuseStatus } from '../http/http-status'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../http/redirect'
+import { parseUrl } from '../standards/url/url'
 import { findReportedError, isTransientStoreError, requestedDelayMs } from './receiver-reply'
 import { storeError } from './store-error'
 
@@ -37,7 +38,7 @@ export function installationPolicy(
   url: string,
 ): BodyErrorPolicy {
   const host = hostOf(url)
-  const withPort = new URL(url).port ? host : `${host}:${url.toLowerCase().startsWith('https:') ? 443 : 80}`
+  const withPort = parseUrl(url).port ? host : `${host}:${url.toLowerCase().startsWith('https:') ? 443 : 80}`
   return {
     isIgnored: ['*', host, withPort].some((name) => ignoreBodyErrors.includes(name)),
     howToIgnore: `ask an admin to add ${host} to PHAT_IGNORE_BODY_ERRORS and restart, which needs no new signature`,

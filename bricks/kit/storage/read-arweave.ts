@@ -3,6 +3,7 @@ import { base64url } from 'multiformats/bases/base64'
 import * as z from 'zod'
 import { Fault } from '../fault'
 import { hostOf } from '../http/host-of'
+import { decodeUtf8 } from '../standards/encoding/utf'
 import { itemIdOf } from './data-item'
 import { checkSignature, isSupportedKey, type SignedFields } from './read-arweave-signature'
 import { type GatewayRead, requestGateway, wrongContentFault } from './read-gateway'
@@ -70,7 +71,7 @@ async function requestSignedFields(read: GatewayRead, id: string): Promise<Signe
       remedy: 'Check that the URL is an Arweave gateway with a /graphql route, or use another gateway.',
       retry: true,
     })
-  const { data, errors: [error] = [] } = attempt(() => responseSchema.parse(JSON.parse(new TextDecoder().decode(bytes)))) ?? {}
+  const { data, errors: [error] = [] } = attempt(() => responseSchema.parse(JSON.parse(decodeUtf8(bytes)))) ?? {}
   if (error && !data?.transaction) throw badResponse(`reported a GraphQL error: “${error.message.slice(0, 120)}”`)
   if (!data) throw badResponse('did not send a valid GraphQL response')
   const { transaction } = data

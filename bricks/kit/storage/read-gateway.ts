@@ -1,10 +1,13 @@
 // Requests to one gateway, and the faults that all reads share.
+
 import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { Fault } from '../fault'
 import type { Host, HttpReply, HttpRequest } from '../host'
 import { hostOf } from '../http/host-of'
 import { retryAfterMs } from '../http/http'
 import { refuseStatus } from '../http/http-status'
+import { decodeUtf8 } from '../standards/encoding/utf'
+import { parseUrl } from '../standards/url/url'
 
 /** How much of an error response is decoded for the error message. */
 const MAX_ERROR_BYTES = 2048
@@ -40,7 +43,7 @@ export async function requestGateway(
   { http, gateway, timeoutMs, maxBytes }: GatewayRead,
   { route, query, ...request }: GatewayRequest,
 ): Promise<{ status: number; bytes: Uint8Array; fault?: Fault }> {
-  const { origin, pathname, search } = new URL(gateway)
+  const { origin, pathname, search } = parseUrl(gateway)
   const fullQuery = [search.slice(1), query].filter(Boolean).join('&')
   const url = `${origin}${pathname.replace(/(?:\/ipfs)?\/*$/, '')}/${route}${fullQuery && `?${fullQuery}`}`
   const reply = await http
@@ -52,7 +55,7 @@ export async function requestGateway(
     })
   const { status } = reply
   const bytes = bytesOfReply(reply)
-  const refusal = refuseStatus(url, { ...reply, body: new TextDecoder().decode(bytes.subarray(0, MAX_ERROR_BYTES)) })
+  const refusal = refuseStatus(url, { ...reply, body: decodeUtf8(bytes.subarray(0, MAX_ERROR_BYTES)) })
   if (!refusal) return { status, bytes }
   const { code, message, retry } = refusal
   const remedy = code === 'http_not_found' ? NOT_FOUND_REMEDY : refusal.remedy

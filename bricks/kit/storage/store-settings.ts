@@ -5,8 +5,9 @@ import { plaintextKeyIssue } from '../http/plaintext-key'
 import { isPrivateHost } from '../http/private-host'
 import { checkUrl } from '../http/request-parts'
 import { namesSecret, secretNames } from '../http/secret'
+import { httpUrl } from '../standards/url/http-url'
 
-const urlSetting = (example: string) => z.url({ protocol: /^https?$/, error: `Enter a full URL, such as ${example}.` }).max(2000)
+const urlSetting = (example: string) => httpUrl(`Enter a full URL, such as ${example}.`).max(2000)
 
 const endpoint = (title: string, url: string, meta: { description?: string; advanced?: true }) =>
   urlSetting(url)

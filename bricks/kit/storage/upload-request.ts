@@ -4,6 +4,7 @@ import { hostOf } from '../http/host-of'
 import { type Json, parseLossless } from '../json/json'
 import { isJsonObject, type JsonObject } from '../json/json-fields'
 import { sendRequest } from '../messages/send-request'
+import { parseUrl } from '../standards/url/url'
 import type { ItemTag } from './data-item'
 import type { StoreSettings } from './store-settings'
 
@@ -52,7 +53,7 @@ export async function sendUploadRequest(
 
 /** Appends a route to a service’s URL. The URL may already end in the start of that route, such as `/api/v0`. */
 export function appendRoute(base: string, route: string): string {
-  const { origin, pathname } = new URL(base)
+  const { origin, pathname } = parseUrl(base)
   const baseSegments = pathname.split('/').filter(Boolean)
   const routeSegments = route.split('/')
   const from = baseSegments.findIndex((_, start) => baseSegments.slice(start).every((part, at) => part === routeSegments[at]))

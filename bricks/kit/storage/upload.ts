@@ -3,6 +3,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { Fault } from '../fault'
 import type { Host } from '../host'
 import { hostOf } from '../http/host-of'
+import { parseUrl } from '../standards/url/url'
 import { DEFAULT_ARWEAVE_GATEWAY } from './read-address'
 import { type StoreSettings, serviceOf } from './store-settings'
 import { uploadToIpfs } from './upload-ipfs'
@@ -36,7 +37,7 @@ export async function uploadDocument(http: Host['http'], settings: StoreSettings
 
 /** Builds a link through a gateway, whose URL may already end in `/ipfs`. */
 function linkOf(text: string, isArweave: boolean, id: string): Pick<StoredDocument, 'gateway' | 'url'> {
-  const { origin, pathname } = new URL(text)
+  const { origin, pathname } = parseUrl(text)
   const gateway = `${origin}${pathname.replace(/(?:\/ipfs)?\/*$/, '')}`
   return { gateway, url: `${gateway}/${isArweave ? '' : 'ipfs/'}${id}` }
 }

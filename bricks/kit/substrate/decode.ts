@@ -1,6 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { Fault } from '../fault'
 import { type Json, readNumber } from '../json/json'
+import { decodeUtf8 } from '../standards/encoding/utf'
 import { type ScaleType, typeAt } from './excerpt-schema'
 
 /** The maximum nesting of a SCALE value. */
@@ -113,7 +114,7 @@ export class ScaleReader {
   private text(): string {
     const bytes = this.take(this.length())
     try {
-      return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+      return decodeUtf8(bytes, { fatal: true, keepBom: true })
     } catch {
       return this.fail('a text is not UTF-8')
     }

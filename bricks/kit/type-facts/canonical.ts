@@ -2,6 +2,7 @@ import { Fault } from '../fault'
 import { canonicalJson } from '../json/canonical'
 import { parseLossless } from '../json/json'
 import { plainValue } from '../plain'
+import { decodeUtf8 } from '../standards/encoding/utf'
 import { formatType, type WireType } from '../types/types'
 import { refuseValue, type Value } from '../types/values'
 
@@ -34,7 +35,7 @@ function check(type: WireType, value: Value) {
 
 function decodeText(bytes: Uint8Array): string {
   try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+    return decodeUtf8(bytes, { fatal: true, keepBom: true })
   } catch (cause) {
     throw new Fault('bad_input', 'The bytes are no UTF-8 text.', { remedy: 'Encode the value again.', cause })
   }

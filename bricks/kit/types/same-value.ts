@@ -2,11 +2,11 @@ import { hexToBytes } from '@noble/hashes/utils.js'
 import { isJson } from '../http/body'
 import { isLosslessNumber, parseLossless } from '../json/json'
 import { serializeValue } from '../plain'
+import { decodeUtf8 } from '../standards/encoding/utf'
 import type { Value } from './values'
 
 const HEX = /^0x[0-9a-f]+$/i
 const BYTES32 = /^0x[0-9a-f]{64}$/
-const utf8 = new TextDecoder('utf-8', { ignoreBOM: true })
 
 /**
  * Returns a key that is the same for all spellings of one value. An EVM address and other 0x-hex match in any letter case. A `bytes32` that
@@ -53,7 +53,7 @@ export function isSameValue(left: Value, right: Value): boolean {
 /** Returns the text in a right-padded `bytes32`, given as lower-case 0x-hex, or undefined for a hash, a number or any other bytes. */
 export function bytes32Text(hex: string): string | undefined {
   if (!BYTES32.test(hex)) return undefined
-  const text = stripNulPadding(utf8.decode(hexToBytes(hex.slice(2))))
+  const text = stripNulPadding(decodeUtf8(hexToBytes(hex.slice(2)), { keepBom: true }))
   // The decoder replaces invalid UTF-8 with U+FFFD.
   return text === '' || /[\p{Cc}\ufffd]/u.test(text) ? undefined : text
 }

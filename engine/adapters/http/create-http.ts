@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { Agent } from 'undici'
 import { Fault } from '../../../bricks/kit'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import { maxResponseBytes } from '../../../bricks/kit/storage/read-gateway'
 import type { WallClock } from '../../interfaces/clock'
 import type { Http, HttpReply, HttpRequest } from '../../interfaces/http'
 import { answerDemo, DEFAULT_DEMO_SEED, DEMO_HOST, isDemoUrl } from '../../simulator/market'
 import { exchange } from './exchange'
-import { parseUrl } from './parse-url'
 import { createHostRateLimiter, createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate } from './rate-limit'
 import { type Exemption, guardedConnector, type Resolve } from './ssrf-guard'
 import { createAdaptiveLimiter } from './take-turns'
@@ -75,7 +75,7 @@ export function createHttp({
 
   async function send(request: HttpRequest): Promise<HttpReply> {
     const { timeoutMs } = request
-    const host = parseUrl(request.url)?.host
+    const host = tryParseUrl(request.url)?.host
     if (host !== undefined) await limiter.spread(host, RATE_LIMIT_GRACE_MS)
     const waitedMs = host === undefined ? 0 : await limiter.pass(host, Math.max(timeoutMs, RATE_LIMIT_GRACE_MS))
     const leftMs = timeoutMs - Math.max(0, waitedMs - RATE_LIMIT_GRACE_MS)

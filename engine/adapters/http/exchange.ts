@@ -1,10 +1,10 @@
 import { type Dispatcher, errors } from 'undici'
 import { Fault } from '../../../bricks/kit'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../../../bricks/kit/http/redirect'
+import { tryParseUrl, type Url } from '../../../bricks/kit/standards/url/url'
 import type { WallClock } from '../../interfaces/clock'
 import type { HttpReply, HttpRequest } from '../../interfaces/http'
 import { timedOut } from '../../protocol/observe/timed-out'
-import { parseUrl } from './parse-url'
 import { readableCodings, readBody } from './read-body'
 import { type SentRequest, sendRequest } from './send-request'
 
@@ -93,8 +93,8 @@ async function followRedirects(
   }
 }
 
-function checkUrl(text: string): URL {
-  const url = parseUrl(text)
+function checkUrl(text: string): Url {
+  const url = tryParseUrl(text)
   if (!url)
     throw new Fault('http_scheme', `“${text.slice(0, 100)}” is not a URL.`, {
       remedy: 'Use a full URL such as https://api.example.com.',
@@ -110,10 +110,11 @@ function checkUrl(text: string): URL {
  * Returns the target of a redirect, or undefined if the response is not one. A redirect to another host is rejected, because the owner
  * signed only for the original host.
  */
-function redirectOf(status: number, location: string | undefined, from: URL): URL | undefined {
+function redirectOf(status: number, location: string | undefined, from: Url): Url | undefined {
   if (!REDIRECT_STATUSES.includes(status) || location === undefined) return undefined
-  if (!URL.canParse(location, from)) throw redirectFault(`${from.host} redirects to an invalid URL.`)
-  const to = checkUrl(new URL(location, from).href)
+  const target = tryParseUrl(location, from)
+  if (!target) throw redirectFault(`${from.host} redirects to an invalid URL.`)
+  const to = checkUrl(target.href)
   if (from.protocol === 'https:' && to.protocol === 'http:') throw redirectFault(`${from.host} redirects from https to http.`)
   if (from.hostname === 'localhost' && to.hostname.endsWith('.localhost'))
     throw new Fault('http_redirect', `${from.host} redirects to ${to.host}, which this workflow may not reach.`, {
@@ -127,14 +128,14 @@ function redirectOf(status: number, location: string | undefined, from: URL): UR
  * Whether a redirect of a POST says that the endpoint has moved, rather than where to GET its result. Servers use 302 for both, so it only
  * counts as a move if it leads to the same path.
  */
-function hasMoved(status: number, from: URL, to: URL): boolean {
-  const pathOf = ({ pathname, search }: URL) => `${pathname.replace(/\/$/, '')}${search}`
+function hasMoved(status: number, from: Url, to: Url): boolean {
+  const pathOf = ({ pathname, search }: Url) => `${pathname.replace(/\/$/, '')}${search}`
   return status === 301 || (status === 302 && pathOf(from) === pathOf(to))
 }
 
 /** Returns the target of a 307 or 308 at which a request with side effects may be repeated, credentials included: on the same host only. */
-function repeatTarget(status: number, location: string | undefined, from: URL): URL | undefined {
-  const to = status === 307 || status === 308 ? redirectTarget(location, from) : undefined
+function repeatTarget(status: number, location: string | undefined, from: Url): Url | undefined {
+  const to = status === 307 || status === 308 ? redirectTarget(location, from.href) : undefined
   return to?.host === from.host && (to.protocol === from.protocol || to.protocol === 'https:') ? checkUrl(to.href) : undefined
 }
 
@@ -152,7 +153,7 @@ const redirectFault = (message: string): Fault => new Fault('http_redirect', mes
 
 function toFault(error: unknown, { url, timeoutMs }: HttpRequest, isTimedOut: boolean): Fault {
   for (let cause: unknown = error; cause instanceof Error; cause = cause.cause) if (cause instanceof Fault) return cause
-  const host = parseUrl(url)?.host ?? url
+  const host = tryParseUrl(url)?.host ?? url
   if (isTimedOut) return timedOut(host, timeoutMs, error)
   if (error instanceof errors.HeadersOverflowError)
     return new Fault('http_too_large', `${host} sent more than 16 KB of headers.`, { remedy: 'Use another source.', cause: error })

@@ -1,6 +1,7 @@
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib'
 import { Fault, type HttpRequest } from '../../../bricks/kit'
 import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
+import { decodeText } from '../../../bricks/kit/standards/encoding/decode-text'
 import type { SentRequest } from './send-request'
 
 /**
@@ -18,7 +19,7 @@ export async function readBody(
   const received = await receive(maxBytes)
   if (!received) throw tooLarge(maxBytes)
   const bytes = inflate(received, headers['content-encoding'] ?? '', maxBytes)
-  return { text: bytesOnly ? '' : decode(bytes, headers['content-type'] ?? '', readXmlDeclaration), bytes }
+  return { text: bytesOnly ? '' : await decode(bytes, headers['content-type'] ?? '', readXmlDeclaration), bytes }
 }
 
 /** The content codings in IANA’s registry. Other Content-Encoding values, such as a charset, a media type or “none”, are ignored. */
@@ -71,22 +72,16 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
   throw badEncoding(`The response is encoded as “${encoding}”, which is not supported.`)
 }
 
-const UTF_8 = new TextDecoder('utf-8', { fatal: true })
-
 /**
  * Decodes text in the charset of its byte-order mark, else that of the Content-Type header, else that of its XML declaration if the request
  * asks for it, else UTF-8. This is the order of RFC 7303. The mark is removed.
  */
-function decode(bytes: Buffer, contentType: string, readXmlDeclaration: boolean): string {
+async function decode(bytes: Buffer, contentType: string, readXmlDeclaration: boolean): Promise<string> {
   const named = charsetFromBom(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1]
   const charset = named ?? (readXmlDeclaration ? charsetFromXml(bytes) : undefined) ?? 'utf-8'
   try {
-    if (charset === 'utf-8') return UTF_8.decode(bytes)
-    const decoder = new TextDecoder(charset, { fatal: true })
-    // Some Node.js versions decode windows-1252 as Latin-1 unless they stream, and so lose “€”. Released bricks keep that result.
-    return readXmlDeclaration ? decoder.decode(bytes, { stream: true }) + decoder.decode() : decoder.decode(bytes)
+    return await decodeText(bytes, charset)
   } catch (cause) {
-    // The constructor throws a RangeError for an encoding that it does not know.
     if (named === undefined && cause instanceof RangeError)
       throw badEncoding(`The response’s XML declaration names the encoding ${charset}, which is not supported.`, false, cause)
     throw badEncoding(`The response is not valid ${charset} text.`, false, cause)

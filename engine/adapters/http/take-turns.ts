@@ -1,10 +1,11 @@
 import { setTimeout } from 'node:timers/promises'
 import { Fault, formatDuration, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import { parseQuery } from '../../../bricks/kit/standards/url/query'
+import { tryParseUrl, type Url } from '../../../bricks/kit/standards/url/url'
 import type { TakeTurns } from '../../interfaces/http'
 import { countRefusal, countRequest, delayTurns, isClosed, isLimited, recordOutcome, recordPause } from './learned-limit'
 import { type RateLimitInfo, readRateLimitInfo } from './limit-headers'
 import { type LimitRecord, openLimitTable } from './limit-table'
-import { parseUrl } from './parse-url'
 import { createRateLimitBuffer, type RateLimitOptions, sharedNowUs } from './rate-limit'
 import { createTurnQueue } from './turn-queue'
 
@@ -71,7 +72,7 @@ export function createAdaptiveLimiter({
 
   return async (request, send) => {
     if (request.maxQueueMs === undefined) return send()
-    const url = parseUrl(request.url)
+    const url = tryParseUrl(request.url)
     if (!url) return send()
     const name = url.host || url.pathname
     const keys = keysOf(name, url, request)
@@ -92,8 +93,8 @@ export function createAdaptiveLimiter({
   }
 }
 
-function keysOf(name: string, url: URL, { method, headers, body = '' }: HttpRequest): LimitKeys {
-  const credentials = [...Object.entries(headers), ...(url.search ? url.searchParams : [])].filter(([field]) => CREDENTIAL.test(field))
+function keysOf(name: string, url: Url, { method, headers, body = '' }: HttpRequest): LimitKeys {
+  const credentials = [...Object.entries(headers), ...parseQuery(url.search)].filter(([field]) => CREDENTIAL.test(field))
   const host = `${name} ${credentials.join()}`
   return { host, endpoint: `${host} /${url.pathname.split('/')[1] ?? ''}`, request: `${host} ${method} ${url.href} ${body}` }
 }

@@ -1,5 +1,6 @@
 import { Fault, type HttpRequest, hostOf, isPrivateHost } from '../../../bricks/kit'
 import { isDemoUrl } from '../../../bricks/kit/http/demo-host'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import type { DryRunInput } from './dry-input'
 import { describeRequest, hasSample } from './sample/sample-data'
@@ -47,7 +48,7 @@ function causeOf({ code, message }: Fault): string {
   return CAUSES_BY_SYSTEM_ERROR[systemError] ?? CAUSES_BY_CODE[code] ?? `Request failed (${code})`
 }
 
-const sourceOf = ({ url }: HttpRequest): string => chainOfUrl(url) ?? (URL.canParse(url) ? hostOf(url) : url)
+const sourceOf = ({ url }: HttpRequest): string => chainOfUrl(url) ?? tryParseUrl(url)?.host ?? url
 
 /**
  * Decides whether failures mean that the machine is offline, without sending a probe. Each failed domain scores one point if it is known to

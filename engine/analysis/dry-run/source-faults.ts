@@ -1,5 +1,6 @@
 import { Fault, type HttpReply, type HttpRequest, hostOf } from '../../../bricks/kit'
 import { DEMO_HOST, isDemoUrl } from '../../../bricks/kit/http/demo-host'
+import { parseUrl, tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import { timedOut } from '../../protocol/observe/timed-out'
 import { fractionOf } from '../../simulator/faults'
@@ -17,13 +18,13 @@ interface HttpLike {
 export function sourceNames(url: string): string[] {
   const chain = chainOfUrl(url)
   if (chain !== undefined) return [chain]
-  if (!URL.canParse(url)) return []
+  if (!tryParseUrl(url)) return []
   const host = hostOf(url)
   return isDemoUrl(url) ? [demoSource(url), host] : [host]
 }
 
 /** Returns the key in {@link SourceFaults} for a market of the demo market. */
-export const demoSource = (url: string): string => `${DEMO_HOST}/${new URL(url).pathname.split('/')[1] ?? ''}`
+export const demoSource = (url: string): string => `${DEMO_HOST}/${parseUrl(url).pathname.split('/')[1] ?? ''}`
 
 /** Wraps one member’s HTTP client to inject source faults. No real request is sent if a fault replaces the whole response. */
 export function withSourceFaults(http: HttpLike, faults: ReadonlyMap<string, SourceFault>, clock: { nowMs(): number }): HttpLike {

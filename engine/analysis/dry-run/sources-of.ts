@@ -1,4 +1,5 @@
 import { hostOf } from '../../../bricks/kit'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Compiled } from '../../workflow/compile/plan'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -26,9 +27,7 @@ export function sourcesOf({ plan }: Pick<BundleContent | Compiled, 'plan'>, cata
   for (const { id, brick: brickId, version, config, part } of plan.steps) {
     const brick = part === 'head' ? findBrick(catalogue, brickId, version) : undefined
     const { hosts = [], chainsRead = [] } = brick?.permissions?.(config) ?? {}
-    const declaredRequests = (brick?.source?.endpoints?.(config) ?? []).filter(
-      ({ url }) => URL.canParse(url) && hosts.includes(hostOf(url)),
-    )
+    const declaredRequests = (brick?.source?.endpoints?.(config) ?? []).filter(({ url }) => tryParseUrl(url) && hosts.includes(hostOf(url)))
     for (const { url, title } of declaredRequests) add(sourceNames(url)[0] ?? hostOf(url), 'http', id, title)
     const declaredHosts = new Set(declaredRequests.map(({ url }) => hostOf(url)))
     for (const host of hosts) if (!declaredHosts.has(host)) add(host, 'http', id)

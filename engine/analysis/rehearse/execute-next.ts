@@ -1,4 +1,5 @@
 import { type HttpRequest, hostOf, truncate } from '../../../bricks/kit'
+import { parseUrl } from '../../../bricks/kit/standards/url/url'
 import { commonCause, headFailures } from '../../protocol/agree/common-cause'
 import { evaluateTail } from '../../protocol/attest/evaluate-tail'
 import { quorumOfTerms } from '../../protocol/deploy/terms'
@@ -78,7 +79,7 @@ export async function executeNext(run: RecordedRun, before: Reproduction, next: 
 function notRecorded({ method, url }: HttpRequest): CannotTell {
   const chain = chainOfUrl(url)
   // The query is left out, because it often holds a time, and runs with the same reason are shown together.
-  const what = chain ? `a read of ${chain}` : `${method} ${hostOf(url)}${truncate(new URL(url).pathname, 100)}`
+  const what = chain ? `a read of ${chain}` : `${method} ${hostOf(url)}${truncate(parseUrl(url).pathname, 100)}`
   return new CannotTell('not_recorded', `The new version makes a request that was never recorded in this form: ${what}.`)
 }
 

@@ -1,4 +1,5 @@
 import { Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import { decodeUtf8 } from '../../../bricks/kit/standards/encoding/utf'
 import { bytesOfReply } from '../../../bricks/kit/storage/read-gateway'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import { timedOut } from '../../protocol/observe/timed-out'
@@ -59,7 +60,7 @@ export async function recordReplies(
 }
 
 /** Adds the text of a reply that was requested as bytes, so that it has fields to corrupt. */
-const withText = (reply: HttpReply): HttpReply => ({ ...reply, body: new TextDecoder().decode(bytesOfReply(reply)) })
+const withText = (reply: HttpReply): HttpReply => ({ ...reply, body: decodeUtf8(bytesOfReply(reply)) })
 
 /** Whether a request got a successful reply. */
 export const isAnswered = ({ result }: RecordedRequest): boolean => !(result instanceof Fault) && result.status < 400

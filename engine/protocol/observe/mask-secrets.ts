@@ -1,4 +1,5 @@
 import { replaceSecrets, secretReference } from '../../../bricks/kit'
+import { formatQuery } from '../../../bricks/kit/standards/url/query'
 import { base64, base64urlnopad } from './base64'
 import { foldCase, maskParts } from './mask-parts'
 
@@ -70,7 +71,7 @@ export function formsOf(value: string): string[] {
     percent,
     percent.replaceAll('%20', '+'),
     strict,
-    new URLSearchParams({ v: value }).toString().slice(2),
+    formatQuery([['v', value]]).slice(2),
     strict.replace(/%[0-9A-F]{2}/g, (code) => code.toLowerCase()),
     percent.replace(/%[0-9A-F]{2}/g, (code) => code.toLowerCase()),
     percent.replace(/%(?:2F|3A|40)/g, decodeURIComponent),

@@ -1,4 +1,5 @@
-import { Fault, type Host, type HttpReply, type HttpRequest, hostOf, namesSecret, replaceSecrets } from '../../../bricks/kit'
+import { Fault, type Host, type HttpReply, type HttpRequest, namesSecret, replaceSecrets } from '../../../bricks/kit'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import { base64 } from './base64'
 import { maskWith } from './mask-secrets'
 import { signRequest } from './sign-request'
@@ -115,7 +116,7 @@ function fillRequest({ sign, ...request }: HttpRequest, secrets: readonly OpenSe
     throw new Fault('secret_host', 'A secret cannot be part of a host name: it decides where the request goes.', {
       remedy: 'Write the host out, and put the secret into the path, a header or the body.',
     })
-  const fill = createSecretFiller(() => (URL.canParse(request.url) ? hostOf(request.url) : ''), secrets, /^https:/i.test(authority))
+  const fill = createSecretFiller(() => tryParseUrl(request.url)?.host ?? '', secrets, /^https:/i.test(authority))
   const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, fill(value)]))
   const type = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? ''
   const escaper = /json/i.test(type) ? inJson : /x-www-form-urlencoded/i.test(type) ? inQuery : noEscape

@@ -2,6 +2,7 @@ import { hmac } from '@noble/hashes/hmac.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 import { Fault, type HttpRequest } from '../../../bricks/kit'
+import { parseUrl } from '../../../bricks/kit/standards/url/url'
 import { base64, bytesOfBase64 } from './base64'
 
 type ExchangeSignature = Extract<NonNullable<HttpRequest['sign']>, { kind: 'exchange' }>
@@ -19,14 +20,14 @@ const SIGNING_SCHEMES: Record<
 > = {
   // developers.binance.com/docs/binance-spot-api-docs/rest-api/request-security
   binance(request, { key, secret }, nowMs) {
-    const url = new URL(request.url)
+    const url = parseUrl(request.url)
     const query = `${url.search === '' ? '' : `${url.search.slice(1)}&`}timestamp=${nowMs}`
     const signature = bytesToHex(mac(secret, query + (request.body ?? '')))
     return withHeaders({ ...request, url: `${url.origin}${url.pathname}?${query}&signature=${signature}` }, { 'x-mbx-apikey': key })
   },
   // bybit-exchange.github.io/docs/v5/guide
   bybit(request, { key, secret }, nowMs) {
-    const payload = request.method === 'GET' ? new URL(request.url).search.slice(1) : (request.body ?? '')
+    const payload = request.method === 'GET' ? parseUrl(request.url).search.slice(1) : (request.body ?? '')
     return withHeaders(request, {
       'x-bapi-api-key': key,
       'x-bapi-timestamp': String(nowMs),
@@ -48,7 +49,7 @@ const SIGNING_SCHEMES: Record<
   kraken(request, { key, secret }, nowMs) {
     const nonce = nextNonce(nowMs)
     const body = `nonce=${nonce}${request.body ? `&${request.body}` : ''}`
-    const signature = signKraken(secret, { path: new URL(request.url).pathname, nonce, body })
+    const signature = signKraken(secret, { path: parseUrl(request.url).pathname, nonce, body })
     return withHeaders({ ...request, body }, { 'content-type': 'application/x-www-form-urlencoded', 'api-key': key, 'api-sign': signature })
   },
   // www.okx.com/docs-v5/en/#overview-rest-authentication
@@ -74,7 +75,7 @@ const withHeaders = (request: HttpRequest, headers: Record<string, string>): Htt
 
 /** Returns the part of a request that is signed: its method, its path with the query, and its body. */
 function signedPayloadOf({ method, url, body = '' }: HttpRequest): string {
-  const { pathname, search } = new URL(url)
+  const { pathname, search } = parseUrl(url)
   return `${method}${pathname}${search}${body}`
 }
 

@@ -2,6 +2,8 @@ import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { HttpRequest } from '../../../bricks/kit'
+import { parseQuery } from '../../../bricks/kit/standards/url/query'
+import { parseUrl } from '../../../bricks/kit/standards/url/url'
 import { base64, bytesOfBase64 } from './base64'
 import { signForExchange } from './sign-for-exchange'
 
@@ -23,7 +25,7 @@ const encode = (text: string): string =>
 
 /** AWS Signature Version 4 for service s3, by Amazon’s published description: the path is encoded once, the body’s hash is a header. */
 function signAws4(request: HttpRequest, { region, accessKey, secretKey }: Signature & { kind: 'aws4' }, nowMs: number): HttpRequest {
-  const url = new URL(request.url)
+  const url = parseUrl(request.url)
   const stamp = `${new Date(nowMs).toISOString().replace(/[-:]|\.\d{3}/g, '')}`
   const day = stamp.slice(0, 8)
   const payload = hash((request.bodyEncoding ? bytesOfBase64(request.body ?? '') : request.body) ?? '')
@@ -31,7 +33,7 @@ function signAws4(request: HttpRequest, { region, accessKey, secretKey }: Signat
     .split('/')
     .map((part) => encode(decodeURIComponent(part)))
     .join('/')
-  const query = [...url.searchParams]
+  const query = parseQuery(url.search)
     .map(([name, value]) => `${encode(name)}=${encode(value)}`)
     .sort()
     .join('&')

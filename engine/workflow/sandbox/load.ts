@@ -1,4 +1,5 @@
 import { inflateSync } from 'fflate'
+import { decodeUtf8 } from '../../../bricks/kit/standards/encoding/utf'
 import { Machine } from './machine'
 import { once } from './once'
 import { PRELUDE } from './prelude'
@@ -20,7 +21,7 @@ const STRIPPER_PAGES = 160
 
 /** Loads the machine that strips types from TypeScript. It answers `{code}` with `{value}`, or with a fault. */
 export const loadStripper = once(async () => {
-  const bundle = new TextDecoder().decode(bytesOf((await import('./typescript.gen')).default))
+  const bundle = decodeUtf8(bytesOf((await import('./typescript.gen')).default))
   const prelude = `(() => { ${bundle}
 const { parse, stringify } = JSON
 const read = (request) => {

@@ -1,3 +1,4 @@
+import { decodeUtf8 } from '../../../bricks/kit/standards/encoding/utf'
 import { type Interpreter, interpreterOf } from './exports'
 import { createImports, type SandboxHost } from './imports'
 import { HARD_STACK_BYTES, MAX_HEIGHT, MEMORY_BYTES, MEMORY_PAGES, SOFT_STACK_BYTES } from './limits'
@@ -103,7 +104,7 @@ class Instance {
   read(at: number): string {
     if (at === 0) throw new Stop('memory')
     const { bytes } = this
-    return new TextDecoder().decode(bytes.slice(at, bytes.indexOf(0, at)))
+    return decodeUtf8(bytes.slice(at, bytes.indexOf(0, at)))
   }
 }
 

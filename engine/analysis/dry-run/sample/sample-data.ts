@@ -1,5 +1,7 @@
 import { Fault, type HttpReply, type HttpRequest, namesSecret } from '../../../../bricks/kit'
 import { type ChainFamily, familyOf } from '../../../../bricks/kit/chains/chain-id'
+import { formatQuery, parseQuery } from '../../../../bricks/kit/standards/url/query'
+import { parseUrl, tryParseUrl } from '../../../../bricks/kit/standards/url/url'
 import { chainOfUrl } from '../../../protocol/observe/chain-reads'
 import { answerDemo, DEFAULT_DEMO_SEED, isDemoUrl } from '../../../simulator/market'
 import type { DryRunInput } from '../dry-input'
@@ -10,10 +12,10 @@ import { sampleSubstrateResult } from './sample-substrate'
 
 /** Normalises a URL for lookup. The order of its query does not change the response, and neither does an API key that is given as a secret. */
 function keyOf(address: string): string {
-  const url = new URL(address)
-  const query = new URLSearchParams([...url.searchParams].filter(([, value]) => !namesSecret(value)))
-  query.sort()
-  return `${url.origin}${url.pathname}?${query}`
+  const url = parseUrl(address)
+  const query = parseQuery(url.search).filter(([, value]) => !namesSecret(value))
+  query.sort(([a], [b]) => Number(a > b) - Number(a < b))
+  return `${url.origin}${url.pathname}?${formatQuery(query)}`
 }
 
 const byUrl = (bodies: Readonly<Record<string, unknown>>) =>
@@ -32,7 +34,7 @@ function sampleBody({ method, url, body }: HttpRequest): unknown {
     const result = sampleChains[familyOf(chain)](body, chain)
     return result === undefined ? undefined : { result }
   }
-  if (!URL.canParse(url)) return undefined
+  if (!tryParseUrl(url)) return undefined
   if (method === 'GET') return getResponses.get(keyOf(url)) ?? sampleRound(url)
   return method === 'POST' && body?.includes('"eth_gasPrice"') ? gasPricePosts.get(keyOf(url)) : undefined
 }

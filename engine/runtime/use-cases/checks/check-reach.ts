@@ -1,4 +1,5 @@
 import { Fault, isPrivateHost } from '../../../../bricks/kit'
+import { parseUrl } from '../../../../bricks/kit/standards/url/url'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../../workflow/compile/resolve'
 
@@ -25,7 +26,7 @@ export function checkPrivateHosts({ content }: Pick<Bundle, 'content'>, catalogu
 
 /** Whether a private host is allowed. A host without a port is allowed if port 80 or 443 is. */
 function isAllowed(host: string, isHostAllowed: HostAllowlist): boolean {
-  const { hostname, port } = new URL(`http://${host}`)
+  const { hostname, port } = parseUrl(`http://${host}`)
   const name = hostname.replace(/^\[|\]$/g, '')
   return (port === '' ? [80, 443] : [Number(port)]).some((one) => isHostAllowed(name, one))
 }

@@ -1,4 +1,5 @@
-import { hostOf, isPrivateHost } from '../../../../bricks/kit'
+import { isPrivateHost } from '../../../../bricks/kit'
+import { tryParseUrl } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { ResolvedNode } from '../resolve'
 
@@ -45,5 +46,4 @@ export function isHostAllowed(host: string, allowedHosts: readonly string[]): bo
 }
 
 /** Whether a setting contains a host. A URL may spell it differently, such as 127.1 for 127.0.0.1. */
-const containsHost = (setting: string, host: string): boolean =>
-  setting.includes(host) || (URL.canParse(setting) && hostOf(setting) === host)
+const containsHost = (setting: string, host: string): boolean => setting.includes(host) || tryParseUrl(setting)?.host === host

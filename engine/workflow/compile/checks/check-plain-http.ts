@@ -1,4 +1,5 @@
 import { type Permissions, secretNames } from '../../../../bricks/kit'
+import { tryParseUrl, type Url } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { ResolvedNode } from '../resolve'
 
@@ -11,12 +12,12 @@ const LOOPBACK = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|\[::1\])$/
 export function findPlainHttpSecrets(
   config: object,
   { hosts = [], secrets = [] }: Pick<Permissions, 'hosts' | 'secrets'>,
-): { name: string; path: string; url: URL }[] {
+): { name: string; path: string; url: Url }[] {
   if (secrets.length === 0) return []
   const settings = Object.entries(config).flatMap(([path, value]) =>
     [value ?? []].flat().map((item: unknown) => {
       const text = typeof item === 'string' ? item : JSON.stringify(item)
-      const url = URL.canParse(text) ? new URL(text) : undefined
+      const url = tryParseUrl(text)
       return { path, text, url: url && hosts.includes(url.host) ? url : undefined }
     }),
   )
