@@ -2,6 +2,7 @@ import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'n
 import { Fault, type HttpRequest } from '../../../bricks/kit'
 import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
 import { decodeText } from '../../../bricks/kit/standards/encoding/decode-text'
+import { charsetOf } from '../../../bricks/kit/standards/encoding/older-decoders'
 import type { SentRequest } from './send-request'
 
 /**
@@ -77,7 +78,7 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
  * asks for it, else UTF-8. This is the order of RFC 7303. The mark is removed.
  */
 async function decode(bytes: Buffer, contentType: string, readXmlDeclaration: boolean): Promise<string> {
-  const named = charsetFromBom(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1]
+  const named = charsetFromBom(bytes) ?? charsetOf(contentType)
   const charset = named ?? (readXmlDeclaration ? charsetFromXml(bytes) : undefined) ?? 'utf-8'
   try {
     return await decodeText(bytes, charset)

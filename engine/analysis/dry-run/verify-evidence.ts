@@ -2,8 +2,6 @@ import { Fault } from '../../../bricks/kit'
 import { evidenceHash, evidenceSchema, isSecondGeneration } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { assertKnownBricks } from '../../workflow/bundle/known-bricks'
-import { readBundle } from '../../workflow/bundle/make-bundle'
 import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { checkCommittee } from './verify/committee'
@@ -122,6 +120,7 @@ export async function replayEvidence(
   let bundle: Bundle | undefined
   let catalogue: Catalogue | undefined
   const bundleOk = await check('bundle', async () => {
+    await loadDomainTables(evidence.bundle.text)
     bundle = readBundle(evidence.bundle.text, evidence.bundle.id)
     catalogue = typeof bricks === 'function' ? await bricks(bundle) : bricks
     assertKnownBricks(bundle, catalogue)
@@ -151,7 +150,7 @@ export async function replayEvidence(
     ['agreement', checkAgreement],
     ['replay', checkReplay],
     ['reports', withPastRules(checkReports)],
-    ['attestations', checkAttestations],
+    ['attestations', checkSignedOutcome],
     ...quoteSteps,
     ['file', checkFile],
   ]
@@ -187,6 +186,15 @@ const withPastRules =
     }
     throw errors[0]
   }
+
+/** Messages and state are in no report, so only the signatures over the outcome show that they need past rules. */
+async function checkSignedOutcome(replay: Replay): Promise<string> {
+  const { catalogue } = replay
+  return withPastRules(async () => {
+    if (replay.catalogue !== catalogue) await checkReports(replay)
+    return checkAttestations(replay)
+  })(replay)
+}
 
 function checkFile({ evidence }: Replay): string {
   const hash = evidenceHash(evidence)

@@ -38,7 +38,7 @@ function observedBeforeOutage({ evidence, agreement }: Replay): Set<string> {
 
 export const evidenceDiffers = (detail: string): Fault =>
   new Fault('evidence_differs', `The evidence does not verify, so it proves nothing. ${detail}`, {
-    remedy: 'Download the run’s evidence again.',
+    remedy: 'If the file may be damaged, download the run’s evidence again.',
   })
 
 /** Returns where and by how much a member was an outlier, or undefined if the evidence does not show it. */

@@ -18,15 +18,13 @@ export interface OfflineHttp {
 /** Serves the old version from a member’s recording. A recording omits options such as the request’s signature, so `served` adds them. */
 export function serveRecording(exchanges: readonly Exchange[]): OfflineHttp & { served: ServedExchange[] } {
   const recording = openRecording(exchanges)
-  const misses: HttpRequest[] = []
   const served: ServedExchange[] = []
   const request = (one: HttpRequest) => {
-    if (!recording.has(one)) misses.push(one)
     const reply = recording.request(one)
     served.push({ request: one, result: reply.catch(Fault.from) })
     return reply
   }
-  return { http: { request }, misses, served }
+  return { http: { request }, misses: recording.misses, served }
 }
 
 /** Serves the new version the responses that the old one received. Each is used once. `startMs` is when the member began. */

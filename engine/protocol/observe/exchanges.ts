@@ -1,5 +1,7 @@
 import { canonicalJson, Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
 import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../../../bricks/kit/http/paging-headers'
+import { withOlderDomain } from '../../../bricks/kit/standards/url/older-urls'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import type { Exchange } from './observation'
 
 /** The HTTP client that a brick’s host uses. */
@@ -15,6 +17,10 @@ function recordedHeaders(headers: Record<string, string>, { keepPagingHeaders }:
 }
 
 const keyOf = ({ method, url, headers, body }: Exchange['request']): string => canonicalJson({ method, url, headers, body: body ?? null })
+
+/** Releases up to 0.3.0 recorded a URL as their version of Node.js wrote it, such as `^` for `%5E`. Parsing it again gives today’s form. */
+const canonicalKeyOf = (request: Exchange['request']): string =>
+  keyOf({ ...request, url: tryParseUrl(withOlderDomain(request.url))?.href ?? request.url })
 
 const toRecordedRequest = ({ method, url, headers, body }: HttpRequest): Exchange['request'] => ({
   method,
@@ -69,8 +75,8 @@ export function recordExchanges(http: HttpLike): { http: HttpLike; exchanges: Ex
  */
 export const replayExchanges = (exchanges: readonly Exchange[]): HttpLike => openRecording(exchanges)
 
-/** Like {@link replayExchanges}, with `has`, which tells whether an unused reply to a request is left. */
-export function openRecording(exchanges: readonly Exchange[]): HttpLike & { has(request: HttpRequest): boolean } {
+/** Like {@link replayExchanges}, with `has`, which tells whether an unused reply to a request is left, and the requests that had none. */
+export function openRecording(exchanges: readonly Exchange[]): HttpLike & { has(request: HttpRequest): boolean; misses: HttpRequest[] } {
   const waiting = new Map<string, Exchange[]>()
   for (const exchange of exchanges) {
     const key = keyOf(exchange.request)
@@ -78,14 +84,24 @@ export function openRecording(exchanges: readonly Exchange[]): HttpLike & { has(
     if (list) list.push(exchange)
     else waiting.set(key, [exchange])
   }
+  const repliesTo = (request: HttpRequest): Exchange[] | undefined => {
+    const exact = waiting.get(keyOf(request))
+    if (exact?.length) return exact
+    const key = canonicalKeyOf(request)
+    return [...waiting.values()].find(([next]) => next && canonicalKeyOf(next.request) === key)
+  }
+  const misses: HttpRequest[] = []
   return {
-    has: (request) => (waiting.get(keyOf(toRecordedRequest(request)))?.length ?? 0) > 0,
+    misses,
+    has: (request) => repliesTo(request) !== undefined,
     async request(request) {
-      const exchange = waiting.get(keyOf(toRecordedRequest(request)))?.shift()
-      if (!exchange)
+      const exchange = repliesTo(request)?.shift()
+      if (!exchange) {
+        misses.push(request)
         throw new Fault('not_recorded', `${request.method} ${request.url} was not recorded.`, {
           remedy: 'Replay with the recording of the same graph.',
         })
+      }
       if (exchange.reply) return exchange.reply
       const fault = exchange.fault
       throw new Fault(fault?.code ?? 'not_recorded', fault?.message ?? 'The recording holds no reply.', {

@@ -1,12 +1,13 @@
-import { canonicalJson } from '../../../../bricks/kit'
+import { canonicalJson, type HttpRequest, truncate } from '../../../../bricks/kit'
 import { agreeOn } from '../../../protocol/agree/agree-on'
 import { evaluateSigned } from '../../../protocol/attest/evaluate-signed'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import { quorumOf } from '../../../protocol/committee/committee'
 import { termsNonceOf } from '../../../protocol/deploy/terms'
 import type { StepTrace } from '../../../protocol/evaluate/trace'
-import { replayExchanges } from '../../../protocol/observe/exchanges'
+import { openRecording } from '../../../protocol/observe/exchanges'
 import { observe } from '../../../protocol/observe/observe'
+import { isOnBasis } from '../../../protocol/offences/judge-agreement'
 import { ALREADY_ANSWERED, type Evidence, isSecondGeneration, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
 import { labelIn } from '../../../protocol/record/evidence-members'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
@@ -87,12 +88,16 @@ export async function checkReplay(replay: Replay): Promise<string> {
   ].join('; ')
 }
 
-/** Returns the values that a member’s recording gives today, or under the first past release whose rules give the signed ones. */
+/**
+ * Returns the values that a member’s recording gives today, or under the first past rules that give the signed ones.
+ * @throws {Difference} if the values differ and the replay lacked a response, because the replay itself may then be wrong.
+ */
 async function replayMember(
   { evidence, bundle, catalogue, pastRules }: Replay,
   { observation: { body }, exchanges }: Evidence['observations'][number],
 ) {
   const observeWith = async (bricks: Catalogue) => {
+    const recording = openRecording(exchanges)
     const again = await observe({
       bundle,
       catalogue: bricks,
@@ -102,19 +107,30 @@ async function replayMember(
       state: { version: evidence.state.version, values: evidence.state.values },
       settled: body.settled,
       nowMs: body.observedAtMs,
-      http: replayExchanges(exchanges),
+      http: recording,
     })
-    return { values: again.body.values, traces: again.traces }
+    return { values: again.body.values, traces: again.traces, miss: recording.misses[0] }
   }
   const signed = canonicalJson(body.values)
   const today = await observeWith(catalogue)
-  if (canonicalJson(today.values) !== signed)
-    for (const { release, catalogue: bricks } of pastRules) {
-      const past = await observeWith(bricks)
-      if (canonicalJson(past.values) === signed) return { ...past, release }
-    }
+  if (canonicalJson(today.values) === signed) return { ...today, release: undefined }
+  let { miss } = today
+  // A bundle with an older host’s domain makes its requests only under that host’s rules.
+  const isForbiddenToday = Object.values(today.traces).some(({ fault }) => fault?.code === 'host_not_permitted')
+  for (const { release, catalogue: bricks } of pastRules) {
+    const past = await observeWith(bricks)
+    if (canonicalJson(past.values) === signed) return { ...past, release }
+    if (isForbiddenToday) miss ??= past.miss
+  }
+  // A member that began with another input or state made other requests, and one that abstained stated nothing.
+  const isStatement = Object.keys(body.values).length > 0 && isOnBasis(body, { ...basisOf(evidence), bundle: bundle.digest })
+  if (miss && isStatement) throwDifference(describeMiss(miss))
   return { ...today, release: undefined }
 }
+
+const describeMiss = ({ method, url, body }: HttpRequest): string =>
+  `The replay made a request that was not recorded: ${method} ${truncate(url, 500)}${body ? ` with the body ${truncate(body, 200)}` : ''}. ` +
+  'The run cannot be verified, and this does not show that any member is at fault. Try the release and the version of Node.js that made the run.'
 
 /** Checks that the agreement produces exactly the recorded reports. */
 export async function checkReports(replay: Replay): Promise<string> {
