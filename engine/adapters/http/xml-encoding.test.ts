@@ -79,3 +79,8 @@ it('keeps ignoring the declaration in version 4, even if the newest version has 
   await fetch()
   await expect(fetch(version4)).rejects.toMatchObject({ code: 'http_encoding', message: 'The response is not valid utf-8 text.' })
 })
+
+it('keeps the minus sign of a windows-1252 response in an earlier version too', async () => {
+  const fetch = await serve(latin1('\x960.75 %'), 'text/plain; charset=windows-1252')
+  expect(await fetch(version4)).toBe('–0.75 %')
+})
