@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
 import { expect, type Page, type Route } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
 import { settleDemoRun } from '../api.fixture'
@@ -121,6 +122,16 @@ test('a run is checked by the browser, and one altered byte of a reply shows', a
     await panel.getByRole('button', { name: 'Load and verify' }).click()
     await expect(panel.getByText('The bundle matches its id')).toBeVisible()
   })
+
+  for (const name of ['made-on-node-20', 'made-on-node-26', 'domain-and-dots-on-node-20'])
+    await test.step(`the evidence ${name} replays`, async () => {
+      await serve(
+        reply,
+        await readFile(new URL(`../../engine/analysis/dry-run/verify/host-evidence/${name}.json`, import.meta.url), 'utf8'),
+      )
+      // The page compares the evidence with its run only after every check of the file has passed.
+      await expect(panel.getByText('The evidence belongs to another run.')).toBeVisible()
+    })
 
   await test.step('a signature in the evidence', async () => {
     await serve(reply, alterAfter(evidence, /"attestations"[\s\S]*?"signature": ?"0x/))

@@ -10,7 +10,8 @@ import node20 from './host-evidence/made-on-node-20.json'
 import node26 from './host-evidence/made-on-node-26.json'
 
 const catalogue = catalogueOf(bricks)
-const replacing = (key, wrap) => new Map(catalogue).set(key, { ...catalogue.get(key), execute: wrap(catalogue.get(key).execute) })
+const replacing = (key, wrap) =>
+  new Map(catalogue).set(key, { ...catalogue.get(key), asReleased: undefined, execute: wrap(catalogue.get(key).execute) })
 
 test.each([
   ['“^” on Node.js 20', node20, undefined],
