@@ -1,5 +1,8 @@
 import * as z from 'zod'
 import { defineBrick, Fault } from '../kit'
+import { hostsDiffer } from '../kit/standards/older-hosts'
+import { describeChangedRules } from '../kit/standards/time-zones'
+import { asWarning } from '../kit/warning'
 import { checkSchedule } from './check'
 import { cronConfig } from './config'
 import { nextDue } from './schedule'
@@ -39,12 +42,16 @@ export default defineBrick({
     missed: ({ missed }) => missed ?? 'last',
     punctual: ({ punctual }) => punctual ?? false,
   },
-  execute({ trigger }) {
+  execute({ config: { timeZone }, trigger, explain }) {
     const parsed = triggerInput.safeParse(trigger)
     if (!parsed.success)
       throw new Fault('bad_trigger', 'The run carries no scheduled time.', {
         remedy: 'Let the schedule start the run, or use a Manual trigger.',
       })
+    const changed = describeChangedRules(timeZone, parsed.data.scheduledAtMs)
+    if (changed) explain(asWarning(changed))
+    // Node.js 20 did not accept an offset as a zone.
+    if (/^[-+−]/.test(timeZone)) explain(hostsDiffer(`The time zone “${timeZone}”`))
     return { run: true, scheduled: parsed.data.scheduledAtMs }
   },
 })

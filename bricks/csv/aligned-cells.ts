@@ -1,3 +1,5 @@
+import { unicodePattern } from '../kit/standards/unicode/pattern'
+
 /** A run of characters in a line, from `start` up to `end`. */
 export interface Word {
   text: string
@@ -19,7 +21,7 @@ export function wordsOf(line: string): Word[] {
 }
 
 /** Whether a word is a number, a date, a time or a mark for a missing one. */
-export const isValue = ({ text }: Word): boolean => /^[^\p{L}\d]{0,2}\d/u.test(text) || MISSING_MARK.test(text)
+export const isValue = ({ text }: Word): boolean => unicodePattern(/^[^\p{L}\d]{0,2}\d/u).test(text) || MISSING_MARK.test(text)
 
 const overlaps = (a: Word, b: Word): boolean => a.start < b.end && b.start < a.end
 const isAdjacent = (left: Word | undefined, right: Word): boolean => left?.end === right.start - 1

@@ -1,4 +1,5 @@
 import { type CsvRecord, checkSize, nameColumns } from '../kit/documents/csv-records'
+import { hasLetter, unicodePattern } from '../kit/standards/unicode/pattern'
 import { bothEnds } from '../kit/tables/row-times'
 import { cellSplitter, groupNames, isValue, MISSING_MARK, type Word, wordsOf } from './aligned-cells'
 import type { CsvConfig } from './config'
@@ -45,12 +46,16 @@ export function readAlignedTable(text: string, config: CsvConfig): AlignedTable 
   })
   // In a column of words, MM or NA may be a code.
   for (const at of header.keys())
-    if (body.every(({ cells, isUnaligned }) => isUnaligned || !/^\p{L}/u.test(cells[at] ?? '') || MISSING_MARK.test(cells[at] ?? '')))
+    if (
+      body.every(
+        ({ cells, isUnaligned }) => isUnaligned || !unicodePattern(/^\p{L}/u).test(cells[at] ?? '') || MISSING_MARK.test(cells[at] ?? ''),
+      )
+    )
       for (const { cells, isUnaligned } of body) if (!isUnaligned && MISSING_MARK.test(cells[at] ?? '')) cells[at] = ''
   const units = lines
     .slice(headerRow, firstRow)
     .map((line, at) => ({ number: headerRow + at + 1, cells: [line.trim().replace(/\s+/g, ' ')] }))
-  return { header, headerRow, body, skipped: units.filter(({ cells }) => /\p{L}/u.test(cells.join())) }
+  return { header, headerRow, body, skipped: units.filter(({ cells }) => hasLetter(cells.join())) }
 }
 
 /** Tries a line as the header. With `headerRow` 0, the first row gives the positions of the columns. */
@@ -63,8 +68,7 @@ function layoutAt(lines: readonly string[], headerRow: number, config: CsvConfig
   const words = headerRow === 0 ? first : wordsOf((lines[headerRow - 1] ?? '').replace(/^\s*#+/, (sign) => ' '.repeat(sign.length)))
   if (!first || !words || words.length > 200) return undefined
   const isDetected = config.headerRow === undefined
-  if (isDetected && words.filter(({ text }) => /\p{L}/u.test(text)).length * 2 < (wanted.length > 0 ? 1 : words.length + 1))
-    return undefined
+  if (isDetected && words.filter(({ text }) => hasLetter(text)).length * 2 < (wanted.length > 0 ? 1 : words.length + 1)) return undefined
   const names: Word[] = headerRow === 0 ? words : groupNames(words, sample.slice(0, 30), (name) => wanted.includes(foldText(name)))
   const header = names.map(({ text }, at) => (headerRow === 0 ? String(at + 1) : text))
   const isChosen = config.delimiter === 'spaces'
@@ -77,7 +81,7 @@ function layoutAt(lines: readonly string[], headerRow: number, config: CsvConfig
     return undefined
   const filledShare = fitting.reduce((sum, cells) => sum + cells.filter(Boolean).length, 0) / (header.length * sample.length)
   // Of lines that fit equally well, the header is the nearest to the data that has the wanted names, or else the first.
-  const textRows = lines.slice(headerRow, firstRow).filter((line) => /\p{L}/u.test(line)).length
+  const textRows = lines.slice(headerRow, firstRow).filter((line) => hasLetter(line)).length
   const distance = wanted.length > 0 ? textRows / 100 : headerRow / 1000
   const penalty = Number(!split(first)) + Number(words.every(({ text }) => UNIT.test(text)))
   return { header, headerRow, firstRow, split, score: filledShare - penalty - distance }

@@ -1,10 +1,12 @@
 import { isDottedDate } from '../kit/numbers/written-number'
+import { unicodePattern } from '../kit/standards/unicode/pattern'
 import type { DocumentMarks } from '../kit/text-fields'
 import type { Table } from './table'
 
 /** Columns that identify or locate a row. Their points and commas do not follow the file’s way of writing amounts. */
-const LABEL_NAME =
-  /(?<!\p{L})(?:dat[eau]m?|fecha|day|tag|month|monat|mois|mese?|maand|period[eo]?|quarter|quartal|week|woche|kw|time|zeit|uhrzeit|heure|hora|version|release|id|code|no|nr|pos|position|item|section|chapter|abschnitt|kapitel|ziffer|rev|stand|konto|lat|latitude|lon|lng|longitude)(?!\p{L})/iu
+const LABEL_NAME = unicodePattern(
+  /(?<!\p{L})(?:dat[eau]m?|fecha|day|tag|month|monat|mois|mese?|maand|period[eo]?|quarter|quartal|week|woche|kw|time|zeit|uhrzeit|heure|hora|version|release|id|code|no|nr|pos|position|item|section|chapter|abschnitt|kapitel|ziffer|rev|stand|konto|lat|latitude|lon|lng|longitude)(?!\p{L})/iu,
+)
 /** A month such as 10.2026 or 2026.10, or a quarter. */
 const PERIOD = /^(?:\d\d?[.,](?:19|20)\d\d|(?:19|20)\d\d[.,](?:0\d|1[0-2]|[1-4]))$/
 /** What may be a day and month, or a time of day. */

@@ -1,6 +1,7 @@
 import { describeNearest, Fault } from '../kit'
 import { type CsvRecord, countFilled, previewRecords } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
+import { comparableForm, lowerCase } from '../kit/standards/unicode/mappings'
 import type { CsvConfig } from './config'
 
 const DELIMITERS = { tab: '\t', semicolon: ';', comma: ',', pipe: '|' }
@@ -8,7 +9,7 @@ const DELIMITERS = { tab: '\t', semicolon: ';', comma: ',', pipe: '|' }
 export const SEARCHED_ROWS = 100
 
 /** The form in which names and cells are compared: case and repeated white space are ignored. */
-export const foldText = (text: string): string => text.normalize('NFC').trim().replace(/\s+/g, ' ').toLowerCase()
+export const foldText = (text: string): string => lowerCase(comparableForm(text).trim().replace(/\s+/g, ' '))
 
 /** Returns the names of the columns that a header must have, folded. */
 export const wantedColumns = ({ column, where }: CsvConfig): string[] =>

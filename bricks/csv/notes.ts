@@ -1,7 +1,8 @@
 import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
+import { unicodePattern } from '../kit/standards/unicode/pattern'
 
 const DATE = /^\d{4}(?:-(?:\d\d|[QHSW]\d+)(?:-\d\d)?)?$/
-const NUMERIC = /^[^\p{L}\d]*\d[^\p{L}]*$/u
+const NUMERIC = unicodePattern(/^[^\p{L}\d]*\d[^\p{L}]*$/u)
 const NOTE_LABEL = /^(?:[#*©]\s|(?:sources?|notes?|quelle|hinweis|disclaimer|copyright)\s*(?::|$))/i
 
 /**
@@ -35,7 +36,7 @@ function startsNotes(record: CsvRecord, previous: CsvRecord | undefined, width: 
   const followsBlank = previous !== undefined && number > previous.number + 1
   const [label = ''] = cells
   // Directly below the data, a proper name such as “Bank of America” is an item without values.
-  const isName = !followsBlank && !/\s(?!(?:of|and|the|for|de)\s)\p{Ll}/u.test(label)
+  const isName = !followsBlank && !unicodePattern(/\s(?!(?:of|and|the|for|de)\s)\p{Ll}/u).test(label)
   const isProse = countFilled(record) === 1 && label.split(/\s+/, 3).length === 3 && !isName
   if (followsBlank && (cells.length !== width || isProse)) return true
   return isLabelled(cells) || (cells.length === 1 && isProse)

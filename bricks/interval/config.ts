@@ -1,8 +1,9 @@
 import * as z from 'zod'
 import { durationSetting, missedSetting } from '../kit'
+import { parseDate } from '../kit/standards/time-zones/parse-date'
 
 const isTime = (text: string): boolean =>
-  !Number.isNaN(Date.parse(text)) && /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?Z$/.test(text)
+  !Number.isNaN(parseDate(text)) && /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?Z$/.test(text)
 
 /** Settings of the interval trigger. */
 export const intervalConfig = z.object({

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { type ConfigIssue, defineBrick, deploymentJitterMs, Fault, formatDuration, nextOnGrid } from '../kit'
+import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { type IntervalConfig, intervalConfig } from './config'
 
 const triggerInput = z.object({ scheduledAtMs: z.int() })
@@ -9,7 +10,7 @@ const shortestSensibleMs = 10_000
 /** Returns a deployment’s schedule. Its jitter is less than one interval, so that no due time is skipped. */
 const gridOf = ({ everyMs, anchor, spreadMs }: IntervalConfig, deployment?: string) => ({
   everyMs,
-  anchorMs: Date.parse(anchor),
+  anchorMs: parseDate(anchor),
   offsetMs: deploymentJitterMs(deployment, Math.min(spreadMs, everyMs)),
 })
 

@@ -1,6 +1,7 @@
 import { canonicalDecimal, decimalLiteral, type Json } from '../kit'
 import { fillWarning, isFillCandidate, judgeFillValues, selectedFillFault } from '../kit/numbers/fill-values'
 import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import { unicodePattern } from '../kit/standards/unicode/pattern'
 import type { JsonSelectConfig } from './config'
 
 const NUMBER = /^[+-]?\d{1,40}(?:\.\d{1,40})?(?:e[+-]?\d\d?)?$/i
@@ -22,7 +23,7 @@ export function checkFillValues(
     const literal = decimalLiteral(value)?.trim() ?? ''
     return value !== ownDefault && NUMBER.test(literal) ? canonicalDecimal(literal) : ''
   }
-  const name = /[\p{L}_%]+(?=[^\p{L}_%]*$)/u.exec(path.replace(/\[\?[^\]]*\]/g, ''))?.[0] ?? ''
+  const name = unicodePattern(/[\p{L}_%]+(?=[^\p{L}_%]*$)/u).exec(path.replace(/\[\?[^\]]*\]/g, ''))?.[0] ?? ''
   const isCandidate = (number: string) => isFillCandidate(number, found.length === 1 || onlyWarns ? name : '')
   const chosen = (take === 'all' ? found : take === 'last' ? found.slice(-1) : found.slice(0, 1)).map(numberOf).filter(isCandidate)
   if (chosen.length === 0) return found

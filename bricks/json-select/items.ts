@@ -2,6 +2,7 @@ import { decimalLiteral, type Json, type PathMatch } from '../kit'
 import { isJsonObject } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
 import { combinesItems, type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import { hasLetter } from '../kit/standards/unicode/pattern'
 import { describeOlderRow, isDate } from '../kit/tables/row-times'
 import { ALL_ITEMS, isTotalLabel } from '../kit/tables/total-labels'
 import { warnOfUnconfirmedRows } from '../kit/tables/unconfirmed-rows'
@@ -29,7 +30,7 @@ export function checkItems(json: Json, matches: readonly PathMatch[], config: Js
     const totals = findTotalItems(json, filled, config, reading)
     const labelOf = ({ location }: PathMatch) =>
       typeof location.at(-1) === 'string'
-        ? textsIn(valueAt(json, location.slice(0, -1)), MAX_LABEL_DEPTH - 1).find((text) => /\p{L}/u.test(text))
+        ? textsIn(valueAt(json, location.slice(0, -1)), MAX_LABEL_DEPTH - 1).find((text) => hasLetter(text))
         : undefined
     // The items of a bare list have no labels, so none can be a total.
     const named = filled.filter((match) => !totals.has(match) && typeof match.location.at(-1) === 'string')
@@ -50,7 +51,7 @@ function findTotalItems(json: Json, matches: readonly PathMatch[], { path, total
     // The item is the outermost value that holds no other match. A key that the path names is selected on purpose.
     const shared = Math.max(...[matches[at - 1], matches[at + 1]].map((other) => sharedLength(location, other?.location ?? [])))
     const keys = location.slice(shared).filter((key) => typeof key === 'string' && !path.includes(key))
-    const labels = textsIn(valueAt(json, location.slice(0, shared + 1))).filter((text) => /\p{L}/u.test(text))
+    const labels = textsIn(valueAt(json, location.slice(0, shared + 1))).filter((text) => hasLetter(text))
     return { match, cells: [keys.join(' '), decimalLiteral(value) ?? '', ...labels] }
   })
   if (!rows.some(({ cells }) => cells.some((text) => isTotalLabel(text) || ALL_ITEMS.test(text)))) return new Set()

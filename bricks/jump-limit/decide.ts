@@ -12,6 +12,7 @@ import {
   subtract,
   type Value,
 } from '../kit'
+import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { eventTimeMs } from '../kit/time/event-time'
 import type { Config } from './config'
 import { readState, type State, startingState } from './state'
@@ -26,7 +27,7 @@ function isNear(amount: string, base: string, percent: string): boolean {
 
 /** An acceptance names its hold by the time at which that began, so it cannot let a later jump through. */
 const isAccepted = ({ percent, acceptedValue, acceptedHold = '' }: Config, amount: string, sinceMs: number): boolean =>
-  acceptedValue !== undefined && Date.parse(acceptedHold) === sinceMs && isNear(amount, acceptedValue, percent)
+  acceptedValue !== undefined && parseDate(acceptedHold) === sinceMs && isNear(amount, acceptedValue, percent)
 
 interface Run {
   amount: string

@@ -1,4 +1,5 @@
 import { Fault } from '../kit'
+import { unicodePattern } from '../kit/standards/unicode/pattern'
 import { EXPONENT, findNumbers } from './find-numbers'
 import { compilePattern, type Part } from './pattern'
 
@@ -6,7 +7,7 @@ import { compilePattern, type Part } from './pattern'
 const CONTEXT_CHARS = 100
 /** Matches the mantissa of a numeric match, before an exponent that may itself be truncated. */
 const MANTISSA = /^[\s+\-−–\d.,'’_]*\d[.,]?(?=(?:[eE][+\-−–]?\d*)?\s*$)/
-const TRAILING_EXPONENT = new RegExp(`^\\d*(?:\\.\\d+)?(${EXPONENT})(?![\\p{L}\\p{N}_])`, 'u')
+const TRAILING_EXPONENT = unicodePattern(new RegExp(`^\\d*(?:\\.\\d+)?(${EXPONENT})(?![\\p{L}\\p{N}_])`, 'u'))
 /** The pattern for an optional exponent. */
 const WITH_EXPONENT = '(?:[eE][+-]?[0-9]+)?'
 

@@ -1,4 +1,5 @@
 import { Fault } from '../kit'
+import { unicodePattern } from '../kit/standards/unicode/pattern'
 import { sniffDelimiter, sniffFormat, suggestReader } from '../kit/text-format'
 import { findNumbers } from './find-numbers'
 import type { Part } from './pattern'
@@ -8,7 +9,7 @@ const CONTEXT_CHARS = 100
 const NUMERIC = /^[\s+\-−–\d.,'’_]*$/
 const DATE = /\d{4}([-/.])\d\d?\1\d\d?|\d\d?([-/.])\d\d?\2\d{4}/g
 /** A minus before a number. A hyphen after a letter or digit joins a name, a date or a range instead. */
-const MINUS = /(?<![\p{L}\p{N}_\-−–])(?:[-−–]|&minus;|&#(?:45|8722);)(?=\p{Sc}?\.?\d)/gu
+const MINUS = unicodePattern(/(?<![\p{L}\p{N}_\-−–])(?:[-−–]|&minus;|&#(?:45|8722);)(?=\p{Sc}?\.?\d)/gu)
 
 /** Returns a pattern’s literal characters, without those that a class, a wildcard or an optional `-?` may match. */
 const literalsOf = (pattern: string): string =>
@@ -67,10 +68,10 @@ export function refuseCutNumbers(text: string, parts: readonly Part[], pattern: 
 export function refuseSkippedNegatives(text: string, parts: readonly Part[], pattern: string, search: (text: string) => Part[]): void {
   const originalOffsets = new Map<number, number>()
   let removed = 0
-  const unsigned = text.replace(MINUS, (sign: string, at: number) => {
+  const unsigned = text.replace(MINUS.for(text), (sign: string, at: number) => {
     const start = at - removed
     removed += sign.length
-    const skip = /\p{Sc}/u.test(text.charAt(at + sign.length)) ? 1 : 0
+    const skip = unicodePattern(/\p{Sc}/u).test(text.charAt(at + sign.length)) ? 1 : 0
     originalOffsets.set(start + skip, at + sign.length + skip)
     return ''
   })

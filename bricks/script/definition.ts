@@ -2,6 +2,7 @@ import { defineBrick } from '../kit'
 import { scriptConfig } from '../kit/script/config'
 import { readResult } from '../kit/script/result'
 import { runScript, scriptDefinition } from '../kit/script/shared'
+import { formatCount } from '../kit/settings'
 
 /** Defines one version of the brick. From 2 on, objects arrive with their keys in the order of the source. */
 export const defineScript = (version: 1 | 2) =>
@@ -32,7 +33,7 @@ export const defineScript = (version: 1 | 2) =>
     async execute(context) {
       const { config, nowMs, explain } = context
       const { value, gasUsed } = await runScript(context, { sortKeys: version === 1 })
-      explain(`${gasUsed.toLocaleString('en-US')} of ${config.gas.toLocaleString('en-US')} gas used`)
+      explain(`${formatCount(gasUsed)} of ${formatCount(config.gas)} gas used`)
       return { value: readResult(value, config, nowMs) }
     },
   })

@@ -9,7 +9,7 @@ import {
   passMissing,
   type Value,
 } from '../kit'
-import { isZoneName, zoneFormatter } from '../kit/time/zone-offset'
+import { isZoneName, requireZone } from '../kit/time/zone-offset'
 import { type TimeConfig, timeConfig } from './config'
 import { parseTime } from './parse'
 import { compilePattern } from './pattern'
@@ -115,7 +115,7 @@ function checkSettings({ mode, amount, unit }: TimeConfig): ConfigIssue[] {
   return []
 }
 
-const checkZone = ({ offset }: TimeConfig): ConfigIssue[] => (isZoneName(offset) ? issuesOf('offset', () => zoneFormatter(offset)) : [])
+const checkZone = ({ offset }: TimeConfig): ConfigIssue[] => (isZoneName(offset) ? issuesOf('offset', () => requireZone(offset)) : [])
 
 const checkPattern = ({ mode, as, pattern }: TimeConfig): ConfigIssue[] =>
   mode === 'format' && as === 'pattern' ? issuesOf('pattern', () => compilePattern(pattern)) : []

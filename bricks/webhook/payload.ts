@@ -14,6 +14,7 @@ import {
   type WireType,
 } from '../kit'
 import { addressToHex } from '../kit/chains/accounts'
+import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { parseQuery, type Query } from '../kit/standards/url/query'
 import type { WebhookConfig } from './config'
 import type { BodyForm } from './senders'
@@ -92,7 +93,7 @@ function convert(type: WireType, value: Json, where: string): Value {
       }
     }
     case 'time': {
-      const ms = typeof value === 'string' && ISO_TIME.test(value) ? Date.parse(value) : value
+      const ms = typeof value === 'string' && ISO_TIME.test(value) ? parseDate(value) : value
       if (typeof ms === 'number' && Math.abs(ms) < MIN_MS)
         throw payloadFault(`${capitalize(where)} is a time in seconds, and milliseconds are needed`)
       return ms

@@ -1,5 +1,6 @@
 import { Fault } from '../kit'
 import { childText, type XmlNode } from '../kit/documents/xml-document'
+import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { textTooLarge } from '../kit/text-fields'
 
 const MAX_POSITIONS = 200_000
@@ -40,7 +41,7 @@ function countSlots(period: XmlNode): number | undefined {
   const interval = period.children.find(({ name }) => name === 'timeInterval')
   const [start = Number.NaN, end = Number.NaN] = ['start', 'end'].map((name) => {
     const text = childText(interval, name) ?? ''
-    return /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d)?Z$/.test(text) ? Date.parse(text) : Number.NaN
+    return /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d)?Z$/.test(text) ? parseDate(text) : Number.NaN
   })
   const [, count, unit] = /^PT(\d+)([MH])$/.exec(childText(period, 'resolution') ?? '') ?? []
   const slots = (end - start) / (Number(count) * (unit === 'H' ? 3_600_000 : 60_000))

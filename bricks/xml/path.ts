@@ -1,5 +1,6 @@
 import { Fault } from '../kit'
 import { isAttribute, subtree, type XmlNode } from '../kit/documents/xml-document'
+import { unicodePattern } from '../kit/standards/unicode/pattern'
 
 /** One step of a path. `deep` is set after `//`. */
 export interface Step {
@@ -9,8 +10,10 @@ export interface Step {
 }
 
 const NAME = '@?(?:[\\p{L}_][\\p{L}\\p{N}_.-]*:)?[\\p{L}_][\\p{L}\\p{N}_.-]*'
-const STEP = new RegExp(`^(//?)(${NAME}|\\*)`, 'u')
-const FILTER = new RegExp(`^\\[\\s*(?:([1-9]\\d*)|last\\(\\)|(${NAME})\\s*=\\s*(?:'([^']*)'|"([^"]*)"|([\\w.-]+)))\\s*\\]`, 'u')
+const STEP = unicodePattern(new RegExp(`^(//?)(${NAME}|\\*)`, 'u'))
+const FILTER = unicodePattern(
+  new RegExp(`^\\[\\s*(?:([1-9]\\d*)|last\\(\\)|(${NAME})\\s*=\\s*(?:'([^']*)'|"([^"]*)"|([\\w.-]+)))\\s*\\]`, 'u'),
+)
 const MAX_STEPS = 16
 
 /** Parses a path in the supported subset of XPath. A path without a leading slash starts anywhere. @throws {Fault} `bad_path`. */

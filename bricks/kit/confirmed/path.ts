@@ -1,3 +1,5 @@
+import { unicodePattern } from '../standards/unicode/pattern'
+
 /** The step `[*]`, which stands for the row that is being read. */
 export const ROW = Symbol('row')
 /** The step `~` after `[*]`, which gives the row’s key instead of its content. */
@@ -9,10 +11,11 @@ export type Step = string | number | { where: readonly (readonly [field: string,
 const QUOTED = String.raw`"(?:[^"\\\0-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"`
 const NAME = String.raw`\.[\p{L}_][\p{L}\d_]*|\[${QUOTED}\]`
 const CONDITION = `@(${NAME})==(${QUOTED})`
-const STEP = new RegExp(String.raw`${NAME}|\[(?:-?\d{1,9}|\*|\?${CONDITION}(?:&&${CONDITION})*)\]|(?<=\[\*\])~$`, 'guy')
+const STEP = unicodePattern(new RegExp(String.raw`${NAME}|\[(?:-?\d{1,9}|\*|\?${CONDITION}(?:&&${CONDITION})*)\]|(?<=\[\*\])~$`, 'guy'))
 
 const readName = (token: string): string => (token.startsWith('.') ? token.slice(1) : JSON.parse(token.slice(1, -1)))
-const formatName = (name: string): string => (/^[\p{L}_][\p{L}\d_]*$/u.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`)
+const formatName = (name: string): string =>
+  unicodePattern(/^[\p{L}_][\p{L}\d_]*$/u).test(name) ? `.${name}` : `[${JSON.stringify(name)}]`
 
 /**
  * Parses a path in a subset of JSONPath, with at most one `[*]`. Returns undefined for any other text.
@@ -21,13 +24,13 @@ const formatName = (name: string): string => (/^[\p{L}_][\p{L}\d_]*$/u.test(name
  * parsePath('$.rates[?@.code=="USD"].history[*]["mid price"]')
  */
 export function parsePath(path: string): Step[] | undefined {
-  const tokens = path.slice(1).match(STEP) ?? []
+  const tokens = path.slice(1).match(STEP.for(path)) ?? []
   if (`$${tokens.join('')}` !== path) return undefined
   const steps = tokens.map((token): Step => {
     if (token === '[*]') return ROW
     if (token === '~') return ROW_KEY
     if (token.startsWith('[?')) {
-      const conditions = [...token.matchAll(new RegExp(CONDITION, 'gu'))]
+      const conditions = [...token.matchAll(unicodePattern(new RegExp(CONDITION, 'gu')).for(token))]
       return { where: conditions.map(([, name = '', text = '']) => [readName(name), JSON.parse(text)]) }
     }
     return /^\[-?\d/.test(token) ? Number(token.slice(1, -1)) : readName(token)

@@ -1,4 +1,5 @@
 import { quoteList } from '../documents/quote-list'
+import { lowerCase } from '../standards/unicode/mappings'
 import { type Amount, checkTotal } from './check-total'
 import { ROW, type Step, stepsOf } from './path'
 import { timeReader } from './read-time'
@@ -138,8 +139,7 @@ function findUnmet(source: Source, { when }: Confirmed, row: Row | undefined): s
     const { text, place } = requireText(source, stepsOf(path), row)
     if (text === awaited) continue
     // Otherwise the workflow would wait forever, and look healthy.
-    if (text.toLowerCase() === awaited.toLowerCase())
-      throw sourceChanged(`${place()} is “${text}”, which differs in case from “${awaited}”.`)
+    if (lowerCase(text) === lowerCase(awaited)) throw sourceChanged(`${place()} is “${text}”, which differs in case from “${awaited}”.`)
     return `${place()} is ${quoteList([text])}, not yet “${awaited}”.`
   }
   return undefined

@@ -1,3 +1,4 @@
+import { unicodePattern } from '../standards/unicode/pattern'
 import { normalizeTimeText } from '../time/calendar-text'
 import { readTimestamp, type Timestamp } from '../time/timestamp'
 import { offsetAt, offsetMinutes } from '../time/zone-offset'
@@ -19,7 +20,7 @@ export function joinTime(parts: readonly string[]): string {
 export const notationOf = (text: string): string =>
   normalizeTimeText(text)
     .replace(/\d\d?:\d\d.*/, '')
-    .replace(/\p{L}+\.?/gu, 'a')
+    .replace(unicodePattern(/\p{L}+\.?/gu).for(text), 'a')
     .replace(/\d+/g, ({ length }) => (length > 2 ? 'Y' : '9'))
 
 /** Returns the functions that read a row’s time in the confirmed notation. They throw `source_changed`. */

@@ -2,13 +2,16 @@ import { Fault } from '../fault'
 import { isLosslessNumber, type Json } from '../json/json'
 import { canonicalDecimal } from '../numbers/decimal'
 import { type DecimalMark, readWithMark } from '../numbers/written-number'
+import { unicodePattern } from '../standards/unicode/pattern'
 import type { ConfirmedValue } from './schema'
 import { describeValue, sourceChanged, textOf } from './source'
 
 const SIGN = '([-+−(]?)'
 const PREFIX = String.raw`((?:\p{L}{1,5}\.?)?(?:\p{Sc}(?:US|CA)?|%)?)`
 const DIGITS = String.raw`([\d.,](?:[\d.,'’ \u00a0\u2009\u202f]*\d)?(?:[eE][+-]?\d+)?)`
-const WRITTEN_NUMBER = new RegExp(String.raw`^${SIGN}\s?${PREFIX}\s?${SIGN}${DIGITS}\s?([\p{L}\p{Sc}%‰°][^()]{0,15})?(\)?)$`, 'u')
+const WRITTEN_NUMBER = unicodePattern(
+  new RegExp(String.raw`^${SIGN}\s?${PREFIX}\s?${SIGN}${DIGITS}\s?([\p{L}\p{Sc}%‰°][^()]{0,15})?(\)?)$`, 'u'),
+)
 const HEX = /^0x[\da-f]{1,64}$/i
 
 /** Splits a text such as `-$1,234.50` or `(4,5 %)` into its signed digits and the symbol beside them. */

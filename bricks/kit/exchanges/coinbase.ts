@@ -1,3 +1,4 @@
+import { parseDate } from '../standards/time-zones/parse-date'
 import { activityAt, amountAt, type Exchange, member, sourceError } from './exchange'
 
 /** Coinbase Exchange. Errors have the form `{message}`. */
@@ -13,7 +14,7 @@ export const coinbase: Exchange = {
     const message = member(body, 'message')
     if (typeof message === 'string') throw sourceError(message)
     const time = member(body, 'time')
-    const timeMs = typeof time === 'string' ? Date.parse(time) : Number.NaN
+    const timeMs = typeof time === 'string' ? parseDate(time) : Number.NaN
     if (Number.isNaN(timeMs)) throw sourceError('The reply has no time in “time”.')
     return { amount: amountAt(body, 'price'), timeMs }
   },

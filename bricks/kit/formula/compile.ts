@@ -91,6 +91,8 @@ function compile(expression: string, inputTypes: Readonly<Record<string, string>
   refuseUnsafe(expression, first.ast)
   const { text, originalOffset } = makeLiteralsExact(expression, first.ast)
   const program = parse(text, originalOffset)
+  // cel-js maps the case of all letters with the host’s Unicode data, and its methods cannot be overridden, so the calls are redirected.
+  for (const { node } of nodesOf(program.ast)) if (node.op === 'rcall' && node.args[0].endsWith('Ascii')) node.args[0] += 'Pinned'
   const checked = program.check()
   if (!checked.valid || checked.type === undefined)
     throw badFormula(expression, ...describeError(checked.error, originalOffset), checked.error)

@@ -14,6 +14,7 @@ import {
   writeDecimal,
 } from '..'
 import { medianOf } from '../numbers/median'
+import { lowerCase, upperCase } from '../standards/unicode/mappings'
 import { power } from './power'
 
 /** The exact number type of formulas. Trailing zeros are trimmed, so that equal numbers are also structurally equal. */
@@ -104,6 +105,8 @@ export function createLanguage(): Environment {
   language.registerOperator(`-${NUMBER}`, (a: FormulaDecimal) => toDecimal({ coefficient: -a.coefficient, scale: a.scale }))
   const pick = (keep: (order: -1 | 0 | 1) => boolean) => (a: FormulaDecimal, b: FormulaDecimal) => (keep(compareDecimals(a, b)) ? a : b)
   return language
+    .registerFunction('string.lowerAsciiPinned(): string', lowerCase)
+    .registerFunction('string.upperAsciiPinned(): string', upperCase)
     .registerFunction(`decimal(string): ${NUMBER}`, (text: string) => toDecimal(readDecimal(text)))
     .registerFunction(`string(${NUMBER}): string`, (value: FormulaDecimal) => writeDecimal(value))
     .registerFunction(`abs(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => toDecimal(absolute(value)))

@@ -13,6 +13,7 @@ export function describeError(error: unknown, originalOffset: (offset: number) =
 /** Rewrites the type names and messages of cel-js in the product’s terms. */
 export const readable = (text: string): string =>
   text
+    .replaceAll('AsciiPinned(', 'Ascii(')
     .replaceAll(NUMBER_TYPE, 'number')
     .replaceAll(/\bstring\b/g, 'text')
     .replace(/^no such overload: (.*)$/, 'These do not go together: $1')

@@ -1,6 +1,7 @@
 import { backoffDelayMs } from '../backoff'
 import { Fault } from '../fault'
 import type { Host, HttpReply, HttpRequest } from '../host'
+import { parseDate } from '../standards/time-zones/parse-date'
 import { refuseStatus } from './http-status'
 
 /** Exponential backoff: up to `retries` retries, the first after `backoffMs`, and each later one after twice the previous delay. */
@@ -50,8 +51,8 @@ async function attemptOnce(http: Host['http'], request: HttpRequest): Promise<Ou
 export function retryAfterMs(reply: HttpReply): number {
   const value = reply.headers['retry-after']?.trim() ?? ''
   if (/^\d{1,9}$/.test(value)) return Number(value) * 1000
-  // The obsolete asctime date format has no time zone. It means GMT, but `Date.parse` would assume local time.
+  // The obsolete asctime date format has no time zone. It means GMT.
   const dated = /(?:GMT|UTC|Z|[+-]\d{2}:?\d{2})$/i.test(value) ? value : `${value} GMT`
-  const dateMs = /[A-Za-z]/.test(value) ? Date.parse(dated) : Number.NaN
+  const dateMs = /[A-Za-z]/.test(value) ? parseDate(dated) : Number.NaN
   return Number.isNaN(dateMs) ? 0 : Math.max(0, dateMs - reply.receivedAtMs)
 }

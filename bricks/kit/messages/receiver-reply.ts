@@ -3,6 +3,7 @@ import { findErrorBody, withoutEmptyErrors } from '../http/error-body'
 import { retryAfterMs } from '../http/http'
 import { decimalLiteral, type Json, parseLossless } from '../json/json'
 import { isJsonObject, type JsonObject } from '../json/json-fields'
+import { parseDate } from '../standards/time-zones/parse-date'
 import { truncate } from '../truncate'
 import { storeError } from './store-error'
 
@@ -72,7 +73,7 @@ export function requestedDelayMs(reply: HttpReply): number {
   const json = parseObject(reply.body)
   const inBody = json.retry_after ?? (json.parameters && isJsonObject(json.parameters) ? json.parameters.retry_after : null)
   // An HTTP date is compared with the receiver’s own Date header, so that a wrong clock on either side does not matter.
-  const receivedAtMs = Date.parse(reply.headers.date ?? '') || reply.receivedAtMs
+  const receivedAtMs = parseDate(reply.headers.date ?? '') || reply.receivedAtMs
   const headerMs = secondsToMs(reply.headers['retry-after']) || retryAfterMs({ ...reply, receivedAtMs })
   const bodyMs = secondsToMs(decimalLiteral(inBody ?? null))
   const [shorter, longer] = [Math.min(headerMs, bodyMs), Math.max(headerMs, bodyMs)]

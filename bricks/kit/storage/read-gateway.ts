@@ -6,6 +6,7 @@ import type { Host, HttpReply, HttpRequest } from '../host'
 import { hostOf } from '../http/host-of'
 import { retryAfterMs } from '../http/http'
 import { refuseStatus } from '../http/http-status'
+import { formatCount } from '../settings'
 import { decodeUtf8 } from '../standards/encoding/utf'
 import { parseUrl } from '../standards/url/url'
 
@@ -65,7 +66,7 @@ export async function requestGateway(
 export const NOT_FOUND_REMEDY = 'Check the id and the path. If they are right, use a gateway of the service that stores the content.'
 const TOO_LARGE_REMEDY = 'Read a smaller file, or raise “Max response size”.'
 
-const formatBytes = (count: number): string => `${count.toLocaleString('en-US')} bytes`
+const formatBytes = (count: number): string => `${formatCount(count)} bytes`
 
 /** Builds the fault for verified content that exceeds the size limit. */
 export const tooLargeFault = (maxBytes: number): Fault =>

@@ -1,10 +1,12 @@
 // Resolves a path and assembles a file from verified UnixFS blocks. Fault messages never quote a decoder’s error, because that text differs
 // between JavaScript engines, and a replay in a browser must produce the same fault.
+
 import { decode, type PBLink } from '@ipld/dag-pb'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { UnixFS } from 'ipfs-unixfs'
 import type { CID } from 'multiformats/cid'
 import type { Fault } from '../fault'
+import { formatCount } from '../settings'
 import { DAG_PB, type IpfsAddress } from './read-address'
 import { type GetBlock, MAX_BLOCKS } from './read-car'
 import { ContentFault, tooLargeFault } from './read-gateway'
@@ -115,7 +117,7 @@ function assembleFile(getNode: GetNode, root: UnixFsNode, maxBytes: number): Uin
     size += node.data.length
     blocks += node.links.length
     if (size > maxBytes) throw tooLargeFault(maxBytes)
-    if (blocks > MAX_BLOCKS) throw malformedFault(`The file has more than ${MAX_BLOCKS.toLocaleString('en-US')} blocks.`)
+    if (blocks > MAX_BLOCKS) throw malformedFault(`The file has more than ${formatCount(MAX_BLOCKS)} blocks.`)
     parts.push(node.data)
     for (const link of node.links.toReversed()) pending.push(link.Hash)
     const next = pending.pop()

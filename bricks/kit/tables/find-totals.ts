@@ -1,3 +1,4 @@
+import { hasLetter } from '../standards/unicode/pattern'
 import { hasNames, likelyTotals, type Suspicion, summaryRows } from './likely-totals'
 import { HOMONYM, INSIDE_NAME, isTotalLabel, SUBTOTAL, TOTAL } from './total-labels'
 import { numbersIn, type Parts, partsFinder, significantDigits } from './total-sums'
@@ -94,7 +95,7 @@ function totalProver({ rows, labels, columns, numbers }: LabelledTable, column: 
 
 /** Spreadsheets often put a sum below a column without any label. Returns the empty label of such a row. */
 const blankLabel = (cells: readonly string[], rows: Rows): '' | undefined =>
-  cells[0] === '' && (rows[0]?.[0] || rows[1]?.[0]) && !cells.some((text) => /\p{L}/u.test(text)) ? '' : undefined
+  cells[0] === '' && (rows[0]?.[0] || rows[1]?.[0]) && !cells.some((text) => hasLetter(text)) ? '' : undefined
 
 function memoize<Result>(compute: (key: number) => Result): (key: number) => Result {
   const known = new Map<number, Result>()

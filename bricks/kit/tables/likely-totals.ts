@@ -1,3 +1,4 @@
+import { hasLetter, unicodePattern } from '../standards/unicode/pattern'
 import { checkSuspects } from './check-suspects'
 import { isDate } from './row-times'
 import { ALL_ITEMS, AVERAGE, HOMONYM, INSIDE_NAME, PROPER_NAME, TOTAL } from './total-labels'
@@ -13,7 +14,7 @@ const NEAR_MEAN = 0.01
 export function hasNames(rows: Rows): boolean {
   const [first = [], last = []] = [rows[0], rows.at(-1)]
   if (first[0] !== last[0] && isDate(first[0] ?? '') && isDate(last[0] ?? '')) return false
-  return last.some((text, at) => text !== first[at] && [text, first[at] ?? ''].some((name) => /\p{L}/u.test(name) && !isDate(name)))
+  return last.some((text, at) => text !== first[at] && [text, first[at] ?? ''].some((name) => hasLetter(name) && !isDate(name)))
 }
 
 const isWithin = (share: number, a: number, b: number): boolean => Math.abs(a - b) <= Math.abs(b) * share
@@ -75,7 +76,7 @@ export function likelyTotals(rows: Rows, numbers: readonly number[], labels: rea
 
 /** Whether a row has the name of an item, whatever its other cells hold. A text that the row above has too names their group. */
 function hasItemName(rows: Rows, at: number): boolean {
-  const name = rows[at]?.find((text, column) => /\p{L}/u.test(text) && text !== rows[at - 1]?.[column])
+  const name = rows[at]?.find((text, column) => hasLetter(text) && text !== rows[at - 1]?.[column])
   if (name === undefined || !ALL_ITEMS.test(name)) return name !== undefined
   // At either end of a table, “All Regions” is a label in title case.
   return PROPER_NAME.test(name) && (/^(?:World|Global)/.test(name) || (at > 0 && at < rows.length - 1))
@@ -83,7 +84,7 @@ function hasItemName(rows: Rows, at: number): boolean {
 
 /** Whether a row is called “All” or the like, or has a blank where the rows above it have their names. */
 function lacksOwnName(rows: Rows, at: number): boolean {
-  const isName = (text = '') => /\p{L}/u.test(text)
+  const isName = (text = '') => hasLetter(text)
   const isBlankName = (column: number) =>
     isName(rows[at - 1]?.[column]) && (isName(rows[at - 2]?.[column]) || isName(rows[at - 3]?.[column]))
   const beforeLastNumber = rows[at]?.slice(0, rows[at].findLastIndex((text) => /\d/.test(text)) + 1) ?? []
@@ -92,7 +93,7 @@ function lacksOwnName(rows: Rows, at: number): boolean {
 
 /** Finds the rows at the end of a time series that have a word in place of a date, such as “Max” or “Year to date”. */
 export function summaryRows(rows: Rows): number[] {
-  const end = rows.findLastIndex(([first = '']) => !/^\p{L}\D*$/u.test(first)) + 1
+  const end = rows.findLastIndex(([first = '']) => !unicodePattern(/^\p{L}\D*$/u).test(first)) + 1
   const isSeries = end > 1 && end < rows.length && [rows[0], rows[end - 1]].every((cells) => isDate(cells?.[0] ?? ''))
   return isSeries ? [...rows.keys()].slice(end).filter((at) => /\d/.test(rows[at]?.join() ?? '')) : []
 }

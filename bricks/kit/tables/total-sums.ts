@@ -1,4 +1,5 @@
 import { type DecimalMark, readWithMark } from '../numbers/written-number'
+import { unicodePattern } from '../standards/unicode/pattern'
 
 /** Published totals are often rounded separately from their parts. */
 export const SUM_TOLERANCE = 0.001
@@ -59,7 +60,7 @@ export function partsFinder(rows: readonly (readonly string[])[], numbers: reado
       run(at + 1, nextTotal < 0 ? rows.length : nextTotal),
       run(at + 1, rows.length),
       ...(rows[at] ?? []).slice(0, MAX_GROUP_COLUMNS).flatMap((text, group) => {
-        const found = /\p{L}|\d[-/.]\d+[-/.]\d|^\d{4}(?:-\d\d)?$/u.test(text) && groups.get(`${group} ${text}`)
+        const found = unicodePattern(/\p{L}|\d[-/.]\d+[-/.]\d|^\d{4}(?:-\d\d)?$/u).test(text) && groups.get(`${group} ${text}`)
         return found ? [{ from: 0, to: rows.length, group, ...found }] : []
       }),
     ].map((parts) => ({ ...parts, error: Math.round(Math.abs(total / parts.sum - 1) * 1e12) / 1e12 }))

@@ -1,3 +1,4 @@
+import { unicodePattern } from '../standards/unicode/pattern'
 import { isFiller, monthOf } from './calendar-names'
 
 /** The orders in which a numeric date can have its day, month and year. */
@@ -13,18 +14,18 @@ export type DateReadings = Readonly<Record<DateOrder, number>>
 export const inAnyOrder = (ms: number): DateReadings => ({ dmy: ms, mdy: ms, ymd: ms })
 
 /** In “16-20 Nov” and “Nov 16-20”, the second number is no year. */
-const DAY_RANGE = /^\d\d? ?- ?\d\d? \p{L}|\p{L}\.? \d\d? ?- ?\d\d?$/u
+const DAY_RANGE = unicodePattern(/^\d\d? ?- ?\d\d? \p{L}|\p{L}\.? \d\d? ?- ?\d\d?$/u)
 
 /** Reads a date with a numeric or named month. Returns undefined if the text does not have the form of a date. */
 export function readDateText(text: string): DateReadings | undefined {
   const compact = /^((?:19|20)\d\d)(0[1-9]|1[0-2])([0-3]\d)$/.exec(text)
   if (compact) return inAnyOrder(dayMs(compact[1], Number(compact[2]), compact[3]))
   const plain = text.toLowerCase().replace(/(?<=\d)(?:st|nd|rd|th|er)\b|[º年月日년월일]/g, ' ')
-  if (/[^\p{L}\d ,./-]/u.test(plain)) return undefined
+  if (unicodePattern(/[^\p{L}\d ,./-]/u).test(plain)) return undefined
   const numbers = plain.match(/\d+/g) ?? []
   const [a = '', b = '', c = ''] = numbers
   if (numbers.length < 2 || numbers.length > 3 || numbers.some(({ length }) => length === 3 || length > 4)) return undefined
-  const words: string[] = plain.match(/\p{L}+/gu) ?? []
+  const words: string[] = plain.match(unicodePattern(/\p{L}+/gu).for(plain)) ?? []
   if (numbers.length === 2) {
     if (DAY_RANGE.test(plain)) return undefined
     // The weekday comes before the month, and “mar” can be either.

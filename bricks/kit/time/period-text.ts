@@ -1,3 +1,4 @@
+import { unicodePattern } from '../standards/unicode/pattern'
 import { monthOf } from './calendar-names'
 
 const DAY_MS = 86_400_000
@@ -16,7 +17,7 @@ const PERIOD_FORMATS = [
   String.raw`(?<name>\p{L}{3,})\.?(?: de |,? |[-/])?${YEAR}`,
   String.raw`${YEAR}[-/ ]?(?<name>\p{L}{3,})\.?`,
   String.raw`${YEAR}[年년] ?(?<index>\d\d?)[月월]`,
-].map((format) => new RegExp(`^${format}$`, 'u'))
+].map((format) => unicodePattern(new RegExp(`^${format}$`, 'u')))
 
 const MONTHS_IN: Readonly<Record<string, number>> = { m: 1, q: 3, k: 3, s: 6, h: 6 }
 

@@ -1,3 +1,4 @@
+import { unicodePattern } from '../standards/unicode/pattern'
 import { ENGLISH_MONTHS, ENGLISH_WEEKDAYS, monthOf } from './calendar-names'
 import { type DateOrder, possibleOrders, readTimestamp } from './timestamp'
 
@@ -5,7 +6,7 @@ const DAY_MS = 86_400_000
 const WEEK_MS = 7 * DAY_MS
 
 /** Runs of digits or letters, and single other characters. A compact date such as 20261120 is split into its year, month and day. */
-const TOKEN = /^\d{4}(?=\d{4})|(?<=^\d{4}|^\d{6})\d\d|\d+|\p{L}+|./gsu
+const TOKEN = unicodePattern(/^\d{4}(?=\d{4})|(?<=^\d{4}|^\d{6})\d\d|\d+|\p{L}+|./gsu)
 
 /**
  * Moves a date by whole days and keeps its notation, time of day and zone. A week, month or quarter moves by at least one period, and a month’s
@@ -20,7 +21,7 @@ export function shiftDate(text: string, days: number, order?: DateOrder): string
   if (!timestamp) return undefined
   const { timeMs, endMs } = timestamp
   const orders = order ? [order] : possibleOrders([text]).slice(0, 1)
-  const tokens = text.match(TOKEN) ?? []
+  const tokens = text.match(TOKEN.for(text)) ?? []
   const isAt = (ms: number) => (candidate: string) => readTimestamp(candidate, 'date', orders[0])?.timeMs === ms
   if (endMs === undefined) {
     // With an offset, the written day can be the one before or after the day in UTC.

@@ -1,4 +1,8 @@
 import { Fault } from '../fault'
+import { warnStep } from '../standards/step-warnings'
+import { describeChangedRules, findZone } from '../standards/time-zones'
+import type { Zone } from '../standards/time-zones/periods'
+import { asWarning } from '../warning'
 
 /** Whether the setting is an IANA name. Abbreviations are not accepted, because some, such as IST, name several zones. */
 export const isZoneName = (setting: string): boolean => setting.includes('/')
@@ -11,28 +15,22 @@ export function offsetMinutes(text: string): number {
   return found[1] === '-' ? -minutes : minutes
 }
 
-const formatters = new Map<string, Intl.DateTimeFormat>()
-
-/** Formatters are cached, because creating one loads the zone's rules. @throws {Fault} `bad_time_zone`. */
-export function zoneFormatter(timeZone: string): Intl.DateTimeFormat {
-  try {
-    const formatter = formatters.get(timeZone) ?? new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' })
-    if (formatters.size >= 64) formatters.clear()
-    formatters.set(timeZone, formatter)
-    return formatter
-  } catch (cause) {
-    throw new Fault('bad_time_zone', `“${timeZone}” is not a time zone.`, { remedy: 'Use an IANA name such as Europe/Berlin.', cause })
-  }
+/** Returns a zone’s rules. @throws {Fault} `bad_time_zone`. */
+export function requireZone(timeZone: string): Zone {
+  const zone = findZone(timeZone)
+  if (zone) return zone
+  throw new Fault('bad_time_zone', `“${timeZone}” is not a time zone.`, { remedy: 'Use an IANA name such as Europe/Berlin.' })
 }
 
 /** Returns the offset of a zone or fixed offset at a time, as `+02:00`. @throws {Fault} `bad_time`, `bad_time_zone`. */
 export function offsetAt(zone: string, ms: number): string {
   if (!isZoneName(zone)) return zone
-  const name = zoneFormatter(zone)
-    .formatToParts(ms)
-    .find(({ type }) => type === 'timeZoneName')?.value
-  const found = /^GMT([+-]\d\d:\d\d)?$/.exec(name?.replace('−', '-') ?? '')
-  if (found) return found[1] ?? '+00:00'
+  const { offsetMs } = requireZone(zone)(ms)
+  // This error’s message is part of released results.
+  if (Number.isNaN(new Date(ms).getTime())) throw new RangeError('Invalid time value')
+  const changed = describeChangedRules(zone, ms)
+  if (changed) warnStep(zone, asWarning(changed))
+  if (offsetMs % 60_000 === 0) return `${offsetMs < 0 ? '-' : '+'}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`
   throw new Fault('bad_time', `At this time, ${zone} had an offset that is not a whole number of minutes.`, {
     remedy: 'Check the year, or use a fixed offset.',
   })

@@ -1,7 +1,8 @@
+import { unicodePattern } from '../../../bricks/kit/standards/unicode/pattern'
 import { groupBy } from './group-by'
 
 /** A word with any digits, dots and dashes inside it, or one other character. Each token includes the white space that follows it. */
-const TOKEN = /(?:[\p{L}\p{N}]+(?:[._-][\p{L}\p{N}]+)*|\S)\s*/gu
+const TOKEN = unicodePattern(/(?:[\p{L}\p{N}]+(?:[._-][\p{L}\p{N}]+)*|\S)\s*/gu)
 const GAP = '…'
 
 /** Returns the most frequent text if more than `f` workers reported exactly that text. At least one of them is then honest. */
@@ -20,7 +21,7 @@ export function identicalText(texts: readonly string[], f: number): string | und
 export function sharedText(texts: readonly string[], f: number): string | undefined {
   const identical = identicalText(texts, f)
   if (identical !== undefined) return identical
-  const messages = texts.map((text) => text.match(TOKEN) ?? [])
+  const messages = texts.map((text) => text.match(TOKEN.for(text)) ?? [])
   const support = groupBy(
     messages.flatMap((tokens) => [...new Set(bigramsOf(tokens))]),
     (bigram) => bigram,
@@ -38,7 +39,7 @@ export function sharedText(texts: readonly string[], f: number): string | undefi
     .map((token, at) => (isShared(bigrams[at]) || isShared(bigrams[at + 1]) ? token : token.replace(/\S+/, GAP)))
     .join('')
     .replace(/…(?:\s*…)+/g, GAP)
-  return /[\p{L}\p{N}]/u.test(text) ? text : undefined
+  return unicodePattern(/[\p{L}\p{N}]/u).test(text) ? text : undefined
 }
 
 /** Returns each pair of adjacent tokens. The start and the end of the text count as tokens, so token `i` is in pairs `i` and `i + 1`. */

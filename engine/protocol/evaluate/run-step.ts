@@ -14,6 +14,7 @@ import {
   type Value,
   type WorkflowFacts,
 } from '../../../bricks/kit'
+import { withStepWarnings } from '../../../bricks/kit/standards/step-warnings'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { script } from '../../workflow/sandbox'
 import { warnOfUrls, withCharsetWarning } from './host-warnings'
@@ -84,7 +85,7 @@ function runWithInputs(
     if (!brick) throw missingBrick(step)
     if (brick.needs.includes('http')) warnOfUrls(step.config, collected.inputs, running.explain)
     if (!brick.execute) return running.succeed({})
-    const outputs = brick.execute(running)
+    const outputs = withStepWarnings(running, brick.execute)
     return outputs instanceof Promise
       ? outputs.then(running.succeed.bind(running)).catch(running.fail.bind(running))
       : running.succeed(outputs)

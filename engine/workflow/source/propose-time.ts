@@ -7,7 +7,7 @@ import { bothEnds, isDate } from '../../../bricks/kit/tables/row-times'
 import { isClock } from '../../../bricks/kit/time/calendar-text'
 import { DATE_ORDER_NAMES } from '../../../bricks/kit/time/date-order'
 import { formatTimestamp, possibleOrders, readTimestamp } from '../../../bricks/kit/time/timestamp'
-import { isZoneName, zoneFormatter } from '../../../bricks/kit/time/zone-offset'
+import { isZoneName, requireZone } from '../../../bricks/kit/time/zone-offset'
 import type { Findings, SourceChoices } from './choices'
 import { type Field, fieldsAround, fieldsBelow, isFlatList } from './fields'
 
@@ -120,7 +120,7 @@ export function proposeTime(
     throw new Fault('bad_time_zone', `“${timeZone}” is not the name of a time zone.`, {
       remedy: 'Use a name such as Europe/Berlin, or UTC.',
     })
-  if (isLocal && timeZone) zoneFormatter(timeZone)
+  if (isLocal && timeZone) requireZone(timeZone)
   if (isLocal && !timeZone) doubts.push(`“${example}” has no time zone and is read as UTC. Choose the zone if it is a local time.`)
   return {
     paths,

@@ -1,4 +1,4 @@
-import { zoneFormatter } from '../../../../../bricks/kit/time/zone-offset'
+import { findZone } from '../../../../../bricks/kit/standards/time-zones'
 import { DAY_MS, MINUTE_MS } from '../period'
 import { invalidCsv, quoteCell } from './answers'
 
@@ -17,22 +17,15 @@ function readOffsetMs(text: string): number | undefined {
 export function createZoneConverter(zone: string): (wallMs: number) => number[] {
   const fixedMs = readOffsetMs(zone)
   if (fixedMs !== undefined) return (wallMs) => [wallMs - fixedMs]
-  const format = zoneFormat(zone)
-  const offsetAt = (ms: number) => readOffsetMs(format.formatToParts(ms).find(({ type }) => type === 'timeZoneName')?.value ?? '') ?? 0
-  // Intl is slow, so it is called for each row only on the days around a clock change.
+  const rules = findZone(zone)
+  if (!rules) throw invalidCsv(`${quoteCell(zone)} is not a time zone.`, 'Use a name such as Europe/Berlin, or an offset such as +02:00.')
+  const offsetAt = (ms: number) => Math.trunc(rules(ms).offsetMs / MINUTE_MS) * MINUTE_MS
+  // The rules are looked up for each row only on the days around a clock change.
   const offsetsByDay = new Map<number, number[]>()
   return (wallMs) => {
     const day = Math.floor(wallMs / DAY_MS)
     const offsets = offsetsByDay.get(day) ?? [...new Set([offsetAt((day - 1) * DAY_MS), offsetAt((day + 2) * DAY_MS)])]
     offsetsByDay.set(day, offsets)
     return offsets.map((offset) => wallMs - offset).filter((ms) => offsets.length === 1 || ms + offsetAt(ms) === wallMs)
-  }
-}
-
-function zoneFormat(timeZone: string): Intl.DateTimeFormat {
-  try {
-    return zoneFormatter(timeZone)
-  } catch {
-    throw invalidCsv(`${quoteCell(timeZone)} is not a time zone.`, 'Use a name such as Europe/Berlin, or an offset such as +02:00.')
   }
 }
