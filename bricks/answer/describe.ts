@@ -50,6 +50,7 @@ const show = (value: unknown): string =>
 function guessArgument(name: string, bytes: Hex): Argument {
   if (/^0x0{32}[0-9a-f]{32}$/.test(bytes)) return { name, type: 'uint256', value: String(hexToBigInt(bytes)) }
   const text = hexToString(bytes)
+  // biome-ignore lint/plugin: This only decides how a call is displayed.
   const isText = size(new TextEncoder().encode(text)) === size(bytes) && /^(?:[^\p{C}\ufffd]|[\t\n])+$/u.test(text)
   return isText ? { name, type: 'string', value: text } : { name, type: 'bytes', value: bytes }
 }

@@ -10,6 +10,7 @@ export const STOP_WORDS = new Set(['a', 'an', 'the', 'to', 'of', 'from', 'in', '
 
 /** Splits text into lower-case words in the singular, so that `eth_call` equals “eth call” and “events” equals “event”. */
 export const wordsOf = (text: string): string[] =>
+  // biome-ignore lint/plugin: The search for bricks decides no result.
   (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) =>
     word.replace(/(?<=..)ies$/, 'y').replace(/(?<=..[^s])s$|(?<=ch|sh|x|ss)es$/, ''),
   )

@@ -51,6 +51,7 @@ function truncate(whole: string, limit: LengthLimit | undefined): { text: string
   if (codePoints.length <= limit.max) return { text }
   // The cut leaves room for the ellipsis. It moves back to the start of a grapheme, so that a flag or an accented letter stays whole.
   const end = codePoints.slice(0, limit.max - 1).join('').length
+  // biome-ignore lint/style/noRestrictedGlobals: One member sends the message, and no signed value depends on where it is cut.
   const kept = text.slice(0, new Intl.Segmenter('en').segment(text).containing(end)?.index || end)
   return {
     // Half of a Slack entity or a Discord escape would show as stray characters.

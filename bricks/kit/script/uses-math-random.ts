@@ -1,6 +1,7 @@
 // Matches one token: a comment, a string, a word, white space or a single other character. Regular expressions are matched separately,
 // because a slash after a value is a division.
 const TOKEN =
+  // biome-ignore lint/plugin: The interpreter’s own tables decide which letters a script may use.
   /(?<idle>\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$))|(?<text>"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?)|(?<word>[\p{L}_$][\p{L}\p{N}_$]*)|(?<space>\s+)|(?<sign>[\s\S])/uy
 const REGEX = /\/(?:[^/\\\n[]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\/[a-z]*/y
 const BEFORE_REGEX = /^(?:return|typeof|case|in|of|delete|void|throw|new|else|do|[([{,;:?=!&|+\-*%~^<>])$/
