@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import { evidenceHash, evidenceSchema, isSecondGeneration } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
-import type { Bundle } from '../../workflow/bundle/bundle'
+import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { checkCommittee } from './verify/committee'
@@ -11,6 +11,7 @@ import { Difference, type Replay, throwDifference } from './verify/replay'
 import { checkAgreement, checkReplay, checkReports } from './verify/replayed'
 import { checkAttestations, checkObservations, checkOwner, checkTrigger } from './verify/signed'
 import { type SignerSummary, summarizeSigners } from './verify/signers'
+import { tzdataCaveat } from './verify/time-zones'
 
 /** One thing that a replay compared. */
 export interface EvidenceCheck {
@@ -143,13 +144,13 @@ export async function replayEvidence(
   const quoteSteps: Step[] = loadVerifier && involvesQuotes(evidence) ? [['quotes', () => checkQuotes(evidence, loadVerifier)]] : []
   const steps: Step[] = [
     ['owner', checkOwner],
-    ['trigger', checkTrigger],
+    ['trigger', withTzdataCaveat('trigger', withPastRules(checkTrigger))],
     ['committee', checkCommittee],
     ...(isSecondGeneration(evidence) ? [TARGETS_STEP] : []),
     ['observations', checkObservations],
     ['agreement', checkAgreement],
-    ['replay', checkReplay],
-    ['reports', withPastRules(checkReports)],
+    ['replay', withTzdataCaveat('head', checkReplay)],
+    ['reports', withTzdataCaveat('tail', withPastRules(checkReports))],
     ['attestations', checkSignedOutcome],
     ...quoteSteps,
     ['file', checkFile],
@@ -195,6 +196,19 @@ async function checkSignedOutcome(replay: Replay): Promise<string> {
     return checkAttestations(replay)
   })(replay)
 }
+
+/** Adds to a check’s difference that unknown time zone data can have caused it. The check still fails. */
+const withTzdataCaveat =
+  (part: BundleStep['part'], work: Step[1]): Step[1] =>
+  async (replay) => {
+    try {
+      return await work(replay)
+    } catch (error) {
+      const caveat = tzdataCaveat(replay.bundle, part)
+      if (caveat && error instanceof Difference) error.message += ` ${caveat}`
+      throw error
+    }
+  }
 
 function checkFile({ evidence }: Replay): string {
   const hash = evidenceHash(evidence)

@@ -4,8 +4,10 @@ import { quorumOf } from '../../protocol/committee/committee'
 import type { Hex } from '../../protocol/observe/witness'
 import { type Basis, findOutlierOffence, isOnBasis, judgeAgreement } from '../../protocol/offences/judge-agreement'
 import type { Strike, WrongWork } from '../../protocol/offences/strike'
+import { operatorsIn } from '../../protocol/record/evidence-members'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { basisOf, type Replay } from '../dry-run/verify/replay'
+import { tzdataCaveat } from '../dry-run/verify/time-zones'
 import { assertCheckable, type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 
 /**
@@ -54,6 +56,8 @@ const basisWithBundle = ({ evidence, bundle }: Replay): Basis => ({ ...basisOf(e
  */
 export function disprovedIn(replay: Replay): WrongWork[] {
   const { evidence, again } = replay
+  // An operator’s node may have time zone data that this version lacks. Simulated workers all have the same data.
+  if (operatorsIn(evidence) && tzdataCaveat(replay.bundle, 'head')) return []
   const basis = basisWithBundle(replay)
   const strikes: WrongWork[] = []
   let consistentCount = 0

@@ -10,6 +10,7 @@ function classEdges(classes: typeof CLASSES_17, name: string): number[] {
 }
 
 function expand({ source, flags }: RegExp, classes: typeof CLASSES_17): RegExp {
+  if (source.includes('\\P{')) throw new Error('Write a negated class such as [^\\p{L}], because \\P is not pinned.')
   const expanded = source.replace(/\\p\{\w+\}|\\.|\[(?:\\.|[^\\\]])*\]/g, (token) => {
     const ranges = token.replace(PROPERTY, (_, name: string) => rangesOf(classEdges(classes, name)))
     return token.startsWith('\\p') ? `[${ranges}]` : ranges

@@ -4,6 +4,7 @@ import { OLDER_HOSTS } from '../../../../bricks/kit/standards/older-hosts'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../../workflow/compile/catalogue'
 import { PAST_VERSIONS } from './past-versions'
+import { earlierTzdataIn, withTzdata } from './time-zones'
 
 /** The bricks as a past release ran them. */
 export interface PastRules {
@@ -33,7 +34,13 @@ export function pastRulesOf({ content: { plan } }: Bundle, catalogue: Catalogue)
       ),
     })),
   )
-  return [...ofReleases, ...onOlderHosts]
+  const withEarlierZones = [{ release: undefined, catalogue }, ...ofReleases].flatMap((rules) =>
+    earlierTzdataIn(plan.steps).map((version) => ({
+      release: rules.release === undefined ? `${version} of the time zone data` : `${rules.release} with time zone data ${version}`,
+      catalogue: new Map([...rules.catalogue].map(([key, brick]) => [key, withTzdata(version, brick)])),
+    })),
+  )
+  return [...ofReleases, ...withEarlierZones, ...onOlderHosts]
 }
 
 /** Completes the detail of a check that passes only as a past release computed it. */

@@ -1,0 +1,41 @@
+import type { Brick } from '../../../../bricks/kit'
+import { earlierTzdataOf, findZone, underTzdata } from '../../../../bricks/kit/standards/time-zones'
+import { TZDATA_VERSION } from '../../../../bricks/kit/standards/time-zones/version'
+import { TZDATA_VERSIONS } from '../../../../bricks/kit/standards/time-zones/zones.gen'
+import type { Bundle, BundleStep } from '../../../workflow/bundle/bundle'
+
+/** The names of the settings, at any depth, in which bricks take a zone. */
+const ZONE_SETTINGS = ['timeZone', 'offset']
+
+function zonesIn(settings: unknown): string[] {
+  if (typeof settings !== 'object' || settings === null) return []
+  return Object.entries(settings).flatMap(([name, value]) =>
+    ZONE_SETTINGS.includes(name) && typeof value === 'string' && /^(?!utc$|etc\/)[a-z]/i.test(value) && findZone(value)
+      ? [value]
+      : zonesIn(value),
+  )
+}
+
+/** Returns the earlier versions of the time zone data in which a zone of these steps had other rules, newest first. */
+export const earlierTzdataIn = (steps: readonly BundleStep[]): string[] =>
+  [...new Set(zonesIn(steps.map(({ config }) => config)).flatMap(earlierTzdataOf))].sort().reverse()
+
+/** Returns a brick whose results and due times follow an earlier version of the time zone data. */
+export function withTzdata(version: string, brick: Brick): Brick {
+  const { execute, trigger } = brick
+  const past = { ...brick }
+  if (execute) past.execute = (context) => underTzdata(version, () => execute(context))
+  if (trigger) past.trigger = { ...trigger, next: (config, afterMs) => underTzdata(version, () => trigger.next(config, afterMs)) }
+  return past
+}
+
+/** Says that unknown time zone data can explain a difference in one part of a plan. Returns undefined if that part names no zone. */
+export function tzdataCaveat({ content: { plan } }: Bundle, part: BundleStep['part']): string | undefined {
+  // The tail also runs those steps of the head that depend only on the trigger.
+  const steps = plan.steps.filter((step) => step.part === part || (part === 'tail' && step.part === 'head'))
+  const [zone] = zonesIn(steps.map(({ config }) => config))
+  return (
+    zone &&
+    `This does not show that anybody is at fault: the run may have used rules for ${zone} that this verifier lacks. It has the time zone data ${TZDATA_VERSIONS[0]} to ${TZDATA_VERSION}, so try the newest release.`
+  )
+}
