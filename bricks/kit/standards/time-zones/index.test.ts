@@ -11,6 +11,8 @@ test.each([
   ['europe/BERLIN', '9999-07-01', 2],
   ['Australia/Sydney', '9999-01-01', 11],
   ['Asia/Calcutta', '2027-01-01', 5.5],
+  ['America/Coyhaique', '2025-07-01', -3],
+  ['Antarctica/DumontDUrville', '2027-01-01', 10],
   ['PST', '2026-07-01', -7],
   ['SystemV/EST5EDT', '2027-04-10', -5],
   ['SystemV/EST5EDT', '1974-02-01', -4],
