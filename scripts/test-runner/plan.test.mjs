@@ -9,7 +9,7 @@ const suitesOf = (script) => scripts[script].split(' ').slice(2)
 const phasesOf = (suites) => planStages(suites, { vitest: [], playwright: [] }).flat(2)
 
 test('the gate runs every suite but the heavy one, and test:all runs them all in full', () => {
-  expect(read('.ci/run').match(/^\s*run_suite .+/gm)).toEqual(['run_suite npm test', 'run_suite npm run test:slower'])
+  expect(read('.ci/run').match(/^ *run_suite .+/gm)).toEqual(['run_suite npm test', 'run_suite npm run test:slower'])
   expect(['fast', ...suitesOf('test:slower'), 'heavy']).toEqual(SUITES)
   expect(suitesOf('test:all')).toEqual([...SUITES, '--full'])
 })
