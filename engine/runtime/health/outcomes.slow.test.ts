@@ -70,6 +70,10 @@ async function openFeed() {
       )
       await store.countMinedRun(idOf(n), { end, reason: `run ${n}`, blockedFeeds }, n * MINUTE)
     },
+    async recordReceipt(n: number, atMs: number) {
+      await client.query('update settlement set valid_until_ms = $2 where run_id = $1', [idOf(n), (n + 2) * MINUTE])
+      await addEvent(n, 'settlement.included', { slot: 0 }, atMs)
+    },
     async reorg(n: number) {
       await client.query(`update settlement set status = 'broadcast', delivered = null where run_id = $1`, [idOf(n)])
       await addEvent(n, 'settlement.reorged', { slot: 0 }, 0)
@@ -149,4 +153,12 @@ test('failure streaks follow mined writes and the order of runs, whenever the ru
   await feed.mine(7, 'partly_settled', ['a'])
   await feed.end(6, 'partly_settled')
   expect(await feed.watched()).toMatchObject({ failing: null, failingFeeds: { streaks: { a: { runs: 3 } } } })
+})
+
+test('a receipt that is recorded after an outage does not excuse the runs that the outage missed', async () => {
+  const feed = await openFeed()
+  await feed.start(1, 'signed')
+  await feed.mine(1)
+  await feed.recordReceipt(1, 30 * MINUTE)
+  expect((await feed.health(30 * MINUTE + 1_000)).problem?.cause).toBe('read_late')
 })

@@ -119,12 +119,15 @@ const statesSchema = z.array(z.object({ id: hex, values: z.record(z.string(), z.
 
 const spendingSchema = z.array(z.object({ chain: z.string(), deployment: hex, owner: hex.nullable(), wei: z.coerce.bigint() }))
 
-/** The newest run of deployment `d` with a delivered write. Retention keeps settlements and their events. */
-const LAST_WRITE = Prisma.sql`select r.version, r.ended_ms, r.gas, coalesce(
-    (select max(at_ms) from event where run_id = r.id and type = 'settlement.included'), r.signed_ms) as at_ms
+/**
+ * The newest run of deployment `d` with a delivered write. Retention keeps settlements and their events. An engine that was down records a
+ * receipt late, so the report’s expiry bounds the time of the write.
+ */
+const LAST_WRITE = Prisma.sql`select r.version, r.ended_ms, r.gas, least(r.expiry_ms, coalesce(
+    (select max(at_ms) from event where run_id = r.id and type = 'settlement.included'), r.signed_ms)) as at_ms
   from unnest(array['settled', 'partly_settled', 'settling']) as wanted(status) cross join lateral (
     select run.id, run.version, run.created_ms, coalesce(run.retrying_since_ms, run.ended_ms) as ended_ms, s.* from run cross join lateral (
-      select max(created_ms) as signed_ms, jsonb_object_agg(chain, coalesce(gas_used, 0)) as gas
+      select max(created_ms) as signed_ms, max(valid_until_ms) as expiry_ms, jsonb_object_agg(chain, coalesce(gas_used, 0)) as gas
       from settlement where run_id = run.id and delivered and not superseded) s
     where run.deployment_id = d.id and run.status = wanted.status and s.signed_ms is not null order by run.created_ms desc limit 1) r
   where v.signed_act #> '{act,terms,targets}' <> '{}' order by r.created_ms desc limit 1`
