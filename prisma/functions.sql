@@ -564,7 +564,7 @@ BEGIN
   PERFORM 1 FROM "deployment" WHERE "id" = change->>'deployment' FOR UPDATE;
   IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" WHERE "deployment_id" = change->>'deployment' AND "ended_ms" IS NULL
       AND "retrying_since_ms" IS NULL AND NOT "released"
-      AND NOT ("status" = 'due' AND "reason" <> '' AND starts_with("trigger_key", 'retry/')) AND "trigger_key" <> change->>'triggerKey') THEN
+      AND NOT ("status" = 'due' AND ("reason" <> '' OR "turn" = 'waiting') AND starts_with("trigger_key", 'retry/')) AND "trigger_key" <> change->>'triggerKey') THEN
     RETURN 'busy';
   END IF;
   IF change ? 'retries' THEN
@@ -652,7 +652,7 @@ AS $function$
 BEGIN
   RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "ended_ms" IS NULL AND "retrying_since_ms" IS NULL
     AND NOT "released"
-      AND NOT ("status" = 'due' AND "reason" <> '' AND starts_with("trigger_key", 'retry/')));
+      AND NOT ("status" = 'due' AND ("reason" <> '' OR "turn" = 'waiting') AND starts_with("trigger_key", 'retry/')));
 END $function$;
 
 -- Defined in 20261229051000_deleted_runs

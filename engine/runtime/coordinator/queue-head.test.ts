@@ -39,6 +39,7 @@ async function admit({ text = 'webhook dedupe call', run, deployment, nodes, age
     deployment: async () => ({ status: 'running', version: run?.version ?? 1, ...deployment }),
     operator: async (address) => NODES[address],
     hasUnqueuedRunBefore: async () => given.followsUnqueued,
+    startRetry: async () => !given.hasNewerRun,
     async advance({ reason, version: next, turn }) {
       result = reason?.match(/waits until [^.]+/)?.[0] ?? [next && `version ${next}`, turn].filter(Boolean).join(', ')
     },
@@ -76,6 +77,7 @@ test.each([
   [{ followsUnqueued: true, run: upgraded, text: 'webhook call' }, 'starts'],
   [{ followsUnqueued: true, run: upgraded }, 'waits until an earlier scheduled or manual run has ended'],
   [{ followsUnqueued: true, run: retry }, 'waits until an earlier scheduled or manual run has ended'],
+  [{ hasNewerRun: true, run: retry }, 'waits until a newer run has been signed'],
   [{ conflict: {} }, 'starts'],
   [{ conflict: {}, run: retry }, 'skipped as retry_refused'],
   [{ conflict: { isSuperseded: true }, run: retry }, 'skipped as retry_refused without an item'],

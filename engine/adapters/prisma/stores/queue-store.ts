@@ -14,6 +14,11 @@ export interface QueueStore {
   advanceQueues(nowMs: number): Promise<void>
   /** Whether a scheduled or manual run that started first has neither ended nor been released, and may still store its state. */
   hasUnqueuedRunBefore(run: RunPlace): Promise<boolean>
+  /**
+   * Ends the wait of a retry, so that it blocks new scheduled and manual runs. Returns false if such a run was created during the wait and
+   * has not signed yet, because the retry could then overwrite its newer value.
+   */
+  startRetry(deployment: Hex, run: Hex): Promise<boolean>
   /** Counts a deployment’s transactions on these chains that are not mined, and returns when the first was signed. */
   unminedSettlements(deployment: Hex, chains: readonly string[]): Promise<{ count: number; sinceMs: number | null }>
   /** Returns the report times around a message that was sent at `sentMs`, and when the newest signed message was sent. */
@@ -44,6 +49,14 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
       and not released and (number + 0 < $2 or status in ('observing', 'attesting')) limit 1`
     return (await sql.ask('unqueued_run', text, [deploymentId, number])).length > 0
   },
+  startRetry: (deployment, run) =>
+    db.$transaction(async (tx) => {
+      // `create_run` takes this lock too.
+      await tx.$executeRaw`select from deployment where id = ${deployment} for update`
+      const updated = await tx.$executeRaw`update run set reason = '' where id = ${run} and status = 'due' and not exists (
+        select from run where deployment_id = ${deployment} and turn is null and status in ('due', 'observing', 'attesting'))`
+      return updated > 0
+    }),
   async unminedSettlements(deployment, chains) {
     const [row] = await sql.ask<{ count: number; sinceMs: bigint | null }>(
       'unmined_settlements',
