@@ -27,6 +27,10 @@ export const nodeOperatorSchema = z.object({
   about: z
     .object({
       program: z.string(),
+      runtime: z
+        .object({ node: z.string(), tzdata: z.string() })
+        .exactOptional()
+        .meta({ description: 'Its versions of Node.js and of the time zone data. Absent before 0.4.0.' }),
       bricks: z.record(z.string(), z.array(z.int())),
       chains: z.array(z.string()),
       secrets: z.array(z.object({ owner: hexBytes, name: z.string(), hosts: z.array(z.string()) })),

@@ -149,6 +149,8 @@ export interface VerifyResult {
   checks: { id: string; title: string; ok: boolean; detail: string }[]
   /** Set if the evidence states that the run failed or settled only partly. No signature covers this. */
   failure?: { end: string; reason: string }
+  /** The releases, Node.js versions and time zone data that the evidence states. No signature covers this. */
+  runtimes?: string
   /** Set if the run matches only under the rules of past releases. Each is written as `VERSION (COMMIT)`. */
   releases?: string[]
   /** Set if steps doubted their input, such as a row that may be a total. Each starts with the step’s id. */

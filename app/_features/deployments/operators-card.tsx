@@ -62,6 +62,11 @@ export function OperatorsCard({ deployment, operators }: { deployment: Deploymen
           ))}
         </ul>
       )}
+      {deployment.runtimeWarnings?.map(({ code, message, remedy }) => (
+        <p key={code} className="wrap-anywhere mt-2 border-line border-t pt-2 text-ink-2 text-xs">
+          <span className="text-warn">{message}</span> {remedy}
+        </p>
+      ))}
       {deployment.recovery && <RecoveryStatus recovery={deployment.recovery} />}
       {isReplacing && <ReplaceSheet deployment={deployment} onOpenChange={setReplacing} />}
     </Card>

@@ -11,7 +11,10 @@ function UpgradeBadge({ operator: { isBehind, canRecover } }: { operator: NodeOp
 
 /** The version that a node reports, and whether it needs an upgrade. */
 export const NodeVersion = ({ operator }: { operator: NodeOperator }) => (
-  <span className="inline-flex items-center gap-x-2 max-md:flex-col max-md:items-start max-md:py-1">
+  <span
+    title={operator.about?.runtime && texts.runtimeOf(operator.about.runtime)}
+    className="inline-flex items-center gap-x-2 max-md:flex-col max-md:items-start max-md:py-1"
+  >
     <Mono className="block max-w-40 truncate">{operator.about?.program ?? '–'}</Mono>
     <UpgradeBadge operator={operator} />
   </span>

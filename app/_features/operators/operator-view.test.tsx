@@ -32,7 +32,8 @@ test('it shows the whole address, uptime per day, agreement and deployments', ()
 
 test('what the node says about itself is labelled as self-reported, and shown as text', () => {
   const about = { program: '<b>9</b>', bricks: {}, chains: ['eip155:1', 'eip155:99'], secrets: [], owners: [] }
-  const [measured, reported] = render({ about }).split('self-reported')
+  const [measured, reported] = render({ about: { ...about, runtime: { node: '<i>24', tzdata: '2026f' } } }).split('self-reported')
+  expect(reported).toContain('>Node.js &lt;i&gt;24, tzdata 2026f<')
   expect(reported).toMatch(/&lt;b&gt;9&lt;\/b&gt;.*Ethereum, eip155:99.*No owner yet.*nothing verifies it/)
   expect(measured).not.toMatch(/Program version|Ethereum/)
 })

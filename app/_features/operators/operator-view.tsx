@@ -65,6 +65,15 @@ function Facts({ operator, chains }: Props) {
             className="mb-2"
             facts={[
               { id: 'program', name: texts.program, value: <NodeVersion operator={operator} /> },
+              ...(about.runtime
+                ? [
+                    {
+                      id: 'runtime',
+                      name: texts.runtime,
+                      value: <span className="wrap-anywhere">{operatorsTexts.runtimeOf(about.runtime)}</span>,
+                    },
+                  ]
+                : []),
               { id: 'chains', name: texts.chains, value: about.chains.map(chainName).join(', ') || texts.none },
               ...(about.refusedCalls?.length ? [{ id: 'calls', name: texts.refusedCalls, value: about.refusedCalls.join(', ') }] : []),
               { id: 'bricks', name: texts.bricks, value: formatCount(Object.keys(about.bricks).length), mono: true },

@@ -19,7 +19,7 @@ import { installation } from '../installation'
 import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
-import { recoveryWarnings } from './operator-views'
+import { recoveryWarnings, runtimeWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
 import { stateWarnings } from './state-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from './terms-warnings'
@@ -168,6 +168,7 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
           ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
           ...(await recoveryWarnings(act.terms)),
+          ...(await runtimeWarnings(bundle.content, act.terms)),
           ...unprotectedSealWarnings(act.terms, running?.terms),
           ...(await storedSealWarnings(act.owner, act.terms)),
         ]

@@ -22,7 +22,7 @@ import { findFirstQueuedRun } from '../queries/run-rows'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
 import { findAbandonedFeeds } from './abandoned-feeds'
 import { viewEarlierGroups, viewFeedGroups } from './feed-view'
-import { viewHandovers, viewOperators } from './operator-views'
+import { runtimeWarnings, viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
 import { findAccounts, viewSubstrateAccounts, viewSubstrateTargets } from './substrate-views'
 import { summarize } from './summaries'
@@ -71,6 +71,7 @@ export async function getDeployment({
     viewFeedGroups(targets, terms, chains),
     viewEarlierGroups(id, signedTerms, targets, chains),
   ])
+  const warnings = row.status === 'closed' ? [] : await runtimeWarnings(content, terms)
   return {
     ...summary,
     instance,
@@ -84,6 +85,7 @@ export async function getDeployment({
     generation: generationOf(terms),
     operators,
     handovers,
+    ...(warnings.length > 0 && { runtimeWarnings: warnings }),
     validityMs: terms.validityMs,
     permissions: content.permissions,
     versions,

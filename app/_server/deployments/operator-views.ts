@@ -1,8 +1,8 @@
 import { concatHex, decodeFunctionResult, encodeFunctionData, type Hex, keccak256 } from 'viem'
 import type { DeploymentWarning, Handover, NamedOperator } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { type DeploymentTerms, type Operator, operatorsOf, quorumOf } from '@/engine/core'
-import { ANCHOR_ADDRESS, anchorAbi, type Chain, outdatedNodesProblem } from '@/engine/server'
+import { type BundleContent, type DeploymentTerms, type Operator, operatorsOf, quorumOf } from '@/engine/core'
+import { ANCHOR_ADDRESS, anchorAbi, type Chain, OWN_RUNTIME, outdatedNodesProblem, runtimeDifferences, zonesIn } from '@/engine/server'
 import { installation } from '../installation'
 
 /** Adds to an operator what the installation knows about its node, if anything. */
@@ -39,6 +39,15 @@ export async function recoveryWarnings(terms: Pick<DeploymentTerms, 'committee'>
       ? 'The deployment would not survive the loss of this installation.'
       : `A recovery needs ${q} of the other nodes.`
   return [{ ...problem, message: `${problem.message} ${consequence}` }]
+}
+
+/** Warns if the nodes that terms name can give a workflow different results. */
+export async function runtimeWarnings({ plan }: BundleContent, terms: Pick<DeploymentTerms, 'committee'>): Promise<DeploymentWarning[]> {
+  const named = operatorsOf(terms)
+  if (!named) return []
+  const records = await installation().listOperators()
+  const nodes = named.map(({ name, address }) => ({ name, about: records.find((one) => one.address === address)?.about }))
+  return runtimeDifferences(OWN_RUNTIME, nodes, zonesIn(plan.steps.map(({ config }) => config)))
 }
 
 /** Reads from each chain whether the deployment’s current signer set is the list of operators in its terms. */

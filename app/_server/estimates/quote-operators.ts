@@ -2,7 +2,7 @@ import type { Quote } from '@/app/_schemas'
 import { type BundleContent, type OwnerKey, operatorsOf } from '@/engine/core'
 import { exceededLimit, findCallOnlyChains, missingCapabilities, operatorNeeds } from '@/engine/server'
 import { catalogue } from '../catalogue'
-import { recoveryWarnings, withPresence } from '../deployments/operator-views'
+import { recoveryWarnings, runtimeWarnings, withPresence } from '../deployments/operator-views'
 import { installation } from '../installation'
 import type { QuotedTerms } from './check-quoted-terms'
 
@@ -43,5 +43,8 @@ export async function quoteOperators(
     message: `Nodes may reach their daily request limit, and then refuse runs until 00:00 UTC. ${mayExceed.join(' ')}`,
     remedy: 'Run less often, or ask those operators to raise the limit in policy.json.',
   }
-  return { operators, warnings: [...(mayExceed.length > 0 ? [warning] : []), ...(await recoveryWarnings(terms))] }
+  return {
+    operators,
+    warnings: [...(mayExceed.length > 0 ? [warning] : []), ...(await recoveryWarnings(terms)), ...(await runtimeWarnings(content, terms))],
+  }
 }

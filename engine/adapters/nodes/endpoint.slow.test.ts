@@ -79,6 +79,7 @@ test.each([
   ['a protocol that is too old', { protocol: NODE_PROTOCOL - 2 }, 'node_protocol_unsupported'],
   ['another installation’s id', { instance: 'phat-other' }, 'node_instance_mismatch'],
   ['a control character', { about: { ...about, program: '1\u001b[2J' } }, 'node_request_invalid'],
+  ['an overlong runtime', { about: { ...about, runtime: { node: '2'.repeat(81), tzdata: '2026f' } } }, 'node_request_invalid'],
   ['too many bytes', { padding: 'x'.repeat(MAX_POLL_BYTES) }, 'node_message_too_large'],
 ])('a poll with %s is refused by name, and does not count as seen', async (_, change, code) => {
   const signer = await transport.addOperator()

@@ -76,6 +76,7 @@ const hostsSchema = z.array(printable(MAX_HOST_LENGTH)).max(MAX_REPORTED_HOSTS)
 
 const aboutSchema: z.ZodType<NodeAbout> = z.object({
   program: printable(80),
+  runtime: z.object({ node: printable(80), tzdata: printable(80) }).exactOptional(),
   bricks: z
     .record(printable(80), z.array(z.int().min(1)).max(100))
     .refine((bricks) => Object.keys(bricks).length <= 2_000, 'List at most 2,000 bricks.'),

@@ -3,6 +3,7 @@ import { FEATURES } from '../../protocol/deploy/features'
 import { CATCH_UP_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { operatorsOf } from '../../protocol/deploy/terms'
+import { OWN_RUNTIME } from '../../runtime/own-runtime'
 import type { DeployRequest } from '../../runtime/use-cases/deploy'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
@@ -15,6 +16,7 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
     const { content } = readBundle(bundleText, act.terms.bundleId)
     const needs = operatorNeeds(content, act.terms, act.owner, catalogueOf(bricks))
     const about = {
+      ...OWN_RUNTIME,
       program: 'test',
       bricks: Object.fromEntries(needs.bricks.map(({ id }) => [id, needs.bricks.filter((one) => one.id === id).map((one) => one.version)])),
       chains: needs.chains,

@@ -38,6 +38,7 @@ export const preparedSchema = z.object({
   stateOffset: z.int().exactOptional(),
   queue: queuedStartSchema.exactOptional(),
   pendingWrites: pendingWritesSchema.exactOptional(),
+  runtimes: z.string().exactOptional(),
   note: z.string(),
 })
 

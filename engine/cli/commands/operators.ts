@@ -77,5 +77,6 @@ function describePresence({ isOnline, seenMs, about, isBehind, canRecover }: Ope
   const minutes = Math.max(1, Math.round((Date.now() - seenMs) / 60_000))
   const marks = [...(isBehind ? ['older than this installation'] : []), ...(canRecover === false ? ['cannot recover deployments'] : [])]
   const version = `version ${about?.program}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
-  return `${isOnline ? 'online' : `last seen ${formatDuration(minutes * 60_000)} ago`}, ${version}`
+  const runtime = about?.runtime ? `, Node.js ${about.runtime.node}, tzdata ${about.runtime.tzdata}` : ''
+  return `${isOnline ? 'online' : `last seen ${formatDuration(minutes * 60_000)} ago`}, ${version}${runtime}`
 }

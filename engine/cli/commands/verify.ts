@@ -9,6 +9,7 @@ import { type OffenceVerdict, verifyOffence } from '../../analysis/offences/veri
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { loadQuoteVerifier } from '../../host/start/load-verifier'
 import { isOffence } from '../../protocol/offences/offence-file'
+import { splitRuntimes } from '../../protocol/record/runtimes'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { findBareQuote, findQuote, type QuoteFile } from '../enclave/find-quote'
@@ -49,7 +50,7 @@ An ipfs:// or ar:// address is fetched first, and its content is verified agains
 --gateway  A gateway to fetch from. Repeat it for up to 5, which are tried in order. The default is
            PHAT_IPFS_GATEWAY for IPFS, and PHAT_ARWEAVE_GATEWAY or https://arweave.net for Arweave.
 --timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
---json     Print {ok, checks}, and failure, bundle, source, releases, warnings or needsUpgrade where they apply.
+--json     Print {ok, checks}, and failure, bundle, source, releases, runtimes, warnings or needsUpgrade where they apply.
 
 QUOTE is an Intel TDX or SGX quote: in binary, as hex, or as JSON with quote and optionally eventLog and collateral. It can also be the API’s description of an operator.
 The command prints Intel’s rating, the measurements, and a policy for “phat deploy --enclave” to start from. This is experimental.
@@ -70,8 +71,9 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     if ('quoteFile' in verdict) return printQuote(verdict.quoteFile, values)
     if (values.quote) throw new UsageError(`${input} is not a quote. To verify evidence, a proof or a bundle, leave out --quote.`)
     if ((values.collateral ?? values.time) !== undefined) throw new UsageError('--collateral and --time apply only to a quote.')
-    const { ok, checks, signers, failure, bundle, releases, warnings, needsUpgrade, outcome = [] } = verdict
-    if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, warnings, needsUpgrade }))
+    const { ok, checks, signers, failure, bundle, releases, runtimes, warnings, needsUpgrade, outcome = [] } = verdict
+    if (values.json)
+      console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, runtimes, warnings, needsUpgrade }))
     else {
       const lines = [
         ...outcome,
@@ -85,6 +87,7 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
             ]
           : []),
         ...(warnings ?? []).map((warning) => `note  Warning of ${warning}`),
+        ...(runtimes ? [`note  The file states these runtimes: ${runtimes}`] : []),
         ...(failure ? [`note  The file states that the run ended as ${failure.end.replace('_', ' ')}: ${failure.reason}`] : []),
       ]
       for (const line of lines) console.log(oneLine(line))
@@ -142,6 +145,7 @@ type Verdict = Pick<OffenceVerdict, 'ok' | 'checks'> &
   Omit<Verification, 'checks'> & {
     failure?: { end: string; reason: string }
     bundle?: BundleSummary
+    runtimes?: string | undefined
     /** What the verified run writes or sends. */
     outcome?: string[]
   }
@@ -172,8 +176,9 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict | {
   if (isBundle(evidence)) return verifyBundle(bytes)
   if (isOffence(evidence)) return verifyOffence(evidence, loadBricksOf)
   const { replay, ...verification } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
-  const { end, reason = '' } = replay?.evidence.run ?? {}
-  const verdict = { ...verification, ...(replay && { outcome: outcomeLines(replay) }) }
+  const end = replay?.evidence.run.end
+  const { reason, runtimes } = splitRuntimes(replay?.evidence.run.reason)
+  const verdict = { ...verification, runtimes, ...(replay && { outcome: outcomeLines(replay) }) }
   return end === 'failed' || end === 'partly_settled' ? { ...verdict, failure: { end, reason } } : verdict
 }
 

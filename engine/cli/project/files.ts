@@ -96,7 +96,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 24
       - run: npm ci
       - run: ${TEST}
       # The history and the controller, who can move the feed, are permanent. On a real chain, name a controller’s address.

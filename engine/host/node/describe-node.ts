@@ -1,5 +1,4 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
-import packageJson from '../../../package.json'
 import { MAX_HOST_LENGTH, MAX_REPORTED_HOSTS } from '../../adapters/nodes/protocol'
 import type { NodeAbout } from '../../interfaces'
 import { FEATURES } from '../../protocol/deploy/features'
@@ -12,6 +11,7 @@ import {
   QUEUES_FEATURE,
   STATE_COPIES_FEATURE,
 } from '../../protocol/deploy/node-features'
+import { OWN_RUNTIME } from '../../runtime/own-runtime'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Policy } from './policy'
 import type { NodeSecret } from './secrets'
@@ -36,7 +36,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
   for (const { id, version } of catalogue.values()) bricks[id] = [...(bricks[id] ?? []), version]
   const families: ChainFamily[] = ['evm', 'substrate']
   const basics = {
-    program: packageJson.version,
+    ...OWN_RUNTIME,
     bricks,
     chains,
     families,

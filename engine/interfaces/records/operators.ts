@@ -5,6 +5,8 @@ import type { EnclaveClaim } from '../../protocol/enclave/claim'
 export interface NodeAbout {
   /** The version of Phat Bricks. */
   program: string
+  /** The versions of Node.js and of the time zone data. Releases before 0.4.0 report neither, and follow their host’s rules. */
+  runtime?: { node: string; tzdata: string }
   /** Brick id → the versions that the node has. */
   bricks: Record<string, number[]>
   /** The chains for which it has an RPC URL. */

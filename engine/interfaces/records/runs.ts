@@ -72,6 +72,8 @@ export interface Prepared {
   queue?: QueuedStart
   /** The reports that are on their way to the feeds which bricks compare with. Set, even if empty, whenever the members support it. */
   pendingWrites?: PendingWrite[]
+  /** What the installation and the nodes ran on. It is stored as text, so that the run’s evidence never changes. */
+  runtimes?: string
   /** A remark that is added to the run’s final reason, for example about scheduled times that were missed before it. */
   note: string
 }

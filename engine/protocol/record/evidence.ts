@@ -116,6 +116,7 @@ const firstGenerationSchema = z.strictObject({
     /** For a manual run: the owner’s signed act. */
     act: signedDeploymentActSchema.nullable(),
     end: runEndSchema.nullable(),
+    /** Its last line may state the runtimes: see `splitRuntimes`. */
     reason: z.string(),
   }),
   committee: drawnCommitteeSchema,

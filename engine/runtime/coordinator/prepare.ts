@@ -3,12 +3,14 @@ import type { EpochSeal, Prepared } from '../../interfaces'
 import { isRetry, requireRetryTarget, retryInputSchema } from '../../protocol/attest/retry'
 import { type Committee, operatorCards, quorumOf, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { listRuntimes } from '../../protocol/record/runtimes'
 import { epochOf } from '../../protocol/schedule/due'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { openTargets } from '../destinations'
+import { OWN_RUNTIME } from '../own-runtime'
 import type { LoadedRun, LoadedVersion, PreparedRun } from '../runs/load'
-import { availableSupport } from '../runs/node-presence'
+import { checkNodes } from '../runs/node-presence'
 import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
 import { findPendingWrites } from './pending-writes'
@@ -20,7 +22,9 @@ import { startingState } from './starting-state'
 export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<PreparedRun | null> {
   const note = noteOf(due)
   try {
-    const nodes = await availableSupport(deps, due.terms)
+    const status = operatorsOf(due.terms) ? await checkNodes(deps, due.terms) : undefined
+    const nodes = status?.available ?? 'current'
+    const runtimes = listRuntimes([{ name: 'the installation', about: OWN_RUNTIME }, ...(status?.runtimes ?? [])])
     const queue = await planQueuedStart(deps, due, nodes)
     const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
@@ -28,7 +32,7 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
     const state = await startingState(deps, loaded, nodes)
     const pending = nodes === 'current' && { pendingWrites: await findPendingWrites(deps, loaded, { ...chosen, ...targets }) }
-    const prepared = { ...chosen, ...targets, ...state, ...pending, ...(queue && { queue }), note }
+    const prepared = { ...chosen, ...targets, ...state, ...pending, ...(queue && { queue }), runtimes, note }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
     if (!(error instanceof Fault)) throw error

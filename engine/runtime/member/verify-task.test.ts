@@ -163,6 +163,13 @@ test('a member verifies a task again after a failure that may be transient', asy
   expect([await verify(named, deps), await verify(named, deps)]).toEqual([NOT_ADMITTED, ACCEPTED])
 })
 
+test('a node refuses a setting that it does not know, instead of ignoring it', async () => {
+  const { plan, ...content } = feedBundle.content
+  const steps = plan.steps.map((step) => ({ ...step, config: { ...step.config, cap: 1 } }))
+  const task = taskOf('named', readBundle(canonicalJson({ ...content, plan: { ...plan, steps } })))
+  expect(await verify(task, nodeDeps())).toMatch(/^upgrade_needed: .* the field “cap” in version 1 of the brick “cron”/)
+})
+
 test('one member’s verification does not count for a member of another installation', async () => {
   const deps = nodeDeps()
   expect(await verify(named, deps)).toBe(ACCEPTED)

@@ -3,6 +3,7 @@ import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { nodeSupportOf } from '../../protocol/deploy/node-features'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
+import type { NamedRuntime } from '../../protocol/record/runtimes'
 import type { RuntimeDeps } from '../deps'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'clock'>
@@ -14,11 +15,14 @@ interface NodeStatus {
   installed: NodeSupport
   /** What a run can rely on now. It is less than `installed` while the connected nodes only form a quorum with older ones. */
   available: NodeSupport
+  /** What each node last reported, under its signed name. */
+  runtimes: NamedRuntime[]
 }
 
 /** Checks which of a committee’s nodes are connected, and what they support. */
 export async function checkNodes({ store, clock }: Deps, terms: Pick<DeploymentTerms, 'committee'>): Promise<NodeStatus> {
-  const nodes = await Promise.all((operatorsOf(terms) ?? []).map(({ address }) => store.operator(address)))
+  const operators = operatorsOf(terms) ?? []
+  const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
   const online = nodes.filter((node) => node?.seenMs && clock.nowMs() - node.seenMs <= OFFLINE_AFTER_MS)
   const { q } = quorumOfTerms(terms)
   const supportOf = (some: typeof nodes) =>
@@ -27,7 +31,8 @@ export async function checkNodes({ store, clock }: Deps, terms: Pick<DeploymentT
       q,
     )
   const hasQuorum = online.length >= q
-  return { hasQuorum, installed: supportOf(nodes), available: supportOf(hasQuorum ? online : nodes) }
+  const runtimes = operators.map(({ name }, at) => ({ name, about: nodes[at]?.about }))
+  return { hasQuorum, runtimes, installed: supportOf(nodes), available: supportOf(hasQuorum ? online : nodes) }
 }
 
 /** Returns the delivery rules that a committee can follow now. */

@@ -21,6 +21,7 @@ import {
 import { participantsOf } from '../../protocol/record/evidence-members'
 import { foldSkippedReports } from '../../protocol/record/fold-settlements'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
+import { joinRuntimes } from '../../protocol/record/runtimes'
 import { runEndSchema } from '../../protocol/record/statuses'
 import { epochOf } from '../../protocol/schedule/due'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -94,7 +95,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const { id: runId, number, triggerKey, dueMs, input } = run
   // Evidence is made to be passed on, so it names no RPC node.
   const rpcUrls = [...deps.chains.values(), ...deps.substrateChains.values()].flatMap(({ settings }) => settings.rpcUrls)
-  const reason = hideNodeHosts(run.reason, rpcUrls)
+  const reason = joinRuntimes(hideNodeHosts(run.reason, rpcUrls), prepared.runtimes)
   const end = runEndSchema.safeParse(run.status)
   const { founders, instance = act.instance } = deployment
   const keys = keysOfVersion(deployment.keyChanges, versionRecord.signedAct)

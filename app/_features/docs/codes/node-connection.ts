@@ -77,6 +77,16 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
       'The node’s version is too old to keep a copy of its deployments. A deployment survives the loss of its installation only if enough of its nodes (a quorum) have such a copy.',
     remedy: 'Ask the operator to upgrade. The node gets its deployments when it reconnects.',
   },
+  node_host_rules: {
+    title: 'A node’s results depend on its version of Node.js',
+    cause: 'Releases before 0.4.0 take their rules for URLs, text encodings, Unicode and time zones from Node.js.',
+    remedy: 'Ask the operator to upgrade Phat Bricks.',
+  },
+  tzdata_differs: {
+    title: 'Nodes have different time zone data',
+    cause: 'The workflow uses a time zone, and its nodes and the installation run releases with different versions of the rules.',
+    remedy: 'Have the installation and all nodes upgraded to the same release.',
+  },
   copy_incomplete: {
     title: 'A node’s copy of a deployment is incomplete',
     cause:

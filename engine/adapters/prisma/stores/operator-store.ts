@@ -76,6 +76,7 @@ const operatorSchema = z.object({
   about: z
     .object({
       program: z.string(),
+      runtime: z.object({ node: z.string(), tzdata: z.string() }).exactOptional(),
       bricks: z.record(z.string(), z.array(z.int())),
       chains: z.array(z.string()),
       secrets: z.array(z.object({ owner: hex, name: z.string(), hosts: z.array(z.string()) })),

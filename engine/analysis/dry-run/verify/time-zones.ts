@@ -7,7 +7,8 @@ import type { Bundle, BundleStep } from '../../../workflow/bundle/bundle'
 /** The names of the settings, at any depth, in which bricks take a zone. */
 const ZONE_SETTINGS = ['timeZone', 'offset']
 
-function zonesIn(settings: unknown): string[] {
+/** Returns the zones in these settings whose rules can change. */
+export function zonesIn(settings: unknown): string[] {
   if (typeof settings !== 'object' || settings === null) return []
   return Object.entries(settings).flatMap(([name, value]) =>
     ZONE_SETTINGS.includes(name) && typeof value === 'string' && /^(?!utc$|etc\/)[a-z]/i.test(value) && findZone(value)
