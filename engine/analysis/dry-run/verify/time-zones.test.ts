@@ -29,16 +29,17 @@ const steps = [
   ['median', {}],
   ['feed-write', {}],
 ]
+const idAt = (at: number) => ['text', 'parse', 'format', 'agree', 'write'][at]
 const noon = graphSchema.parse({
   ...feed,
-  nodes: [feed.nodes[0], ...steps.map(([brick, config], at) => ({ id: `s${at}`, brick, version: 1, config, position: { x: 0, y: 0 } }))],
+  nodes: [feed.nodes[0], ...steps.map(([brick, config], at) => ({ id: idAt(at), brick, version: 1, config, position: { x: 0, y: 0 } }))],
   wires: steps.map((_, at) => ({
-    from: at === 0 ? { node: 'tick', port: 'run' } : { node: `s${at - 1}`, port: 'value' },
-    to: { node: `s${at}`, port: at === 0 ? 'run' : 'value' },
+    from: at === 0 ? { node: 'tick', port: 'run' } : { node: idAt(at - 1), port: 'value' },
+    to: { node: idAt(at), port: at === 0 ? 'run' : 'value' },
   })),
 })
 const stating = (value: string, members: number, options = {}) =>
-  makeEvidence({}, { body: { values: { s3: { value } } }, members }, { graph: noon, ...options })
+  makeEvidence({}, { body: { values: { agree: { value } } }, members }, { graph: noon, ...options })
 
 test('values of earlier time zone data verify, and values of none do not', async () => {
   expect(await verifyEvidence(await stating('1815667200', 7), catalogue)).toMatchObject({
