@@ -2,7 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import { loadDomainTables } from '../../../bricks/kit/standards/url/domain'
 import { evidenceHash, evidenceSchema, isSecondGeneration } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
-import type { Bundle } from '../../workflow/bundle/bundle'
+import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { assertKnownBricks } from '../../workflow/bundle/known-bricks'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
@@ -14,6 +14,7 @@ import { Difference, type Replay, throwDifference } from './verify/replay'
 import { checkAgreement, checkReplay, checkReports } from './verify/replayed'
 import { checkAttestations, checkObservations, checkOwner, checkTrigger } from './verify/signed'
 import { type SignerSummary, summarizeSigners } from './verify/signers'
+import { tzdataCaveat } from './verify/time-zones'
 
 /** One thing that a replay compared. */
 export interface EvidenceCheck {
