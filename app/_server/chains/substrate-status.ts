@@ -38,6 +38,12 @@ export async function listSubstrateChains(): Promise<SubstrateChainInfo[]> {
   return Promise.all([...substrateChains.values()].map(async (chain) => toChainInfo(chain, relayer, await statusOf(chain, relayer))))
 }
 
+/** Reads one chain’s status. Unlike the list, it waits for a slow node. */
+export async function readSubstrateChainInfo(chain: SubstrateChain): Promise<SubstrateChainInfo> {
+  const relayer = await installation().substrateRelayerAccount()
+  return toChainInfo(chain, relayer, await readStatus(chain, relayer))
+}
+
 function toChainInfo({ settings }: SubstrateChain, relayer: Hex | null, status: Status): SubstrateChainInfo {
   const { id, name, token, ss58Prefix, blockTimeMs, local, rpcUrls } = settings
   const { head, final, specVersion, problem, obstacle, balancePlanck } = status

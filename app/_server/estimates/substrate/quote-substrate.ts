@@ -2,6 +2,7 @@ import { type FeedChange, hex32, type Quote, type SubstrateChainInfo } from '@/a
 import type { Hex } from '@/bricks/kit'
 import { type BundleContent, operatorsOf, quorumOfTerms } from '@/engine/core'
 import { estimateCosts, feedAttributeKey } from '@/engine/server'
+import { readSubstrateChainInfo } from '../../chains/substrate-status'
 import { database } from '../../database'
 import { unitOf } from '../../deployments/feed-lines'
 import { findAccounts, listSubstrateTargets, orNull, viewSubstrateTargets } from '../../deployments/substrate-views'
@@ -38,8 +39,10 @@ export async function quoteSubstrate(
     const address = hex32.safeParse(accounts.find((account) => account.chain === info.id)?.address).data
     const nodes = chainTargets.map(({ node }) => node)
     const needs = orNull(quoteCalls(chain, listCalls(content, nodes, calls), address))
-    return Promise.all([estimate, needs]).then(([prices, quotedCalls]) => {
-      const cost = substrateCostOn(info, { ...writes, prices })
+    // The list of chains does not wait for a slow node, and then lacks the balance and the finality lag on which the warnings depend.
+    const status = info.problem ? readSubstrateChainInfo(chain) : info
+    return Promise.all([status, estimate, needs]).then(([current, prices, quotedCalls]) => {
+      const cost = substrateCostOn(current, { ...writes, prices })
       return { ...cost, ...quotedCalls, warnings: [...cost.warnings, ...(quotedCalls?.warnings ?? [])] }
     })
   })

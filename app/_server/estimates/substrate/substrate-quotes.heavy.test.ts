@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { type Hex, zeroAddress } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
@@ -75,6 +76,10 @@ function commonOf({ instance, owner }: Quote, version: 2 | 3) {
 }
 
 test('a quote lists each family’s targets and costs apart, and warns of an empty relayer and a short validity', async () => {
+  // The node’s first response takes longer than the list of chains waits.
+  const hub = served().substrateChains.get(HUB)
+  if (!hub) throw new Error('The chain was not added.')
+  vi.spyOn(hub, 'head').mockImplementationOnce(() => sleep(3_500).then(() => hub.head()))
   const quoted = await quote({ validityMs: 60_000 })
   expect(quoted).toMatchObject({
     targets: [{ chain: EVM }],
