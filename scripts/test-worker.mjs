@@ -5,10 +5,10 @@ import fc from 'fast-check'
 import { expect, vi } from 'vitest'
 import { seedTestFile } from '../engine/runtime/testing/seed.fixture'
 
-/** These tests compare the time with a clock that cannot be shifted: that of files, of MinIO, or of the supervisor’s chain and Postgres. */
+/** These tests compare the time with a clock that cannot be shifted: that of files, MinIO, the supervisor or a recording. */
 const REAL_CLOCK = [
   /^(scripts|engine\/host\/(supervisor|backup))\//,
-  /^(engine\/cli\/commands\/setup|e2e\/released\/installations|e2e\/storage\/write)\./,
+  /^(engine\/cli\/commands\/setup|e2e\/released\/(installations|packed-evidence)|e2e\/storage\/write)\./,
   /^e2e\/.*\.long\.test\./,
 ]
 

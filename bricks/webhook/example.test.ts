@@ -9,11 +9,11 @@ import { SENDER_IDS } from './senders'
 const delivery = webhook.trigger?.delivery
 if (!delivery) throw new Error('The webhook takes no messages.')
 
-/** What the script hands to curl. */
+/** What the script hands to curl. Its `date` has the test’s clock. */
 function run(script: string, secret: string): string[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'phat-message-'))
   try {
-    const told = `curl() { printf '%s\\0' "$@"; }\n${script}`
+    const told = `curl() { printf '%s\\0' "$@"; }\ndate() { [ "$1" = +%s ] && echo ${Math.floor(Date.now() / 1_000)}; }\n${script}`
     return execFileSync('sh', ['-c', told], { cwd: folder, env: { ...process.env, SECRET: secret }, encoding: 'utf8' })
       .split('\0')
       .slice(0, -1)

@@ -5,6 +5,7 @@ import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
 import { type Anvil, startAnvil } from '@/engine/adapters/evm/anvil'
 import { fundLocal } from '@/engine/adapters/evm/deploy'
+import { epochOf } from '../../engine/protocol/schedule/due'
 import { findSeriousViolations } from '../accessibility'
 import { test } from '../csp-test.fixture'
 import { type Instance, startInstance } from '../instance'
@@ -129,11 +130,13 @@ test('an event of a sample contract starts a run that writes back within two blo
   const writes = () => ann.client.getContractEvents({ address: target, abi, eventName: 'PriceSet', fromBlock: 0n })
   const prices = [1000n, 2000n, 3000n]
   for (const [at, price] of prices.entries()) {
+    const epoch = epochOf(Date.now())
     await ann.approve(token, 999n)
     const event = await ann.approve(token, price)
     await expect.poll(async () => (await writes()).map(({ args }) => args.price)).toEqual(prices.slice(0, at + 1))
-    // The first run registers its signers too.
-    if (at > 0) expect((await writes())[at]?.blockNumber).toBeLessThanOrEqual(event.blockNumber + 2n)
+    // The first run registers its signers too. If an epoch has begun since the event, the relayer had to force its first block.
+    const maxBlocks = BigInt(2 + epochOf(Date.now()) - epoch)
+    if (at > 0) expect((await writes())[at]?.blockNumber).toBeLessThanOrEqual(event.blockNumber + maxBlocks)
   }
 
   await test.step('resuming catches up on an event of the pause', async () => {

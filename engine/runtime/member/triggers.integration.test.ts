@@ -31,7 +31,7 @@ const claiming = (task: MemberTask, run: Partial<MemberTask['run']>): MemberTask
   return { ...task, run: { ...next, id: runIdOf(task.deployment.id, next.triggerKey), epoch: epochOf(next.dueMs) } }
 }
 const observe = (task: MemberTask) => coordinator.members.observe(task)
-/** Moves the member’s clock ahead. Backdating the task instead would put it into the previous epoch shortly after midnight. */
+/** Observes a task `lateMs` after it was due. */
 async function observeLate(task: MemberTask, lateMs: number) {
   const now = vi.spyOn(coordinator.clock, 'nowMs').mockReturnValue(task.run.dueMs + lateMs)
   try {
