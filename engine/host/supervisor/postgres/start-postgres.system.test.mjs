@@ -52,6 +52,10 @@ test('a second start finds the server running and reuses it', async () => {
   expect(second.url).toBe(first.url)
 })
 
+test('a server that needs seconds for each connection, as on an overloaded machine, still starts', async () => {
+  expect(await start({ database: 'postgres', settings: { pre_auth_delay: '3' } })).toMatchObject({ reused: false })
+})
+
 test('what was committed is there after kill −9', async () => {
   const first = await start()
   await ask(first.url, 'create table note (text text)')

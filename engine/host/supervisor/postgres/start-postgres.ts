@@ -43,7 +43,8 @@ const START_TIMEOUT_MS = 30_000
 const INVALID_PASSWORD = '28P01'
 
 async function query(url: string, sql: string, values?: unknown[]): Promise<Record<string, unknown>[]> {
-  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: 2_000 })
+  // A server that is not ready refuses at once. One that is ready can take seconds to fork and authenticate on an overloaded machine.
+  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: START_TIMEOUT_MS })
   client.on('error', () => {})
   try {
     await client.connect()
@@ -99,7 +100,8 @@ async function launch(cluster: Cluster, port: number, logFile: string, { setting
   })
   child.unref()
   while (!hasExited) {
-    const status = await probe(cluster, port)
+    // If a program that never answers has the port, the server exits long before the probe times out.
+    const status = await Promise.race([probe(cluster, port), exited])
     if (child.pid !== undefined && status === 'ready') return { port, pid: child.pid, reused: false, exited }
     // Another Postgres on this port rejects the password too. In that case the new server cannot bind, and exits during this wait.
     await Promise.race([exited, sleep(status === 'not ready' ? 20 : 500)])
