@@ -17,7 +17,7 @@ import {
   parseGraph,
 } from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
-import { evidenceFiles, readReleased, releases } from './releases.fixture'
+import { readReleased, releases } from './releases.fixture'
 
 interface Operation {
   parameters: { name: string; in: string; required: boolean; schema: Schema }[]
@@ -111,12 +111,6 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
         return changes.map((what) => `${old.id}@${old.version} ${what}`)
       })
     expect(broken).toEqual([])
-  })
-
-  test.each(evidenceFiles(folder))('replays the run in its %s', async (file) => {
-    const said = vi.spyOn(console, 'log').mockReturnValue()
-    const code = await main(['verify', path.join(folder, file)])
-    expect([code, code === 0 ? '' : said.mock.calls.join('\n')]).toEqual([0, ''])
   })
 })
 

@@ -25,7 +25,7 @@ interface Recorded extends Expected {
 
 interface Deployment {
   versions: object[]
-  targets: { feed: { now: { amount?: string; roundId?: string } } }[]
+  targets: { address: string; feed: { now: { amount?: string; roundId?: string } } }[]
 }
 
 const POLL = { timeout: 120_000, interval: 250 }
@@ -57,7 +57,8 @@ export function testRecorded(folder: string, source: Source, api: () => Released
   test('keeps its instance id, versions, feed values, and failed and pinned runs', async () => {
     expect(await api().json('health')).toMatchObject({ instance: expected.instance })
     for (const { id, name, versions = 1 } of expected.deployments) expect((await deployment(id)).versions, name).toHaveLength(versions)
-    for (const { deployment: id, now } of expected.feeds) if (id !== idOf('schedule')) expect(await feedOf(id), id).toMatchObject(now)
+    for (const { deployment: id, address, now } of expected.feeds.filter((feed) => feed.deployment !== idOf('schedule')))
+      expect((await deployment(id)).targets.find((target) => target.address.toLowerCase() === address)?.feed.now, id).toMatchObject(now)
     for (const { id } of expected.failed) expect(await api().json(`runs/${id}`)).toMatchObject({ status: 'failed' })
     expect(await api().json(`runs/${expected.pinnedRun}`)).toMatchObject({ pinned: true })
   })

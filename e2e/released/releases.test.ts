@@ -10,7 +10,14 @@ const HOW_TO_RECORD = 'Record a release with “npm run release:record”, as �
 
 const FILES_OF_EVERY_RELEASE = `bricks.json bundle-ids.json cli-help.txt evidence.json expected.json graphs.json installation.tar.br
   migrations.json openapi.json`.split(/\s+/)
-const NEWER_FILES = ['bricks-earlier.json', 'contracts-package.json', 'init-project.json', 'installation.backup', 'sdk.json']
+const NEWER_FILES = [
+  'bricks-earlier.json',
+  'contracts-package.json',
+  'digests.json',
+  'init-project.json',
+  'installation.backup',
+  'sdk.json',
+]
 
 test('every release has its fixtures, and the previous one has all that are recorded today', () => {
   const missing = releases.flatMap(({ commit, folder }) =>

@@ -1,5 +1,5 @@
 import { createClient } from '../../engine/sdk/client'
-import type { Running } from './add-deployments'
+import type { Running } from './running-release'
 
 /** Invites a member, who joins and creates an API token. */
 async function addMember({ url, client }: Running, name: string, role: 'admin' | 'editor' | 'viewer') {

@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -20,6 +20,9 @@ export interface InstalledRelease {
   /** Starts a `phat` command that keeps running, and waits for a line of its output that matches `ready`. `output` ends with that line. */
   start(args: string[], ready: RegExp, variables?: Variables): Promise<{ output: string; stop(): Promise<void> }>
 }
+
+/** The exit code of a command whose action waits for approvals. */
+const EXIT_PROPOSED = 4
 
 const root = path.resolve(import.meta.dirname, '../..')
 
@@ -54,7 +57,9 @@ export function installRelease(workFolder: string, commit: string, tarball = pac
     ...{ workFolder, packageFolder, sourceFolder },
     phat: (args, variables) => {
       const options = { ...optionsOf(variables), stdio: 'pipe', encoding: 'utf8', maxBuffer: 2 ** 26 } as const
-      return execFileSync(process.execPath, [executable, ...args], options)
+      const { status, stdout, stderr, error } = spawnSync(process.execPath, [executable, ...args], options)
+      if (status === 0 || status === EXIT_PROPOSED) return stdout
+      throw new Error(`“phat ${args.join(' ')}” failed:\n${error?.message ?? stdout + stderr}`)
     },
     async start(args, ready, variables) {
       const child = spawn(process.execPath, [executable, ...args], optionsOf(variables))

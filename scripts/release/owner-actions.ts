@@ -1,7 +1,9 @@
 import { createHmac } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ed25519 } from '@noble/curves/ed25519.js'
+import { bytesToHex } from 'viem'
 import { actMessage, ownerActSchema, textBytes } from '../../engine/core'
+import { approvalMessage } from '../../engine/protocol/deploy/approvers/approval'
 import { type Client, createClient } from '../../engine/sdk/client'
 
 /** An owner’s throwaway ed25519 key. */
@@ -14,7 +16,22 @@ export interface Owner {
 
 const WAIT_TIMEOUT_MS = 300_000
 
-const signAs = ({ seed }: Owner, bytes: Uint8Array) => ed25519.sign(bytes, Buffer.from(seed, 'hex'))
+type Signer = Pick<Owner, 'seed'>
+
+const signAs = ({ seed }: Signer, bytes: Uint8Array) => ed25519.sign(bytes, Buffer.from(seed, 'hex'))
+
+export const publicKeyOf = ({ seed }: Signer) => bytesToHex(ed25519.getPublicKey(Buffer.from(seed, 'hex')))
+
+/** Parses an act, and signs it as its owner. */
+export function signAct(owner: Signer, fields: object) {
+  const act = ownerActSchema.parse(fields)
+  return { act, signature: bytesToHex(signAs(owner, textBytes(actMessage(act)))) }
+}
+
+export const approvalOf = (approver: Signer, act: object) => ({
+  key: publicKeyOf(approver),
+  signature: bytesToHex(signAs(approver, textBytes(approvalMessage(ownerActSchema.parse(act))))),
+})
 
 /** Creates an API client that is also signed in as `owner`. */
 export const connectAsOwner = (url: string, token: string, owner: Owner): Client =>
@@ -22,7 +39,7 @@ export const connectAsOwner = (url: string, token: string, owner: Owner): Client
 
 /** Polls `read` until it returns a value. @throws after five minutes */
 export async function waitFor<T>(what: string, read: () => Promise<T | false | undefined>): Promise<T> {
-  for (const endMs = Date.now() + WAIT_TIMEOUT_MS; Date.now() < endMs; await sleep(250)) {
+  for (const endMs = Date.now() + WAIT_TIMEOUT_MS; Date.now() < endMs; await sleep(500)) {
     const value = await read()
     if (value) return value
   }
@@ -32,17 +49,29 @@ export async function waitFor<T>(what: string, read: () => Promise<T | false | u
 /** Starts a run as the deployment’s owner, and returns its id. */
 export async function startRun(client: Client, owner: Owner, deployment: string): Promise<string> {
   const [{ instance }, { nextNonce: nonce }] = await Promise.all([client.getHealth(), client.getOwner({ params: { key: owner.key } })])
-  const act = ownerActSchema.parse({ action: 'run', instance, owner: owner.key, nonce, expiryMs: Date.now() + 600_000, deployment })
-  const signature = `0x${Buffer.from(signAs(owner, textBytes(actMessage(act)))).toString('hex')}` as const
-  return (await client.runDeployment({ params: { id: deployment }, body: { signed: { act, signature } } })).runId
+  const signed = signAct(owner, { action: 'run', instance, owner: owner.key, nonce, expiryMs: Date.now() + 600_000, deployment })
+  return (await client.runDeployment({ params: { id: deployment }, body: { signed } })).runId
+}
+
+function messageOf(payload: object, nowMs: number, sign: (text: string) => Uint8Array) {
+  const body = JSON.stringify(payload)
+  const signature = Buffer.from(sign(`${nowMs}.${body}`)).toString('hex')
+  return { headers: { 'content-type': 'application/json', 'x-timestamp': String(nowMs), 'x-signature': signature }, body }
+}
+
+/** Builds a message for a webhook that checks an Ed25519 signature. */
+export const signedMessage = (sender: Signer, payload: object, nowMs: number) =>
+  messageOf(payload, nowMs, (text) => signAs(sender, Buffer.from(text)))
+
+/** Sends a message to a webhook, and returns the id of its run. */
+export async function sendMessage(url: string, deployment: string, message: ReturnType<typeof messageOf>): Promise<string> {
+  const response = await fetch(`${url}/api/v1/deployments/${deployment}/hook`, { method: 'POST', ...message })
+  if (!response.ok) throw new Error(`The webhook responded with ${response.status}: ${await response.text()}`)
+  return (await response.json()).runId
 }
 
 /** Sends a price to a webhook that checks an HMAC, and returns the id of its run. */
-export async function sendPrice(url: string, deployment: string, secret: string, price: string): Promise<string> {
-  const [time, body] = [String(Date.now()), JSON.stringify({ price })]
-  const signature = createHmac('sha256', secret).update(`${time}.${body}`).digest('hex')
-  const headers = { 'content-type': 'application/json', 'x-timestamp': time, 'x-signature': signature }
-  const response = await fetch(`${url}/api/v1/deployments/${deployment}/hook`, { method: 'POST', headers, body })
-  if (!response.ok) throw new Error(`The webhook responded with ${response.status}: ${await response.text()}`)
-  return (await response.json()).runId
+export function sendPrice(url: string, deployment: string, secret: string, price: string): Promise<string> {
+  const message = messageOf({ price }, Date.now(), (text) => createHmac('sha256', secret).update(text).digest())
+  return sendMessage(url, deployment, message)
 }

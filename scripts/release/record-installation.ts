@@ -1,18 +1,21 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { addDeployments, type Purpose, type Running } from './add-deployments'
+import { addDeployments, addOffence } from './add-deployments'
+import { addPendingWork, addProposals, fillQueues, readPendingWork } from './add-pending-work'
 import { addTeam } from './add-team'
 import { archiveInstallation } from './archive-installation'
 import { type InstalledRelease, readJson } from './installed-release'
 import { monitorUrlIn, readMetricNames } from './metric-names'
-import { connectAsOwner, waitFor } from './owner-actions'
+import { connectAsOwner, publicKeyOf, waitFor } from './owner-actions'
 import type { Files } from './record-interfaces'
+import { download, type Running } from './running-release'
 import { LOCAL_CHAIN, THROWAWAY } from './throwaway'
-import { customBrickFile } from './workflows'
+import { customBrickFile, feed } from './workflows'
 
 /** How long an installation may take to stop. No scheduled run may be due within this time. */
 const STOP_MS = 20_000
-const EVIDENCE_FILES: [string, Purpose][] = [
+/** Each evidence file, with the purpose of the deployment whose last run it holds. */
+const EVIDENCE_FILES = [
   ['evidence.json', 'feed'],
   ['evidence-webhook.json', 'webhookHmac'],
   ['evidence-operator.json', 'operator'],
@@ -20,17 +23,16 @@ const EVIDENCE_FILES: [string, Purpose][] = [
   ['evidence-functions.json', 'functions'],
   ['evidence-vrf.json', 'vrf'],
   ['evidence-draw.json', 'schedule'],
-]
-
-async function download(url: string): Promise<string> {
-  const response = await fetch(url, { headers: { authorization: `Bearer ${THROWAWAY.accessToken}` } })
-  if (!response.ok) throw new Error(`${url} responded with ${response.status}: ${await response.text()}`)
-  return response.text()
-}
+  ['evidence-held.json', 'held'],
+  ['evidence-retry.json', 'items'],
+  ['evidence-group.json', 'group'],
+  ['evidence-sealed.json', 'sealed'],
+  ['evidence-approvers.json', 'approvers'],
+] as const
 
 /** Starts a release and a node, uses them as an owner and an admin would, and records what they then hold. */
 export async function recordInstallation(release: InstalledRelease): Promise<Files> {
-  const { accessToken, owner } = THROWAWAY
+  const { accessToken, owner, newOwner } = THROWAWAY
   const installation = await release.start(['start', '--port', '0'], /^Open /, {
     PHAT_DIR: 'phat',
     PHAT_ACCESS_TOKEN: accessToken,
@@ -40,46 +42,54 @@ export async function recordInstallation(release: InstalledRelease): Promise<Fil
   let files: Files
   try {
     const { origin: url } = new URL(/^Open (\S+)/m.exec(installation.output)?.[1] ?? '')
-    const running = { release, url, client: connectAsOwner(url, accessToken, owner) }
+    const client = connectAsOwner(url, accessToken, owner)
     const [address = ''] = /0x[0-9a-f]{40}/.exec(release.phat(['node', 'init', '--dir', 'node']).toLowerCase()) ?? []
     const operator = { name: 'Operator', address }
-    await running.client.addOperator({ body: operator })
-    release.phat(['node', 'allow', owner.address, '--dir', 'node'])
+    await client.addOperator({ body: operator })
+    for (const signer of [owner, newOwner]) release.phat(['node', 'allow', publicKeyOf(signer), '--dir', 'node'])
     const ports = readJson<{ chain: number; engine: number }>(release.workFolder, 'phat/ports.json')
-    const flags = ['--dir', 'node', '--at', url, '--rpc', `${LOCAL_CHAIN}=http://127.0.0.1:${ports.chain}`]
-    const monitor = release.phat(['node', '--help']).includes('--monitor') ? ['--monitor', '0'] : []
-    const node = await release.start(['node', 'start', ...flags, ...monitor], /Connected to/)
+    const chainRpcUrl = `http://127.0.0.1:${ports.chain}`
+    const flags = ['--dir', 'node', '--at', url, '--rpc', `${LOCAL_CHAIN}=${chainRpcUrl}`, '--monitor', '0']
+    const node = await release.start(['node', 'start', ...flags], /Connected to/)
     started.push(node)
-    const origins = { web: url, engine: `http://127.0.0.1:${ports.engine}`, ...(monitor.length > 0 && { node: monitorUrlIn(node.output) }) }
-    files = await fillAndRecord(running, operator, origins)
+    const origins = { web: url, engine: `http://127.0.0.1:${ports.engine}`, node: monitorUrlIn(node.output) }
+    files = await fillAndRecord({ release, url, chainRpcUrl, client, operator }, origins, node.stop)
   } finally {
     await Promise.all(started.map(({ stop }) => stop()))
   }
   return { ...files, 'installation.tar.br': archiveInstallation(release.workFolder, ['phat', 'node']) }
 }
 
-async function fillAndRecord(
-  running: Running,
-  operator: { name: string; address: string },
-  metricsOrigins: Record<string, string>,
-): Promise<Files> {
-  const { release, url, client } = running
+async function fillAndRecord(running: Running, metricsOrigins: Record<string, string>, stopNode: () => Promise<void>): Promise<Files> {
+  const { release, client, operator } = running
   const members = await addTeam(running)
   const { id: customBrick } = await client.saveCustomBrick({ body: { file: customBrickFile } })
-  const added = await addDeployments(running, operator)
+  await client.publishTemplate({ body: { graph: feed } })
+  const { offence, proof } = await addOffence(running)
+  const pendingWork = await addPendingWork(running)
+  const proposals = await addProposals(running, pendingWork)
+  const added = { offence, ...pendingWork, ...(await addDeployments(running)) }
   await client.pinRun({ params: { id: added.feed.runId } })
   const { page } = await client.publishStatusPage({ params: { id: added.feed.id }, body: { evidenceVersion: 2 } })
   const evidence = Object.fromEntries(EVIDENCE_FILES.map(([file, is]) => [file, added[is].runId]))
   const metrics: Record<string, string[]> = {}
   for (const [part, origin] of Object.entries(metricsOrigins)) metrics[part] = await readMetricNames(origin, THROWAWAY.accessToken)
-  const files: Files = { 'openapi.json': JSON.parse(await download(`${url}/api/v1/openapi.json`)) }
-  for (const [file, runId] of Object.entries(evidence)) files[file] = await download(`${url}/api/v1/runs/${runId}/evidence`)
+  const files: Files = {
+    'openapi.json': JSON.parse(await download(running, 'openapi.json')),
+    'offence.json': proof,
+    'proposal.json': proposals.file,
+  }
+  for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
+  await stopNode()
+  const queued = await fillQueues(running, added)
+  const queuedRuns = [...queued.queue, ...queued.nodeQueue].map(({ run }) => run)
+  const pending = { queued, proposals: { pending: proposals.pending }, ...(await readPendingWork(running, added)) }
 
   // expected.json, the backup and the data folder must hold the same runs, so all three are taken between two scheduled runs.
   const contents = await waitFor('a pause between two scheduled runs', async () => {
     const { nextDueMs } = await client.getDeployment({ params: { id: added.schedule.id } })
     const hasTime = () => (nextDueMs ?? 0) - Date.now() > STOP_MS
-    const found = hasTime() && (await readContents(running, added))
+    const found = hasTime() && (await readContents(running, added, queuedRuns))
     if (found)
       release.phat(['backup', 'installation.backup', '--replace'], { PHAT_DIR: 'phat', PHAT_PASSPHRASE: THROWAWAY.backupPassphrase })
     return hasTime() && found
@@ -87,15 +97,15 @@ async function fillAndRecord(
   const rest = { evidence, pinnedRun: added.feed.runId, customBrick: { id: customBrick }, statusPage: { slug: page?.slug }, operator }
   return {
     ...files,
-    'expected.json': { ...contents, ...rest, metrics, members, throwaway: THROWAWAY },
+    'expected.json': { ...contents, ...rest, ...pending, metrics, members, throwaway: THROWAWAY },
     'installation.backup': readFileSync(path.join(release.workFolder, 'installation.backup')),
   }
 }
 
 /** Reads the workflows, deployments, runs and feeds. It returns nothing while a run is in progress. */
-async function readContents({ client }: Running, added: Record<string, { id: string }>) {
+async function readContents({ client }: Running, added: Record<string, { id: string }>, queuedRuns: string[]) {
   const { runs } = await client.listRuns({ query: { limit: 200 } })
-  if (runs.some(({ endedMs }) => typeof endedMs !== 'number')) return undefined
+  if (runs.some(({ id, endedMs }) => typeof endedMs !== 'number' && !queuedRuns.includes(id))) return undefined
   const deployments = await Promise.all(
     Object.entries(added).map(async ([is, { id }]) => ({ is, ...(await client.getDeployment({ params: { id } })) })),
   )

@@ -1,15 +1,19 @@
 // Records the compatibility fixtures of a release into e2e/released/COMMIT, and lists the release. e2e/released/README.md describes them.
 //
 //   npm run release:record -- COMMIT [TARBALL]
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+
+import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { resolveCommit } from '../provide-version.mjs'
+import { completeRecording } from './formats/complete-recording'
+import { openFixtures } from './formats/fixture-formats'
+import { findSourceFormats } from './formats/source-formats'
 import { installRelease, readJson } from './installed-release'
 import { recordBrickResults } from './record-brick-results.mjs'
 import { recordInstallation } from './record-installation'
 import { recordInterfaces } from './record-interfaces'
-import { checkVersions, RELEASED_FOLDER, readReleases, writeReleases } from './release-list.mjs'
+import { checkVersions, RELEASED_FOLDER, readReleases, UNRELEASED_FOLDER, writeReleases } from './release-list.mjs'
 
 /** Formats JSON with a line for each entry of its first `depth` levels. Full indentation would double the files’ size. */
 function formatJson(value: unknown, depth: number): string {
@@ -38,19 +42,27 @@ async function record(workFolder: string, revision: string, tarball: string | un
   const interfaces = await recordInterfaces(release)
   console.log('Recording an installation.')
   const files = { ...interfaces, ...(await recordInstallation(release)) }
+  const draft = path.join(workFolder, 'recording')
+  mkdirSync(draft)
+  for (const [file, content] of Object.entries(files))
+    writeFileSync(
+      path.join(draft, file),
+      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^(bricks|graphs)/.test(file) ? 1 : 2)}\n`,
+    )
+
+  console.log('Checking that no format is missing.')
+  const position = releases.findIndex((one) => one.commit === name)
+  const earlier = await openFixtures(releases.slice(0, position).map((one) => path.join(RELEASED_FOLDER, one.commit)))
+  await completeRecording(draft, await findSourceFormats(release.sourceFolder), earlier)
 
   console.log('Recording the results of its bricks.')
   await recordBrickResults({ name, packageFolder: release.packageFolder })
 
   // The folder is written last, so that a failure leaves no incomplete release.
-  mkdirSync(folder)
-  for (const [file, content] of Object.entries(files))
-    writeFileSync(
-      path.join(folder, file),
-      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^(bricks|graphs)/.test(file) ? 1 : 2)}\n`,
-    )
+  cpSync(draft, folder, { recursive: true })
+  if (!listed) rmSync(UNRELEASED_FOLDER, { recursive: true, force: true })
   writeReleases(releases)
-  console.log(`Wrote ${Object.keys(files).length} files to ${folder}.`)
+  console.log(`Wrote ${folder}.`)
 }
 
 const [revision, tarball, ...extra] = process.argv.slice(2)

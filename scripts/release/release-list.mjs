@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
 /** @typedef {{ version: string, commit: string }} Release `commit` is the short hash that names the release’s folder. */
 
 export const RELEASED_FOLDER = path.resolve(import.meta.dirname, '../../e2e/released')
+/** Samples of the formats that no release has yet. */
+export const UNRELEASED_FOLDER = path.join(RELEASED_FOLDER, 'unreleased')
 const FILE = path.join(RELEASED_FOLDER, 'releases.json')
 
 /** These commits were released under their predecessor’s version. No other release may be. */
@@ -12,6 +14,13 @@ const REPEATED_A_VERSION = ['ea396256', '50df2656']
 
 /** Returns every release, oldest first. @returns {Release[]} */
 export const readReleases = () => JSON.parse(readFileSync(FILE, 'utf8'))
+
+/** Returns a release’s folder and its subfolders, each of which was recorded from another installation. @param {string} folder */
+export function recordingsIn(folder) {
+  if (!existsSync(folder)) return []
+  const subfolders = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory())
+  return [folder, ...subfolders.map(({ name }) => path.join(folder, name))]
+}
 
 /** Returns the newest release, which users upgrade from. */
 export function readPreviousRelease() {

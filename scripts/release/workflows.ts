@@ -1,8 +1,10 @@
 import type { Graph, Json } from '../../engine/sdk'
-import { LOCAL_CHAIN } from './throwaway'
+import { publicKeyOf } from './owner-actions'
+import { LOCAL_CHAIN, THROWAWAY } from './throwaway'
 
-// The workflows of a recorded installation. They name brick versions of 0.2.0, which every later release still runs.
+// The workflows of a recorded installation. They name brick versions of 0.3.0 or earlier, which every later release still runs.
 const TICKER_URL = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
+const PRIVATE_URL = 'https://market.demo.invalid/private/eth-usd'
 
 type Step = [id: string, brick: string, version: number, config?: Record<string, Json>]
 
@@ -84,3 +86,57 @@ export const revertingCall = (contract: string) =>
     [...PRICE_WIRES, 'agree.value > write.price'],
     { targets: { write: [{ chain: LOCAL_CHAIN, contract }] } },
   )
+
+const signedWebhook = (fields: Record<string, string>): Step => [
+  'trigger',
+  'webhook',
+  2,
+  { auth: 'ed25519', publicKey: publicKeyOf(THROWAWAY.sender).slice(2), payload: 'fields', fields },
+]
+
+/** Calls `contract` once for each order. */
+export const orders = (name: string, contract: string) =>
+  graphOf(
+    name,
+    [
+      signedWebhook({ id: 'decimal' }),
+      ['dedupe', 'dedupe', 2],
+      ['pay', 'contract-write', 4, { mode: 'function', signature: 'pay(uint256 id)' }],
+    ],
+    ['trigger.id > dedupe.value', 'dedupe.value > pay.id'],
+    { targets: { pay: [{ chain: LOCAL_CHAIN, contract }] } },
+  )
+
+export const sumOfMessages = (name: string, max = '1000') =>
+  graphOf(
+    name,
+    [signedWebhook({ price: 'decimal(USD)' }), ['limits', 'bound', 1, { min: '1', max }], ['sum', 'counter', 1, { count: 'sum' }], FEED],
+    ['trigger.price > limits.value', 'limits.value > sum.value', 'sum.value > feed.value'],
+  )
+
+export const heldPrice = graphOf(
+  'Held price',
+  [signedWebhook({ price: 'decimal(USD)' }), ['limit', 'jump-limit', 1, { percent: '5' }], FEED],
+  ['trigger.price > limit.value', 'limit.value > feed.value'],
+)
+
+export const feedWithApiKey = graphOf(
+  'Sealed key',
+  [
+    ['trigger', 'manual', 1],
+    ['fetch', 'http-fetch', 5, { url: PRIVATE_URL, auth: 'bearer', authValue: `{secret:${THROWAWAY.sealedSecret.name}}` }],
+    ['select', 'json-select', 5, { path: '$.price', as: 'decimal', unit: 'USD' }],
+    ['agree', 'median', 1],
+    FEED,
+  ],
+  ['trigger.run > fetch.run', 'fetch.body > select.json', 'select.value > agree.value', 'agree.value > feed.value'],
+)
+
+/** Gives the template with many price feeds a manual trigger, and a pair that no market lists. */
+export function feedsWithOneFailing(template: Graph): Graph {
+  const config = { $rows: [{ pair: 'BTC/USD' }, { pair: 'ETH/USD' }, { pair: 'NOSUCH/USD' }], heartbeatMs: 60_000, demo: true }
+  const nodes = template.nodes.map((node) =>
+    node.id === 'trigger' ? { ...node, brick: 'manual', version: 1, config: {} } : { ...node, config },
+  )
+  return { ...template, name: 'Feed group', nodes }
+}

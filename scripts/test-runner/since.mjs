@@ -12,6 +12,7 @@ const READ_FILES = [
   'app/_features/docs/manual/moved-sections',
   'app/_ui/display/markdown-view',
   'bricks/catalogue',
+  'e2e/released/formats',
   'e2e/released/releases',
   'scripts/checks/root-addresses',
 ]
