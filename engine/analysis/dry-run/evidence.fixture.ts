@@ -17,7 +17,7 @@ import { actBytes } from '../../protocol/deploy/verify-act'
 import type { ObservationBody } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
 import { addressOfKey, signDigest } from '../../protocol/observe/signature'
-import { type Hex, hashOf, runIdOf, signObservation } from '../../protocol/observe/witness'
+import { exchangesHash, type Hex, hashOf, runIdOf, signObservation } from '../../protocol/observe/witness'
 import { type Evidence, sealEvidence } from '../../protocol/record/evidence'
 import { epochOf, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
@@ -61,6 +61,8 @@ export const feed: Graph = graphSchema.parse({
 export interface Misbehaviour {
   body: Partial<ObservationBody>
   members?: number
+  /** They sign an empty recording. */
+  dropsExchanges?: boolean
 }
 
 /** What a run is made of; `answer` gives the body of a reply to one member, `index`, which has asked `asked` times before. */
@@ -175,6 +177,10 @@ export async function makeEvidence(
     })
     if (profile) body.values = distortAll(body.values, shiftOf(profile)) as typeof body.values
     if (index < (misbehaviour.members ?? 1)) Object.assign(body, misbehaviour.body)
+    if (index < (misbehaviour.members ?? 1) && misbehaviour.dropsExchanges) {
+      exchanges.length = 0
+      body.exchangesHash = exchangesHash(exchanges)
+    }
     observations.push({ observation: await signObservation(body, (digest) => signDigest(digest, key)), exchanges })
   }
   const settings = firstChain('http://127.0.0.1:8545', {

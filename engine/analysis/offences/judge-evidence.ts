@@ -64,10 +64,19 @@ export function disprovedIn(replay: Replay): WrongWork[] {
   for (const { observation } of evidence.observations) {
     const { worker, values } = observation.body
     if (!isOnBasis(observation.body, basis) || Object.keys(values).length === 0) continue
-    const found = again.get(worker) ?? {}
+    const found = again.get(worker)
+    if (!found) continue
     const node = Object.keys(values).find((id) => canonicalJson(values[id]) !== canonicalJson(ownEntryOf(found, id) ?? null))
     if (node === undefined) consistentCount++
     else strikes.push({ kind: 'disproved', level: 3, run: evidence.run.id, worker, node })
   }
   return consistentCount > quorumOf(evidence.committee.members.length).f ? strikes : []
+}
+
+/** Whether a replay gave every value that a member signed. If not, and the member is not disproved either, the replay is inconclusive. */
+export function followsFromRecording({ evidence, again }: Replay, worker: Hex): boolean {
+  const signed = evidence.observations.find(({ observation }) => observation.body.worker === worker)?.observation.body.values ?? {}
+  return Object.entries(signed).every(
+    ([id, value]) => canonicalJson(value) === canonicalJson(ownEntryOf(again.get(worker) ?? {}, id) ?? null),
+  )
 }

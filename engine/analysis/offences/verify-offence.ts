@@ -6,7 +6,7 @@ import { labelIn, operatorsIn } from '../../protocol/record/evidence-members'
 import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
 import type { Replay } from '../dry-run/verify/replay'
 import { type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
-import { disprovedIn, outlierOffenceIn } from './judge-evidence'
+import { disprovedIn, followsFromRecording, outlierOffenceIn } from './judge-evidence'
 
 /** The result of one check. For a failure, `detail` says what differs. */
 export interface OffenceCheck {
@@ -87,6 +87,10 @@ export async function verifyOffence(input: unknown, bricks: BricksOf): Promise<O
   const label = labelIn(file.evidence, file.worker)
   addCheck('offence', title, !!strike, strike ? describeStrike(strike, label) : `The run’s evidence shows no such offence by ${label}.`)
   if (!strike) return failedVerdict()
+  if (!upheld && !followsFromRecording(replay, file.worker)) {
+    addCheck('appeal', 'What a replay shows', true, 'The replay can neither confirm nor disprove the value, so the offence is not upheld.')
+    return { ok: true, checks, strike, upheld }
+  }
   if (operatorsIn(file.evidence)) {
     const finding = `The operator’s value ${upheld ? 'does not follow' : 'follows'} from its recorded responses.`
     addCheck('appeal', 'What a replay shows', true, `${finding} Operators have no simulated stake, so nothing is slashed.`)

@@ -61,3 +61,11 @@ test('names a request that was not recorded, and no member', async () => {
   expect(checks.at(-1).detail).toMatch(/^The replay made a request that was not recorded: GET \S+\/new\. The run cannot be verified/)
   await expect(judgeEvidence(node26, changed)).rejects.toThrow(checks.at(-1).detail)
 })
+
+test('a minority whose recordings lack a request neither spoils the evidence nor is blamed', async () => {
+  const evidence = await makeEvidence({}, { body: {}, members: 2, dropsExchanges: true })
+  const { ok, checks } = await verifyEvidence(evidence, catalogue)
+  expect(ok).toBe(true)
+  expect(checks.find(({ id }) => id === 'replay').detail).toMatch(/^5 equal; 2 could not be checked, .* not recorded: GET http/)
+  expect(await judgeEvidence(evidence, catalogue)).toEqual([])
+})

@@ -63,19 +63,24 @@ export async function checkReplay(replay: Replay): Promise<string> {
   const inlierTraces: Record<string, StepTrace>[] = []
   const divergentInliers: string[] = []
   const divergentOutliers: string[] = []
+  const misses: HttpRequest[] = []
+  let unconfirmedInliers = 0
   for (const recorded of evidence.observations) {
     const { body } = recorded.observation
-    const { values, traces, release } = await replayMember(replay, recorded)
+    const { values, traces, release, miss } = await replayMember(replay, recorded)
     if (inliers.has(body.worker)) inlierTraces.push(traces)
-    replay.again.set(body.worker, values)
+    if (miss) misses.push(miss)
+    else replay.again.set(body.worker, values)
     if (release) {
       replay.needed.add(release)
       equalByRelease.set(release, (equalByRelease.get(release) ?? 0) + 1)
     }
     const label = labelIn(evidence, body.worker)
     if (canonicalJson(values) === canonicalJson(body.values)) equal++
-    else if (!inliers.has(body.worker)) divergentOutliers.push(label)
-    else if (divergentInliers.push(label) > f) assertEqual(`The values of ${label}`, body.values, values)
+    else if (inliers.has(body.worker) && ++unconfirmedInliers > f) {
+      if (misses[0]) throwDifference(`The ${describeMiss(misses[0])}. ${NOT_VERIFIED}`)
+      assertEqual(`The values of ${label}`, body.values, values)
+    } else if (!miss) (inliers.has(body.worker) ? divergentInliers : divergentOutliers).push(label)
   }
   keepWarnings(replay, inlierTraces, f)
   const describeDivergent = (who: string[], what: string) =>
@@ -85,12 +90,13 @@ export async function checkReplay(replay: Replay): Promise<string> {
     ...[...equalByRelease].map(([release, count]) => `${count} of them ${underRulesOf(release)}`),
     ...describeDivergent(divergentOutliers, 'and did not count'),
     ...describeDivergent(divergentInliers, 'but within tolerance'),
+    ...misses.slice(0, 1).map((miss) => `${misses.length} could not be checked, because the ${describeMiss(miss)}`),
   ].join('; ')
 }
 
 /**
  * Returns the values that a member’s recording gives today, or under the first past rules that give the signed ones.
- * @throws {Difference} if the values differ and the replay lacked a response, because the replay itself may then be wrong.
+ * If the values differ, `miss` is a request that the recording lacks. The replay itself may then be wrong, so it proves nothing.
  */
 async function replayMember(
   { evidence, bundle, catalogue, pastRules }: Replay,
@@ -113,23 +119,24 @@ async function replayMember(
   }
   const signed = canonicalJson(body.values)
   const today = await observeWith(catalogue)
-  if (canonicalJson(today.values) === signed) return { ...today, release: undefined }
+  if (canonicalJson(today.values) === signed) return { ...today, release: undefined, miss: undefined }
   let { miss } = today
   // A bundle with an older host’s domain makes its requests only under that host’s rules.
   const isForbiddenToday = Object.values(today.traces).some(({ fault }) => fault?.code === 'host_not_permitted')
   for (const { release, catalogue: bricks } of pastRules) {
     const past = await observeWith(bricks)
-    if (canonicalJson(past.values) === signed) return { ...past, release }
+    if (canonicalJson(past.values) === signed) return { ...past, release, miss: undefined }
     if (isForbiddenToday) miss ??= past.miss
   }
   // A member that began with another input or state made other requests, and one that abstained stated nothing.
   const isStatement = Object.keys(body.values).length > 0 && isOnBasis(body, { ...basisOf(evidence), bundle: bundle.digest })
-  if (miss && isStatement) throwDifference(describeMiss(miss))
-  return { ...today, release: undefined }
+  return { ...today, release: undefined, miss: isStatement ? miss : undefined }
 }
 
 const describeMiss = ({ method, url, body }: HttpRequest): string =>
-  `The replay made a request that was not recorded: ${method} ${truncate(url, 500)}${body ? ` with the body ${truncate(body, 200)}` : ''}. ` +
+  `replay made a request that was not recorded: ${method} ${truncate(url, 500)}${body ? ` with the body ${truncate(body, 200)}` : ''}`
+
+const NOT_VERIFIED =
   'The run cannot be verified, and this does not show that any member is at fault. Try the release and the version of Node.js that made the run.'
 
 /** Checks that the agreement produces exactly the recorded reports. */
