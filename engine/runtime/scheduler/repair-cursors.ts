@@ -35,3 +35,18 @@ export async function repairCursors(deps: ScheduleDeps): Promise<void> {
     `An engine’s clock was ahead. ${schedules} blocked by that until ${new Date(latestMs).toISOString()} at the latest. This is now repaired.`,
   )
 }
+
+/** The most by which new time zone rules are expected to move a due time. */
+const MAX_ZONE_SHIFT_MS = 3 * 3_600_000
+
+/** Moves due times that an earlier release computed with other time zone rules. Members would refuse a run at such a time. */
+export async function applyTimeZoneRules(deps: ScheduleDeps): Promise<void> {
+  const all = await readSchedules(deps, await deps.store.cursorsWithTimeZone(), ({ cursor, trigger }) => {
+    const { deployment, version, lastMs, nextMs: seenMs } = cursor
+    if (trigger.next(seenMs - 1) === seenMs) return []
+    // The times up to the cursor’s last move have been handled, so none of them runs twice.
+    const afterMs = Math.max(seenMs - MAX_ZONE_SHIFT_MS - 1, Math.min(lastMs, seenMs))
+    return [{ deployment, version, seenMs, nextMs: trigger.next(afterMs), runs: [] }]
+  })
+  for (const moves of inBatches(all.flat())) await deps.store.moveCursors(moves, deps.clock.nowMs())
+}

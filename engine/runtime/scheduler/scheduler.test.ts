@@ -11,7 +11,7 @@ import { startScheduler } from './scheduler'
 function idle() {
   const due = vi.fn(async () => ({ cursors: [], nextMs: null, underWay: 0 }))
   const movedAfter = vi.fn(async () => [])
-  const store: Pick<Store, 'due' | 'movedAfter'> = { due, movedAfter }
+  const store: Pick<Store, 'due' | 'movedAfter' | 'cursorsWithTimeZone'> = { due, movedAfter, cursorsWithTimeZone: async () => [] }
   return { due, movedAfter, store: store as Store }
 }
 
@@ -57,9 +57,10 @@ test('what came due while the machine slept was missed, and what comes due while
     nextMs: null,
     underWay: 0,
   }))
-  const store: Pick<Store, 'due' | 'movedAfter' | 'bundleText' | 'moveCursors'> = {
+  const store: Pick<Store, 'due' | 'movedAfter' | 'cursorsWithTimeZone' | 'bundleText' | 'moveCursors'> = {
     due,
     movedAfter: async () => [],
+    cursorsWithTimeZone: async () => [],
     bundleText: async () => bundle.text,
     async moveCursors([move]) {
       started.push(move?.runs[0]?.status)

@@ -2,7 +2,7 @@ import type { Http } from '../../interfaces'
 import { ON_TIME_MS } from '../../protocol/schedule/turn'
 import { startPollLoop } from '../async/poll-loop'
 import type { ScheduleDeps } from './read-schedules'
-import { repairCursors } from './repair-cursors'
+import { applyTimeZoneRules, repairCursors } from './repair-cursors'
 import { tick } from './tick'
 import { createWaker } from './wake'
 
@@ -43,6 +43,7 @@ export function startScheduler(deps: ScheduleDeps & { http: Http }): Scheduler {
     lastAttemptMs = nowMs
     nextTickMs = nowMs + RETRY_MS
     if (nowMs >= nextRepairMs) {
+      if (lastSuccessMs === 0) await applyTimeZoneRules(deps)
       await repairCursors(deps)
       nextRepairMs = nowMs + REPAIR_INTERVAL_MS
     }

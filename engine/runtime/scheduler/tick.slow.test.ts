@@ -10,7 +10,7 @@ import { catalogueOf } from '../../workflow/compile/resolve'
 import { previousRunActive } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
 import { bundleOf, feedGraph, guardedGraph, termsOf } from '../testing/installation.fixture'
-import { repairCursors } from './repair-cursors'
+import { applyTimeZoneRules, repairCursors } from './repair-cursors'
 import { tick } from './tick'
 
 // No engine runs here: the tests are its clock, and look at what each tick writes.
@@ -282,4 +282,13 @@ test('a schedule that cannot be followed is named and holds up no other', async 
   await tick({ ...deps(), catalogue: catalogueOf(failing) })
   expect(await unendedRuns()).toHaveLength(3)
   expect(said).toEqual([`The schedule of ${broken} cannot be read: no such time zone`])
+})
+
+test('a due time that was stored under other time zone rules runs once, at the time of today’s rules', async () => {
+  const trigger = { brick: 'cron', config: { expression: '0 12 * * *', timeZone: 'America/Asuncion' } }
+  const dueMs = noon + 180 * minute
+  for (const shift of [-60, 0, 60]) await deployMany(database.url, { name: `${shift}`, count: 1, trigger, nextMs: dueMs + shift * minute })
+  await applyTimeZoneRules(deps())
+  for (nowMs of [dueMs - 60 * minute, dueMs, dueMs + 60 * minute]) await tick(deps())
+  expect((await store.runs({ limit: 10 })).map((run) => run.dueMs)).toEqual([dueMs, dueMs, dueMs])
 })

@@ -54,6 +54,8 @@ export interface ScheduleStore {
   due(nowMs: number, limit: number): Promise<{ cursors: DueCursor[]; nextMs: number | null; underWay: number }>
   /** Returns the cursors that were last moved after `atMs`. With a future `atMs`, this finds cursors written by a clock that was ahead. */
   movedAfter(atMs: number, limit: number): Promise<DueCursor[]>
+  /** Returns the cursors of the workflows that name a time zone other than UTC. */
+  cursorsWithTimeZone(): Promise<DueCursor[]>
   bundleText(id: string): Promise<string>
   /**
    * Moves cursors and creates their runs in one transaction. Returns the deployments whose cursors moved. A cursor that another process has
@@ -89,7 +91,7 @@ const aheadSchema = z.array(z.object({ cursors: cursorsSchema })).length(1)
 const movedSchema = z.array(z.object({ deployment: hex }))
 
 /** A subquery that returns the matching cursors of running deployments as one JSON array, earliest first. */
-const cursors = (where: Prisma.Sql, limit: number) => Prisma.sql`
+const cursors = (where: Prisma.Sql, limit: number | null) => Prisma.sql`
   (select coalesce(jsonb_agg(found), '[]') from (
     select d.id as deployment, d.version, v.bundle_cid as "bundleId", d.stake_pha as "stakePha",
       v.signed_act #> '{act,terms,committee,n}' as members,
@@ -128,6 +130,10 @@ export function createScheduleStore(db: Database): ScheduleStore {
     async movedAfter(atMs, limit) {
       const moved = Prisma.sql`c.last_ms > ${atMs} and c.next_ms is not null`
       return aheadSchema.parse(await db.$queryRaw`select ${cursors(moved, limit)}`)[0]?.cursors ?? []
+    },
+    async cursorsWithTimeZone() {
+      const zoned = Prisma.sql`c.next_ms is not null and (select text ~ '"timeZone":"(?!UTC")' from bundle where cid = v.bundle_cid)`
+      return aheadSchema.parse(await db.$queryRaw`select ${cursors(zoned, null)}`)[0]?.cursors ?? []
     },
     async bundleText(cid) {
       return (await db.bundle.findUniqueOrThrow({ where: { cid } })).text
