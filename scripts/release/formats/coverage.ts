@@ -1,9 +1,11 @@
 const domains = (names: string) => names.split(' ').map((name) => `phat.${name}`)
 const tables = (names: string) => names.split(' ').map((name) => `table:${name}`)
 
-/** Domains that only a running installation uses, each with the table whose recorded rows the tests cannot use without it. */
+/** Domains that verifying a file does not show, each with the format whose fixtures the tests cannot use without it. */
 const STORED_IN: Readonly<Record<string, string>> = {
   'phat.network/1': 'table:network',
+  // Rosters are cached, so this is hashed only the first time that a process verifies such a file.
+  'phat.roster/1': 'phat.evidence/1',
   'phat.seal/1': 'table:seal',
   'phat.sealed-secret/1': 'table:seal',
   'phat.secrets-key/1': 'table:secret',
