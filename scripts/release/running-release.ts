@@ -22,6 +22,8 @@ export interface Added {
 
 const { owner, accessToken, sealedSecret } = THROWAWAY
 
+/** An owner’s balance covers only ten deployments with the default stake. */
+const LOW_STAKE = ['--stake', '100']
 export const SMALL_COMMITTEE = ['--committee', '4']
 export const operatorFlags = ({ operator }: Running) => ['--operator', `${operator.name}=${operator.address}`]
 
@@ -35,7 +37,7 @@ export function phatAs({ release, url }: Running, { seed }: { seed: string }, ar
 /** Deploys or upgrades a workflow, and returns the deployment’s id. */
 export function deploy(running: Running, graph: object, flags: string[], signer: { seed: string } = owner): string {
   writeFileSync(path.join(running.release.workFolder, 'workflow.json'), JSON.stringify(graph))
-  return JSON.parse(phatAs(running, signer, ['deploy', 'workflow.json', ...flags])).deployment.id
+  return JSON.parse(phatAs(running, signer, ['deploy', 'workflow.json', ...LOW_STAKE, ...flags])).deployment.id
 }
 
 /** Calls `trigger`, and waits until the run that follows has the status `wanted`. */
