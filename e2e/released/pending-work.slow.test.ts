@@ -1,5 +1,6 @@
 import { type Hex, parseAbi } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { OFFLINE_AFTER_MS } from '@/engine/protocol/health/operator-uptime'
 import { OLDEST_DUE_MS } from '@/engine/protocol/schedule/due'
 import { approvalOf, signAct, signedMessage } from '../../scripts/release/owner-actions'
 import { LOCAL_CHAIN } from '../../scripts/release/throwaway'
@@ -140,6 +141,7 @@ describe.each(recordingsWith('proposal.json'))('the pending work of $name', ({ f
     openForSuite(Math.max(queued.sinceMs + OLDEST_DUE_MS, proposals.pending.signed.act.expiryMs) + HOUR_MS)
 
     test.each(['queue', 'nodeQueue'] as const)('each message of the %s becomes an open item', async (purpose) => {
+      if (purpose === 'nodeQueue') await opened.clock.advance(OFFLINE_AFTER_MS)
       // A message that was in progress when the node stopped ends as refused.
       for (const { run } of queued[purpose]) expect((await expectEnd(run, 'failed', 'refused')).settlements).toEqual([])
       expect(await openItemsOf(purpose)).toEqual(queued[purpose].map(({ run }) => run))
