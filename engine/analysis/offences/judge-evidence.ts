@@ -7,7 +7,7 @@ import type { Strike, WrongWork } from '../../protocol/offences/strike'
 import { operatorsIn } from '../../protocol/record/evidence-members'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { basisOf, type Replay } from '../dry-run/verify/replay'
-import { tzdataCaveat } from '../dry-run/verify/time-zones'
+import { dependsOnTimeZone } from '../dry-run/verify/time-zones'
 import { assertCheckable, type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 
 /**
@@ -57,7 +57,7 @@ const basisWithBundle = ({ evidence, bundle }: Replay): Basis => ({ ...basisOf(e
 export function disprovedIn(replay: Replay): WrongWork[] {
   const { evidence, again } = replay
   // An operator’s node may have time zone data that this version lacks. Simulated workers all have the same data.
-  if (operatorsIn(evidence) && tzdataCaveat(replay.bundle, 'head')) return []
+  const isExcused = (node: string) => operatorsIn(evidence) && dependsOnTimeZone(replay.bundle, node)
   const basis = basisWithBundle(replay)
   const strikes: WrongWork[] = []
   let consistentCount = 0
@@ -66,9 +66,10 @@ export function disprovedIn(replay: Replay): WrongWork[] {
     if (!isOnBasis(observation.body, basis) || Object.keys(values).length === 0) continue
     const found = again.get(worker)
     if (!found) continue
-    const node = Object.keys(values).find((id) => canonicalJson(values[id]) !== canonicalJson(ownEntryOf(found, id) ?? null))
-    if (node === undefined) consistentCount++
-    else strikes.push({ kind: 'disproved', level: 3, run: evidence.run.id, worker, node })
+    const differing = Object.keys(values).filter((id) => canonicalJson(values[id]) !== canonicalJson(ownEntryOf(found, id) ?? null))
+    const node = differing.find((id) => !isExcused(id))
+    if (differing.length === 0) consistentCount++
+    if (node !== undefined) strikes.push({ kind: 'disproved', level: 3, run: evidence.run.id, worker, node })
   }
   return consistentCount > quorumOf(evidence.committee.members.length).f ? strikes : []
 }

@@ -1,3 +1,4 @@
+import { zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
 import { olderHost } from '../../../../bricks/kit/standards/older-hosts'
@@ -62,10 +63,13 @@ test('names a request that was not recorded, and no member', async () => {
   await expect(judgeEvidence(node26, changed)).rejects.toThrow(checks.at(-1).detail)
 })
 
-test('a minority whose recordings lack a request neither spoils the evidence nor is blamed', async () => {
-  const evidence = await makeEvidence({}, { body: {}, members: 2, dropsExchanges: true })
+test.each([
+  ['operators', { operators: [...'abcdefg'], terms: { chains: { 'eip155:31337': { controller: zeroAddress } } } }, []],
+  ['simulated workers', {}, ['disproved', 'disproved']],
+])('two %s whose recordings lack a request do not spoil the evidence', async (_, options, strikes) => {
+  const evidence = await makeEvidence({}, { body: {}, members: 2, dropsExchanges: true }, options)
   const { ok, checks } = await verifyEvidence(evidence, catalogue)
   expect(ok).toBe(true)
   expect(checks.find(({ id }) => id === 'replay').detail).toMatch(/^5 equal; 2 could not be checked, .* not recorded: GET http/)
-  expect(await judgeEvidence(evidence, catalogue)).toEqual([])
+  expect((await judgeEvidence(evidence, catalogue)).map(({ kind }) => kind)).toEqual(strikes)
 })

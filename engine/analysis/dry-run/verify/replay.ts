@@ -57,7 +57,7 @@ export interface Replay {
   /** Whether the run may have waited in a queue. The check of its trigger sets it. */
   isQueued: boolean
   agreement: Agreement | null
-  /** Member → the values recomputed from its recorded exchanges. A member whose recording lacks a request has none. */
+  /** Member → the values recomputed from its recorded exchanges. An operator whose recording lacks a request has none. */
   again: Map<string, ObservationBody['values']>
   tail: TailResult | null
 }

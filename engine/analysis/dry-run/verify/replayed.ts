@@ -9,7 +9,7 @@ import { openRecording } from '../../../protocol/observe/exchanges'
 import { observe } from '../../../protocol/observe/observe'
 import { isOnBasis } from '../../../protocol/offences/judge-agreement'
 import { ALREADY_ANSWERED, type Evidence, isSecondGeneration, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
-import { labelIn } from '../../../protocol/record/evidence-members'
+import { labelIn, operatorsIn } from '../../../protocol/record/evidence-members'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
 import { underRulesOf } from './past-rules'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference } from './replay'
@@ -70,7 +70,8 @@ export async function checkReplay(replay: Replay): Promise<string> {
     const { values, traces, release, miss } = await replayMember(replay, recorded)
     if (inliers.has(body.worker)) inlierTraces.push(traces)
     if (miss) misses.push(miss)
-    else replay.again.set(body.worker, values)
+    // Simulated workers share one runtime, so the replays of the others show whether the request should have been recorded.
+    if (!miss || !operatorsIn(evidence)) replay.again.set(body.worker, values)
     if (release) {
       replay.needed.add(release)
       equalByRelease.set(release, (equalByRelease.get(release) ?? 0) + 1)
@@ -82,6 +83,7 @@ export async function checkReplay(replay: Replay): Promise<string> {
       assertEqual(`The values of ${label}`, body.values, values)
     } else if (!miss) (inliers.has(body.worker) ? divergentInliers : divergentOutliers).push(label)
   }
+  if (misses[0] && misses.length > f) throwDifference(`The ${describeMiss(misses[0])}. ${NOT_VERIFIED}`)
   keepWarnings(replay, inlierTraces, f)
   const describeDivergent = (who: string[], what: string) =>
     who.length === 0 ? [] : [`${who.join(', ')} reported values that differ from their recordings, ${what}`]

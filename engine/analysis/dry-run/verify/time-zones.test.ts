@@ -1,11 +1,14 @@
 import { zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
+import { makeBundle } from '../../../workflow/bundle/make-bundle'
 import { catalogueOf } from '../../../workflow/compile/catalogue'
+import { compile } from '../../../workflow/compile/compile'
 import { graphSchema } from '../../../workflow/graph/graph'
 import { judgeEvidence } from '../../offences/judge-evidence'
 import { feed, makeEvidence } from '../evidence.fixture'
 import { verifyEvidence } from '../verify-evidence'
+import { dependsOnTimeZone } from './time-zones'
 
 const catalogue = catalogueOf(bricks)
 
@@ -58,4 +61,9 @@ test('an unexplained time disproves a simulated worker, but not an operator, who
       catalogue,
     ),
   ).toEqual([])
+})
+
+test('a zone excuses only the steps that follow it', () => {
+  const bundle = makeBundle(compile(noon, catalogue).compiled)
+  expect(['text', 'agree'].map((node) => dependsOnTimeZone(bundle, node))).toEqual([false, true])
 })

@@ -40,3 +40,13 @@ export function tzdataCaveat({ content: { plan } }: Bundle, part: BundleStep['pa
     `This does not show that anybody is at fault: the run may have used rules for ${zone} that this verifier lacks. It has the time zone data ${TZDATA_VERSIONS[0]} to ${TZDATA_VERSION}, so try the newest release.`
   )
 }
+
+/** Whether a time zone’s rules can change what reaches a step. The trigger’s zone cannot, because all members get the same due time. */
+export function dependsOnTimeZone({ content: { plan } }: Bundle, node: string): boolean {
+  const affected = new Set<string>()
+  for (const { id, part, config, inputs, guards = [] } of plan.steps) {
+    const before = [...Object.values(inputs).map((from) => from.node), ...guards]
+    if ((part !== 'trigger' && zonesIn(config).length > 0) || before.some((one) => affected.has(one))) affected.add(id)
+  }
+  return affected.has(node)
+}
