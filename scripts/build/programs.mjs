@@ -205,7 +205,8 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
   // The programs contain the generated sources and their inputs, so fresh programs imply that those are fresh too.
   provideGeneratedSources(root)
   const { build, stop } = await loadEsbuild(root)
-  const began = Date.now()
+  // This time is compared with those of files, and tests shift `Date`.
+  const began = performance.timeOrigin + performance.now()
   const { metafile, outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: programs,
