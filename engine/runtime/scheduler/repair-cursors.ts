@@ -1,3 +1,4 @@
+import { movedDueTime } from '../../protocol/schedule/moved-due-time'
 import { inBatches } from '../async/in-batches'
 import { readSchedules, type ScheduleDeps } from './read-schedules'
 
@@ -36,17 +37,12 @@ export async function repairCursors(deps: ScheduleDeps): Promise<void> {
   )
 }
 
-/** The most by which new time zone rules are expected to move a due time. */
-const MAX_ZONE_SHIFT_MS = 3 * 3_600_000
-
 /** Moves due times that an earlier release computed with other time zone rules. Members would refuse a run at such a time. */
 export async function applyTimeZoneRules(deps: ScheduleDeps): Promise<void> {
   const all = await readSchedules(deps, await deps.store.cursorsWithTimeZone(), ({ cursor, trigger }) => {
     const { deployment, version, lastMs, nextMs: seenMs } = cursor
-    if (trigger.next(seenMs - 1) === seenMs) return []
-    // The times up to the cursor’s last move have been handled, so none of them runs twice.
-    const afterMs = Math.max(seenMs - MAX_ZONE_SHIFT_MS - 1, Math.min(lastMs, seenMs))
-    return [{ deployment, version, seenMs, nextMs: trigger.next(afterMs), runs: [] }]
+    const nextMs = movedDueTime(trigger, { lastMs, nextMs: seenMs }, deps.clock.nowMs())
+    return nextMs === seenMs ? [] : [{ deployment, version, seenMs, nextMs, runs: [] }]
   })
   for (const moves of inBatches(all.flat())) await deps.store.moveCursors(moves, deps.clock.nowMs())
 }
