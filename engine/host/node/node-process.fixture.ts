@@ -31,6 +31,8 @@ export interface TestNodeOptions {
   allow?: readonly string[]
   /** Creates the folder at `dir`. The default gives it a new key. */
   provideFolder?: (dir: string) => NodeFolder
+  /** The Node.js executable that runs it. */
+  execPath?: string
 }
 
 /** A node with a folder of its own, which a test starts, signals and administers as its operator would. */
@@ -59,7 +61,15 @@ export interface TestNode {
 }
 
 /** Creates a node’s folder, without starting it. The programs in `dist/` must be built. */
-export function createTestNode({ name, at, rpc, owners = [], allow = [], provideFolder = initFolder }: TestNodeOptions): TestNode {
+export function createTestNode({
+  name,
+  at,
+  rpc,
+  owners = [],
+  allow = [],
+  provideFolder = initFolder,
+  execPath = process.execPath,
+}: TestNodeOptions): TestNode {
   const home = mkdtempSync(path.join(os.tmpdir(), 'phat-node-'))
   // Under root, Postgres runs as another user, who passes through here.
   chmodSync(home, 0o711)
@@ -79,7 +89,7 @@ export function createTestNode({ name, at, rpc, owners = [], allow = [], provide
     crashAfter = '',
     phat = PHAT,
   ) {
-    const child = spawn(process.execPath, [...nodeArgs, phat, 'node', ...args], { env: { ...env, PHAT_CRASH_AFTER: crashAfter } })
+    const child = spawn(execPath, [...nodeArgs, phat, 'node', ...args], { env: { ...env, PHAT_CRASH_AFTER: crashAfter } })
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', onOutput)
     return { child, closed: new Promise<number | null>((resolve) => child.once('close', resolve)) }
   }
