@@ -1,5 +1,5 @@
 import { TZDATA_VERSION } from '../../bricks/kit/standards/time-zones/version'
-import packageJson from '../../package.json'
+import packageJson from '../../package.json' with { type: 'json' }
 import type { Runtime } from '../protocol/record/runtimes'
 
 /** The runtime of this process. */
