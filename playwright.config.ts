@@ -13,15 +13,16 @@ const launchOptions = {
 }
 
 const TOUR = 'readme-tour.spec.ts'
-const HEAVY = /@heavy/
+/** Matches a test's tag or its file's name. The gate does not load such files, because compiling their imports takes a minute. */
+const HEAVY = /@heavy|\.heavy\.spec/
 
 export default defineConfig({
   globalSetup: './e2e/global-setup.ts',
   projects: [
     // `npm test` runs only the README's tour.
     { name: 'tour', testDir: 'e2e/journeys', testMatch: TOUR, outputDir: 'test-results/tour' },
-    // Tests that need an install, real time or servers of their own. They take longest, so they start first.
-    { name: 'system', testDir: 'e2e/system', grepInvert: HEAVY, outputDir: 'test-results/system' },
+    // Tests that need real time or servers of their own. They take longest, so they start first.
+    { name: 'system', testDir: 'e2e/system', testIgnore: HEAVY, grepInvert: HEAVY, outputDir: 'test-results/system' },
     // User journeys against one shared instance of this clone's build.
     { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, grepInvert: HEAVY, outputDir: 'test-results/journeys' },
     // The journeys that `.ci/run` leaves to `npm run test:all`: installs, other programs and the simulator's pages.

@@ -36,7 +36,7 @@ const pages = [
 /** Other journeys scan these pages with axe once they have content: the values name their files. */
 const SCANNED_ELSEWHERE: Readonly<Record<string, string>> = {
   '/chain': 'states.spec.ts',
-  '/network': 'system/network.spec.ts',
+  '/network': 'system/network.heavy.spec.ts',
 }
 
 /** Tables and the list of errors repeat one kind of entry, and axe's time grows faster than the page. It scans only the first few of each. */

@@ -8,7 +8,7 @@ import { SOURCES } from '../cli/project/files'
 import { sampleGraphs } from './graphs.fixture'
 import { toTypeScript } from './to-typescript'
 
-// The built files are copied as npm would install them. e2e/system/install.spec.ts repeats the main checks with the real tarball.
+// The built files are copied as npm would install them. e2e/system/install.heavy.spec.ts repeats the main checks with the real tarball.
 const root = path.resolve(import.meta.dirname, '../..')
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-project-'))
 const installed = path.join(folder, 'node_modules/phat-bricks')

@@ -57,9 +57,7 @@ async function stop(typed: Typed) {
   await typed.ended
 }
 
-test('by the manual: a backup while runs are under way is restored in another folder, and the next run settles there', {
-  tag: '@heavy',
-}, async () => {
+test('by the manual: a backup while runs are under way is restored in another folder, and the next run settles there', async () => {
   const { at, type, graph, allow } = await open()
   const [backUp = '', restore = ''] = commandsOf('backup', 'Backup')
   const original = type('old', 'npx --no-install phat start', allow)
@@ -88,7 +86,7 @@ test('by the manual: a backup while runs are under way is restored in another fo
   expect(copy.said()).not.toContain('was rolled back')
 })
 
-test('by the manual: an engine in a second folder settles a run, and the web app says whether one runs', { tag: '@heavy' }, async () => {
+test('by the manual: an engine in a second folder settles a run, and the web app says whether one runs', async () => {
   const servers = openShells()
   const [postgres, chain] = await Promise.all([
     startPostgres({ dir: servers.at('postgres') }),

@@ -21,9 +21,7 @@ test.afterAll(async () => {
   await Promise.all([instance?.stop(), kubo?.close()])
 })
 
-test('the IPFS template settles, and its run links the report and shows that it matches the CID on chain', { tag: '@heavy' }, async ({
-  page,
-}) => {
+test('the IPFS template settles, and its run links the report and shows that it matches the CID on chain', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true }).first()
   const sheet = page.getByRole('dialog')
   const stored = page.getByRole('region', { name: 'Document stored by store' })

@@ -85,9 +85,9 @@ async function expectCommittee(page: Page, members: readonly TestNode[]): Promis
   for (const { name, address } of members) await expect(links.filter({ hasText: name })).toHaveAttribute('href', `/operators/${address}`)
 }
 
-test('a feed changes over to four operators, replaces one from the pool and outlives its installation, at one address', {
-  tag: '@heavy',
-}, async ({ browser }) => {
+test('a feed changes over to four operators, replaces one from the pool and outlives its installation, at one address', async ({
+  browser,
+}) => {
   // It starts five nodes and four installations, one after another.
   test.slow()
   const context = await browser.newContext({ baseURL: instance.url })

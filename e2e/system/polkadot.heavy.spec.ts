@@ -68,10 +68,7 @@ async function verifyRun(page: Page, id: string): Promise<{ agreed: string; evmA
   return { agreed: String(await page.locator('[data-agreed] button').first().getAttribute('data-exact')), evmAnswer }
 }
 
-test('the local Asset Hub starts with one click, is read into an EVM feed, and gets a feed of its own', { tag: '@heavy' }, async ({
-  page,
-  context,
-}) => {
+test('the local Asset Hub starts with one click, is read into an EVM feed, and gets a feed of its own', async ({ page, context }) => {
   test.slow()
   await installTestWallet(context, { uris: ['//Alice'], policy: 'approve' })
   await signIn(page, instance.url)

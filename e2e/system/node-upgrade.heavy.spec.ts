@@ -78,9 +78,7 @@ async function addNode(name: string, owner: string) {
   await node.start({ phat: previous })
 }
 
-test('a feed with state goes on while the installation and its nodes are upgraded, and the installation is rolled back', {
-  tag: '@heavy',
-}, async () => {
+test('a feed with state goes on while the installation and its nodes are upgraded, and the installation is rolled back', async () => {
   const chain = createPublicClient({ transport: http(anvil.url), cacheTime: 0 })
   let feed: { address: Hex; abi: typeof feedAbi }
   const latestRound = async () => (await chain.readContract({ ...feed, functionName: 'latestRoundData' }).catch(() => [0n]))[0]

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
 import { test } from '../journeys/test.fixture'
 
-test('a region that is cut off goes dark, is noticed, and comes back', { tag: '@heavy' }, async ({ page }) => {
+test('a region that is cut off goes dark, is noticed, and comes back', async ({ page }) => {
   await page.goto('/network')
   await expect(page.getByText('Simulated', { exact: true })).toBeVisible()
   await expect(page.getByText('7,200', { exact: true }).first()).toBeVisible()
@@ -38,7 +38,7 @@ test('a region that is cut off goes dark, is noticed, and comes back', { tag: '@
   expect(await findSeriousViolations(page)).toEqual([])
 })
 
-test('whoever watches votes on a rule, which comes into force, and proposes another', { tag: '@heavy' }, async ({ page }) => {
+test('whoever watches votes on a rule, which comes into force, and proposes another', async ({ page }) => {
   // A decision takes a simulated day, and drawing the frames costs more than simulating the blocks. The speed is set on the overview.
   await page.goto('/network')
   await expect(page.getByText('7,200', { exact: true }).first()).toBeVisible()
@@ -67,14 +67,14 @@ test('whoever watches votes on a rule, which comes into force, and proposes anot
   await expect(page.getByRole('table', { name: 'Rules in force' })).toContainText('88.2')
 })
 
-test('a worker’s page opens with a whole day behind it', { tag: '@heavy' }, async ({ page }) => {
+test('a worker’s page opens with a whole day behind it', async ({ page }) => {
   await page.goto('/network/workers/13208')
   const states = page.getByRole('listitem').filter({ hasText: /^block [\d,]+:/ })
   await states.first().waitFor()
   expect(await states.last().textContent()).toContain('block 7,200')
 })
 
-test('an experiment plays what its address says, and its figures can be kept', { tag: '@heavy' }, async ({ page }) => {
+test('an experiment plays what its address says, and its figures can be kept', async ({ page }) => {
   await page.goto('/network/experiment?vary=crash&from=0&to=90&steps=3&seeds=3&workers=300&show=online')
   await expect(page.getByText(/^9 networks/)).toBeVisible()
   const cells = page.getByRole('table', { name: 'Means' }).getByRole('row').nth(3).getByRole('cell')

@@ -36,14 +36,14 @@ async function expectRunToSettle(browser: Browser, { phat }: Installed, more?: (
   }
 }
 
-test('installed from a git URL, the product starts and settles a run', { tag: '@heavy' }, async ({ browser }) => {
+test('installed from a git URL, the product starts and settles a run', async ({ browser }) => {
   // npm installs every development dependency and builds the web app, unless the build cache has these sources.
   test.setTimeout(1_200_000)
   const installed = installProduct(`git+${pathToFileURL(root)}`)
   await expectRunToSettle(browser, installed).finally(installed.remove)
 })
 
-test.describe('installed from a tarball', { tag: '@heavy' }, () => {
+test.describe('installed from a tarball', () => {
   test.describe.configure({ mode: 'default' })
   let installed: Installed
 

@@ -143,9 +143,10 @@ async function expectWritten(page: Page, chains: readonly Chain[]): Promise<void
   }
 }
 
-test('chains behind public nodes are added on the page and funded as it says, and feeds settle there through trouble', {
-  tag: '@heavy',
-}, async ({ page, context }) => {
+test('chains behind public nodes are added on the page and funded as it says, and feeds settle there through trouble', async ({
+  page,
+  context,
+}) => {
   await installTestWallet(context, { uris: ['//Alice'], policy: 'approve' })
   await signIn(page, instance.url)
   await page.goto(`${instance.url}/chain`)
