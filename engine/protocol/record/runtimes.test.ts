@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { joinRuntimes, listRuntimes, splitRuntimes } from './runtimes'
+import { joinRuntimes, listRuntimes, relevantRuntimes, splitRuntimes } from './runtimes'
 
 test('lists equal runtimes together, and takes only versions from a node', () => {
   const about = { program: '0.4.0', runtime: { node: '25.0.0-nightly20250507c46b2b9da3', tzdata: '2026f' } }
@@ -20,4 +20,13 @@ test.each(['', 'It failed.', 'The source said:\nRuntimes: none'])(
 
 test('a run that stored no runtimes keeps its reason', () => {
   expect(splitRuntimes(joinRuntimes('It failed.', undefined))).toEqual({ reason: 'It failed.' })
+})
+
+test.each([
+  [['0.4.0', '0.4.0'], false, undefined],
+  [['0.4.0', '0.4.0'], true, 'release 0.4.0 (A, B)'],
+  [['0.4.0', '0.3.0'], false, 'release 0.4.0 (A); release 0.3.0 (B)'],
+])('a run of the releases %j, with a time zone: %s, states %j', (programs, usesTimeZone, stated) => {
+  const parties = programs.map((program, at) => ({ name: 'AB'[at], about: { program } }))
+  expect(relevantRuntimes(parties, usesTimeZone)).toBe(stated)
 })

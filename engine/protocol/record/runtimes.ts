@@ -28,6 +28,12 @@ export function listRuntimes(parties: readonly NamedRuntime[], describe: (about:
 const describeRuntime = ({ program, runtime }: Runtime): string =>
   `release ${versionText(program)}${runtime ? `, Node.js ${versionText(runtime.node)}, tzdata ${versionText(runtime.tzdata)}` : ''}`
 
+/** Lists the runtimes of a run if they can explain its result: its workflow uses a time zone, or they differ. */
+export function relevantRuntimes(parties: readonly NamedRuntime[], usesTimeZone: boolean): string | undefined {
+  const distinct = new Set(parties.flatMap(({ about }) => (about ? describeRuntime(about) : [])))
+  return usesTimeZone || distinct.size > 1 ? listRuntimes(parties) : undefined
+}
+
 /** Evidence has the runtimes as the last line of the run’s reason, because released verifiers refuse any new field. */
 export const joinRuntimes = (reason: string, runtimes: string | undefined): string =>
   runtimes === undefined ? reason : `${reason}\nRuntimes: ${runtimes}`

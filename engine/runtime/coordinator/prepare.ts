@@ -1,9 +1,10 @@
 import { Fault } from '../../../bricks/kit'
+import { zonesIn } from '../../analysis/dry-run/verify/time-zones'
 import type { EpochSeal, Prepared } from '../../interfaces'
 import { isRetry, requireRetryTarget, retryInputSchema } from '../../protocol/attest/retry'
 import { type Committee, operatorCards, quorumOf, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf, quorumOfTerms } from '../../protocol/deploy/terms'
-import { listRuntimes } from '../../protocol/record/runtimes'
+import { relevantRuntimes } from '../../protocol/record/runtimes'
 import { epochOf } from '../../protocol/schedule/due'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
@@ -24,7 +25,8 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
   try {
     const status = operatorsOf(due.terms) ? await checkNodes(deps, due.terms) : undefined
     const nodes = status?.available ?? 'current'
-    const runtimes = listRuntimes([{ name: 'the installation', about: OWN_RUNTIME }, ...(status?.runtimes ?? [])])
+    const parties = [{ name: 'the installation', about: OWN_RUNTIME }, ...(status?.runtimes ?? [])]
+    const runtimes = relevantRuntimes(parties, zonesIn(due.bundle.content.plan.steps.map(({ config }) => config)).length > 0)
     const queue = await planQueuedStart(deps, due, nodes)
     const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
@@ -32,7 +34,7 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
     const state = await startingState(deps, loaded, nodes)
     const pending = nodes === 'current' && { pendingWrites: await findPendingWrites(deps, loaded, { ...chosen, ...targets }) }
-    const prepared = { ...chosen, ...targets, ...state, ...pending, ...(queue && { queue }), runtimes, note }
+    const prepared = { ...chosen, ...targets, ...state, ...pending, ...(queue && { queue }), ...(runtimes && { runtimes }), note }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
     if (!(error instanceof Fault)) throw error

@@ -32,8 +32,6 @@ async function settleAndVerify(deployment: Hex) {
   const evidence: Evidence = JSON.parse(JSON.stringify(await coordinator.installation.engine.getEvidence(run.id)))
   const { checks, signers } = await verifyEvidence(evidence, catalogue)
   expect(checks.filter(({ ok }) => !ok)).toEqual([])
-  expect(evidence.run.reason).toContain(`${run.reason}\nRuntimes: release `)
-  expect(evidence.run.reason).toContain(`Node.js ${process.versions.node}, tzdata `)
   return { evidence, signers }
 }
 
