@@ -24,7 +24,7 @@ export default defineConfig({
     // Tests that need real time or servers of their own. They take longest, so they start first.
     { name: 'system', testDir: 'e2e/system', testIgnore: HEAVY, grepInvert: HEAVY, outputDir: 'test-results/system' },
     // User journeys against one shared instance of this clone's build.
-    { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, grepInvert: HEAVY, outputDir: 'test-results/journeys' },
+    { name: 'journeys', testDir: 'e2e/journeys', testIgnore: [TOUR, HEAVY], grepInvert: HEAVY, outputDir: 'test-results/journeys' },
     // The journeys that `.ci/run` leaves to `npm run test:all`: installs, other programs and the simulator's pages.
     { name: 'heavy', testDir: 'e2e', testMatch: /e2e.(journeys|system).[^/]+\.spec\.ts$/, grep: HEAVY, outputDir: 'test-results/heavy' },
   ],

@@ -5,6 +5,7 @@ import { createPublicClient, getAddress, http, parseAbi } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { ChainInfo, Deployment } from '@/app/_schemas'
 import { ANCHOR_ADDRESS } from '@/engine/contracts/addresses.gen'
+import { IS_FULL_RUN } from '@/engine/contracts/model-share.fixture'
 import type { Evidence } from '@/engine/core'
 import { PHAT } from '../instance'
 import { testRelease } from './ea396256-tests.fixture'
@@ -30,7 +31,10 @@ const cases = recordings.flatMap((release) =>
   SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
 )
 
-describe.each(cases)('release $name, started from its $source', ({ name: release, folder, source }) => {
+// Every release’s folder is always started. A backup holds the same data, so the gate restores only the newest release’s.
+const selected = cases.filter(({ name, source }) => IS_FULL_RUN || source !== 'installation.backup' || name === releases.at(-1)?.commit)
+
+describe.each(selected)('release $name, started from its $source', ({ name: release, folder, source }) => {
   const expected = readReleased<Expected>(folder, 'expected.json')
   const recorded = readReleased<Evidence>(folder, 'evidence.json')
   const [target] = Object.values(recorded.targets).flat()

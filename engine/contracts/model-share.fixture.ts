@@ -1,4 +1,4 @@
-/** Whether the model tests play all their sequences, as in `npm run test:all`. */
+/** Whether tests play all their sequences and variants, as in `npm run test:all`. */
 export const IS_FULL_RUN = process.env.PHAT_TEST_FULL === '1'
 
 const SHARE = IS_FULL_RUN ? 1 : 1 / 6

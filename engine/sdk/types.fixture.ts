@@ -1,4 +1,4 @@
-// What the builder’s types accept and refuse. The type check reads this file, and package.slow.test.ts checks it against the package.
+// What the builder’s types accept and refuse. The type check reads this file, and package.heavy.test.ts checks it against the package.
 import { anyBrick, bricks, type Confirmed, type Output, workflow } from './index'
 
 const flow = workflow('Types')
