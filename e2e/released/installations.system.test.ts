@@ -31,8 +31,8 @@ const cases = recordings.flatMap((release) =>
   SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
 )
 
-// Every release’s folder is always started. A backup holds the same data, so the gate restores only the newest release’s.
-const selected = cases.filter(({ name, source }) => IS_FULL_RUN || source !== 'installation.backup' || name === releases.at(-1)?.commit)
+// A backup holds the same data as the folder beside it, so the gate restores only the newest release’s, and those without a folder.
+const selected = cases.filter(({ name }, at) => IS_FULL_RUN || cases[at - 1]?.name !== name || name === releases.at(-1)?.commit)
 
 describe.each(selected)('release $name, started from its $source', ({ name: release, folder, source }) => {
   const expected = readReleased<Expected>(folder, 'expected.json')
