@@ -70,6 +70,6 @@ test.each([
   const evidence = await makeEvidence({}, { body: {}, members: 2, dropsExchanges: true }, options)
   const { ok, checks } = await verifyEvidence(evidence, catalogue)
   expect(ok).toBe(true)
-  expect(checks.find(({ id }) => id === 'replay').detail).toMatch(/^5 equal; 2 could not be checked, .* not recorded: GET http/)
+  expect(checks.find(({ id }) => id === 'replay').detail).toMatch(/^5 equal; 2 could not be reproduced, .* not recorded: GET http/)
   expect((await judgeEvidence(evidence, catalogue)).map(({ kind }) => kind)).toEqual(strikes)
 })

@@ -92,7 +92,7 @@ export async function checkReplay(replay: Replay): Promise<string> {
     ...[...equalByRelease].map(([release, count]) => `${count} of them ${underRulesOf(release)}`),
     ...describeDivergent(divergentOutliers, 'and did not count'),
     ...describeDivergent(divergentInliers, 'but within tolerance'),
-    ...misses.slice(0, 1).map((miss) => `${misses.length} could not be checked, because the ${describeMiss(miss)}`),
+    ...misses.slice(0, 1).map((miss) => `${misses.length} could not be reproduced, because the ${describeMiss(miss)}`),
   ].join('; ')
 }
 
