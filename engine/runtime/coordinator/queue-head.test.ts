@@ -78,6 +78,7 @@ test.each([
   [{ followsUnqueued: true, run: upgraded }, 'waits until an earlier scheduled or manual run has ended'],
   [{ followsUnqueued: true, run: retry }, 'waits until an earlier scheduled or manual run has ended'],
   [{ hasNewerRun: true, run: retry }, 'waits until a newer run has been signed'],
+  [{ run: retry }, 'starts'],
   [{ conflict: {} }, 'starts'],
   [{ conflict: {}, run: retry }, 'skipped as retry_refused'],
   [{ conflict: { isSuperseded: true }, run: retry }, 'skipped as retry_refused without an item'],
