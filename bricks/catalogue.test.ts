@@ -57,6 +57,7 @@ describe.each(all.map((brick) => [brick.id, brick] as const))('%s', (id, brick) 
     const isAsked = ({ code }: { code: string }) =>
       (code === 'address_missing' && brick.trigger?.watch !== undefined) ||
       code === 'no_consumers' ||
+      code === 'no_sources' ||
       code === 'source_missing' ||
       (code === 'entry_not_chosen' && (brick.kind === 'settle' || brick.kind === 'trigger'))
     expect((brick.check?.({ config, inputs: {} }) ?? []).filter((issue) => !isAsked(issue))).toEqual([])

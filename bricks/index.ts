@@ -60,6 +60,7 @@ import request from './request'
 import respond from './respond'
 import round from './round'
 import script from './script'
+import sources from './sources'
 import statefulScript from './stateful-script'
 import stop from './stop'
 import storageRead from './storage-read'
@@ -140,6 +141,7 @@ export const bricks = [
   respond,
   round,
   script,
+  sources,
   statefulScript,
   stop,
   storageRead,

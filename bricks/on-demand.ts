@@ -64,6 +64,7 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   respond: () => import('./respond'),
   round: () => import('./round'),
   script: () => import('./script'),
+  sources: () => import('./sources'),
   'stateful-script': () => import('./stateful-script'),
   stop: () => import('./stop'),
   'storage-read': () => import('./storage-read'),

@@ -1,29 +1,25 @@
 import {
-  authTexts,
   defineBrick,
   type ExecuteContext,
   fallbackConditions,
   formatDuration,
   type HttpRequest,
   hostOf,
-  ioLimits,
-  onlySecretsOf,
   orFallback,
-  requestWithRetries,
-  secretNames,
   signedAuthConditions,
   UNSET,
 } from '../kit'
+import { checkCount, checkSettings } from '../kit/fetch/check'
+import { checkedFetchConfig, type HttpFetchConfig, httpFetchConfig, pageLimit, version1Config } from '../kit/fetch/config'
+import { fetchChecked } from '../kit/fetch/fetch-checked'
+import { pagesConditions } from '../kit/fetch/page-settings'
+import type { readPages } from '../kit/fetch/pages'
+import { readList } from '../kit/fetch/read-list'
+import { readReply } from '../kit/fetch/reply'
+import { buildRequest } from '../kit/fetch/request'
+import { fetchLimits, fetchPermissions, senderOf } from '../kit/fetch/send'
 import { type Reading, releasedTwice } from '../kit/releases/reader-rules'
 import { parseUrl } from '../kit/standards/url/url'
-import { checkCount, checkSettings } from './check'
-import { checkedFetchConfig, type HttpFetchConfig, httpFetchConfig, pageLimit, version1Config } from './config'
-import { fetchChecked } from './fetch-checked'
-import { pagesConditions } from './page-settings'
-import type { readPages } from './pages'
-import { readList } from './read-list'
-import { readReply } from './reply'
-import { buildRequest } from './request'
 
 const METHODS_WITH_BODY = ['POST', 'PUT', 'PATCH', 'DELETE']
 
@@ -64,14 +60,8 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       plainTextSetting: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
       endpoints: ({ url }) => [{ url }],
     },
-    permissions(config) {
-      const secrets = secretNames(textsOf(config))
-      return {
-        hosts: Array.from({ length: pageLimit(config) }, () => hostOf(config.url)),
-        ...(secrets.length > 0 ? { secrets } : {}),
-      }
-    },
-    limits: (config) => ioLimits(config, pageLimit(config)),
+    permissions: fetchPermissions,
+    limits: fetchLimits,
     summaryPhrase: (config) => `read ${hostOf(config.url)}`,
     editor: {
       autoWireHints: { aside: ['status'] },
@@ -165,7 +155,7 @@ export const fetcherAt =
     const { config, inputs, host } = context
     return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, async () => {
       const request = buildRequest(config, inputs)
-      const send = (each: typeof request) => requestWithRetries(host.http, onlySecretsOf(textsOf(config), { ...each, ...decoding }), config)
+      const send = senderOf(host.http, config, decoding)
       if (version === 3) return fetchChecked(config, request, send, reading)
       if (isPaged(config)) {
         const { items, last } = await readList(config, request, { readPages: pagesOf, send, reading })
@@ -181,11 +171,3 @@ export const fetcherAt =
 
 /** Whether the settings read a list in pages. */
 export const isPaged = ({ pages = 'one' }: HttpFetchConfig): boolean => pages !== 'one'
-
-/** Every setting that may hold the name of a secret. */
-const textsOf = (config: HttpFetchConfig): string[] => [
-  config.url,
-  config.body,
-  ...[config.query, config.headers, config.form ?? {}].flatMap((fields) => Object.values(fields)),
-  ...authTexts(config),
-]

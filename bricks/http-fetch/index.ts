@@ -1,9 +1,9 @@
 import { requireExamples } from '../kit'
+import type { HttpFetchConfig } from '../kit/fetch/config'
+import { readPages } from '../kit/fetch/pages'
 import { describeTotalRisk } from '../kit/http/join-pages'
 import { ignoreEmptyErrors, readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
-import type { HttpFetchConfig } from './config'
 import { fetcherAt, httpFetchAt, isPaged } from './definition'
-import { readPages } from './pages'
 import v1 from './v1'
 import v2 from './v2'
 

@@ -1,6 +1,6 @@
-import type { HttpFetchConfig } from './config'
+import type { HttpFetchConfig } from '../kit/fetch/config'
+import { readPages } from '../kit/fetch/pages'
 import { httpFetchAt } from './definition'
-import { readPages } from './pages'
 
 /** The risk that versions 1 and 2 share. */
 export const uncheckedReplyRisk = ({ expect, pages = 'one' }: HttpFetchConfig): string => {

@@ -1,13 +1,6 @@
-import { defineBrick, type ExecuteContext, Fault, formatDuration, formatType, hadRule, orMissing } from '../kit'
-import {
-  ageOf,
-  formatAge,
-  formatTimestamp,
-  isInFuture,
-  readTimestamp,
-  readTimestampWithoutRegionalDates,
-  type Timestamp,
-} from '../kit/time/timestamp'
+import { defineBrick, type ExecuteContext, formatDuration, formatType, hadRule, orMissing } from '../kit'
+import { assertFresh } from '../kit/time/assert-fresh'
+import { readTimestamp, readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { checkTimeSource } from './check'
 import { type MaxAgeConfig, maxAgeConfig } from './config'
 import { findTimestamps } from './find-timestamps'
@@ -76,22 +69,7 @@ function checkAge(
   // An optional price that is absent has no age, and stays absent.
   if (value === null && time === undefined && config.path === '') return { value }
   const timestamps = findTimestamps(value, time, config, explain, read)
-  for (const timestamp of timestamps) assertFresh(timestamp, config.maxAgeMs, nowMs)
+  for (const timestamp of timestamps) assertFresh(timestamp, config.maxAgeMs, nowMs, 'convert it with a Time brick')
   if (timestamps.some(({ kind }) => kind === 'local')) explain('The timestamp has no time zone and is read as UTC.')
   return { value }
-}
-
-function assertFresh(timestamp: Timestamp, maxAgeMs: number, nowMs: number): void {
-  const dated = `The value is dated ${formatTimestamp(timestamp)}`
-  const zoneHint = timestamp.kind === 'local' ? ' The timestamp has no time zone: if it is not UTC, convert it with a Time brick.' : ''
-  if (isInFuture(timestamp, nowMs))
-    throw new Fault('timestamp_in_future', `${dated}, which is ${formatAge(timestamp.timeMs - nowMs)} in the future.`, {
-      remedy: `Check that this is the time of the last update.${zoneHint}`,
-    })
-  const ageMs = ageOf(timestamp, nowMs)
-  if (ageMs > maxAgeMs)
-    throw new Fault('stale_value', `${dated} and is ${formatAge(ageMs)} old. The max age is ${formatDuration(maxAgeMs)}.`, {
-      remedy: `Check that the source still updates, or raise “Max age”.${zoneHint}`,
-      retry: true,
-    })
 }

@@ -1,8 +1,8 @@
 import { DIVISION_SCALE, divide, type Exact, Fault, lowerMedian, medianOf, multiply, readDecimal, writeDecimal } from '../kit'
+import { tooFewSources } from '../kit/sources/majority'
 import type { Answer, ExcludedAnswer, PricedAnswer } from './ask'
 import type { PriceOracleConfig } from './config'
-import { findDissenters, timeOfMedian } from './majority'
-import { withinDeviations } from './outliers'
+import { findDissenters, timeOfMedian } from './dissenters'
 import { type Leg, quotesInStablecoin } from './sources'
 
 /** The price aggregated from all sources of one pair. */
@@ -32,9 +32,8 @@ export function aggregateLeg(
   const explainExclusion = ({ source, fault, rate }: ExcludedSource) =>
     explain(`${source.title} excluded: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
   failed.forEach(explainExclusion)
-  const { maxSpread, allowNegative = false } = config
-  const outliers = findOutliers(priced, config)
-  const dropped = maxSpread === undefined ? outliers : findDissenters(leg, priced, outliers, { maxSpread, allowNegative })
+  const { maxSpread } = config
+  const dropped = findDissenters(leg, priced, config)
   dropped.forEach(explainExclusion)
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
   const excluded = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
@@ -89,23 +88,6 @@ const notConvertedFault = (coin: string): Fault =>
     remedy: 'Upgrade Price oracle to the newest version, or choose another market.',
   })
 
-function findOutliers(priced: readonly PricedAnswer[], { outliers }: PriceOracleConfig): ExcludedAnswer[] {
-  if (outliers === undefined) return []
-  const within = withinDeviations(
-    priced.map(({ amount }) => readDecimal(amount)),
-    readDecimal(outliers),
-  )
-  return priced
-    .filter((_, index) => !within[index])
-    .map(({ source, amount }) => ({ ok: false, source, fault: outlierFault(amount, outliers) }))
-}
-
-const outlierFault = (amount: string, k: string): Fault =>
-  new Fault('source_error', `${amount} is more than ${k} median deviations from the others.`, {
-    remedy: 'Remove this source if it keeps deviating from the others.',
-    retry: true,
-  })
-
 function tooFewSourcesFault(
   config: PriceOracleConfig,
   { base, quote }: Leg,
@@ -113,16 +95,7 @@ function tooFewSourcesFault(
   excluded: readonly ExcludedSource[],
 ): Fault {
   // Several markets may lack the same rate.
-  const reasonBySource = new Map(excluded.map(({ source, fault, rate = source.title }) => [rate, fault.message]))
-  const reasons = [...reasonBySource].map(([title, message]) => `${title}: ${message}`).join(' ')
-  return new Fault(
-    'too_few_sources',
-    `${acceptedCount} of ${config.minSources} needed markets gave a price of ${base}/${quote}. ${reasons}`.trim(),
-    {
-      remedy: excluded[0]?.fault.remedy ?? 'Add more markets.',
-      retry: excluded.some(({ fault }) => fault.retry),
-      sources: [...reasonBySource].map(([title, message]) => ({ title, message })),
-      cause: excluded[0]?.fault,
-    },
-  )
+  const reasons = excluded.map(({ source, fault, rate = source.title }) => ({ title: rate, fault }))
+  const shortfall = `${acceptedCount} of ${config.minSources} needed markets gave a price of ${base}/${quote}.`
+  return tooFewSources(shortfall, reasons, 'Add more markets.')
 }

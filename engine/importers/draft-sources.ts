@@ -1,7 +1,8 @@
 import * as z from 'zod'
 import { confirmedSchema } from '../../bricks/kit/confirmed/schema'
+import { COMBINATIONS } from '../../bricks/kit/sources/combine-rows'
 import { graphNodeSchema } from '../workflow/graph/graph'
-import { COMBINATIONS, type ConfirmedSource } from '../workflow/source/draw-sources'
+import type { ConfirmedSource } from '../workflow/source/draw-sources'
 
 /** A source that a person has confirmed, as a client sends it. */
 export const confirmedSourceSchema = z.strictObject({

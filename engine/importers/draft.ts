@@ -1,7 +1,7 @@
 import * as z from 'zod'
+import { COMBINATIONS } from '../../bricks/kit/sources/combine-rows'
 import { graphSchema } from '../workflow/graph/graph'
 import { sourceChoicesSchema } from '../workflow/source/choices'
-import { COMBINATIONS } from '../workflow/source/draw-sources'
 
 /** What a draft can be made from. */
 export const DRAFT_SOURCES = ['sentence', 'chainlink', 'switchboard', 'n8n', 'node-red'] as const

@@ -1,6 +1,6 @@
-import type { HttpFetchConfig } from '../config'
+import type { HttpFetchConfig } from '../../kit/fetch/config'
+import { countsItems } from '../../kit/fetch/page-settings'
 import { httpFetchAt } from '../definition'
-import { countsItems } from '../page-settings'
 import { uncheckedReplyRisk } from '../v2'
 import { readPages } from './pages'
 

@@ -1,8 +1,8 @@
 import { compilePath, decimalLiteral, Fault, type HttpRequest, type Json } from '../../kit'
+import { type HttpFetchConfig, pageLimit } from '../../kit/fetch/config'
+import type { PagedList, Page as Reply } from '../../kit/fetch/pages'
 import type { Query } from '../../kit/standards/url/query'
 import { parseUrl, tryParseUrl, withQuery } from '../../kit/standards/url/url'
-import { type HttpFetchConfig, pageLimit } from '../config'
-import type { PagedList, Page as Reply } from '../pages'
 
 /** All pages of a list, as version 1 read them. @throws {Fault} `page_elsewhere`, `too_many_pages`, `page_without_items`. */
 export async function readPages(

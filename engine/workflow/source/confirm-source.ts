@@ -1,16 +1,16 @@
-import { add, compareDecimals, divide, Fault, type FaultData, readDecimal, writeDecimal } from '../../../bricks/kit'
+import { Fault, type FaultData } from '../../../bricks/kit'
 import { columnsOf, findContradiction } from '../../../bricks/kit/confirmed/describe'
 import { openCsv } from '../../../bricks/kit/confirmed/open-csv'
 import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
-import { type ConfirmedReading, readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
+import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import { type Confirmed, confirmedSchema } from '../../../bricks/kit/confirmed/schema'
 import { contentOf, find, requireText, rowsAt, sourceChanged } from '../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
+import { type Combination, combineRows } from '../../../bricks/kit/sources/combine-rows'
 import { TOTAL } from '../../../bricks/kit/tables/total-labels'
 import { documentText } from '../../../bricks/kit/text-fields'
 import { formatAge, isInFuture, readTimestamp } from '../../../bricks/kit/time/timestamp'
 import type { Findings, SourceChoices } from './choices'
-import type { Combination } from './draw-sources'
 import { fieldsOfRow, readPath } from './fields'
 import { type OpenResponse, openResponse } from './open-response'
 import { proposeConfirmed } from './propose-confirmed'
@@ -62,7 +62,9 @@ export function proposeSource(
     const reading = readConfirmed(source, confirmed)
     const cellsOf = (path: string) =>
       (reading.rows.length > 0 ? reading.rows : [undefined]).map((row) => formatPath(find(source, stepsOf(path), row).location))
-    const value = combineValues(reading.value, confirmed.value.as === 'decimal' ? combine : 'count')
+    const value = Array.isArray(reading.value)
+      ? combineRows(reading.value, confirmed.value.as === 'decimal' ? combine : 'count')
+      : reading.value
     const timePaths = [...new Set(confirmed.time?.paths.flatMap(cellsOf))]
     proposal.result = { value, time: reading.time, valuePaths: cellsOf(confirmed.value.path), timePaths, notes: reading.notes }
     if (confirmed.value.as === 'decimal' && typeof value === 'string') proposal.guards.range = proposeRange(value, confirmed)
@@ -112,17 +114,6 @@ function validate(confirmed: Confirmed, { format }: OpenResponse): Confirmed {
   const problem = issue ? `“${issue.path.join('.')}” is not valid: ${issue.message}` : findContradiction(confirmed, format === 'csv')
   if (problem) throw new Fault('bad_confirmation', problem, { remedy: 'Change that choice.' })
   return confirmed
-}
-
-/** Combines a list as the List brick does. */
-function combineValues(value: ConfirmedReading['value'], combine: Combination = 'sum'): string | boolean | null {
-  if (!Array.isArray(value)) return value
-  if (combine === 'count') return String(value.length)
-  const numbers = value.map((item) => readDecimal(String(item))).sort(compareDecimals)
-  const middle = numbers.slice(Math.ceil(numbers.length / 2) - 1, Math.floor(numbers.length / 2) + 1)
-  const items = { sum: numbers, mean: numbers, median: middle, min: numbers.slice(0, 1), max: numbers.slice(-1) }[combine]
-  const sum = items.reduce(add)
-  return writeDecimal(combine === 'mean' || combine === 'median' ? divide(sum, readDecimal(String(items.length)), 18) : sum)
 }
 
 function checkAge(time: string, confirmed: Confirmed, nowMs: number, { doubts }: Findings): number | undefined {

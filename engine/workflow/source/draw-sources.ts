@@ -1,11 +1,8 @@
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
+import type { Combination } from '../../../bricks/kit/sources/combine-rows'
+import { defaultMinSources } from '../../../bricks/kit/sources/limits'
 import type { GraphNode, PortRef } from '../graph/graph'
 import type { Guards } from './propose-guards'
-
-/** How the values of several rows become one number. */
-export const COMBINATIONS = ['sum', 'mean', 'median', 'min', 'max', 'count'] as const
-
-export type Combination = (typeof COMBINATIONS)[number]
 
 /** A source that a person has confirmed, with everything that its bricks need. */
 export interface ConfirmedSource {
@@ -54,12 +51,6 @@ export function drawSource(add: AddBrick, run: PortRef, source: ConfirmedSource)
   if (guards.range) value = add('bound', { ...guards.range }, { value }).port('value')
   return { value, reader: reader.id }
 }
-
-/** The most sources of one median, which is the most inputs of Merge. */
-export const MAX_SOURCES = 8
-
-/** The default number of sources that must answer: more than half. */
-export const defaultMinSources = (count: number): number => Math.floor(count / 2) + 1
 
 /** Adds the median over the values of several sources, of which `minSources` must answer. One value is returned as it is. */
 export function drawMedianOfSources(

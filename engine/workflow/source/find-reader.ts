@@ -1,6 +1,7 @@
 import { type Confirmed, confirmedSchema } from '../../../bricks/kit/confirmed/schema'
+import { COMBINATIONS, type Combination } from '../../../bricks/kit/sources/combine-rows'
 import type { Graph, GraphNode, PortRef } from '../graph/graph'
-import { COMBINATIONS, type Combination, type ConfirmedSource, READERS } from './draw-sources'
+import { type ConfirmedSource, READERS } from './draw-sources'
 
 /** A reader in a graph, with the bricks around it that belong to its source. */
 export interface ReaderInGraph {

@@ -1,4 +1,5 @@
-import { defaultMinSources, drawMedianOfSources } from '../../../workflow/source/draw-sources'
+import { defaultMinSources } from '../../../../bricks/kit/sources/limits'
+import { drawMedianOfSources } from '../../../workflow/source/draw-sources'
 import type { Topic } from '../ask/interview'
 import { readUrl } from '../ask/typed'
 import { settleSources } from '../sources'

@@ -1,5 +1,5 @@
 import { compilePath, Fault } from '../../../../bricks/kit'
-import { COMBINATIONS, type Combination } from '../../../workflow/source/draw-sources'
+import { COMBINATIONS, type Combination } from '../../../../bricks/kit/sources/combine-rows'
 import { oneOf, questionOf, type Topic, Unanswered } from '../ask/interview'
 import { DEMO_MARKET, type Drafting } from '../shapes/drafting'
 import { fold } from '../words/lexicon'

@@ -1,5 +1,5 @@
 import { normalizeName } from '../../../../bricks/kit/json/json-fields'
-import { MAX_SOURCES } from '../../../workflow/source/draw-sources'
+import { MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
 import { oneOf, Unanswered } from '../ask/interview'
 import { readUrl } from '../ask/typed'
 import type { Drafting } from '../shapes/drafting'

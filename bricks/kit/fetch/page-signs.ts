@@ -1,6 +1,6 @@
-import { decimalLiteral, type HttpReply, type Json } from '../kit'
-import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../kit/http/paging-headers'
-import { isJsonObject, normalizeName } from '../kit/json/json-fields'
+import { decimalLiteral, type HttpReply, type Json } from '..'
+import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../http/paging-headers'
+import { isJsonObject, normalizeName } from '../json/json-fields'
 
 /** A list in a reply, and the keys that lead to it. */
 export interface ReplyList {

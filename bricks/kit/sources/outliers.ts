@@ -1,4 +1,4 @@
-import { absolute, compareDecimals, type Exact, medianOf, multiply, subtract } from '../kit'
+import { absolute, compareDecimals, type Exact, medianOf, multiply, subtract } from '..'
 
 /**
  * Returns for each value whether it is within `k` median absolute deviations (MAD) of the median. If at least half of the values are equal,

@@ -1,6 +1,6 @@
-import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '../kit'
-import type { Query } from '../kit/standards/url/query'
-import { parseUrl, tryParseUrl, withQuery } from '../kit/standards/url/url'
+import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '..'
+import type { Query } from '../standards/url/query'
+import { parseUrl, tryParseUrl, withQuery } from '../standards/url/url'
 import type { HttpFetchConfig } from './config'
 import { buildPageRequest } from './page-request'
 

@@ -1,5 +1,5 @@
-import { compilePath, decimalLiteral, Fault, type HttpReply, hostOf, type Json, parseLossless, writeJson } from '../kit'
-import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../kit/http/error-body'
+import { compilePath, decimalLiteral, Fault, type HttpReply, hostOf, type Json, parseLossless, writeJson } from '..'
+import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../http/error-body'
 import type { HttpFetchConfig } from './config'
 
 /** Parses a reply as JSON, and rejects it if its error field is set. @throws {Fault} `not_json`, `too_deep`, `http_error_body`. */

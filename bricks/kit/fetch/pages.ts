@@ -8,8 +8,8 @@ import {
   type Json,
   type SettingsFix,
   writeJson,
-} from '../kit'
-import { withoutRepeats } from '../kit/http/repeated-items'
+} from '..'
+import { withoutRepeats } from '../http/repeated-items'
 import { type HttpFetchConfig, pageLimit } from './config'
 import { linkedPage, nextPage } from './next-page'
 import { buildPageRequest } from './page-request'

@@ -1,9 +1,9 @@
-import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, type PortValues, parseLossless, writeJson } from '../kit'
-import { emptyErrorAdvice, findErrorBody, withoutEmptyErrors } from '../kit/http/error-body'
-import { parseJsonReply } from '../kit/http/json-reply'
-import { withValueAt } from '../kit/json/json-fields'
-import type { Reading } from '../kit/releases/reader-rules'
-import { asWarning } from '../kit/warning'
+import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, parseLossless, writeJson } from '..'
+import { emptyErrorAdvice, findErrorBody, withoutEmptyErrors } from '../http/error-body'
+import { parseJsonReply } from '../http/json-reply'
+import { withValueAt } from '../json/json-fields'
+import type { Reading } from '../releases/reader-rules'
+import { asWarning } from '../warning'
 import { type CheckedFetchConfig, pageLimit } from './config'
 import { findIncompleteSign, findMoreFlag, findMorePages } from './more-pages'
 import { readPages } from './pages'
@@ -14,13 +14,16 @@ import { readReply } from './reply'
 const PLAIN_END_CURSORS = ['', '0', '-1']
 const END_CURSORS = [...PLAIN_END_CURSORS, 'LTE=']
 
+/** A reply. It has no `body` if it is read as text, and no `text` if it was read in pages. */
+type Fetched = { body?: Json; status: string; text?: string }
+
 type Send = (request: HttpRequest) => Promise<HttpReply>
 
 /**
  * Fetches a reply or all its pages, and refuses error bodies and partial lists.
  * @throws {Fault} `http_error_body`, `more_pages`, `list_incomplete`, and the faults of `readList`.
  */
-export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequest, send: Send, reading: Reading): Promise<PortValues> {
+export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequest, send: Send, reading: Reading): Promise<Fetched> {
   if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, reading)
   const reply = await send({ ...request, keepPagingHeaders: true })
   const body = config.expect === 'json' ? readChecked(config, request, reply, reading) : undefined
@@ -44,7 +47,7 @@ export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequ
   return { ...(body === undefined ? {} : { body }), status: String(reply.status), text: reply.body }
 }
 
-async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: Send, reading: Reading): Promise<PortValues> {
+async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: Send, reading: Reading): Promise<Fetched> {
   const { items, last } = await readList(config, first, {
     readPages,
     send,

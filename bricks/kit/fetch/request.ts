@@ -1,6 +1,6 @@
-import { badInput, type HttpRequest, type PortValues, refuseHeader, wiredPairs, wiredText, withAuth, writeJson } from '../kit'
-import { formatQuery, setFields } from '../kit/standards/url/query'
-import { parseUrl, withPath, withQuery } from '../kit/standards/url/url'
+import { badInput, type HttpRequest, type PortValues, refuseHeader, wiredPairs, wiredText, withAuth, writeJson } from '..'
+import { formatQuery, setFields } from '../standards/url/query'
+import { parseUrl, withPath, withQuery } from '../standards/url/url'
 import type { HttpFetchConfig } from './config'
 
 /** Builds a run’s request from the settings, overridden by wired inputs. Scheme, host and port always come from the settings. */

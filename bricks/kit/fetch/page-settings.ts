@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { joinSettings } from '../kit/http/join-pages'
+import { joinSettings } from '../http/join-pages'
 
 const path = () => z.string().max(2000).optional()
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { readDecimal } from '../kit'
+import { readDecimal } from '..'
 import { withinDeviations } from './outliers'
 
 const kept = (values: string[], k: string) => {

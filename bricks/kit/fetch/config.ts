@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { authSettings, durationSetting, failureSettings, signedAuthSettings } from '../kit'
-import { httpUrl } from '../kit/standards/url/http-url'
+import { authSettings, durationSetting, failureSettings, signedAuthSettings } from '..'
+import { httpUrl } from '../standards/url/http-url'
 import { pageSettings, version1PageSettings } from './page-settings'
 
 const requestSettings = {

@@ -9,7 +9,7 @@ import {
   keysInFields,
   keysInJson,
   parseLossless,
-} from '../kit'
+} from '..'
 import type { HttpFetchConfig } from './config'
 import { countsItems } from './page-settings'
 

@@ -1,6 +1,6 @@
-import { badInput, type HttpRequest, isLosslessNumber, type Json, parseLossless, writeJson } from '../kit'
-import { formatQuery, parseQuery, type Query, setFields } from '../kit/standards/url/query'
-import { parseUrl, withQuery } from '../kit/standards/url/url'
+import { badInput, type HttpRequest, isLosslessNumber, type Json, parseLossless, writeJson } from '..'
+import { formatQuery, parseQuery, type Query, setFields } from '../standards/url/query'
+import { parseUrl, withQuery } from '../standards/url/url'
 import type { HttpFetchConfig } from './config'
 
 /** Builds the request for another page, with its number, offset or cursor in the query or the body. @throws {Fault} `bad_input`. */

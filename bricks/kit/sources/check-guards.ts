@@ -1,0 +1,26 @@
+import { Fault } from '../fault'
+import { compareDecimals, readDecimal } from '../numbers/decimal'
+import { assertFresh } from '../time/assert-fresh'
+import { readTimestamp } from '../time/timestamp'
+import type { ListedSource } from './schema'
+
+/**
+ * Checks the age and the range of what a source gave.
+ * @throws {Fault} `stale_value`, `timestamp_in_future`, `timestamp_unreadable`, `out_of_bounds`.
+ */
+export function checkGuards(
+  { amount, time }: { amount: string; time: string | null },
+  { confirmed, guards }: Pick<ListedSource, 'confirmed' | 'guards'>,
+  nowMs: number,
+): void {
+  if (guards.maxAgeMs !== undefined) {
+    const timestamp = readTimestamp(time, confirmed.time?.format === 'period' ? 'period' : 'auto')
+    if (!timestamp) throw new Fault('timestamp_unreadable', `“${time}” is not a time.`, { remedy: 'Confirm the source’s time again.' })
+    assertFresh(timestamp, guards.maxAgeMs, nowMs, 'confirm the source with its time zone')
+  }
+  const { min = '', max = '' } = guards.range ?? {}
+  const compareWith = (limit: string) => (limit === '' ? 0 : compareDecimals(readDecimal(amount), readDecimal(limit)))
+  const problem = compareWith(min) < 0 ? `below ${min}` : compareWith(max) > 0 ? `above ${max}` : undefined
+  if (problem)
+    throw new Fault('out_of_bounds', `${amount} is ${problem}.`, { remedy: 'Check the source. If the number is correct, widen its range.' })
+}

@@ -1,0 +1,11 @@
+/** The most sources of one Sources brick. */
+export const MAX_SOURCES = 8
+
+/** The max length of the name of a source or a value, which is also that of a feed’s description. */
+export const MAX_NAME_LENGTH = 64
+
+/** The default of “Max spread”, in percent. */
+export const DEFAULT_MAX_SPREAD = '5'
+
+/** The default number of sources that must answer: more than half. */
+export const defaultMinSources = (count: number): number => Math.floor(count / 2) + 1

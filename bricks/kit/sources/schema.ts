@@ -1,0 +1,72 @@
+import * as z from 'zod'
+import { confirmedSchema } from '../confirmed/schema'
+import { checkedFetchConfig } from '../fetch/config'
+import { isDecimal } from '../numbers/decimal'
+import { decimalSetting, durationSetting } from '../settings'
+import { COMBINATIONS } from './combine-rows'
+import { DEFAULT_MAX_SPREAD, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
+
+/** The settings of HTTP fetch. The format follows from the source, and a fallback value would count as an answer. */
+const request = checkedFetchConfig
+  .omit({ expect: true, onFailure: true, fallback: true })
+  .extend({ url: checkedFetchConfig.shape.url.unwrap() })
+  .strict()
+
+const limit = z.string().refine((text) => text === '' || isDecimal(text), 'Use a plain number such as -0.5, or leave it empty.')
+
+const guards = z.strictObject({
+  maxAgeMs: durationSetting(0, 3650 * 86_400_000).optional(),
+  /** An empty limit means no limit. */
+  range: z.strictObject({ min: limit.default(''), max: limit.default('') }).optional(),
+})
+
+/** One entry in the list of a Sources brick. */
+export const listedSourceSchema = z.strictObject({
+  /** Identifies the source on the brick’s card, in runs and in alerts. */
+  name: z.string().trim().min(1).max(MAX_NAME_LENGTH),
+  request,
+  format: z.enum(['json', 'csv', 'xml']).default('json'),
+  confirmed: confirmedSchema,
+  /** Applies if all rows are read. The default is their sum. */
+  combine: z.enum(COMBINATIONS).optional(),
+  guards: guards.default({}),
+})
+
+/** The settings of the Sources brick. */
+export const sourcesConfig = z.object({
+  name: z.string().trim().max(MAX_NAME_LENGTH).default('').meta({
+    title: 'Name',
+    widget: 'text',
+    placeholder: 'Gold in USD',
+    description: 'What the number is. Runs and alerts call it by this name.',
+  }),
+  sources: z.array(listedSourceSchema).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'list' }),
+  minSources: z.int().min(1).max(MAX_SOURCES).optional().meta({
+    title: 'Min sources',
+    widget: 'number',
+    placeholder: 'more than half',
+    description: 'How many sources must answer and agree.',
+  }),
+  maxSpread: decimalSetting().default(DEFAULT_MAX_SPREAD).meta({
+    title: 'Max spread',
+    widget: 'number',
+    unit: '%',
+    description: 'More than half of the values must be this close to each other. The others are excluded.',
+  }),
+  maxSpreadAbs: decimalSetting().default('0').meta({
+    title: 'Absolute spread',
+    widget: 'number',
+    description: 'Also accepts values within this distance of each other. Use it for values near zero, such as temperatures.',
+    advanced: true,
+  }),
+  outliers: decimalSetting().optional().meta({
+    title: 'Outlier threshold',
+    widget: 'number',
+    unit: '× MAD',
+    description: 'Excludes values that are more than this many median absolute deviations from the median. 3 is typical.',
+    advanced: true,
+  }),
+})
+
+export type ListedSource = z.output<typeof listedSourceSchema>
+export type SourcesConfig = z.output<typeof sourcesConfig>

@@ -1,0 +1,87 @@
+import { type ConfigIssue, canonicalJson, compareDecimals, readDecimal } from '../kit'
+import { findContradiction } from '../kit/confirmed/describe'
+import { checkCount, checkSettings } from '../kit/fetch/check'
+import { defaultMinSources } from '../kit/sources/limits'
+import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
+import { fetchSettingsOf } from './read-source'
+
+/** Reports invalid sources, sources that cannot be compared, and a minimum that is impossible or unsafe. */
+export function checkSources(config: SourcesConfig): ConfigIssue[] {
+  const { sources } = config
+  if (sources.length === 0) return [{ code: 'no_sources', path: 'sources', message: 'There is no source yet. Add one, and confirm it.' }]
+  const issues = sources.flatMap((source, index) =>
+    [...checkRequest(source), ...checkReader(source), ...checkAgainst(source, sources.slice(0, index))].map((issue) => ({
+      ...within(`sources.${index}`, issue),
+      message: `${source.name}: ${issue.message}`,
+    })),
+  )
+  return [...issues, ...checkMinimum(config)]
+}
+
+/** Moves an issue and its fix into a nested setting. */
+const within = (parent: string, { path, fix, ...issue }: ConfigIssue): ConfigIssue => ({
+  ...issue,
+  path: path ? `${parent}.${path}` : parent,
+  ...(fix && { fix: { ...fix, path: `${parent}.${fix.path}` } }),
+})
+
+function checkRequest(source: ListedSource): ConfigIssue[] {
+  const settings = fetchSettingsOf(source)
+  // A source has no “Response format” that a fix could set.
+  return [...checkSettings(settings, false), ...checkCount(settings)].map(({ fix, ...issue }) =>
+    within('request', fix && fix.path !== 'expect' ? { ...issue, fix } : issue),
+  )
+}
+
+function checkReader({ format, confirmed, combine, guards }: ListedSource): ConfigIssue[] {
+  const issues: ConfigIssue[] = []
+  const contradiction = findContradiction(confirmed, format === 'csv')
+  if (contradiction) issues.push({ code: 'bad_confirmation', path: 'confirmed', message: contradiction })
+  if (confirmed.value.as !== 'decimal' && !(confirmed.rows?.take === 'all' && combine === 'count'))
+    issues.push({ code: 'bad_confirmation', path: 'confirmed', message: 'Sources compares numbers. Confirm a number, or count the rows.' })
+  if (guards.maxAgeMs !== undefined && !confirmed.time)
+    issues.push({
+      code: 'timestamp_missing',
+      path: 'guards.maxAgeMs',
+      message: 'A max age needs a time. Confirm one, or remove the max age.',
+    })
+  const { min, max } = guards.range ?? {}
+  if (min && max && compareDecimals(readDecimal(min), readDecimal(max)) > 0)
+    issues.push({ code: 'bad_bounds', path: 'guards.range', message: `The range’s min (${min}) is above its max (${max}).` })
+  return issues
+}
+
+/** Returns the unit of a source’s value, if it states one. A count of rows has none. */
+export const unitOf = ({ confirmed, combine }: ListedSource): string | undefined =>
+  confirmed.rows?.take === 'all' && combine === 'count' ? undefined : confirmed.value.unit || undefined
+
+const identityOf = ({ request: { url, query, body, form }, confirmed: { value, rows } }: ListedSource): string =>
+  canonicalJson([url, query, body, form ?? {}, value.path, rows?.where ?? {}])
+
+function checkAgainst(source: ListedSource, earlier: readonly ListedSource[]): ConfigIssue[] {
+  const issues: ConfigIssue[] = []
+  if (earlier.some(({ name }) => name === source.name))
+    issues.push({ code: 'duplicate_source', path: 'name', message: 'Another source has this name. Rename one of them.' })
+  const twin = earlier.find((other) => identityOf(other) === identityOf(source))
+  if (twin) {
+    const message = `It reads the same value as ${twin.name}, so one wrong response counts twice. Remove one of them.`
+    issues.push({ code: 'shared_upstream', severity: 'warning', path: 'request.url', message })
+  }
+  const unit = unitOf(source)
+  const other = unit && earlier.find((each) => (unitOf(each) ?? unit) !== unit)
+  if (other) {
+    const message = `Its unit is ${unit}, but that of ${other.name} is ${unitOf(other)}. Choose a value in the same unit, or correct the unit.`
+    issues.push({ code: 'source_units_differ', path: 'confirmed', message })
+  }
+  return issues
+}
+
+function checkMinimum({ minSources, sources: { length } }: SourcesConfig): ConfigIssue[] {
+  const value = defaultMinSources(length)
+  const base = { path: 'minSources', fix: { title: `Require ${value}`, path: 'minSources', value } }
+  if (minSources !== undefined && minSources > length)
+    return [{ ...base, code: 'too_few_sources', message: `${minSources} sources must answer, but the list has ${length}.` }]
+  if (minSources !== 1 || length === 1) return []
+  const message = 'While the other sources are down, the value of one source is used without a comparison.'
+  return [{ ...base, code: 'one_source_suffices', severity: 'warning', message }]
+}

@@ -1,0 +1,96 @@
+import { defineBrick, hostOf, type Usage } from '../kit'
+import { fieldName } from '../kit/confirmed/describe'
+import { buildRequest } from '../kit/fetch/request'
+import { fetchLimits, fetchPermissions } from '../kit/fetch/send'
+import { describeSpread } from '../kit/sources/majority'
+import { type SourcesConfig, sourcesConfig } from '../kit/sources/schema'
+import { asWarning, splitReason } from '../kit/warning'
+import { aggregate, minSourcesOf } from './aggregate'
+import { checkSources, unitOf } from './check'
+import { fetchSettingsOf, readSource } from './read-source'
+
+export default defineBrick({
+  id: 'sources',
+  version: 1,
+  kind: 'observe',
+  title: 'Sources',
+  summary: 'Each worker reads a number from your sources, compares them, and takes their median.',
+  keywords: ['apis', 'several apis', 'spread', 'outlier', 'redundancy', 'opening hours', 'market hours'],
+  icon: 'layers',
+  needs: ['http'],
+  config: sourcesConfig,
+  inputs: {},
+  outputs({ config }) {
+    const unit = config.sources.map(unitOf).find(Boolean)
+    return { value: unit ? `decimal(${unit})` : 'decimal' }
+  },
+  check: ({ config }) => checkSources(config),
+  permissions({ sources }) {
+    const all = sources.map((source) => fetchPermissions(fetchSettingsOf(source)))
+    const secrets = [...new Set(all.flatMap(({ secrets = [] }) => secrets))].sort()
+    return { hosts: all.flatMap(({ hosts = [] }) => hosts).sort(), ...(secrets.length > 0 && { secrets }) }
+  },
+  limits: ({ sources }) => inParallel(sources.map((source) => fetchLimits(fetchSettingsOf(source)))),
+  source: {
+    endpoints: ({ sources }) =>
+      sources.map((source) => ({
+        id: source.name,
+        title: source.name,
+        url: buildRequest({ ...fetchSettingsOf(source), headers: {} }, {}).url,
+      })),
+  },
+  data: { outputName: valueName },
+  summaryPhrase(config) {
+    const [first, second] = config.sources
+    return `read ${valueName(config)} from ${first && !second ? hostOf(first.request.url) : `${config.sources.length} sources`}`
+  },
+  editor: {
+    subtitle: (config) =>
+      config.sources.length > 1 ? `${minSourcesOf(config)} of ${config.sources.length} within ${describeSpread(config)}` : config.name,
+    rows: ({ sources }) => sources.map(({ name, confirmed }) => ({ label: name, value: fieldName(confirmed.value.path) })),
+  },
+  codes: {
+    no_sources: {
+      title: 'There is no source',
+      cause: 'The list of the Sources brick is empty.',
+      remedy: 'Add a source in the brick’s settings, and confirm its value on a real response.',
+    },
+    source_deviates: {
+      title: 'A source is far from the others',
+      cause: 'The source’s value is outside “Max spread” or “Outlier threshold”, so the median is taken without it.',
+      remedy: 'Check that it reads the same thing in the same unit as the others. Correct or remove it if it does not.',
+    },
+    source_units_differ: {
+      title: 'The sources have different units',
+      cause: 'Two sources were confirmed with different units, such as USD and EUR, so their values cannot be compared.',
+      remedy: 'Choose values in the same unit. If only the spelling differs, give both the same unit.',
+    },
+    one_source_suffices: {
+      title: 'One source can decide alone',
+      cause: '“Min sources” is 1, so a wrong value passes whenever its source is the only one that answers.',
+      remedy: 'Require at least 2 sources. Add a third if the feed must survive an outage.',
+    },
+  },
+  async execute(context) {
+    const answers = await Promise.all(context.config.sources.map((source) => readSource(source, context)))
+    const remarks = answers.flatMap(({ source, remarks }) => remarks.map((remark) => ({ ...source, ...splitReason(remark) })))
+    for (const { title, note } of remarks) if (note) context.explain(`${title}: ${note}`)
+    try {
+      const value = aggregate(answers, context)
+      return value === null ? {} : { value }
+    } finally {
+      // Warnings come after the plain notes, and also explain a failure.
+      for (const { title, warning } of remarks) if (warning) context.explain(asWarning(`${title}: ${warning}`))
+    }
+  },
+})
+
+function valueName({ name, sources: [first] }: SourcesConfig): string {
+  return name || (first ? fieldName(first.confirmed.value.path) : 'a number')
+}
+
+const inParallel = (all: readonly Usage[]): Usage => ({
+  requests: all.reduce((sum, { requests }) => sum + requests, 0),
+  bytes: all.reduce((sum, { bytes }) => sum + bytes, 0),
+  timeMs: Math.max(0, ...all.map(({ timeMs }) => timeMs)),
+})

@@ -1,0 +1,47 @@
+import { type ExecuteContext, Fault, writeJson } from '../kit'
+import { openConfirmed } from '../kit/confirmed/open-text'
+import { readConfirmed } from '../kit/confirmed/read-confirmed'
+import { fetchChecked } from '../kit/fetch/fetch-checked'
+import { buildRequest } from '../kit/fetch/request'
+import { senderOf } from '../kit/fetch/send'
+import { type Reading, STRICT_RULES } from '../kit/releases/reader-rules'
+import { checkGuards } from '../kit/sources/check-guards'
+import { combineRows } from '../kit/sources/combine-rows'
+import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
+
+/** What one source gave. A source that is `waiting` has no value by design, so it has not failed. `remarks` may include warnings. */
+export type Answer = { source: { title: string }; remarks: string[] } & (
+  | { state: 'ok'; amount: string }
+  | { state: 'waiting' }
+  | { state: 'failed'; fault: Fault }
+)
+
+/** Returns the settings with which HTTP fetch would request a source. */
+export const fetchSettingsOf = ({ request, format }: ListedSource) => ({ ...request, expect: format === 'json' ? 'json' : 'text' }) as const
+
+/** Requests, reads and checks one source. A failure is returned instead of thrown, so that it cannot stop the other sources. */
+export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteContext<SourcesConfig, 'http'>): Promise<Answer> {
+  const { name, format, confirmed, combine } = listed
+  const remarks: string[] = []
+  const base = { source: { title: name }, remarks }
+  try {
+    const settings = fetchSettingsOf(listed)
+    const reading: Reading = {
+      ...STRICT_RULES,
+      ignoresEmptyErrors: true,
+      itemUses: [confirmed.rows?.take === 'all' ? 'sums' : 'picks'],
+      explain: (remark) => remarks.push(remark),
+    }
+    const send = senderOf(host.http, settings, { readXmlDeclaration: true })
+    const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
+    const text = reply.text ?? writeJson(reply.body ?? null)
+    const { value, time, notes } = readConfirmed(openConfirmed(text, format, confirmed), confirmed)
+    remarks.push(...notes)
+    if (value === null) return { ...base, state: 'waiting' }
+    const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)
+    checkGuards({ amount, time }, listed, nowMs)
+    return { ...base, state: 'ok', amount }
+  } catch (error) {
+    return { ...base, state: 'failed', fault: Fault.from(error) }
+  }
+}

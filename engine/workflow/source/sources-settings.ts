@@ -1,0 +1,51 @@
+import * as z from 'zod'
+import { hostOf, truncate } from '../../../bricks/kit'
+import { MAX_NAME_LENGTH } from '../../../bricks/kit/sources/limits'
+import { listedSourceSchema } from '../../../bricks/kit/sources/schema'
+import type { GraphNode } from '../graph/graph'
+import type { ConfirmedSource } from './draw-sources'
+
+/** An entry of a Sources brick as a graph holds it, whose request has no defaults filled in. */
+export type NamedSource = ConfirmedSource & { name: string }
+
+const storedSource = listedSourceSchema.extend({ request: z.record(z.string(), z.json()) })
+
+/** Returns the entries in the settings of a Sources brick. An entry that is not valid is undefined. */
+export const sourcesIn = ({ sources }: GraphNode['config']): (NamedSource | undefined)[] =>
+  Array.isArray(sources) ? sources.map((entry) => storedSource.safeParse(entry).data) : []
+
+/** Whether a Sources brick can hold a source, which must give a number. */
+export const givesNumber = ({ confirmed, combine }: ConfirmedSource): boolean =>
+  confirmed.value.as === 'decimal' || (confirmed.rows?.take === 'all' && combine === 'count')
+
+/**
+ * Returns the settings of a Sources brick with a source added, or in place of the one at `index`. A source without a name is called after
+ * its host.
+ */
+export function withSource(
+  settings: GraphNode['config'],
+  source: ConfirmedSource & { name?: string },
+  index?: number,
+): GraphNode['config'] {
+  const entries = Array.isArray(settings.sources) ? settings.sources : []
+  const at = index ?? entries.length
+  const taken = sourcesIn(settings).flatMap((each, position) => (each && position !== at ? each.name : []))
+  const { format, confirmed, combine, guards } = source
+  const { expect: _, ...request } = source.request
+  const entry = {
+    name: freeName(source.name ?? hostOf(String(request.url)), taken),
+    request,
+    format,
+    confirmed,
+    combine: confirmed.rows?.take === 'all' ? combine : undefined,
+    guards: { ...guards, maxAgeMs: confirmed.time && guards.maxAgeMs },
+  }
+  // The round trip drops undefined fields, which a graph cannot hold.
+  return { ...settings, sources: entries.toSpliced(at, 1, JSON.parse(JSON.stringify(entry))) }
+}
+
+function freeName(wanted: string, taken: readonly string[]): string {
+  let name = truncate(wanted, MAX_NAME_LENGTH)
+  for (let n = 2; taken.includes(name); n++) name = `${truncate(wanted, MAX_NAME_LENGTH - 4)} (${n})`
+  return name
+}
