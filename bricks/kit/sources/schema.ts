@@ -18,6 +18,8 @@ const guards = z.strictObject({
   maxAgeMs: durationSetting(0, 3650 * 86_400_000).optional(),
   /** An empty limit means no limit. */
   range: z.strictObject({ min: limit.default(''), max: limit.default('') }).optional(),
+  /** In Pyth’s market schedule notation. Without it, the source is always open. */
+  openingHours: z.string().trim().max(4000).optional(),
 })
 
 /** One entry in the list of a Sources brick. */

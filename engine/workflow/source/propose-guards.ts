@@ -8,6 +8,8 @@ import { nameOf } from './fields'
 export interface Guards {
   maxAgeMs?: number | undefined
   range?: { min: string; max: string } | undefined
+  /** In Pyth’s market schedule notation. Only the Sources brick applies it. */
+  openingHours?: string | undefined
 }
 
 const HOUR_MS = 3_600_000

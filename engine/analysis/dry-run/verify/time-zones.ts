@@ -4,17 +4,16 @@ import { TZDATA_VERSION } from '../../../../bricks/kit/standards/time-zones/vers
 import { TZDATA_VERSIONS } from '../../../../bricks/kit/standards/time-zones/zones.gen'
 import type { Bundle, BundleStep } from '../../../workflow/bundle/bundle'
 
-/** The names of the settings, at any depth, in which bricks take a zone. */
-const ZONE_SETTINGS = ['timeZone', 'offset']
+/** The names of the settings, at any depth, in which bricks take a zone. Opening hours start with theirs. */
+const ZONE_SETTINGS = ['timeZone', 'offset', 'openingHours']
 
 /** Returns the zones in these settings whose rules can change. */
 export function zonesIn(settings: unknown): string[] {
   if (typeof settings !== 'object' || settings === null) return []
-  return Object.entries(settings).flatMap(([name, value]) =>
-    ZONE_SETTINGS.includes(name) && typeof value === 'string' && /^(?!utc$|etc\/)[a-z]/i.test(value) && findZone(value)
-      ? [value]
-      : zonesIn(value),
-  )
+  return Object.entries(settings).flatMap(([name, value]) => {
+    const zone = ZONE_SETTINGS.includes(name) && typeof value === 'string' ? value.split(';')[0]?.trimEnd() : undefined
+    return zone && /^(?!utc$|etc\/)[a-z]/i.test(zone) && findZone(zone) ? [zone] : zonesIn(value)
+  })
 }
 
 /** Returns the earlier versions of the time zone data in which a zone of these steps had other rules, newest first. */
