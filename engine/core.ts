@@ -184,6 +184,7 @@ export {
 } from './workflow/graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './workflow/graph/parse-graph'
 export { isRow, MAX_ROWS, ROWS, repeatOf } from './workflow/graph/rows'
+export { sampleKeyOf, sampleKeysOf } from './workflow/graph/sample-keys'
 export { type Json, pathIn, valueAt, withValueAt } from './workflow/graph/settings-path'
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './workflow/graph/share'
 export { applyUpgrades, upgradeFixOf } from './workflow/graph/upgrade'

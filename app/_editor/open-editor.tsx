@@ -69,6 +69,7 @@ export function OpenEditor({
   filled,
   run,
   compares = false,
+  source,
   inDraft = false,
   sheet,
 }: {
@@ -85,6 +86,8 @@ export function OpenEditor({
   run?: string
   /** Opens the response that `run` refused beside the confirmed one. */
   compares?: boolean
+  /** With `compares`, the name of the entry of a Sources brick whose response is opened. The run need not have failed. */
+  source?: string | undefined
   /** Replays `run` in the workflow as it is now, even if that was edited since. */
   inDraft?: boolean
   /** The sheet to open over the workflow. */
@@ -159,7 +162,7 @@ export function OpenEditor({
         if (!store) return
         setFailure(opened.failure)
         showRun(store, opened)
-        refusals?.compareAfterDryRun(store)
+        refusals?.compareAfterDryRun(store, source)
       } else await open(emptyGraph(editorTexts.untitled))
     }
     setLoadState({ state: 'loading' })

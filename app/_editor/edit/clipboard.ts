@@ -1,7 +1,7 @@
 import { type Point, snap } from '@/app/_graph/geometry'
 import { withInnerIds } from '@/app/_graph/instances'
 import { adoptDefinitions, definitionsUsed, emptyGraph, type Graph, type ParsedGraph, parseGraphText, withReusables } from '@/engine/core'
-import { sampleOf, withSample } from '../source/samples'
+import { withSample } from '../source/samples'
 import { mergeParameters, parametersOf } from './copy-parameters'
 import { type Edit, freeId } from './nodes'
 import { groupKey, groupsOf, noteKey, notesOf, partsOf, withParts } from './parts'
@@ -68,10 +68,7 @@ export function pasteGraph(into: Graph, pasted: Graph, at?: Point): Edit {
     wires: [...graph.wires, ...wires],
     meta: { ...graph.meta, targets: { ...graph.meta.targets, ...targets } },
   }
-  for (const [id, name] of names) {
-    const sample = sampleOf(pasted, id)
-    if (sample !== undefined) withPasted = withSample(withPasted, name, sample)
-  }
+  for (const [key, sample] of Object.entries(pasted.meta.samples ?? {})) withPasted = withSample(withPasted, names.get(key) ?? key, sample)
   return {
     graph:
       notes.length + groups.length > 0

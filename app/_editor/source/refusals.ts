@@ -1,6 +1,7 @@
-import type { TraceView } from '@/engine/core'
+import type { GraphNode, TraceView } from '@/engine/core'
 import type { CompletedDryRun } from '../state/dry-run'
 import type { EditorStore } from '../state/store'
+import { isRecord } from '../versions/same'
 
 type Traces = Readonly<Record<string, TraceView>>
 
@@ -12,14 +13,22 @@ export const tracesOfRefusal = ({ result }: CompletedDryRun, node: string): Trac
 export const refusedReaders = (run: CompletedDryRun): string[] =>
   run.graph.nodes.flatMap(({ id, config }) => (config.confirmed !== undefined && tracesOfRefusal(run, id) ? [id] : []))
 
-/** Opens the comparison of the first refused response, as soon as the next dry run has ended. */
-export function compareAfterDryRun(store: EditorStore): void {
+/** Opens the comparison of the first refused response, or of the source called `name`, as soon as the next dry run has ended. */
+export function compareAfterDryRun(store: EditorStore, name?: string): void {
   const unsubscribe = store.subscribe(({ dry: { run }, select, set }) => {
     if (run.state !== 'done' && run.state !== 'failed') return
     unsubscribe()
-    const [node] = run.state === 'done' ? refusedReaders(run) : []
+    if (run.state === 'failed') return
+    const named = run.graph.nodes.flatMap(listedIn).find((source) => source.name === name)
+    const node = named?.node ?? refusedReaders(run)[0]
     if (node === undefined) return
     select([node])
-    set({ overlay: { kind: 'source', node, refused: true } })
+    set({ overlay: { kind: 'source', node, entry: named?.entry, refused: true } })
   })
 }
+
+/** Returns the names and positions of the confirmed sources in a brick’s list. */
+const listedIn = ({ id, config: { sources } }: GraphNode) =>
+  (Array.isArray(sources) ? sources : []).flatMap((source, entry) =>
+    isRecord(source) && typeof source.name === 'string' ? [{ node: id, entry, name: source.name.trim() }] : [],
+  )

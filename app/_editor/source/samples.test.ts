@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { emptyGraph, type Graph, MAX_GRAPH_BYTES, parseGraphText, withoutPins } from '@/engine/core'
+import { emptyGraph, type Graph, MAX_GRAPH_BYTES, parseGraphText, sampleKeyOf, withoutPins } from '@/engine/core'
 import { removeNodes } from '../edit/nodes'
 import { reconcile } from '../state/reconcile'
 import { mergeGraphs } from '../versions/merge/merge-graphs'
@@ -43,6 +43,17 @@ describe('a confirmed response', () => {
 
   it('holds no character that the database refuses', () => {
     expect(sampleOf(withSample(stored, 'a', 'a\0b\ud800'), 'a')).toBe('a\ufffdb\ufffd')
+  })
+
+  it('follows an entry of Sources through renaming, reordering and a merge, and is removed with it', () => {
+    const entry = (host: string, name = host) => ({ name, request: { url: `https://${host}/` }, ...reader('').config })
+    const listing = (...sources: ReturnType<typeof entry>[]) => [{ ...reader('list'), brick: 'sources', config: { sources } }]
+    const [base, key] = [graphOf(...listing(entry('a'), entry('b'))), sampleKeyOf(entry('b'))]
+    const before = withSample(base, key, '2')
+    expect(parseGraphText(JSON.stringify(before)).ok).toBe(true)
+    expect(reconcile(before, { ...before, nodes: listing(entry('b', 'Bank'), entry('a')) })?.meta.samples).toEqual({ [key]: '2' })
+    expect(mergeGraphs(base, { ...base, name: 'Gold' }, before).graph.meta.samples).toEqual({ [key]: '2' })
+    expect(reconcile(before, { ...before, nodes: listing(entry('a')) })?.meta.samples).toBeUndefined()
   })
 
   it('follows its confirmation through a merge', () => {

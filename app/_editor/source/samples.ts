@@ -1,4 +1,4 @@
-import { type Graph, MAX_GRAPH_BYTES } from '@/engine/core'
+import { type Graph, MAX_GRAPH_BYTES, sampleKeysOf } from '@/engine/core'
 import { same } from '../versions/same'
 
 /** The most bytes of one stored response, and of all those of a workflow. Every saved revision repeats them. */
@@ -11,17 +11,20 @@ function withSamples({ meta: { samples: _, ...meta }, ...graph }: Graph, entries
   return { ...graph, meta: entries.length > 0 ? { ...meta, samples: Object.fromEntries(entries) } : meta }
 }
 
-/** Returns the response on which a reader was confirmed, if the workflow stores it. */
-export const sampleOf = ({ meta: { samples = {} } }: Graph, readerId: string): string | undefined =>
-  Object.hasOwn(samples, readerId) ? samples[readerId] : undefined
+/** Returns the response on which a source was confirmed, if the workflow stores it. `key` is a reader’s id, or `sampleKeyOf(entry)`. */
+export const sampleOf = ({ meta: { samples = {} } }: Graph, key: string): string | undefined =>
+  Object.hasOwn(samples, key) ? samples[key] : undefined
 
-/** Stores the response on which a reader was confirmed, in place of an earlier one. A response that is too large is not stored. */
-export function withSample(graph: Graph, readerId: string, sample: string): Graph {
-  const others = Object.entries(graph.meta.samples ?? {}).filter(([id]) => id !== readerId)
+/**
+ * Stores the response on which a source was confirmed, in place of an earlier one. `key` is a reader’s id, or `sampleKeyOf(entry)` for an
+ * entry of Sources, which the graph must already have. A response that is too large is not stored.
+ */
+export function withSample(graph: Graph, key: string, sample: string): Graph {
+  const others = Object.entries(pruneSamples(graph).meta.samples ?? {}).filter(([id]) => id !== key)
   // The database cannot store NUL or a lone surrogate.
   const text = sample.slice(0, MAX_SAMPLE_BYTES).replace(/[\0\p{Cs}]/gu, '\ufffd')
   const fits = sizeOf(text) <= Math.min(MAX_SAMPLE_BYTES, MAX_TOTAL_BYTES - sizeOf(others))
-  return pruneSamples(withSamples(graph, fits ? [...others, [readerId, text]] : others))
+  return pruneSamples(withSamples(graph, fits ? [...others, [key, text]] : others))
 }
 
 /**
@@ -31,17 +34,19 @@ export function withSample(graph: Graph, readerId: string, sample: string): Grap
 export function pruneSamples(graph: Graph): Graph {
   if (!graph.meta.samples) return graph
   const all = Object.entries(graph.meta.samples)
-  const isConfirmed = (id: string) => graph.nodes.some((node) => node.id === id && node.config.confirmed !== undefined)
-  const kept = sizeOf(graph) > MAX_GRAPH_BYTES ? [] : all.filter(([id]) => isConfirmed(id))
+  const used = new Set(graph.nodes.flatMap(sampleKeysOf))
+  const kept = sizeOf(graph) > MAX_GRAPH_BYTES ? [] : all.filter(([key]) => used.has(key))
   return kept.length > 0 && kept.length === all.length ? graph : withSamples(graph, kept)
 }
 
-/** Gives each reader of a merged graph the response of the side whose confirmation it has. */
+/** Gives each source of a merged graph the response of the side whose confirmation it has. */
 export function mergeSamples(merged: Graph, sides: readonly Graph[]): Graph {
   const entries = merged.nodes.flatMap(({ id, config }) => {
     const hasSame = ({ nodes }: Graph) => nodes.some((node) => node.id === id && same(node.config.confirmed, config.confirmed))
-    const [sample] = sides.flatMap((side) => (sampleOf(side, id) !== undefined && hasSame(side) ? (sampleOf(side, id) ?? []) : []))
-    return sample === undefined ? [] : [[id, sample] as const]
+    return sampleKeysOf({ id, config }).flatMap((key) => {
+      const [sample] = sides.flatMap((side) => (key !== id || hasSame(side) ? (sampleOf(side, key) ?? []) : []))
+      return sample === undefined ? [] : [[key, sample] as const]
+    })
   })
   return pruneSamples(withSamples(merged, entries))
 }

@@ -20,7 +20,8 @@ export type Overlay =
   | { kind: 'stress' }
   | { kind: 'backtest' }
   | { kind: 'keep-secret'; fix: KeepSecretFix }
-  | { kind: 'source'; node: string; refused?: true }
+  /** `entry` is a position in the list of a Sources brick. One past the end adds a source. */
+  | { kind: 'source'; node: string; entry?: number | undefined; refused?: true }
   | { kind: 'custom-inside'; node: string; inner?: string }
   | { kind: 'custom-update'; brick: string }
   | { kind: 'custom-save' }

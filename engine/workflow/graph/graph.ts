@@ -169,7 +169,10 @@ export const graphSchema = z.strictObject({
     samples: z
       .record(nodeId, z.string())
       .exactOptional()
-      .meta({ description: 'Brick → the response on which its source was confirmed. Never part of a bundle or a share link.' }),
+      .meta({
+        description:
+          'Reader, or hash of an entry of Sources → the response on which it was confirmed. Never part of a bundle or a share link.',
+      }),
     parameters: z.array(parameterSchema).max(MAX_PARAMETERS).exactOptional(),
     definitions: z
       .array(definitionSchema)

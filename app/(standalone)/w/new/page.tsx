@@ -7,12 +7,20 @@ export const metadata: Metadata = { title: 'New workflow' }
 export default async function NewWorkflowPage({
   searchParams,
 }: {
-  searchParams: Promise<Partial<Record<'template' | 'form' | 'run' | 'compare' | 'draft', string | string[]>>>
+  searchParams: Promise<Partial<Record<'template' | 'form' | 'run' | 'compare' | 'source' | 'draft', string | string[]>>>
 }) {
-  const { template, form, run, compare, draft } = await searchParams
+  const { template, form, run, compare, source, draft } = await searchParams
   const brickMetadata = (await loadPageData()).listSketches()
   if (typeof run === 'string')
-    return <OpenEditor brickMetadata={brickMetadata} run={run} compares={compare !== undefined} inDraft={draft !== undefined} />
+    return (
+      <OpenEditor
+        brickMetadata={brickMetadata}
+        run={run}
+        compares={compare !== undefined}
+        source={typeof source === 'string' ? source : undefined}
+        inDraft={draft !== undefined}
+      />
+    )
   if (typeof template !== 'string') return <OpenEditor brickMetadata={brickMetadata} />
   return <OpenEditor brickMetadata={brickMetadata} template={template} filled={typeof form === 'string' ? form : undefined} />
 }
