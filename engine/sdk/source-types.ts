@@ -45,6 +45,10 @@ export interface SourceChoices {
   checks?: string[] | undefined
   /** The texts that fields must have before the value is read. */
   when?: Record<string, string> | undefined
+  /** Whether a number with a condition is a final result. A live value keeps its max age and range. */
+  final?: boolean | undefined
+  /** How often the source has a new value, from which the max age follows. */
+  publishes?: 'continuously' | 'hourly' | 'daily' | 'working-days' | 'weekly' | 'monthly' | 'quarterly' | 'yearly' | undefined
 }
 
 /** The options of `confirmSource`. Those of a run say where a URL’s response comes from. */

@@ -8,7 +8,7 @@ import { sourceTexts } from './texts'
 /** The proposal for a longer response is made in a worker thread, because it can take seconds. */
 const MAX_INLINE_CHARS = 50_000
 const DEBOUNCE_MS = 150
-const NO_PROPOSAL: Proposal = { suggestions: [], questions: [], doubts: [], rows: [], guards: {} }
+const NO_PROPOSAL: Proposal = { suggestions: [], questions: [], doubts: [], rows: [], guards: {}, isFinal: false, optionalQuestions: [] }
 
 /** Parses a response, or returns undefined if that fails. The proposal says why. */
 function tryOpen(text: string, layout: SourceChoices): OpenResponse | undefined {

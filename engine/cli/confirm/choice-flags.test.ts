@@ -26,6 +26,8 @@ const EVERY_CHOICE: Required<SourceChoices> = {
   changes: 'added',
   checks: ['Currency'],
   when: {},
+  final: false,
+  publishes: 'working-days',
 }
 
 test('every choice has a flag, which reads back as that choice', () => {

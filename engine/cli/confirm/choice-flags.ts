@@ -34,6 +34,8 @@ const FLAGS: Readonly<Record<Choice, readonly [name: string, kind: Kind]>> = {
   changes: ['changes', 'text'],
   checks: ['check', 'list'],
   when: ['when', 'pairs'],
+  final: ['final', 'switch'],
+  publishes: ['publishes', 'text'],
 }
 const ROLES = ['include', 'leave-out', 'total']
 /** What `--no-NAME` sets. */

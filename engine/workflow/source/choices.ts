@@ -41,6 +41,10 @@ export const sourceChoicesSchema = z.strictObject({
   checks: z.array(field).max(50).optional(),
   /** The texts that fields must have before the value is read. */
   when: textsAt.optional(),
+  /** Whether a number with a condition is a final result, such as a score, or a live value, such as a price while its market is open. */
+  final: z.boolean().optional(),
+  /** How often the source has a new value, from which the max age follows. */
+  publishes: z.enum(['continuously', 'hourly', 'daily', 'working-days', 'weekly', 'monthly', 'quarterly', 'yearly']).optional(),
 })
 
 export type SourceChoices = z.output<typeof sourceChoicesSchema>
@@ -52,6 +56,12 @@ export interface SourceQuestion {
   options: { label: string; choices: SourceChoices }[]
 }
 
+/** A question that does not prevent confirming. `selected` is the index of the option that applies: the answer, or else an assumption. */
+export interface OptionalQuestion extends SourceQuestion {
+  selected: number
+  isAssumed: boolean
+}
+
 /** What a step of the proposal reports besides its result. A doubt is shown to the user, but does not prevent confirming. */
 export interface Findings {
   questions: SourceQuestion[]
@@ -60,15 +70,15 @@ export interface Findings {
 
 /** Adds choices to earlier ones. Another value starts afresh, except for the choices that describe the whole response or its table. */
 export function mergeChoices(earlier: SourceChoices, change: SourceChoices): SourceChoices {
-  const { format, delimiter, headerRow, words, when } = earlier
+  const { format, delimiter, headerRow, words, when, final, publishes } = earlier
   const changesTable = (['format', 'delimiter', 'headerRow'] as const).some((name) => name in change && change[name] !== earlier[name])
-  if (changesTable) return { format, delimiter, words, when, ...change }
+  if (changesTable) return { format, delimiter, words, when, final, publishes, ...change }
   const rowsOf = (path = '') => (path.startsWith('$') ? /^.*\[(?:\d+|\*)\]/.exec(path)?.[0].replace(/\d+\]$/, '*]') : '$[*]')
   const staysInTable = rowsOf(change.value) !== undefined && rowsOf(change.value) === rowsOf(earlier.value)
   const { take, where, labelBy, roles, changes } =
     staysInTable && (change.take === 'all' || !/\[\d+\]/.test(change.value ?? '')) ? earlier : {}
   if ('value' in change && change.value !== earlier.value)
-    return { format, delimiter, headerRow, words, when, take, where, labelBy, roles, changes, ...change }
+    return { format, delimiter, headerRow, words, when, final, publishes, take, where, labelBy, roles, changes, ...change }
   return { ...earlier, ...change, ...(change.roles && { roles: { ...earlier.roles, ...change.roles } }) }
 }
 

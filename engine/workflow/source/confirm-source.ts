@@ -10,8 +10,9 @@ import { type Combination, combineRows } from '../../../bricks/kit/sources/combi
 import { TOTAL } from '../../../bricks/kit/tables/total-labels'
 import { documentText } from '../../../bricks/kit/text-fields'
 import { formatAge, isInFuture, readTimestamp } from '../../../bricks/kit/time/timestamp'
-import type { Findings, SourceChoices } from './choices'
-import { fieldsOfRow, readPath } from './fields'
+import type { Findings, OptionalQuestion, SourceChoices } from './choices'
+import { attempt, fieldsOfRow, readPath } from './fields'
+import { proposeFinal } from './history/propose-final'
 import { type OpenResponse, openResponse } from './open-response'
 import { proposeConfirmed } from './propose-confirmed'
 import { type Guards, proposeAwaitedRange, proposeMaxAge, proposeRange } from './propose-guards'
@@ -30,6 +31,9 @@ export interface SourceProposal extends Findings {
   /** What a run would read. `value` combines a list, and the paths are those of the cells that were read. */
   result?: { value: string | boolean | null; time: string | null; valuePaths: string[]; timePaths: string[]; notes: string[] }
   guards: Guards
+  /** Whether the value is a final result. It is false without a condition, and for a live number, which keeps its age and range. */
+  isFinal: boolean
+  optionalQuestions: OptionalQuestion[]
   /** Why there is no result. */
   fault?: FaultData
 }
@@ -48,7 +52,15 @@ export function proposeSource(
   choices: SourceChoices,
   { nowMs, combine }: { nowMs: number; combine?: Combination | undefined },
 ): SourceProposal {
-  const proposal: SourceProposal = { suggestions: [], questions: [], doubts: [], rows: [], guards: {} }
+  const proposal: SourceProposal = {
+    suggestions: [],
+    questions: [],
+    doubts: [],
+    rows: [],
+    guards: {},
+    isFinal: false,
+    optionalQuestions: [],
+  }
   try {
     const response = openResponse(text, choices)
     proposal.response = response
@@ -62,14 +74,25 @@ export function proposeSource(
     const reading = readConfirmed(source, confirmed)
     const cellsOf = (path: string) =>
       (reading.rows.length > 0 ? reading.rows : [undefined]).map((row) => formatPath(find(source, stepsOf(path), row).location))
-    const value = Array.isArray(reading.value)
-      ? combineRows(reading.value, confirmed.value.as === 'decimal' ? combine : 'count')
-      : reading.value
+    const combined = ({ value }: typeof reading) =>
+      Array.isArray(value) ? combineRows(value, confirmed.value.as === 'decimal' ? combine : 'count') : value
+    const value = combined(reading)
     const timePaths = [...new Set(confirmed.time?.paths.flatMap(cellsOf))]
     proposal.result = { value, time: reading.time, valuePaths: cellsOf(confirmed.value.path), timePaths, notes: reading.notes }
-    if (confirmed.value.as === 'decimal' && typeof value === 'string') proposal.guards.range = proposeRange(value, confirmed)
-    if (confirmed.value.as === 'decimal' && value === null) proposal.guards.range = proposeAwaitedRange(confirmed)
-    if (reading.time !== null && !confirmed.when) proposal.guards.maxAgeMs = checkAge(reading.time, confirmed, nowMs, proposal)
+    const { when, ...unconditional } = confirmed
+    const { whole: _, ...liveValue } = confirmed.value
+    const live = { ...unconditional, value: liveValue }
+    const current = value === null ? attempt(() => readConfirmed(source, live)) : reading
+    const amount = confirmed.value.as === 'decimal' && current ? String(combined(current)) : undefined
+    const time = current?.time ?? null
+    if (when && amount === undefined) proposal.isFinal = confirmed.value.as !== 'decimal' || (choices.final ?? true)
+    else if (when && amount) proposal.isFinal = proposeFinal({ when, isMet: value !== null, value: amount, time }, choices, nowMs, proposal)
+    if (!proposal.isFinal) {
+      proposal.confirmed = { ...confirmed, value: liveValue }
+      if (amount) proposal.guards.range = proposeRange(amount, live)
+      if (time !== null) proposal.guards.maxAgeMs = checkAge(time, live, nowMs, proposal)
+    } else if (confirmed.value.as === 'decimal')
+      proposal.guards.range = typeof value === 'string' ? proposeRange(value, confirmed) : proposeAwaitedRange(confirmed)
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     const remedy = error.code === 'source_changed' ? 'Choose another value, time or rows.' : error.remedy

@@ -126,3 +126,13 @@ export function readField(text: string, source: Source, valueSteps: readonly Ste
     row && !joined.includes(ROW) && typeof row.key === 'number' && row.count > 1 && isFlatList(list) && list.length === row.count
   return isParallel ? [...joined.slice(0, -1), ROW] : joined
 }
+
+/** Returns the result, or undefined if reading it fails with a fault. */
+export function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof Fault) return undefined
+    throw error
+  }
+}

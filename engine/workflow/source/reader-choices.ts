@@ -1,5 +1,4 @@
 import * as z from 'zod'
-import { Fault } from '../../../bricks/kit'
 import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
 import { confirmedSchema } from '../../../bricks/kit/confirmed/schema'
 import { lineage, readDocument, type XmlNode } from '../../../bricks/kit/documents/xml-document'
@@ -8,7 +7,7 @@ import { followPath, parsePath as parseXmlPath } from '../../../bricks/xml/path'
 import type { GraphNode } from '../graph/graph'
 import { choicesOf, type SourceChoices, sourceChoicesSchema } from './choices'
 import type { ConfirmedSource } from './draw-sources'
-import { readPath } from './fields'
+import { attempt, readPath } from './fields'
 import { openResponse } from './open-response'
 
 type Format = ConfirmedSource['format']
@@ -52,16 +51,6 @@ export function choicesOfReader(format: Format, config: GraphNode['config'], res
   const skipMissing = settings.empty === 'skip' || settings.ifMissing === 'skip' || settings.fillValues === 'leave-out'
   const fields = { json: jsonFields, csv: csvFields, xml: xmlFields }[format](settings, response)
   return { ...layout, as, unit, decimalMark, dateOrder, take, skipMissing, ...fields }
-}
-
-/** Returns the result, or undefined if the path or the response is malformed, which the proposal then reports. */
-function attempt<T>(read: () => T): T | undefined {
-  try {
-    return read()
-  } catch (error) {
-    if (error instanceof Fault) return undefined
-    throw error
-  }
 }
 
 function csvFields({ column, where, timeColumn, delimiter, headerRow }: Settings, response: string | undefined): SourceChoices {

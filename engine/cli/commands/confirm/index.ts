@@ -43,6 +43,8 @@ In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options 
 --label-by FIELD…  --include LABEL…  --leave-out LABEL…  --total LABEL  --total-field FIELD
 --combine sum|mean|median|min|max|count  --changes none|added|same-count|any (expected of rows)
 --check FIELD… (must keep its text)  --when FIELD=TEXT… (no value until then)
+--final (with --when: a result that no longer changes; --no-final for a live value)
+--publishes continuously|hourly|daily|working-days|weekly|monthly|quarterly|yearly
 --max-age 3h  --range MIN..MAX (write a negative one as --range=-5..5)
 --format json|csv|xml  --delimiter comma|semicolon|tab|pipe|spaces  --header-row N (0 for none)
 
