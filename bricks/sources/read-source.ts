@@ -35,7 +35,7 @@ export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteC
     const send = senderOf(host.http, settings, { readXmlDeclaration: true })
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
     const text = reply.text ?? writeJson(reply.body ?? null)
-    const { value, time, notes } = readConfirmed(openConfirmed(text, format, confirmed), confirmed)
+    const { value, time, notes } = readConfirmed(openConfirmed(text, format, confirmed), confirmed, nowMs)
     remarks.push(...notes)
     if (value === null) return { ...base, state: 'waiting' }
     const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)

@@ -83,7 +83,7 @@ export function withConfirmedSource(released: Brick, reader: Reader): Brick {
         const { value, time, notes } =
           input === null && last.data?.parsedFormat
             ? { value: null, time: null, notes: [] }
-            : readConfirmed(reader.open(input, confirmed), confirmed)
+            : readConfirmed(reader.open(input, confirmed), confirmed, context.nowMs)
         for (const note of notes) context.explain(note)
         return { value, ...(confirmed.time && { time }) }
       } catch (error) {

@@ -34,7 +34,7 @@ const isInRow = (path: string): boolean => stepsOf(path).includes(ROW)
  * Reads a source exactly as it was confirmed. No decision depends on the size of a number or the meaning of a word.
  * @throws {Fault} `source_changed`, `value_empty`, `total_mismatch`.
  */
-export function readConfirmed(source: Source, confirmed: Confirmed): ConfirmedReading {
+export function readConfirmed(source: Source, confirmed: Confirmed, _nowMs: number): ConfirmedReading {
   const { value, rows: rule, time } = confirmed
   const waiting = (reason: string): ConfirmedReading => ({ value: null, time: null, rows: [], notes: [reason] })
   // The rows of a result may not exist until the condition is met.

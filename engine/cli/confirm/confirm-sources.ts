@@ -119,7 +119,7 @@ export async function confirmInWorkflow(
     proposal,
     combine,
     guards,
-    departure: reader.confirmed && findDeparture(response.text, reader.confirmed, reader.format),
+    departure: reader.confirmed && findDeparture(response, reader.confirmed, reader.format),
   }
   const confirmed = sourceOf({ ...review, guards: range ? { ...guards, range: undefined } : guards }, {})
   if (!confirmed) return { reviews: [{ ...review, guards: {} }] }

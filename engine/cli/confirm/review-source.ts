@@ -1,10 +1,8 @@
 import { Fault, type FaultData } from '../../../bricks/kit'
-import { columnsOf } from '../../../bricks/kit/confirmed/describe'
-import { openCsv } from '../../../bricks/kit/confirmed/open-csv'
+import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
-import { documentText } from '../../../bricks/kit/text-fields'
-import { type Combination, openResponse, proposeSource, type SourceChoices, type SourceProposal } from '../../workflow/source'
+import { type Combination, proposeSource, type SourceChoices, type SourceProposal } from '../../workflow/source'
 import type { FetchedResponse } from './fetch-response'
 
 const MAX_OPTIONS = 8
@@ -40,10 +38,13 @@ function askBeforeSum(proposal: SourceProposal): SourceProposal {
 }
 
 /** Returns the fault with which a run would refuse this response, if it would. */
-export function findDeparture(text: string, confirmed: Confirmed, format: SourceChoices['format']): FaultData | undefined {
+export function findDeparture(
+  { text, nowMs }: FetchedResponse,
+  confirmed: Confirmed,
+  format: NonNullable<SourceChoices['format']>,
+): FaultData | undefined {
   try {
-    const { csv } = confirmed
-    readConfirmed(csv ? openCsv(documentText(text), csv, columnsOf(confirmed)) : openResponse(text, { format }).source, confirmed)
+    readConfirmed(openConfirmed(text, format, confirmed), confirmed, nowMs)
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.toJSON()

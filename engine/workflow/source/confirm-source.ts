@@ -71,7 +71,7 @@ export function proposeSource(
     proposal.rows = rows
     proposal.confirmed = validate(confirmed, response)
     const source = confirmed.csv ? openCsv(documentText(text), confirmed.csv, columnsOf(confirmed)) : response.source
-    const reading = readConfirmed(source, confirmed)
+    const reading = readConfirmed(source, confirmed, nowMs)
     const cellsOf = (path: string) =>
       (reading.rows.length > 0 ? reading.rows : [undefined]).map((row) => formatPath(find(source, stepsOf(path), row).location))
     const combined = ({ value }: typeof reading) =>

@@ -1,14 +1,12 @@
-import { Fault, type FaultData, type Json, parseLossless } from '@/bricks/kit'
-import { columnsOf, pathsOf } from '@/bricks/kit/confirmed/describe'
-import { openCsv } from '@/bricks/kit/confirmed/open-csv'
-import { openXml } from '@/bricks/kit/confirmed/open-xml'
+import { Fault, type FaultData, type Json } from '@/bricks/kit'
+import { pathsOf } from '@/bricks/kit/confirmed/describe'
+import { openConfirmed } from '@/bricks/kit/confirmed/open-text'
 import { formatPath, ROW, stepsOf } from '@/bricks/kit/confirmed/path'
 import { readConfirmed } from '@/bricks/kit/confirmed/read-confirmed'
 import type { Confirmed } from '@/bricks/kit/confirmed/schema'
 import { labelReader } from '@/bricks/kit/confirmed/select-rows'
 import { describePlace, type Location, type Row, rowsAt, type Source, textAt } from '@/bricks/kit/confirmed/source'
 import { isJsonObject } from '@/bricks/kit/json/json-fields'
-import { documentText } from '@/bricks/kit/text-fields'
 import { type ConfirmedSource, choicesOf, proposeSource } from '@/engine/workflow/source'
 import { childOf, locate, marksOf, pathIn, withLeading } from '../response/marks'
 import { columnsIn, keysIn } from '../response/outline'
@@ -47,12 +45,7 @@ export function compareResponses(earlier: Earlier, text: string, source: Source 
 /** Reads the response as a run does, and returns its fault. */
 export function findDeparture({ format, confirmed }: Pick<Earlier, 'format' | 'confirmed'>, text: string): FaultData | undefined {
   try {
-    const file = documentText(text)
-    const { csv } = confirmed
-    readConfirmed(
-      csv ? openCsv(file, csv, columnsOf(confirmed)) : format === 'xml' ? openXml(file) : { tree: parseLossless(file) },
-      confirmed,
-    )
+    readConfirmed(openConfirmed(text, format, confirmed), confirmed, Date.now())
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.toJSON()
