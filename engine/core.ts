@@ -183,6 +183,7 @@ export {
   targetFieldOf,
 } from './workflow/graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './workflow/graph/parse-graph'
+export { requestsIn } from './workflow/graph/requests'
 export { isRow, MAX_ROWS, ROWS, repeatOf } from './workflow/graph/rows'
 export { sampleKeyOf, sampleKeysOf } from './workflow/graph/sample-keys'
 export { type Json, pathIn, valueAt, withValueAt } from './workflow/graph/settings-path'

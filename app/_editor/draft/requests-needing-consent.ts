@@ -1,4 +1,4 @@
-import { type Catalogue, expandGraph, findBrick, type Graph } from '@/engine/core'
+import { type Catalogue, expandGraph, findBrick, type Graph, requestsIn } from '@/engine/core'
 
 /**
  * Lists the requests of a dry run that may have side effects or carry a secret. For someone else’s file, they are sent only with consent.
@@ -8,10 +8,12 @@ export function requestsNeedingConsent(graph: Graph, catalogue: Catalogue): stri
     const brick = findBrick(catalogue, id, version)
     // A dry run performs no effect.
     if (!brick?.needs?.includes('http') || brick.kind === 'effect') return []
-    // GraphQL queries are sent with POST.
-    const method = config.method ?? (typeof config.query === 'string' ? 'POST' : 'GET')
-    const isSafe = method === 'GET' && (config.auth ?? 'none') === 'none' && !JSON.stringify(config).includes('{secret:')
-    return isSafe ? [] : [`${method} ${config.url ?? brick.title}`]
+    return requestsIn(config).flatMap(({ settings }) => {
+      // GraphQL queries are sent with POST.
+      const method = settings.method ?? (typeof settings.query === 'string' ? 'POST' : 'GET')
+      const isSafe = method === 'GET' && (settings.auth ?? 'none') === 'none' && !JSON.stringify(settings).includes('{secret:')
+      return isSafe ? [] : [`${method} ${settings.url ?? brick.title}`]
+    })
   })
   return [...new Set(requests)]
 }

@@ -1,8 +1,10 @@
-import { secretReference } from '@/bricks/kit'
+import { readSettings, secretReference } from '@/bricks/kit'
 import {
   boundValue,
+  type Catalogue,
   detachSetting,
   type Fix,
+  findBrick,
   type Graph,
   parameterAt,
   parameterSchema,
@@ -34,6 +36,16 @@ export function plaintextKey(graph: Graph, fix: KeepSecretFix): string | undefin
   } catch {
     return key
   }
+}
+
+/** Returns the hosts to which a brick sends a key. The key of one source must not be allowed for the hosts of the others. */
+export function hostsOfKey(graph: Graph, fix: KeepSecretFix, catalogue: Catalogue): string[] {
+  const node = graph.nodes.find(({ id }) => id === fix.node)
+  const brick = node && findBrick(catalogue, node.brick, node.version)
+  if (!brick) return []
+  const entry = pathIn(node.config, fix.path).slice(0, 2)
+  const { data } = readSettings(brick, entry[0] === 'sources' ? { sources: [valueAt(node.config, entry)] } : node.config)
+  return [...new Set(data && brick.permissions?.(data).hosts)]
 }
 
 /** Writes the secret’s name in place of the key, also in the parameter that fills the setting. */

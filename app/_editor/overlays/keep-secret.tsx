@@ -1,8 +1,6 @@
 'use client'
 import { SecretDialog } from '@/app/_features/settings/secret-dialog'
-import { readSettings } from '@/bricks/kit'
-import { type Catalogue, findBrick, type GraphNode } from '@/engine/core'
-import { type KeepSecretFix, keepSecret, plaintextKey } from '../edit/keep-secret'
+import { hostsOfKey, type KeepSecretFix, keepSecret, plaintextKey } from '../edit/keep-secret'
 import { useEditorStore } from '../state/context'
 import { reportDetached } from '../state/reconcile'
 import { widgetTexts } from '../texts/widgets'
@@ -14,11 +12,14 @@ import { widgetTexts } from '../texts/widgets'
 export function KeepSecret({ fix }: { fix: KeepSecretFix }) {
   const store = useEditorStore()
   const { history, catalogue } = store.getState()
-  const node = history.present.nodes.find(({ id }) => id === fix.node)
   return (
     <SecretDialog
       secret={undefined}
-      given={{ name: fix.name, hosts: node ? hostsOf(node, catalogue).join(', ') : '', value: plaintextKey(history.present, fix) ?? '' }}
+      given={{
+        name: fix.name,
+        hosts: hostsOfKey(history.present, fix, catalogue).join(', '),
+        value: plaintextKey(history.present, fix) ?? '',
+      }}
       text={widgetTexts.secret.keep}
       onSaved={(name) => {
         const state = store.getState()
@@ -31,11 +32,4 @@ export function KeepSecret({ fix }: { fix: KeepSecretFix }) {
       onClose={() => store.getState().set({ overlay: undefined })}
     />
   )
-}
-
-/** The hosts to which a brick sends its settings. */
-function hostsOf({ brick: id, version, config }: GraphNode, catalogue: Catalogue): string[] {
-  const brick = findBrick(catalogue, id, version)
-  const settings = brick && readSettings(brick, config)
-  return settings?.success ? [...new Set(brick?.permissions?.(settings.data).hosts ?? [])] : []
 }

@@ -32,7 +32,7 @@ export function findLoops(nodes: readonly ResolvedNode[]): Loops {
   const areAllConfigsValid = nodes.every(({ config }) => config !== undefined)
   /** Returns the loop that a brick’s outputs belong to. */
   const loopOfOutputs = (id: string) => (mostItems.has(id) ? id : byId.get(id)?.brick.loop?.end === 'closes' ? undefined : of.get(id))
-  for (const { node, brick, config = {}, from, inputTypes } of nodes) {
+  for (const { node, brick, config, from, inputTypes } of nodes) {
     const report = (code: string, message: string, more: Partial<Diagnostic> = {}) =>
       diagnostics.push({ severity: 'error', code, node: node.id, message, ...more })
     const inside = Object.entries(from).flatMap(([port, ref]) => {
@@ -51,7 +51,7 @@ export function findLoops(nodes: readonly ResolvedNode[]): Loops {
       continue
     }
     if (brick.loop?.end === 'opens') {
-      mostItems.set(node.id, brick.loop.mostItems(config))
+      mostItems.set(node.id, config ? brick.loop.mostItems(config) : 1)
       if (first) report('loop_in_loop', 'Loops cannot be nested. End the outer loop with a Collect first.', collect(first.port))
       continue
     }

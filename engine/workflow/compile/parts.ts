@@ -36,7 +36,7 @@ export function placeNodes(
     diagnostics.push({ severity: 'error', code, node, message, ...more })
 
   for (const resolved of nodes) {
-    const { node, brick, config = {}, from, inputTypes, outputs } = resolved
+    const { node, brick, config, from, inputTypes, outputs } = resolved
     const sources = Object.entries(from).map(([port, ref]) => ({ port, id: ref.node, placement: placements.get(ref.node) }))
     const behindAgree = sources.some(({ id }) => afterAgree.has(id))
     const allAgreed = sources.every(({ placement }) => placement?.agreed)
@@ -50,7 +50,8 @@ export function placeNodes(
     if (behindAgree || brick.kind === 'agree' || isStateful) afterAgree.add(node.id)
 
     if (brick.kind === 'trigger') {
-      const agreed = brick.trigger !== undefined && isAgreedTrigger(brick.trigger, config)
+      // Invalid settings are already an error, which must not cause further ones downstream.
+      const agreed = brick.trigger !== undefined && (!config || isAgreedTrigger(brick.trigger, config))
       if (!agreed) for (const [port, type] of Object.entries(outputs)) if (type !== 'signal') gatewayOnly.add(`${node.id}.${port}`)
       placements.set(node.id, { part: 'trigger', agreed, derived: agreed })
       continue

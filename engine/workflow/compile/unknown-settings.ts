@@ -1,4 +1,4 @@
-import { type Brick, unknownSettings } from '../../../bricks/kit'
+import { type Brick, readSettings, unknownSettings } from '../../../bricks/kit'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Json, valueAt, withValueAt } from '../graph/settings-path'
@@ -20,7 +20,8 @@ export function checkNames(node: GraphNode, brick: Brick, catalogue: Catalogue):
       return {
         ...diagnosticBase,
         message: `“${name}” is a setting of version ${newest.version} of ${newest.title}. This is version ${brick.version}, which ignores it.`,
-        fix: upgradeFix(node, brick, newest),
+        // A brick can migrate only valid settings.
+        ...(readSettings(brick, node.config).success && { fix: upgradeFix(node, brick, newest) }),
       }
     const fix: Fix =
       to === undefined

@@ -1,7 +1,8 @@
-import { expandGraph, type Graph } from '@/engine/core'
+import { expandGraph, type Graph, requestsIn } from '@/engine/core'
 
-/** Returns the first HTTP method other than GET and HEAD that an HTTP fetch uses. GraphQL also posts, but refuses mutations. */
+/** Returns the first HTTP method other than GET and HEAD that HTTP fetch or Sources uses. GraphQL also posts, but refuses mutations. */
 export const unsafeMethodOf = (graph: Graph): string | undefined =>
   expandGraph(graph)
-    .graph.nodes.flatMap(({ brick, config: { method } }) => (brick === 'http-fetch' && typeof method === 'string' ? [method] : []))
+    .graph.nodes.flatMap(({ brick, config }) => (brick === 'http-fetch' || brick === 'sources' ? requestsIn(config) : []))
+    .flatMap(({ settings: { method } }) => (typeof method === 'string' ? [method] : []))
     .find((method) => method !== 'GET' && method !== 'HEAD')

@@ -1,6 +1,7 @@
 import { isPrivateHost } from '../../../../bricks/kit'
 import { tryParseUrl } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
+import { requestsIn } from '../../graph/requests'
 import type { ResolvedNode } from '../resolve'
 
 /** The placeholder host in a drafted workflow for a URL that the user has not given yet. */
@@ -25,7 +26,11 @@ export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonl
     return [...new Set(hosts)]
       .filter((host) => isPrivateHost(host) && !isHostAllowed(host, allowedHosts))
       .map((host) => {
-        const path = Object.entries(config ?? {}).find(([, value]) => typeof value === 'string' && containsHost(value, host))?.[0]
+        const [path] = requestsIn(config ?? {}).flatMap(({ prefix, settings }) =>
+          Object.entries(settings).flatMap(([name, value]) =>
+            typeof value === 'string' && containsHost(value, host) ? prefix + name : [],
+          ),
+        )
         return {
           severity: 'warning',
           code: 'inner_host',

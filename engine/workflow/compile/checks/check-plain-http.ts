@@ -1,32 +1,35 @@
 import { type Permissions, secretNames } from '../../../../bricks/kit'
 import { tryParseUrl, type Url } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
+import { requestsIn } from '../../graph/requests'
 import type { ResolvedNode } from '../resolve'
 
 const LOOPBACK = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|\[::1\])$/
 
 /**
  * Lists the secrets that a brick sends over plain http, each with its URL and that URL’s setting. A secret in a URL goes only to that URL.
- * One in another setting, such as a header, goes to all of them.
+ * One in another setting, such as a header, goes to all URLs of its request.
  */
 export function findPlainHttpSecrets(
-  config: object,
+  config: Readonly<Record<string, unknown>>,
   { hosts = [], secrets = [] }: Pick<Permissions, 'hosts' | 'secrets'>,
 ): { name: string; path: string; url: Url }[] {
   if (secrets.length === 0) return []
-  const settings = Object.entries(config).flatMap(([path, value]) =>
-    [value ?? []].flat().map((item: unknown) => {
-      const text = typeof item === 'string' ? item : JSON.stringify(item)
-      const url = tryParseUrl(text)
-      return { path, text, url: url && hosts.includes(url.host) ? url : undefined }
-    }),
-  )
-  const sharedTexts = settings.filter(({ url }) => !url).map(({ text }) => text)
-  return settings.flatMap(({ path, text, url }) =>
-    url?.protocol === 'http:'
-      ? secretNames([text, ...sharedTexts]).flatMap((name) => (secrets.includes(name) ? { name, path, url } : []))
-      : [],
-  )
+  return requestsIn(config).flatMap(({ prefix, settings: request }) => {
+    const settings = Object.entries(request).flatMap(([path, value]) =>
+      [value ?? []].flat().map((item: unknown) => {
+        const text = typeof item === 'string' ? item : JSON.stringify(item)
+        const url = tryParseUrl(text)
+        return { path: prefix + path, text, url: url && hosts.includes(url.host) ? url : undefined }
+      }),
+    )
+    const sharedTexts = settings.filter(({ url }) => !url).map(({ text }) => text)
+    return settings.flatMap(({ path, text, url }) =>
+      url?.protocol === 'http:'
+        ? secretNames([text, ...sharedTexts]).flatMap((name) => (secrets.includes(name) ? { name, path, url } : []))
+        : [],
+    )
+  })
 }
 
 /** Warns of secrets that leave the worker’s machine unencrypted. Code: `secret_over_http`. */
