@@ -2,6 +2,7 @@ import { defineBrick, hostOf, type Usage } from '../kit'
 import { fieldName } from '../kit/confirmed/describe'
 import { buildRequest } from '../kit/fetch/request'
 import { fetchLimits, fetchPermissions } from '../kit/fetch/send'
+import { refuseOutOfRange } from '../kit/sources/check-guards'
 import { describeSpread } from '../kit/sources/majority'
 import { type SourcesConfig, sourcesConfig } from '../kit/sources/schema'
 import { asWarning, splitReason } from '../kit/warning'
@@ -32,6 +33,10 @@ export default defineBrick({
   },
   limits: ({ sources }) => inParallel(sources.map((source) => fetchLimits(fetchSettingsOf(source)))),
   source: {
+    refuseAmount(config, amount) {
+      const faults = config.sources.flatMap(({ guards }) => refuseOutOfRange(amount, guards) ?? [])
+      return config.sources.length - faults.length < minSourcesOf(config) ? faults[0] : undefined
+    },
     endpoints: ({ sources }) =>
       sources.map((source) => ({
         id: source.name,

@@ -1,3 +1,4 @@
+import type { Fault } from '../fault'
 import type { Json } from '../json/json'
 import type { BlockRead, FinalityLag } from './finality-lag'
 import type { TokenAmount } from './token-amount'
@@ -10,6 +11,8 @@ export interface SourceTraits<Config> {
    * response is the source’s own error message.
    */
   endpoints?(config: Config): readonly { url: string; title?: string; symbol?: string; id?: string; read?(body: Json): unknown }[]
+  /** For bricks that limit their `value` to a range: the fault that they give if every source reports this amount. A backtest uses it. */
+  refuseAmount?(config: Config, amount: string): Fault | undefined
   /** For sources that parse their reply as JSON under this config: the setting and value with which they give the text unparsed. */
   plainTextSetting?(config: Config): { path: string; value: string } | undefined
   /** How far back one run searches for events, or undefined if it does not search. Runs spaced further apart would miss events. */

@@ -18,9 +18,15 @@ export function checkGuards(
     if (!timestamp) throw new Fault('timestamp_unreadable', `“${time}” is not a time.`, { remedy: 'Confirm the source’s time again.' })
     assertFresh(timestamp, guards.maxAgeMs, nowMs, 'confirm the source with its time zone')
   }
-  const { min = '', max = '' } = guards.range ?? {}
+  const fault = refuseOutOfRange(amount, guards)
+  if (fault) throw fault
+}
+
+/** Returns the fault for an amount outside a source’s range. */
+export function refuseOutOfRange(amount: string, { range }: ListedSource['guards']): Fault | undefined {
+  const { min = '', max = '' } = range ?? {}
   const compareWith = (limit: string) => (limit === '' ? 0 : compareDecimals(readDecimal(amount), readDecimal(limit)))
   const problem = compareWith(min) < 0 ? `below ${min}` : compareWith(max) > 0 ? `above ${max}` : undefined
-  if (problem)
-    throw new Fault('out_of_bounds', `${amount} is ${problem}.`, { remedy: 'Check the source. If the number is correct, widen its range.' })
+  if (!problem) return undefined
+  return new Fault('out_of_bounds', `${amount} is ${problem}.`, { remedy: 'Check the source. If the number is correct, widen its range.' })
 }

@@ -44,6 +44,20 @@ describe('a guard before agreement', () => {
     expect(noted).toMatch(/\(low\) would have stopped 1 .*\n.*\(high\) would have stopped 1 .*\nRound \(round\) would have changed/)
     expect((await run(graph, historyOf([100, 105]))).noted).not.toContain('before agreement')
   })
+  it('applies the ranges of Sources, of which a majority must allow the value', async () => {
+    const sources = ['105', '110', '200'].map((max) => ({
+      name: max,
+      request: { url: `https://s${max}.example/` },
+      confirmed: { value: { path: '$.price', as: 'decimal' } },
+      guards: { range: { max } },
+    }))
+    const { minutes, noted } = await run(
+      guardedFeed({ all: ['sources', { sources }] }, ['start.run all.run', 'all.value agree.value']),
+      RISING,
+    )
+    expect(minutes).toEqual([0, 1, 2])
+    expect(noted).toContain('Sources (all) would have stopped 2 of 5 runs')
+  })
   it('replays a Condition with a Stop', async () => {
     const graph = guardedFeed({ high: ['condition', { operator: 'gt', right: '110' }], halt: ['stop', { reason: 'Too high.' }] }, [
       'select.value agree.value',

@@ -1,4 +1,4 @@
-import { type Brick, type WireType, withoutOption } from '../../../bricks/kit'
+import { type Brick, type Fault, type WireType, withoutOption } from '../../../bricks/kit'
 import { derivedSteps } from '../../protocol/evaluate/evaluate'
 import { type Program, prepare } from '../../protocol/evaluate/program'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
@@ -10,6 +10,8 @@ import { ancestorsOf } from '../dry-run/dry-stage'
 export interface Guards {
   /** Undefined if no such step can be replayed. The history replaces `entry`, and `exit` is what the workers then agree on. */
   replayed: { entry: PortRef; type: WireType; exit: PortRef; program: Program } | undefined
+  /** Applies the range of the source brick whose output the history replaces. */
+  refuse(amount: string): Fault | undefined
   /** The steps that need more than the history’s value, such as a timestamp, another source, or the value before a conversion. */
   notReplayed: readonly BundleStep[]
 }
@@ -65,12 +67,16 @@ export function guardsOf({ plan, types }: BundleContent, catalogue: Catalogue, s
   }
   const notReplayed = steps.filter((step) => {
     if (stops.includes(step)) return !toReplay.includes(step)
+    if (brickOf(step)?.source?.refuseAmount) return before.has(step.id)
     if (step.part !== 'head' || step.kind === 'observe' || derived.has(step) || !before.has(step.id)) return false
     return brickOf(step)?.flow?.checksAge || (mayAlter(step) && !toReplay.some(({ id }) => id === step.id))
   })
   const type = numberTypeAt(entry)
-  const hasEffect = program.some(({ brick }) => !brick?.flow?.checksAge)
-  return { replayed: hasEffect && entry && exit && type ? { entry, type, exit, program } : undefined, notReplayed }
+  const origin = stepAt(entry)
+  const traits = origin && brickOf(origin)?.source
+  const refuse = (amount: string) => traits?.refuseAmount?.(origin?.config, amount)
+  const hasEffect = traits?.refuseAmount || program.some(({ brick }) => !brick?.flow?.checksAge)
+  return { replayed: hasEffect && entry && exit && type ? { entry, type, exit, program } : undefined, refuse, notReplayed }
 }
 
 const passValue: NonNullable<Brick['execute']> = ({ inputs }) => ({ value: inputs.value ?? null })

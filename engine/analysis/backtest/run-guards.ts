@@ -13,6 +13,11 @@ export async function runGuards({ guards }: Subject, history: History, runs: rea
   const { entry, type, exit, program } = guards.replayed
   for (const run of runs) {
     const read = history.values[run.row] ?? '0'
+    const refusal = guards.refuse(read)
+    if (refusal) {
+      guarded.rejected.set(run, { node: entry.node, fault: refusal.toJSON() })
+      continue
+    }
     const known = new Map([[entry.node, { [entry.port]: historyValueAt(history, run.row, type) }]])
     const { traces } = await evaluate({ program, known, host: {}, nowMs: run.timeMs, trigger: run.input })
     const stop = program.find(({ step, brick }) => brick?.flow?.stopsRun && traces[step.id]?.state === 'ok')?.step.id
