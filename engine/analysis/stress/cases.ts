@@ -2,7 +2,7 @@ import { type Exact, multiply, readDecimal } from '../../../bricks/kit'
 import { CHALLENGE_PAGE } from '../dry-run/source-faults'
 import type { ConfirmedReader } from './confirmed-readers'
 import { listDefects } from './defects/page-defects'
-import { valueFields } from './defects/records'
+import { readNumbers, valueFields } from './defects/records'
 import { stoppedSeries } from './defects/stopped-series'
 import { tableDefects } from './defects/table-defects'
 import type { ProbedReply } from './probe'
@@ -94,6 +94,18 @@ export function casesOf(target: Target): Case[] {
   for (const { corruption, path, bodies } of listDefects(source, replies)) cases.push({ target, corruption, field: path, bodies })
   return cases
 }
+
+/** The corruption that keeps a number plausible, so that only another source can contradict it. */
+export const PLAUSIBLE: Corruption = '× 1.5'
+
+/** Returns the cases in which a source gives a wrong number that its range is likely to allow. */
+export const plausibleCasesOf = (target: Target): Case[] =>
+  target.replies.flatMap((reply) =>
+    readNumbers(reply).map((field) => {
+      const edits = changeNumbers([field], (value) => multiply(value, readDecimal('1.5')))
+      return { target, corruption: PLAUSIBLE, field: field.path, bodies: () => new Map([[reply.key, applyEdits(reply.body, edits)]]) }
+    }),
+  )
 
 const changeNumbers = (fields: readonly Field[], change: (value: Exact) => Exact): TextEdit[] =>
   fields.flatMap((field) => numberIn(field) ?? []).map(({ value, write }) => write(change(value)))

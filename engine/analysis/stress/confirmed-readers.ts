@@ -30,7 +30,8 @@ export function confirmedReadersOf(source: StressSource, compiled: Compiled, cle
     compiled,
     laterSources.map(({ id }) => id),
   )
-  return steps.flatMap(({ id, config }) => {
+  const listed = source.entries.map(({ node, source: { confirmed } }) => ({ id: node, confirmed, time: undefined, isFinal: false }))
+  const wired = steps.flatMap(({ id, config }) => {
     const confirmed = after.has(id) && !ofOthers.has(id) ? confirmedSchema.safeParse(config.confirmed).data : undefined
     if (!confirmed) return []
     const time = clean.traces[id]?.outputs.time
@@ -38,4 +39,5 @@ export function confirmedReadersOf(source: StressSource, compiled: Compiled, cle
     const writesOnce = steps.some((step) => users.has(step.id) && findBrick(catalogue, step.brick, step.version)?.state?.writesOnce)
     return { id, confirmed, time: typeof time === 'string' ? time : undefined, isFinal: confirmed.when !== undefined && writesOnce }
   })
+  return [...listed, ...wired]
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PortRef } from '../../workflow/graph/graph'
-import { type AddBrick, drawMedianOfSources, drawSource, proposeSource, type SourceChoices } from '../../workflow/source'
+import { type AddBrick, drawSource, proposeSource, type SourceChoices, withSource } from '../../workflow/source'
 import type { StressResult } from './result'
 import { graphOf, NOW_MS, type Nodes, stress } from './stress.fixture'
 
@@ -11,8 +11,8 @@ interface Source {
   sample?: unknown
 }
 
-/** Builds a feed from confirmed sources, and stresses it. The feed of a score has no decimals, so it refuses a fraction. */
-function stressSources(sources: readonly Source[], { hasGuards = true, writesOnce = true } = {}) {
+/** Builds a feed with Sources, or with separate bricks, and stresses it. The feed of a score has no decimals, so it refuses a fraction. */
+function stressSources(sources: readonly Source[], { hasGuards = true, writesOnce = true, isWired = false } = {}) {
   const nodes: Nodes = {}
   const wires: string[] = []
   const add: AddBrick = (brick, config, inputs) => {
@@ -22,20 +22,27 @@ function stressSources(sources: readonly Source[], { hasGuards = true, writesOnc
     return { id, port: (port) => ({ node: id, port }) }
   }
   const through = (value: PortRef, brick: string, config = {}) => add(brick, config, { value }).port('value')
-  const [first, ...others] = sources.map(({ body, sample = body, choices = {} }, at) => {
+  const confirmedSources = sources.map(({ body, sample = body, choices = {} }, at) => {
     const text = typeof sample === 'string' ? sample : JSON.stringify(sample)
     const { response, confirmed, guards, questions, fault } = proposeSource(text, choices, { nowMs: NOW_MS })
     if (!response || !confirmed || fault || questions.length > 0) throw new Error(JSON.stringify({ fault, questions }))
     const request = { url: `https://s${at}.example/`, retries: 0 }
-    return drawSource(
-      add,
-      { node: 'trigger', port: 'run' },
-      { request, format: response.format, confirmed, guards: hasGuards ? guards : {} },
-    ).value
+    return { request, format: response.format, confirmed, guards: hasGuards ? guards : {} }
   })
-  if (!first) throw new Error('There is no source.')
-  const median = drawMedianOfSources(add, [first, ...others])
+  const run = { node: 'trigger', port: 'run' }
   const waits = sources.some(({ choices }) => choices?.when)
+  function drawWired() {
+    const values = confirmedSources.map((source) => drawSource(add, run, source).value)
+    if (values.length === 1) return values[0]
+    const merge = add(
+      'merge',
+      { give: 'list', count: values.length },
+      Object.fromEntries(values.map((value, at) => [`value${at + 1}`, value])),
+    )
+    return through(merge.port('value'), 'list', { operation: 'median', convention: 'mean-of-two', minItems: 2, fillValues: 'keep' })
+  }
+  const settings = confirmedSources.reduce((all, source) => withSource(all, source), {})
+  const median = isWired || waits ? drawWired() : add('sources', settings, { run }).port('value')
   const agreed = waits ? through(through(median, 'identical'), 'when-present') : through(median, 'median')
   through(waits && writesOnce ? through(agreed, 'once') : agreed, 'feed-write', { decimals: waits ? 0 : 8 })
   return stress(graphOf(nodes, wires.join(' ')), Object.fromEntries(sources.map(({ body }, at) => [`s${at}.example/`, body])))
@@ -76,6 +83,14 @@ describe('with the proposed guards', () => {
     expect(result.refused).toBeGreaterThan(8)
   })
 
+  it('a plausible wrong number gets through a median that compares nothing, once a source is lost', async () => {
+    const { reached } = await stressSources([ticker, untimed, nested], { isWired: true })
+    expect(reached).toHaveLength(6)
+    expect(reached).toContainEqual(
+      expect.objectContaining({ source: 's2.example', corruption: '× 1.5', down: 's1.example', value: '3751' }),
+    )
+  })
+
   it('only the day before gets through a daily CSV file, because a dropped row looks like one that is not published yet', async () => {
     const result = await stressSources([series])
     expect(brief(result)).toEqual(['item dropped: 1085.25'])
@@ -100,7 +115,7 @@ describe('without guards', () => {
     ['CSV', series],
     ['XML', xml],
   ])('the value and the time of %s are corrupted, and the guards leave the confirmation as it is', async (_, source) => {
-    const { reached } = await stressSources([source], { hasGuards: false })
+    const { reached } = await stressSources([source], { hasGuards: false, isWired: true })
     const guardOf = (name: string) => reached.find(({ corruption }) => corruption === name)?.guard
     expect(['zero', '× 1000'].map((name) => guardOf(name)?.kind)).toEqual(['bound', 'bound'])
     expect(guardOf('weeks old')?.fix).toEqual(
@@ -109,6 +124,14 @@ describe('without guards', () => {
         extraWire: { from: { node: expect.any(String), port: 'time' }, port: 'time', settings: {} },
       }),
     )
+  })
+
+  it('a source of Sources gets its guards in its own entry', async () => {
+    const { reached } = await stressSources([ticker], { hasGuards: false })
+    expect([...new Set(reached.map(({ guard }) => guard?.fix.title))]).toEqual([
+      'Give s0.example a max age of 1\u00a0h',
+      'Give s0.example a range from 300 to 31000',
+    ])
   })
 
   it('an old value that is written again and again is found, and gets no age guard that would fail while it is awaited', async () => {

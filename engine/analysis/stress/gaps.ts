@@ -1,5 +1,6 @@
 import { isFinal, type Target } from './cases'
 import { readNumbers, rowDates } from './defects/records'
+import type { Entry } from './listed-sources'
 import { isReadableDate, unreadableDateIn } from './reply/timestamps'
 import type { StressSource } from './sources'
 
@@ -16,6 +17,8 @@ export interface Gap {
 interface Coverage {
   sources: readonly StressSource[]
   targets: readonly Target[]
+  /** All sources that bricks list, including those that the clean run did not request. */
+  entries: readonly Entry[]
   /** The limit on cases, if it was reached. */
   limit: number | undefined
   /** The bricks that made a request which the clean run did not make. */
@@ -24,7 +27,7 @@ interface Coverage {
 }
 
 /** Lists what a stress test did not cover. */
-export function findGaps({ sources, targets, limit, unrecorded, nowMs }: Coverage): Gap[] {
+export function findGaps({ sources, targets, entries, limit, unrecorded, nowMs }: Coverage): Gap[] {
   const gaps: Gap[] = []
   const add = (subject: string, reason: string, names: readonly string[], more: Pick<Gap, 'isBlind'> = {}) => {
     if (names.length > 0) gaps.push({ subject, note: `${reason}: ${names.join(', ')}.`, ...more })
@@ -37,6 +40,13 @@ export function findGaps({ sources, targets, limit, unrecorded, nowMs }: Coverag
     })
   const unresponsive = sources.filter((source) => !targets.some((target) => target.source === source)).map(({ name }) => name)
   add('sources that did not respond', 'Not tested, because the clean run got no response', unresponsive)
+  const requested = sources.flatMap((source) => source.entries)
+  const idle = entries.filter(({ node, index }) => !requested.some((each) => each.node === node && each.index === index))
+  add(
+    'sources that were not requested',
+    'Not tested, because they are closed or their brick did not run',
+    idle.map(({ source }) => source.name),
+  )
   const unread = targets.filter(({ replies }) => replies.every(({ fields }) => fields.length === 0)).map(nameOf)
   add('the values of some responses', 'No value was corrupted, because the test found no field that the result depends on', unread)
   const unwritable = targets.filter(hasUnwritableNumber).map(nameOf)

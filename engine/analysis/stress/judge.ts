@@ -15,6 +15,8 @@ export interface Judge {
   outcomeOf(testCase: Case): Promise<Outcome>
   /** Whether the workflow still gives an honest result while this source is down. */
   isRedundant(target: Target): Promise<boolean>
+  /** The other sources that give a number of the same size. */
+  similarTo(target: Target): Target[]
 }
 
 /** The max number of runs for one source in which its number is replaced by another source’s. */
@@ -82,6 +84,7 @@ export function createJudge(run: (scenario: Scenario) => Promise<Run>, clean: Ru
 
   return {
     isRedundant: (target) => toleratesOutage(target),
+    similarTo,
     async outcomeOf(testCase) {
       const { target, down, corruption } = testCase
       const actual =

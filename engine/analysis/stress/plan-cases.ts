@@ -1,4 +1,4 @@
-import { type Case, casesOf, type Target } from './cases'
+import { type Case, casesOf, plausibleCasesOf, type Target } from './cases'
 import type { ConfirmedReader } from './confirmed-readers'
 import type { Judge } from './judge'
 import { dataReplies, type ProbedReply, probeReply } from './probe'
@@ -49,15 +49,23 @@ export async function findTargets(
 
 /**
  * Lists all cases: each source alone, and then with each other source down that the workflow can do without. The sources take turns, so
- * that a limit cuts all of them equally.
+ * that a limit cuts all of them equally. `uncompared` are the sources that are averaged without a comparison.
  */
-export async function planCases(targets: readonly Target[], judge: Judge): Promise<Case[]> {
+export async function planCases(targets: readonly Target[], judge: Judge, uncompared: readonly Target[]): Promise<Case[]> {
+  const redundant: Target[] = []
+  for (const target of targets) if (await judge.isRedundant(target)) redundant.push(target)
+  const withOneDown = (cases: readonly Case[]) =>
+    interleave(redundant.map((down) => cases.filter(({ target }) => mayInteract(target, down, targets)).map((each) => ({ ...each, down }))))
   const alone = interleave(targets.map(casesOf))
-  const paired: Case[][] = []
-  for (const down of targets)
-    if (await judge.isRedundant(down))
-      paired.push(alone.filter(({ target }) => mayInteract(target, down, targets)).map((testCase) => ({ ...testCase, down })))
-  return [...alone, ...interleave(paired)]
+  // A plausible wrong number is only tried while a source answers that could contradict it. Nothing else can detect it.
+  const plausible = interleave(targets.map(plausibleCasesOf))
+  const witnesses = new Map(redundant.map((target) => [target, judge.similarTo(target).filter((other) => redundant.includes(other))]))
+  return [
+    ...alone,
+    ...plausible.filter(({ target }) => uncompared.includes(target)),
+    ...withOneDown(plausible).filter(({ target, down }) => witnesses.get(target)?.some((other) => other !== down)),
+    ...withOneDown(alone),
+  ]
 }
 
 /** A brick with several sources copes with the loss of one by itself, so the loss does not affect the sources of another such brick. */

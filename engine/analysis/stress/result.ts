@@ -8,6 +8,7 @@ export type Corruption =
   | 'item dropped'
   | 'zero'
   | 'negative'
+  | '× 1.5'
   | '× 1000'
   | '÷ 1000'
   | 'weeks old'
@@ -32,7 +33,7 @@ export interface Guard {
 
 /** A case that reaches the chain. */
 export interface Finding {
-  /** The source’s host or chain, followed by its path if several sources share the host. */
+  /** The source’s name in a Sources brick, or else its host or chain, followed by its path if several sources share the host. */
   source: string
   corruption: Corruption
   /** The corrupted part of the reply, such as `$.price`. Absent if the whole reply was changed. */

@@ -1,10 +1,12 @@
 import { Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
 import { decodeUtf8 } from '../../../bricks/kit/standards/encoding/utf'
 import { bytesOfReply } from '../../../bricks/kit/storage/read-gateway'
+import { groupBy } from '../../protocol/agree/group-by'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import { timedOut } from '../../protocol/observe/timed-out'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { sourceNames } from '../dry-run/source-faults'
+import { type Entry, entriesAsking, entriesOf, keyOf } from './listed-sources'
 import type { Answer, Run, Runner } from './runner'
 
 /** A request of the clean run (the first run, with uncorrupted responses), with its last result, which is what counts after retries. */
@@ -24,6 +26,8 @@ export interface StressSource {
   isChain: boolean
   /** True if the requests are the pages of one list. */
   isPaged: boolean
+  /** The entries of bricks that list this source with their own reader. */
+  entries: Entry[]
   requests: RecordedRequest[]
 }
 
@@ -36,18 +40,20 @@ export interface Scenario {
 /** The replies of the clean run, by request key. */
 export type Replies = ReadonlyMap<string, RecordedRequest>
 
-const keyOf = ({ method, url, headers, body }: HttpRequest): string => JSON.stringify([method, url, headers, body])
-
 /** Runs the workflow once against the real sources. This is the only time that the stress test uses the network. */
 export async function recordReplies(
   runner: Runner,
   send: (request: HttpRequest) => Promise<HttpReply>,
 ): Promise<{ run: Run; replies: Replies }> {
   const replies = new Map<string, RecordedRequest>()
+  const { steps } = runner.bundle.content.plan
+  const entries = entriesOf(steps)
   const run = await runner.run(async (request, node) => {
     const key = keyOf(request)
     // The entry is made before the reply arrives, so that the order does not depend on which source is faster.
-    const isByOffset = runner.bundle.content.plan.steps.some(({ id, config }) => id === node && config.pages === 'offset')
+    const isByOffset =
+      steps.some(({ id, config }) => id === node && config.pages === 'offset') ||
+      entriesAsking(entries, request).some((entry) => entry.node === node && entry.source.request.pages === 'offset')
     const recorded = replies.get(key) ?? { key, request, nodes: [], result: notRecorded(request), isByOffset }
     replies.set(key, recorded)
     if (!recorded.nodes.includes(node)) recorded.nodes.push(node)
@@ -69,7 +75,7 @@ export const isAnswered = ({ result }: RecordedRequest): boolean => !(result ins
 export function replay(replies: Replies, { down, bodies }: Scenario, onMiss?: (node: string) => void): Answer {
   const recordedKeyOf = matchOffsets(replies)
   return async (request, node) => {
-    const key = recordedKeyOf(keyOf(request), node)
+    const key = recordedKeyOf(request, node)
     const source = down.find(({ requests }) => requests.some((recorded) => recorded.key === key))
     if (source) throw timedOut(source.name, request.timeoutMs)
     const result = replies.get(key)?.result
@@ -85,20 +91,23 @@ export function replay(replies: Replies, { down, bodies }: Scenario, onMiss?: (n
 
 /**
  * Returns a function that gives the recorded key for each request of one run. A page with fewer items changes all later offsets, so from
- * the first unknown offset on, a brick gets its recorded pages in sequence.
+ * the first unknown offset on, a list gets its recorded pages in sequence.
  */
-function matchOffsets(replies: Replies): (key: string, node: string) => string {
+function matchOffsets(replies: Replies): (request: HttpRequest, node: string) => string {
   const matched = new Map<string, string>()
   const lastPages = new Map<string, { key: string; isShifted: boolean }>()
-  return (key, node) => {
+  const addressOf = ({ url }: HttpRequest) => url.replace(/\?.*/, '')
+  return (request, node) => {
+    const [key, list] = [keyOf(request), `${node} ${addressOf(request)}`]
     const known = matched.get(key)
     if (known !== undefined) return known
-    const last = lastPages.get(node)
+    const last = lastPages.get(list)
     const isShifted = last !== undefined && (last.isShifted || !replies.has(key))
-    const pages = isShifted ? [...replies.values()].filter(({ isByOffset, nodes }) => isByOffset && nodes.includes(node)) : []
+    const isPage = (each: RecordedRequest) => each.isByOffset && each.nodes.includes(node) && addressOf(each.request) === addressOf(request)
+    const pages = isShifted ? [...replies.values()].filter(isPage) : []
     const recordedKey = pages[pages.findIndex((page) => page.key === last?.key) + 1]?.key ?? key
     matched.set(key, recordedKey)
-    lastPages.set(node, { key: recordedKey, isShifted })
+    lastPages.set(list, { key: recordedKey, isShifted })
     return recordedKey
   }
 }
@@ -110,15 +119,26 @@ const notRecorded = ({ method, url }: HttpRequest): Fault =>
 export function groupSources(replies: Replies, { bundle }: Runner, catalogue: Catalogue): StressSource[] {
   const sources: StressSource[] = []
   const taken = new Set<RecordedRequest>()
+  const listed = entriesOf(bundle.content.plan.steps)
+  const askers = ({ request, nodes }: RecordedRequest) =>
+    entriesAsking(
+      listed.filter(({ node }) => nodes.includes(node)),
+      request,
+    )
   for (const { id, brick, version, config } of bundle.content.plan.steps) {
     const stepRequests = [...replies.values()].filter((recorded) => recorded.nodes.includes(id) && !taken.has(recorded))
     const hasSeveralSources = (findBrick(catalogue, brick, version)?.source?.endpoints?.(config).length ?? 0) > 1
-    const isPaged = (typeof config.pages === 'string' && config.pages !== 'one') || config.partialList === 'all'
-    for (const requests of hasSeveralSources ? stepRequests.map((recorded) => [recorded]) : [stepRequests]) {
+    const groups = groupBy(stepRequests, (recorded) =>
+      hasSeveralSources ? keyOf(askers(recorded)[0]?.firstRequest ?? recorded.request) : '',
+    )
+    for (const requests of groups.values()) {
       const url = requests[0]?.request.url
       if (url === undefined) continue
       const nodes = [...new Set(requests.flatMap((recorded) => recorded.nodes))]
-      sources.push({ name: url, nodes, isChain: chainOfUrl(url) !== undefined, isPaged, requests })
+      const entries = requests.slice(0, 1).flatMap(askers)
+      const { pages, partialList } = entries[0]?.source.request ?? config
+      const isPaged = (typeof pages === 'string' && pages !== 'one') || partialList === 'all'
+      sources.push({ name: url, nodes, isChain: chainOfUrl(url) !== undefined, isPaged, entries, requests })
     }
     for (const recorded of stepRequests) taken.add(recorded)
   }
@@ -129,9 +149,14 @@ export function groupSources(replies: Replies, { bundle }: Runner, catalogue: Ca
   })
 }
 
-/** The names that a source could go by, the shortest first. */
-function namesOf({ name: url, nodes, isChain }: StressSource): string[] {
+/** The names that a source could go by, the best first. */
+function namesOf({ name: url, nodes, isChain, entries }: StressSource): string[] {
   const [host = url] = sourceNames(url)
   const address = url.replace(/^https?:\/\//, '')
-  return [host, ...(isChain ? [] : [address.replace(/\?.*/, ''), address]), `${host} (${nodes[0]})`]
+  return [
+    ...entries.map(({ source }) => source.name),
+    host,
+    ...(isChain ? [] : [address.replace(/\?.*/, ''), address]),
+    `${host} (${nodes[0]})`,
+  ]
 }

@@ -14,6 +14,7 @@ import { withFirstRows } from './first-rows'
 import { findGaps, type Gap } from './gaps'
 import { findGuards } from './guards/find-guards'
 import { createJudge, type Outcome } from './judge'
+import { entriesOf } from './listed-sources'
 import { dependsOnOneSource } from './one-source'
 import { caseLimit, findTargets, planCases } from './plan-cases'
 import type { Finding, StressResult } from './result'
@@ -69,7 +70,7 @@ export async function stressTest({ graph: whole, catalogue, http, nowMs, given =
   const readersOf = (source: StressSource) => confirmedReadersOf(source, compiled, clean, catalogue)
   const { targets, limited: probesLimited } = await findTargets(answering, run, { limit, nowMs, readersOf })
   const judge = createJudge(run, clean, targets)
-  const cases = await planCases(targets, judge)
+  const cases = await planCases(targets, judge, [])
   const counts = { tried: Math.min(cases.length, limit), same: 0, refused: 0 }
   const findings = new Map<Case, Finding>()
   // A corruption that reaches the chain alone would only repeat its finding with each other source down.
@@ -100,7 +101,8 @@ export async function stressTest({ graph: whole, catalogue, http, nowMs, given =
     return guard ? { ...finding, guard } : finding
   })
   const limited = probesLimited || cases.length > limit
-  const gaps = [...rowGaps, ...findGaps({ sources, targets, limit: limited ? limit : undefined, unrecorded, nowMs })]
+  const entries = entriesOf(compiled.plan.steps)
+  const gaps = [...rowGaps, ...findGaps({ sources, targets, entries, limit: limited ? limit : undefined, unrecorded, nowMs })]
   const notes = [...gaps.map(({ note }) => note), ...warningsOf(clean)]
   for (const { step } of holdersOf(runner.bundle.content.plan.steps, catalogue))
     notes.push(`${step.id} compared each case with the clean run’s value. It does not check a deployment’s first value.`)

@@ -1,7 +1,9 @@
+import { absolute, divide, multiply, readDecimal } from '../../../../bricks/kit'
 import type { Compiled } from '../../../workflow/compile/plan'
 import type { Expansion } from '../../../workflow/graph/custom/expand'
 import type { Fix } from '../../../workflow/graph/diagnostic'
 import type { Graph, Wire } from '../../../workflow/graph/graph'
+import { roundToTwoDigits } from '../../../workflow/source/propose-guards'
 import type { Target } from '../cases'
 import { downstreamOf } from '../confirmed-readers'
 import type { Guard } from '../result'
@@ -71,4 +73,11 @@ export function insertion(kind: Guard['kind'], fix: Extract<Fix, { kind: 'insert
 export function replacement(kind: Guard['kind'], fix: Extract<Fix, { kind: 'upgrade-node' }>, graph: Graph): Candidate {
   const nodes = graph.nodes.map((node) => (node.id === fix.node ? { ...node, version: fix.version, config: fix.config } : node))
   return { kind, fix, graph: { ...graph, nodes } }
+}
+
+/** Returns limits of `factor` below and above a number that is not zero. */
+export function rangeAround(amount: string, factor: string): { min: string; max: string } {
+  const size = absolute(readDecimal(amount))
+  const [low, high] = [roundToTwoDigits(divide(size, readDecimal(factor)), 0n), roundToTwoDigits(multiply(size, readDecimal(factor)), 1n)]
+  return amount.startsWith('-') ? { min: `-${high}`, max: `-${low}` } : { min: low, max: high }
 }

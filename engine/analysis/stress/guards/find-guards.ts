@@ -1,17 +1,18 @@
-import { absolute, amountOf, divide, isDecimal, multiply, readDecimal } from '../../../../bricks/kit'
+import { amountOf, isDecimal } from '../../../../bricks/kit'
 import { groupBy } from '../../../protocol/agree/group-by'
 import { compile } from '../../../workflow/compile/compile'
 import { newestBrick } from '../../../workflow/compile/resolve'
 import { locateFix } from '../../../workflow/graph/custom/locate'
-import { proposeAwaitedRange, proposeRange, roundToTwoDigits } from '../../../workflow/source/propose-guards'
-import type { Case, Target } from '../cases'
+import { proposeAwaitedRange, proposeRange } from '../../../workflow/source/propose-guards'
+import { type Case, PLAUSIBLE, type Target } from '../cases'
 import { isEqual, isInRange } from '../compare'
 import { createJudge, type Judge } from '../judge'
 import type { Guard } from '../result'
 import { createRunner } from '../runner'
 import { replay, type Scenario } from '../sources'
-import { type Candidate, type GuardContext, insertion, wiresAfter } from './candidate'
+import { type Candidate, type GuardContext, insertion, rangeAround, wiresAfter } from './candidate'
 import { confirmedTimeCandidates } from './confirmed-time'
+import { listedAgeCandidates, listedRangeCandidates } from './listed-source'
 import { maxAgeCandidates } from './max-age'
 import { rowTimeCandidates } from './row-time'
 import { secondSourceCandidates } from './second-source'
@@ -25,16 +26,20 @@ const isAboutAge = ({ withOldNumbers }: Case): boolean => withOldNumbers !== und
 /** A reader that waits for a condition has no time until then, so an age guard would make each of those runs fail. */
 const allowsAgeGuard = (testCase: Case): boolean => isAboutAge(testCase) && !testCase.target.readers.some(({ confirmed }) => confirmed.when)
 
+/** A range that refuses one plausible number still allows the next. */
+const allowsRange = (testCase: Case): boolean => !isAboutAge(testCase) && testCase.corruption !== PLAUSIBLE
+
 /** The kinds of guard in the order of preference, each with the cases that it is meant for. */
 const TIERS: { appliesTo(testCase: Case): boolean; candidates(target: Target, context: GuardContext): Candidate[] }[] = [
   { appliesTo: () => true, candidates: upgradeCandidates },
+  { appliesTo: isAboutAge, candidates: listedAgeCandidates },
   { appliesTo: allowsAgeGuard, candidates: confirmedTimeCandidates },
   { appliesTo: allowsAgeGuard, candidates: maxAgeCandidates },
   { appliesTo: allowsAgeGuard, candidates: rowTimeCandidates },
-  { appliesTo: (testCase) => !isAboutAge(testCase), candidates: (target, context) => boundCandidates(target, context, '10') },
+  { appliesTo: allowsRange, candidates: (target, context) => boundCandidates(target, context, '10') },
   { appliesTo: () => true, candidates: secondSourceCandidates },
   // Narrow limits also refuse real moves, so they are the last resort.
-  { appliesTo: (testCase) => !isAboutAge(testCase), candidates: (target, context) => boundCandidates(target, context, '1.5') },
+  { appliesTo: allowsRange, candidates: (target, context) => boundCandidates(target, context, '1.5') },
 ]
 
 /**
@@ -97,6 +102,7 @@ async function judgeWith(candidate: Candidate, { stressContext, replies, clean, 
 
 /** Bounds for each number that comes from a source, with limits of `factor` below and above its clean value. */
 function boundCandidates(target: Target, context: GuardContext, factor: string): Candidate[] {
+  if (target.source.entries.length > 0) return listedRangeCandidates(target, context, factor)
   const { graph, clean, stressContext } = context
   const brick = newestBrick(stressContext.catalogue, 'bound')
   // Limits around one score would refuse a score of 0, so a value that waits for a condition gets the range that the editor proposes.
@@ -104,10 +110,8 @@ function boundCandidates(target: Target, context: GuardContext, factor: string):
   return wiresAfter(target, context).flatMap(({ from, to }) => {
     const amount = amountOf((clean.agreed[from.node] ?? clean.traces[from.node]?.outputs)?.[from.port])
     if (!brick || !isDecimal(amount) || amount === '0') return []
-    const size = absolute(readDecimal(amount))
-    const [low, high] = [roundToTwoDigits(divide(size, readDecimal(factor)), 0n), roundToTwoDigits(multiply(size, readDecimal(factor)), 1n)]
     const proposed = awaited && (proposeAwaitedRange(awaited) ?? proposeRange(amount, awaited))
-    const config = proposed ?? (amount.startsWith('-') ? { min: `-${high}`, max: `-${low}` } : { min: low, max: high })
+    const config = proposed ?? rangeAround(amount, factor)
     const title = `Add a Bound from ${config.min} to ${config.max} after ${from.node}.${from.port}`
     return [insertion('bound', { kind: 'insert', title, brick: brick.id, config, on: { to } }, brick.version, graph)]
   })

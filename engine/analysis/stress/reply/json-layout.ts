@@ -1,5 +1,5 @@
 import { MAX_DEPTH } from '../../../../bricks/kit'
-import { type Field, type Layout, removal, type Span } from './layout'
+import { type Field, type Layout, removal, type Span, textFieldAt } from './layout'
 
 interface JsonNode extends Span {
   /** Where the member begins, which is at its key in an object. */
@@ -12,6 +12,8 @@ interface JsonNode extends Span {
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s\uFEFF{}[\],:"]+/g
 /** An array of at most this many scalars may be a tuple, such as `[time, open, close]`, in which each position is a field of its own. */
 const MAX_TUPLE_LENGTH = 12
+/** A text or a number in JSON that is itself inside a string. The colon marks a key. */
+const EMBEDDED_TOKEN = /\\"([^\\"]*)\\"(\s*:)?|-?\d[\d.e+-]*/gi
 const ABI_DATA = /^0x(?:[0-9a-f]{64})+$/i
 
 /** Locates the fields and lists of a JSON text. Returns undefined if the text is not JSON. */
@@ -50,6 +52,8 @@ function fieldsOf(body: string, node: JsonNode, path: string, pattern: string, m
   const quote = body[node.start] === '"' ? 1 : 0
   const [start, end] = [node.start + quote, node.end - quote]
   const text = body.slice(start, end)
+  const embedded = /^[[{]/.test(text) && isJson(JSON.parse(`"${text}"`)) ? embeddedFields(text, start, path, pattern) : []
+  if (embedded.length > 0) return embedded
   const edits = { nullify: { start: node.start, end: node.end, text: 'null' }, ...(member ? { remove: removal(member) } : {}) }
   if (!['result', 'data'].includes(node.key) || !ABI_DATA.test(text)) return [{ start, end, text, path, pattern, ...edits }]
   return Array.from({ length: (text.length - 2) / 64 }, (_, index): Field => {
@@ -66,6 +70,18 @@ function fieldsOf(body: string, node: JsonNode, path: string, pattern: string, m
     }
   })
 }
+
+const embeddedFields = (text: string, offset: number, path: string, pattern: string): Field[] =>
+  [...text.matchAll(EMBEDDED_TOKEN)]
+    .filter(([, , colon]) => colon === undefined)
+    .flatMap(({ 0: token, 1: quoted, index }, at) =>
+      textFieldAt(
+        quoted ?? token,
+        offset + index + (quoted === undefined ? 0 : 2),
+        `${path}, value ${at + 1}`,
+        `${pattern}, value ${at + 1}`,
+      ),
+    )
 
 function parseTree(body: string): JsonNode | undefined {
   if (!isJson(body)) return undefined

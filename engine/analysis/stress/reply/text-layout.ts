@@ -16,9 +16,20 @@ function markupLayout(body: string): Layout {
     elements.set(name, spans)
     spans.push({ start, end })
   }
+  // The cells of a table in a web page all have one name, so their column tells them apart.
+  let column = 0
   const add = (raw: string, offset: number, name: string, suffix = '') =>
-    fields.push(...textFieldAt(raw, offset, `${name}[${(elements.get(name)?.length ?? 0) + 1}]${suffix}`, `${name}${suffix}`))
+    fields.push(
+      ...textFieldAt(
+        raw,
+        offset,
+        `${name}[${(elements.get(name)?.length ?? 0) + 1}]${suffix}`,
+        `${name}${suffix}${column > 0 ? `, column ${column}` : ''}`,
+      ),
+    )
   for (const { 0: token, 1: cdata, 2: slash, 3: name, 4: attributes = '', index } of body.matchAll(MARKUP)) {
+    if (/^(?:tr|table)$/i.test(name ?? '')) column = 0
+    else if (!slash && /^t[dh]$/i.test(name ?? '')) column++
     const parent = open.at(-1)?.name ?? 'text'
     if (cdata !== undefined) add(cdata, index + '<![CDATA['.length, parent)
     else if (!token.startsWith('<')) add(token, index, parent)

@@ -1,0 +1,37 @@
+import { formatDuration, isDecimal } from '../../../../bricks/kit'
+import type { Guards } from '../../../workflow/source/propose-guards'
+import { sourcesIn, withSource } from '../../../workflow/source/sources-settings'
+import type { Target } from '../cases'
+import type { Entry } from '../listed-sources'
+import type { Guard } from '../result'
+import { type Candidate, type GuardContext, rangeAround, replacement } from './candidate'
+import { maxAgeFor, newestPerField } from './max-age'
+
+/** Max ages for a source that a brick lists with a confirmed time. */
+export const listedAgeCandidates = ({ source, replies }: Target, context: GuardContext): Candidate[] =>
+  source.entries
+    .filter((entry) => entry.source.confirmed.time)
+    .flatMap((entry) =>
+      newestPerField(replies[0]?.times ?? []).flatMap((time) => {
+        const maxAgeMs = maxAgeFor(time, context.stressContext.nowMs)
+        return withGuards('max-age', `a max age of ${formatDuration(maxAgeMs)}`, entry, { maxAgeMs }, context)
+      }),
+    )
+
+/** Ranges for a source that a brick lists, with limits of `factor` below and above its clean value. */
+export const listedRangeCandidates = ({ source }: Target, context: GuardContext, factor: string): Candidate[] =>
+  source.entries.flatMap((entry) => {
+    const amount = context.clean.traces[entry.node]?.notes?.[entry.source.name]
+    if (!isDecimal(amount) || amount === '0') return []
+    const range = rangeAround(amount, factor)
+    return withGuards('bound', `a range from ${range.min} to ${range.max}`, entry, { range }, context)
+  })
+
+function withGuards(kind: Guard['kind'], what: string, entry: Entry, guards: Guards, { graph }: GuardContext): Candidate[] {
+  const node = graph.nodes.find(({ id }) => id === entry.node)
+  const source = node && sourcesIn(node.config)[entry.index]
+  if (!source) return []
+  const config = withSource(node.config, { ...source, guards: { ...source.guards, ...guards } }, entry.index)
+  const title = `Give ${source.name} ${what}`
+  return [replacement(kind, { kind: 'upgrade-node', title, node: node.id, version: node.version, config }, graph)]
+}
