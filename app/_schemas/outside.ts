@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { HMAC_ENCODINGS, HMAC_HASHES, HMAC_KEY_ENCODINGS } from '@/bricks/kit/access/hmac-parts'
 import { graphInput } from './ids'
 
 const text = z.string().max(200_000)
@@ -21,6 +22,23 @@ export const outsideRequestSchema = z.object({
   readXmlDeclaration: z.boolean().exactOptional(),
   keepPagingHeaders: z.boolean().exactOptional(),
   rawBody: z.boolean().exactOptional(),
+  oauth: z
+    .object({ tokenUrl: text, clientId: text, clientSecret: text, fields: z.record(text, text), inBody: z.boolean() })
+    .exactOptional(),
+  hmac: z
+    .object({
+      key: text,
+      text,
+      headers: z.record(text, text),
+      query: text,
+      hash: z.enum(HMAC_HASHES),
+      keyEncoding: z.enum(HMAC_KEY_ENCODINGS),
+      encoding: z.enum(HMAC_ENCODINGS),
+    })
+    .exactOptional(),
+  certificate: text.exactOptional(),
+  detectMutualTls: z.boolean().exactOptional(),
+  redirectHosts: z.array(text).exactOptional(),
   sign: z
     .discriminatedUnion('kind', [
       z.object({ kind: z.literal('basic'), user: text, password: text }),

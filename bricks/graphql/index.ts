@@ -22,6 +22,7 @@ import {
   secretNames,
   writeJson,
 } from '../kit'
+import { addAccess } from '../kit/access/add-access'
 import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../kit/http/error-body'
 import { describeTotalRisk } from '../kit/http/join-pages'
 import { isJsonObject } from '../kit/json/json-fields'
@@ -123,7 +124,7 @@ const thirdVersion = requireExamples(secondVersion, {
   differs: (config: PagedGraphqlConfig, _, workflow) => (config.partialList === 'all' ? describeTotalRisk(config, workflow) : undefined),
 })
 
-export default ignoreEmptyErrors(thirdVersion, queryAllPages)
+export default addAccess(ignoreEmptyErrors(thirdVersion, queryAllPages))
 
 function queryAllPages(context: ExecuteContext<PagedGraphqlConfig, 'http'>, reading: Reading) {
   const { config, inputs, host } = context

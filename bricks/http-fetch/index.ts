@@ -1,4 +1,5 @@
 import { requireExamples } from '../kit'
+import { addAccess } from '../kit/access/add-access'
 import type { HttpFetchConfig } from '../kit/fetch/config'
 import { readPages } from '../kit/fetch/pages'
 import { describeTotalRisk } from '../kit/http/join-pages'
@@ -15,4 +16,4 @@ const v4 = requireExamples(
   },
 )
 
-export default ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: true }))
+export default addAccess(ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: true })), { followsRedirects: true })

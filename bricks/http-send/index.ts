@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { addAccess } from '../kit/access/add-access'
 import { httpSendAt, sendSettings } from './definition'
 import v1 from './v1'
 
@@ -21,4 +22,4 @@ const withToggleAt = (version: 2 | 3) => ({
   refusesExamples: true as const,
 })
 
-export default { ...withToggleAt(3), earlier: [v1, { ...withToggleAt(2), replaced: { differs: () => undefined } }] }
+export default addAccess({ ...withToggleAt(3), earlier: [v1, { ...withToggleAt(2), replaced: { differs: () => undefined } }] })

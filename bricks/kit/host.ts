@@ -1,3 +1,4 @@
+import type { HMAC_ENCODINGS, HMAC_HASHES, HMAC_KEY_ENCODINGS } from './access/hmac-parts'
 import type { Json } from './json/json'
 import type { ItemTag } from './storage/data-item'
 
@@ -51,6 +52,24 @@ export interface HttpRequest {
   keepPagingHeaders?: boolean
   /** The signature to add as the request leaves the worker. Recordings never contain it. */
   sign?: HttpSignature
+  /** OAuth2 client credentials, with which the worker obtains a bearer token. Neither they nor the token request are recorded. */
+  oauth?: { tokenUrl: string; clientId: string; clientSecret: string; fields: Record<string, string>; inBody: boolean }
+  /** An HMAC that the worker adds. `text`, `headers` and `query` are templates. */
+  hmac?: {
+    key: string
+    text: string
+    headers: Record<string, string>
+    query: string
+    hash: (typeof HMAC_HASHES)[number]
+    keyEncoding: (typeof HMAC_KEY_ENCODINGS)[number]
+    encoding: (typeof HMAC_ENCODINGS)[number]
+  }
+  /** The client certificate with its chain and its key, as PEM text or references to secrets. */
+  certificate?: string
+  /** Reports a server’s demand for a client certificate as `http_client_certificate`, and not as `http_unreachable`. */
+  detectMutualTls?: boolean
+  /** Patterns of other hosts to which the worker follows a redirect, without any credentials. */
+  redirectHosts?: string[]
   /** Sends the body inside an Arweave data item (ANS-104), which the worker signs. `key` may reference a secret. Only effects use it. */
   dataItem?: { key: string; tags: readonly ItemTag[] }
 }

@@ -1,3 +1,4 @@
+import { addAccess } from '../kit/access/add-access'
 import { compose } from './compose'
 import { defineNotify, describeUnconfirmed } from './definition'
 import v1 from './v1'
@@ -7,4 +8,7 @@ const v2 = { ...defineNotify(2, compose), replaced }
 const v3 = { ...defineNotify(3, compose), refusesExamples: true as const, replaced }
 const v4 = { ...defineNotify(4, compose), refusesExamples: true as const, replaced: { differs: () => undefined } }
 
-export default { ...defineNotify(5, compose), refusesExamples: true as const, earlier: [v1, v2, v3, v4] }
+export default addAccess(
+  { ...defineNotify(5, compose), refusesExamples: true as const, earlier: [v1, v2, v3, v4] },
+  { onlyIf: { channel: ['webhook'] } },
+)

@@ -1,4 +1,5 @@
 import { type ConfigIssue, canonicalJson, compareDecimals, readDecimal } from '../kit'
+import { checkAccess } from '../kit/access/check-access'
 import { findContradiction } from '../kit/confirmed/describe'
 import { checkCount, checkSettings } from '../kit/fetch/check'
 import { defaultMinSources } from '../kit/sources/limits'
@@ -28,7 +29,7 @@ const within = (parent: string, { path, fix, ...issue }: ConfigIssue): ConfigIss
 function checkRequest(source: ListedSource): ConfigIssue[] {
   const settings = fetchSettingsOf(source)
   // A source has no “Response format” that a fix could set.
-  return [...checkSettings(settings, false), ...checkCount(settings)].map(({ fix, ...issue }) =>
+  return [...checkSettings(settings, false), ...checkCount(settings), ...checkAccess(settings)].map(({ fix, ...issue }) =>
     within('request', fix && fix.path !== 'expect' ? { ...issue, fix } : issue),
   )
 }

@@ -1,4 +1,5 @@
 import { defineBrick, hostOf, type Usage } from '../kit'
+import { accessPermissions } from '../kit/access/with-access'
 import { fieldName } from '../kit/confirmed/describe'
 import { buildRequest } from '../kit/fetch/request'
 import { fetchLimits, fetchPermissions } from '../kit/fetch/send'
@@ -27,9 +28,16 @@ export default defineBrick({
   },
   check: ({ config }) => checkSources(config),
   permissions({ sources }) {
-    const all = sources.map((source) => fetchPermissions(fetchSettingsOf(source)))
+    const all = sources.map((source, index) =>
+      accessPermissions(fetchPermissions(fetchSettingsOf(source)), source.request, `sources.${index}.request.`),
+    )
+    const otherHosts = all.flatMap(({ otherHosts = [] }) => otherHosts)
     const secrets = [...new Set(all.flatMap(({ secrets = [] }) => secrets))].sort()
-    return { hosts: all.flatMap(({ hosts = [] }) => hosts).sort(), ...(secrets.length > 0 && { secrets }) }
+    return {
+      hosts: all.flatMap(({ hosts = [] }) => hosts).sort(),
+      ...(otherHosts.length > 0 && { otherHosts }),
+      ...(secrets.length > 0 && { secrets, secretUses: all.flatMap(({ secretUses = [] }) => secretUses) }),
+    }
   },
   limits: ({ sources }) => inParallel(sources.map((source) => fetchLimits(fetchSettingsOf(source)))),
   source: {

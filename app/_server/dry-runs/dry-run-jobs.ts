@@ -14,7 +14,7 @@ import {
   withPastTriggerInput,
   withPinsOf,
 } from '@/engine/core'
-import { allowedAddresses, withSecrets } from '@/engine/server'
+import { allowedAddresses, maskerOf, maskReply, withSecrets } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { statuses } from '../http/problem'
 import type { JobHttp, JobNamed } from '../jobs/protocol'
@@ -59,8 +59,8 @@ export async function performTryBrick(job: JobNamed<'tryBrick'>, http: JobHttp):
 }
 
 /** Masks the secrets in a reply that the web process received for a dry run in a browser. */
-export const performMaskReply = ({ request, reply, secrets }: JobNamed<'maskReply'>): Promise<HttpReply> =>
-  withSecrets({ request: async () => reply }, secrets, clock.nowMs).request(request)
+export const performMaskReply = async ({ request, reply, secrets }: JobNamed<'maskReply'>): Promise<HttpReply> =>
+  maskReply(reply, request, maskerOf(request, secrets))
 
 /**
  * Rethrows a fault that has no HTTP status as `past_missing`. An RPC error, or a reply that does not match the trigger’s signature, is not

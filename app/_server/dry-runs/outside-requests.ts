@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { MAX_OUTSIDE_BYTES, type OutsideLine, outsideBatchSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { type CompileResult, compile, type Graph } from '@/engine/core'
-import { permitOnly } from '@/engine/server'
+import { createTokenCache, permitOnly } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { readJson } from '../http/body'
 import { Refusal } from '../http/problem'
@@ -17,6 +17,9 @@ type Http = Pick<DryRunIo['http'], 'request'>
 
 /** The largest committee of a dry run. Each member may make as many requests as the bundle allows. */
 const MAX_MEMBERS = 31
+
+/** The batches of one dry run share its access tokens. */
+const tokensOf = createTokenCache(32)
 
 let lastCompiled: { text: string; result: CompileResult } | undefined
 
@@ -43,7 +46,7 @@ export async function streamOutside(request: Request): Promise<Response> {
   const secrets = permissions.secrets ? await secretsFor(batch.graph, request) : []
   const { outside, leave } = joinDryRun(batch.rehearsal)
   const batchLimits = { ...limits, requests: limits.requests * MAX_MEMBERS, bytes: limits.bytes * MAX_MEMBERS }
-  const http = permitOnly(withRelayedSecrets(outside.http, secrets, outside.clock.nowMs, request.signal), {
+  const http = permitOnly(withRelayedSecrets(outside.http, secrets, outside.clock.nowMs, request.signal).using(tokensOf(batch.rehearsal)), {
     permissions,
     limits: batchLimits,
   })

@@ -1,3 +1,12 @@
+import { hostOf } from '../http/host-of'
+
+/** A URL that gets a secret, or a token that was obtained with it. `path` is the URL’s setting. */
+export interface SecretUse {
+  name: string
+  url: string
+  path: string
+}
+
 /** The external resources that a brick may access, per worker and run. */
 export interface Permissions {
   /**
@@ -5,11 +14,23 @@ export interface Permissions {
    * because the entries are also used to count requests.
    */
   hosts?: readonly string[]
+  /** Hosts that are reached on the way to a source: token endpoints, and patterns of redirect targets. */
+  otherHosts?: readonly string[]
   chainsRead?: readonly string[]
   gatewayTrust?: boolean
   /** The names of the secrets that the brick sends. See `secretNames`. */
   secrets?: readonly string[]
+  /** Where each secret goes. Without it, every secret goes to all `hosts`. */
+  secretUses?: readonly SecretUse[]
 }
+
+/** Returns every host that a brick may reach. */
+export const reachedHosts = ({ hosts = [], otherHosts = [] }: Permissions = {}): string[] => [...hosts, ...otherHosts]
+
+/** Returns the hosts for which one of a brick’s secrets must be allowed. */
+export const hostsOfSecret = ({ hosts = [], secretUses }: Permissions, name: string): string[] => [
+  ...new Set(secretUses?.filter((use) => use.name === name).map(({ url }) => hostOf(url)) ?? hosts),
+]
 
 /** The maximum resources that a brick may use, per worker and run. */
 export interface Limits extends Partial<Usage> {

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { authSettings, durationSetting, failureSettings, signedAuthSettings } from '..'
+import { type AuthSettings, authSettings, durationSetting, failureSettings, signedAuthSettings } from '..'
 import { httpUrl } from '../standards/url/http-url'
 import { pageSettings, version1PageSettings } from './page-settings'
 
@@ -111,7 +111,7 @@ export const checkedFetchConfig = httpFetchConfig.extend({
 })
 
 /** Settings from version 3 on, with defaults applied. */
-export type CheckedFetchConfig = z.output<typeof checkedFetchConfig>
+export type CheckedFetchConfig = Omit<z.output<typeof checkedFetchConfig>, 'auth'> & Pick<AuthSettings, 'auth'>
 
 /** Settings of version 1, which are a subset of the newest version’s. */
 export const version1Config = z.object({
@@ -123,7 +123,7 @@ export const version1Config = z.object({
 })
 
 /** Settings of the HTTP fetch brick, with defaults applied. */
-export type HttpFetchConfig = z.output<typeof httpFetchConfig>
+export type HttpFetchConfig = Omit<z.output<typeof httpFetchConfig>, 'auth'> & Pick<AuthSettings, 'auth'>
 
 /** How many pages a run reads at most. */
 export const pageLimit = ({ pages = 'one', maxPages = 5 }: HttpFetchConfig): number => (pages === 'one' ? 1 : maxPages)

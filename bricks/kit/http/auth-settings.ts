@@ -67,7 +67,8 @@ export const signedAuthConditions = {
 
 /** The parsed values of {@link authSettings} or {@link signedAuthSettings}. */
 export interface AuthSettings extends ExchangeAuth {
-  auth?: (typeof AUTH_METHODS)[number] | 'exchange' | undefined
+  /** `withAccess` and `checkAccess` handle `oauth2` and `hmac`. */
+  auth?: (typeof AUTH_METHODS)[number] | 'exchange' | 'oauth2' | 'hmac' | undefined
   authName?: string | undefined
   authValue?: string | undefined
 }
@@ -77,6 +78,8 @@ export function withAuth(request: HttpRequest, settings: AuthSettings): HttpRequ
   const { auth = 'none', authName = '', authValue = '', authExchange, authKey = '', authPhrase = '' } = settings
   switch (auth) {
     case 'none':
+    case 'oauth2':
+    case 'hmac':
       return request
     case 'bearer':
       return { ...request, headers: { ...request.headers, authorization: `Bearer ${authValue}` } }
@@ -97,14 +100,14 @@ export function withAuth(request: HttpRequest, settings: AuthSettings): HttpRequ
 
 /** Returns the authentication settings that may contain secret references. */
 export function authTexts({ auth = 'none', authName = '', authValue = '', authKey = '', authPhrase = '' }: AuthSettings): string[] {
-  if (auth === 'none') return []
+  if (auth === 'none' || auth === 'oauth2' || auth === 'hmac') return []
   return auth === 'exchange' ? [authKey, authValue, authPhrase] : [authName, authValue]
 }
 
 /** Validates the authentication settings. */
 export function checkAuth(settings: AuthSettings): ConfigIssue[] {
   const { auth = 'none', authName = '', authValue = '' } = settings
-  if (auth === 'none') return []
+  if (auth === 'none' || auth === 'oauth2' || auth === 'hmac') return []
   if (auth === 'exchange') return checkExchangeAuth(settings)
   const issues: ConfigIssue[] = []
   const incomplete = (path: string, message: string) => issues.push({ code: 'auth_incomplete', path, message })

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { accessSettings, redirectSettings } from '../access/settings'
 import { confirmedSchema } from '../confirmed/schema'
 import { checkedFetchConfig } from '../fetch/config'
 import { isDecimal } from '../numbers/decimal'
@@ -9,7 +10,7 @@ import { DEFAULT_MAX_SPREAD, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
 /** The settings of HTTP fetch. The format follows from the source, and a fallback value would count as an answer. */
 const request = checkedFetchConfig
   .omit({ expect: true, onFailure: true, fallback: true })
-  .extend({ url: checkedFetchConfig.shape.url.unwrap() })
+  .extend({ url: checkedFetchConfig.shape.url.unwrap(), ...accessSettings(checkedFetchConfig.shape.auth), ...redirectSettings })
   .strict()
 
 const limit = z.string().refine((text) => text === '' || isDecimal(text), 'Use a plain number such as -0.5, or leave it empty.')

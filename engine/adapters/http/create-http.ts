@@ -6,6 +6,7 @@ import { maxResponseBytes } from '../../../bricks/kit/storage/read-gateway'
 import type { WallClock } from '../../interfaces/clock'
 import type { Http, HttpReply, HttpRequest } from '../../interfaces/http'
 import { answerDemo, DEFAULT_DEMO_SEED, DEMO_HOST, isDemoUrl } from '../../simulator/market'
+import { createAgents } from './client-certificate'
 import { exchange } from './exchange'
 import { createHostRateLimiter, createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate } from './rate-limit'
 import { type Exemption, guardedConnector, type Resolve } from './ssrf-guard'
@@ -60,18 +61,21 @@ export function createHttp({
   const max = { ...DEFAULT_LIMITS, ...limits }
   const limiter = createHostRateLimiter(hostRate, { memory: turns })
   const takeTurns = createAdaptiveLimiter({ memory: turns })
-  const agent = new Agent({
-    connect: guardedConnector(allow, resolve),
-    // The pool is large because the rate limiter already protects hosts. Waiting for a connection would use up a request’s timeout and make
-    // its source appear slow.
-    connections: 512,
-    pipelining: 1,
-    keepAliveTimeout: 4000,
-    maxHeaderSize: 16_384,
-    // undici’s timeouts are off, because `exchange` enforces one deadline for each request.
-    headersTimeout: 0,
-    bodyTimeout: 0,
-  })
+  const agents = createAgents(
+    (identity) =>
+      new Agent({
+        connect: guardedConnector(allow, resolve, identity),
+        // The pool is large because the rate limiter already protects hosts. Waiting for a connection would use up a request’s timeout and make
+        // its source appear slow.
+        connections: 512,
+        pipelining: 1,
+        keepAliveTimeout: 4000,
+        maxHeaderSize: 16_384,
+        // undici’s timeouts are off, because `exchange` enforces one deadline for each request.
+        headersTimeout: 0,
+        bodyTimeout: 0,
+      }),
+  )
 
   async function send(request: HttpRequest): Promise<HttpReply> {
     const { timeoutMs } = request
@@ -79,7 +83,7 @@ export function createHttp({
     if (host !== undefined) await limiter.spread(host, RATE_LIMIT_GRACE_MS)
     const waitedMs = host === undefined ? 0 : await limiter.pass(host, Math.max(timeoutMs, RATE_LIMIT_GRACE_MS))
     const leftMs = timeoutMs - Math.max(0, waitedMs - RATE_LIMIT_GRACE_MS)
-    return exchange({ ...request, timeoutMs: leftMs }, { agent, clock, maxRedirects: max.maxRedirects })
+    return exchange({ ...request, timeoutMs: leftMs }, { agent: agents.of(request.certificate), clock, maxRedirects: max.maxRedirects })
   }
 
   return {
@@ -97,7 +101,7 @@ export function createHttp({
     },
     close() {
       limiter.close()
-      return agent.destroy()
+      return agents.destroy()
     },
   }
 }

@@ -1,10 +1,13 @@
 import { type Dispatcher, errors } from 'undici'
 import { Fault } from '../../../bricks/kit'
+import { certificateFault } from '../../../bricks/kit/access/certificate-fault'
+import { foreignRedirect, matchesHost } from '../../../bricks/kit/access/redirect-hosts'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../../../bricks/kit/http/redirect'
 import { tryParseUrl, type Url } from '../../../bricks/kit/standards/url/url'
 import type { WallClock } from '../../interfaces/clock'
 import type { HttpReply, HttpRequest } from '../../interfaces/http'
 import { timedOut } from '../../protocol/observe/timed-out'
+import { certificateAlertOf } from './client-certificate'
 import { readableCodings, readBody } from './read-body'
 import { type SentRequest, sendRequest } from './send-request'
 
@@ -66,7 +69,7 @@ async function followRedirects(
     const { status, headers } = await sent.head()
     const next = request.statusOnly
       ? request.repeatOnRedirect && repeatTarget(status, headers.location, url)
-      : redirectOf(status, headers.location, url)
+      : redirectOf(status, headers.location, url, request.redirectHosts)
     if (!next) {
       const { text, bytes } = await readBody(sent.body, headers, request, method === 'HEAD').catch((error) => {
         if (progress.isTimedOut) throw error
@@ -89,6 +92,11 @@ async function followRedirects(
       method = 'GET'
       body = undefined
     }
+    if (next.host !== url.host) {
+      if (method !== 'GET' && method !== 'HEAD') throw unfollowedRedirect(url.host, method, status, next)
+      // The caller follows this redirect with a new request, because only it knows which parts of this one are secret.
+      return { status, headers: { location: next.href }, body: '', receivedAtMs: clock.nowMs() }
+    }
     url = next
   }
 }
@@ -107,20 +115,21 @@ function checkUrl(text: string): Url {
 }
 
 /**
- * Returns the target of a redirect, or undefined if the response is not one. A redirect to another host is rejected, because the owner
- * signed only for the original host.
+ * Returns the target of a redirect, or undefined if the response is not one. A redirect to another host is rejected unless the owner has
+ * signed for it in `approved`.
  */
-function redirectOf(status: number, location: string | undefined, from: Url): Url | undefined {
+function redirectOf(status: number, location: string | undefined, from: Url, approved: readonly string[] = []): Url | undefined {
   if (!REDIRECT_STATUSES.includes(status) || location === undefined) return undefined
   const target = tryParseUrl(location, from)
   if (!target) throw redirectFault(`${from.host} redirects to an invalid URL.`)
   const to = checkUrl(target.href)
   if (from.protocol === 'https:' && to.protocol === 'http:') throw redirectFault(`${from.host} redirects from https to http.`)
+  if (approved.some((pattern) => matchesHost(pattern, to.host))) return to
   if (from.hostname === 'localhost' && to.hostname.endsWith('.localhost'))
     throw new Fault('http_redirect', `${from.host} redirects to ${to.host}, which this workflow may not reach.`, {
       remedy: 'Write 127.0.0.1 instead of localhost, here and in PHAT_ALLOW_HOSTS. An IPFS node redirects only requests for localhost.',
     })
-  if (to.host !== from.host) throw redirectFault(`${from.host} redirects to ${to.host}, which this workflow may not reach.`)
+  if (to.host !== from.host) throw foreignRedirect(from.host, to.host)
   return to
 }
 
@@ -151,7 +160,7 @@ const truncated = (host: string, cause: unknown): Fault =>
 
 const redirectFault = (message: string): Fault => new Fault('http_redirect', message, { remedy: 'Use the redirect’s target URL directly.' })
 
-function toFault(error: unknown, { url, timeoutMs }: HttpRequest, isTimedOut: boolean): Fault {
+function toFault(error: unknown, { url, timeoutMs, certificate, detectMutualTls }: HttpRequest, isTimedOut: boolean): Fault {
   for (let cause: unknown = error; cause instanceof Error; cause = cause.cause) if (cause instanceof Fault) return cause
   const host = tryParseUrl(url)?.host ?? url
   if (isTimedOut) return timedOut(host, timeoutMs, error)
@@ -168,8 +177,15 @@ function toFault(error: unknown, { url, timeoutMs }: HttpRequest, isTimedOut: bo
       remedy: 'Check its headers: a secret’s value may contain a line break.',
       cause: error,
     })
-  return new Fault('http_unreachable', `${host} cannot be reached: ${error instanceof Error ? error.message : String(error)}.`, {
-    remedy: 'Check the host name. If it is right, the source or the network is down.',
+  const reason = error instanceof Error ? error.message : String(error)
+  const alert = certificateAlertOf(reason)
+  if (alert && detectMutualTls) return certificateFault(host, certificate !== undefined, `TLS alert: ${alert}`)
+  // Some servers refuse a certificate by closing the connection without an alert.
+  const mayNeedCertificate = alert || (/^https:/i.test(url) && /other side closed|ECONNRESET|EPIPE|before secure TLS/.test(reason))
+  return new Fault('http_unreachable', `${host} cannot be reached: ${reason}.`, {
+    remedy: mayNeedCertificate
+      ? 'The server ended the connection. If it requires mutual TLS, set a valid “Client certificate” in the newest version of the brick.'
+      : 'Check the host name. If it is right, the source or the network is down.',
     retry: true,
     cause: error,
   })

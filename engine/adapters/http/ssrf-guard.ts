@@ -3,6 +3,7 @@ import { isIP } from 'node:net'
 import { buildConnector } from 'undici'
 import { Fault } from '../../../bricks/kit'
 import { isPublicAddress } from './address'
+import type { ClientIdentity } from './client-certificate'
 
 /** Decides whether a host and port may be reached although the address is not public. */
 export type Exemption = (host: string, port: number) => boolean
@@ -21,7 +22,7 @@ type LookupDone = (error: Error | null, address: string | LookupAddress[], famil
  * at connect time, and the socket uses the address that was checked, which prevents DNS rebinding. A host is rejected if any of its
  * addresses is private.
  */
-export function guardedConnector(allow: Exemption, resolve: Resolve = resolveByDns): buildConnector.connector {
+export function guardedConnector(allow: Exemption, resolve: Resolve = resolveByDns, identity?: ClientIdentity): buildConnector.connector {
   const lookup = (host: string, options: LookupOptions, done: LookupDone) => {
     resolve(host, (error, addresses) => {
       const first = addresses[0]
@@ -32,8 +33,8 @@ export function guardedConnector(allow: Exemption, resolve: Resolve = resolveByD
       return done(null, first.address, first.family)
     })
   }
-  const guarded = buildConnector({ lookup, timeout: 10_000 })
-  const unguarded = buildConnector({ timeout: 10_000 })
+  const guarded = buildConnector({ lookup, timeout: 10_000, ...identity })
+  const unguarded = buildConnector({ timeout: 10_000, ...identity })
   return (options, callback) => {
     const host = options.hostname.replace(/^\[|\]$/g, '')
     const port = Number(options.port) || (options.protocol === 'https:' ? 443 : 80)

@@ -17,6 +17,7 @@ import {
   type Value,
   type WorkflowFacts,
 } from '../../../bricks/kit'
+import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import { quorumOf } from '../../protocol/committee/committee'
 import { evaluate } from '../../protocol/evaluate/evaluate'
 import { prepare } from '../../protocol/evaluate/program'
@@ -202,10 +203,10 @@ async function runAlone(
     config: config as Record<string, never>,
     inputs: Object.fromEntries(Object.keys(inputs).map((port) => [port, { node: 'given', port }])),
   }
-  const { hosts = [], chainsRead = [] } = brick.permissions?.(config) ?? {}
+  const { chainsRead = [], ...declared } = brick.permissions?.(config) ?? {}
   const limits = { requests: 0, bytes: 0, timeMs: 0, ...brick.limits?.(config) }
   const restrictedHttp = permitOnly(http, {
-    permissions: { hosts: [...hosts], chainsRead: [...chainsRead], gatewayTrust: false },
+    permissions: { hosts: reachedHosts(declared), chainsRead: [...chainsRead], gatewayTrust: false },
     limits,
   })
   const types = Object.fromEntries(Object.entries(outputs).map(([port, type]) => [`brick.${port}`, type]))

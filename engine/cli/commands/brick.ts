@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
 import { type Brick, Fault, isLosslessNumber, type Json, readPlainJson } from '../../../bricks/kit'
+import { hostsOfSecret } from '../../../bricks/kit/definition/permissions'
 import { describeBrick } from '../../analysis/dry-run/describe-brick'
 import { type TryResult, tryBrick } from '../../analysis/dry-run/try-brick'
 import { loadCatalogue } from '../../host/start/load-catalogue'
@@ -104,10 +105,10 @@ const PARSE_ERROR_CODES = new Set(['not_text', 'not_json', 'repeated_name'])
 /** The secrets that the settings name, from the environment. */
 function secretsOf(brick: Brick, settings: unknown): OpenSecret[] {
   const { data } = brick.config.safeParse(settings)
-  const { secrets = [], hosts = [] } = data === undefined ? {} : (brick.permissions?.(data) ?? {})
-  return secrets.flatMap((name) => {
+  const permissions = data === undefined ? {} : (brick.permissions?.(data) ?? {})
+  return (permissions.secrets ?? []).flatMap((name) => {
     const value = process.env[`PHAT_SECRET_${name}`]
-    return value ? [{ name, hosts, value }] : []
+    return value ? [{ name, hosts: hostsOfSecret(permissions, name), value }] : []
   })
 }
 

@@ -1,5 +1,6 @@
 import { isPrivateHost } from '../../../bricks/kit'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
+import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { NodeAbout } from '../../interfaces'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs'
@@ -45,7 +46,7 @@ export function operatorNeeds(
   const bricks = new Map(content.plan.steps.map(({ brick, version }) => [`${brick}@${version}`, { id: brick, version }]))
   const written = Object.values(terms.targets).flatMap((list) => list.map(({ chain }) => chain))
   const requested = content.plan.steps.flatMap(({ part, brick, version, config }) =>
-    part === 'head' ? (findBrick(catalogue, brick, version)?.permissions?.(config).hosts ?? []) : [],
+    part === 'head' ? reachedHosts(findBrick(catalogue, brick, version)?.permissions?.(config)) : [],
   )
   const hasOptionalValue = content.plan.steps.some(({ brick, version, config }) =>
     findBrick(catalogue, brick, version)?.flow?.isOptional?.(config),

@@ -24,6 +24,10 @@ export function permitOnly(http: HttpLike, { permissions, limits }: Pick<BundleC
         throw new Fault('chain_not_permitted', `The bundle may not read ${chain}.`, { remedy: deploy })
       if (chain === undefined && !hosts.has(host))
         throw new Fault('host_not_permitted', `The bundle may not reach ${host}.`, { remedy: deploy })
+      const other = [...(request.oauth ? [hostOf(request.oauth.tokenUrl)] : []), ...(request.redirectHosts ?? [])].find(
+        (one) => !hosts.has(one),
+      )
+      if (other !== undefined) throw new Fault('host_not_permitted', `The bundle may not reach ${other}.`, { remedy: deploy })
       if (++requests > limits.requests)
         throw new Fault('requests_exceeded', `The bundle may make ${limits.requests} requests a run, and this is one more.`, {
           remedy: deploy,

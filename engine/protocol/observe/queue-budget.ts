@@ -17,9 +17,9 @@ export function withQueueBudget(http: HttpLike, limitMs: number, tick: () => num
   const endMs = tick() + limitMs + QUEUE_SLACK_MS
   return {
     request(request) {
-      const { timeoutMs, delayMs = 0, sign } = request
+      const { timeoutMs, delayMs = 0, sign, hmac } = request
       const leftMs = Math.floor(endMs - tick() - delayMs - timeoutMs)
-      const wantedMs = sign?.kind === 'exchange' ? MAX_SIGNED_QUEUE_MS : 2 * timeoutMs + 1_000
+      const wantedMs = sign?.kind === 'exchange' || hmac ? MAX_SIGNED_QUEUE_MS : 2 * timeoutMs + 1_000
       return http.request({ ...request, maxQueueMs: Math.max(0, Math.min(wantedMs, leftMs)) })
     },
   }

@@ -1,6 +1,8 @@
 import { Fault, type Host, type HttpReply, type HttpRequest, namesSecret, replaceSecrets } from '../../../bricks/kit'
 import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
+import { createTokenCache, type Tokens } from './access/token-cache'
 import { base64 } from './base64'
+import { maskerOf, maskReply, tokenSecrets } from './mask-reply'
 import { maskWith } from './mask-secrets'
 import { signRequest } from './sign-request'
 
@@ -17,6 +19,14 @@ export interface OpenSecret {
 interface HttpLike {
   request(request: HttpRequest): Promise<HttpReply>
 }
+
+/** A client that uses an owner’s secrets. It keeps its own access tokens, and `using` returns one that keeps them in `tokens`. */
+export interface HttpWithSecrets extends HttpLike {
+  using(tokens: Tokens): HttpLike
+}
+
+/** Masks a reply in another process. It returns undefined to leave that to the caller. */
+type MaskElsewhere = (reply: HttpReply, request: HttpRequest, secrets: OpenSecret[]) => Promise<HttpReply> | undefined
 
 /** Escapes a value for the place where it is inserted. */
 type Escaper = (value: string) => string
@@ -50,38 +60,45 @@ function createSecretFiller(
 
 /**
  * Fills secrets into a worker’s outgoing requests, and masks them in the replies. It sits between the recorder and the network, so that
- * evidence, logs and bricks see only the secrets’ names.
+ * evidence, logs and bricks see only the secrets’ names, and no access token.
  * @throws {Fault} `secret_missing` when the owner has none of that name, `secret_host` when it is not bound to the request’s host.
  */
-export function withSecrets(http: HttpLike, secrets: readonly OpenSecret[], nowMs: () => number): HttpLike {
-  const maskAll = maskWith(secrets)
-  return {
+export function withSecrets(
+  http: HttpLike,
+  secrets: readonly OpenSecret[],
+  nowMs: () => number,
+  maskElsewhere?: MaskElsewhere,
+): HttpWithSecrets {
+  const maskStored = maskWith(secrets)
+  const using = (tokens: Tokens): HttpLike => ({
     async request(request) {
       const { dataItem, ...filled } = fillRequest(request, secrets, nowMs)
       const item = dataItem && (await wrapInDataItem(filled, dataItem))
-      const serializedRequest = secrets.length === 0 ? '' : JSON.stringify(request)
-      const mask = (text: string) => maskAll(text, serializedRequest)
+      const concealed: string[] = []
+      // The list is read when a reply has arrived, because this or a concurrent request may have obtained a token meanwhile.
+      const allSecrets = () => [...secrets, ...tokenSecrets([...concealed, ...tokens.issued()])]
+      const masker = (all = allSecrets()) => maskerOf(request, all, all.length === secrets.length ? maskStored : maskWith(all))
+      async function send() {
+        if (!filled.oauth && !filled.hmac && !filled.redirectHosts) return http.request(item?.request ?? filled)
+        const { sendWithAccess } = await import('./access/send-with-access')
+        return sendWithAccess(filled, {
+          send: (each) => http.request(each),
+          tokens,
+          nowMs,
+          conceal: (value) => concealed.push(value),
+          mask: (text) => masker()(text),
+          fill: fillerFor(request.url, secrets).fill,
+        })
+      }
       try {
-        const { headers, body, bytes, ...rest } = await http.request(item?.request ?? filled)
-        const masked = Object.fromEntries(Object.entries(headers).map(([name, value]) => [mask(name), mask(value)]))
-        const text = mask(body)
-        if (request.bytesOnly && bytes !== undefined && mask(atob(bytes)) !== atob(bytes))
-          throw new Fault('http_encoding', 'The reply contains a secret, so its bytes cannot be recorded.', {
-            remedy: 'Check that the URL leads to the file, and not to a page that repeats the request.',
-          })
-        // The original bytes of a body that holds a secret would reveal the secret.
-        return {
-          ...rest,
-          ...(item && { itemId: item.id }),
-          headers: masked,
-          body: text,
-          ...(bytes !== undefined && text === body ? { bytes } : {}),
-        }
+        const reply = { ...(await send()), ...(item && { itemId: item.id }) }
+        return maskElsewhere?.(reply, request, allSecrets()) ?? maskReply(reply, request, masker())
       } catch (error) {
-        throw maskFault(error, mask)
+        throw maskFault(error, masker())
       }
     },
-  }
+  })
+  return { ...using(createTokenCache(1)('')), using }
 }
 
 /**
@@ -110,21 +127,37 @@ function maskFault(error: unknown, mask: (text: string) => string): Fault {
   return new Fault(code, mask(message), { remedy: mask(remedy), retry })
 }
 
-function fillRequest({ sign, ...request }: HttpRequest, secrets: readonly OpenSecret[], nowMs: () => number): HttpRequest {
-  const [whole, authority = '', path = '', rest = ''] = /^([^/?#]*\/\/[^/?#]*)?([^?#]*)(.*)$/s.exec(request.url) ?? []
+/** Returns the functions that fill in the secrets of a request to `url`: in any text, and in the URL itself. */
+function fillerFor(url: string, secrets: readonly OpenSecret[]) {
+  const [whole, authority = '', path = '', rest = ''] = /^([^/?#]*\/\/[^/?#]*)?([^?#]*)(.*)$/s.exec(url) ?? []
   if (namesSecret(authority) || whole === undefined)
     throw new Fault('secret_host', 'A secret cannot be part of a host name: it decides where the request goes.', {
       remedy: 'Write the host out, and put the secret into the path, a header or the body.',
     })
-  const fill = createSecretFiller(() => tryParseUrl(request.url)?.host ?? '', secrets, /^https:/i.test(authority))
+  const fill = createSecretFiller(() => tryParseUrl(url)?.host ?? '', secrets, /^https:/i.test(authority))
+  return { fill, fillUrl: () => `${authority}${fill(path, inPath)}${fill(rest, inQuery)}` }
+}
+
+/** A token is worth as much as the secrets that obtain it, so each of them must be allowed for the token URL and for the request’s URL. */
+function fillOauth(oauth: NonNullable<HttpRequest['oauth']>, { url, certificate = '' }: HttpRequest, secrets: readonly OpenSecret[]) {
+  for (const target of [oauth.tokenUrl, url]) fillerFor(target, secrets).fill(JSON.stringify([oauth, certificate]))
+  const { fill, fillUrl } = fillerFor(oauth.tokenUrl, secrets)
+  const fields = Object.fromEntries(Object.entries(oauth.fields).map(([name, value]) => [name, fill(value)]))
+  return { ...oauth, tokenUrl: fillUrl(), clientId: fill(oauth.clientId), clientSecret: fill(oauth.clientSecret), fields }
+}
+
+function fillRequest({ sign, ...request }: HttpRequest, secrets: readonly OpenSecret[], nowMs: () => number): HttpRequest {
+  const { fill, fillUrl } = fillerFor(request.url, secrets)
   const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, fill(value)]))
   const type = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? ''
   const escaper = /json/i.test(type) ? inJson : /x-www-form-urlencoded/i.test(type) ? inQuery : noEscape
   const filled: HttpRequest = {
     ...request,
-    url: `${authority}${fill(path, inPath)}${fill(rest, inQuery)}`,
+    url: fillUrl(),
     headers,
     ...(request.body === undefined || request.rawBody ? {} : { body: fill(request.body, escaper) }),
+    ...(request.certificate !== undefined && { certificate: fill(request.certificate) }),
+    ...(request.oauth && { oauth: fillOauth(request.oauth, request, secrets) }),
     ...(request.dataItem && { dataItem: { ...request.dataItem, key: fill(request.dataItem.key) } }),
   }
   return sign ? signRequest(filled, fillSignature(sign, fill), nowMs()) : filled

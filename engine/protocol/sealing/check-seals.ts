@@ -87,14 +87,14 @@ export function checkSealedRequests({ plan }: Content, seals: readonly Seal[], c
   const trustsGateway = plan.steps.some((step) => permissionsOf(step).gatewayTrust)
   const forgeable = new Set<string>()
   for (const step of plan.steps) {
-    const { secrets = [], hosts = [], gatewayTrust } = permissionsOf(step)
+    const { secrets = [], gatewayTrust, ...others } = permissionsOf(step)
     // The `run` signal carries no data. State counts as forgeable, because an earlier run may have stored a message in it.
     const hasForgeableInput = Object.entries(step.inputs).some(([port, { node }]) => port !== 'run' && forgeable.has(node))
     if (hasForgeableInput || gatewayTrust || (trustsGateway && step.kind === 'state')) forgeable.add(step.id)
     const sealedNames = seals.map(({ name }) => name).filter((name) => secrets.includes(name))
     const [name] = sealedNames
     if (name === undefined) continue
-    const [exposed] = findPlainHttpSecrets(step.config, { hosts, secrets: sealedNames })
+    const [exposed] = findPlainHttpSecrets(step.config, { ...others, secrets: sealedNames })
     if (exposed) throw unfitFault(`${step.id} would send the sealed secret ${exposed.name} over plain http.`, 'Change its URL to https.')
     if (hasForgeableInput)
       throw unfitFault(

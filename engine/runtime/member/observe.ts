@@ -1,10 +1,10 @@
 import { Fault } from '../../../bricks/kit'
-import type { Http, MemberObservation, MemberTask } from '../../interfaces'
+import type { MemberObservation, MemberTask } from '../../interfaces'
 import { isRetry } from '../../protocol/attest/retry'
 import { observationBodySchema } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
 import { withQueueBudget } from '../../protocol/observe/queue-budget'
-import { withSecrets } from '../../protocol/observe/secrets'
+import { type HttpWithSecrets, withSecrets } from '../../protocol/observe/secrets'
 import { isStorable, toStorableJson } from '../../protocol/observe/storable'
 import { unstorableReplyFault, withStorableReplies } from '../../protocol/observe/storable-replies'
 import { observationHash, signObservation } from '../../protocol/observe/witness'
@@ -19,7 +19,7 @@ import { injectedFaultOf } from './fault-injection'
 import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { createIdentityMemo } from './identity-memo'
-import { openNodeSecrets, openSecrets } from './open-secrets'
+import { openNodeSecrets, openSecrets, tokensOf } from './open-secrets'
 import { checkRetriedCall } from './queue/verify-retry'
 import { readSettled } from './read-settled'
 import { keepRun } from './recovery/keep'
@@ -48,7 +48,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   const key = `${run.id}/${worker.address}`
   await checkAwaitedChain(key, deps)
   const startedMs = deps.clock.monotonicMs()
-  const baseHttp = await httpWithSecrets(task, verified, deps)
+  const baseHttp = (await httpWithSecrets(task, verified, deps)).using(tokensOf(task, deps))
   const http = withQueueBudget(baseHttp, bundle.content.limits.timeMs, () => deps.clock.monotonicMs())
   // A new seal may be another account’s key, so the responses to the previous one are not reused.
   const cacheScope = [worker.address, task.deployment.id, ...(verified.terms.sealed ?? []).map(({ hash }) => hash)].join('/')
@@ -92,10 +92,10 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   throw refuse('This worker observed the run long ago, and does not observe a run twice.')
 }
 
-const memoizeHttp = createIdentityMemo<Http>()
+const memoizeHttp = createIdentityMemo<HttpWithSecrets>()
 
-/** Returns the HTTP client that fills in and masks the owner’s secrets. It has no state, so simulated members of one run share it. */
-async function httpWithSecrets(task: MemberTask, verified: VerifiedTask, deps: MemberDeps): Promise<Http> {
+/** Returns the HTTP client that fills in and masks the owner’s secrets. Simulated members of one run share it, each with its own tokens. */
+async function httpWithSecrets(task: MemberTask, verified: VerifiedTask, deps: MemberDeps): Promise<HttpWithSecrets> {
   const { prepared, secrets, deployment } = task
   const { bundle } = verified
   const nowMs = () => deps.clock.nowMs()

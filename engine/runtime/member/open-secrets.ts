@@ -1,11 +1,12 @@
 import type { AcceptTask, MemberTask } from '../../interfaces'
 import type { Seal } from '../../protocol/deploy/act'
+import { createTokenCache, type Tokens } from '../../protocol/observe/access/token-cache'
 import type { OpenSecret } from '../../protocol/observe/secrets'
 import { checkSealedRequests } from '../../protocol/sealing/check-seals'
 import { associatedDataOf, hashCiphertexts, isApprovedUse, type SealCiphertexts, TOKEN_LENGTH } from '../../protocol/sealing/ciphertexts'
 import { secretValueSchema } from '../../protocol/sealing/secret-value'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import type { NodeDeps, SimulatedDeps } from './deps'
+import type { MemberDeps, NodeDeps, SimulatedDeps } from './deps'
 import { refuse } from './refuse'
 import type { VerifiedTask } from './verify-task'
 
@@ -40,6 +41,16 @@ export async function openNodeSecrets(
   const opened = await Promise.all(sealed.map((seal) => openSeal(seal, task, node)))
   for (const one of opened) checkApproved(one, opened, task)
   return [...own, ...opened.map(({ secret }) => secret)]
+}
+
+const MAX_TOKEN_SCOPES = 5000
+const tokenCaches = new WeakMap<object, (scope: string) => Tokens>()
+
+/** Returns the access tokens that a worker holds for a deployment. They live as long as its HTTP client. */
+export function tokensOf({ worker, deployment }: MemberTask, { http }: MemberDeps): Tokens {
+  const cache = tokenCaches.get(http) ?? createTokenCache(MAX_TOKEN_SCOPES)
+  tokenCaches.set(http, cache)
+  return cache(`${worker.address}/${deployment.owner}/${deployment.id}`)
 }
 
 interface OpenedSeal {

@@ -1,4 +1,5 @@
 import { type Brick, Fault, type Host, RecipientsFault } from '../../../bricks/kit'
+import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { EffectResult, EffectTask, MemberTask } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { quorumOfTerms } from '../../protocol/deploy/terms'
@@ -13,7 +14,7 @@ import type { SimulatedDeps } from './deps'
 import { evaluateProposal } from './evaluate-proposal'
 import { injectedFaultOf } from './fault-injection'
 import { simulatedCrashFault } from './observe'
-import { openSecrets } from './open-secrets'
+import { openSecrets, tokensOf } from './open-secrets'
 import { refuse } from './refuse'
 
 /**
@@ -71,16 +72,13 @@ function hostFor(
   { brick, config }: { brick: Brick; config: BundleStep['config'] },
   deps: SimulatedDeps,
 ): Partial<Host> {
-  const { hosts = [], secrets: names = [] } = brick.permissions?.(config) ?? {}
+  const { secrets: names = [], ...declared } = brick.permissions?.(config) ?? {}
   const signed = new Set(bundle.content.permissions.hosts)
-  const permissions = { hosts: hosts.filter((host) => signed.has(host)), chainsRead: [], gatewayTrust: false }
+  const permissions = { hosts: reachedHosts(declared).filter((host) => signed.has(host)), chainsRead: [], gatewayTrust: false }
   const limits = { requests: 0, bytes: 0, timeMs: 0, ...brick.limits?.(config) }
   const secrets = openSecrets({ ...task, secrets: task.secrets.filter(({ name }) => names.includes(name)) }, bundle, deps)
   const capabilities: Partial<Host> = {
-    http: permitOnly(
-      withSecrets(deps.http, secrets, () => deps.clock.nowMs()),
-      { permissions, limits },
-    ),
+    http: permitOnly(withSecrets(deps.http, secrets, () => deps.clock.nowMs()).using(tokensOf(task, deps)), { permissions, limits }),
     mail: permitMail(mailWithSecrets(deps.mail, secrets), permissions, limits),
   }
   const missing = brick.needs.find((need: string) => !(need in capabilities))

@@ -1,7 +1,8 @@
+import { hostsOfSecret } from '../../../bricks/kit/definition/permissions'
 import { type Catalogue, findBrick } from '../compile/resolve'
 import type { BundleContent, BundleStep } from './bundle'
 
-/** A secret that a bundle sends, and every host of the steps that send it. */
+/** A secret that a bundle sends, and every host that gets it, or a token that was obtained with it. */
 export interface SecretNeed {
   name: string
   hosts: string[]
@@ -17,8 +18,9 @@ const runnerOf = ({ kind }: BundleStep) => (kind === 'trigger' || kind === 'effe
 export function secretNeeds({ plan }: Pick<BundleContent, 'plan'>, catalogue: Catalogue, usedBy?: 'installation' | 'nodes'): SecretNeed[] {
   const needs = new Map<string, Set<string>>()
   for (const { brick, version, config } of plan.steps.filter((step) => !usedBy || runnerOf(step) === usedBy)) {
-    const { secrets = [], hosts = [] } = findBrick(catalogue, brick, version)?.permissions?.(config) ?? {}
-    for (const name of secrets) needs.set(name, new Set([...(needs.get(name) ?? []), ...hosts]))
+    const permissions = findBrick(catalogue, brick, version)?.permissions?.(config) ?? {}
+    for (const name of permissions.secrets ?? [])
+      needs.set(name, new Set([...(needs.get(name) ?? []), ...hostsOfSecret(permissions, name)]))
   }
   return [...needs].map(([name, hosts]) => ({ name, hosts: [...hosts].sort() })).sort((a, b) => (a.name < b.name ? -1 : 1))
 }

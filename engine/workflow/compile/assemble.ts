@@ -1,4 +1,5 @@
 import { formatType, type Usage } from '../../../bricks/kit'
+import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { PortRef } from '../graph/graph'
 import { requestSourceOf } from './checks/check-answers'
 import { ITEMS_AT_ONCE, type Loops } from './loops'
@@ -60,7 +61,7 @@ function permissionsOf(resolved: readonly ResolvedNode[], settlements: readonly 
   const secrets = union((own) => own.secrets)
   const calls = [...new Set(settlements.flatMap(({ call }) => call?.name ?? []))].sort()
   return {
-    hosts: union((own) => own.hosts),
+    hosts: union(reachedHosts),
     chainsRead: union((own) => own.chainsRead),
     gatewayTrust: all.some((own) => own.gatewayTrust),
     ...(secrets.length > 0 ? { secrets } : {}),

@@ -31,6 +31,22 @@ export const secretCodes: CodeGroup = {
       cause: 'The request’s host is not one of the secret’s hosts, or the secret would be part of the host name.',
       remedy: 'Replace the secret under Settings or with “phat secrets set” and include this host, or use a different secret.',
     },
+    oauth_refused: {
+      title: 'The OAuth2 server refused the client',
+      cause: 'The token URL did not accept the client ID, the secret, the scope or another field of the token request.',
+      remedy: 'Compare them with the provider’s settings. Some servers need an audience in “Token fields”, or the credentials in the body.',
+    },
+    oauth_failed: {
+      title: 'The token URL gave no usable token',
+      cause: 'The OAuth2 server is down or rate limited, the URL is not its token endpoint, or it does not issue bearer tokens.',
+      remedy: 'Check “Token URL”, and the provider’s status.',
+    },
+    http_client_certificate: {
+      title: 'The client certificate is missing or invalid',
+      cause: 'The server requires mutual TLS and got no certificate that it accepts, or the certificate or its key cannot be read.',
+      remedy:
+        'Store the certificate, its chain and its unencrypted key in PEM format as a secret, and enter it under “Client certificate”.',
+    },
     secret_sealed: {
       title: 'The secret cannot be decrypted',
       cause: 'The key that encrypted the secret is missing, or the secret’s database row was modified.',

@@ -148,7 +148,12 @@ export const sourceCodes: CodeGroup = {
       title: 'Redirect not followed',
       cause:
         'The source sent a redirect that workers do not follow. It leads to another host or into a loop, or it would turn a POST or PUT into a GET without its body.',
-      remedy: 'Enter the final URL in the brick.',
+      remedy: 'Enter the final URL in the brick, or approve the other host under “Redirect hosts”.',
+    },
+    bad_redirect_host: {
+      title: 'A redirect host is invalid',
+      cause: '“Redirect hosts” takes host names, separated by commas. Only the first of at least three labels may contain a *.',
+      remedy: 'Write a host such as files.example.com or *.example.com, without https:// and path.',
     },
     http_too_large: {
       title: 'The response is too large',

@@ -1,4 +1,5 @@
 import { Fault, isPrivateHost } from '../../../../bricks/kit'
+import { reachedHosts } from '../../../../bricks/kit/definition/permissions'
 import { parseUrl } from '../../../../bricks/kit/standards/url/url'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../../workflow/compile/resolve'
@@ -15,7 +16,7 @@ export function checkPrivateHosts({ content }: Pick<Bundle, 'content'>, catalogu
   for (const { id, kind, brick, version, config } of content.plan.steps) {
     const found = findBrick(catalogue, brick, version)
     const isRequired = kind !== 'effect' || (content.settlements.length > 0 && found?.effect?.precedesSettlement?.(config))
-    const hosts = isRequired ? (found?.permissions?.(config).hosts ?? []) : []
+    const hosts = isRequired ? reachedHosts(found?.permissions?.(config)) : []
     const refused = hosts.find((host) => isPrivateHost(host) && !isAllowed(host, isHostAllowed))
     if (refused !== undefined)
       throw new Fault('http_refused_address', `${id} requests ${refused}, which is not on the public internet: every run would fail.`, {

@@ -1,4 +1,5 @@
 import { isPrivateHost } from '../../../../bricks/kit'
+import { reachedHosts } from '../../../../bricks/kit/definition/permissions'
 import { tryParseUrl } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
 import { requestsIn } from '../../graph/requests'
@@ -13,7 +14,7 @@ export const OPEN_HOST = 'unanswered.invalid'
  */
 export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonly string[]): Diagnostic[] =>
   nodes.flatMap(({ node, brick, config }): Diagnostic[] => {
-    const hosts = (config && brick.permissions?.(config).hosts) ?? []
+    const hosts = reachedHosts(config && brick.permissions?.(config))
     if (hosts.includes(OPEN_HOST))
       return [
         {

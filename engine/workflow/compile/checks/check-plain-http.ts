@@ -1,5 +1,5 @@
 import { type Permissions, secretNames } from '../../../../bricks/kit'
-import { tryParseUrl, type Url } from '../../../../bricks/kit/standards/url/url'
+import { parseUrl, tryParseUrl, type Url } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
 import { requestsIn } from '../../graph/requests'
 import type { ResolvedNode } from '../resolve'
@@ -12,10 +12,14 @@ const LOOPBACK = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|\[::1\])$/
  */
 export function findPlainHttpSecrets(
   config: Readonly<Record<string, unknown>>,
-  { hosts = [], secrets = [] }: Pick<Permissions, 'hosts' | 'secrets'>,
+  { hosts = [], secrets = [], secretUses }: Permissions,
 ): { name: string; path: string; url: Url }[] {
   if (secrets.length === 0) return []
   return requestsIn(config).flatMap(({ prefix, settings: request }) => {
+    if (secretUses)
+      return secretUses
+        .map((use) => ({ ...use, url: parseUrl(use.url) }))
+        .filter(({ name, url }) => secrets.includes(name) && url.protocol === 'http:')
     const settings = Object.entries(request).flatMap(([path, value]) =>
       [value ?? []].flat().map((item: unknown) => {
         const text = typeof item === 'string' ? item : JSON.stringify(item)
