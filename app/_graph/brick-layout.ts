@@ -81,7 +81,9 @@ export function brickLayoutOf(
     const input = used.inputs.includes(port) ? undefined : nodeView?.inputs[port]
     return input ? [{ label: input.title, value }] : []
   })
-  const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : [...inlineValueRows, ...fromConfig(brick?.editor?.rows, [])].slice(0, FULL_ROWS)
+  const rows = nextDue
+    ? [NEXT_RUN_PLACEHOLDER]
+    : [...inlineValueRows, ...fromConfig(brick?.editor?.rows, [])].filter(({ note }, at) => at < FULL_ROWS || note !== undefined)
   const inputs = [
     ...Object.entries(nodeView?.inputs ?? {}).map(([id, port]) => ({
       id,
@@ -111,7 +113,8 @@ export function brickLayoutOf(
   const portRows = Math.max(dataIn.length, dataOut.length)
   const writes = hasKind(brick, 'settle', 'effect')
   const hasDataFlow = dataIn.length > 0 && (dataOut.length > 0 || writes)
-  const bodyRows = brick?.kind === 'agree' || (rows.length > 0 && (hasDataFlow || brick?.kind === 'observe')) ? FULL_ROWS : rows.length
+  const hasFullBody = brick?.kind === 'agree' || (rows.length > 0 && (hasDataFlow || brick?.kind === 'observe'))
+  const bodyRows = Math.max(rows.length, hasFullBody ? FULL_ROWS : 0)
   const bodyHeight = bodyRows > 0 ? 2 * SIZE.pad + bodyRows * SIZE.row : 0
   const portsTop = SIZE.header + bodyHeight
   const portsHeight = portRows > 0 ? 2 * SIZE.pad + portRows * SIZE.port : 0
@@ -198,7 +201,7 @@ function widthFor(title: string, subtitle: string, rows: readonly BrickRow[], le
   const lines = [
     title.length * 7.2 + 64,
     Math.min(subtitle.length, 26) * 6 + 58,
-    ...rows.map(({ label, value }) => label.length * 6.1 + Math.min(value.length, 22) * 6.7 + 40),
+    ...rows.map(({ label, value, note }) => (note !== undefined ? SIZE.wide : label.length * 6.1 + Math.min(value.length, 22) * 6.7 + 40)),
     ...Array.from(
       { length: Math.max(left.length, right.length) },
       (_, at) => ((left[at]?.length ?? 0) + (right[at]?.length ?? 0)) * 6.4 + 48,

@@ -60,7 +60,7 @@ export default defineBrick({
   editor: {
     subtitle: (config) =>
       config.sources.length > 1 ? `${minSourcesOf(config)} of ${config.sources.length} within ${describeSpread(config)}` : config.name,
-    rows: ({ sources }) => sources.map(({ name, confirmed }) => ({ label: name, value: fieldName(confirmed.value.path) })),
+    rows: ({ sources }) => sources.map(({ name, confirmed }) => ({ label: name, value: fieldName(confirmed.value.path), note: name })),
   },
   codes: {
     no_sources: {

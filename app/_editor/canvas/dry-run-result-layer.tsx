@@ -10,7 +10,7 @@ import { FixButtons } from '../inspector/fix-buttons'
 import { LargePortValue } from '../show/port-value'
 import { useAgreedFormat } from '../show/use-agreed-format'
 import { CompareButtons } from '../source/compare-buttons'
-import { refusedReaders } from '../source/refusals'
+import { refusedSources } from '../source/refusals'
 import { useEditor } from '../state/context'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { dryRunResultBox } from './dry-run-result-box'
@@ -39,7 +39,7 @@ export function DryRunResultLayer() {
   })
   const outdated = run.state === 'done' && (settingsChanged || isOutdated(run.graph, graph))
   const fixes = run.state === 'done' && !outdated ? run.result.reason?.fixes : undefined
-  const hasRefusals = run.state === 'done' && !outdated && refusedReaders(run).length > 0
+  const hasRefusals = run.state === 'done' && !outdated && refusedSources(run).length > 0
   const doubts = run.state === 'done' ? run.result.diagnostics.filter(({ code }) => code === 'doubtful_input') : []
   const { x, y, width, height } = dryRunResultBox(agreed ? 'agreed' : 'refused', zoneOutlines, boxes)
   return (

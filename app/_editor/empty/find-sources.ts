@@ -1,54 +1,52 @@
+import { parsePath } from '@/bricks/kit/confirmed/path'
 import { type Confirmed, confirmedSchema } from '@/bricks/kit/confirmed/schema'
-import type { Graph, GraphNode, PortRef } from '@/engine/core'
+import { type Graph, type GraphNode, type Json, type PortRef, valueAt } from '@/engine/core'
 
-/** A confirmed source whose value reaches the agreement. */
-export interface FoundSource {
-  fetch: GraphNode
-  reader: GraphNode
-  confirmed: Confirmed
-  /** The bricks between the reader and the median over sources, or the agreement. */
-  after: GraphNode[]
+/** Finds the Sources brick. The guide keeps no state of its own, so undo and other edits cannot confuse it. */
+export const findSources = ({ nodes }: Graph): GraphNode | undefined =>
+  nodes.find(({ brick, disabled }) => brick === 'sources' && !disabled)
+
+/** Returns one setting of each entry of the Sources brick. */
+export function settingOfSources(graph: Graph, ...path: string[]): (Json | undefined)[] {
+  const entries = findSources(graph)?.config.sources
+  return Array.isArray(entries) ? entries.map((entry) => valueAt(entry, path)) : []
 }
 
-/** The sources of a workflow. `values` has one output for each, also for those that are not confirmed. */
-export interface FoundSources {
-  agreement: GraphNode
-  values: [PortRef, ...PortRef[]]
-  sources: [FoundSource, ...FoundSource[]]
-  /** The bricks that take the median over several sources. */
-  median: { merge: GraphNode; list: GraphNode } | undefined
+/** One of the two numbers of a result. `name` is valid as a parameter of a function and in a message. */
+export interface ResultPart {
+  name: string
+  from: PortRef
+  isWhole: boolean
 }
 
-const AGREEMENTS = ['median', 'mean-trimmed', 'identical']
-
-const inputsOf = ({ wires }: Graph, id: string): PortRef[] =>
-  wires
-    .filter(({ to }) => to.node === id && to.port !== 'run' && to.port !== 'time')
-    .sort((a, b) => a.to.port.localeCompare(b.to.port))
-    .map(({ from }) => from)
-const nodeAt = ({ nodes }: Graph, port: PortRef | undefined) => nodes.find(({ id }) => id === port?.node)
-
-/** Finds the first agreement that a confirmed source reaches. The guide keeps no state of its own, so undo and other edits cannot confuse it. */
-export function findSources(graph: Graph): FoundSources | undefined {
-  for (const agreement of graph.nodes.filter(({ brick }) => AGREEMENTS.includes(brick))) {
-    const list = nodeAt(graph, inputsOf(graph, agreement.id)[0])
-    const merge = list?.brick === 'list' && list.config.operation === 'median' ? nodeAt(graph, inputsOf(graph, list.id)[0]) : undefined
-    const median = list && merge?.brick === 'merge' ? { merge, list } : undefined
-    const values = inputsOf(graph, (median?.merge ?? agreement).id)
-    const [first, ...others] = values.flatMap((value) => sourceOf(graph, value) ?? [])
-    if (first && values[0]) return { agreement, values: [values[0], ...values.slice(1)], sources: [first, ...others], median }
-  }
-  return undefined
+/** Returns the two numbers of a result that wait for their write, in the order in which they were chosen. Any other graph has none. */
+export function findResultParts(graph: Graph): ResultPart[] {
+  const ends = graph.nodes.filter(
+    ({ id, brick }) => ['once', 'when-present'].includes(brick) && !graph.wires.some(({ from }) => from.node === id),
+  )
+  const parts = ends.flatMap(({ id }) => {
+    const confirmed = confirmedBefore(graph, id)
+    return confirmed?.value.as === 'decimal' ? [{ id, confirmed, words: wordsOf(confirmed) }] : []
+  })
+  if (parts.length !== 2) return []
+  const names = parts.map(({ words }, at) => words.findLast((word) => !parts[1 - at]?.words.includes(word)) ?? '')
+  const areUsable = names.every((name) => /^(?!(?:run|string|bool|address|bytes|memory|final|u?int\d*)$)[a-z][a-z\d_]{0,31}$/.test(name))
+  return parts.map(({ id, confirmed }, at) => ({
+    name: (areUsable && names[at]) || (at === 0 ? 'first' : 'second'),
+    from: { node: id, port: 'value' },
+    isWhole: confirmed.value.whole === true,
+  }))
 }
 
-function sourceOf(graph: Graph, value: PortRef): FoundSource | undefined {
-  const after: GraphNode[] = []
-  for (let node = nodeAt(graph, value); node && !after.includes(node); ) {
-    const before = nodeAt(graph, inputsOf(graph, node.id)[0])
-    const confirmed = node.config.confirmed === undefined ? undefined : confirmedSchema.safeParse(node.config.confirmed).data
-    if (confirmed) return before?.brick === 'http-fetch' ? { fetch: before, reader: node, confirmed, after } : undefined
-    after.unshift(node)
-    node = before
-  }
-  return undefined
+/** The field names and labels that lead to a value. */
+const wordsOf = ({ value, rows }: Confirmed): string[] =>
+  [...Object.values(rows?.where ?? {}), ...(parsePath(value.path) ?? [])]
+    .flatMap((step) => (typeof step === 'string' ? [step] : typeof step === 'object' ? step.where.map(([, text]) => text) : []))
+    .map((word) => word.toLowerCase().replace(/\W+/g, '_'))
+
+/** Follows a brick’s value back to the reader that it comes from. */
+function confirmedBefore({ nodes, wires }: Graph, id: string): Confirmed | undefined {
+  const reached = new Set([id])
+  for (const each of reached) for (const { from, to } of wires) if (to.node === each && to.port === 'value') reached.add(from.node)
+  return confirmedSchema.safeParse(nodes.find((node) => reached.has(node.id) && node.config.confirmed)?.config.confirmed).data
 }

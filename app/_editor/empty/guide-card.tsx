@@ -1,6 +1,6 @@
 'use client'
 import { Check, Play, X } from 'lucide-react'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Kbd } from '@/app/_ui/controls/kbd'
@@ -47,7 +47,6 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
       return { edit, announcement: texts.added(choice.title, next === undefined ? texts.ready : texts.asks[next]) }
     })
   const [asked, ask] = useState<GuideChoice['source']>()
-  const [samples, setSamples] = useState<ReadonlyMap<string, string>>(new Map())
   function choose(choice: GuideChoice) {
     if (choice.source) ask(choice.source)
     else if (choice.bricks.length > 0) answer(choice)
@@ -64,7 +63,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
   const choices: readonly GuideChoice[] = step === undefined ? [] : guideAnswers(step, { graph, views, catalogue }, bricks)
   const hint = guideHint(step, { graph, views, catalogue }, diagnostics)
   const at = step === undefined ? GUIDE_STEPS.length : GUIDE_STEPS.indexOf(step)
-  const found = useMemo(() => findSources(graph), [graph])
+  const found = findSources(graph)
   return (
     <>
       <section
@@ -104,7 +103,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
           )}
           {step === undefined && <IconButton size="sm" label={texts.close} icon={<X size={14} aria-hidden="true" />} onClick={close} />}
         </header>
-        {found && <SourceList found={found} samples={samples} onAdd={() => ask({ purpose: 'value' })} />}
+        {found && <SourceList node={found} onAdd={() => ask({ purpose: 'value' })} />}
         {step === undefined ? (
           <div className="flex flex-wrap items-center gap-3">
             <p className="min-w-0 flex-1 text-sm">
@@ -131,13 +130,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
         )}
         {hint && <p className="text-ink-2 text-xs">{hint}</p>}
       </section>
-      {asked && (
-        <SourceStep
-          {...asked}
-          onSample={(id, sample) => setSamples((earlier) => new Map(earlier).set(id, sample))}
-          onClose={() => ask(undefined)}
-        />
-      )}
+      {asked && <SourceStep {...asked} onClose={() => ask(undefined)} />}
     </>
   )
 }

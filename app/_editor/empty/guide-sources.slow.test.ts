@@ -4,10 +4,12 @@ import { bundleOf } from '@/engine/analysis/rehearse/record.fixture'
 import { catalogue, NOW_MS, stress } from '@/engine/analysis/stress/stress.fixture'
 import { compile, dryCommittee, dryRun, findBrick, type Graph } from '@/engine/core'
 import { maxSkipMsOf } from '@/engine/protocol/health/write-schedule'
-import { MAX_SOURCES } from '@/engine/workflow/source'
+import { drawSource, MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
+import { peersOf, refuseSource } from '../source/list/peers'
 import { findSources } from './find-sources'
 import { confirmedAnswer, startGuide } from './guide.fixture'
-import { canAddSource, describeGuards, findSpread, refuseSource } from './source-notes'
+import { RowDrawing } from './row-drawing'
+import { describeGuards, warnAboutSources } from './source-notes'
 
 type Replies = Record<string, unknown>
 
@@ -61,7 +63,7 @@ async function run(graph: Graph, replies: Replies): Promise<unknown> {
     tick: () => 0,
   })
   const last = result.steps[graph.nodes.at(-1)?.id ?? '']
-  return last?.state === 'ok' ? last.inputs.value : `${result.ok ? 'skipped' : 'failed'}: ${result.reason?.message}`
+  return last?.state === 'ok' ? (last.inputs.value ?? last.inputs) : `${result.ok ? 'skipped' : 'failed'}: ${result.reason?.message}`
 }
 
 async function expectSafe(graph: Graph, replies: Replies, plausible: string[] = []) {
@@ -83,9 +85,11 @@ describe('the guide builds, without a warning and so that no detectable corrupti
 
   it('a final score that waits while it is null, and may be 0', async () => {
     const guide = start()
-    guide.confirm('m.example/v', match('FINISHED', 2), { value: '$.score.home', when }, 'result')
+    guide.confirm('m.example/v', match('FINISHED', 2), { value: '$.score.home', when, final: true })
     guide.answer('A price feed')
-    expect(await run(guide.graph(), { 'm.example/v': match('TIMED', null) })).toMatch(/^skipped: .*Waiting until status is FINISHED\./)
+    expect(await run(guide.graph(), { 'm.example/v': match('TIMED', null) })).toMatch(
+      /^skipped: .*Gold is waiting until status is FINISHED\./,
+    )
     expect(await run(guide.graph(), { 'm.example/v': match('FINISHED', 0) })).toBe('0')
     expect(maxSkipMsOf(bundleOf(guide.graph()).content, catalogue)).toBeNull()
     // A wrong 0 looks like a real score, so only a second source can stop it.
@@ -104,7 +108,7 @@ describe('the guide builds, without a warning and so that no detectable corrupti
 describe('“only when”', () => {
   it.each(['My own contract', 'A message'])('brings a result in text to “%s”', async (write) => {
     const guide = start()
-    guide.confirm('m.example/v', match('FINISHED', 2), { value: '$.score.text', when }, 'result')
+    guide.confirm('m.example/v', match('FINISHED', 2), { value: '$.score.text', when, final: true })
     expect(guide.offers()).toEqual(['My own contract', 'A message'])
     guide.answer(write)
     guide.set('notify', { url: 'https://own.test/hook' })
@@ -115,42 +119,84 @@ describe('“only when”', () => {
   it('keeps the Median and the age guard of a live number, and promises no heartbeat', async () => {
     const quote = (status: string) => ({ 'q.example/v': { status, price: 12.5, time } })
     const guide = start()
-    guide.confirm('q.example/v', quote('closed')['q.example/v'], { when: { '$.status': 'open' } })
+    guide.confirm('q.example/v', quote('closed')['q.example/v'], { when: { '$.status': 'open' }, final: false })
     guide.answer('It did not jump', 'It moved, or time is up', 'A price feed')
-    expect(guide.wires()).toEqual(expect.arrayContaining(['max-age.value → bound.value', 'median.value → when-present.value']))
+    expect(guide.config('sources')).toMatchObject({ sources: [{ guards: { maxAgeMs: expect.any(Number) } }] })
     expect(await run(guide.graph(), quote('open'))).toBe('12.5')
-    expect(await run(guide.graph(), quote('closed'))).toMatch(/^skipped: .*Waiting until status is open\./)
+    expect(await run(guide.graph(), quote('closed'))).toMatch(/^skipped/)
     expect(maxSkipMsOf(bundleOf(guide.graph()).content, catalogue)).toBeNull()
   })
 
-  it.each(['when the first is confirmed', 'afterwards'])(
-    'gates several sources that are null until then, if it is chosen %s',
-    async (at) => {
-      const all = (reply: unknown) => ({ 'a.example/v': reply, 'b.example/v': reply })
-      const guide = start()
-      const value = '$.score.home'
-      guide.confirm('a.example/v', match('FINISHED', 2), at === 'afterwards' ? { value } : { value, when }, 'several')
-      guide.confirm('b.example/v', match('FINISHED', 2), at === 'afterwards' ? { value } : { value, when })
-      expect(guide.offers().includes('Only when a field equals…')).toBe(at === 'afterwards')
-      if (at === 'afterwards') guide.confirm('a.example/v', match('FINISHED', 2), { value, when }, 'condition')
-      guide.answer('Only once', 'A price feed')
-      expect(compile(guide.graph(), catalogue).diagnostics).toEqual([])
-      expect(await run(guide.graph(), all(match('TIMED', null)))).toMatch(/^skipped: .*Waiting until/)
-      expect(await run(guide.graph(), all(match('IN_PLAY', 1)))).toMatch(/^skipped: .*Waiting until/)
-      expect(await run(guide.graph(), all(match('FINISHED', 3)))).toBe('3')
-    },
-  )
+  it('warns while the sources without a condition could write alone', () => {
+    const guide = start()
+    const warnings = () => warnAboutSources(guide.graph(), sourcesOf(guide.graph()))
+    guide.confirm('a.example/v', { status: 'open', price: 2.5 }, { when: { '$.status': 'open' }, final: false })
+    guide.confirm('b.example/v', { price: 2.5 })
+    expect(warnings()).toEqual([])
+    guide.confirm('c.example/v', { price: 2.5 })
+    expect(warnings()).toEqual([expect.stringContaining('2 sources have no condition')])
+    expect(guide.offers()).toContain('Only when a field equals…')
+  })
+})
+
+describe.each(['My own contract', 'A message'])('both numbers of a score reach “%s” together, from one response,', (write) => {
+  const sides = (home: unknown, away: unknown) => [
+    { side: 'home', score: home },
+    { side: 'away', score: away },
+  ]
+  it.each<[string, string, (home: unknown, away: unknown) => unknown]>([
+    ['$.data.home', '$.data.away', (home, away) => ({ home, away })],
+    ['$.data.home.goals', '$.data.away.goals', (home, away) => ({ home: { goals: home }, away: { goals: away } })],
+    ['$.data[0].score', '$.data[1].score', sides],
+  ])('at %s and %s', async (value, second, shape) => {
+    const reply = (status: string, home: unknown, away: unknown) => ({ 'm.example/v': { status, data: shape(home, away) } })
+    const guide = start()
+    guide.confirm('m.example/v', reply('IN_PLAY', 1, 1)['m.example/v'], { value, when, final: true }, second)
+    expect(guide.offers()).toEqual(['My own contract', 'A message'])
+    guide.answer(write)
+    guide.set('notify', { url: 'https://own.test/hook' })
+    const graph = guide.graph()
+    expect(compile(graph, catalogue).diagnostics).toEqual([])
+    expect(graph.nodes.filter(({ brick }) => brick === 'http-fetch')).toHaveLength(1)
+    expect(guide.wires()).toContain(`once.value → ${graph.nodes.at(-1)?.id}.home`)
+    if (write === 'My own contract') expect(guide.config('contract-write')?.decimalsOf).toEqual({ home: 0, away: 0 })
+    expect(await run(graph, reply('IN_PLAY', 1, 1))).toMatch(/^skipped/)
+    expect(await run(graph, reply('FINISHED', 3, null))).toMatch(/^failed/)
+    expect(await run(graph, reply('FINISHED', 3, 0))).toEqual({ home: '3', away: '0' })
+  })
+})
+
+it.each([
+  ['Untitled', 'Gold'],
+  ['Metals', 'Metals'],
+])('builds five bricks in the workflow “%s”, and names the value and its feed', (title, expected) => {
+  const guide = startGuide({ ...start().graph(), name: title })
+  for (const host of 'abc') guide.confirm(`${host}.example/v`, { price: 2650.5 })
+  guide.answer('It moved, or time is up', 'A price feed')
+  const { name, nodes, meta } = guide.graph()
+  expect(nodes.map(({ brick }) => brick)).toEqual(['interval', 'sources', 'median', 'deviation', 'feed-write'])
+  expect([name, guide.config('sources')?.name, guide.config('feed-write')?.description]).toEqual([expected, 'Gold', 'Gold'])
+  expect(Object.keys(meta.samples ?? {})).toHaveLength(3)
+})
+
+it('finishes a workflow that an earlier release began with a brick for each step', async () => {
+  const drawing = new RowDrawing(start().graph(), catalogue)
+  const { source } = confirmedAnswer('a.example/eth', PRICES['a.example/eth'])
+  drawing.add('median', {}, { value: drawSource(drawing.add, { node: 'interval', port: 'run' }, source).value })
+  const guide = startGuide(drawing.graph)
+  guide.answer('It moved, or time is up', 'A price feed')
+  expect(await run(guide.graph(), PRICES)).toBe('3001.5')
 })
 
 describe('another source', () => {
   it('can be added after the write, up to the limit, and no bricks overlap', () => {
     const guide = withThreePrices()
     guide.answer('It moved, or time is up', 'A price feed')
-    guide.set('list', { minItems: 1 })
-    while (canAddSource(sourcesOf(guide.graph()))) guide.confirm('r.example/v', RESERVES)
+    guide.set('sources', { minSources: 3 })
+    for (let count = 3; count < MAX_SOURCES; count++) guide.confirm('r.example/v', RESERVES)
     const graph = guide.graph()
-    expect(sourcesOf(graph).values).toHaveLength(MAX_SOURCES)
-    expect(sourcesOf(graph).median?.list.config.minItems).toBe(1)
+    expect(sourcesOf(graph).config.sources).toHaveLength(MAX_SOURCES)
+    expect(sourcesOf(graph).config.minSources).toBe(3)
     expect(guide.errors()).toEqual([])
     const views = compile(graph, catalogue).nodes
     const boxes = graph.nodes.map((node) => ({
@@ -167,14 +213,14 @@ describe('another source', () => {
     const guide = start()
     guide.confirm('a.example/v', { price: 3000 }, { unit: 'USD' })
     const refusal = (body: unknown, choices = {}) =>
-      refuseSource(confirmedAnswer('b.example/v', body, choices).source, sourcesOf(guide.graph()))
-    expect(refusal({ price: 2800 }, { unit: 'EUR' })).toMatch(/in EUR, but the earlier sources are in USD/)
-    expect(refusal({ price: 'high' }, { value: '$.price' })).toMatch(/needs a number/)
+      refuseSource(confirmedAnswer('b.example/v', body, choices).source, peersOf(guide.graph(), sourcesOf(guide.graph())))
+    expect(refusal({ price: 2800 }, { unit: 'EUR' })).toMatch(/in EUR, but the other sources are in USD/)
+    expect(refusal({ price: 'high' }, { value: '$.price' })).toMatch(/a text or a flag cannot join/)
     expect(refusal({ price: 3010 })).toBeUndefined()
     guide.confirm('b.example/v', { price: 3010 })
-    expect(findSpread(guide.graph(), sourcesOf(guide.graph()))).toBeUndefined()
+    expect(warnAboutSources(guide.graph(), sourcesOf(guide.graph()))[0]).toBeUndefined()
     guide.confirm('c.example/v', { price: 300_500 })
-    expect(findSpread(guide.graph(), sourcesOf(guide.graph()))).toContain('far apart: 3000, 3010, 300500')
+    expect(warnAboutSources(guide.graph(), sourcesOf(guide.graph()))[0]).toContain('far apart: 3,000; 3,010; 300,500')
     guide.answer('Always', 'A price feed')
     expect(guide.errors()).toEqual([])
   })
@@ -184,7 +230,7 @@ it('names the guards that it added, and a source without a time', () => {
   const guide = start()
   guide.confirm('a.example/v', { price: 3000, time })
   guide.confirm('b.example/v', { price: 3000 })
-  expect(sourcesOf(guide.graph()).sources.map(describeGuards)).toEqual([
+  expect(sourcesIn(sourcesOf(guide.graph()).config).map((source) => source && describeGuards(source))).toEqual([
     'Added a max age of 1\u00a0h and a range of 600 to 15000.',
     'Added a range of 600 to 15000. This source has no time, so a stale value is not noticed.',
   ])

@@ -3,7 +3,6 @@ import { catalogue, NOW_MS } from '@/engine/analysis/stress/stress.fixture'
 import { compile, emptyGraph, type GraphNode, newestBrick } from '@/engine/core'
 import { proposeSource, type SourceChoices } from '@/engine/workflow/source'
 import { addAfter } from '../edit/add-after'
-import { addCondition } from './add-condition'
 import { addSource, type ConfirmedAnswer } from './add-source'
 import { answerGuide, guideAnswers, guideStep } from './guide'
 import { guideHint } from './hints'
@@ -11,14 +10,14 @@ import { guideHint } from './hints'
 /** Returns what the dialog gives for a response if the user makes only these choices. `url` has no scheme. */
 export function confirmedAnswer(url: string, body: unknown, choices: SourceChoices = {}): ConfirmedAnswer {
   const sample = typeof body === 'string' ? body : JSON.stringify(body)
-  const { response, confirmed, guards, fault, questions } = proposeSource(sample, choices, { nowMs: NOW_MS })
+  const { response, confirmed, guards, fault, questions, isFinal } = proposeSource(sample, choices, { nowMs: NOW_MS })
   if (!response || !confirmed || fault || questions[0]) throw new Error(fault?.message ?? questions[0]?.text)
-  return { source: { request: { url: `https://${url}` }, format: response.format, confirmed, guards }, sample, nowMs: NOW_MS }
+  return { source: { request: { url: `https://${url}` }, format: response.format, confirmed, guards }, sample, isFinal, name: 'Gold' }
 }
 
 /** Follows the guide as a user does: by the titles of its answers, and by typing settings. */
-export function startGuide() {
-  let graph = emptyGraph()
+export function startGuide(start = emptyGraph('Untitled')) {
+  let graph = start
   const skipped = new Set<string>()
   const drawn = () => ({ graph, views: compile(graph, catalogue).nodes, catalogue })
   const choices = () => {
@@ -35,12 +34,10 @@ export function startGuide() {
         graph = answerGuide(graph, catalogue, choice).graph
       }
     },
-    /** Confirms a response as the dialog proposes it, for a source or for a condition. */
-    confirm(url: string, response: unknown, choices: SourceChoices = {}, use?: 'result' | 'several' | 'condition') {
-      const answer = confirmedAnswer(url, response, choices)
-      graph = (
-        use === 'condition' ? addCondition(graph, catalogue, answer.source, answer.sample) : addSource(graph, catalogue, answer, use)
-      ).graph
+    /** Confirms a response as the dialog proposes it. `secondPath` is that of a result’s second number. */
+    confirm(url: string, response: unknown, choices: SourceChoices = {}, secondPath?: string) {
+      const second = secondPath ? confirmedAnswer(url, response, { ...choices, value: secondPath }).source : undefined
+      graph = addSource(graph, catalogue, { ...confirmedAnswer(url, response, choices), second }).graph
     },
     set(id: string, config: GraphNode['config']) {
       graph = { ...graph, nodes: graph.nodes.map((node) => (node.id === id ? { ...node, config: { ...node.config, ...config } } : node)) }

@@ -3,7 +3,7 @@ import { brickLayoutOf } from '@/app/_graph/brick-layout'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, emptyGraph, type Graph, newestBrick } from '@/engine/core'
 import { addAfter } from '../edit/add-after'
-import { addCondition } from './add-condition'
+import { putSource } from '../source/list/put-source'
 import { addSource } from './add-source'
 import { answerGuide, GUIDE_STEPS, guideAnswers, guideChoices, guideStep } from './guide'
 import { confirmedAnswer } from './guide.fixture'
@@ -32,9 +32,13 @@ function take(graph: Graph, choice: GuideChoice, taken = ''): Graph {
   if (!purpose) return answerGuide(graph, catalogue, choice).graph
   const isCsv = `${taken} ${choice.id}`.includes('csv')
   const when = { [isCsv ? '$[*].Status' : '$.status']: 'open' }
-  const answer = confirmedAnswer('own.test/price', isCsv ? CSV : JSON_BODY, purpose === 'value' ? {} : { when })
-  if (purpose === 'condition') return addCondition(graph, catalogue, answer.source, answer.sample).graph
-  return addSource(graph, catalogue, answer, purpose === 'result' ? purpose : undefined).graph
+  const answer = confirmedAnswer(
+    'own.test/price',
+    isCsv ? CSV : JSON_BODY,
+    purpose === 'value' ? {} : { when, final: purpose === 'result' },
+  )
+  if (purpose === 'condition') return putSource(graph, 'sources', answer.source, answer.sample, 0)
+  return addSource(graph, catalogue, answer).graph
 }
 
 /** Every road through the guide, with the words of its choices. */

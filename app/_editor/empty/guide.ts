@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { autoWirePortsOf, hasKind } from '@/app/_graph/custom-bricks'
-import { agreementFor, type Brick, withoutOption } from '@/bricks/kit'
+import { agreementFor, type Brick, truncate, withoutOption } from '@/bricks/kit'
+import { MAX_NAME_LENGTH } from '@/bricks/kit/sources/limits'
 import {
   type Catalogue,
   compile,
@@ -18,8 +19,9 @@ import { addAfter, type GraphContext, testedWireOf } from '../edit/add-after'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { placeBeside } from '../edit/layout/place-next'
 import { addNode, connect, type Edit, spliceNode } from '../edit/nodes'
+import { editorTexts } from '../texts'
 import { guideCardTexts } from '../texts/guide-card'
-import { findSources } from './find-sources'
+import { findResultParts, findSources, settingOfSources } from './find-sources'
 import { type NextValue, RECIPES } from './recipes'
 import { type GuideChoice, triggerChoices } from './triggers'
 
@@ -27,7 +29,16 @@ import { type GuideChoice, triggerChoices } from './triggers'
 export const GUIDE_STEPS = ['when', 'look', 'agree', 'onlyIf', 'write'] as const
 export type GuideStep = (typeof GUIDE_STEPS)[number]
 
-const ANY_NUMBER: NextValue = { kind: 'decimal', gated: false, fields: [], source: 'other', canWait: false, canJump: true }
+const ANY_NUMBER: NextValue = {
+  kind: 'decimal',
+  gated: false,
+  fields: [],
+  source: 'other',
+  canWait: false,
+  canJump: true,
+  name: '',
+  parts: [],
+}
 
 const EVENT_SOURCES = new Map<string | undefined, NextValue['source']>([
   ['chain-event', 'event'],
@@ -68,7 +79,9 @@ export function guideAnswers(step: GuideStep, graphContext: GraphContext, bricks
   const value = nextValueOf(graphContext)
   const choices = guideChoices(step, bricks, catalogue, value)
   if (step !== 'look' && step !== 'onlyIf') return choices
-  const isConditional = step === 'onlyIf' && (has(graph, 'when-present') || has(graph, 'jump-limit'))
+  const isConditional =
+    step === 'onlyIf' &&
+    (has(graph, 'when-present') || has(graph, 'jump-limit') || settingOfSources(graph, 'confirmed', 'when').some(Boolean))
   const [title, note] = guideCardTexts.skips[isConditional ? 'otherwise' : step]
   const skip: GuideChoice = { id: 'skip', title, note, icon: 'blocks', bricks: [] }
   if (value.source !== 'other' && value.kind !== 'bool') return [skip, ...choices]
@@ -108,6 +121,14 @@ function extend(graphContext: GraphContext, brick: Brick, config: GraphNode['con
   const { graph, catalogue } = graphContext
   const end = lastBrickOf(graph, catalogue)
   if (end === undefined) return addNode(graph, brick, { x: 0, y: 0 }, config)
+  const parts = hasKind(brick, 'settle', 'effect') ? findResultParts(graph) : []
+  if (parts[0]) {
+    const added = addNode(graph, brick, placeBeside(graph, catalogue, parts[0].from.node, brick), config)
+    return {
+      ...added,
+      graph: parts.reduce((wired, { name, from }) => connect(wired, from, { node: added.id, port: name }).graph, added.graph),
+    }
+  }
   // A flow or state brick must act on the agreed value, so the agree brick is spliced in before it.
   const testedWire = brick.kind === 'agree' && decides(end, catalogue) ? testedWireOf(graph, graphContext.views, end.id) : undefined
   if (testedWire) return spliceNode(graph, brick, testedWire.to, { in: 'value', out: 'value' }, config)
@@ -172,14 +193,26 @@ function nextValueOf(graphContext: GraphContext): NextValue {
   const from = outputOf(graphContext)
   const type = from && views[from.node]?.outputs[from.port]
   const source = sourceOf(graphContext)
+  const lowerLimits = [
+    ...graph.nodes.flatMap(({ brick, config }) => (brick === 'bound' ? [config.min] : [])),
+    ...settingOfSources(graph, 'guards', 'range', 'min').filter((min) => min !== undefined),
+  ]
   return {
     kind: type === undefined ? undefined : withoutOption(typeOf(type))?.kind,
     gated: has(graph, 'condition') || has(graph, 'perform-once'),
     fields: Object.keys(views[source?.id ?? '']?.outputs ?? {}).filter((port) => valuesOf(graphContext, source).includes(port)),
     source: EVENT_SOURCES.get(source?.brick) ?? (chainTriggerOf(graph, catalogue) ? 'chain-trigger' : 'other'),
-    canWait: !has(graph, 'when-present') && findSources(graph) !== undefined,
-    canJump: !has(graph, 'jump-limit') && graph.nodes.every(({ brick, config }) => brick !== 'bound' || Number(config.min) > 0),
+    canWait: settingOfSources(graph, 'confirmed', 'when').includes(undefined),
+    canJump: !has(graph, 'jump-limit') && lowerLimits.every((min) => Number(min) > 0),
+    name: findSources(graph) || graph.nodes.some(({ config }) => config.confirmed) ? valueNameOf(graph) : '',
+    parts: findResultParts(graph),
   }
+}
+
+/** Returns what the user called the value: the name in Sources, or else that of the workflow. It is empty if there is neither. */
+export function valueNameOf(graph: Graph): string {
+  const name = findSources(graph)?.config.name
+  return truncate((typeof name === 'string' && name.trim()) || (graph.name === editorTexts.untitled ? '' : graph.name), MAX_NAME_LENGTH)
 }
 
 /** The brick from which the workflow continues: the newest that has an incoming wire and no outgoing one. */

@@ -1,6 +1,7 @@
 import { type Diagnostic, expandGraph, type Graph, type GraphNode } from '@/engine/core'
 import type { GraphContext } from '../edit/add-after'
 import { guideCardTexts } from '../texts/guide-card'
+import { findResultParts } from './find-sources'
 import { chainTriggerOf, type GuideStep, outputOf } from './guide'
 import { CHECK_UPKEEP } from './recipes'
 
@@ -15,6 +16,8 @@ export function guideHint(step: GuideStep | undefined, graphContext: GraphContex
   const { graph, catalogue } = graphContext
   if (step === undefined) return deployHint(expandGraph(graph).graph)
   if (step === 'agree') return sourceHint(graphContext)
+  const parts = step === 'write' ? findResultParts(graph) : []
+  if (parts.length > 0) return hints.twoNumbers(parts.map(({ name }) => name).join(', then '))
   const trigger = step === 'look' ? chainTriggerOf(graph, catalogue) : undefined
   return trigger && diagnostics.some(({ node, severity }) => node === trigger.id && severity === 'error') ? hints.trigger : undefined
 }

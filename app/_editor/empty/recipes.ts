@@ -1,4 +1,6 @@
 import type { WireType } from '@/bricks/kit'
+import type { GraphNode } from '@/engine/core'
+import type { ResultPart } from './find-sources'
 import { SYSTEM_ACCOUNT } from './system-account'
 import type { GuideChoice } from './triggers'
 
@@ -11,10 +13,14 @@ export interface NextValue {
   /** The names of the values that the source outputs. */
   fields: readonly string[]
   source: 'event' | 'substrate-event' | 'chain-trigger' | 'other'
-  /** Whether the value comes from a confirmed source, and does not yet depend on one of its fields. */
+  /** Whether the value comes from a Sources brick, in which a source has no condition yet. */
   canWait: boolean
   /** Whether a Jump limit can be added. It measures in percent, which does not suit a value that may be 0 or negative. */
   canJump: boolean
+  /** What the user called a confirmed value, or empty text. */
+  name: string
+  /** The two numbers of a result, if it has two. */
+  parts: readonly ResultPart[]
 }
 
 /** An answer of the guide: its bricks or the source that it asks for, and the values for which it is offered (all, by default). */
@@ -72,7 +78,11 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
       bricks: [{ brick: 'contract-write', config: { signature: 'performUpkeep(bytes performData)', deliveryGas: 500_000 } }],
       offered: isUpkeep,
     },
-    feed: { bricks: [{ brick: 'feed-write' }], offered: isNumber },
+    // A feed holds one number, and two feeds could be written at different times.
+    feed: {
+      bricks: ({ name }) => [{ brick: 'feed-write', config: name ? { description: name } : {} }],
+      offered: (value) => isNumber(value) && value.parts.length === 0,
+    },
     contract: { bricks: (value) => [{ brick: 'contract-write', config: contractSettings(value) }] },
     message: { bricks: (value) => [{ brick: 'notify', config: messageSettings(value) }] },
   },
@@ -81,13 +91,20 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
 const ABI_TYPES: Readonly<Record<string, string | undefined>> = { bool: 'bool', text: 'string', bytes: 'bytes', address: 'address' }
 
 /** A placeholder function that takes the value. A boolean that a Condition has tested is not passed on. */
-function contractSettings({ kind, gated }: NextValue) {
+function contractSettings({ kind, gated, parts }: NextValue): GraphNode['config'] {
+  if (parts.length > 0)
+    return {
+      signature: `setResult(${parts.map(({ name, isWhole }) => `${isWhole ? 'uint256' : 'int256'} ${name}`).join(', ')})`,
+      decimalsOf: Object.fromEntries(parts.map(({ name, isWhole }) => [name, isWhole ? 0 : 8])),
+    }
   const type = kind && ABI_TYPES[kind]
   return type ? { signature: kind === 'bool' && gated ? 'execute()' : `setValue(${type} value)` } : {}
 }
 
-/** An alert about an event lists the event’s fields that a message can name, and its transaction or block. */
-function messageSettings({ source, fields }: NextValue) {
+/** A message names a confirmed value. An alert about an event lists the fields that a message can name, and its transaction or block. */
+function messageSettings({ source, fields, parts, name }: NextValue) {
+  const values = parts.map((part) => `${part.name} {{${part.name}}}`).join(', ')
+  if (values || name) return { message: `${name.replace(/[{}]/g, '') || 'Result'}: ${values || '{{value}}'}` }
   const names = [...fields.filter((name) => /^[a-z]\w{0,31}$/.test(name)), source === 'event' ? 'transaction' : 'block']
   return source === 'event' || source === 'substrate-event'
     ? { message: `Event: ${names.map((name) => `${name} {{${name}}}`).join(', ')}` }

@@ -1,73 +1,73 @@
 'use client'
-import { choicesOf, findReader, MAX_SOURCES } from '@/engine/workflow/source'
+import { useMemo } from 'react'
+import type { GraphNode } from '@/engine/core'
+import { choicesOf, MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
 import { ConfirmSourceDialog } from '../source/confirm-source-dialog'
+import { peersOf } from '../source/list/peers'
+import { putSource } from '../source/list/put-source'
+import { sourceListTexts } from '../source/list/texts'
 import { useEditor } from '../state/context'
 import { guideSourceTexts as texts } from '../texts/guide-sources'
-import { addCondition } from './add-condition'
-import { addSource, SOURCE_BRICKS } from './add-source'
+import { addSource, bricksFor } from './add-source'
 import { findSources } from './find-sources'
-import { describeGuards, refuseSource } from './source-notes'
+import { valueNameOf } from './guide'
+import { describeGuards } from './source-notes'
 import type { SourcePurpose } from './triggers'
 import { useGuide } from './use-guide'
 
-interface Props {
-  purpose: SourcePurpose
-  example?: string
-  /** Receives the response on which a new source was confirmed, with the id of its reader. */
-  onSample: (readerId: string, sample: string) => void
-  onClose: () => void
-}
-
-const BRICKS = { bricks: SOURCE_BRICKS.map((brick) => ({ brick })) }
-
-/** Has a source confirmed, and adds its bricks in one undo step. */
-export function SourceStep({ purpose, example, onSample, onClose }: Props) {
+/** Has a source confirmed, and adds it in one undo step. */
+export function SourceStep({ purpose, example, onClose }: { purpose: SourcePurpose; example?: string; onClose: () => void }) {
   const graph = useEditor((state) => state.history.present)
   const guide = useGuide()
   const found = findSources(graph)
-  const first = found?.sources[0]
-  const reader = first && findReader(graph, first.reader.id)
-  if (purpose === 'condition')
-    return (
-      first && (
-        <ConfirmSourceDialog
-          title={texts.conditionTitle}
-          request={first.fetch.config}
-          choices={{ format: reader?.format, ...choicesOf(first.confirmed) }}
-          combine={reader?.list?.combine}
-          present={{ age: true, range: true, combination: false }}
-          asksCondition
-          onClose={onClose}
-          onConfirm={(source, sample) => {
-            onClose()
-            guide(BRICKS, ({ history, catalogue }) => ({
-              edit: addCondition(history.present, catalogue, source, sample),
-              announcement: texts.addedCondition,
-            }))
-          }}
-        />
-      )
-    )
-  const count = found?.values.length ?? 0
+  const peers = useMemo(() => found && peersOf(graph, found), [graph, found])
+  if (purpose === 'condition') return found && <ConditionStep node={found} onClose={onClose} />
+  const count = found ? sourcesIn(found.config).length : 0
   return (
     <ConfirmSourceDialog
-      title={count > 0 ? texts.title(count + 1) : undefined}
+      title={count > 0 ? sourceListTexts.title(count + 1) : undefined}
       example={count > 0 ? undefined : example}
+      name={found ? undefined : valueNameOf(graph)}
+      peers={peers}
       asksCondition={purpose === 'result'}
+      isResult={purpose === 'result'}
       offersAnother={purpose === 'value' && count + 1 < MAX_SOURCES}
-      check={(source) => refuseSource(source, found)}
       onClose={onClose}
-      onConfirm={(source, sample, next) => {
-        // Only numbers have a median. The list of sources says so.
-        const isFollowed = next === 'another' && source.confirmed.value.as === 'decimal'
-        if (!isFollowed) onClose()
-        guide(BRICKS, ({ history, catalogue }) => {
-          const use = purpose === 'result' ? 'result' : isFollowed ? 'several' : undefined
-          const edit = addSource(history.present, catalogue, { source, sample, nowMs: Date.now() }, use)
-          const added = findSources(edit.graph)?.sources.at(-1)
-          if (added) onSample(added.reader.id, sample)
-          return { edit, announcement: texts.added(added ? describeGuards(added) : '') }
-        })
+      onConfirm={(source, sample, next, details) => {
+        if (next === 'done') onClose()
+        const answer = { ...details, source, sample }
+        guide({ bricks: bricksFor(answer).map((brick) => ({ brick })) }, ({ history, catalogue }) => ({
+          edit: addSource(history.present, catalogue, answer),
+          announcement: texts.added(describeGuards(source)),
+        }))
+      }}
+    />
+  )
+}
+
+/** Asks for the condition of each source that has none, one after another. */
+function ConditionStep({ node, onClose }: { node: GraphNode; onClose: () => void }) {
+  const graph = useEditor((state) => state.history.present)
+  const guide = useGuide()
+  const [first, next] = sourcesIn(node.config).flatMap((source, entry) => (source && !source.confirmed.when ? [{ ...source, entry }] : []))
+  if (!first) return null
+  return (
+    <ConfirmSourceDialog
+      key={first.entry}
+      title={texts.conditionTitle(first.name)}
+      request={first.request}
+      choices={{ format: first.format, ...choicesOf(first.confirmed) }}
+      combine={first.combine}
+      guards={first.guards}
+      peers={peersOf(graph, node, first.entry)}
+      asksCondition
+      onClose={onClose}
+      onConfirm={(source, sample) => {
+        if (!next) onClose()
+        guide({ bricks: [] }, ({ history }) => ({
+          edit: { graph: putSource(history.present, node.id, source, sample, first.entry) },
+          announcement: texts.addedCondition,
+        }))
       }}
     />
   )

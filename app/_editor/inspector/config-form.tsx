@@ -141,9 +141,9 @@ function Fields({
   )
 }
 
-/** Returns the function that opens the step “Confirm a source” for a reader, unless the graph is read-only. */
-const sourceOpener = (store: EditorStore, node: string) =>
-  store.getState().readOnly ? undefined : () => store.getState().set({ overlay: { kind: 'source', node } })
+/** Returns the function that opens the step “Confirm a source” for a brick, unless the graph is read-only. */
+const sourceOpener = (store: EditorStore, node: string): WidgetProps['onConfirmSource'] =>
+  store.getState().readOnly ? undefined : (listed) => store.getState().set({ overlay: { kind: 'source', node, ...listed } })
 
 /** Returns the diagnostics of a field and of the values inside it, the most severe first, with their fixes. */
 function problemsOf(diagnostics: readonly Diagnostic[], name: string): Pick<WidgetProps, 'error' | 'warning' | 'below'> {

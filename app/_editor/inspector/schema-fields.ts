@@ -123,6 +123,7 @@ const WIDE = new Set<Widget>([
   'headers',
   'secret',
   'source',
+  'sources',
   'toggle',
   'list',
   'map',

@@ -4,6 +4,7 @@ import type { GraphNode } from '@/engine/core'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { traceOf } from '../dry-run/view'
 import { useSs58Prefix } from '../show/use-chains'
+import { notesIn } from '../source/list/notes'
 import { useEditor } from '../state/context'
 import { resolveCurrentInputs } from './data/current-inputs'
 import { type FormEnvironment, InsertTargets } from './form-environment'
@@ -47,15 +48,16 @@ export function useBrickEnvironment(node: GraphNode): FormEnvironment & { output
   )
   const diagnostics = useMemo(() => all.filter((one) => one.node === node.id), [all, node.id])
   const trace = useMemo(() => (result ? traceOf(result, node.id, seenBy) : undefined), [result, node.id, seenBy])
+  const notes = useMemo(() => (result ? notesIn(result, node.id, seenBy) : {}), [result, node.id, seenBy])
   return useMemo(
     () => ({
       inputs: types,
       outputs,
-      seen: { inputs, outputs: trace?.outputs ?? {}, notes: trace?.notes ?? {} },
+      seen: { inputs, outputs: trace?.outputs ?? {}, notes },
       diagnostics,
       targets,
       ss58Prefix,
     }),
-    [types, outputs, inputs, trace, diagnostics, targets, ss58Prefix],
+    [types, outputs, inputs, trace, notes, diagnostics, targets, ss58Prefix],
   )
 }

@@ -4,27 +4,27 @@ import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
-import { refusedReaders } from './refusals'
+import { refusedSources } from './refusals'
 
-/** Opens the response that a reader refused in the last dry run beside the confirmed one. Without `node`, each such reader has a button. */
+/** Opens the response that a source refused in the last dry run beside the confirmed one. Without `node`, each such source has a button. */
 export function CompareButtons({ node, className }: { node?: string; className?: string }) {
   const store = useEditorStore()
   const run = useEditor((state) => state.dry.run)
   const readOnly = useEditor((state) => state.readOnly)
-  const readers = run.state === 'done' && !readOnly ? refusedReaders(run).filter((id) => id === (node ?? id)) : []
-  if (readers.length === 0) return null
+  const sources = run.state === 'done' && !readOnly ? refusedSources(run).filter((each) => each.node === (node ?? each.node)) : []
+  if (sources.length === 0) return null
   const { compare } = editorTexts.inspector.source
   return (
     <div className={cx('flex flex-wrap gap-1.5', className)}>
-      {readers.map((id) => (
+      {sources.map(({ name, ...place }) => (
         <Button
-          key={id}
+          key={`${place.node} ${name}`}
           size="sm"
           className="text-accent"
           icon={<Columns2 size={13} aria-hidden="true" />}
-          onClick={() => store.getState().set({ overlay: { kind: 'source', node: id, refused: true } })}
+          onClick={() => store.getState().set({ overlay: { kind: 'source', ...place, refused: true } })}
         >
-          {readers.length > 1 ? `${compare}: ${id}` : compare}
+          {sources.length > 1 || place.entry !== undefined ? `${compare}: ${name}` : compare}
         </Button>
       ))}
     </div>

@@ -62,12 +62,23 @@ export function startingChoices(
   const examples = brick ? exampleValues(brick, {}) : {}
   // A brick fresh from the palette says nothing about the response.
   if (Object.entries(node.config).every(([name, value]) => value === examples[name])) return mayChangeFormat ? {} : { format }
-  const departure = confirmed && findDeparture({ format, confirmed }, text)
-  const stillFits = confirmed && !departure
-  if (mayChangeFormat && !stillFits && (sniffFormat(text) ?? format) !== format) return {}
-  const choices = choicesOfReader(format, node.config, text)
+  if (confirmed) return choicesAfter({ format, confirmed }, text, mayChangeFormat)
+  return mayChangeFormat && hasOtherFormat(text, format) ? {} : choicesOfReader(format, node.config, text)
+}
+
+const hasOtherFormat = (text: string, format: ConfirmedSource['format']): boolean => (sniffFormat(text) ?? format) !== format
+
+/** Returns the choices that confirm a response as an earlier one was confirmed. */
+export function choicesAfter(
+  { format, confirmed }: Pick<ConfirmedSource, 'format' | 'confirmed'>,
+  text: string,
+  mayChangeFormat: boolean,
+): SourceChoices {
+  const departure = findDeparture({ format, confirmed }, text)
+  if (mayChangeFormat && departure && hasOtherFormat(text, format)) return {}
+  const choices = choicesOfReader(format, { confirmed }, text)
   // If the field that stated the unit has changed, the unit is proposed again.
-  const unit = confirmed?.value.unit
+  const unit = confirmed.value.unit
   const hasOtherUnit = unit && departure?.message.endsWith(`but was “${unit}”.`)
   return hasOtherUnit ? { ...choices, unit: undefined } : choices
 }

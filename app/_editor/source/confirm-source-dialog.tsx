@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { Window } from '@/app/_ui/overlays/window'
 import type { ConfirmedSource } from '@/engine/workflow/source'
 import type { Earlier } from './compare/compare-responses'
-import { ConfirmStep } from './confirm-step'
+import { type ConfirmDetails, ConfirmStep } from './confirm-step'
 import type { SourceRequest } from './request/fetch-response'
 import { RequestForm } from './request/request-form'
 import { RequestStatus } from './request/request-status'
@@ -26,7 +26,9 @@ interface Props extends StepOptions {
   /** Returns why a source cannot be used, if it cannot. The reason is shown, and prevents confirming. */
   check?: ((source: ConfirmedSource, sample: string) => string | undefined) | undefined
   /** `sample` is the response that was confirmed. After `another`, the dialog starts again from its props. */
-  onConfirm: (source: ConfirmedSource, sample: string, next: 'done' | 'another') => void
+  onConfirm: (source: ConfirmedSource, sample: string, next: 'done' | 'another', details: ConfirmDetails) => void
+  /** If set, the dialog asks what the value is, and starts with this answer. */
+  name?: string | undefined
   offersAnother?: boolean | undefined
   onClose: () => void
 }
@@ -38,8 +40,8 @@ export function ConfirmSourceDialog({ onConfirm, ...props }: Props) {
     <SourceWindow
       key={round}
       {...props}
-      onConfirm={(source, sample, next) => {
-        onConfirm(source, sample, next)
+      onConfirm={(source, sample, next, details) => {
+        onConfirm(source, sample, next, details)
         if (next === 'another') setRound(round + 1)
       }}
     />
@@ -67,7 +69,7 @@ function SourceWindow({ title = texts.title, request, fetchVersion, response, ex
           text={loaded.text}
           blockedReason={busy ? texts.blocked.pending : isEdited ? texts.blocked.edited : undefined}
           check={check && ((source) => check({ ...source, request: loaded.request }, loaded.text))}
-          onConfirm={(source, next) => onConfirm({ ...source, request: loaded.request }, loaded.text, next)}
+          onConfirm={(source, next, details) => onConfirm({ ...source, request: loaded.request }, loaded.text, next, details)}
         />
       )}
     </Window>

@@ -1,11 +1,14 @@
 'use client'
 import { Plus } from 'lucide-react'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { Segmented } from '@/app/_ui/controls/segmented'
-import type { ConfirmedSource } from '@/engine/workflow/source'
+import { TextInput } from '@/app/_ui/controls/text-input'
+import { MAX_NAME_LENGTH } from '@/bricks/kit/sources/limits'
+import { type ConfirmedSource, givesNumber } from '@/engine/workflow/source'
 import { compareResponses, type Earlier } from './compare/compare-responses'
 import { Departure, EarlierPane } from './compare/earlier-pane'
+import { amountIn, describeDistance, refuseSource } from './list/peers'
 import type { PickMode } from './pick'
 import { marksOf, withLeading } from './response/marks'
 import { ResponsePane } from './response/response-pane'
@@ -13,10 +16,19 @@ import { SettingsColumn } from './settings/settings-column'
 import { sourceTexts as texts } from './texts'
 import { type StepOptions, useStep } from './use-step'
 
-const MODES = (['value', 'time', 'when'] as const).map((value) => ({ value, label: texts.response.modes[value] }))
+const MODES = (['value', 'second', 'time', 'when'] as const).map((value) => ({ value, label: texts.response.modes[value] }))
 
 /** What is confirmed about a response, apart from its request. */
 export type ConfirmedResponse = Omit<ConfirmedSource, 'request'>
+
+/** What the user has said about a value besides its source. */
+export interface ConfirmDetails {
+  /** What the value is, or empty text if the step did not ask. */
+  name: string
+  isFinal: boolean
+  /** The second number of a result. */
+  second?: ConfirmedResponse | undefined
+}
 
 interface Props extends StepOptions {
   text: string
@@ -25,35 +37,59 @@ interface Props extends StepOptions {
   blockedReason: string | undefined
   /** Returns why the source cannot be used, if it cannot. */
   check?: ((source: ConfirmedResponse) => string | undefined) | undefined
+  name?: string | undefined
   offersAnother?: boolean | undefined
-  onConfirm: (source: ConfirmedResponse, next: 'done' | 'another') => void
+  onConfirm: (source: ConfirmedResponse, next: 'done' | 'another', details: ConfirmDetails) => void
   onClose: () => void
 }
 
 /** A response, what is read from it, and the buttons that confirm that. */
 export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother, onConfirm, onClose, ...options }: Props) {
   const step = useStep(text, options)
-  const { response, proposal, shown, mode } = step
+  const { response, proposal, shown, mode, second } = step
+  const { peers } = options
+  const [name, setName] = useState(options.name ?? '')
+  const asksName = options.name !== undefined
+  const secondPath = second?.path
   const comparison = useMemo(() => earlier && compareResponses(earlier, text, response?.source), [earlier, text, response])
   const view = useMemo(() => {
     const changes = comparison?.changes
-    return response && { source: response.source, changes, marks: withLeading(marksOf(response.source, shown), changes?.keys() ?? []) }
-  }, [response, shown, comparison])
+    if (!response) return undefined
+    const marks = withLeading(marksOf(response.source, shown), changes?.keys() ?? [])
+    const fields = secondPath === undefined ? marks.fields : new Map(marks.fields).set(secondPath, 'second')
+    return { source: response.source, changes, marks: { ...marks, fields } }
+  }, [response, shown, comparison, secondPath])
   const { confirmed, result } = proposal
   const combine = confirmed?.rows?.take === 'all' ? step.combine : undefined
   const source = response &&
     confirmed &&
     result && { format: response.format, confirmed, ...(combine && { combine }), guards: step.guardForm.guards }
-  const objection = source && check?.(source)
-  const disabledReason = blockedReason ?? step.blockedReason ?? objection
-  const confirm = (next: 'done' | 'another') => source && onConfirm(source, next)
+  const objection = source && ((peers && refuseSource(source, peers)) ?? step.secondProblem ?? check?.(source))
+  const amount = peers && source && !objection ? (result.value?.toString() ?? amountIn(source, text)) : undefined
+  const distance = peers && amount !== undefined ? describeDistance(amount, peers) : undefined
+  const disabledReason =
+    blockedReason ?? step.blockedReason ?? objection ?? (asksName && name.trim() === '' ? texts.blocked.name : undefined)
+  const isAlone = source && (proposal.isFinal || !givesNumber({ ...source, request: {} }))
+  function confirm(next: 'done' | 'another') {
+    if (!source) return
+    const other = second?.proposal.confirmed && {
+      format: source.format,
+      confirmed: second.proposal.confirmed,
+      guards: second.guardForm.guards,
+    }
+    onConfirm(source, next, {
+      name: name.trim(),
+      isFinal: options.isResult || (proposal.isFinal && source.confirmed.value.as === 'decimal'),
+      second: other,
+    })
+  }
   const picker = (
     <>
       <Segmented<PickMode>
         label={texts.response.picks}
         className="whitespace-nowrap"
         value={mode}
-        options={MODES}
+        options={MODES.filter(({ value }) => value !== 'second' || options.isResult)}
         onValueChange={step.startPicking}
       />
       <p aria-live="polite" className="min-w-48 flex-1 font-medium text-xs">
@@ -76,14 +112,33 @@ export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother
             />
           </div>
         </div>
-        <SettingsColumn step={step} objection={objection} isConfirmedBefore={earlier !== undefined} />
+        <SettingsColumn step={step} objection={objection} distance={distance} isConfirmedBefore={earlier !== undefined} />
       </div>
-      <footer className="sticky -bottom-5 -mx-5 mt-auto -mb-5 flex shrink-0 justify-end gap-2 border-line border-t bg-raised px-5 py-3 max-sm:-bottom-3 max-sm:-mx-3 max-sm:-mb-3 max-sm:px-3">
+      <footer className="sticky -bottom-5 -mx-5 mt-auto -mb-5 flex shrink-0 flex-wrap items-center justify-end gap-2 border-line border-t bg-raised px-5 py-3 max-sm:-bottom-3 max-sm:-mx-3 max-sm:-mb-3 max-sm:px-3">
+        {asksName && (
+          <div className="flex min-w-0 items-center gap-2.5 max-lg:w-full lg:mr-4 lg:w-104">
+            <span aria-hidden="true" className="shrink-0 font-strong text-sm">
+              {texts.name.question}
+            </span>
+            <TextInput
+              aria-label={texts.name.question}
+              aria-required
+              maxLength={MAX_NAME_LENGTH}
+              placeholder={options.isResult ? texts.name.resultExample : texts.name.example}
+              value={name}
+              onChange={(event) => setName(event.target.value)}
+            />
+          </div>
+        )}
         <Button variant="ghost" className="max-sm:hidden" onClick={onClose}>
           {texts.cancel}
         </Button>
         {offersAnother && (
-          <Button icon={<Plus size={14} aria-hidden="true" />} disabledReason={disabledReason} onClick={() => confirm('another')}>
+          <Button
+            icon={<Plus size={14} aria-hidden="true" />}
+            disabledReason={isAlone ? texts.blocked.alone : disabledReason}
+            onClick={() => confirm('another')}
+          >
             {texts.another}
           </Button>
         )}

@@ -4,7 +4,7 @@ import { type Location, type Source, textAt } from '@/bricks/kit/confirmed/sourc
 import { mergeChoices, type SourceChoices } from '@/engine/workflow/source'
 
 /** What the next click on the response chooses. */
-export type PickMode = 'value' | 'time' | 'timePart' | 'when' | 'where' | 'label' | 'check' | 'total'
+export type PickMode = 'value' | 'second' | 'time' | 'timePart' | 'when' | 'where' | 'label' | 'check' | 'total'
 
 /** The choices so far, and the settings that were last proposed from them. */
 export interface Choosing {
@@ -13,10 +13,15 @@ export interface Choosing {
 }
 
 /** Returns the choices after a click on the field at `location`. */
-export function pickField({ choices, confirmed }: Choosing, mode: PickMode, source: Source, location: Location): SourceChoices {
+export function pickField(
+  { choices, confirmed }: Choosing,
+  mode: Exclude<PickMode, 'second'>,
+  source: Source,
+  location: Location,
+): SourceChoices {
   const path = formatPath(location)
   const text = textAt(source, location) ?? ''
-  const changes: Record<PickMode, SourceChoices> = {
+  const changes: Record<typeof mode, SourceChoices> = {
     value: { value: path },
     time: { time: [path], dateOrder: undefined },
     timePart: { time: [...(choices.time ?? confirmed?.time?.paths ?? []), path] },
@@ -48,3 +53,6 @@ export function pickRows(
   const value = keepsCell || !confirmed?.rows ? cell : confirmed.value.path
   return { ...choices, value: value ?? choices.value, take, where: before === 'one' && !keepsCell ? {} : where }
 }
+
+/** Whether a field holds a number, or is still empty, as a score is before its match. */
+export const mayBeScore = (text: string | undefined): boolean => /^[-\d.,\s]*$/.test(text ?? '')

@@ -2,6 +2,7 @@ import type { GraphNode, TraceView } from '@/engine/core'
 import type { CompletedDryRun } from '../state/dry-run'
 import type { EditorStore } from '../state/store'
 import { isRecord } from '../versions/same'
+import { noteIn, readNote } from './list/notes'
 
 type Traces = Readonly<Record<string, TraceView>>
 
@@ -9,9 +10,16 @@ type Traces = Readonly<Record<string, TraceView>>
 export const tracesOfRefusal = ({ result }: CompletedDryRun, node: string): Traces | undefined =>
   [...result.observations.map(({ traces }) => traces), result.steps].find((traces) => traces[node]?.fault !== undefined)
 
-/** Returns the confirmed readers on the canvas that refused their response in a dry run. */
-export const refusedReaders = (run: CompletedDryRun): string[] =>
-  run.graph.nodes.flatMap(({ id, config }) => (config.confirmed !== undefined && tracesOfRefusal(run, id) ? [id] : []))
+/** Returns the confirmed readers, and the entries of Sources, that refused their response in a dry run. */
+export const refusedSources = (run: CompletedDryRun): { node: string; entry?: number; name: string }[] =>
+  run.graph.nodes.flatMap((node) => {
+    const { id, config } = node
+    if (config.confirmed !== undefined) return tracesOfRefusal(run, id) ? [{ node: id, name: id }] : []
+    return listedIn(node).filter(({ name }) => {
+      const note = noteIn(run.result, id, name)
+      return note !== undefined && readNote(note).isRefused
+    })
+  })
 
 /** Opens the comparison of the first refused response, or of the source called `name`, as soon as the next dry run has ended. */
 export function compareAfterDryRun(store: EditorStore, name?: string): void {
@@ -20,15 +28,15 @@ export function compareAfterDryRun(store: EditorStore, name?: string): void {
     unsubscribe()
     if (run.state === 'failed') return
     const named = run.graph.nodes.flatMap(listedIn).find((source) => source.name === name)
-    const node = named?.node ?? refusedReaders(run)[0]
+    const { node, entry } = named ?? refusedSources(run)[0] ?? {}
     if (node === undefined) return
     select([node])
-    set({ overlay: { kind: 'source', node, entry: named?.entry, refused: true } })
+    set({ overlay: { kind: 'source', node, entry, refused: true } })
   })
 }
 
 /** Returns the names and positions of the confirmed sources in a brick’s list. */
-const listedIn = ({ id, config: { sources } }: GraphNode) =>
+export const listedIn = ({ id, config: { sources } }: GraphNode) =>
   (Array.isArray(sources) ? sources : []).flatMap((source, entry) =>
     isRecord(source) && typeof source.name === 'string' ? [{ node: id, entry, name: source.name.trim() }] : [],
   )

@@ -11,12 +11,18 @@ import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 import { confirmInGraph, lastResponseOf, requestOf, startingChoices } from './confirm-in-graph'
 import { ConfirmSourceDialog } from './confirm-source-dialog'
+import { EntryOverlay } from './list/entry-overlay'
 import { Notice } from './notice'
 import { sampleOf } from './samples'
 import { sourceTexts as texts } from './texts'
 
+/** Confirms the source of a reader, or an entry of a Sources brick. */
+export function SourceOverlay({ entry, ...props }: { node: string; entry: number | undefined; refused: boolean | undefined }) {
+  return entry === undefined ? <ReaderOverlay {...props} /> : <EntryOverlay {...props} entry={entry} />
+}
+
 /** Confirms the source of a reader on the canvas. With `refused`, it starts from the response that the last dry run refused. */
-export function SourceOverlay({ node, refused }: { node: string; refused: boolean | undefined }) {
+function ReaderOverlay({ node, refused }: { node: string; refused: boolean | undefined }) {
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
   const dry = useEditor((state) => state.dry)

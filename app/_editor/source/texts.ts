@@ -8,7 +8,18 @@ export const sourceTexts = {
   another: 'Add another source',
   cancel: 'Cancel',
   startOver: 'Start over',
+  name: { question: 'What is this value?', example: 'A name, such as Gold in USD', resultExample: 'A name, such as Arsenal v Chelsea' },
+  second: {
+    title: 'Second number',
+    together: 'Second number, written with the first',
+    remove: 'Remove',
+    notNumbers: 'Only two numbers can be written together. Choose a number as the value, or remove the second one.',
+    same: 'Both numbers come from the same field. Choose another second number, or remove it.',
+  },
   blocked: {
+    name: 'Say what the value is first. The feed and its runs use that name.',
+    alone: 'Only live numbers can be compared with another source. A text, a flag or a final result has one source.',
+    second: 'The second number is not complete. Check its questions and its range, or remove it.',
     noResult: 'Choose a value that can be read.',
     awaited: 'Choose a value that can be read, or type the text that the field has once the value is final.',
     question: 'Answer the question first.',
@@ -45,9 +56,10 @@ export const sourceTexts = {
   response: {
     title: 'Response',
     picks: 'A click chooses',
-    modes: { value: 'Value', time: 'Time', when: 'Only when…' },
+    modes: { value: 'Value', second: 'Second number', time: 'Time', when: 'Only when…' },
     prompts: {
       value: 'Click the value to read.',
+      second: 'Click a second number, such as the other team’s goals, or the status that says when the result is final.',
       time: 'Click the field that says when the value was measured.',
       timePart: 'Click the field with the rest of the time, such as the time of day.',
       when: 'Click the field that says when the value is final, such as a status.',
@@ -57,7 +69,7 @@ export const sourceTexts = {
       total: 'Click the field outside the rows that they must add up to.',
     },
     columnPrompt: 'Click a value to read it, or a column’s name to read the whole column.',
-    marks: { value: 'value', time: 'time', when: 'condition', where: 'filter', check: 'fixed', total: 'total' },
+    marks: { value: 'value', second: 'second number', time: 'time', when: 'condition', where: 'filter', check: 'fixed', total: 'total' },
     changes: { new: 'new', gone: 'missing now', changed: 'changed' },
     search: 'Search the response',
     noMatch: 'Nothing matches.',
@@ -127,6 +139,8 @@ export const sourceTexts = {
     askCondition: 'Which field says that the value is final?',
     stillEmpty: 'The value is still empty. If it is filled in later, as a score is, choose the field that says when.',
     typeAwaited: 'The value is still empty. Type the text that the field has once the value is final.',
+    numericCondition:
+      'The condition compares a number. That suits a status code, but not a score or a price, which may never have this value.',
     chooseCondition: 'Choose the field…',
   },
   guards: {

@@ -1,13 +1,16 @@
 'use client'
-import { useState } from 'react'
-import type { Location } from '@/bricks/kit/confirmed/source'
-import { type Combination, mergeChoices, type SourceChoices } from '@/engine/workflow/source'
-import { type PickMode, pickColumn, pickField, pickRows } from './pick'
-import type { RowRole } from './response/marks'
-import { type GuardEdits, readGuardForm } from './settings/guard-form'
+import { useMemo, useState } from 'react'
+import { type Location, textAt } from '@/bricks/kit/confirmed/source'
+import { type Combination, type Guards, mergeChoices, type SourceChoices } from '@/engine/workflow/source'
+import { same } from '../versions/same'
+import { findMatch, type Peers } from './list/peers'
+import { mayBeScore, type PickMode, pickColumn, pickField, pickRows } from './pick'
+import { pathIn, type RowRole } from './response/marks'
+import { editsOf, type GuardEdits, readGuardForm } from './settings/guard-form'
 import { withTotalRow } from './settings/row-settings'
 import { sourceTexts } from './texts'
 import { useProposal } from './use-proposal'
+import { useSecond } from './use-second'
 
 /** Where the step starts from. */
 export interface StepOptions {
@@ -15,17 +18,32 @@ export interface StepOptions {
   combine?: Combination | undefined
   /** The value is final only when a field has a text, so the user must choose that field. */
   asksCondition?: boolean | undefined
+  /** The value is a final result, which may have a second number. */
+  isResult?: boolean | undefined
+  /** The other sources of the Sources brick that the value joins. */
+  peers?: Peers | undefined
+  /** The guards that the source has, which are kept instead of the proposed ones. */
+  guards?: Guards | undefined
   /** What the workflow already has after the reader, so that the step does not offer it again. */
   present?: { age: boolean; range: boolean; combination: boolean } | undefined
 }
 
 /** Holds what the user has decided about a response, and the proposal that follows from it. */
-export function useStep(text: string, { choices: initial = {}, asksCondition = false, present, ...options }: StepOptions) {
-  const [choices, setChoices] = useState(() => (typeof initial === 'function' ? initial(text) : initial))
+export function useStep(
+  text: string,
+  { choices: initial, isResult, peers, guards: kept, asksCondition = false, present, ...options }: StepOptions,
+) {
+  const [match] = useState(() => (peers && !initial ? findMatch(text, peers) : undefined))
+  const [choices, setChoices] = useState<SourceChoices>(() =>
+    typeof initial === 'function' ? initial(text) : (initial ?? (match ? { value: match } : {})),
+  )
+  const final = isResult || (peers ? false : choices.final)
+  const decided = useMemo(() => ({ ...choices, final }), [choices, final])
+  const { second, pickSecond } = useSecond(text, choices)
   const [combine, setCombine] = useState(options.combine ?? 'sum')
   const [mode, setMode] = useState<PickMode>(asksCondition && choices.value !== undefined && !choices.when ? 'when' : 'value')
-  const [guardEdits, setGuardEdits] = useState<GuardEdits>({})
-  const { response, proposal, isPending } = useProposal(text, choices, combine)
+  const [guardEdits, setGuardEdits] = useState<GuardEdits>(kept ? editsOf(kept) : {})
+  const { response, proposal, isPending } = useProposal(text, decided, combine)
   // A choice that fails leaves no settings. The last ones stay in the form, so that the user can take the choice back.
   const [last, setLast] = useState(proposal)
   if (proposal.confirmed && proposal !== last) setLast(proposal)
@@ -39,18 +57,24 @@ export function useStep(text: string, { choices: initial = {}, asksCondition = f
   }
   const guardForm = readGuardForm(proposedGuards, guardEdits, proposal.result?.value)
 
-  /** A range that was typed for one value does not apply to another. */
+  /** A range that was typed for one value does not apply to another. A source that is confirmed again keeps its range. */
   function chooseValue(next: SourceChoices) {
     setChoices(next)
-    setGuardEdits(({ range: _, ...others }) => others)
+    if (!kept) setGuardEdits(({ range: _, ...others }) => others)
   }
 
   function pick(location: Location) {
     if (!response) return
-    const next = pickField(choosing, mode, response.source, location)
+    const path = pathIn(response.source, location)
+    // A number becomes the condition only under “Only when…”.
+    if (mode === 'second' && mayBeScore(textAt(response.source, location))) return pickSecond(path === second?.path ? undefined : path)
+    if (path === second?.path) pickSecond(undefined)
+    const next = pickField(choosing, mode === 'second' ? 'when' : mode, response.source, location)
     if (mode === 'value') chooseValue(next)
     else setChoices(next)
-    if (mode === 'value' && lacksCondition) setMode('when')
+    if (isResult && next.value !== undefined) setMode('second')
+    else if (isResult) setMode(mode === 'second' ? mode : 'value')
+    else if (mode === 'value' && lacksCondition) setMode('when')
     else if (mode !== 'time' && mode !== 'when') setMode('value')
   }
 
@@ -62,7 +86,17 @@ export function useStep(text: string, { choices: initial = {}, asksCondition = f
     [proposal.questions.length > 0, blocked.question],
     [lacksCondition, blocked.condition],
     [guardForm.ageError ?? guardForm.rangeError, blocked.guards],
+    [
+      second && (second.isPending || !second.proposal.result || second.proposal.questions[0] || second.guardForm.rangeError),
+      blocked.second,
+    ],
   ]
+  const both = second ? [proposal, second.proposal] : []
+  const isSameField =
+    second &&
+    proposal.result?.valuePaths.join() === second.proposal.result?.valuePaths.join() &&
+    same(confirmed?.rows, second.proposal.confirmed?.rows)
+  const hasText = both.some((each) => each.confirmed && each.confirmed.value.as !== 'decimal')
   return {
     ...choosing,
     response,
@@ -72,6 +106,11 @@ export function useStep(text: string, { choices: initial = {}, asksCondition = f
     isPending,
     mode,
     lacksCondition,
+    second,
+    pickSecond,
+    secondProblem: hasText ? sourceTexts.second.notNumbers : isSameField ? sourceTexts.second.same : undefined,
+    /** Whether the value was preselected because it is close to the other sources. */
+    isMatched: match !== undefined && choices.value === match,
     guardForm,
     combine: present?.combination ? undefined : combine,
     blockedReason: reasons.find(([applies]) => applies)?.[1],

@@ -58,6 +58,7 @@ export const guideCardTexts = {
     amounts: 'The balance is counted in its smallest unit. Under Amounts in Substrate read, choose the chain’s token.',
     upkeepContract: 'First enter the contract in EVM read.',
     upkeep: 'A keeper check needs a contract with checkUpkeep. On the local chain, Sample upkeep has it.',
+    twoNumbers: (order: string) => `Both numbers go into one call or message, in this order: ${order}. A feed holds only one number.`,
     notify: 'Enter the URL of your own receiver in Notify.',
     address: 'You choose the address of the contract to call when you deploy. On the local chain, Sample receiver accepts setPrice.',
   },

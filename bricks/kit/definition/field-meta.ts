@@ -23,6 +23,7 @@ export type Widget =
   | 'list'
   | 'map'
   | 'source'
+  | 'sources'
 
 /** The languages of the `code` widget. A `javascript` field holds TypeScript if the brick’s `language` setting is `typescript`. */
 export type CodeLanguage = 'javascript' | 'json' | 'template' | 'graphql'

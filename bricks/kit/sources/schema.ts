@@ -43,7 +43,7 @@ export const sourcesConfig = z.object({
     placeholder: 'Gold in USD',
     description: 'What the number is. Runs and alerts call it by this name.',
   }),
-  sources: z.array(listedSourceSchema).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'list' }),
+  sources: z.array(listedSourceSchema).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'sources' }),
   minSources: z.int().min(1).max(MAX_SOURCES).optional().meta({
     title: 'Min sources',
     widget: 'number',

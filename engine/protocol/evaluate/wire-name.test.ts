@@ -24,6 +24,7 @@ const steps: BundleStep[] = [
   median('due', 'check', 'upkeepNeeded'),
   median('gold', 'table', 'value'),
   median('agreed', 'change', 'result'),
+  { ...head, id: 'limit', brick: 'jump-limit', inputs: { value: { node: 'gold', port: 'value' } } },
   median('cycle', 'cycle', 'value'),
   {
     ...head,
@@ -39,6 +40,7 @@ const steps: BundleStep[] = [
 it.each([
   ['due', 'upkeepNeeded'],
   ['gold', 'Gold'],
+  ['limit', 'Gold'],
   ['pick', '$.rate'],
   ['agreed', 'change'],
   ['cycle', undefined],

@@ -16,5 +16,6 @@ export {
 export { findReader, type ReaderInGraph } from './find-reader'
 export { type OpenResponse, openResponse } from './open-response'
 export type { Guards } from './propose-guards'
+export { numbersIn } from './propose-value'
 export { choicesOfReader } from './reader-choices'
 export { givesNumber, type NamedSource, sourcesIn, withSource } from './sources-settings'

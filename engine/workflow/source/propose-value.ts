@@ -48,3 +48,9 @@ export function suggestValues(source: Source, words: readonly string[] = []): Va
   }
   return [...columns.values()].slice(0, 20).map((field) => ({ path: formatPath(field.steps), text: field.text, isNamed: isNamed(field) }))
 }
+
+/** Lists the numbers of a response in document order, without those that look like a time or an id. */
+export const numbersIn = (source: Source): Field[] =>
+  fieldsBelow(source, [], undefined, (list) => list.keys()).filter(
+    (field) => looksNumeric(field.value) && !looksLikeTime(field) && !/\b(?:id|code|status|version|page|rank|year)\b/.test(field.name),
+  )

@@ -3,11 +3,15 @@ import { type BrickLayout, SIZE } from '@/app/_graph/brick-layout'
 import { markTexts } from '@/app/_graph/marks/texts'
 import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import { countQuorum, planWorkers } from '@/app/_graph/marks/workers'
+import { cx } from '@/app/_ui/cx'
+import type { BrickRow } from '@/bricks/kit'
 import { chainName } from '@/bricks/kit/chains/chain-names'
-import { quorumOf } from '@/engine/core'
+import { type Graph, quorumOf } from '@/engine/core'
 import { marksOf, outlierNote, wasJudged } from '../../dry-run/view'
+import { noteIn, readNote } from '../../source/list/notes'
 import { useEditor } from '../../state/context'
 import { cardTexts } from '../../texts/cards'
+import { same } from '../../versions/same'
 import { NextRow } from './next-row'
 
 const CHAIN_ID = /^(eip155|polkadot):\w+$/
@@ -22,16 +26,38 @@ export function BrickBody({ brickLayout, id }: { brickLayout: BrickLayout; id: s
       {brickLayout.nextDue ? (
         <NextRow id={id} nextDue={brickLayout.nextDue} />
       ) : (
-        brickLayout.rows.slice(0, agree ? brickLayout.bodyRows - 3 : brickLayout.bodyRows).map(({ label, value }, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two parameters of a custom brick may have the same label
-          <div key={at} className="flex h-[21px] items-center justify-between gap-3 text-2xs">
-            <span className="shrink-0 text-ink-2">{label}</span>
-            <span className="figures min-w-0 truncate text-ink-3">
-              {brickLayout.isCustom && CHAIN_ID.test(value) ? chainName(value) : value}
-            </span>
-          </div>
-        ))
+        brickLayout.rows.slice(0, agree ? brickLayout.bodyRows - 3 : brickLayout.bodyRows).map(({ label, value, note }, at) =>
+          note !== undefined ? (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two sources may have the same name while one is renamed
+            <NotedRow key={at} id={id} label={label} value={value} note={note} />
+          ) : (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two parameters of a custom brick may have the same label
+            <div key={at} className="flex h-[21px] items-center justify-between gap-3 text-2xs">
+              <span className="shrink-0 text-ink-2">{label}</span>
+              <span className="figures min-w-0 truncate text-ink-3">
+                {brickLayout.isCustom && CHAIN_ID.test(value) ? chainName(value) : value}
+              </span>
+            </div>
+          ),
+        )
       )}
+    </div>
+  )
+}
+
+/** A row that shows what the last dry run noted, such as a source’s value or failure, until the brick’s settings change. */
+function NotedRow({ id, label, value, note }: Required<BrickRow> & { id: string }) {
+  const noted = useEditor(({ dry: { run, seenBy }, history }) => {
+    const configIn = ({ nodes }: Graph) => nodes.find((node) => node.id === id)?.config
+    return run.state === 'done' && same(configIn(run.graph), configIn(history.present)) ? noteIn(run.result, id, note, seenBy) : undefined
+  })
+  const result = noted === undefined ? undefined : readNote(noted)
+  return (
+    <div title={`${label}: ${result?.text ?? value}`} className="flex h-[21px] items-center justify-between gap-3 text-2xs">
+      <span className="min-w-0 truncate text-ink-2">{label}</span>
+      <span className={cx('max-w-28 shrink-0 truncate', result?.hasFailed ? 'text-bad' : 'figures', !result && 'text-ink-3')}>
+        {result?.text ?? value}
+      </span>
     </div>
   )
 }

@@ -1,5 +1,6 @@
 'use client'
 import type { ComponentType } from 'react'
+import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { Widget } from '@/bricks/kit'
 import { AbiWidget } from './abi-function'
 import { ChainWidget } from './chain'
@@ -16,6 +17,8 @@ import { SUBSTRATE_WIDGETS } from './substrate'
 import { HeadersWidget, MapWidget } from './table'
 import { TextWidget, UrlWidget } from './text'
 import type { WidgetProps } from './widget'
+
+const SourcesWidget = lazyComponent(() => import('../../source/list/sources-widget').then((module) => module.SourcesWidget), { rare: true })
 
 /** The closed set of widgets that a brick’s settings may name. */
 const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {
@@ -38,6 +41,7 @@ const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {
   list: (props) => <ListWidget {...props} Inner={WidgetField} />,
   map: MapWidget,
   source: SourceWidget,
+  sources: (props) => <SourcesWidget {...props} Inner={WidgetField} />,
   ...SUBSTRATE_WIDGETS,
 }
 

@@ -50,7 +50,13 @@ export function ConfirmOffer({ onOpen }: { onOpen: (() => void) | undefined }) {
 
 function OpenButton({ onOpen, label, variant }: { onOpen: () => void; label: string; variant: 'primary' | 'secondary' }) {
   return (
-    <Button size="sm" variant={variant} aria-haspopup="dialog" icon={<MousePointerClick size={13} aria-hidden="true" />} onClick={onOpen}>
+    <Button
+      size="sm"
+      variant={variant}
+      aria-haspopup="dialog"
+      icon={<MousePointerClick size={13} aria-hidden="true" />}
+      onClick={() => onOpen()}
+    >
       {label}
     </Button>
   )

@@ -20,8 +20,8 @@ export interface WidgetProps {
   /** The valid keys of a map. */
   names?: readonly { value: string; note: string }[] | undefined
   onChange: (value: Json | undefined, path?: readonly (string | number)[]) => void
-  /** Opens the step that confirms the brick’s source. It is absent outside the editor, and if the graph is read-only. */
-  onConfirmSource?: (() => void) | undefined
+  /** Opens the step that confirms the brick’s source, or one in its list. It is absent outside the editor, and if the graph is read-only. */
+  onConfirmSource?: ((listed?: { entry: number; refused?: true }) => void) | undefined
   /** Sets several of the brick’s settings in one undo step. */
   onChangeSettings?: ((settings: Readonly<Record<string, Json>>) => void) | undefined
 }

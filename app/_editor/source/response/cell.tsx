@@ -13,6 +13,7 @@ const MAX_CHARS = 120
 
 const MARK_CLASSES: Record<Mark, string> = {
   value: 'border-accent bg-accent-soft font-strong',
+  second: 'border-accent bg-accent-soft font-strong',
   time: 'border-type-time bg-raised',
   when: 'border-warn bg-warn-soft',
   total: 'border-ok bg-ok-soft',
@@ -46,7 +47,7 @@ export function Cell({ view, location, value, name }: { view: View; location: Lo
           tabIndex={-1}
           aria-label={`${name}: ${text}`}
           aria-description={mark && texts.marks[mark]}
-          aria-pressed={mark === 'value'}
+          aria-pressed={mark === 'value' || mark === 'second'}
           title={path}
           className={cx(className, 'hover:border-accent')}
           onClick={() => onPick(location.at(-1) === '#text' ? location.slice(0, -1) : location)}

@@ -5,7 +5,7 @@ import { isJsonObject } from '@/bricks/kit/json/json-fields'
 import type { SourceProposal } from '@/engine/workflow/source'
 
 /** What a field is used for. */
-export type Mark = 'value' | 'time' | 'when' | 'where' | 'check' | 'total'
+export type Mark = 'value' | 'second' | 'time' | 'when' | 'where' | 'check' | 'total'
 
 export type RowRole = SourceProposal['rows'][number]
 

@@ -44,3 +44,10 @@ export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknow
 }
 
 export type GuardForm = ReturnType<typeof readGuardForm>
+
+/** Returns the edits that give the guards that a source already has. */
+export function editsOf({ maxAgeMs, range }: Guards): GuardEdits {
+  const unit = bestUnit(maxAgeMs)
+  const age = maxAgeMs !== undefined && { age: { text: String(maxAgeMs / DURATION_UNITS[unit]), unit } }
+  return { hasAge: maxAgeMs !== undefined, ...age, hasRange: range !== undefined, ...(range && { range }) }
+}

@@ -1,7 +1,9 @@
 'use client'
 import { useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
+import { sourceListTexts } from '../list/texts'
 import { Notice } from '../notice'
+import { mayBeScore } from '../pick'
 import { Summary } from '../summary'
 import { sourceTexts as texts } from '../texts'
 import type { Step } from '../use-step'
@@ -9,15 +11,19 @@ import { FieldTexts } from './controls'
 import { MoreSettings, NotationSettings } from './format-settings'
 import { GuardSettings } from './guard-settings'
 import { RowSettings } from './row-settings'
+import { SecondSettings } from './second-settings'
 
 /** The result of the step, and every proposal that the user can correct. */
 export function SettingsColumn({
   step,
   objection,
+  distance,
   isConfirmedBefore,
 }: {
   step: Step
   objection: string | undefined
+  /** Says how far the value is from the other sources, if that is too far. */
+  distance: string | undefined
   isConfirmedBefore: boolean
 }) {
   const { proposal, choices, confirmed, choose, startPicking, combine, response } = step
@@ -32,6 +38,11 @@ export function SettingsColumn({
   const { fault: _, ...withoutFault } = proposal
   return (
     <div className="flex shrink-0 flex-col gap-3 lg:-m-1 lg:w-92 lg:overflow-y-auto lg:p-1">
+      {distance && (
+        <Notice tone="warn" title={sourceListTexts.farTitle}>
+          <p role="alert">{distance}</p>
+        </Notice>
+      )}
       <Summary
         proposal={isEmpty ? withoutFault : proposal}
         guards={step.guardForm.guards}
@@ -40,6 +51,7 @@ export function SettingsColumn({
         choose={choose}
         onStartOver={Object.keys(choices).length > 0 ? step.startOver : undefined}
       />
+      {step.isMatched && !distance && <Notice tone="info">{sourceListTexts.matched}</Notice>}
       {objection && <Notice tone="bad">{objection}</Notice>}
       {(step.lacksCondition || (isEmpty && !hasCondition)) && (
         <Notice
@@ -58,6 +70,7 @@ export function SettingsColumn({
       )}
       <FieldTexts title={texts.fields.when} fields={when} focused={clickedWhen} onChange={(next) => choose({ when: next })} />
       {isEmpty && hasCondition && <Notice tone="ask">{texts.fields.typeAwaited}</Notice>}
+      {clickedWhen !== undefined && mayBeScore(when[clickedWhen]) && <Notice tone="warn">{texts.fields.numericCondition}</Notice>}
       {isMet && <Notice tone="warn">{texts.summary.alreadyMet}</Notice>}
       {(confirmed?.rows ?? choices.take) && (
         <RowSettings
@@ -70,6 +83,7 @@ export function SettingsColumn({
       )}
       <NotationSettings {...settings} />
       <GuardSettings form={step.guardForm} onEdit={step.editGuards} />
+      <SecondSettings step={step} />
       <MoreSettings {...settings} response={response} isOpen={proposal.fault !== undefined && !isEmpty && choices.value !== undefined} />
     </div>
   )

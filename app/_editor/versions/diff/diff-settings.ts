@@ -19,8 +19,32 @@ export function diffSettings(before: Json | undefined, after: Json | undefined, 
     return keys.flatMap((key) => diffSettings(getOwn(before, key), getOwn(after, key), [...path, key]))
   }
   if (!Array.isArray(before) || !Array.isArray(after)) return [{ path, before, after }]
+  if (isSourceList(before) && isSourceList(after)) return diffSources(before, after, path)
   if (before.length === after.length) return before.flatMap((item, at) => diffSettings(item, after[at], [...path, at]))
   return diffRows(before, after, path) ?? [{ path, before, after }]
+}
+
+type ListedSource = { name: string; [key: string]: Json }
+
+const isSourceList = (list: Json[]): list is ListedSource[] =>
+  list.every((item) => isRecord(item) && typeof item.name === 'string' && isRecord(item.request))
+
+/** Compares confirmed sources by name, so that removing one does not show the later ones as changed. A renamed one keeps its request. */
+function diffSources(before: ListedSource[], after: ListedSource[], path: SettingChange['path']): SettingChange[] {
+  const removed = new Set(before)
+  const earlier = new Map<ListedSource, ListedSource>()
+  for (const key of ['name', 'request'])
+    for (const source of after) {
+      const old = !earlier.has(source) && [...removed].find((each) => same(each[key], source[key]))
+      if (old && removed.delete(old)) earlier.set(source, old)
+    }
+  const namesOf = (list: ListedSource[]) => list.map(({ name }) => name)
+  const [oldOrder, newOrder] = [namesOf(before.filter((old) => !removed.has(old))), namesOf(after.flatMap((now) => earlier.get(now) ?? []))]
+  return [
+    ...[...removed].flatMap((old) => diffSettings(old, undefined, [...path, old.name])),
+    ...after.flatMap((now) => diffSettings(earlier.get(now), now, [...path, now.name])),
+    ...(same(oldOrder, newOrder) ? [] : [{ path, before: namesOf(before), after: namesOf(after) }]),
+  ]
 }
 
 /** A list of records that keeps at least this many is too long to show twice. */

@@ -1,0 +1,86 @@
+'use client'
+import { type ComponentType, useState } from 'react'
+import { Button } from '@/app/_ui/controls/button'
+import { cx } from '@/app/_ui/cx'
+import httpFetch from '@/bricks/http-fetch'
+import { type Diagnostic, type Json, valueAt } from '@/engine/core'
+import { type FormField, fieldsOf, isFieldRelevant, isWide } from '../../inspector/schema-fields'
+import type { WidgetProps } from '../../inspector/widgets/widget'
+import { editorTexts } from '../../texts'
+import { isRecord } from '../../versions/same'
+import { ConfirmedSentences } from '../confirmed-sentences'
+import { sourceListTexts } from './texts'
+
+/** The props of the list’s widget. `Inner` renders any other widget. */
+export type ListProps = WidgetProps & { Inner: ComponentType<WidgetProps> }
+
+const texts = sourceListTexts.guards
+const MAX_AGE: FormField = { name: 'maxAgeMs', widget: 'duration', schema: { title: texts.maxAgeMs } }
+const HOURS: FormField = { name: 'openingHours', widget: 'text', schema: { title: texts.openingHours, placeholder: texts.always } }
+const LIMITS = (['min', 'max'] as const).map(
+  (name): FormField => ({ name, widget: 'number', schema: { type: 'string', title: texts[name], placeholder: texts.noLimit } }),
+)
+const USUAL_SETTINGS = ['url', 'timeoutMs', 'retries']
+
+/** The guards and the request settings of one source. They need no response, so they can be changed while the source is down. */
+export function EntrySettings({
+  list,
+  entry,
+  at,
+  problems,
+}: {
+  list: ListProps
+  entry: Json
+  at: number
+  problems: readonly Diagnostic[]
+}) {
+  const { Inner, node, onChange } = list
+  const [showsAll, setShowsAll] = useState(false)
+  const stored = valueAt(entry, ['request'])
+  const request = isRecord(stored) ? stored : {}
+  // Another URL gives another response, so in the editor it is changed by confirming the source again.
+  const requestFields = fieldsOf(list.field.schema.items?.properties?.request ?? {}).filter(
+    ({ name }) => (name !== 'url' || !list.onConfirmSource) && (name in request || isFieldRelevant(httpFetch, request, name)),
+  )
+  const isUsual = ({ name }: FormField) => USUAL_SETTINGS.includes(name)
+  function render(parent: readonly string[], field: FormField) {
+    const path = [...parent, field.name]
+    const problem = problems.find((one) => one.severity === 'error' && `${one.path}.`.includes(`.${path.join('.')}.`))
+    const isOptional = field.schema.default === undefined
+    return (
+      <div key={path.join('.')} className={cx('min-w-0', (isWide(field) || field.widget === 'duration') && 'col-span-2')}>
+        <Inner
+          field={field}
+          node={{ ...node, config: request }}
+          value={valueAt(entry, path)}
+          error={problem?.message.replace(`“${path.join('.')}”: `, '')}
+          onChange={(value, sub = []) =>
+            onChange(value === '' && isOptional && sub.length === 0 ? undefined : value, [at, ...path, ...sub])
+          }
+        />
+      </div>
+    )
+  }
+  const hasAge = valueAt(entry, ['confirmed', 'time']) !== undefined || valueAt(entry, ['guards', 'maxAgeMs']) !== undefined
+  return (
+    <div className="mt-2 grid grid-cols-2 gap-x-3 gap-y-1 border-line border-t pt-2">
+      <div className="col-span-2 mb-2 text-ink-2">
+        <ConfirmedSentences setting={valueAt(entry, ['confirmed'])} />
+      </div>
+      {hasAge && render(['guards'], MAX_AGE)}
+      {LIMITS.map((field) => render(['guards', 'range'], field))}
+      {render(['guards'], HOURS)}
+      {requestFields.filter(isUsual).map((field) => render(['request'], field))}
+      <Button
+        size="sm"
+        variant="ghost"
+        aria-expanded={showsAll}
+        className="col-span-2 justify-self-start"
+        onClick={() => setShowsAll(!showsAll)}
+      >
+        {showsAll ? editorTexts.inspector.fewerSettings : editorTexts.inspector.moreSettings}
+      </Button>
+      {showsAll && requestFields.filter((field) => !isUsual(field)).map((field) => render(['request'], field))}
+    </div>
+  )
+}

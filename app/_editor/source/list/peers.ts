@@ -1,0 +1,112 @@
+import { formatDecimal } from '@/app/_ui/format'
+import { Fault, readDecimal } from '@/bricks/kit'
+import { openConfirmed } from '@/bricks/kit/confirmed/open-text'
+import { formatPath } from '@/bricks/kit/confirmed/path'
+import { readConfirmed } from '@/bricks/kit/confirmed/read-confirmed'
+import { isDecimal } from '@/bricks/kit/numbers/decimal'
+import { combineRows } from '@/bricks/kit/sources/combine-rows'
+import { DEFAULT_MAX_SPREAD } from '@/bricks/kit/sources/limits'
+import { describeSpread, isWithinSpread, type Spread } from '@/bricks/kit/sources/majority'
+import { type Graph, type GraphNode, sampleKeyOf } from '@/engine/core'
+import { type ConfirmedSource, givesNumber, numbersIn, proposeSource, sourcesIn } from '@/engine/workflow/source'
+import type { DryRun } from '../../state/dry-run'
+import { same } from '../../versions/same'
+import { sampleOf } from '../samples'
+import { noteIn } from './notes'
+import { sourceListTexts as texts } from './texts'
+
+/** The other sources of a Sources brick, with which a source is compared before it is confirmed. */
+export interface Peers {
+  quotes: { name: string; amount: string }[]
+  spread: Spread
+  unit: string | undefined
+}
+
+/** Values below this size may be temperatures or rates, for which a percentage is the wrong measure. */
+const NEAR_ZERO = 50
+/** A longer response is not searched for a matching number, because that would block the page. */
+const MAX_SEARCHED_CHARS = 300_000
+
+/** The amounts that were confirmed on this page, by sample key. A workflow does not store large responses. */
+const confirmedAmounts = new Map<string, string | undefined>()
+
+/** Keeps the amount in a confirmed response until the page is closed. */
+export function rememberAmount(source: ConfirmedSource, sample: string): void {
+  confirmedAmounts.set(sampleKeyOf(source), amountIn(source, sample))
+}
+
+/** Reads a source’s number from a response, even while its condition is not met. */
+export function amountIn(source: Omit<ConfirmedSource, 'request'>, text: string): string | undefined {
+  const { when: _, ...confirmed } = source.confirmed
+  if (!givesNumber({ ...source, request: {} })) return undefined
+  try {
+    const { value } = readConfirmed(openConfirmed(text, source.format, confirmed), confirmed, Date.now())
+    return Array.isArray(value) ? combineRows(value, source.combine) : value?.toString()
+  } catch (error) {
+    if (error instanceof Fault) return undefined
+    throw error
+  }
+}
+
+const decimalOr = <T>(value: unknown, otherwise: T) => (typeof value === 'string' && isDecimal(value) ? value : otherwise)
+const unitOf = ({ confirmed, combine }: Omit<ConfirmedSource, 'request'>) => (combine === 'count' ? undefined : confirmed.value.unit)
+
+/** Returns the sources of a brick except the one at `entry`, with their amounts in the last dry run or else when they were confirmed. */
+export function peersOf(graph: Graph, { id, config }: GraphNode, entry?: number, run?: DryRun): Peers {
+  const others = sourcesIn(config).flatMap((source, at) => (source && at !== entry ? [source] : []))
+  const done = run?.state === 'done' && !run.sample ? run : undefined
+  const ran = sourcesIn(done?.graph.nodes.find((node) => node.id === id)?.config ?? {})
+  const quotes = others.flatMap((source) => {
+    const key = sampleKeyOf(source)
+    const sample = sampleOf(graph, key)
+    const noted = done && ran.some((each) => same(each, source)) && noteIn(done.result, id, source.name)
+    const amount = decimalOr(noted, undefined) ?? ((sample && amountIn(source, sample)) || confirmedAmounts.get(key))
+    return amount === undefined ? [] : [{ name: source.name, amount }]
+  })
+  const spread = { maxSpread: decimalOr(config.maxSpread, DEFAULT_MAX_SPREAD), maxSpreadAbs: decimalOr(config.maxSpreadAbs, '0') }
+  return { quotes, spread, unit: others.map(unitOf).find(Boolean) }
+}
+
+/** Says why a source cannot join the others. */
+export function refuseSource(source: Omit<ConfirmedSource, 'request'>, peers: Peers): string | undefined {
+  if (!givesNumber({ ...source, request: {} })) return texts.notNumber
+  const unit = unitOf(source)
+  return unit && peers.unit && unit !== peers.unit ? texts.otherUnit(unit, peers.unit) : undefined
+}
+
+/** Whether an amount would be part of a majority, which takes at least half of the others. */
+const isNear = (amount: string, { quotes, spread }: Peers): boolean =>
+  2 * quotes.filter((other) => isWithinSpread(readDecimal(amount), readDecimal(other.amount), spread)).length >= quotes.length
+
+/** Returns a warning if an amount is far from those of the other sources. */
+export function describeDistance(amount: string, peers: Peers): string | undefined {
+  if (isNear(amount, peers)) return undefined
+  const others = peers.quotes.map((quote) => `${formatDecimal(quote.amount)} from ${quote.name}`).join(', ')
+  const isNearZero = [{ amount }, ...peers.quotes].every((quote) => Math.abs(Number(quote.amount)) < NEAR_ZERO)
+  return `${texts.far(formatDecimal(amount), describeSpread(peers.spread), others)}${isNearZero ? ` ${texts.nearZero}` : ''}`
+}
+
+const columnOf = (path: string): string => path.replace(/\[\d+\]/g, '[*]')
+
+/**
+ * Returns the path of the number that matches the other sources, if the usual proposal does not. The proposed column comes first, so that
+ * the last price of the right row wins over its high and low.
+ */
+export function findMatch(text: string, peers: Peers): string | undefined {
+  if (peers.quotes.length === 0 || text.length > MAX_SEARCHED_CHARS) return undefined
+  const propose = (value?: string) => proposeSource(text, { value }, { nowMs: Date.now() })
+  const matches = (value: unknown) => typeof value === 'string' && isDecimal(value) && isNear(value, peers)
+  const { response, result, suggestions } = propose()
+  if (!response || matches(result?.value)) return undefined
+  const proposed = columnOf(suggestions[0]?.path ?? '')
+  const distanceOf = (amount: string) => Math.min(...peers.quotes.map((quote) => Math.abs(Number(quote.amount) - Number(amount))))
+  const candidates = numbersIn(response.source).flatMap(({ steps, text }) => {
+    // Either mark may be the decimal one. The proposal for the chosen field decides that.
+    const amount = [text.replace(/[^\d.-]/g, ''), text.replace(/[^\d,-]/g, '').replace(',', '.')].find(matches)
+    const path = formatPath(steps)
+    return amount === undefined ? [] : [{ path, rank: Number(columnOf(path) !== proposed), distance: distanceOf(amount) }]
+  })
+  const [best] = candidates.sort((a, b) => a.rank - b.rank || a.distance - b.distance)
+  // A match in an old row of a series does not count, because a run reads the newest.
+  return best && matches(propose(best.path).result?.value) ? best.path : undefined
+}

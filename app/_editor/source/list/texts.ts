@@ -1,0 +1,18 @@
+/** The list of a Sources brick, and the comparison of a source with the others. */
+export const sourceListTexts = {
+  add: 'Add a source',
+  title: (number: number) => `Confirm source ${number}`,
+  unnamed: (number: number) => `Source ${number}`,
+  name: (number: number) => `Name of source ${number}`,
+  remove: (name: string) => `Remove ${name}`,
+  settings: 'Guards and request',
+  guards: { maxAgeMs: 'Max age', min: 'Lowest', max: 'Highest', openingHours: 'Opening hours', noLimit: 'no limit', always: 'always open' },
+  notNumber: 'Sources compares numbers, so a text or a flag cannot join it. Choose a number in this response.',
+  otherUnit: (unit: string, others: string) =>
+    `This value is in ${unit}, but the other sources are in ${others}. Choose a value in ${others}, or correct the unit.`,
+  farTitle: 'This value is far from the other sources',
+  far: (amount: string, spread: string, others: string) =>
+    `${amount} is not within ${spread} of what they last gave: ${others}. Runs exclude such a value, or fail without a majority. Check the field, the row and the unit.`,
+  nearZero: 'Near zero, a small difference is a large percentage. If it is normal, set “Absolute spread” in the Sources brick.',
+  matched: 'This number is preselected because it is close to the other sources. Check that it is the same quantity.',
+} as const

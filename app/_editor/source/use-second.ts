@@ -1,0 +1,29 @@
+'use client'
+import { useMemo, useState } from 'react'
+import { mergeChoices, type SourceChoices } from '@/engine/workflow/source'
+import { type GuardEdits, readGuardForm } from './settings/guard-form'
+import { useProposal } from './use-proposal'
+
+/** Holds the second number of a final result, which is read from the same response as the first, under the same condition. */
+export function useSecond(text: string, { format, delimiter, headerRow, when, time, dateOrder, timeZone }: SourceChoices) {
+  const [own, setOwn] = useState<SourceChoices>()
+  const [guardEdits, setGuardEdits] = useState<GuardEdits>({})
+  const choices = useMemo(
+    () => ({ time, dateOrder, timeZone, ...own, format, delimiter, headerRow, when, final: true }),
+    [own, format, delimiter, headerRow, when, time, dateOrder, timeZone],
+  )
+  const { proposal, isPending } = useProposal(own ? text : '', choices, 'sum')
+  const second = own && {
+    path: own.value,
+    proposal,
+    isPending,
+    guardForm: readGuardForm({ range: proposal.guards.range }, guardEdits, proposal.result?.value),
+    choose: (change: SourceChoices) => setOwn(mergeChoices(own, change)),
+    editGuards: (edits: GuardEdits) => setGuardEdits({ ...guardEdits, ...edits }),
+  }
+  function pickSecond(path: string | undefined) {
+    setOwn(path === undefined ? undefined : { value: path })
+    setGuardEdits({})
+  }
+  return { second, pickSecond }
+}
