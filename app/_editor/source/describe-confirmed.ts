@@ -1,4 +1,4 @@
-import { describeTexts, fieldName } from '@/bricks/kit/confirmed/describe'
+import { describeFilters, describeTexts, fieldName } from '@/bricks/kit/confirmed/describe'
 import type { Confirmed, ConfirmedRows } from '@/bricks/kit/confirmed/schema'
 import { quoteList } from '@/bricks/kit/documents/quote-list'
 import type { Combination } from '@/engine/workflow/source'
@@ -27,7 +27,8 @@ export function describeConfirmed(confirmed: Confirmed, combine?: Combination): 
 function describeValue({ value, rows, csv }: Confirmed, combine: Combination | undefined): string {
   const name = `“${csv || rows ? fieldName(value.path) : value.path.replace(/^\$\.?/, '') || fieldName(value.path)}”`
   if (!rows) return name
-  const filter = rows.where ? ` where ${describeTexts(rows.where)}` : ''
+  const filters = describeFilters({ value, rows })
+  const filter = filters && ` where ${filters}`
   if (rows.take !== 'all') return `${name} in the ${rows.take === 'one' ? (filter ? '' : 'only ') : `${rows.take} `}row${filter}`
   if (combine === 'count') return `the number of rows${filter}`
   const count = rows.changes ? rows.count : (rows.include?.length ?? rows.count)

@@ -7,6 +7,7 @@ import { formatDuration } from '@/bricks/kit'
 import type { Combination, Guards, SourceChoices } from '@/engine/workflow/source'
 import { describeConfirmed } from './describe-confirmed'
 import { Notice } from './notice'
+import { OptionalChoice } from './optional-choice'
 import type { Proposal } from './propose-job'
 import { sourceTexts } from './texts'
 
@@ -14,7 +15,7 @@ const texts = sourceTexts.summary
 
 /** What a run would read now, in sentences, with the questions and doubts of the proposal. */
 export function Summary({
-  proposal: { confirmed, result, fault, questions, doubts },
+  proposal: { confirmed, result, fault, questions, optionalQuestions, doubts },
   combine,
   guards,
   isPending,
@@ -95,6 +96,9 @@ export function Summary({
             </Button>
           ))}
         />
+      ))}
+      {optionalQuestions.map((question) => (
+        <OptionalChoice key={question.choice} question={question} choose={choose} />
       ))}
       {[...new Set(doubts)].map((doubt) => (
         <Notice key={doubt} tone="warn">

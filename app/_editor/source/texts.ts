@@ -95,6 +95,7 @@ export const sourceTexts = {
     at: (time: string) => `as of ${time}`,
     ageGuard: (age: string) => `An age guard refuses a value older than ${age}.`,
     rangeGuard: (min: string, max: string) => `A range guard refuses a value outside ${min} to ${max}.`,
+    assumed: 'The response does not show this, so the marked answer is assumed.',
     alreadyMet: 'The condition is already met, so the first run reads this value. To wait for a later state, type its text.',
     workerFailed: {
       code: 'offline',

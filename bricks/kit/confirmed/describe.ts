@@ -1,4 +1,4 @@
-import { ROW, ROW_KEY, stepsOf } from './path'
+import { formatPath, ROW, ROW_KEY, type Step, stepsOf } from './path'
 import type { Confirmed } from './schema'
 
 /** Returns a short name for the field at a path: its last name, and any indices after it. */
@@ -19,11 +19,20 @@ export const describeTexts = (texts: Readonly<Record<string, string>> = {}): str
     .map(([path, text]) => `${fieldName(path)} is ${text === '' ? 'empty' : text}`)
     .join(' and ')
 
+/** Writes every filter that leads to the value as a phrase: those on its path, and that of its rows. */
+export function describeFilters({ value, rows }: Confirmed): string {
+  const phraseOf = (step: Step) => {
+    if (step === ROW) return [describeTexts(rows?.where)]
+    return typeof step === 'object' ? step.where.map(([field, text]) => describeTexts({ [formatPath([field])]: text })) : []
+  }
+  return stepsOf(value.path).flatMap(phraseOf).filter(Boolean).join(' and ')
+}
+
 /** Says which value is read, such as “Price where Metal is Gold” or “Balance of 3 rows”. */
 export function describeSelection({ value, rows }: Confirmed): string {
   const count = rows?.changes ? undefined : (rows?.include?.length ?? rows?.count)
   const which = !rows || rows.take === 'one' ? '' : rows.take === 'all' ? ` of ${count ?? 'all'} rows` : ` of the ${rows.take} row`
-  const filter = describeTexts(rows?.where)
+  const filter = describeFilters({ value, ...(rows && { rows }) })
   return `${fieldName(value.path)}${which}${filter && ` where ${filter}`}`
 }
 

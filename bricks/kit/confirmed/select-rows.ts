@@ -25,7 +25,7 @@ export function selectRows(source: Source, valuePath: string, confirmed: Confirm
   const { take, notesAbove = 0, notesBelow = 0, leaveOut = [], blank = [], total } = confirmed
   const steps = stepsOf(valuePath)
   const hasNumber = (row: Row) => looksNumeric(contentOf(source, find(source, steps, row).value))
-  const all = rowsAt(source, steps)
+  const all = source.rows ?? rowsAt(source, steps)
   const body = all.filter((row, at) => (at >= notesAbove && at < all.length - notesBelow) || hasNumber(row))
   const matching = filterRows(source, body, confirmed)
   const labelOf = labelReader(source, confirmed.labelBy)

@@ -13,6 +13,8 @@ export interface Source {
   tree: Json
   /** In XML, an element that occurs once also counts as a list of one, and one with attributes as its text. */
   isXml?: true
+  /** Limits the rows that are read, so that a proposal can be tested on an earlier state of a series. */
+  rows?: readonly Row[]
   /** Names a place in messages. The default is its path. */
   describe?(location: Location): string
   /** Throws if the cells of a row may not be in their columns. */

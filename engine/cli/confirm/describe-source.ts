@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../bricks/kit'
-import { describeTexts, fieldName } from '../../../bricks/kit/confirmed/describe'
+import { describeFilters, describeTexts, fieldName } from '../../../bricks/kit/confirmed/describe'
 import type { Confirmed, ConfirmedRows, ConfirmedTime, ConfirmedValue } from '../../../bricks/kit/confirmed/schema'
 import { quoteList } from '../../../bricks/kit/documents/quote-list'
 import { DATE_ORDER_NAMES } from '../../../bricks/kit/time/date-order'
@@ -15,7 +15,8 @@ export function describeReading(
 ): string[] {
   const { value, rows, time, checks, when } = confirmed
   const name = rows ? `“${fieldName(value.path)}”` : value.path
-  const filter = rows?.where ? ` where ${describeTexts(rows.where)}` : ''
+  const filters = describeFilters(confirmed)
+  const filter = filters && ` where ${filters}`
   const what = !rows
     ? name
     : rows.take === 'all'
@@ -62,6 +63,14 @@ function describeTime({ paths, format, dateOrder, timeZone }: ConfirmedTime, now
   const details = [notation, timeZone].filter(Boolean).join(', ')
   return `The time is ${paths.map((path) => `“${fieldName(path)}”`).join(' and ')}${details && ` (${details})`}${now ? `, now ${now}` : ''}.`
 }
+
+/** Returns the questions whose answers were assumed. A max age that the user gave answers how often the source publishes. */
+export const assumptionsOf = ({ optionalQuestions, guards: proposed }: SourceProposal, guards: Guards) =>
+  optionalQuestions.flatMap(({ selected, isAssumed, ...question }) =>
+    isAssumed && (question.choice !== 'publishes' || guards.maxAgeMs === proposed.maxAgeMs)
+      ? [{ ...question, assumed: question.options[selected]?.label ?? '' }]
+      : [],
+  )
 
 /** Says what each guard refuses, with the flag that changes it. */
 export const describeGuards = ({ maxAgeMs, range }: Guards): string[] => [

@@ -1,10 +1,10 @@
 import type { FaultData } from '../../../bricks/kit'
-import type { Combination, Guards, SourceProposal } from '../../workflow/source'
+import type { Combination, Guards, SourceProposal, SourceQuestion } from '../../workflow/source'
 import { printTable } from '../terminal/print-table'
 import { quoteWord } from '../terminal/quote-word'
 import { oneLine } from '../terminal/safe-console'
 import { argumentsOf } from './choice-flags'
-import { describeGuards, describeReading } from './describe-source'
+import { assumptionsOf, describeGuards, describeReading } from './describe-source'
 import { formatResponse } from './format-response'
 
 /** What the command found out about one source. `guards` are those that it adds, and `departure` is how it differs from its confirmation. */
@@ -32,12 +32,20 @@ export function printReview({ name, proposal, combine, guards, departure }: Revi
   printSection('Guards', describeGuards(guards))
   printSection('Doubts', doubts)
   printSection('Cannot be confirmed', fault ? [fault.message, fault.remedy] : [])
-  const answers = questions.flatMap(({ text, options }) => [
-    text,
-    ...options.map(({ label, choices }) => `  ${argumentsOf(choices).map(quoteWord).join(' ')}  ${label}`),
-  ])
-  printSection('Questions', answers)
+  const assumed = assumptionsOf(proposal, guards).map((each) => ({ ...each, text: `${each.text} Assumed: ${each.assumed.toLowerCase()}.` }))
+  printSection('Optional questions', questions.length > 0 ? [] : assumed.flatMap(questionLines))
+  printSection('Questions', questions.flatMap(questionLines))
 }
+
+const questionLines = ({ text, options }: SourceQuestion): string[] => [
+  text,
+  ...options.map(({ label, choices }) => `  ${argumentsOf(choices).map(quoteWord).join(' ')}  ${label}`),
+]
+
+const withArguments = <Question extends SourceQuestion>({ options, ...question }: Question) => ({
+  ...question,
+  options: options.map((option) => ({ ...option, arguments: argumentsOf(option.choices) })),
+})
 
 /** Returns a review as `--json` prints it. */
 export function reviewJson({ name, proposal, guards, departure }: Review) {
@@ -52,10 +60,9 @@ export function reviewJson({ name, proposal, guards, departure }: Review) {
     rows: rows.map(({ label, role }) => ({ label, role })),
     guards,
     doubts,
-    questions: questions.map(({ options, ...question }) => ({
-      ...question,
-      options: options.map((option) => ({ ...option, arguments: argumentsOf(option.choices) })),
-    })),
+    notes: result?.notes,
+    questions: questions.map(withArguments),
+    optionalQuestions: assumptionsOf(proposal, guards).map(withArguments),
     departure,
     fault,
   }

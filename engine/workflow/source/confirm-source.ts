@@ -9,13 +9,16 @@ import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import { type Combination, combineRows } from '../../../bricks/kit/sources/combine-rows'
 import { TOTAL } from '../../../bricks/kit/tables/total-labels'
 import { documentText } from '../../../bricks/kit/text-fields'
-import { formatAge, isInFuture, readTimestamp } from '../../../bricks/kit/time/timestamp'
 import type { Findings, OptionalQuestion, SourceChoices } from './choices'
 import { attempt, fieldsOfRow, readPath } from './fields'
+import type { AgeContext } from './history/propose-age'
 import { proposeFinal } from './history/propose-final'
+import { replayHistory } from './history/replay-history'
+import { proposeTestedGuards } from './history/test-guards'
 import { type OpenResponse, openResponse } from './open-response'
 import { proposeConfirmed } from './propose-confirmed'
-import { type Guards, proposeAwaitedRange, proposeMaxAge, proposeRange } from './propose-guards'
+import { type Guards, proposeAwaitedRange, proposeRange } from './propose-guards'
+import { describeLeftOut } from './propose-rows'
 import type { ProposedRow } from './propose-table'
 import { suggestValues, type ValueSuggestion } from './propose-value'
 
@@ -28,7 +31,7 @@ export interface SourceProposal extends Findings {
   confirmed?: Confirmed
   /** The role of each row, if all rows are read. */
   rows: ProposedRow[]
-  /** What a run would read. `value` combines a list, and the paths are those of the cells that were read. */
+  /** What a run would read. `value` combines a list, and the paths are those of the cells that were read. `notes` say what is left out and what was tested. */
   result?: { value: string | boolean | null; time: string | null; valuePaths: string[]; timePaths: string[]; notes: string[] }
   guards: Guards
   /** Whether the value is a final result. It is false without a condition, and for a live number, which keeps its age and range. */
@@ -38,7 +41,10 @@ export interface SourceProposal extends Findings {
   fault?: FaultData
 }
 
-const STALE_AFTER_MS = 7 * 86_400_000
+/** What a proposal depends on besides the response and the choices. */
+export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeContext, 'nowMs' | 'siblingMaxAgeMs'> {
+  combine?: Combination | undefined
+}
 
 /**
  * Proposes how to read a response, and reads it in that way with the code that runs use. Call it again with more `choices` after each
@@ -47,11 +53,7 @@ const STALE_AFTER_MS = 7 * 86_400_000
  * @example
  * proposeSource('Wallet,Balance\nHot,10\nCold,5\nTotal,15\n', {}, { nowMs }).result?.value // => '15', checked against the row Total
  */
-export function proposeSource(
-  text: string,
-  choices: SourceChoices,
-  { nowMs, combine }: { nowMs: number; combine?: Combination | undefined },
-): SourceProposal {
+export function proposeSource(text: string, choices: SourceChoices, { nowMs, combine, ...context }: ProposalOptions): SourceProposal {
   const proposal: SourceProposal = {
     suggestions: [],
     questions: [],
@@ -67,10 +69,12 @@ export function proposeSource(
     proposal.suggestions = suggestValues(response.source, choices.words)
     const clicked =
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
-    const { confirmed, rows } = proposeConfirmed({ response, text, nowMs }, clicked, choices, proposal)
+    const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs }, clicked, choices, proposal)
     proposal.rows = rows
-    proposal.confirmed = validate(confirmed, response)
-    const source = confirmed.csv ? openCsv(documentText(text), confirmed.csv, columnsOf(confirmed)) : response.source
+    proposal.confirmed = validate(proposed, response)
+    const source = proposed.csv ? openCsv(documentText(text), proposed.csv, columnsOf(proposed)) : response.source
+    const { confirmed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)
+    proposal.confirmed = confirmed
     const reading = readConfirmed(source, confirmed, nowMs)
     const cellsOf = (path: string) =>
       (reading.rows.length > 0 ? reading.rows : [undefined]).map((row) => formatPath(find(source, stepsOf(path), row).location))
@@ -78,19 +82,22 @@ export function proposeSource(
       Array.isArray(value) ? combineRows(value, confirmed.value.as === 'decimal' ? combine : 'count') : value
     const value = combined(reading)
     const timePaths = [...new Set(confirmed.time?.paths.flatMap(cellsOf))]
-    proposal.result = { value, time: reading.time, valuePaths: cellsOf(confirmed.value.path), timePaths, notes: reading.notes }
+    const notes = [...reading.notes, ...describeLeftOut(source, confirmed, proposal)]
+    proposal.result = { value, time: reading.time, valuePaths: cellsOf(confirmed.value.path), timePaths, notes }
     const { when, ...unconditional } = confirmed
     const { whole: _, ...liveValue } = confirmed.value
     const live = { ...unconditional, value: liveValue }
-    const current = value === null ? attempt(() => readConfirmed(source, live)) : reading
+    const current = value === null ? attempt(() => readConfirmed(source, live, nowMs)) : reading
     const amount = confirmed.value.as === 'decimal' && current ? String(combined(current)) : undefined
     const time = current?.time ?? null
     if (when && amount === undefined) proposal.isFinal = confirmed.value.as !== 'decimal' || (choices.final ?? true)
     else if (when && amount) proposal.isFinal = proposeFinal({ when, isMet: value !== null, value: amount, time }, choices, nowMs, proposal)
     if (!proposal.isFinal) {
       proposal.confirmed = { ...confirmed, value: liveValue }
-      if (amount) proposal.guards.range = proposeRange(amount, live)
-      if (time !== null) proposal.guards.maxAgeMs = checkAge(time, live, nowMs, proposal)
+      const known = { ...context, nowMs, publishes: choices.publishes, isWaiting: value === null }
+      const { guards, tested } = proposeTestedGuards({ confirmed: live, amount, time }, history, known, proposal)
+      proposal.guards = guards
+      if (tested) notes.push(tested)
     } else if (confirmed.value.as === 'decimal')
       proposal.guards.range = typeof value === 'string' ? proposeRange(value, confirmed) : proposeAwaitedRange(confirmed)
   } catch (error) {
@@ -137,14 +144,4 @@ function validate(confirmed: Confirmed, { format }: OpenResponse): Confirmed {
   const problem = issue ? `“${issue.path.join('.')}” is not valid: ${issue.message}` : findContradiction(confirmed, format === 'csv')
   if (problem) throw new Fault('bad_confirmation', problem, { remedy: 'Change that choice.' })
   return confirmed
-}
-
-function checkAge(time: string, confirmed: Confirmed, nowMs: number, { doubts }: Findings): number | undefined {
-  const timestamp = readTimestamp(time)
-  if (timestamp && isInFuture(timestamp, nowMs))
-    doubts.push(`The time ${time} is in the future, which the age guard refuses. Choose another time or its zone, or turn the guard off.`)
-  const { maxAgeMs, ageMs = 0 } = proposeMaxAge(time, confirmed, nowMs) ?? {}
-  if (ageMs > STALE_AFTER_MS && confirmed.time?.format !== 'period')
-    doubts.push(`The value is already ${formatAge(ageMs)} old. Check that the source still updates.`)
-  return maxAgeMs
 }

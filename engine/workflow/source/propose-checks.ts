@@ -6,6 +6,7 @@ import type { Findings } from './choices'
 import { CHANGING_NAME, THING_NAME } from './field-names'
 import { type Field, fieldsAround, fieldsBelow, fieldsOfRow, isFlatList, isPlainNumber, nameOf } from './fields'
 import { looksLikeTime } from './propose-time'
+import { holdsDate } from './table/header'
 
 /** Names of texts that say what a value is. */
 const DESCRIPTION =
@@ -22,6 +23,11 @@ const FACTOR_NAME = /^(?:multiplier|nominal|units?|quant|amount|per)$/
 const HEALTH_NAME = /^(?:success|ok|ripcord|has more|(?:is )?(?:stale|paused|halted|truncated|incomplete))$/
 const SUCCESS_STATUS = /^(?:ok|success|0|1|200)$/i
 const MAX_CHECKS = 10
+export const POWER_OF_TEN = /^10{0,6}(?:\.0+)?$/
+
+/** Whether a field with these texts gives the unit or the factor of a value, so that it must be checked although it differs between rows. */
+export const statesScale = (field: readonly Step[], texts: readonly (string | undefined)[]): boolean =>
+  /curr|ccy|unit/.test(nameOf(field)) || EXPONENT_NAME.test(nameOf(field)) || texts.every((text) => POWER_OF_TEN.test(text ?? ''))
 
 /** Whether a field says what the value beside it is, such as a currency or a number of decimals, or that the response is no error. */
 export function isDescription(field: Field): boolean {
@@ -30,7 +36,7 @@ export function isDescription(field: Field): boolean {
   if (text === '' || text.length > 100 || looksLikeTime(field) || CHANGING_NAME.test(name) || /^(?:open|closed)$/i.test(text)) return false
   if (/^(?:true|false)$/.test(text)) return HEALTH_NAME.test(name)
   if (looksNumeric(text) && !THING_NAME.test(name) && !/series/.test(name))
-    return EXPONENT_NAME.test(name) || (FACTOR_NAME.test(name) && /^10{0,4}(?:\.0+)?$/.test(text))
+    return EXPONENT_NAME.test(name) || (FACTOR_NAME.test(name) && POWER_OF_TEN.test(text))
   return !isPlainNumber(text) && (DESCRIPTION.test(name) || THING_NAME.test(name) || isCode(text) || (name === 'id' && !/\d/.test(text)))
 }
 
@@ -39,11 +45,12 @@ export function proposeChecks(source: Source, steps: readonly Step[], row: Row |
   const around = fieldsAround(source, steps, row)
   // A table of rates gives each for 1, 10 or 100 units, whatever it calls that column.
   const isFactorColumn = (field: Field) => {
-    const texts =
-      field.steps.includes(ROW) && /^10{0,4}$/.test(field.text)
-        ? rowsAt(source, steps).map((each) => textAt(source, field.steps, each))
-        : []
-    return new Set(texts).size > 1 && texts.every((text) => /^10{0,4}$/.test(text ?? ''))
+    const { location } = find(source, field.steps, row)
+    const at = field.steps.findLastIndex((step) => typeof step !== 'string')
+    if (at < 0 || !POWER_OF_TEN.test(field.text)) return false
+    const column = field.steps.map((step, index): Step => (index === at ? ROW : index < at && step === ROW ? (location[index] ?? 0) : step))
+    const texts = rowsAt(source, column).map((each) => textAt(source, column, each))
+    return new Set(texts).size > 1 && texts.every((text) => POWER_OF_TEN.test(text ?? ''))
   }
   const fields = around.filter((field) => {
     const parent = field.steps.slice(0, -1)
@@ -63,7 +70,7 @@ export function proposeChecks(source: Source, steps: readonly Step[], row: Row |
 }
 
 /**
- * Returns the fields with the texts that they must keep. A proposed field is dropped if it differs between the rows that are read, or,
+ * Returns the fields with the texts that they must keep. A proposed field is dropped if it holds a date, differs between the rows that are read, or,
  * unless it is a unit, among the `others`. Without `others`, the user has chosen the fields, and sees the refusal if one differs.
  */
 export function readChecks(
@@ -75,9 +82,10 @@ export function readChecks(
   return [...new Map(fields.map((field) => [formatPath(field), field]))].flatMap(([path, field]): [string, string][] => {
     const { text } = requireText(source, field, read[0])
     if (!others) return [[path, text]]
+    if (holdsDate(text)) return []
     const textsIn = (rows: readonly (Row | undefined)[]) => [...new Set(rows.map((row) => textAt(source, field, row) ?? ''))]
-    const isUnit = /curr|ccy|unit/.test(nameOf(field))
     const texts = textsIn([...read, ...others])
+    const isUnit = statesScale(field, texts)
     if (texts.length > 1 && isUnit) doubts.push(`The rows differ in ${nameOf(field)}: ${quoteList(texts)}.`)
     return (isUnit ? textsIn(read) : texts).length === 1 ? [[path, text]] : []
   })

@@ -1,3 +1,4 @@
+import { columnsOf } from '../../../bricks/kit/confirmed/describe'
 import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
 import { isMissing } from '../../../bricks/kit/confirmed/read-value'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
@@ -6,6 +7,7 @@ import { attributesAt, contentOf, find, type Row } from '../../../bricks/kit/con
 import { mayChange } from './analyze-list'
 import type { Findings, SourceChoices } from './choices'
 import { fieldsAround, readField } from './fields'
+import { picksByTime } from './history/replay-history'
 import type { OpenResponse } from './open-response'
 import { proposeChecks, readChecks } from './propose-checks'
 import { proposeCsv } from './propose-csv'
@@ -15,6 +17,7 @@ import { countNotes, proposeTake } from './propose-rows'
 import { type ProposedRow, proposeTable } from './propose-table'
 import { isTimeText, proposeTime, proposeTimeFields, timeTextOf } from './propose-time'
 import { askHowToFindRow } from './row-question'
+import { holdsDate } from './table/header'
 import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
@@ -75,7 +78,9 @@ export function proposeConfirmed(
       : []
   const fields = choices.checks?.map(fieldAt) ?? [...proposeChecks(source, steps, table ? data[0] : readRow), ...constantLabels]
   const open = fields.filter((field) => !(formatPath(field) in { ...where, ...when.when }))
-  const checks = readChecks(source, open, { read: table ? data : [readRow], others: choices.checks ? undefined : data }, findings)
+  // The other rows of a series are tested when its history is replayed.
+  const others = 'take' in picked && picksByTime(picked.take) ? [] : data
+  const checks = readChecks(source, open, { read: table ? data : [readRow], others: choices.checks ? undefined : others }, findings)
   const attributes = [...new Set((list ? data : [undefined]).flatMap((each) => attributesAt(source, steps, each)))].slice(0, 50)
   const confirmed: Confirmed = {
     value: { ...value, ...(skipMissing && list && { skipMissing }), ...(attributes.length > 0 && { attributes }) },
@@ -85,6 +90,9 @@ export function proposeConfirmed(
     ...(Object.keys(lengths).length > 0 && { lengths }),
     ...when,
   }
+  const dated = [...columnsOf(confirmed), ...Object.values(choices.where ? {} : where)].find(holdsDate)
+  if (dated)
+    findings.doubts.push(`A run looks for “${dated}”, which holds a date. If that date moves on, choose another header row or row.`)
   const unchecked = describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)
   const csv = response.format === 'csv' && { csv: proposeCsv(text, response, confirmed) }

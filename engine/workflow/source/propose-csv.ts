@@ -3,7 +3,7 @@ import { type CsvSource, lineOf, splitCsv } from '../../../bricks/kit/confirmed/
 import type { Confirmed, ConfirmedCsv } from '../../../bricks/kit/confirmed/schema'
 import { documentText } from '../../../bricks/kit/text-fields'
 import { monthOf } from '../../../bricks/kit/time/calendar-names'
-import { isData } from './table/header'
+import { holdsDate, isData } from './table/header'
 
 const STATES_UNIT =
   /\b(?:in|thousands?|millions?|billions?|tausend|mio|mrd|milliers|units?|einheit|dimension|currency|währung|USD|EUR|GBP|CHF|JPY)\b|[$€£(=%]|000/i
@@ -35,7 +35,9 @@ export function proposeCsv(file: string, { csv, source }: { csv: ConfirmedCsv; s
   const isPositional = header && columnsOf(confirmed).some((name) => !header.cells.includes(name))
   const headers = isPositional ? top.slice(-2).map(lineOf) : []
   const patterns = [...headers.slice(0, -1), ...units].map(withoutDate).filter((line) => /\p{L}/u.test(line))
-  const lines = [...new Set([...headers.slice(-1), ...patterns])].filter((line) => line.length <= 1000).slice(0, MAX_LINES)
+  const lines = [...new Set([...headers.slice(-1).map((line) => (holdsDate(line) ? withoutDate(line) : line)), ...patterns])]
+    .filter((line) => line.length <= 1000)
+    .slice(0, MAX_LINES)
   return { ...layout, ...(allowed.join() !== '0' && { extraCells: allowed }), ...(lines.length > 0 && { lines }) }
 }
 

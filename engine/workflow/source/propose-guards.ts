@@ -1,8 +1,9 @@
-import { absolute, compareDecimals, divide, type Exact, multiply, readDecimal, writeDecimal } from '../../../bricks/kit'
+import { absolute, compareDecimals, type Exact, multiply, readDecimal, writeDecimal } from '../../../bricks/kit'
 import { stepsOf } from '../../../bricks/kit/confirmed/path'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
-import { ageOf, readTimestamp } from '../../../bricks/kit/time/timestamp'
+import { judgeFillValues } from '../../../bricks/kit/numbers/fill-values'
 import { nameOf } from './fields'
+import type { Point } from './history/replay-history'
 
 /** The guards that follow a source. Each is absent if the source cannot have it, or the user has turned it off. */
 export interface Guards {
@@ -12,40 +13,70 @@ export interface Guards {
   openingHours?: string | undefined
 }
 
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
-/** Five days let a daily figure pass a long weekend. */
-const MAX_AGES_MS = [HOUR_MS, 3 * HOUR_MS, 12 * HOUR_MS, ...[2, 5, 14, 50, 100, 200, 550, 1100, 3650].map((days) => days * DAY_MS)]
-const RANGE_FACTOR = readDecimal('5')
-const SIGNED_NAME = /(?<!at)temp|(?<!ex)change|delta|diff|return|growth|funding|spread|pnl|anomal|inflation/
-const COUNT_NAME = /(?<![gt]|uk)rain|precip|snow|(?<!ac|dis)count(?!r)|volume|wind(?!ow)/
+const DAY_MS = 86_400_000
+/** These names and units cover what one season cannot show: frost, a dry day, or a negative price for power. */
+const SIGNED_NAME = /(?<!at)temp|(?<!ex)change|delta|diff|return|growth|funding|spread|pnl|anomal|inflation|dew|\bt ?(?:min|max|avg|2 ?m)\b/
+const SIGNED_UNIT = /°[CF]|deg ?[CF]|celsius|(?:\/|per)[ _]?[kM]Wh/i
+const COUNT_NAME = /(?<![gt]|uk)rain|precip|snow|(?<!ac|dis)count(?!r)|volume|wind(?!ow)|solar/
 const SCORE_NAME = /score|goals|points|\b(?:home|away)\b/
 
-/** Proposes a max age from the age of the confirmed value and from how often the source can update. */
-export function proposeMaxAge(
-  time: string,
-  { time: confirmed }: Confirmed,
-  nowMs: number,
-): { maxAgeMs: number; ageMs: number } | undefined {
-  const timestamp = readTimestamp(time, confirmed?.format === 'period' ? 'period' : 'auto')
-  if (!timestamp) return undefined
-  const ageMs = ageOf(timestamp, nowMs)
-  const pauseMs = timestamp.endMs !== undefined ? 1.6 * (timestamp.endMs - timestamp.timeMs) : timestamp.kind === 'day' ? 5 * DAY_MS : 0
-  const neededMs = timestamp.kind === 'day' ? Math.max(pauseMs, ageMs + pauseMs / 2) : 4 * ageMs
-  return { maxAgeMs: MAX_AGES_MS.find((ms) => ms >= neededMs) ?? 3650 * DAY_MS, ageMs }
+const times = (number: Exact, factor: string) => multiply(number, readDecimal(factor))
+const larger = (a: Exact, b: Exact) => (compareDecimals(a, b) < 0 ? b : a)
+const smaller = (a: Exact, b: Exact) => (compareDecimals(a, b) < 0 ? a : b)
+
+/**
+ * Proposes a range from a fifth of the lowest value to five times the highest. It includes 0 and negative numbers where the history or the
+ * name makes those likely. `isErratic` says that the series has left such a range before.
+ */
+export function proposeRange(
+  value: string,
+  confirmed: Confirmed,
+  { points = [], isErratic = false }: { points?: readonly Point[]; isErratic?: boolean } = {},
+): { min: string; max: string } {
+  const name = valueName(confirmed)
+  const series = withoutFills(points)
+  const current = readDecimal(value)
+  const numbers = [current, ...series.map(({ amount }) => readDecimal(amount))]
+  const [low, size] = [numbers.reduce(smaller), numbers.map(absolute).reduce(larger)]
+  const upTo = (floor: string) => roundToTwoDigits(larger(times(size, isErratic ? '10' : '5'), readDecimal(floor)), 1n)
+  const labels = [confirmed.value.path, ...Object.values({ ...confirmed.checks, ...confirmed.rows?.where })].join(' ')
+  const hasHistory = series.length > 1 && size.coefficient !== 0n
+  if (SIGNED_NAME.test(name) || (low.coefficient < 0n && !hasHistory)) return { min: `-${upTo('50')}`, max: upTo('50') }
+  if (low.coefficient < 0n || SIGNED_UNIT.test(labels)) {
+    const max = upTo(/MWh/i.test(labels) ? '1000' : /kWh/i.test(labels) ? '1' : SIGNED_UNIT.test(labels) ? '50' : '0')
+    return { min: `-${max}`, max }
+  }
+  // A small whole number that waits for a condition is a result such as a score, whatever its name.
+  const isScore = SCORE_NAME.test(name) || (confirmed.when !== undefined && /^\d{1,3}$|^0\./.test(value))
+  if (size.coefficient === 0n || isScore || COUNT_NAME.test(name))
+    return { min: '0', max: upTo(/^\d+$/.test(value) && !hasHistory ? '30' : '300') }
+  if (low.coefficient === 0n || swings(series)) return { min: `-${roundToTwoDigits(size, 1n)}`, max: upTo('0') }
+  // After a long trend, the margin at the far end shrinks, so that today’s value in cents is still refused.
+  const min = larger(times(low, '0.2'), smaller(low, times(current, '0.02')))
+  const max = smaller(readDecimal(upTo('0')), larger(size, times(current, '50')))
+  return { min: roundToTwoDigits(min, 0n), max: roundToTwoDigits(max, 1n) }
 }
 
-/** Proposes a range from a fifth of the value to five times it. The range includes 0 or negative numbers where those are ordinary. */
-export function proposeRange(value: string, confirmed: Confirmed): { min: string; max: string } {
-  const name = valueName(confirmed)
-  const size = absolute(readDecimal(value))
-  const high = multiply(size, RANGE_FACTOR)
-  const atLeast = (floor: string) => (compareDecimals(high, readDecimal(floor)) < 0 ? floor : roundToTwoDigits(high, 1n))
-  if (value.startsWith('-') || SIGNED_NAME.test(name)) return { min: `-${atLeast('50')}`, max: atLeast('50') }
-  // A small whole number that waits for a condition is a result such as a score, whatever its name.
-  const isScore = SCORE_NAME.test(name) || (confirmed.when !== undefined && /^\d{1,3}$/.test(value))
-  if (value === '0' || isScore || COUNT_NAME.test(name)) return { min: '0', max: atLeast(/^\d+$/.test(value) ? '30' : '300') }
-  return { min: roundToTwoDigits(divide(size, RANGE_FACTOR), 0n), max: roundToTwoDigits(high, 1n) }
+/** Whether a positive series moves so fast that it may reach zero: it doubles within a day, or often jumps by half. */
+function swings(points: readonly Point[]): boolean {
+  const spread = (among: readonly Point[]) => {
+    const numbers = among.map(({ amount }) => Number(amount))
+    return Math.max(...numbers) / Math.min(...numbers)
+  }
+  const lastMs = points.at(-1)?.timestamp.timeMs ?? 0
+  const jumps = points.filter((_, at) => spread(points.slice(at, at + 2)) >= 1.5)
+  return jumps.length > Math.max(1, points.length / 50) || spread(points.filter(({ timestamp }) => lastMs - timestamp.timeMs < DAY_MS)) >= 2
+}
+
+/** Leaves out the runs of nines that stand out, and the zeros with which a steady series marks a gap. */
+function withoutFills(points: readonly Point[]): readonly Point[] {
+  const { fills } = judgeFillValues(
+    points.map(({ amount }) => amount),
+    'leave-out',
+  )
+  const measured = points.filter(({ amount }) => !fills.has(amount))
+  const others = measured.filter(({ amount }) => amount !== '0')
+  return others.length > measured.length * 0.6 && !swings(others) ? others : measured
 }
 
 /** Proposes a range for a value that is still awaited. Only a score has known limits, and these also fit basketball and cricket. */

@@ -26,6 +26,10 @@ export interface Column {
 export const isPlaceholder = (text: string): boolean =>
   isMissingCell(text) || PLACEHOLDER.test(text) || /^(?:MM|x|\?|#\w+[!?]?)$/.test(text)
 
+/** Whether a text is a number once the marks around it are removed, as “9800.50*”, “~12” and “75 (e)” are. */
+export const isMarkedNumber = (text: string): boolean =>
+  looksNumeric(text.replace(/^[*~≈<>≤≥]+|\s*(?:[*†‡#\p{No}]+|[([][^()[\]]{1,20}[)\]])$/gu, ''))
+
 /** Proposes how the value is written: its type, decimal mark, symbol, unit and marks for missing values. */
 export function proposeNumber(
   response: OpenResponse,

@@ -1,12 +1,13 @@
-import { ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
 import { timeReader } from '../../../bricks/kit/confirmed/read-time'
 import { looksNumeric } from '../../../bricks/kit/confirmed/read-value'
-import type { ConfirmedRows, ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
-import { find, type Row, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import type { Confirmed, ConfirmedRows, ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
+import { find, type Row, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import { quoteList } from '../../../bricks/kit/documents/quote-list'
 import type { ListOnPath } from './analyze-list'
 import type { Findings } from './choices'
-import { fieldsOfRow } from './fields'
-import { isPlaceholder } from './propose-number'
+import { attempt, fieldsOfRow } from './fields'
+import { isMarkedNumber, isPlaceholder } from './propose-number'
 import { isTimeText, timeTextOf } from './propose-time'
 
 const MS_PER_UNIT = { s: 1000, ms: 1, us: 1e-3, ns: 1e-6, date: 1, period: 1 }
@@ -21,12 +22,33 @@ export function countNotes(
     const text = textAt(source, steps, row) ?? ''
     if (looksNumeric(text)) return true
     if (time.length > 0) return isTimeText(timeTextOf(source, time, row))
+    // A number with a footnote mark is data, although it cannot be read.
+    if (isMarkedNumber(text)) return true
     const filled = fieldsOfRow(source, steps.slice(0, steps.indexOf(ROW) + 1), row).filter((field) => field.text !== '')
     return isPlaceholder(text) && (filled.length > 1 || find(source, steps, row).value === null)
   }
   if (!rows.some((row) => looksNumeric(textAt(source, steps, row)))) return {}
   const [notesAbove, notesBelow] = [rows.findIndex(isData), rows.length - 1 - rows.findLastIndex(isData)]
   return { ...(notesAbove > 0 && { notesAbove }), ...(notesBelow > 0 && { notesBelow }) }
+}
+
+/** Names the rows that a run takes for notes, and counts those that its filter rejects. A note that may hold a number is a doubt. */
+export function describeLeftOut(source: Source, { value, rows: rule }: Confirmed, { doubts }: Findings): string[] {
+  if (!rule) return []
+  const steps = stepsOf(value.path)
+  const all = attempt(() => rowsAt(source, steps)) ?? []
+  const notes = all.filter((_, at) => at < (rule.notesAbove ?? 0) || at >= all.length - (rule.notesBelow ?? 0))
+  const cellsOf = (row: Row) => fieldsOfRow(source, steps.slice(0, steps.indexOf(ROW) + 1), row).flatMap(({ text }) => text || [])
+  const quote = (rows: readonly Row[]) => quoteList(rows.slice(0, 13).map((row) => cellsOf(row).join(', ')))
+  const suspects = notes.filter((row) => rule.take === 'all' && /\d/.test(textAt(source, steps, row) ?? ''))
+  if (suspects.length > 0) doubts.push(`These rows do not count, because their value is not a number: ${quote(suspects)}.`)
+  const filter = Object.entries(rule.take === 'one' ? {} : (rule.where ?? {})).map(([path, text]) => ({ field: stepsOf(path), text }))
+  const rejected = all.filter((row) => filter.some(({ field, text }) => textAt(source, field, row) !== text))
+  const named = rule.take === 'all' ? `: ${quote(rejected)}` : ''
+  return [
+    ...(notes.length > 0 ? [`These rows are notes, and are left out: ${quote(notes)}.`] : []),
+    ...(rejected.length > 0 ? [`The filter leaves out ${rejected.length} of ${all.length} rows${named}.`] : []),
+  ]
 }
 
 /** Proposes which single row is read: the only match, the newest of a series, or else the first or the last. */

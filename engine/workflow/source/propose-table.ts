@@ -11,6 +11,7 @@ import { type ListOnPath, mayChange } from './analyze-list'
 import type { Findings, SourceChoices } from './choices'
 import { fieldsAround, isPlainNumber, nameOf, readField } from './fields'
 import { isDescription } from './propose-checks'
+import { isMarkedNumber } from './propose-number'
 import { proposeRoles, type Role } from './propose-roles'
 import { isTimeText, timeTextOf } from './propose-time'
 
@@ -55,7 +56,8 @@ export function proposeTable(
   // A row with a number that cannot be read is data, so that the user sees why it fails.
   const roles = table.map(({ row, label }, at): Role => {
     const role = proposed[at] ?? (choices.roles?.[label] === 'leave-out' ? 'leave-out' : 'include')
-    return role === 'blank' && (choices.skipMissing || looksNumeric(textAt(source, steps, row))) ? 'include' : role
+    const text = textAt(source, steps, row) ?? ''
+    return role === 'blank' && (choices.skipMissing || looksNumeric(text) || isMarkedNumber(text)) ? 'include' : role
   })
   const labelsOf = (role: Role) => table.filter((_, at) => roles[at] === role).map(({ label }) => label)
   const [include, leaveOut, blank, totals] = [labelsOf('include'), labelsOf('leave-out'), labelsOf('blank'), labelsOf('total')]

@@ -5,6 +5,7 @@ import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
 import type { Row, Source } from '../../../bricks/kit/confirmed/source'
 import { mayChange } from './analyze-list'
 import { fieldsAround, fieldsBelow } from './fields'
+import { POWER_OF_TEN } from './propose-checks'
 import { isTimeText } from './propose-time'
 
 const MAX_NAMED = 4
@@ -24,7 +25,8 @@ export function describeUncheckedTexts(source: Source, confirmed: Confirmed, row
     const { text, value, steps: own } = field
     const isWord = typeof value === 'string' && text !== '' && text.length <= 80 && !looksNumeric(text) && !isTimeText(text)
     const isRead = read.has(formatPath(own)) || filtered.includes(String(own.at(-1)))
-    return isWord && !isRead && !mayChange(field) && !(confirmed.rows?.take === 'all' && own.includes(ROW))
+    const isFactor = POWER_OF_TEN.test(text) && /quant|qty|lot|size|factor|mult|ratio|scale/.test(field.name)
+    return (isWord || isFactor) && !isRead && !mayChange(field) && !(confirmed.rows?.take === 'all' && own.includes(ROW))
   })
   if (texts.length === 0) return undefined
   const names = texts.slice(0, MAX_NAMED).map((field) => `${fieldName(formatPath(field.steps))} “${field.text}”`)

@@ -1,6 +1,7 @@
 import { formatDuration } from '../../../../bricks/kit'
+import { readTimestamp } from '../../../../bricks/kit/time/timestamp'
 import { newestBrick } from '../../../workflow/compile/resolve'
-import { proposeMaxAge } from '../../../workflow/source/propose-guards'
+import { proposeAge } from '../../../workflow/source/history/propose-age'
 import type { Target } from '../cases'
 import { type Candidate, type GuardContext, insertion } from './candidate'
 
@@ -8,7 +9,8 @@ import { type Candidate, type GuardContext, insertion } from './candidate'
 export function confirmedTimeCandidates({ readers }: Target, { graph, stressContext }: GuardContext): Candidate[] {
   const maxAge = newestBrick(stressContext.catalogue, 'max-age')
   return readers.flatMap(({ id, confirmed, time }) => {
-    const { maxAgeMs } = (time !== undefined && proposeMaxAge(time, confirmed, stressContext.nowMs)) || {}
+    const timestamp = readTimestamp(time ?? null, confirmed.time?.format === 'period' ? 'period' : 'auto')
+    const maxAgeMs = timestamp && proposeAge(timestamp, [], { nowMs: stressContext.nowMs }).maxAgeMs
     if (!maxAge || maxAgeMs === undefined) return []
     const config = { maxAgeMs, ...(confirmed.time?.format === 'period' && { format: 'period' }) }
     const title = `Add a Max age of ${formatDuration(maxAgeMs)} after ${id}, with its confirmed time`

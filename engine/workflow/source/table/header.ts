@@ -8,14 +8,21 @@ import { isMissingCell, readNumberCell } from './number-cell'
 export const isData = (cell: string): boolean =>
   readNumberCell(cell) !== undefined || (isPlainNumber(cell) && !/\d\p{L}/u.test(cell)) || isDate(cell)
 
+/** Whether a text contains a day’s date, as “NAV as of 11/20/2026” does. Tomorrow, it is likely to be another. */
+export const holdsDate = (text: string): boolean =>
+  (text.match(/\d{4}-\d\d-\d\d|\d\d?[-./ ](?:\d\d?|\p{L}{3,9})[-./ ]\d{4}|\p{L}{3,9} \d\d?, \d{4}/gu) ?? []).some(isDate)
+
 /** The header of a series is the last row above its data that labels one of its numbers. Of several, one with a known name wins. */
 export function findSeriesHeader(above: readonly CsvRecord[], firstData: readonly string[], timeIndex: number): CsvRecord | undefined {
   const hasCell = ({ cells }: CsvRecord, test: (cell: string) => unknown) => cells.some((cell, at) => at !== timeIndex && test(cell))
   const namesTime = ({ cells }: CsvRecord) => isTimeName(cells[timeIndex] ?? '')
   const width = firstData.findLastIndex((cell) => cell !== '') + 1
-  const headers = above.filter(
+  const labelled = above.filter(
     (row) => hasCell(row, (cell) => !isMissingCell(cell) && !readNumberCell(cell)) && (row.cells.length >= width || namesTime(row)),
   )
+  // A row of dates, such as those of the last update, would give the columns other names tomorrow.
+  const lasting = labelled.filter((row) => hasCell(row, (cell) => !isMissingCell(cell) && !isData(cell)))
+  const headers = lasting.length > 0 ? lasting : labelled
   const last = headers.at(-1)
   if (!last || namesTime(last)) return last
   // A row of units may follow the header, and so may rows of data without a time.
