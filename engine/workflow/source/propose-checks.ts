@@ -49,7 +49,9 @@ export function proposeChecks(source: Source, steps: readonly Step[], row: Row |
     const at = field.steps.findLastIndex((step) => typeof step !== 'string')
     if (at < 0 || !POWER_OF_TEN.test(field.text)) return false
     const column = field.steps.map((step, index): Step => (index === at ? ROW : index < at && step === ROW ? (location[index] ?? 0) : step))
-    const texts = rowsAt(source, column).map((each) => textAt(source, column, each))
+    const texts = rowsAt(source, column)
+      .map((each) => textAt(source, column, each))
+      .filter(looksNumeric)
     return new Set(texts).size > 1 && texts.every((text) => POWER_OF_TEN.test(text ?? ''))
   }
   const fields = around.filter((field) => {

@@ -50,22 +50,28 @@ export function proposeRange(
   const isScore = SCORE_NAME.test(name) || (confirmed.when !== undefined && /^\d{1,3}$|^0\./.test(value))
   if (size.coefficient === 0n || isScore || COUNT_NAME.test(name))
     return { min: '0', max: upTo(/^\d+$/.test(value) && !hasHistory ? '30' : '300') }
-  if (low.coefficient === 0n || swings(series)) return { min: `-${roundToTwoDigits(size, 1n)}`, max: upTo('0') }
+  // A series that rests at 0, as solar power does, has its floor there. A price that swings within a day is one for power, and has none.
+  const isPrice = /price|preis|prix|precio|lb?mp/.test(name)
+  if (!isPrice && series.filter(({ amount }) => amount === '0').length > 1) return { min: '0', max: upTo('0') }
+  if (low.coefficient === 0n || swings(series, isPrice ? 1.5 : 3)) return { min: `-${roundToTwoDigits(size, 1n)}`, max: upTo('0') }
   // After a long trend, the margin at the far end shrinks, so that today’s value in cents is still refused.
   const min = larger(times(low, '0.2'), smaller(low, times(current, '0.02')))
   const max = smaller(readDecimal(upTo('0')), larger(size, times(current, '50')))
   return { min: roundToTwoDigits(min, 0n), max: roundToTwoDigits(max, 1n) }
 }
 
-/** Whether a positive series moves so fast that it may reach zero: it doubles within a day, or often jumps by half. */
-function swings(points: readonly Point[]): boolean {
+/** Whether a positive series moves so fast that it may reach zero: by `dailyFactor` within the last day, or often by half in one step. */
+function swings(points: readonly Point[], dailyFactor: number): boolean {
   const spread = (among: readonly Point[]) => {
     const numbers = among.map(({ amount }) => Number(amount))
     return Math.max(...numbers) / Math.min(...numbers)
   }
   const lastMs = points.at(-1)?.timestamp.timeMs ?? 0
   const jumps = points.filter((_, at) => spread(points.slice(at, at + 2)) >= 1.5)
-  return jumps.length > Math.max(1, points.length / 50) || spread(points.filter(({ timestamp }) => lastMs - timestamp.timeMs < DAY_MS)) >= 2
+  return (
+    jumps.length > Math.max(1, points.length / 50) ||
+    spread(points.filter(({ timestamp }) => lastMs - timestamp.timeMs < DAY_MS)) >= dailyFactor
+  )
 }
 
 /** Leaves out the runs of nines that stand out, and the zeros with which a steady series marks a gap. */
@@ -76,7 +82,7 @@ function withoutFills(points: readonly Point[]): readonly Point[] {
   )
   const measured = points.filter(({ amount }) => !fills.has(amount))
   const others = measured.filter(({ amount }) => amount !== '0')
-  return others.length > measured.length * 0.6 && !swings(others) ? others : measured
+  return others.length > measured.length * 0.6 && !swings(others, 1.5) ? others : measured
 }
 
 /** Proposes a range for a value that is still awaited. Only a score has known limits, and these also fit basketball and cricket. */

@@ -68,7 +68,9 @@ export function proposeAge(
     return { delayMs, maxAgeMs: roundUp(Math.max(pauseOf(cadence), shown.pauseMs) + delayMs) }
   }
 
-  const isDaily = current.kind === 'day' || shown.stepMs >= 0.8 * DAY_MS * openShare
+  // Many sources write a date as its midnight.
+  const isDate = current.kind === 'day' || (shown.stepMs === 0 && current.timeMs % DAY_MS === 0 && ageMs > 120_000)
+  const isDaily = isDate || shown.stepMs >= 0.8 * DAY_MS * openShare
   const closes = !hours && !shown.hasAllWeekdays && shown.longestMs >= Math.max(6 * HOUR_MS, 3 * shown.stepMs)
   // A value that is much older than the gaps explain comes in a batch, as the hours of a day may come on the next morning.
   const fits = (cadence: Cadence) =>
@@ -102,7 +104,7 @@ function measureGaps(current: Timestamp, history: readonly Timestamp[], elapsed:
   const [secondMs = 0, firstMs = stepMs] = [gaps.at(-2), gaps.at(-1)]
   const hasAllWeekdays = new Set(times.map((ms) => new Date(ms).getUTCDay())).size === 7
   // A single gap that no weekend or holiday explains is an outage, which the guard is there to notice.
-  const isOutage = gaps.length > 8 && firstMs > 4 * secondMs && (hasAllWeekdays || firstMs > 2 * WEEK_MS)
+  const isOutage = gaps.length > (stepMs > DAY_MS ? 8 : 2) && firstMs > 4 * secondMs && (hasAllWeekdays || firstMs > 2 * WEEK_MS)
   const longestMs = isOutage ? secondMs : firstMs
   return { stepMs, longestMs, hasAllWeekdays, pauseMs: Math.max(1.2 * longestMs, (stepMs < DAY_MS ? 3 : 1.5) * stepMs) }
 }
