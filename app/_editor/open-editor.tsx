@@ -68,7 +68,7 @@ export function OpenEditor({
   template,
   filled,
   run,
-  compares = false,
+  compares,
   source,
   inDraft = false,
   sheet,
@@ -84,8 +84,8 @@ export function OpenEditor({
   /** The query string of the template’s form. With it, the template opens with its parameters and these values. */
   filled?: string | undefined
   run?: string
-  /** Opens the response that `run` refused beside the confirmed one. */
-  compares?: boolean
+  /** Opens the response that `run` refused beside the confirmed one, preferably that of the brick with this id. */
+  compares?: string | undefined
   /** With `compares`, the name of the entry of a Sources brick whose response is opened. The run need not have failed. */
   source?: string | undefined
   /** Replays `run` in the workflow as it is now, even if that was edited since. */
@@ -156,13 +156,13 @@ export function OpenEditor({
         const { openRun, showRun } = await import('./dry-run/open-run')
         const opened = await openRun(run, inDraft, controller.signal)
         const { graph, workflow, deploymentId } = opened
-        const refusals = compares ? await importOnDemand(() => import('./source/refusals')) : undefined
+        const refusals = compares !== undefined ? await importOnDemand(() => import('./source/refusals')) : undefined
         if (workflow) history.replaceState(null, '', withBasePath(`/w/${workflow.id}?upgrade=${deploymentId}`))
         const store = await open(graph, workflow)
         if (!store) return
         setFailure(opened.failure)
         showRun(store, opened)
-        refusals?.compareAfterDryRun(store, source)
+        refusals?.compareAfterDryRun(store, source, compares)
       } else await open(emptyGraph(editorTexts.untitled))
     }
     setLoadState({ state: 'loading' })

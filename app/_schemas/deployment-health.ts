@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { MAX_COUNTED } from '@/engine/core'
 import { healthStateSchema, lastOutcomeSchema, runStatusSchema } from '@/engine/protocol/record/statuses'
 import { chainId, hex32, timeMs, weiText } from './ids'
+import { lostSourceViewSchema } from './run-sources'
 
 const outstandingSchema = z.object({ count: z.int().meta({ description: `Counting stops at ${MAX_COUNTED}.` }), oldestMs: timeMs })
 
@@ -63,6 +64,10 @@ export const deploymentHealthSchema = z.object({
     .array(heldValueSchema)
     .optional()
     .meta({ description: 'The values that Jump limit bricks hold. Absent if there are none.' }),
+  lostSources: z
+    .array(lostSourceViewSchema)
+    .optional()
+    .meta({ description: 'The sources that no longer count. `state` stays `healthy` while the others suffice. Absent if there are none.' }),
   failingFeeds: z
     .array(failingFeedSchema)
     .optional()

@@ -17,6 +17,7 @@ import { usageScopeQuery } from './operator'
 import { nextPage, pageQuery } from './pages'
 import { recoverabilitySchema } from './recoverability'
 import { yourRole } from './roles'
+import { runSourceSchema } from './run-sources'
 import { runSummarySchema } from './runs'
 import { requestProtocolSchema, watchSchema, wokenBySchema } from './watches'
 
@@ -278,6 +279,7 @@ export const deploymentSchema = deploymentSummarySchema.extend({
     .nullable(),
   watch: watchSchema.optional(),
   lastFailure: failingSchema.optional().meta({ description: 'Like `failing`, but present from the first failed run until one succeeds.' }),
+  failedSources: z.array(runSourceSchema).optional().meta({ description: 'The sources that caused `lastFailure`, if they are known.' }),
   firstQueuedRun: runSummarySchema
     .pick({ id: true, number: true, reason: true })
     .optional()

@@ -15,6 +15,7 @@ export function firstThatWorks(
   inputs: PortValues,
   failures: Readonly<Record<string, FaultData>>,
   nowMs: number,
+  note: (port: string, code: string) => void,
 ): { outputs: PortValues; reason: string } {
   const misses: string[] = []
   const faults: FaultData[] = []
@@ -37,6 +38,7 @@ export function firstThatWorks(
     const ageMs = maxAgeMs > 0 && isPrice(value) ? nowMs - value.timeMs : 0
     if (ageMs > maxAgeMs) {
       stale = true
+      note(port, 'stale_price')
       misses.push(`${port} is ${formatDuration(ageMs)} old`)
       continue
     }

@@ -40,6 +40,7 @@ export default defineBrick({
     ),
   outputs: ({ inputs }) => ({ value: typeOf(inputs), used: 'text' }),
   check: ({ config, inputs }) => checkInputs(config, inputs),
+  source: { redundancy: () => ({ minSources: 1 }) },
   codes: {
     no_input_works: {
       title: 'No input works',
@@ -57,8 +58,8 @@ export default defineBrick({
       ...(maxAgeMs > 0 ? [{ label: 'Max age', value: formatDuration(maxAgeMs) }] : []),
     ],
   },
-  execute({ config, inputs, failures, nowMs, explain }) {
-    const { outputs, reason } = firstThatWorks(config, inputs, failures, nowMs)
+  execute({ config, inputs, failures, nowMs, explain, note }) {
+    const { outputs, reason } = firstThatWorks(config, inputs, failures, nowMs, note)
     explain(reason)
     return outputs
   },

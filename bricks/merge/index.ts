@@ -40,6 +40,7 @@ export default defineBrick({
     ),
   outputs: ({ config, inputs }): OutputTypes => ({ value: mergedType(config.give, valuesOf(inputs)) }),
   check: ({ config, inputs }): ConfigIssue[] => checkInputs(config.give, valuesOf(inputs)),
+  source: { redundancy: ({ give }) => (give === 'first' ? { minSources: 1 } : {}) },
   data: { fullListLength: ({ give, count }) => (give === 'list' ? count : undefined) },
   codes: {
     partial_total: {

@@ -1,5 +1,17 @@
-import { DIVISION_SCALE, divide, type Exact, Fault, lowerMedian, medianOf, multiply, readDecimal, writeDecimal } from '../kit'
+import {
+  DIVISION_SCALE,
+  divide,
+  type Exact,
+  type ExecuteContext,
+  Fault,
+  lowerMedian,
+  medianOf,
+  multiply,
+  readDecimal,
+  writeDecimal,
+} from '../kit'
 import { tooFewSources } from '../kit/sources/majority'
+import { noteKeyOf } from '../kit/sources/note-key'
 import type { Answer, ExcludedAnswer, PricedAnswer } from './ask'
 import type { PriceOracleConfig } from './config'
 import { findDissenters, timeOfMedian } from './dissenters'
@@ -23,7 +35,7 @@ export function aggregateLeg(
   leg: Leg,
   answers: readonly Answer[],
   rates: ReadonlyMap<string, Answer>,
-  explain: (reason: string) => void,
+  { explain, note }: Pick<ExecuteContext<PriceOracleConfig, 'http'>, 'explain' | 'note'>,
   namesFailedRate: boolean,
 ): LegPrice {
   const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates, namesFailedRate) : answer))
@@ -35,6 +47,7 @@ export function aggregateLeg(
   const { maxSpread } = config
   const dropped = findDissenters(leg, priced, config)
   dropped.forEach(explainExclusion)
+  for (const { source } of dropped) note(noteKeyOf(source), 'source_deviates')
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
   const excluded = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
   if (accepted.length < config.minSources) throw tooFewSourcesFault(config, leg, accepted.length, excluded)

@@ -1,4 +1,5 @@
 import { defineBrick, type ExecuteContext, hadRule, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
+import { noteKeyOf } from '../kit/sources/note-key'
 import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, combine } from './aggregate-leg'
@@ -46,7 +47,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
         .map(({ url }) => hostOf(url))
         .sort(),
     }),
-    source: { endpoints: (config) => everySource(config, currentMarkets) },
+    source: { endpoints: (config) => everySource(config, currentMarkets), redundancy: ({ minSources }) => ({ minSources }) },
     limits(config) {
       const requests = everySource(config, currentMarkets).length * (config.retries + 1)
       return {
@@ -121,9 +122,12 @@ async function fetchPrice({ config, host, nowMs, explain, note }: ExecuteContext
     ...legsOf(config, marketContext).map(async (leg) => ({ leg, answers: await fetchAll(leg.sources) })),
   ])
   const usdRates = new Map(coins.flatMap(({ coin }, index) => (rates[index] ? [[coin, rates[index]] as const] : [])))
-  for (const answer of legResults[0]?.answers ?? []) note(answer.source.id, answer.ok ? answer.amount : answer.fault.code)
+  for (const answer of [...rates, ...legResults.flatMap(({ answers }) => answers)])
+    note(noteKeyOf(answer.source), answer.ok ? answer.amount : answer.fault.code)
   try {
-    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, explain, !marketContext.isFirstRelease))
+    const legs = legResults.map(({ leg, answers }) =>
+      aggregateLeg(config, leg, answers, usdRates, { explain, note }, !marketContext.isFirstRelease),
+    )
     const { amount, timeMs, sources } = combine(legs, config)
     const price: Price = { amount: writeDecimal(amount), ...splitPair(config.pair), timeMs, sources }
     return { price }

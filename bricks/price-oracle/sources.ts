@@ -20,6 +20,8 @@ export interface Source {
   title: string
   symbol: string
   url: string
+  /** The pair of a source that does not quote the first pair. */
+  group?: string | undefined
   /** Its actual quote currency. */
   quote: string
   /** Its name in a price’s `sources`, followed by the stablecoin if one was treated as dollars. */
@@ -112,7 +114,7 @@ export function legsOf(config: PriceOracleConfig, marketContext: MarketContext):
     sources: [
       ...[...new Set(config.sources)].flatMap((id) => exchangeSource(config, id, pair, marketContext) ?? []),
       ...(index === 0 ? customSources(config, pair[1], marketContext) : []),
-    ],
+    ].map((source) => (index === 0 ? source : { ...source, group: pair.join('/') })),
   }))
 }
 
@@ -141,7 +143,7 @@ export function ratesOf(config: PriceOracleConfig, marketContext: MarketContext)
     .filter((coin) => marketContext.version > 1 || coin === 'USDT')
     .flatMap((coin) => {
       const source = exchangeSource({ ...config, measure: 'last' }, 'kraken', [coin, 'USD'], marketContext)
-      return source ? [{ coin, source }] : []
+      return source ? [{ coin, source: { ...source, group: `${coin}/USD` } }] : []
     })
 }
 

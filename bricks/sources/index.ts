@@ -45,10 +45,12 @@ export default defineBrick({
       const faults = config.sources.flatMap(({ guards }) => refuseOutOfRange(amount, guards) ?? [])
       return config.sources.length - faults.length < minSourcesOf(config) ? faults[0] : undefined
     },
+    redundancy: (config) => ({ minSources: minSourcesOf(config) }),
     endpoints: ({ sources }) =>
       sources.map((source) => ({
         id: source.name,
         title: source.name,
+        isConfirmed: true,
         url: buildRequest({ ...fetchSettingsOf(source), headers: {} }, {}).url,
       })),
   },

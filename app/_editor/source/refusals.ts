@@ -21,14 +21,15 @@ export const refusedSources = (run: CompletedDryRun): { node: string; entry?: nu
     })
   })
 
-/** Opens the comparison of the first refused response, or of the source called `name`, as soon as the next dry run has ended. */
-export function compareAfterDryRun(store: EditorStore, name?: string): void {
+/** Opens the comparison of the first refused response, or of `brick` and its source `name`, as soon as the next dry run has ended. */
+export function compareAfterDryRun(store: EditorStore, name?: string, brick?: string): void {
   const unsubscribe = store.subscribe(({ dry: { run }, select, set }) => {
     if (run.state !== 'done' && run.state !== 'failed') return
     unsubscribe()
     if (run.state === 'failed') return
-    const named = run.graph.nodes.flatMap(listedIn).find((source) => source.name === name)
-    const { node, entry } = named ?? refusedSources(run)[0] ?? {}
+    const chosen = run.graph.nodes.find(({ id }) => id === brick)
+    const named = (chosen ? [chosen] : run.graph.nodes).flatMap(listedIn).find((source) => source.name === name)
+    const { node, entry } = named ?? (chosen ? { node: chosen.id, entry: undefined } : refusedSources(run)[0]) ?? {}
     if (node === undefined) return
     select([node])
     set({ overlay: { kind: 'source', node, entry, refused: true } })

@@ -69,3 +69,15 @@ test('a hold whose value is withheld gets the general health notice', () => {
   const problem = { cause: 'value_held', message: 'A value is held.', sinceMs: 0 }
   expect(show({ health: { ...deploymentWith({}).health, state: 'failing', problem } })).toContain('A value is held.')
 })
+
+test('both banners lead to the comparison of a source that failed, except for a viewer', () => {
+  const source = { node: 'gold', reader: 'gold', entry: '<b>&', name: '<b>&' }
+  const link = `run=${lastRunId}&amp;compare=gold&amp;source=%3Cb%3E%26`
+  const notices = [{ subject: 'gold <b>&', code: 'source_gone', text: '', remedy: '', mend: null, problem: null }]
+  const lost = { notices, health: { state: 'healthy', lostSources: [{ ...source, runId: lastRunId }] } }
+  for (const part of [lost, { lastFailure, failedSources: [source] }]) {
+    expect(show(part)).toContain(link)
+    expect(show(part)).not.toContain('rain.example')
+    expect(show({ ...part, role: 'viewer' })).not.toContain(link)
+  }
+})

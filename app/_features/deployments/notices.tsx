@@ -1,14 +1,14 @@
-import { BellOff, CircleAlert, CircleSlash, Fuel, PencilLine, TriangleAlert, Unplug } from 'lucide-react'
+import { CircleAlert, CircleSlash, Fuel, PencilLine, TriangleAlert, Unplug } from 'lucide-react'
 import { HEALTH_LABELS } from '@/app/_features/health/health-labels'
-import type { ChainInfo, Deployment, DeploymentNotice, DeploymentStatistics, SubstrateChainInfo } from '@/app/_schemas'
+import type { ChainInfo, Deployment, DeploymentStatistics, SubstrateChainInfo } from '@/app/_schemas'
 import { ButtonLink } from '@/app/_ui/controls/button-link'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
 import type { Graph } from '@/engine/core'
 import { FixButton } from './fix-button'
-import { applyAlertFix } from './fixed-terms'
 import { healthRemedies } from './health-remedies'
+import { ALERT_HEADLINES, AlertBanner } from './notices/alert-banner'
 import { FailureNotice } from './notices/failure-notice'
 import { Notice } from './notices/notice'
 import { TabLink } from './tabs/tab-link'
@@ -31,15 +31,6 @@ const ProposalNotices = lazyComponent(() => import('./notices/proposal-notices')
 })
 
 const texts = deploymentTexts.notices
-const HEADLINES: Readonly<Record<string, string>> = {
-  source_gone: texts.sourceLead,
-  feed_stopped: texts.staleLead,
-  write_late: `${HEALTH_LABELS.late.label}.`,
-  run_late: `${HEALTH_LABELS.late.label}.`,
-  chain_stalled: texts.stalledLead,
-  effect_retrying: texts.retryingLead,
-  committee_degraded: texts.committeeLead,
-}
 const TRIGGER_HEADLINES: Readonly<Record<string, string>> = {
   beacon_unavailable: texts.beaconLead,
   request_contract_missing: texts.contractLead,
@@ -97,7 +88,10 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
         <AlertBanner
           key={notice.subject}
           notice={notice}
-          isShown={SHOWN_ELSEWHERE.has(notice.code) || (lastFailure !== undefined && notice.subject === '' && !(notice.code in HEADLINES))}
+          lostSources={deployment.role === 'viewer' ? undefined : deployment.health.lostSources}
+          isShown={
+            SHOWN_ELSEWHERE.has(notice.code) || (lastFailure !== undefined && notice.subject === '' && !(notice.code in ALERT_HEADLINES))
+          }
           workflowId={editableWorkflowId}
         />
       ))}
@@ -225,43 +219,6 @@ function NotRunning({ deployment: { status, operatorStop: stop, wokenBy } }: { d
       {status === 'closed' ? texts.closed : texts.operatorPaused(stop.ownerPaused)}
       {missedTriggersText}
     </Notice>
-  )
-}
-
-/**
- * Shows an alert, and the reason if it could not be sent. With `isShown`, the page has the alert elsewhere, so only that reason is shown.
- */
-function AlertBanner({
-  notice: { subject, code, text, remedy, mend, problem },
-  isShown,
-  workflowId,
-}: {
-  notice: DeploymentNotice
-  isShown: boolean
-  /** The workflow to which the suggested fix is applied. */
-  workflowId: string | undefined
-}) {
-  return (
-    <>
-      {!isShown && (
-        <Notice
-          icon={<CircleAlert size={14} />}
-          lead={HEADLINES[code] ?? (subject === '' ? texts.failingLead : texts.missedLead)}
-          action={
-            mend && workflowId !== undefined ? (
-              <FixButton workflowId={workflowId} title={mend.title} fix={(graph) => applyAlertFix(graph, mend)} />
-            ) : null
-          }
-        >
-          {text} {remedy}
-        </Notice>
-      )}
-      {problem !== null && (
-        <Notice icon={<BellOff size={14} />} lead={texts.unsentLead}>
-          {problem}
-        </Notice>
-      )}
-    </>
   )
 }
 

@@ -15,6 +15,7 @@ export const HEALTH_LABELS = {
   last_run_failed: lastRun('failed'),
   last_run_refused: lastRun('refused'),
   last_run_partly_settled: lastRun('partly_settled'),
+  degraded: { label: 'Degraded', tone: 'warn' },
   waiting: { label: 'Waiting for first run', tone: 'idle' },
   upgraded: { label: 'Upgrade not run yet', tone: 'idle' },
   healthy: { label: 'Healthy', tone: 'ok' },

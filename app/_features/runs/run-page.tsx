@@ -27,6 +27,7 @@ import type { RunView, SettlementView } from '@/engine/core'
 import { CancelButton } from './cancel-button'
 import { AgreedCard } from './cards/agreed-card'
 import { CommitteeCard } from './cards/committee-card'
+import { compareHrefOf } from './cards/compare-href'
 import { countConfirmations } from './cards/confirmations'
 import { EffectsPanel } from './cards/effects-panel'
 import { EventsPanel } from './cards/events-panel'
@@ -51,6 +52,7 @@ import { isRunFinal, type LiveRun, useRun } from './use-run'
 import { WaitNotice } from './wait-notice'
 
 const SightingCard = lazyComponent(() => import('./cards/sighting-card').then(({ SightingCard }) => SightingCard), { rare: true })
+const RunSourcesCard = lazyComponent(() => import('./cards/run-sources-card').then(({ RunSourcesCard }) => RunSourcesCard), { rare: true })
 
 const CHAIN_MS = 2000
 
@@ -181,6 +183,13 @@ export function RunBody({
         </div>
       </section>
       <CommitteeCard view={view} brick={brick} format={format} checks={checks} hasOperators={hasOperators} />
+      {run.sources && run.sources.length > 1 && (
+        <RunSourcesCard
+          sources={run.sources}
+          editableRun={run.role === 'viewer' ? undefined : run.id}
+          chains={[...chains, ...substrateChains]}
+        />
+      )}
       <RunGraphCard run={run} />
       <footer className="flex flex-wrap items-center gap-x-3 gap-y-2 text-ink-3 text-xs">
         {!hasOperators && <SimulatedBadge />}
@@ -204,6 +213,10 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
   const ended = view.status.kind === 'ended'
   const hasEvidence = ended && hasDetails(run) && !endedWithoutCommittee(view)
   const isFailure = view.status.kind === 'ended' && isFailureStatus(view.status.end)
+  const failedSource = run.sources?.find(({ state, reader }) => state === 'failed' && reader)
+  const compareHref = failedSource
+    ? compareHrefOf(run.id, failedSource)
+    : hasRefusedSource(view, run.graph) && `/w/new?run=${run.id}&compare=1`
   const bytes = verified.state === 'done' ? verified.verdict.bytes : undefined
   return (
     <PageHeader
@@ -231,8 +244,8 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
             </Button>
           )}
           {ended && mayEdit && <PinButton run={run} />}
-          {hasEvidence && mayEdit && !isGuest && hasRefusedSource(view, run.graph) && (
-            <ButtonLink href={`/w/new?run=${run.id}&compare=1`} variant="primary">
+          {hasEvidence && mayEdit && !isGuest && compareHref && (
+            <ButtonLink href={compareHref} variant="primary">
               <Columns2 size={14} aria-hidden="true" />
               {runTexts.compare}
             </ButtonLink>

@@ -10,7 +10,7 @@ export const STATES = {
   healthy: { rank: 0, ...HEALTH_LABELS.healthy },
   on_demand: { rank: 1, label: 'No heartbeat', tone: 'neutral' },
   waiting: { rank: 2, ...HEALTH_LABELS.waiting },
-  degraded: { rank: 3, label: 'Degraded', tone: 'warn' },
+  degraded: { rank: 3, ...HEALTH_LABELS.degraded },
   unwritten: { rank: 4, label: 'No value', tone: 'idle' },
   last_run_failed: { rank: 5, ...HEALTH_LABELS.last_run_failed },
   last_run_refused: { rank: 5, ...HEALTH_LABELS.last_run_refused },

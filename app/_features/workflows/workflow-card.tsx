@@ -85,7 +85,7 @@ function Deployed({ workflow: { id, deployments }, isInView }: { workflow: Workf
   )
   const health = worst.state === 'ready' && !worst.stale ? worst.data.deployments[0]?.health : undefined
   if (!newest) return <span>{texts.draft}</span>
-  const hasTrouble = health && (health.problem !== null || health.lastOutcome === 'failed')
+  const hasTrouble = health && (health.problem !== null || health.lostSources !== undefined || health.lastOutcome === 'failed')
   if (hasTrouble && deployments.some(({ status }) => status === 'running')) return <HealthBadge health={health} />
   if (newest.status === 'paused') return <Badge tone="idle">{texts.paused}</Badge>
   if (newest.ahead)

@@ -105,6 +105,7 @@ test('a withheld run shows only how it ended and what it sent to chains', async 
   const run = {
     ...summary,
     failedStep: 'fetch',
+    sources: ['private'],
     triggerKey: 'private',
     input: 'private',
     events: [

@@ -81,6 +81,7 @@ export const withholdRun = (run: Run): Run => ({
   ...withholdSummary(run),
   withheld: true,
   failedStep: undefined,
+  sources: undefined,
   triggerKey: '',
   input: null,
   events: run.events.flatMap(toPublicEvents),

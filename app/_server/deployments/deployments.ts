@@ -19,6 +19,7 @@ import { presentAlerts } from '../owners/alerts'
 import { deploymentUnknown, type VersionTerms, withTerms } from '../queries/deployment-rows'
 import { findFailing } from '../queries/failing'
 import { findFirstQueuedRun } from '../queries/run-rows'
+import { findBlamedSources } from '../queries/run-sources'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
 import { findAbandonedFeeds } from './abandoned-feeds'
 import { viewEarlierGroups, viewFeedGroups } from './feed-view'
@@ -72,6 +73,7 @@ export async function getDeployment({
     viewEarlierGroups(id, signedTerms, targets, chains),
   ])
   const warnings = row.status === 'closed' ? [] : await runtimeWarnings(content, terms)
+  const lastFailure = (await findFailing(db, [id], 1)).get(id)
   return {
     ...summary,
     instance,
@@ -99,7 +101,8 @@ export async function getDeployment({
     },
     hook: hookOf(content, id),
     watch: await viewWatch(db, summary),
-    lastFailure: (await findFailing(db, [id], 1)).get(id),
+    lastFailure,
+    failedSources: lastFailure && (await findBlamedSources(db, lastFailure.lastRunId, content)),
     firstQueuedRun: summary.health.queue ? await findFirstQueuedRun(db, id) : undefined,
     notices: presentAlerts(await installation().listAlerts(id)).filter(({ code, sinceMs }) =>
       code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',

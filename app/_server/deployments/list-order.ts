@@ -12,7 +12,7 @@ export interface Sortable {
 
 type Sort = DeploymentListQuery['sort']
 
-const OUTCOME_ORDER: readonly ShownHealth[] = ['last_run_failed', 'waiting', 'upgraded', 'healthy']
+const OUTCOME_ORDER: readonly ShownHealth[] = ['last_run_failed', 'degraded', 'waiting', 'upgraded', 'healthy']
 
 const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })
 const compare = <Key extends string | number | bigint>(a: Key, b: Key): number => (a < b ? -1 : a > b ? 1 : 0)

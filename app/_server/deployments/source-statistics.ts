@@ -1,10 +1,9 @@
 import * as z from 'zod'
 import type { DeploymentStatistics } from '@/app/_schemas'
 import type { BundleContent } from '@/engine/core'
-import { createLruCache, type SourceSample, samplesOf, sourceStatisticsOf, sourceStepsOf } from '@/engine/server'
+import { createLruCache, loadRunDigest, type SourceSample, samplesOf, sourceStatisticsOf, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
-import { loadDigests } from './observation-digests'
 import { labelSources } from './source-labels'
 
 export const MAX_RUNS = 100
@@ -32,9 +31,8 @@ export async function findSourceStatistics(
       cross join lateral (select from observation where run_id = r.id limit 1) observed
       where version = ${version} and ended_ms is not null order by number desc limit ${MAX_RUNS}`,
   )
-  const urls = sources.flatMap(({ listed }) => listed.map(({ url }) => url))
   const load = async (run: string) =>
-    (await loadDigests(db, run, urls)).flatMap((digest) => samplesOf(content, sources, digest, digest.agreed))
+    (await loadRunDigest(db, run, sources)).observations.flatMap((digest) => samplesOf(content, sources, digest, digest.agreed))
 
   const deadlineMs = performance.now() + TIME_BUDGET_MS
   const samples: SourceSample[] = []

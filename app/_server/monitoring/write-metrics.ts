@@ -32,7 +32,7 @@ export function writeMetrics(metricsData: MetricsData): Promise<string> {
   const registry = new Registry()
   for (const [name, help, given] of [
     ...componentMetrics(metricsData),
-    ...(assessed ? [healthMetric(assessed)] : []),
+    ...(assessed ? [healthMetric(assessed), lostSourcesMetric(assessed)] : []),
     ...(tallies ? [...runMetrics(tallies, nowMs), ...operatorMetrics(tallies, nowMs), ...chainMetrics(tallies, chains, nowMs)] : []),
   ]) {
     const samples: Sample[] = typeof given === 'number' ? [[{}, given]] : given
@@ -78,6 +78,11 @@ function componentMetrics({ health, relayers = [], diskSpace }: MetricsData): Me
 function healthMetric(assessed: EngineResult<'deploymentHealth'>): Metric {
   const rows = [...assessed.values()].map(({ state }) => ({ status: state, count: 1 }))
   return ['phat_deployments_health', 'Running deployments by their health.', byStatus('state', ['healthy', 'late', 'failing'], rows)]
+}
+
+function lostSourcesMetric(assessed: EngineResult<'deploymentHealth'>): Metric {
+  const count = [...assessed.values()].filter(({ lostSources }) => lostSources).length
+  return ['phat_deployments_degraded', 'Running deployments that have lost a source.', count]
 }
 
 function runMetrics(

@@ -57,7 +57,7 @@ test('a packed run reads as before; a cleared run looks the same in lists and ch
       ask(getRun, { params: { id } }).then(({ body }) => body),
       ask(getEvidence, { params: { id } }).then(({ body }) => body),
       ...[store.events(id, 0), store.events(id, 3, 5), store.events(id, 16, 1), store.observationRecords(id), store.attestations(id)],
-      store.recordedExchanges(deployment, 0),
+      store.runDigest(id, []),
     ]).then((read) => JSON.stringify(read))
   await countRuns(client, store)
   const unpacked = await Promise.all(runs.map(readWhole))

@@ -29,6 +29,7 @@ import { areAllMessages } from '../queries/message-only'
 import { findRetriedCalls } from '../queries/retried-calls'
 import { findRuns, summaryColumns, toRunSummaries, toRunSummary } from '../queries/run-rows'
 import { viewSighting } from '../queries/run-sightings'
+import { findRunSources } from '../queries/run-sources'
 import { findChainTrigger } from '../queries/version-trigger'
 import { failedStepOf } from './failed-step'
 import { describeGroupFeeds } from './group-feeds'
@@ -129,12 +130,14 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     versionFeeds.groupAt(slot) ? [] : slot,
   )
   const rejected = groupFeeds.flat().find((feed) => feed?.outcome === 'rejected')?.node
+  const { content } = readBundle(version.bundle.text, version.bundleCid)
   const failedStep = isFailureStatus(summary.status)
-    ? (rejected ?? failedStepOf(readBundle(version.bundle.text, version.bundleCid).content, { reason: run.reason, slots, effects }))
+    ? (rejected ?? failedStepOf(content, { reason: run.reason, slots, effects }))
     : undefined
   return {
     ...summary,
     failedStep,
+    sources: await findRunSources(db, id, content),
     ...(sighting?.protocol && { offChain: undefined }),
     ...(areAllMessages(run.settlements) && { messageOnly: true }),
     ...((await findDemoRuns(db, [run])).has(id) && { usesDemoData: true }),

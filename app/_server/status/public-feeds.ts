@@ -16,7 +16,7 @@ export interface ListedFeed {
 
 type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccounts'> & Partial<Pick<Deployment, 'health'>>
 
-/** Returns the state that all feeds of a deployment share. Some incidents, such as a source that is gone, do not affect its health. */
+/** Returns the state that all feeds of a deployment share. Some incidents, such as a lost source, do not change `health`. */
 export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<PublicIncident, 'endedMs'>[]): PublicState =>
   worstState([health, incidents.some(({ endedMs }) => endedMs === null) ? 'degraded' : 'healthy'])
 

@@ -8,9 +8,24 @@ export interface SourceTraits<Config> {
   /**
    * The data sources that the brick requests, if their URLs give more detail than the hosts in `permissions`. `title` is a source’s display
    * name, `symbol` is the market that it quotes, and `id` identifies it in a setting that lists sources. `read` throws `source_error` if a
-   * response is the source’s own error message.
+   * response is the source’s own error message. `group` marks sources of another value than the main one, such as a second pair.
    */
-  endpoints?(config: Config): readonly { url: string; title?: string; symbol?: string; id?: string; read?(body: Json): unknown }[]
+  endpoints?(
+    config: Config,
+  ): readonly {
+    url: string
+    title?: string
+    symbol?: string
+    id?: string
+    group?: string | undefined
+    isConfirmed?: boolean
+    read?(body: Json): unknown
+  }[]
+  /**
+   * Set if the brick can go on without some of its endpoints or inputs, with how many it needs if that is known. Such a brick calls `note`
+   * with each endpoint’s amount or error code, and with the code for which it rejects an input. Lost sources are found from these notes.
+   */
+  redundancy?(config: Config): { minSources?: number } | undefined
   /** For bricks that limit their `value` to a range: the fault that they give if every source reports this amount. A backtest uses it. */
   refuseAmount?(config: Config, amount: string): Fault | undefined
   /** For sources that parse their reply as JSON under this config: the setting and value with which they give the text unparsed. */

@@ -131,6 +131,9 @@ const HOST_FAULT_CODES = new Set([
   'internal',
 ])
 
+/** Starts the explanation of a step that used its fallback value. Source health finds it in the traces of every release. */
+export const USED_FALLBACK = 'Used the fallback value: '
+
 /**
  * Runs `work`. If it fails and `onFailure` is `value`, outputs the configured fallback on the ports in `types` (port name → wire type,
  * usually one port) and records the reason with `explain`. The brick’s other ports then have no value.
@@ -152,7 +155,7 @@ export async function orFallback(
     const { config, nowMs, explain } = context
     const fault = Fault.from(error)
     if (config.onFailure !== 'value' || HOST_FAULT_CODES.has(fault.code)) throw error
-    explain(`Used the fallback value: ${fault.message}`)
+    explain(USED_FALLBACK + fault.message)
     return Object.fromEntries(Object.entries(types).map(([port, type]) => [port, readValue(parseType(type), config.fallback ?? '', nowMs)]))
   }
 }

@@ -1,5 +1,6 @@
 import { absolute, compareDecimals, type Exact, Fault, multiply, readDecimal, subtract } from '..'
 import { withinDeviations } from './outliers'
+import { repairRemedyOf } from './repair-remedy'
 
 const HUNDRED = readDecimal('100')
 
@@ -16,8 +17,7 @@ export interface Spread {
   maxSpreadAbs?: string | undefined
 }
 
-export const DISAGREE_REMEDY =
-  'Correct or remove the source that is wrong, or add another. If such a difference is normal, raise “Max spread”.'
+export const DISAGREE_REMEDY = 'Correct or replace the source that is wrong, or add another.'
 
 /**
  * Returns the largest group of quotes that are within the spread of each other, which must be more than half of all. `outliers` are left
@@ -78,7 +78,7 @@ function largestCluster<Each extends Quote>(quotes: readonly Each[], spread: Spr
 export function tooFewSources(shortfall: string, excluded: readonly { title: string; fault: Fault }[], defaultRemedy: string): Fault {
   const sources = [...new Map(excluded.map(({ title, fault }) => [title, { title, message: fault.message }])).values()]
   return new Fault('too_few_sources', [shortfall, ...sources.map(({ title, message }) => `${title}: ${message}`)].join(' ').trim(), {
-    remedy: excluded[0]?.fault.remedy ?? defaultRemedy,
+    remedy: excluded[0] ? repairRemedyOf(excluded[0].fault) : defaultRemedy,
     retry: excluded.some(({ fault }) => fault.retry),
     sources,
     cause: excluded[0]?.fault,

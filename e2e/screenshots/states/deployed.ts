@@ -9,7 +9,7 @@ const someId = `0x${'1'.repeat(64)}`
 const lostSource = {
   subject: 'oracle okx',
   code: 'source_gone',
-  text: 'OKX no longer provides data for oracle: Instrument ID does not exist (51001).',
+  text: 'OKX no longer counts in the brick “oracle” (source_error): Instrument ID does not exist (51001).',
   remedy: 'Leave OKX out, then redeploy.',
   sinceMs: 0,
   mend: { title: 'Leave OKX out', node: 'oracle', settings: { sources: ['coinbase', 'kraken', 'bitstamp'] } },

@@ -51,6 +51,9 @@ async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
   const committee = { members: dryCommittee('templates', 4), rosterSize: 1000, seed: 'templates' }
   const result = await dryRun({ graph, catalogue, ...committee, ...sampleData, httpOf: () => sourcesFor(instead), tick: () => 0 })
   expect(result.sample).toBe(true)
+  // A source that always fails would make the template’s deployment Degraded.
+  const notes = Object.values(result.steps).flatMap(({ notes = {} }) => Object.entries(notes))
+  if (Object.keys(instead).length === 0) expect(notes.filter(([, note]) => Number.isNaN(Number(note)))).toEqual([])
   expect(result.sourceErrors?.causes.filter(({ cause }) => cause !== 'HTTP 404') ?? []).toEqual([])
   // The first argument of each call, as a contract reads it.
   const written = (result.report?.slots ?? []).map(({ node, payload }) => {

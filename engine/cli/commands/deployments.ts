@@ -145,5 +145,7 @@ async function list(client: Client, query: NonNullable<InputOf<'listDeployments'
       name,
     ]),
   ])
+  for (const { name, health } of deployments)
+    for (const lost of health.lostSources ?? []) console.log(oneLine(`“${name}” has lost the source ${lost.name} (${lost.code}).`))
   printRecoverability(deployments)
 }

@@ -1,7 +1,8 @@
 import { type FaultData, type QuorumPolicy, truncate } from '../../../bricks/kit'
+import { repairRemedyOf } from '../../../bricks/kit/sources/repair-remedy'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { own } from '../evaluate/inputs'
-import { rootFailures } from '../evaluate/root-failures'
+import { rootFailures, type StepFailure } from '../evaluate/root-failures'
 import type { StepTrace } from '../evaluate/trace'
 import { groupBy } from './group-by'
 import { identicalText, sharedText } from './shared-text'
@@ -33,13 +34,30 @@ export function headFailures(
   relevant: (agreeStep: string) => boolean = () => true,
 ): WorkerFailure[] {
   const blocked = steps.flatMap(({ id, part }) => (part === 'frontier' && relevant(id) && own(traces, id)?.state !== 'ok' ? [id] : []))
-  const failures = rootFailures(steps, traces, blocked)
+  const roots = rootFailures(steps, traces, blocked)
+  const omitted = roots.flatMap((failure) => omittedBranches(steps, traces, failure))
+  const failures = omitted.length > 0 ? rootFailures(steps, traces, [...omitted, ...blocked]) : roots
+  if (failures.length > 1) return failures.map(({ node, fault }) => ({ node, fault: { ...fault, remedy: repairRemedyOf(fault) } }))
   if (failures.length > 0) return failures
   return blocked.flatMap((node) => {
     const reason = own(traces, node)?.reason
     const remedy = 'Every path must bring a value to the Agree brick. Put a condition that should skip the run after it.'
     return reason === undefined ? [] : [{ node, fault: { code: 'skipped', message: `No value arrived: ${reason}`, remedy } }]
   })
+}
+
+/** If a list is too short, returns the steps that it was gathered from. Those that failed are the cause, and the list’s guard only noticed. */
+function omittedBranches(
+  steps: readonly BundleStep[],
+  traces: Readonly<Record<string, StepTrace>>,
+  { node, fault }: StepFailure,
+): string[] {
+  if (fault.code !== 'too_few_items') return []
+  const reached = new Set([node])
+  for (const { id, inputs } of steps.toReversed())
+    if (id === node || (reached.has(id) && Array.isArray(own(traces, id)?.outputs?.value)))
+      for (const input of Object.values(inputs)) reached.add(input.node)
+  return [...reached]
 }
 
 /**

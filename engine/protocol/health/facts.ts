@@ -4,6 +4,7 @@ import type { DeploymentStatus } from '../record/statuses'
 import type { FeedStreak, Streak } from './failing-feeds'
 import type { HeldAt } from './held-values'
 import type { MissingWrite, WriteTarget } from './missing-writes'
+import type { LostSource } from './sources/lost-sources'
 
 /** A chain that a deployment writes to, or that triggers it. */
 export interface ChainFacts {
@@ -61,6 +62,7 @@ export interface ActivityFacts {
   /** The active runs, except those that are still in the queue. */
   openRuns: readonly OpenRun[]
   openItems?: Outstanding | null
+  lostSources?: LostSource[]
   /** The earliest due time for which the scheduler has not started a run yet. */
   nextDueMs: number | null
   /** When a polling trigger or a chain trigger last completed a check. */

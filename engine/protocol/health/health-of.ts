@@ -6,6 +6,7 @@ import { describeFailingFeeds, type FailingFeed } from './failing-feeds'
 import { type Delay, findDelays } from './find-delays'
 import type { HeldAt } from './held-values'
 import { describeOpenItems } from './open-items'
+import type { LostSource } from './sources/lost-sources'
 import { THROTTLED_FOR_MS } from './throttling'
 import { describeTriggerProblem } from './trigger-problem'
 
@@ -54,6 +55,8 @@ export interface DeploymentHealth {
   openItems: Outstanding | null
   /** The values that bricks hold, whichever problem is reported. Absent if there are none. */
   heldValues?: HeldAt[]
+  /** The sources that no longer count. They leave `state` as it is, because the feed may still be written. Absent if there are none. */
+  lostSources?: LostSource[]
   /** The feeds that are not being updated while others are, whichever problem is reported. Absent if there are none. */
   failingFeeds?: FailingFeed[]
   /** The state without the failing feeds, whose problem hides lesser ones. Present only with `failingFeeds`. */
@@ -80,6 +83,7 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
     queue,
     openItems,
     ...(heldValues.length > 0 && { heldValues }),
+    ...(facts.status === 'running' && facts.lostSources?.length ? { lostSources: facts.lostSources } : {}),
     lastOutcome,
     isUpgradeUntested: facts.isUpgradeUntested ?? false,
     lastWriteMs: facts.lastWrite?.atMs ?? null,

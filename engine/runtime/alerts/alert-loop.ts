@@ -91,17 +91,11 @@ export function createAlertScanner(deps: AlertDeps) {
     for (const one of watched) {
       const own = health.get(one.id)
       const runId = own && alertedDelayOf(one, own, nowMs)?.runId
-      found.push(incidentOf(one, own, nowMs, runId && (await store.run(runId))), openItemsIncidentOf(one, own))
+      const incident = incidentOf(one, own, nowMs, runId && (await store.run(runId)))
+      found.push(await sources.blame(one, incident), openItemsIncidentOf(one, own))
       if (isFullScan) found.push(...holdIncidentsOf(one.id, own?.heldValues), ...feedIncidentsOf(one, own, nowMs))
     }
     return found.filter((incident) => incident !== undefined)
-  }
-
-  /** Returns the incidents of data sources. Stored ones stay open until their sources have been checked again, also after a restart. */
-  async function findSourceIncidents(watched: readonly WatchedDeployment[], alerts: readonly AlertRecord[]): Promise<Incident[]> {
-    await sources.refresh(watched, clock.nowMs())
-    const stored = alerts.filter(({ code, state }) => code === 'source_gone' && (state === 'new' || state === 'told'))
-    return watched.flatMap(({ id }) => sources.of(id) ?? stored.filter(({ deploymentId }) => deploymentId === id))
   }
 
   const save = async ({ alert, known }: Item) => {
@@ -201,7 +195,7 @@ export function createAlertScanner(deps: AlertDeps) {
       const onSubstrate = await scanSubstrate(alerts)
       const open = [
         ...(await findOwnIncidents(watched, { isFullScan: true })),
-        ...(await findSourceIncidents(watched, alerts)),
+        ...(await sources.scan(watched, alerts)),
         ...(await scanCommittees(watched, alerts)),
         ...[...onSubstrate, ...(await chainIncidents(store, nowMs))].filter(({ deploymentId }) => running.has(deploymentId)),
       ]

@@ -1,35 +1,73 @@
-import type { Hex } from 'viem'
-import type { Store, WatchedDeployment } from '../../adapters/prisma/store'
-import type { Incident } from '../../interfaces'
+import type { SourceCheck } from '../../adapters/prisma/queries/source-checks'
+import type { AlertRecord, Store, WatchedDeployment } from '../../adapters/prisma/store'
+import type { Clock, Incident, OpenIncident } from '../../interfaces'
+import { groupBy } from '../../protocol/agree/group-by'
+import { advanceStreaks, findLostSources, type SourceStreak } from '../../protocol/health/sources/lost-sources'
+import { listSources, sourceStepsOf } from '../../protocol/health/sources/source-plan'
+import { sourceResultsOf, sourcesToBlame } from '../../protocol/health/sources/source-results'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
-import { findDeadSources } from './gone-sources'
+import { createLruCache } from '../async/lru-cache'
+import { lostSourceIncident, withBlamedSources } from './source-incidents'
 
-/** The interval between checks of a deployment’s sources. A source counts as gone once it has failed in two runs this far apart. */
-const CHECK_INTERVAL_MS = 600_000
-/** The maximum number of deployments checked per pass, because each check loads large HTTP responses. */
-const MAX_BATCH_SIZE = 30
+/** The most deployments that one scan checks, of those with a failing source and again of the others. Traces can be large. */
+const MAX_BATCH_SIZE = 100
+/** The most runs of one deployment that a check reads. It is more than a scan interval’s runs at one run every 10 seconds. */
+const MAX_RUNS = 8
 
-/** Creates a monitor that periodically inspects the responses recorded in each deployment’s runs, to find data sources that are gone. */
-export function watchSources({ store, catalogue }: { store: Store; catalogue: Catalogue }) {
-  const results = new Map<Hex, { atMs: number; incidents: Incident[] }>()
+/** Creates the monitor that follows each source through the workers’ traces. Its state is stored, so it outlives restarts and pruning. */
+export function watchSources({ store, catalogue, clock }: { store: Store; catalogue: Catalogue; clock: Clock }) {
+  async function loadPlan(bundleId: string) {
+    const content = { plan: readBundle(await store.bundleText(bundleId), bundleId).content.plan }
+    const steps = sourceStepsOf(content, catalogue)
+    const resultsOf = async (run: string) => sourceResultsOf(content, steps, await store.runDigest(run, steps))
+    return { content, sources: listSources(steps), hasRedundancy: steps.some(({ isRedundant }) => isRedundant), resultsOf }
+  }
+  const plans = createLruCache<ReturnType<typeof loadPlan>>(2 * MAX_BATCH_SIZE)
+  const planOf = (bundleId: string) => plans.once(bundleId, () => loadPlan(bundleId))
 
-  async function checkSources(one: WatchedDeployment): Promise<Incident[]> {
-    const runs = await store.recordedExchanges(one.id, CHECK_INTERVAL_MS)
-    if (runs.length < 2) return []
-    const { content } = readBundle(await store.bundleText(one.bundleId), one.bundleId)
-    return findDeadSources(one, content, catalogue, runs)
+  async function check({ id, bundleId }: WatchedDeployment, last: SourceCheck | undefined, alerts: readonly Incident[]) {
+    const { content, sources, hasRedundancy, resultsOf } = await planOf(bundleId)
+    const known = last?.streaks ?? alerts.map((alert) => streakOfAlert(alert, bundleId))
+    let streaks = known.filter(({ subject }) => sources.some((source) => source.subject === subject))
+    const runs = hasRedundancy || streaks.length > 0 ? await store.observedRuns(id, bundleId, last?.runNumber ?? 0, MAX_RUNS) : []
+    const judged = []
+    for (const run of runs) {
+      const results = await resultsOf(run.id)
+      judged.unshift({ ...run, bundleId, results })
+      // What failed before a flawless run is over, so a healthy deployment costs one run per check.
+      if (streaks.length === 0 && results.length > 0 && results.every(({ state }) => state === 'ok')) break
+    }
+    for (const run of judged) streaks = advanceStreaks(streaks, run)
+    const found = findLostSources(sources, streaks)
+    await store.saveSourceCheck(
+      { deploymentId: id, checkedMs: clock.nowMs(), runNumber: runs[0]?.number ?? last?.runNumber ?? 0, streaks },
+      found.map(({ lost }) => lost),
+    )
+    return found.map((one) => lostSourceIncident(id, one, content, catalogue))
   }
 
   return {
-    /** Returns the incidents found by the deployment’s last check, or undefined if this engine has not checked it yet. */
-    of: (id: Hex): Incident[] | undefined => results.get(id)?.incidents,
-    async refresh(watched: readonly WatchedDeployment[], nowMs: number): Promise<void> {
-      const ids = new Set(watched.map(({ id }) => id))
-      for (const id of results.keys()) if (!ids.has(id)) results.delete(id)
-      const checkedMs = ({ id }: WatchedDeployment) => results.get(id)?.atMs ?? 0
-      const due = watched.filter((one) => nowMs - checkedMs(one) >= CHECK_INTERVAL_MS).sort((a, b) => checkedMs(a) - checkedMs(b))
-      for (const one of due.slice(0, MAX_BATCH_SIZE)) results.set(one.id, { atMs: nowMs, incidents: await checkSources(one) })
+    /** Returns the incidents of lost sources. A deployment whose turn has not come keeps those that it has. */
+    async scan(watched: readonly WatchedDeployment[], alerts: readonly AlertRecord[]): Promise<Incident[]> {
+      const checks = new Map((await store.sourceChecks()).map((one) => [one.deploymentId, one]))
+      const isOpen = ({ code, state }: AlertRecord) => code === 'source_gone' && (state === 'new' || state === 'told')
+      const open = groupBy<Incident, string>(alerts.filter(isOpen), ({ deploymentId }) => deploymentId)
+      const oldestFirst = watched.toSorted((a, b) => (checks.get(a.id)?.checkedMs ?? 0) - (checks.get(b.id)?.checkedMs ?? 0))
+      for (const queue of groupBy(oldestFirst, ({ id }) => Boolean(checks.get(id)?.streaks.length)).values())
+        for (const one of queue.slice(0, MAX_BATCH_SIZE)) open.set(one.id, await check(one, checks.get(one.id), open.get(one.id) ?? []))
+      return watched.flatMap(({ id }) => open.get(id) ?? [])
+    },
+    /** Adds the sources to blame to the incident of a failure streak, if the deployment has several. */
+    async blame({ bundleId }: WatchedDeployment, incident: OpenIncident | undefined): Promise<OpenIncident | undefined> {
+      if (!incident?.streak) return incident
+      const { hasRedundancy, resultsOf } = await planOf(bundleId)
+      return hasRedundancy ? withBlamedSources(incident, sourcesToBlame(await resultsOf(incident.streak.lastRunId))) : incident
     },
   }
+}
+
+/** Earlier releases stored only the alert of a lost source. It stays open until runs show that the source has recovered. */
+function streakOfAlert({ subject, sinceMs }: Incident, bundleId: string): SourceStreak {
+  return { subject, lostSinceMs: sinceMs, pending: null, failure: { code: 'source_error' }, message: null, bundleId }
 }

@@ -16,7 +16,7 @@ export default async function NewWorkflowPage({
       <OpenEditor
         brickMetadata={brickMetadata}
         run={run}
-        compares={compare !== undefined}
+        compares={typeof compare === 'string' ? compare : undefined}
         source={typeof source === 'string' ? source : undefined}
         inDraft={draft !== undefined}
       />

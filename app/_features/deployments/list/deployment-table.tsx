@@ -132,9 +132,9 @@ function Gas({ deployment: { gasSpent, feesSpent = [] }, chains }: RowWithChains
 
 /** The last run’s outcome, below the problem of an unhealthy deployment. */
 function LastRun({ deployment: { lastRun, health } }: Row) {
-  const problem = health.problem && (
-    <span className={health.state === 'failing' ? 'block text-bad' : 'block text-warn'}>{health.problem.message}</span>
-  )
+  const message =
+    health.problem?.message ?? (health.lostSources && `Lost: ${[...new Set(health.lostSources.map(({ name }) => name))].join(', ')}`)
+  const problem = message && <span className={health.state === 'failing' ? 'block text-bad' : 'block text-warn'}>{message}</span>
   if (!lastRun) return problem ?? <span className="text-ink-3">{texts.noRun}</span>
   const { text, tone } = labelOfSummary(lastRun)
   // A whole address would fill the two lines before the cause appears.

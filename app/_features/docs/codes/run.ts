@@ -65,9 +65,9 @@ export const runCodes: CodeGroup = {
       remedy: 'Open the run to see the receiver’s error and the time of the next attempt.',
     },
     source_gone: {
-      title: 'The source no longer exists',
-      cause: 'In two runs at least ten minutes apart, the source told most workers that the requested resource does not exist.',
-      remedy: 'Remove or replace the source. The deployment’s page suggests a change if one is available.',
+      title: 'A source is lost',
+      cause: 'For most workers, one of several sources has failed or been excluded in consecutive runs. The alert names it and its error.',
+      remedy: 'Repair or replace the source. If it is confirmed, choose “Compare responses” on the deployment’s page.',
     },
     machine_slow: {
       title: 'The server was too slow',

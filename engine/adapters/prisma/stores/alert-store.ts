@@ -4,13 +4,15 @@ import type { RecipientProgress } from '../../../../bricks/kit'
 import type { Notice } from '../../../../prisma/client/client'
 import type { Incident, OpenIncident } from '../../../interfaces'
 import type { Streak } from '../../../protocol/health/failing-feeds'
-import { type Exchange, exchangeSchema } from '../../../protocol/observe/observation'
+import type { SourceStep } from '../../../protocol/health/sources/source-plan'
+import type { RunDigest } from '../../../protocol/health/sources/source-results'
 import { type AdminStop, operatorStopSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { feedStreaksSchema, hex, recipientProgressSchema } from '../column-schemas'
 import { type CommitteeMember, readCommitteeMembers } from '../queries/committee-members'
+import { loadRunDigest } from '../queries/observation-digests'
 import { recordIncidents } from '../queries/record-incidents'
-import { readPacked } from '../retention/read-packed'
+import { createSourceCheckStore, type SourceCheckStore } from '../queries/source-checks'
 import { toHex } from '../rows'
 
 /** The settings of an alert channel that are not secret. `channel` is the name of the secret that holds its credentials. */
@@ -84,7 +86,7 @@ export interface SkippedTrigger {
 }
 
 /** Stores alerts to owners, and reads the facts from which incidents are detected. */
-export interface AlertStore {
+export interface AlertStore extends SourceCheckStore {
   /** Returns all running deployments, or those among `ids`. */
   watched(ids?: readonly Hex[]): Promise<WatchedDeployment[]>
   /** Returns the running deployments whose failure streak has reached its alert threshold, or has ended, since their incident was recorded. */
@@ -103,11 +105,8 @@ export interface AlertStore {
   passedOver(sinceMs: number): Promise<SkippedTrigger[]>
   /** Returns the deployments that an admin has paused, or has closed since `closedSinceMs`. */
   stopped(closedSinceMs: number): Promise<StoppedDeployment[]>
-  /**
-   * Returns each member’s recorded HTTP exchanges from two runs: the newest that ended, and the newest that ended at least `apartMs` before
-   * that one.
-   */
-  recordedExchanges(deployment: Hex, apartMs: number): Promise<{ endedMs: number; answers: Exchange[][] }[]>
+  /** Returns what a run’s observations say about the sources of `steps`. */
+  runDigest(run: string, steps: readonly SourceStep[]): Promise<RunDigest>
   alerts(deployment?: Hex): Promise<AlertRecord[]>
   saveAlert(alert: AlertRecord): Promise<void>
   deleteAlert(alert: Pick<AlertRecord, 'deploymentId' | 'subject'>): Promise<void>
@@ -116,7 +115,6 @@ export interface AlertStore {
 const stateSchema = z.enum(['new', 'told', 'over', 'rest'])
 const fixSchema = z.object({ title: z.string(), node: z.string(), settings: z.record(z.string(), z.json()) }).nullable()
 const recipientsSchema = recipientProgressSchema.extend({ key: z.string() })
-const exchangesSchema = z.array(exchangeSchema)
 const time = z.bigint().transform(Number)
 
 const watchedSchema = z.array(
@@ -231,26 +229,8 @@ export function createAlertStore(db: Database): AlertStore {
             or status = 'paused' and id in (select deployment_id from notice where code = 'operator_stopped')`,
       )
     },
-    async recordedExchanges(deploymentId, apartMs) {
-      const newestBefore = async (endedMs: number) => {
-        const run = await db.run.findFirst({
-          where: {
-            deploymentId,
-            endedMs: { lte: endedMs },
-            clearedMs: null,
-            OR: [{ observations: { some: {} } }, { packed: { slots: { isEmpty: false } } }],
-          },
-          select: { id: true, endedMs: true, observations: { select: { exchanges: true }, orderBy: { worker: 'asc' } } },
-          orderBy: { createdMs: 'desc' },
-        })
-        return run?.observations.length === 0 ? { ...run, observations: (await readPacked(db, run.id)).observations } : run
-      }
-      const newest = await newestBefore(Number.MAX_SAFE_INTEGER)
-      const earlier = newest && (await newestBefore(Number(newest.endedMs) - apartMs))
-      return [newest, earlier].flatMap((run) =>
-        run ? [{ endedMs: Number(run.endedMs), answers: run.observations.map(({ exchanges }) => exchangesSchema.parse(exchanges)) }] : [],
-      )
-    },
+    ...createSourceCheckStore(db),
+    runDigest: (run, steps) => loadRunDigest(db, run, steps),
     async alerts(deployment) {
       const rows = await db.notice.findMany({
         where: deployment === undefined ? {} : { deploymentId: deployment },

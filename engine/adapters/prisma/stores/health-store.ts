@@ -4,6 +4,7 @@ import { type DeploymentTerms, deploymentTermsSchema } from '../../../protocol/d
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import type { Streak } from '../../../protocol/health/failing-feeds'
 import { MAX_COUNTED } from '../../../protocol/health/open-items'
+import { lostSourceSchema } from '../../../protocol/health/sources/lost-sources'
 import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
 import type { RunEventData } from '../../../protocol/record/events'
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
@@ -105,6 +106,7 @@ const activitySchema = z.array(
       z.object({ runId: hex, createdMs: time, phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time }),
     ),
     openItems: outstandingSchema,
+    lostSources: z.array(lostSourceSchema),
     queuedRuns: outstandingSchema,
     queuedSightings: z.object({ count: z.int(), untilMs: time, queuedMs: time.nullable() }).nullable(),
     nextDueMs: time.nullable(),
@@ -185,6 +187,7 @@ export function createHealthStore(db: Database): HealthStore {
             (select streaks from failing_feeds where deployment_id = d.id) as "blockedFeeds",
             (select coalesce(jsonb_agg(oldest), '[]') from (${OPEN_RUNS}) oldest) as "openRuns",
             ${OUTSTANDING},
+            coalesce((select lost from source_check where deployment_id = d.id), '[]') as "lostSources",
             (select jsonb_build_object('code', code, 'atMs', at_ms) from received_message
               where deployment_id = d.id and code = any(${THROTTLING_CODES}) and key not like ${`%${UNVERIFIED_KEY_SUFFIX}`}
               order by at_ms desc limit 1) as "lastThrottled",

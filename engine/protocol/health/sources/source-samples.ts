@@ -1,19 +1,27 @@
-import { Fault, parseLossless } from '../../../bricks/kit'
-import type { BundleContent } from '../../workflow/bundle/bundle'
+import { Fault, parseLossless, truncate } from '../../../../bricks/kit'
+import { USED_FALLBACK } from '../../../../bricks/kit/http/io-settings'
+import type { BundleContent } from '../../../workflow/bundle/bundle'
+import { own } from '../../evaluate/inputs'
 import type { ListedSource, SourceStep } from './source-plan'
 
-/** What statistics need of one step’s trace. `input` and `output` are its first numeric input and output. */
+/** What samples need of one step’s trace. `input` and `output` are its first numeric input and output. */
 export interface StepDigest {
   state: 'ok' | 'skipped' | 'fault'
   ms: number | null
   code: string | null
-  /** For each listed source, its price or its error code. */
+  /** The message of its fault, or else its explanation. */
+  text?: string | null
+  /** For a skipped step, the code of the failure before it. */
+  because?: string | null
+  /** The listed sources that its fault names. */
+  missed?: { title: string; message: string }[] | null
+  /** For each listed source, its amount, its error code, `closed` or `waiting`. */
   notes: Record<string, string> | null
   input: number | null
   output: number | null
 }
 
-/** What statistics need of one worker’s observation. `replies` covers the listed sources, in request order. */
+/** What samples need of one worker’s observation. `replies` covers the listed sources, in request order. */
 export interface ObservationDigest {
   observedAtMs: number
   steps: Record<string, StepDigest>
@@ -25,11 +33,17 @@ export interface SourceSample {
   node: string
   /** The source’s position in `listed`, or 0 if the step itself is the source. */
   index: number
-  /** Null if the attempt succeeded. */
+  /** A `disputed` source gave a value, but the sources have no majority. */
+  state: 'ok' | 'failed' | 'disputed' | 'closed' | 'waiting'
+  /** The error code. Null unless the attempt failed. */
   error: string | null
+  message: string | null
+  amount: string | null
   latencyMs: number | null
   distancePercent: number | null
 }
+
+const MAX_MESSAGE_LENGTH = 400
 
 /** Derives one sample per requested source from a worker’s observation. `agreed` holds the numeric result of each agree brick. */
 export function samplesOf(
@@ -44,35 +58,68 @@ export function samplesOf(
   const endMs = (node: string) => (startsMs.get(node) ?? observation.observedAtMs) + (steps[node]?.ms ?? 0)
   for (const { id, inputs } of plan.steps)
     startsMs.set(id, Math.max(observation.observedAtMs, ...Object.values(inputs).map(({ node }) => endMs(node))))
-  const errorOf = ({ branch }: SourceStep) => branch.map((id) => steps[id]?.code).find(Boolean) ?? null
+  const failedStepOf = ({ branch }: SourceStep) => branch.map((id) => steps[id]).find((step) => step?.code)
+  const rejectionOf = ({ join }: SourceStep) => (join && noteOf(steps[join.node], join.port)) ?? null
+  const errorOf = (source: SourceStep) =>
+    steps[source.node]?.text?.includes(USED_FALLBACK) ? 'source_error' : (failedStepOf(source)?.code ?? rejectionOf(source))
   const amountOf = (source: SourceStep) =>
     errorOf(source) ? null : (source.branch.map((id) => steps[id]?.output).findLast((value) => typeof value === 'number') ?? null)
 
   return sources.flatMap((source): SourceSample[] => {
     const { node, listed, agreeNode = '' } = source
     const step = steps[node]
-    if (!step || step.state === 'skipped') return []
+    // A source is also lost if a request that it depends on fails, such as the one for its token.
+    const blockedBy = source.join && listed.length === 0 ? step?.because : undefined
+    if (!step || (step.state === 'skipped' && !blockedBy)) return []
     const peers = sources.filter((other) => other.agreeNode === agreeNode).flatMap((other) => amountOf(other) ?? [])
     const reference = isCombinationOf(steps[agreeNode]?.input ?? null, peers) ? (agreed[agreeNode] ?? null) : null
     if (listed.length === 0) {
-      const error = errorOf(source)
-      return [{ node, index: 0, error, latencyMs: error ? null : step.ms, distancePercent: distance(amountOf(source), reference) }]
+      const error = blockedBy ?? errorOf(source)
+      const message = error && shorten((failedStepOf(source) ?? step).text)
+      const amount = amountOf(source)
+      const figures = {
+        amount: amount?.toString() ?? null,
+        latencyMs: error ? null : step.ms,
+        distancePercent: distance(amount, reference),
+      }
+      return [{ node, index: 0, state: error ? 'failed' : 'ok', error, message, ...figures }]
     }
     // A brick notes each id once, for the first source that has the id.
-    const notes = listed.map(({ id }, index) => (listed.findIndex((one) => one.id === id) === index ? step.notes?.[id] : undefined))
-    const quotes = notes.filter(isQuote).map(Number)
+    const notes = listed.map(({ id }, index) => (listed.findIndex((one) => one.id === id) === index ? noteOf(step, id) : undefined))
+    const quotes = notes
+      .filter((_, index) => !listed[index]?.group)
+      .filter(isQuote)
+      .map(Number)
     const isUnconverted = step.output === amountOf(source) && isCombinationOf(step.output, quotes)
     const middle = (isUnconverted ? reference : null) ?? quantile(quotes, 0.5)
-    return listed.flatMap((one, index) => {
+    return listed.flatMap((one, index): SourceSample[] => {
       const note = notes[index]
       const reply = observation.replies.findLast(({ url }) => url === one.url)
       if (note === undefined && !reply) return []
-      const error = note === undefined ? replyError(one, reply) : isQuote(note) ? null : note
+      if (note === 'closed' || note === 'waiting')
+        return [{ node, index, state: note, error: null, message: null, amount: null, latencyMs: null, distancePercent: null }]
+      const exclusion = exclusionOf(step, one, listed)
+      // Nodes before 0.4.0 note nothing for a second pair, and note the price of a source that is excluded for that price.
+      const quoteError = exclusion?.startsWith(`${note} is `) ? 'source_deviates' : rejectionOf(source)
+      const error = note === undefined ? replyError(one, reply) : isQuote(note) ? quoteError : note
+      const amount = [note, error === 'source_deviates' ? exclusion?.split(' ')[0] : undefined].find(isQuote) ?? null
       const receivedMs = error === null ? reply?.receivedAtMs : null
       const latencyMs = receivedMs ? Math.max(0, receivedMs - (startsMs.get(node) ?? receivedMs)) : null
-      return [{ node, index, error, latencyMs, distancePercent: distance(isQuote(note) ? Number(note) : null, middle) }]
+      const distancePercent = amount === null || one.group ? null : distance(Number(amount), middle)
+      const state = error ? 'failed' : step.code === 'sources_disagree' ? 'disputed' : 'ok'
+      return [{ node, index, state, error, message: error && exclusion, amount, latencyMs, distancePercent }]
     })
   })
+}
+
+const noteOf = (step: StepDigest | undefined, key: string) => own(step?.notes ?? undefined, key)
+
+const shorten = (text: string | null | undefined) => (text ? truncate(text, MAX_MESSAGE_LENGTH).toWellFormed() : null)
+
+/** Returns why a step left out a listed source. A step that succeeds explains that as `NAME excluded: why`, with semicolons between remarks. */
+function exclusionOf({ code, text, missed }: StepDigest, { name }: ListedSource, listed: readonly ListedSource[]): string | null {
+  if (code) return shorten(missed?.find(({ title }) => title === name)?.message ?? (listed.length === 1 ? text : null))
+  return shorten(`; ${text}`.split(`; ${name} excluded: `)[1]?.split('; ')[0])
 }
 
 /** A note holds an error code, or the price as the source wrote it, such as `3459.50` or `1.2e-5`. */

@@ -1,11 +1,11 @@
 import type { SourceStep } from './source-plan'
 import { quantile, type SourceSample } from './source-samples'
 
-/** Sums up samples per source. A source without samples is listed with zero attempts. */
+/** Sums up samples per source. A source without samples is listed with zero attempts, and a closed one makes none. */
 export function sourceStatisticsOf(sources: readonly SourceStep[], samples: readonly SourceSample[]) {
   return sources.flatMap(({ node, name: stepName, listed }) =>
     (listed.length > 0 ? listed : [{ name: stepName, symbol: null }]).map(({ name, symbol }, index) => {
-      const own = samples.filter((sample) => sample.node === node && sample.index === index)
+      const own = samples.filter((sample) => sample.node === node && sample.index === index && sample.state !== 'closed')
       const errors = own.flatMap(({ error }) => error ?? [])
       const latencies = own.flatMap(({ latencyMs }) => latencyMs ?? [])
       const distances = own.flatMap(({ distancePercent }) => distancePercent ?? [])

@@ -1,0 +1,103 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { bricks } from '../../../../bricks'
+import { makeBundle } from '../../../workflow/bundle/make-bundle'
+import { compile } from '../../../workflow/compile/compile'
+import { catalogueOf } from '../../../workflow/compile/resolve'
+import { goldGraph, SHAPES } from './gold.fixture'
+import { advanceStreaks, findLostSources, type SourceStreak } from './lost-sources'
+import { listSources, sourceStepsOf } from './source-plan'
+import { sourceResultsOf } from './source-results'
+import { type ObservationDigest, type StepDigest, samplesOf } from './source-samples'
+import { sourceStatisticsOf } from './source-statistics'
+
+const catalogue = catalogueOf(bricks)
+const GOOD = '2650'
+const DAY_MS = 86_400_000
+const OK: StepDigest = { state: 'ok', ms: 0, code: null, notes: null, input: null, output: null }
+
+function planOf(shape: (typeof SHAPES)[number]) {
+  const { compiled, diagnostics } = compile(
+    goldGraph(shape, ['https://a.example/p', 'https://a.example/p', 'https://c.example/p']),
+    catalogue,
+  )
+  if (!compiled) throw new Error(JSON.stringify(diagnostics))
+  const { content } = makeBundle(compiled)
+  const steps = sourceStepsOf(content, catalogue)
+  const sources = listSources(steps)
+
+  /** The observation of a worker for which each source gave an amount or a code. */
+  function observe(notes: readonly string[], changes: Record<string, Partial<StepDigest>> = {}): ObservationDigest {
+    const traces = Object.fromEntries(content.plan.steps.map(({ id }) => [id, { ...OK, ...changes[id] }]))
+    for (const [n, { entry, step }] of sources.entries()) {
+      const [note = GOOD, trace = OK] = [notes[n], traces[step.node]]
+      if (entry) traces[step.node] = { ...trace, notes: { ...trace.notes, [entry.id]: note } }
+      else if (note !== GOOD) traces[`select${n}`] = { ...OK, state: 'fault', code: note }
+    }
+    return { observedAtMs: 0, steps: traces, replies: [] }
+  }
+
+  /** Returns a function that adds a run with two honest workers and a liar, and returns the lost sources. */
+  function follow(intervalMs: number, lie = observe([])) {
+    let streaks: SourceStreak[] = []
+    let atMs = 0
+    return (honest: ObservationDigest, bundleId = 'first') => {
+      atMs += intervalMs
+      const results = sourceResultsOf(content, steps, { f: 1, observations: [lie, honest, honest] })
+      streaks = advanceStreaks(streaks, { id: 'run', atMs, bundleId, results })
+      return findLostSources(sources, streaks).map(({ lost }) => lost)
+    }
+  }
+  return { content, steps, sources, observe, follow }
+}
+
+test.each(SHAPES)('%s: only a lasting change loses or recovers a source, whatever one worker claims', (shape) => {
+  const { sources, observe, follow } = planOf(shape)
+  const codes = ['source_changed', 'stale_value', 'out_of_bounds', 'source_deviates', 'http_unauthorised', 'http_timeout', 'secret_missing']
+  const lies = fc.array(fc.constantFrom(GOOD, 'closed', ...codes), { minLength: 3, maxLength: 3 })
+  const runsNeeded = fc.constantFrom([10_000, 19], [60_000, 4], [300_000, 3], [DAY_MS, 2])
+  const property = fc.property(fc.nat(2), fc.constantFrom(...codes), lies, runsNeeded, (index, code, lie, [intervalMs, needed]) => {
+    const add = follow(intervalMs, observe(lie))
+    const good = { seen: observe([]), lost: [] }
+    const counts = { left: 2, total: 3, needed: shape === 'fallback' ? 1 : 2 }
+    const bad = { seen: observe([GOOD, GOOD, GOOD].with(index, code)), lost: [{ name: sources[index]?.name, code, counts }] }
+    for (const { from, to } of [
+      { from: good, to: bad },
+      { from: bad, to: good },
+    ]) {
+      const almost = Array.from({ length: needed - 1 }, () => to.seen)
+      for (const seen of [...almost, from.seen, ...almost]) expect(add(seen)).toMatchObject(from.lost)
+      expect(add(to.seen)).toMatchObject(to.lost)
+    }
+  })
+  fc.assert(property, { numRuns: 15 })
+})
+
+test.each(['closed', 'waiting'])('a source that is %s neither fails nor recovers', (note) => {
+  const { content, steps, observe, follow } = planOf('sources')
+  const add = follow(DAY_MS)
+  const notes = [note, note, 'http_server', 'http_server', note, note, GOOD, GOOD]
+  expect(notes.map((one) => add(observe([one])).length)).toEqual([0, 0, 0, 1, 1, 1, 1, 0])
+  expect(sourceStatisticsOf(steps, samplesOf(content, steps, observe([note]), {}))[0]?.topError).toBeNull()
+})
+
+test('a distant source does not recover while it cannot be compared, and recovers at once after an upgrade that repairs it', () => {
+  const { observe, follow } = planOf('sources')
+  const add = follow(DAY_MS)
+  const far = observe(['source_deviates'])
+  const alone = observe(['9000', 'closed', 'closed'], { agree: { state: 'skipped' } })
+  expect([far, far, alone, alone].map((seen) => add(seen).length)).toEqual([0, 1, 1, 1])
+  expect([add(far, 'second').length, add(observe([]), 'third').length]).toEqual([1, 0])
+})
+
+test.each<[(typeof SHAPES)[number], string, Record<string, Partial<StepDigest>>]>([
+  ['fallback', 'stale_price', { gold: { notes: { value1: 'stale_price' } } }],
+  ['fallback', 'http_unauthorised', { fetch0: { state: 'skipped', because: 'http_unauthorised' } }],
+  ['list', 'source_error', { fetch0: { text: 'Used the fallback value: a.example answered 404.' } }],
+  ['oracle', 'source_deviates', { gold: { text: 'api0 excluded: 2650 is not within 5 % of the majority’s prices.' } }],
+])('%s: a source is lost with %s although no brick of its own fails', (shape, code, changes) => {
+  const { observe, follow } = planOf(shape)
+  const add = follow(DAY_MS)
+  add(observe([], changes))
+  expect(add(observe([], changes))).toMatchObject([{ code }])
+})

@@ -1,0 +1,93 @@
+import * as z from 'zod'
+import type { PlannedSource } from './source-plan'
+import { countLeft, type SourceResult } from './source-results'
+
+/** A source is lost, or has recovered, after this many consecutive runs over at least this long. */
+const THRESHOLDS = [
+  { runs: 3, spanMs: 180_000 },
+  { runs: 2, spanMs: 600_000 },
+]
+
+const failureSchema = z.object({
+  code: z.string(),
+  /** The last run in which the source failed. */
+  runId: z.string().optional(),
+  reader: z.string().optional(),
+})
+
+/** What is remembered about a source that is lost or has begun to fail. */
+export const sourceStreakSchema = z.object({
+  subject: z.string(),
+  lostSinceMs: z.number().nullable(),
+  /** The consecutive runs that would change its state: failures while it is not lost, and successes while it is. */
+  pending: z.object({ runs: z.int(), sinceMs: z.number() }).nullable(),
+  failure: failureSchema,
+  message: z.string().nullable(),
+  /** The bundle in which it last failed. */
+  bundleId: z.string(),
+})
+export type SourceStreak = z.output<typeof sourceStreakSchema>
+
+/** A source that no longer counts. It quotes no response and no URL, so anyone who may see the deployment may read it. */
+export const lostSourceSchema = failureSchema.extend({
+  node: z.string(),
+  entry: z.string().optional(),
+  name: z.string(),
+  sinceMs: z.number(),
+  counts: z.object({ left: z.int(), total: z.int(), needed: z.int().optional() }).optional(),
+})
+export type LostSource = z.output<typeof lostSourceSchema>
+
+interface JudgedRun {
+  id: string
+  atMs: number
+  bundleId: string
+  results: readonly SourceResult[]
+}
+
+/** Applies the results of the next run. Loss and recovery have the same threshold (hysteresis), so an unreliable source does not flap. */
+export function advanceStreaks(streaks: readonly SourceStreak[], run: JudgedRun): SourceStreak[] {
+  const next = new Map(streaks.map((streak) => [streak.subject, streak]))
+  for (const result of run.results) {
+    const { subject, step } = result.source
+    const before = next.get(subject)
+    // A source that every run needs is reported through the failed runs.
+    if (!before && (!step.isRedundant || step.dependsOnMessage)) continue
+    const after = advance(before, result, run)
+    if (after) next.set(subject, after)
+    else next.delete(subject)
+  }
+  return [...next.values()]
+}
+
+function advance(before: SourceStreak | undefined, result: SourceResult, { id, atMs, bundleId }: JudgedRun): SourceStreak | undefined {
+  const { source, state, code, message, reader, isBlocked } = result
+  const pending = { runs: (before?.pending?.runs ?? 0) + 1, sinceMs: before?.pending?.sinceMs ?? atMs }
+  const hasLasted = THRESHOLDS.some(({ runs, spanMs }) => pending.runs >= runs && atMs - pending.sinceMs >= spanMs)
+  if (code !== null) {
+    const lostSinceMs = before?.lostSinceMs ?? (hasLasted ? pending.sinceMs : null)
+    const failure = { code, runId: id, reader }
+    return { subject: source.subject, lostSinceMs, pending: lostSinceMs === null ? pending : null, failure, message, bundleId }
+  }
+  if (!before || state === 'closed') return before
+  if (before.lostSinceMs === null) return undefined
+  // Only a run that has a value shows that a source is close to the others again.
+  const isUnproven = state !== 'ok' || (isBlocked && before.failure.code === 'source_deviates')
+  if (isUnproven) return before
+  // A success right after an upgrade is the owner’s repair.
+  return hasLasted || bundleId !== before.bundleId ? undefined : { ...before, pending }
+}
+
+/** Returns the lost ones among `sources`, each with its last error message and its entry for the deployment’s health. */
+export function findLostSources(sources: readonly PlannedSource[], streaks: readonly SourceStreak[]) {
+  const found = sources.flatMap((source) => {
+    const streak = streaks.find(({ subject }) => subject === source.subject)
+    return streak && streak.lostSinceMs !== null ? { ...streak, source, sinceMs: streak.lostSinceMs } : []
+  })
+  const failing = sources.filter((source) => streaks.some(({ subject }) => subject === source.subject))
+  return found.map(({ source, failure, message, sinceMs }) => {
+    const { step, entry, name } = source
+    const lost: LostSource = { ...failure, node: step.node, entry: entry?.id, name, sinceMs, counts: countLeft(source, failing) }
+    return { source, message, lost }
+  })
+}
