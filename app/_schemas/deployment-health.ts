@@ -23,6 +23,13 @@ const failingFeedSchema = z.object({
   sinceMs: timeMs,
 })
 
+/** Whether the sources of a write have a value now, if they have opening hours or a condition. */
+export const availabilitySchema = z.object({
+  state: z.enum(['open', 'closed', 'waiting']).meta({ description: '`waiting`: for a condition, or the first value after an opening.' }),
+  message: z.string().nullable(),
+  opensAtMs: timeMs.nullable().meta({ description: 'While closed: the next opening, if there is one within a year.' }),
+})
+
 /** The statuses of runs that did not succeed. */
 export const failureStatusSchema = runStatusSchema.extract(['failed', 'refused', 'partly_settled'])
 export type FailureStatus = z.output<typeof failureStatusSchema>
@@ -78,6 +85,15 @@ export const deploymentHealthSchema = z.object({
     .meta({
       description: 'The feeds whose due value is not on their chain, or whose sources were not read on time. Absent if there are none.',
     }),
+  availability: z
+    .array(
+      availabilitySchema.extend({
+        node: z.string(),
+        lastIdleMs: timeMs.nullable().meta({ description: 'When a recent run last found the sources closed or waiting.' }),
+      }),
+    )
+    .optional()
+    .meta({ description: 'The writes whose sources have opening hours or a condition, while the deployment is running.' }),
   otherFeedsState: healthStateSchema
     .optional()
     .meta({ description: 'Present with `failingFeeds`: the state of the runs without those feeds. It ignores the age of each value.' }),

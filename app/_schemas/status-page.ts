@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { lastOutcomeSchema } from '@/engine/protocol/record/statuses'
-import { failureStatusesSchema } from './deployment-health'
+import { availabilitySchema, failureStatusesSchema } from './deployment-health'
 import { abandonedFeedsSchema, feedAddressSchema } from './feeds'
 import { chainId, evmAddress, hex32, hexBytes, timeMs } from './ids'
 
@@ -99,6 +99,7 @@ const publicFeedSchema = z.object({
     .nullable()
     .optional()
     .meta({ description: 'When the next write is due, if a pause in the schedule delays it beyond `writeGapMs`.' }),
+  availability: availabilitySchema.optional().meta({ description: 'Present if the feed’s sources have opening hours or a condition.' }),
   proof: feedProofSchema
     .nullable()
     .meta({ description: 'Null if the run that wrote the value was not found or has been pruned, and for a feed of a group.' }),

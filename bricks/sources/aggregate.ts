@@ -8,7 +8,7 @@ import type { Answer } from './read-source'
 export const minSourcesOf = ({ minSources, sources }: SourcesConfig): number => minSources ?? defaultMinSources(sources.length)
 
 /**
- * Returns the median of the sources that agree, or null while so many are waiting that the others could not reach the minimum.
+ * Returns the median of the sources that agree, or null while so many are closed or waiting that the others could not reach the minimum.
  * @throws {Fault} `too_few_sources`, `sources_disagree`, or the fault of the only source.
  */
 export function aggregate(answers: readonly Answer[], { config, explain, note }: ExecuteContext<SourcesConfig, 'http'>): string | null {
@@ -24,7 +24,7 @@ export function aggregate(answers: readonly Answer[], { config, explain, note }:
     if (answer.state === 'failed') exclude(answer.source, answer.fault)
     else note(answer.source.title, answer.state === 'ok' ? answer.amount : answer.state)
   }
-  if (answers.filter(({ state }) => state !== 'waiting').length < minSources) return null
+  if (answers.filter(({ state }) => state === 'ok' || state === 'failed').length < minSources) return null
 
   const quotes = answers.filter((answer) => answer.state === 'ok')
   const { majority, outliers, dissenters } = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')

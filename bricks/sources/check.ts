@@ -4,6 +4,8 @@ import { findContradiction } from '../kit/confirmed/describe'
 import { checkCount, checkSettings } from '../kit/fetch/check'
 import { defaultMinSources } from '../kit/sources/limits'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
+import { minSourcesOf } from './aggregate'
+import { checkHours, checkOverlap } from './hours'
 import { fetchSettingsOf } from './read-source'
 
 /** Reports invalid sources, sources that cannot be compared, and a minimum that is impossible or unsafe. */
@@ -11,12 +13,14 @@ export function checkSources(config: SourcesConfig): ConfigIssue[] {
   const { sources } = config
   if (sources.length === 0) return [{ code: 'no_sources', path: 'sources', message: 'There is no source yet. Add one, and confirm it.' }]
   const issues = sources.flatMap((source, index) =>
-    [...checkRequest(source), ...checkReader(source), ...checkAgainst(source, sources.slice(0, index))].map((issue) => ({
-      ...within(`sources.${index}`, issue),
-      message: `${source.name}: ${issue.message}`,
-    })),
+    [...checkRequest(source), ...checkReader(source), ...checkHours(source), ...checkAgainst(source, sources.slice(0, index))].map(
+      (issue) => ({
+        ...within(`sources.${index}`, issue),
+        message: `${source.name}: ${issue.message}`,
+      }),
+    ),
   )
-  return [...issues, ...checkMinimum(config)]
+  return [...issues, ...checkMinimum(config), ...checkOverlap(sources, minSourcesOf(config))]
 }
 
 /** Moves an issue and its fix into a nested setting. */

@@ -3,12 +3,14 @@ import { accessPermissions } from '../kit/access/with-access'
 import { fieldName } from '../kit/confirmed/describe'
 import { buildRequest } from '../kit/fetch/request'
 import { fetchLimits, fetchPermissions } from '../kit/fetch/send'
+import { describeIdle } from '../kit/hours/describe'
 import { refuseOutOfRange } from '../kit/sources/check-guards'
 import { describeSpread } from '../kit/sources/majority'
 import { type SourcesConfig, sourcesConfig } from '../kit/sources/schema'
 import { asWarning, splitReason } from '../kit/warning'
 import { aggregate, minSourcesOf } from './aggregate'
 import { checkSources, unitOf } from './check'
+import { availabilityOf, HOURS_CODES } from './hours'
 import { fetchSettingsOf, readSource } from './read-source'
 
 export default defineBrick({
@@ -41,6 +43,7 @@ export default defineBrick({
   },
   limits: ({ sources }) => inParallel(sources.map((source) => fetchLimits(fetchSettingsOf(source)))),
   source: {
+    availability: (config) => availabilityOf(config.sources, minSourcesOf(config)),
     refuseAmount(config, amount) {
       const faults = config.sources.flatMap(({ guards }) => refuseOutOfRange(amount, guards) ?? [])
       return config.sources.length - faults.length < minSourcesOf(config) ? faults[0] : undefined
@@ -65,6 +68,7 @@ export default defineBrick({
     rows: ({ sources }) => sources.map(({ name, confirmed }) => ({ label: name, value: fieldName(confirmed.value.path), note: name })),
   },
   codes: {
+    ...HOURS_CODES,
     no_sources: {
       title: 'There is no source',
       cause: 'The list of the Sources brick is empty.',
@@ -92,7 +96,10 @@ export default defineBrick({
     for (const { title, note } of remarks) if (note) context.explain(`${title}: ${note}`)
     try {
       const value = aggregate(answers, context)
-      return value === null ? {} : { value }
+      if (value !== null) return { value }
+      const availability = availabilityOf(context.config.sources, minSourcesOf(context.config))
+      if (availability) context.explain(describeIdle(availability, context.nowMs))
+      return {}
     } finally {
       // Warnings come after the plain notes, and also explain a failure.
       for (const { title, warning } of remarks) if (warning) context.explain(asWarning(`${title}: ${warning}`))

@@ -5,15 +5,17 @@ import { readConfirmed } from '../kit/confirmed/read-confirmed'
 import { fetchChecked } from '../kit/fetch/fetch-checked'
 import { buildRequest } from '../kit/fetch/request'
 import { senderOf } from '../kit/fetch/send'
+import { parseOpeningHours } from '../kit/hours/parse'
+import { isOpenAt } from '../kit/hours/schedule'
 import { type Reading, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkGuards } from '../kit/sources/check-guards'
 import { combineRows } from '../kit/sources/combine-rows'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
 
-/** What one source gave. A source that is `waiting` has no value by design, so it has not failed. `remarks` may include warnings. */
+/** What one source gave. A source that is `closed` or `waiting` has no value by design, so it has not failed. `remarks` may include warnings. */
 export type Answer = { source: { title: string }; remarks: string[] } & (
   | { state: 'ok'; amount: string }
-  | { state: 'waiting' }
+  | { state: 'closed' | 'waiting' }
   | { state: 'failed'; fault: Fault }
 )
 
@@ -22,10 +24,12 @@ export const fetchSettingsOf = ({ request, format }: ListedSource) => ({ ...requ
 
 /** Requests, reads and checks one source. A failure is returned instead of thrown, so that it cannot stop the other sources. */
 export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteContext<SourcesConfig, 'http'>): Promise<Answer> {
-  const { name, format, confirmed, combine } = listed
+  const { name, format, confirmed, combine, guards } = listed
   const remarks: string[] = []
   const base = { source: { title: name }, remarks }
   try {
+    const hours = guards.openingHours ? parseOpeningHours(guards.openingHours) : undefined
+    if (hours && !isOpenAt(hours, nowMs)) return { ...base, state: 'closed' }
     const settings = fetchSettingsOf(listed)
     const reading: Reading = {
       ...STRICT_RULES,
@@ -40,8 +44,9 @@ export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteC
     remarks.push(...notes)
     if (value === null) return { ...base, state: 'waiting' }
     const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)
-    checkGuards({ amount, time }, listed, nowMs)
-    return { ...base, state: 'ok', amount }
+    if (checkGuards({ amount, time }, listed, nowMs, hours) === 'ok') return { ...base, state: 'ok', amount }
+    remarks.push(`The value is dated ${time}, before the opening.`)
+    return { ...base, state: 'waiting' }
   } catch (error) {
     return { ...base, state: 'failed', fault: Fault.from(error) }
   }

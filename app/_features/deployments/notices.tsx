@@ -22,6 +22,7 @@ const ThrottledNotice = lazyComponent(() => import('./messages/throttled-notice'
 })
 const QueueNotice = lazyComponent(() => import('./notices/queue-notice').then(({ QueueNotice }) => QueueNotice), { rare: true })
 const HoldNotice = lazyComponent(() => import('./notices/hold-notice').then(({ HoldNotice }) => HoldNotice), { rare: true })
+const IdleNotices = lazyComponent(() => import('./notices/idle-notices').then(({ IdleNotices }) => IdleNotices), { rare: true })
 const AbandonedNotice = lazyComponent(() => import('./notices/abandoned-notice').then(({ AbandonedNotice }) => AbandonedNotice), {
   rare: true,
 })
@@ -69,6 +70,7 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
       {deployment.health.heldValues?.map((held) => (
         <HoldNotice key={held.node} deployment={deployment} held={held} workflowId={editableWorkflowId} />
       ))}
+      {deployment.health.availability && <IdleNotices deployment={deployment} />}
       {deployment.health.queue && <QueueNotice deployment={deployment} />}
       {deployment.hook && status === 'running' && !isThrottlingShown && <ThrottledNotice id={deployment.id} />}
       {lastFailure && status !== 'closed' && (

@@ -25,7 +25,8 @@ const CodeSample = lazyComponent(() => import('./code-sample').then(({ CodeSampl
 /** One feed on one chain: its value and age, what is promised, and how to read it. */
 export function FeedCard({ feed, state, nowMs }: { feed: PublicFeed; state: ShownState; nowMs: number }) {
   const [isCodeShown, setCodeShown] = useState(false)
-  const resumesAtMs = state === 'paused' || state === 'closed' ? null : breakEndOf(feed, nowMs)
+  const idleMessage = feed.availability?.message
+  const resumesAtMs = idleMessage || state === 'paused' || state === 'closed' ? null : breakEndOf(feed, nowMs)
   return (
     <Card
       title={<span className="wrap-anywhere">{feed.description}</span>}
@@ -35,6 +36,7 @@ export function FeedCard({ feed, state, nowMs }: { feed: PublicFeed; state: Show
       <div className="grid grid-cols-1 gap-x-8 gap-y-3 md:grid-cols-2">
         <div className="min-w-0">
           <Value feed={feed} isStale={isStale(feed, nowMs)} />
+          {idleMessage && <p className="mt-1 text-ink-2 text-xs">{idleMessage}</p>}
           {resumesAtMs !== null && (
             <p className="mt-1 text-ink-2 text-xs">
               {texts.resumes} <span className="whitespace-nowrap">{formatUtc(resumesAtMs)}.</span>

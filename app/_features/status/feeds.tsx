@@ -4,6 +4,7 @@ import { FeedTable } from '@/app/_features/runs/feed-table'
 import type { PublicFeed } from '@/app/_schemas'
 import { FeedCard } from './feed-card'
 import { isStale, type ShownState, STATES } from './state'
+import { statusTexts } from './texts'
 
 const keyOf = ({ chain, address }: PublicFeed) => `${chain}/${address}`
 
@@ -14,7 +15,8 @@ export function Feeds({ feeds, nowMs, stateOf }: { feeds: readonly PublicFeed[];
   const selected = feeds.find((feed) => keyOf(feed) === chosenKey) ?? feeds[0]
   if (!selected) return null
   // A problem of the deployment is the state of all its feeds, which would hide the stale ones.
-  const noteOf = (feed: PublicFeed) => (isStale(feed, nowMs) && stateOf(feed) !== 'stale' ? STATES.stale.label : undefined)
+  const noteOf = (feed: PublicFeed) =>
+    isStale(feed, nowMs) && stateOf(feed) !== 'stale' ? STATES.stale.label : statusTexts.sources[feed.availability?.state ?? 'open']
   function onChange(key: string) {
     setChosenKey(key)
     details.current?.scrollIntoView({ block: 'nearest' })

@@ -45,3 +45,11 @@ test('a value that is older than its heartbeat is explained by a break in the sc
   expect(await render(5_000, false, { feeds })).not.toContain('on a break')
   expect(await render(60_000, false, { feeds })).toMatch(/Healthy.*The next write is due at .*2027-01-16 08:00:00 UTC/)
 })
+
+test('a feed whose sources are closed says until when, and is not called up to date', async () => {
+  const { status } = await signedStatus('substrate')
+  const availability = { state: 'closed', message: 'Closed until Mon 09:30.', opensAtMs: AS_OF_MS + 1 }
+  const html = await render(0, false, { feeds: status.feeds.map((feed) => ({ ...feed, availability })) })
+  expect(html).toContain(availability.message)
+  expect(html).not.toContain('up to date')
+})

@@ -69,6 +69,8 @@ export function StatusView({ slug, status, nowMs, isUnreachable, children }: Pro
 function summarize(status: PublicStatus, nowMs: number): string {
   if (isExpired(status, nowMs)) return texts.expired
   const state = stateAt(status, nowMs)
+  const idle = [...new Set(status.feeds.map(({ availability }) => availability?.message))]
+  if (state === 'healthy' && idle.some(Boolean)) return (idle.length === 1 && idle[0]) || texts.someIdle
   const summary = state === 'unwritten' && status.feeds.length === 0 ? texts.noFeeds : texts.summary[state]
   return status.problem ? `${summary} ${status.problem}` : summary
 }

@@ -28,6 +28,8 @@ export const statusTexts = {
     paused: 'The deployment is paused. Its feeds are not updated.',
     closed: 'The deployment is closed. It will not update its feeds again.',
   } satisfies Record<ShownState, string>,
+  sources: { open: undefined, closed: 'Sources closed', waiting: 'Sources waiting' },
+  someIdle: 'Feeds whose sources are closed or waiting keep their last value. No write is overdue.',
   noFeeds: 'The deployment’s current version has no feed that can be shown.',
   unreachable: 'The server does not respond. The values below may be out of date.',
   expired: 'This information is out of date, or this device’s clock is wrong.',

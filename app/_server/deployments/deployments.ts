@@ -56,9 +56,10 @@ export async function getDeployment({
   const signedTerms = versions.flatMap(({ n, createdMs, signed: { act } }) => ('terms' in act ? { ...act.terms, n, createdMs } : []))
   const signedChains = signedTerms.flatMap((signed) => Object.keys(signed.chains ?? {}))
   const accounts = signedChains.some((chain) => familyOf(chain) === 'substrate') ? await findAccounts(db, id) : []
+  const live = { id, health: summary.health, nowMs: Date.now() }
   const [targets, substrateTargets, substrateAccounts, operators, handovers, abandonedFeeds] = await Promise.all([
-    viewTargetsOn(content, terms, id, chains),
-    viewSubstrateTargets(content, terms, accounts, substrateChains),
+    viewTargetsOn(content, terms, id, chains, live),
+    viewSubstrateTargets(content, terms, accounts, substrateChains, live),
     viewSubstrateAccounts(signedTerms, accounts, row.status === 'closed', substrateChains),
     viewOperators(terms),
     viewHandovers(

@@ -17,7 +17,7 @@ import {
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
-import { staleTimeOf } from '../queries/feed-schedule'
+import { type LiveDeployment, staleTimeOf } from '../queries/feed-schedule'
 import { withDecimals } from '../queries/feed-state'
 
 type Chains = ReadonlyMap<string, SubstrateChain>
@@ -55,6 +55,7 @@ export function viewSubstrateTargets(
   terms: Terms,
   accounts: readonly AccountRow[],
   chains: Chains,
+  live?: LiveDeployment,
 ): Promise<SubstrateTarget[]> {
   const listed = listSubstrateTargets(content, terms)
   if (listed.length === 0) return Promise.resolve([])
@@ -70,6 +71,7 @@ export function viewSubstrateTargets(
       content,
       { node, family: 'substrate', writeGapMs },
       now.state === 'live' ? now.updatedAtMs : undefined,
+      live,
     )
     return { ...target, feed: { ...feed, key, now, writeGapMs, ...(staleAtMs !== null && { staleAtMs }) } }
   })

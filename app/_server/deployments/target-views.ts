@@ -3,14 +3,14 @@ import type { BundleContent, DeploymentTerms } from '@/engine/core'
 import { type Chain, forwarderAddress, resolveTargets, SAMPLE_CONSUMERS, writeGapsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { controlAgeMsOf } from '../queries/control-reads'
-import { staleTimeOf } from '../queries/feed-schedule'
+import { type LiveDeployment, staleTimeOf } from '../queries/feed-schedule'
 import { viewFeed } from './feed-view'
 
 /** Like `viewTargets`, but leaves out the targets on chains that have been removed from the installation. */
-export function viewTargetsOn(...[content, terms, deployment, chains]: Parameters<typeof viewTargets>): Promise<DeploymentTarget[]> {
+export function viewTargetsOn(...[content, terms, deployment, chains, live]: Parameters<typeof viewTargets>): Promise<DeploymentTarget[]> {
   const kept = Object.entries(terms.targets).map(([node, targets]) => [node, targets.filter(({ chain }) => chains.has(chain))] as const)
   const settlements = content.settlements.filter((point) => kept.some(([node, targets]) => node === point.node && targets.length > 0))
-  return viewTargets({ ...content, settlements }, { ...terms, targets: Object.fromEntries(kept) }, deployment, chains)
+  return viewTargets({ ...content, settlements }, { ...terms, targets: Object.fromEntries(kept) }, deployment, chains, live)
 }
 
 /**
@@ -22,6 +22,7 @@ export async function viewTargets(
   terms: Pick<DeploymentTerms, 'targets' | 'chains'>,
   deployment: `0x${string}`,
   chains: ReadonlyMap<string, Chain>,
+  live?: LiveDeployment,
 ): Promise<DeploymentTarget[]> {
   const resolved = resolveTargets(content, terms, deployment, chains)
   const maxAgeMs = controlAgeMsOf(
@@ -46,7 +47,7 @@ export async function viewTargets(
       const view = target.feed && feed && (await viewFeed(chain, { ...feedLocation, ...feed }))
       const writeGapMs = gapOf(node)
       const writtenMs = view && view.now.state === 'live' ? view.now.updatedAtMs : undefined
-      const { staleAtMs } = staleTimeOf(content, { node, family: 'evm', writeGapMs }, writtenMs)
+      const { staleAtMs } = staleTimeOf(content, { node, family: 'evm', writeGapMs }, writtenMs, live)
       return [
         {
           node,

@@ -1,6 +1,7 @@
+import type { Deployment } from '@/app/_schemas'
 import type { ChainFamily } from '@/bricks/kit/chains/chain-id'
 import type { BundleContent } from '@/engine/core'
-import { type Trigger, triggerOf, writeSkipsOf } from '@/engine/server'
+import { intermittentOutputsOf, postponeWhileIdle, type Trigger, triggerOf, writeSkipsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 
 /**
@@ -25,19 +26,34 @@ function scheduleOf(content: BundleContent) {
 /** Returns how long the step `node` may skip its write: its heartbeat, or 0 if every run writes. Null if it writes only under a condition. */
 export const skipMsOf = (content: BundleContent, node: string): number | null => scheduleOf(content).skips.get(node) ?? null
 
+/** A deployment at one time. */
+export type LiveDeployment = Partial<Pick<Deployment, 'id' | 'health'>> & { nowMs: number }
+
 /**
  * Returns from when a value that was written at `writtenMs` is stale. `resumesAtMs` is when the next write is due, if a break in the
  * schedule, such as a weekend, delays it beyond `writeGapMs`. That gap is measured on the upcoming due times, so it does not include a break
- * that has already begun.
+ * that has already begun. With `live`, sources that are closed or waiting are such a break too.
  */
 export function staleTimeOf(
   content: BundleContent,
   { node, family, writeGapMs }: { node: string; family: ChainFamily; writeGapMs: number | null },
   writtenMs: number | undefined,
+  live?: LiveDeployment,
 ): { staleAtMs: number | null; resumesAtMs: number | null } {
   if (writtenMs === undefined || writeGapMs === null) return { staleAtMs: null, resumesAtMs: null }
   const fromMs = writtenMs + BLOCK_TIME_LAG_MS
-  const dueMs = scheduleOf(content).trigger?.next(fromMs + (skipMsOf(content, node) ?? 0)) ?? null
+  const dueMs = dueTimeOf(content, node, fromMs + (skipMsOf(content, node) ?? 0), live)
   const resumesAtMs = dueMs !== null && dueMs > fromMs + writeGapMs ? dueMs : null
   return { staleAtMs: (resumesAtMs ?? writtenMs + writeGapMs) + GRACE_MS[family], resumesAtMs }
+}
+
+function dueTimeOf(content: BundleContent, node: string, afterMs: number, live: LiveDeployment | undefined): number | null {
+  const current = live?.health?.availability?.find((write) => write.node === node)
+  const availability = current && intermittentOutputsOf(content.plan.steps, catalogue).get(node)
+  if (!live || !current || !availability) return scheduleOf(content).trigger?.next(afterMs) ?? null
+  // Which run is the first after an opening depends on the deployment’s own due times.
+  const trigger = triggerOf(content, catalogue, live.id)
+  const nextDue = (ms: number) => trigger?.next(ms) ?? null
+  const dueMs = nextDue(afterMs)
+  return dueMs === null ? null : postponeWhileIdle(dueMs, availability, { nextDue, lastIdleMs: current.lastIdleMs, nowMs: live.nowMs })
 }

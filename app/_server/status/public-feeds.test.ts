@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { DeploymentTarget, FeedState, SubstrateAccount, SubstrateTarget } from '@/app/_schemas'
 import { compile, type Graph, graphSchema, makeBundle } from '@/engine/core'
+import { marketsGraph } from '@/engine/protocol/agree/markets.fixture'
 import { writeGapsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { deploymentStateOf, listFeeds } from './public-feeds'
@@ -98,4 +99,15 @@ test('an ongoing incident degrades a healthy deployment, and hides no worse stat
   expect(deploymentStateOf('healthy', [{ endedMs: 1 }])).toBe('healthy')
   expect(deploymentStateOf('healthy', [{ endedMs: null }])).toBe('degraded')
   expect(deploymentStateOf('failing', [{ endedMs: null }])).toBe('failing')
+})
+
+test('a feed whose sources are closed becomes stale only after they open', () => {
+  const { content } = makeBundle(compile(marketsGraph(['stock']), catalogue).compiled)
+  const opensAtMs = Date.UTC(2026, 10, 23, 14, 30)
+  const availability = { state: 'closed', message: 'Closed.', opensAtMs }
+  const targets = [{ ...onEvm('eip155:1', { ...live(0), updatedAtMs: Date.UTC(2026, 10, 20, 20, 50) }), node: 'stock-feed' }]
+  const health = { availability: [{ ...availability, node: 'stock-feed', lastIdleMs: null }] }
+  const feedAt = (nowMs) => listFeeds({ targets, health, substrateTargets: [] }, content, 'healthy', nowMs)[0].feed
+  expect(feedAt(opensAtMs - HOUR)).toMatchObject({ state: 'healthy', availability, staleAtMs: opensAtMs + 60_000 })
+  expect(feedAt(opensAtMs + 60_000).state).toBe('stale')
 })

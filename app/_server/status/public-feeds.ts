@@ -14,7 +14,7 @@ export interface ListedFeed {
   receiver: string | undefined
 }
 
-type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccounts'> & Partial<Pick<Deployment, 'health'>>
+type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccounts'> & Partial<Pick<Deployment, 'id' | 'health'>>
 
 /** Returns the state that all feeds of a deployment share. Some incidents, such as a lost source, do not change `health`. */
 export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<PublicIncident, 'endedMs'>[]): PublicState =>
@@ -39,7 +39,11 @@ export function listFeeds(
     const updateGuarantee = updateGuaranteeOf(content, target.node, feed.writeGapMs)
     const value = now.state === 'live' ? { answer: now.answer, amount: now.amount, updatedAtMs: now.updatedAtMs } : null
     const { writeGapMs } = updateGuarantee
-    const { staleAtMs, resumesAtMs } = staleTimeOf(content, { node: target.node, family, writeGapMs }, value?.updatedAtMs)
+    const { staleAtMs, resumesAtMs } = staleTimeOf(content, { node: target.node, family, writeGapMs }, value?.updatedAtMs, {
+      ...deployment,
+      nowMs,
+    })
+    const sources = deployment.health?.availability?.find(({ node }) => node === target.node)
     const ownState = ownStateOf(now.state, staleAtMs, nowMs)
     const isFailing = failingFeeds.some(({ node }) => node === target.node)
     const state = worstState([isFailing ? deploymentState : othersState, ownState])
@@ -54,6 +58,7 @@ export function listFeeds(
       value,
       staleAtMs,
       resumesAtMs,
+      ...(sources && { availability: { state: sources.state, message: sources.message, opensAtMs: sources.opensAtMs } }),
       ...updateGuarantee,
     }
   }

@@ -1,7 +1,17 @@
 import type { Fault } from '../fault'
+import type { Schedule } from '../hours/schedule'
 import type { Json } from '../json/json'
 import type { BlockRead, FinalityLag } from './finality-lag'
 import type { TokenAmount } from './token-amount'
+
+/** When a source has a value. */
+export interface Availability {
+  schedule: Schedule
+  /** How much open time it may need for its first value after an opening. */
+  warmUpMs: number
+  /** Whether it may also wait for a condition, for any length of time. */
+  hasCondition: boolean
+}
 
 /** What a brick reads from the outside. The compiler’s checks, stress tests and source health use it. */
 export interface SourceTraits<Config> {
@@ -28,6 +38,11 @@ export interface SourceTraits<Config> {
   redundancy?(config: Config): { minSources?: number } | undefined
   /** For bricks that limit their `value` to a range: the fault that they give if every source reports this amount. A backtest uses it. */
   refuseAmount?(config: Config, amount: string): Fault | undefined
+  /**
+   * For sources that at times have no value by design. If such a brick succeeds without outputs, workers agree that the value is idle, and
+   * what depends on it is skipped. Declaring it changes results, so a released version must not gain it.
+   */
+  availability?(config: Config): Availability | undefined
   /** For sources that parse their reply as JSON under this config: the setting and value with which they give the text unparsed. */
   plainTextSetting?(config: Config): { path: string; value: string } | undefined
   /** How far back one run searches for events, or undefined if it does not search. Runs spaced further apart would miss events. */

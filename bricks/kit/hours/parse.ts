@@ -1,23 +1,6 @@
 import { Fault } from '../fault'
 import { findZone } from '../standards/time-zones'
-import type { Zone } from '../standards/time-zones/periods'
-
-/** The open parts of one day, in ascending order, as minutes on the local clock. A part excludes its end. */
-export type DayHours = readonly (readonly [from: number, until: number])[]
-
-/** When a source is open. */
-export interface OpeningHours {
-  timeZone: string
-  /** The zone’s rules at the time of parsing, so that a replay with earlier data keeps them after an `await`. */
-  zone: Zone
-  /** Monday to Sunday. */
-  week: readonly DayHours[]
-  /** The exceptions, by `YYYYMMDD`, or by `MMDD` for every year. */
-  holidays: ReadonlyMap<string, DayHours>
-}
-
-export const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const
-export const MINUTES_PER_DAY = 1440
+import { type DayHours, MINUTES_PER_DAY, type OpeningHours, WEEKDAYS } from './schedule'
 
 const EXAMPLE = 'America/New_York;O,O,O,O,0000-1700,C,1700-2400;1225/C'
 

@@ -1,5 +1,21 @@
-import { MINUTES_PER_DAY, type OpeningHours } from './parse'
+import type { Zone } from '../standards/time-zones/periods'
 
+/** The open parts of one day, in ascending order, as minutes on the local clock. A part excludes its end. */
+export type DayHours = readonly (readonly [from: number, until: number])[]
+
+/** When a source is open. */
+export interface OpeningHours {
+  timeZone: string
+  /** The zone’s rules at the time of parsing, so that a replay with earlier data keeps them after an `await`. */
+  zone: Zone
+  /** Monday to Sunday. */
+  week: readonly DayHours[]
+  /** The exceptions, by `YYYYMMDD`, or by `MMDD` for every year. */
+  holidays: ReadonlyMap<string, DayHours>
+}
+
+export const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const
+export const MINUTES_PER_DAY = 1440
 const MINUTE_MS = 60_000
 const DAY_MS = 86_400_000
 
@@ -19,6 +35,13 @@ export type Schedule = OpeningHours | { min: number; of: readonly Schedule[] }
 /** The schedule of a source without opening hours. */
 export const ALWAYS_OPEN: Schedule = { min: 0, of: [] }
 
+/** Returns the hours of the sources in a schedule. */
+export function hoursIn(schedule: Schedule): OpeningHours[] {
+  const all = new Set([schedule])
+  for (const each of all) if ('of' in each) for (const part of each.of) all.add(part)
+  return [...all].flatMap((each) => ('of' in each ? [] : each))
+}
+
 /** Returns the local time, as a date whose UTC fields show it. */
 export const localTime = ({ zone }: OpeningHours, ms: number): Date => new Date(ms + zone(ms).offsetMs)
 
@@ -29,9 +52,14 @@ export function holidayAt(hours: OpeningHours, ms: number): string | undefined {
 }
 
 /** Hours follow the local clock, as in Pyth: a skipped hour is never open, and a repeated one is open twice. */
-function spanAt(schedule: Schedule, ms: number): Span {
+function spanAt(schedule: Schedule, ms: number, known = new Map<Schedule, Span>()): Span {
   if ('of' in schedule) {
-    const spans = schedule.of.map((each) => spanAt(each, ms))
+    // Branches of a workflow share schedules, so the work would grow exponentially without `known`.
+    const spans = schedule.of.map((each) => {
+      const span = known.get(each) ?? spanAt(each, ms, known)
+      known.set(each, span)
+      return span
+    })
     return {
       isOpen: spans.filter(({ isOpen }) => isOpen).length >= schedule.min,
       fromMs: Math.max(...spans.map(({ fromMs }) => fromMs)),
@@ -55,10 +83,15 @@ function spanAt(schedule: Schedule, ms: number): Span {
 export const isOpenAt = (schedule: Schedule, ms: number): boolean => spanAt(schedule, ms).isOpen
 
 /** Returns the first open time from `ms` on, or undefined if there is none within a year. */
-export function nextOpening(schedule: Schedule, ms: number): number | undefined {
+export const nextOpening = (schedule: Schedule, ms: number): number | undefined => nextTime(schedule, ms, true)
+
+/** Returns the first closed time from `ms` on, or undefined if there is none within a year. */
+export const nextClosing = (schedule: Schedule, ms: number): number | undefined => nextTime(schedule, ms, false)
+
+function nextTime(schedule: Schedule, ms: number, wantsOpen: boolean): number | undefined {
   for (let at = ms; at < ms + HORIZON_MS; ) {
     const { isOpen, untilMs } = spanAt(schedule, at)
-    if (isOpen) return at
+    if (isOpen === wantsOpen) return at
     at = untilMs
   }
   return undefined

@@ -1,25 +1,33 @@
 import { Fault } from '../fault'
+import { awaitsUpdate, lastInstantOf } from '../hours/await-update'
+import type { OpeningHours } from '../hours/schedule'
 import { compareDecimals, readDecimal } from '../numbers/decimal'
 import { assertFresh } from '../time/assert-fresh'
 import { readTimestamp } from '../time/timestamp'
 import type { ListedSource } from './schema'
 
 /**
- * Checks the age and the range of what a source gave.
+ * Checks the age and the range of what a source gave. With `hours`, a source is `waiting` while its value is from before the opening.
  * @throws {Fault} `stale_value`, `timestamp_in_future`, `timestamp_unreadable`, `out_of_bounds`.
  */
 export function checkGuards(
   { amount, time }: { amount: string; time: string | null },
   { confirmed, guards }: Pick<ListedSource, 'confirmed' | 'guards'>,
   nowMs: number,
-): void {
-  if (guards.maxAgeMs !== undefined) {
+  hours?: OpeningHours,
+): 'ok' | 'waiting' {
+  const { maxAgeMs } = guards
+  if (maxAgeMs !== undefined || (hours && confirmed.time)) {
     const timestamp = readTimestamp(time, confirmed.time?.format === 'period' ? 'period' : 'auto')
     if (!timestamp) throw new Fault('timestamp_unreadable', `“${time}” is not a time.`, { remedy: 'Confirm the source’s time again.' })
-    assertFresh(timestamp, guards.maxAgeMs, nowMs, 'confirm the source with its time zone')
+    if (hours && awaitsUpdate(timestamp, hours, maxAgeMs, nowMs)) return 'waiting'
+    // West of Greenwich, a plain date is still current after it has ended in UTC.
+    const isCurrent = hours && timestamp.timeMs <= nowMs && nowMs - lastInstantOf(timestamp, hours) <= (maxAgeMs ?? 0)
+    if (!isCurrent) assertFresh(timestamp, maxAgeMs ?? Number.POSITIVE_INFINITY, nowMs, 'confirm the source with its time zone')
   }
   const fault = refuseOutOfRange(amount, guards)
   if (fault) throw fault
+  return 'ok'
 }
 
 /** Returns the fault for an amount outside a source’s range. */

@@ -72,6 +72,7 @@ export const agreementRest = z.object({
   absent: z
     .array(z.object({ node: z.string(), got: z.int(), blocks: z.array(z.string()), message: z.string(), remedy: z.string() }))
     .exactOptional(),
+  idle: z.array(z.object({ node: z.string(), got: z.int(), blocks: z.array(z.string()), message: z.string() })).exactOptional(),
   judgements: z.record(z.string(), z.array(judgement)),
   left: z.array(z.object({ worker: z.string(), reason: z.string(), isExcused: z.boolean().exactOptional() })),
 })

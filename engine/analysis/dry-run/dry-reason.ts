@@ -82,7 +82,7 @@ export function explainShortfall(
   policy: QuorumPolicy,
   deadlineMs: number,
 ): { reason: Reason; example: MemberResult | undefined } {
-  const failures = memberResults.map(({ traces }) => headFailures(steps, traces))
+  const failures = memberResults.map(({ traces, observation }) => headFailures(steps, traces, undefined, observation?.body.values))
   const cause = commonCause(failures, policy)
   const remedy = cause?.remedy ?? remedyFor(memberResults, failures.flat()[0]?.fault, policy, deadlineMs)
   return { reason: { code, message: headlineOf(cause, message, policy), remedy }, example: cause && memberResults[cause.example] }

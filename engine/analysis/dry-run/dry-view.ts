@@ -21,7 +21,8 @@ export function viewOf(
     all.filter((one) => one.worker === worker).map((one) => ({ node, ...one })),
   )
   // A head that was stopped early, or that has only the trigger’s values, has no vote, and does not count as abstaining.
-  const abstained = hasVote && observation !== null && Object.keys(observation.body.values).length === 0
+  const hasValue = Object.values(observation?.body.values ?? {}).some((vote) => Object.keys(vote).length > 0)
+  const abstained = hasVote && !hasValue && verdicts.length === 0
   const judged = !observation
     ? 'crashed'
     : isEquivocating(memberResult)

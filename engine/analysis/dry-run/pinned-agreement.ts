@@ -10,9 +10,13 @@ import type { CheckedOverrides } from './overrides'
 /** Returns the trace of a brick that a fault kept from running. */
 export const faultTrace = (fault: Fault): StepTrace => ({ state: 'fault', inputs: {}, outputs: {}, fault: fault.toJSON() })
 
-/** Returns a failed trace for each agree brick whose optional value is absent. */
-export const absenceTraces = ({ absent = [] }: Agreement): Record<string, StepTrace> =>
-  Object.fromEntries(absent.map(({ node, message, remedy }) => [node, faultTrace(new Fault('agreement_shortfall', message, { remedy }))]))
+/** Returns a failed trace for each agree brick whose optional value is absent, and a skipped one if its value is idle. */
+export function absenceTraces({ absent = [], idle = [] }: Agreement): Record<string, StepTrace> {
+  const traces: Record<string, StepTrace> = {}
+  for (const { node, message, remedy } of absent) traces[node] = faultTrace(new Fault('agreement_shortfall', message, { remedy }))
+  for (const { node, message } of idle) traces[node] = { state: 'skipped', inputs: {}, outputs: {}, reason: message }
+  return traces
+}
 
 /** Returns a failed trace for each brick with an invalid override. */
 export const refusedTraces = ({ refused }: CheckedOverrides): Record<string, StepTrace> =>

@@ -1,16 +1,19 @@
 import * as z from 'zod'
 import type { InputTypes, Judgement, PortValues, QuorumPolicy, Vote } from '../../../bricks/kit'
 import { canonicalJson } from '../../../bricks/kit'
+import { describeIdle } from '../../../bricks/kit/hours/describe'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
+import { intermittentValuesOf } from '../evaluate/availability'
 import { outputsOf } from '../evaluate/outputs-of'
 import { missingBrick } from '../evaluate/run-step'
 import { type Observation, observationBodySchema, type SettledRead } from '../observe/observation'
 import { checkVoteSize, explainInvalidVote } from '../observe/vote'
 import { type Hex, hashOf, observationHash } from '../observe/witness'
-import type { Absence, Agreement, Shortfall } from './agreement'
+import type { Absence, Agreement, IdleValue, Shortfall } from './agreement'
 import { conditionsOf } from './conditions-of'
+import { idleVotersOf, isAgreedIdle } from './idle-votes'
 import { fitsWindow, inlierTime, lowerMedian, MAX_SKEW_MS, type RunWindow, spansOutage, timesOf } from './observation-times'
 
 /**
@@ -88,10 +91,14 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
   const frontier = steps.filter(({ part }) => part === 'frontier')
   const optional = optionalValuesOf(steps, catalogue)
   const deferred: { id: string; message: string; got: number; voters: number }[] = []
+  const idle: IdleValue[] = []
   for (const step of frontier) {
     const brick = findBrick(catalogue, step.brick, step.version)
     if (!brick?.agree) throw missingBrick(step)
-    const allVotes: Vote[] = set.flatMap(({ body }) => {
+    const intermittent = intermittentValuesOf(steps, catalogue).get(step.id)
+    const idleVoters = intermittent ? idleVotersOf(set, step.id) : []
+    const others = set.filter((one) => !idleVoters.includes(one))
+    const allVotes: Vote[] = others.flatMap(({ body }) => {
       const inputs = Object.hasOwn(body.values, step.id) ? body.values[step.id] : undefined
       return inputs ? [{ worker: body.worker, inputs }] : []
     })
@@ -106,7 +113,12 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
     const verdict = brick.agree(votes, step.config, policy, types)
     judgements[step.id] = [...verdict.judgements, ...invalidVotes.map(({ worker }) => ({ worker, inlier: false, offPercent: null }))]
     if (verdict.ok) values[step.id] = verdict.outputs
-    else if (optional.has(step.id) || conditionsOf(step.id, steps, catalogue))
+    else if (intermittent && isAgreedIdle(idleVoters, verdict.got, intermittent, policy)) {
+      values[step.id] = {}
+      judgements[step.id] = idleVoters.map(({ body }) => ({ worker: body.worker, inlier: true, offPercent: null }))
+      const blocks = outputsOf(steps).filter((output) => intermittent.skipped.has(output))
+      idle.push({ node: step.id, got: verdict.got, blocks, message: describeIdle(intermittent, lowerMedian(timesOf(idleVoters))) })
+    } else if (optional.has(step.id) || conditionsOf(step.id, steps, catalogue))
       deferred.push({ id: step.id, voters: votes.length, ...verdict })
     else return shortfallResult(verdict.message, verdict.got, step.id)
   }
@@ -132,6 +144,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
       nowMs: isResumed ? inlierTime(set, judgements, policy.q) : lowerMedian(timesOf(set)),
       values,
       ...(absent.length > 0 && { absent }),
+      ...(idle.length > 0 && { idle }),
       settled: sharedBasis.settled,
       judgements,
       left,

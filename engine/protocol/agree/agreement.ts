@@ -13,6 +13,9 @@ export interface Absence {
   remedy: string
 }
 
+/** A value that is missing by design, because its sources are closed or waiting. Unlike an absence, it is no failure. */
+export type IdleValue = Omit<Absence, 'remedy'>
+
 /** The value computed from one set of observations, and how each member was judged. */
 export interface Agreement {
   run: string
@@ -26,6 +29,8 @@ export interface Agreement {
   values: Record<string, PortValues>
   /** Set if optional values have no quorum. Their bricks have no outputs, and judge no member. */
   absent?: Absence[]
+  /** Set if values are idle. Their bricks have no outputs, and no outliers. */
+  idle?: IdleValue[]
   settled: Record<string, SettledRead>
   /** Agree brick → its verdict on each member. */
   judgements: Record<string, Judgement[]>

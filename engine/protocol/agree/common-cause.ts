@@ -27,11 +27,12 @@ export interface CommonCause {
   example: number
 }
 
-/** Returns the reasons why one worker’s head gave no value to an agree brick. Empty if all that are `relevant` got their values. */
+/** Returns the reasons why one worker’s head gave no value to an agree brick. Empty if all that are `relevant` got their values, or have `votes` that they are idle. */
 export function headFailures(
   steps: readonly BundleStep[],
   traces: Readonly<Record<string, StepTrace>>,
   relevant: (agreeStep: string) => boolean = () => true,
+  votes: Readonly<Record<string, unknown>> = {},
 ): WorkerFailure[] {
   const blocked = steps.flatMap(({ id, part }) => (part === 'frontier' && relevant(id) && own(traces, id)?.state !== 'ok' ? [id] : []))
   const roots = rootFailures(steps, traces, blocked)
@@ -42,7 +43,9 @@ export function headFailures(
   return blocked.flatMap((node) => {
     const reason = own(traces, node)?.reason
     const remedy = 'Every path must bring a value to the Agree brick. Put a condition that should skip the run after it.'
-    return reason === undefined ? [] : [{ node, fault: { code: 'skipped', message: `No value arrived: ${reason}`, remedy } }]
+    return reason === undefined || Object.hasOwn(votes, node)
+      ? []
+      : [{ node, fault: { code: 'skipped', message: `No value arrived: ${reason}`, remedy } }]
   })
 }
 

@@ -14,6 +14,7 @@ import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
 import { type DueCall, groupWrites } from './group-writes'
+import { skipIdleSteps, withIdleReason } from './idle-tail'
 import type { ReportBody } from './report-digest'
 import { requireRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
@@ -31,7 +32,7 @@ export interface TailInput {
   validityMs: number
   /** Settle step → its targets, in the owner’s order. */
   targets: Readonly<Record<string, readonly ResolvedTarget[]>>
-  agreement: Pick<Agreement, 'setHash' | 'nowMs' | 'values' | 'absent' | 'settled'>
+  agreement: Pick<Agreement, 'setHash' | 'nowMs' | 'values' | 'absent' | 'idle' | 'settled'>
   /** The trigger’s input. */
   trigger: Value
   state: { version: number; values: Record<string, Value> }
@@ -60,6 +61,8 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   const { steps } = bundle.content.plan
   // Only a retry has no trigger step.
   if (steps.length === 0) return evaluateRetry(input)
+  const idle = skipIdleSteps(bundle, catalogue, agreement.idle)
+  if (idle.stopped !== undefined) return { ...buildOutcome(input, idle.traces, {}, [], idle.stopped), traces: idle.traces }
   const tail = tailProgram(bundle.content, catalogue)
   const { traces, remembered } = await evaluate({
     program: staging ? staging.stage(tail) : tail,
@@ -73,6 +76,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
     ...(tick ? { tick } : {}),
     ...(staging?.onStep ? { onStep: staging.onStep } : {}),
   })
+  for (const [id, trace] of Object.entries(idle.traces)) if (traces[id]?.state === 'skipped' && !traces[id].because) traces[id] = trace
   const stopped = stopReasonOf(steps, traces, catalogue)
   if (stopped !== undefined) return { ...buildOutcome(input, withoutWrites(steps, traces, stopped), remembered, [], stopped), traces }
   const calls: DueCall[] = []
@@ -184,14 +188,14 @@ function buildOutcome(
 
 /** Decides how a run that was not stopped ends, and why. */
 function classify(
-  { bundle, catalogue, agreement: { values, absent } }: TailInput,
+  { bundle, catalogue, agreement: { values, absent, idle } }: TailInput,
   traces: Record<string, StepTrace>,
   reports: readonly SlotReport[],
 ): Pick<Outcome, 'kind' | 'reason' | 'code' | 'remedy' | 'blockedFeeds'> {
   const { steps } = bundle.content.plan
   const goAhead = (kind: 'settle' | 'skip') => ({
     kind,
-    ...withBlockedOutputs(bundle, traces, values, reasonOf(bundle, traces, kind), absent),
+    ...withBlockedOutputs(bundle, traces, values, withIdleReason(bundle, reasonOf(bundle, traces, kind), idle), absent, idle),
   })
   const kind = kindOf(bundle, traces, reports.length > 0, undefined)
   if (kind !== 'fail') return goAhead(kind)

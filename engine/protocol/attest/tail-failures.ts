@@ -1,6 +1,6 @@
 import type { FaultData } from '../../../bricks/kit'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import type { Absence, Agreement } from '../agree/agreement'
+import type { Absence, Agreement, IdleValue } from '../agree/agreement'
 import { own } from '../evaluate/inputs'
 import { outputsOf } from '../evaluate/outputs-of'
 import { rootFailures, type StepFailure } from '../evaluate/root-failures'
@@ -29,8 +29,9 @@ export function withBlockedOutputs(
   values: Agreement['values'],
   reason: string,
   absent: readonly Absence[] = [],
+  idle: readonly IdleValue[] = [],
 ): Why {
-  const blocked = whyBlocked(bundle, traces, { values, absent }, outputsOf(bundle.content.plan.steps))
+  const blocked = whyBlocked(bundle, traces, { values, absent, idle }, outputsOf(bundle.content.plan.steps))
   if (!blocked) return { reason }
   const text = `Part of the workflow failed. ${blocked.reason} The rest went ahead: ${reason}`
   return { ...blocked, reason: text, ...blockedFeedsOf(bundle, traces, absent) }
@@ -40,10 +41,12 @@ export function withBlockedOutputs(
 export function whyBlocked(
   bundle: Bundle,
   traces: Traces,
-  { values, absent = [] }: { values: Agreement['values']; absent?: readonly Absence[] },
+  { values, absent = [], idle = [] }: { values: Agreement['values']; absent?: readonly Absence[]; idle?: readonly IdleValue[] },
   ids: readonly string[],
 ): Why | undefined {
-  const missing = missingValues(bundle, traces, values, ids).filter(({ node }) => !absent.some((absence) => absence.node === node))
+  const missing = missingValues(bundle, traces, values, ids).filter(
+    ({ node }) => ![...absent, ...idle].some((known) => known.node === node),
+  )
   const failures = [...rootFailures(bundle.content.plan.steps, traces, ids), ...missing]
   const absences = absencesBefore(absent, ids)
   return failures.length + absences.length === 0 ? undefined : explain(bundle, absences, failures)

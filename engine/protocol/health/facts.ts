@@ -3,6 +3,7 @@ import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentStatus } from '../record/statuses'
 import type { FeedStreak, Streak } from './failing-feeds'
 import type { HeldAt } from './held-values'
+import type { IdleRun, PlannedWrite } from './idle-writes'
 import type { MissingWrite, WriteTarget } from './missing-writes'
 import type { LostSource } from './sources/lost-sources'
 
@@ -95,4 +96,7 @@ export interface HealthFacts extends ActivityFacts {
   nextDue(afterMs: number): number | null
   /** See `maxSkipMsOf`. */
   maxSkipMs: number | null
+  /** Set if some sources have opening hours or a condition. */
+  writes?: readonly PlannedWrite[] | undefined
+  idleRuns?: ReadonlyMap<string, IdleRun> | undefined
 }

@@ -5,6 +5,7 @@ import type { ChainFacts, HealthFacts, Outstanding } from './facts'
 import { describeFailingFeeds, type FailingFeed } from './failing-feeds'
 import { type Delay, findDelays } from './find-delays'
 import type { HeldAt } from './held-values'
+import { availabilityAt, postponeWhileIdle, type WriteAvailability } from './idle-writes'
 import { describeOpenItems } from './open-items'
 import type { LostSource } from './sources/lost-sources'
 import { THROTTLED_FOR_MS } from './throttling'
@@ -61,6 +62,8 @@ export interface DeploymentHealth {
   failingFeeds?: FailingFeed[]
   /** The state without the failing feeds, whose problem hides lesser ones. Present only with `failingFeeds`. */
   otherFeedsState?: HealthState
+  /** The writes whose sources have opening hours or a condition. Absent if there are none, and while the deployment is not running. */
+  availability?: WriteAvailability[]
   /** Everything that is overdue, whichever problem is reported. Alerts are raised from it. */
   delays: Delay[]
   /** The feeds that may be out of date, because their write or their sources are late. Absent if there are none. */
@@ -88,6 +91,7 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
     isUpgradeUntested: facts.isUpgradeUntested ?? false,
     lastWriteMs: facts.lastWrite?.atMs ?? null,
     heartbeatMs,
+    ...(facts.writes && facts.status === 'running' && { availability: availabilityAt(facts.writes, facts.idleRuns, nowMs) }),
   }
   if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null, delays: [] }
   const delays = findDelays(facts, writeDueMs, nowMs)
@@ -121,7 +125,15 @@ function expectedWrite(facts: HealthFacts, nowMs: number) {
   const intervalMs = writeDueMs === null || afterMs === null ? 0 : afterMs - writeDueMs
   // The gap before the next write can be longer than the one after it, for example over a weekend.
   const waitMs = maxSkipMs === 0 && lastWrite && writeDueMs !== null && changedMs <= writtenMs ? writeDueMs - freeMs : 0
-  return { heartbeatMs: Math.max(maxSkipMs, intervalMs, waitMs) || null, writeDueMs }
+  const dueTimes = (facts.writes ?? []).flatMap(({ node, skipMs, availability }) => {
+    const dueMs = skipMs === undefined ? null : nextDue(Math.max(writtenMs + skipMs, freeMs))
+    if (dueMs === null || !availability) return dueMs ?? []
+    return postponeWhileIdle(dueMs, availability, { nextDue, lastIdleMs: facts.idleRuns?.get(node)?.atMs ?? null, nowMs })
+  })
+  return {
+    heartbeatMs: Math.max(maxSkipMs, intervalMs, waitMs) || null,
+    writeDueMs: dueTimes.length > 0 ? Math.min(...dueTimes) : writeDueMs,
+  }
 }
 
 const FAMILY_TERMS = { evm: { advances: 'shows', fees: 'gas' }, substrate: { advances: 'finalizes', fees: 'fees' } } satisfies Record<

@@ -20,7 +20,7 @@ export const observationBodySchema = z.strictObject({
   stateHash: hex32,
   /** The worker’s clock when its head began, Unix ms. */
   observedAtMs: z.int(),
-  /** Agree brick → the values at its input ports. A missing brick is an abstention. */
+  /** Agree brick → the values at its input ports. A missing brick is an abstention, and one without ports states that its value is idle. */
   values: z.record(z.string(), z.record(z.string(), z.json())),
   /** `<settle node>/<target index>` → the last settled value it read. */
   settled: z.record(z.string(), settledReadSchema),

@@ -3,6 +3,7 @@ import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { headProgram } from '../evaluate/bundle-programs'
 import { derivedSteps, evaluate, type StepTrace } from '../evaluate/evaluate'
+import { findIdleSteps } from '../evaluate/idle-steps'
 import type { Staging } from '../evaluate/staging'
 import { mapValues } from '../evaluate/trace'
 import { chainOverHttp } from './chain-reads'
@@ -39,7 +40,7 @@ export interface Observed {
 
 /**
  * Runs a plan’s head as one worker, and records the values that reach the agree bricks in the plain form that it signs. A missing or
- * oversized value is an abstention. The traces are in plain form too.
+ * oversized value is an abstention, unless it is idle. The traces are in plain form too.
  */
 export async function observe({
   bundle,
@@ -69,8 +70,11 @@ export async function observe({
   })
   const values: Record<string, PortValues> = {}
   for (const [id, trace] of Object.entries(traces)) traces[id] = mapValues(trace, plainValues)
+  const idle = findIdleSteps(steps, traces, catalogue)
+  for (const [id, trace] of idle) traces[id] = trace
   for (const step of steps) {
     const trace = step.part === 'frontier' ? traces[step.id] : undefined
+    if (trace && idle.has(step.id)) values[step.id] = {}
     if (trace?.state !== 'ok') continue
     const fault = checkVoteSize(trace.inputs)
     if (fault) traces[step.id] = { ...trace, state: 'fault', fault: fault.toJSON() }

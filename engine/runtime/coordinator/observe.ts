@@ -80,7 +80,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   }
 
   const listFailures = async (relevant?: (agreeStep: string) => boolean): Promise<Map<string, WorkerFailure[]>> =>
-    new Map((await listRecords()).map(({ body, trace }) => [body.worker, headFailures(steps, trace, relevant)]))
+    new Map((await listRecords()).map(({ body, trace }) => [body.worker, headFailures(steps, trace, relevant, body.values)]))
 
   async function propose(agreement: Agreement, gapMs: number): Promise<PreparedRun | null> {
     const remarks = [await explainMissingValues(agreement), gapMs > 0 ? interruptionNote(gapMs) : '']
@@ -90,8 +90,8 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   }
 
   /** Names the failure for which members agreed that there is no value. The tail cannot know it. */
-  async function explainMissingValues({ values, absent = [] }: Agreement): Promise<string> {
-    const isUnexplained = (id: string) => !absent.some(({ node }) => node === id)
+  async function explainMissingValues({ values, absent = [], idle = [] }: Agreement): Promise<string> {
+    const isUnexplained = (id: string) => ![...absent, ...idle].some(({ node }) => node === id)
     if (!Object.entries(values).some(([id, outputs]) => Object.keys(outputs).length === 0 && isUnexplained(id))) return ''
     // The tail repeats the steps that follow from the trigger alone, and names their failures itself.
     const derived = new Set(derivedSteps(steps, deps.catalogue).map(({ id }) => id))

@@ -6,6 +6,7 @@ import type { HealthFacts } from '../../protocol/health/facts'
 import { feedStreaksOf } from '../../protocol/health/failing-feeds'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
 import { heldValuesOf } from '../../protocol/health/held-values'
+import { plannedWritesOf } from '../../protocol/health/idle-writes'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
 import { maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
@@ -31,7 +32,7 @@ interface AssessOptions {
   isEngineUp?: true
 }
 
-type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'targets' | 'awaitsFinality'> & {
+type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'writes' | 'targets' | 'awaitsFinality'> & {
   watchedChain: string | undefined
   backfillMs: number
   holders: Holder[]
@@ -62,14 +63,21 @@ export async function assessDeployments(
   const chainFactsOf = await loadChainFacts(deps, new Set(deployments.flatMap(({ chainIds }) => chainIds)), probeChain)
   const mayHold = deployments.filter(({ activity, plan }) => plan.holders.length > 0 && activity.status !== 'closed')
   const states = await store.newestStates(mayHold.flatMap(({ activity, plan }) => plan.holders.map(({ step }) => [activity.id, step.id])))
+  const idle = await store.idleRuns(
+    deployments.flatMap(({ activity, plan }) => (plan.writes && activity.status === 'running' ? activity.id : [])),
+  )
   const nowMs = clock.nowMs()
   return new Map(
     deployments.map(({ activity, plan, chainIds }) => {
       const chains = chainIds.map((chain) => chainFactsOf(chain, activity))
       const queue = queueOf(activity, plan, nowMs)
+      const idleRuns = idle.get(activity.id)
       const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {})
       const feedStreaks = activity.blockedFeeds ? feedStreaksOf(plan.settlements, activity.blockedFeeds) : []
-      return [activity.id, healthOf({ ...activity, ...plan, chains, queue, heldValues, feedStreaks, isEngineUp: engines > 0 }, nowMs)]
+      return [
+        activity.id,
+        healthOf({ ...activity, ...plan, chains, queue, heldValues, idleRuns, feedStreaks, isEngineUp: engines > 0 }, nowMs),
+      ]
     }),
   )
 }
@@ -100,6 +108,7 @@ async function loadPlan(
     trigger: kindOf(trigger),
     nextDue: (afterMs: number) => dueTimes.once(String(afterMs), () => trigger?.next(afterMs) ?? null),
     maxSkipMs: maxSkipMsOf(content, catalogue),
+    writes: plannedWritesOf(content, catalogue),
     ...deliveryFactsOf(content, terms, catalogue),
     watchedChain: trigger?.watch?.chain,
     backfillMs: trigger?.watch?.backfillMs ?? 0,

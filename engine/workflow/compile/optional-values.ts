@@ -20,9 +20,11 @@ export interface OptionalValue {
   affected: WiredStep | undefined
 }
 
+const isOptional = ({ brick, config }: WiredStep): boolean => brick?.flow?.isOptional?.(config) ?? false
+
 /** Follows the absence of each optional value through a workflow. The result does not depend on the order of the steps. */
-export function traceOptionalValues(steps: readonly WiredStep[]): OptionalValue[] {
-  const optional = steps.filter(({ brick, config }) => brick?.flow?.isOptional?.(config))
+export function traceOptionalValues(steps: readonly WiredStep[], mayBeMissing = isOptional): OptionalValue[] {
+  const optional = steps.filter(mayBeMissing)
   if (optional.length === 0) return []
   const readers = new Map<string | undefined, WiredStep[]>()
   for (const step of steps)
@@ -71,6 +73,18 @@ const cache = new WeakMap<readonly PlanStep[], { catalogue: Catalogue; optional:
 export function optionalValuesOf(steps: readonly PlanStep[], catalogue: Catalogue): SkippedSteps {
   const cached = cache.get(steps)
   if (cached?.catalogue === catalogue) return cached.optional
+  const traced = traceMissingValues(steps, catalogue, isOptional)
+  const optional = new Map(traced.flatMap(({ node, skipped, affected }) => (affected ? [] : [[node, skipped]])))
+  cache.set(steps, { catalogue, optional })
+  return optional
+}
+
+/** Like {@link traceOptionalValues}, for the steps of a plan. */
+export function traceMissingValues(
+  steps: readonly PlanStep[],
+  catalogue: Catalogue,
+  mayBeMissing: (step: WiredStep) => boolean,
+): OptionalValue[] {
   // With a repeated id, a wire would not name one step.
   const hasUniqueIds = new Set(steps.map(({ id }) => id)).size === steps.length
   const tail = new Set<string | undefined>(steps.flatMap(({ id, part }) => (part === 'tail' ? id : [])))
@@ -80,7 +94,5 @@ export function optionalValuesOf(steps: readonly PlanStep[], catalogue: Catalogu
     // The tail ignores a loop that starts outside it.
     loop: tail.has(step.loop) ? step.loop : undefined,
   }))
-  const optional = new Map(traceOptionalValues(wired).flatMap(({ node, skipped, affected }) => (affected ? [] : [[node, skipped]])))
-  cache.set(steps, { catalogue, optional })
-  return optional
+  return traceOptionalValues(wired, mayBeMissing)
 }

@@ -18,6 +18,8 @@ export const FEED_STATES = {
   empty: { label: 'No value yet', tone: 'idle' },
   paused: { label: 'Paused', tone: 'idle' },
   closed: { label: 'Closed', tone: 'idle' },
+  sources_closed: { label: 'Sources closed', tone: 'neutral' },
+  sources_waiting: { label: 'Sources waiting', tone: 'neutral' },
   on_demand: { label: 'No heartbeat', tone: 'neutral' },
   current: { label: 'Up to date', tone: 'ok' },
 } as const satisfies Record<string, { label: string; tone: Tone }>
@@ -68,5 +70,7 @@ export function feedStateOf(deployment: Context, target: DeploymentTarget | Subs
   if (health.lateFeeds?.some(({ node, chain }) => node === target.node && chain === target.chain)) return 'late'
   if (failure) return failure
   if (group && group.state === 'unknown') return 'unknown'
+  const sources = health.availability?.find(({ node }) => node === target.node)?.state ?? 'open'
+  if (sources !== 'open') return `sources_${sources}`
   return feed.staleAtMs === undefined ? 'on_demand' : 'current'
 }

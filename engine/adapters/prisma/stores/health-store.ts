@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { type DeploymentTerms, deploymentTermsSchema } from '../../../protocol/deploy/act'
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import type { Streak } from '../../../protocol/health/failing-feeds'
+import type { IdleRun } from '../../../protocol/health/idle-writes'
 import { MAX_COUNTED } from '../../../protocol/health/open-items'
 import { lostSourceSchema } from '../../../protocol/health/sources/lost-sources'
 import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
@@ -10,6 +11,7 @@ import type { RunEventData } from '../../../protocol/record/events'
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { feedStreaksSchema, hex } from '../column-schemas'
+import { findIdleRuns } from '../queries/idle-runs'
 import { recordHeartbeat, uptimeStatements } from '../queries/record-uptime'
 import { LAST_READ, MISSING_WRITES } from '../queries/run-outcomes'
 
@@ -45,6 +47,8 @@ export interface DaySpending {
 export interface HealthStore {
   /** Returns the activity of the given deployments, or of all running ones. The cost does not grow with the number of runs. */
   deploymentActivity(ids?: readonly string[]): Promise<DeploymentActivity[]>
+  /** Returns the writes that recent runs have skipped because their sources were closed or waiting, by deployment and step. */
+  idleRuns(ids: readonly string[]): Promise<Map<string, Map<string, IdleRun>>>
   /** Whether one of a run’s transactions is waiting for a block. */
   hasUnminedReport(run: Hex): Promise<boolean>
   /** Counts a run whose reports are mined but not final in the failure streaks, by the end that it will have. */
@@ -202,6 +206,7 @@ export function createHealthStore(db: Database): HealthStore {
       ])
       return activitySchema.parse(rows)
     },
+    idleRuns: (ids) => findIdleRuns(db, ids),
     hasUnminedReport: async (runId) => (await db.settlement.count({ where: { runId, status: { in: ['signed', 'broadcast'] } } })) > 0,
     async countMinedRun(run, end, atMs) {
       await db.$executeRaw`select count_mined_run(${run}, ${JSON.stringify(end)}::jsonb, ${atMs}::bigint)`

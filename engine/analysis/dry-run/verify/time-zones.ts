@@ -22,10 +22,11 @@ export const earlierTzdataIn = (steps: readonly BundleStep[]): string[] =>
 
 /** Returns a brick whose results and due times follow an earlier version of the time zone data. */
 export function withTzdata(version: string, brick: Brick): Brick {
-  const { execute, trigger } = brick
+  const { execute, trigger, source } = brick
   const past = { ...brick }
   if (execute) past.execute = (context) => underTzdata(version, () => execute(context))
   if (trigger) past.trigger = { ...trigger, next: (config, afterMs) => underTzdata(version, () => trigger.next(config, afterMs)) }
+  if (source?.availability) past.source = { ...source, availability: (config) => underTzdata(version, () => source.availability?.(config)) }
   return past
 }
 

@@ -1,0 +1,84 @@
+import type { Availability } from '../../../bricks/kit/definition/source'
+import { describeIdle } from '../../../bricks/kit/hours/describe'
+import { isOpenAt, nextOpening, openTimeBetween } from '../../../bricks/kit/hours/schedule'
+import type { BundleContent } from '../../workflow/bundle/bundle'
+import type { Catalogue } from '../../workflow/compile/catalogue'
+import { intermittentOutputsOf } from '../evaluate/availability'
+import { writeSkipsOf } from '../schedule/write-skip'
+
+/** How many openings are searched for one that a scheduled run falls into. */
+const MAX_OPENINGS = 14
+
+/** A write of a workflow in which some sources have opening hours or a condition. */
+export interface PlannedWrite {
+  node: string
+  /** See `writeSkipsOf`. */
+  skipMs: number | undefined
+  availability: Availability | undefined
+}
+
+/** When a recent run last skipped a write because its value was idle, and whether that was the newest run to read its sources. */
+export interface IdleRun {
+  atMs: number
+  isNewest: boolean
+}
+
+/** Whether the sources of a write have a value now. Times are Unix ms. */
+export interface WriteAvailability {
+  node: string
+  state: 'open' | 'closed' | 'waiting'
+  /** Null while open. Anyone who may see the deployment may read it. */
+  message: string | null
+  opensAtMs: number | null
+  lastIdleMs: number | null
+}
+
+/** Lists all writes of a workflow, provided that one of them can be idle. */
+export function plannedWritesOf(content: BundleContent, catalogue: Catalogue): PlannedWrite[] | undefined {
+  const outputs = intermittentOutputsOf(content.plan.steps, catalogue)
+  if (!content.settlements.some(({ node }) => outputs.has(node))) return undefined
+  const skips = writeSkipsOf(content, catalogue)
+  return content.settlements.map(({ node }) => ({ node, skipMs: skips.get(node), availability: outputs.get(node) }))
+}
+
+/** Returns the state of each write that can be idle. The hours decide what is closed, and the newest run what is waiting. */
+export const availabilityAt = (
+  writes: readonly PlannedWrite[],
+  idleRuns: ReadonlyMap<string, IdleRun> | undefined,
+  nowMs: number,
+): WriteAvailability[] =>
+  writes.flatMap(({ node, availability }): WriteAvailability[] => {
+    if (!availability) return []
+    const run = idleRuns?.get(node)
+    const state = !isOpenAt(availability.schedule, nowMs) ? 'closed' : run?.isNewest ? 'waiting' : 'open'
+    const message = state === 'open' ? null : describeIdle(availability, nowMs)
+    const opensAtMs = state === 'closed' ? (nextOpening(availability.schedule, nowMs) ?? null) : null
+    return [{ node, state, message, opensAtMs, lastIdleMs: run?.atMs ?? null }]
+  })
+
+/**
+ * Postpones a write that its heartbeat makes due at `dueMs` to the first run that can have a value. Idle runs excuse it while a condition
+ * is unmet, and otherwise only for the warm-up, so that a source which never has a value of the current session is noticed.
+ */
+export function postponeWhileIdle(
+  dueMs: number,
+  { schedule, warmUpMs, hasCondition }: Availability,
+  { nextDue, lastIdleMs, nowMs }: { nextDue(afterMs: number): number | null; lastIdleMs: number | null; nowMs: number },
+): number {
+  function firstOpenRun(fromMs: number): number {
+    const firstMs = nextOpening(schedule, fromMs)
+    for (let openMs = firstMs, count = 0; openMs !== undefined && count < MAX_OPENINGS; count++) {
+      const runMs = nextDue(openMs - 1)
+      if (runMs === null) break
+      if (isOpenAt(schedule, runMs)) return runMs
+      openMs = nextOpening(schedule, runMs)
+    }
+    // Hours that no run falls into, or that never open again, must not excuse the write for ever.
+    return firstMs ?? dueMs
+  }
+  if (!isOpenAt(schedule, nowMs)) return firstOpenRun(Math.max(dueMs, nowMs))
+  const openMs = firstOpenRun(dueMs)
+  if (lastIdleMs === null || lastIdleMs < openMs) return openMs
+  const isExcused = hasCondition || openTimeBetween(schedule, openMs, lastIdleMs, warmUpMs) <= warmUpMs
+  return isExcused ? firstOpenRun(lastIdleMs + 1) : openMs
+}
