@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
+import { OAUTH_CLIENT, startOauthServer } from '../engine/adapters/http/oauth-server.fixture'
 import { startInstance } from './instance'
 import { startReceiver } from './receiver'
 
@@ -16,12 +17,22 @@ export default async function setup(): Promise<(() => Promise<void>) | undefined
     execFileSync(process.execPath, ['scripts/build/build.mjs', '--app-only'], { cwd: root, stdio: 'inherit' })
 
   const receiver = await startReceiver()
-  const instance = await startInstance({ log: path.join(root, 'test-results/instance.log'), env: { PHAT_ALLOW_HOSTS: receiver.host } })
+  const oauthApi = await startOauthServer((token) => {
+    // The API echoes its token, and tells the receiver, so that a journey can search for it.
+    void fetch(`http://${receiver.host}/oauth-tokens`, { method: 'POST', body: token })
+    return { data: { amount: '2650.55', updated_at: new Date().toISOString() }, debug: { token } }
+  })
+  const instance = await startInstance({
+    log: path.join(root, 'test-results/instance.log'),
+    env: { PHAT_ALLOW_HOSTS: `${receiver.host},${new URL(oauthApi.origin).host}` },
+  })
   process.env.PHAT_E2E_URL = instance.url
   process.env.PHAT_E2E_RECEIVER = receiver.host
+  process.env.PHAT_E2E_OAUTH = JSON.stringify({ url: `${oauthApi.origin}/gold`, tokenUrl: oauthApi.tokenUrl, ...OAUTH_CLIENT })
   process.env.PHAT_E2E_CHAIN = instance.chainRpcUrl
   return async () => {
     await instance.stop()
+    await oauthApi.close()
     receiver.close()
   }
 }

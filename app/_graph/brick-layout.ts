@@ -77,7 +77,7 @@ export function brickLayoutOf(
   const nodeView = brick ? (view ?? guessView(brick, config)) : undefined
   const nextDue = config === undefined ? undefined : scheduleOf(brick, config)
   // A value typed into an input has no wire, so it is shown as a row.
-  const inlineValueRows = Object.entries(inputValues(node)).flatMap(([port, value]) => {
+  const inlineValueRows = Object.entries(inputValues(node)).flatMap(([port, value]): BrickRow[] => {
     const input = used.inputs.includes(port) ? undefined : nodeView?.inputs[port]
     return input ? [{ label: input.title, value }] : []
   })

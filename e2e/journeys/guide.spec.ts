@@ -1,14 +1,22 @@
 import { randomUUID } from 'node:crypto'
 import { expect, type Locator, type Page } from '@playwright/test'
-import { serveSource } from '../receiver'
-import { bricksCalled, openEmpty } from './editor.fixture'
+import { createPublicClient, http, parseAbi } from 'viem'
+import { findSeriousViolations } from '../accessibility'
+import { callApi } from '../api.fixture'
+import { messagesAt, serveSource } from '../receiver'
+import { brick, bricksCalled, openEmpty, savedGraph } from './editor.fixture'
 import { test } from './test.fixture'
+
+const NAME = 'What is this value?'
+const FEED = parseAbi([
+  'function description() view returns (string)',
+  'function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)',
+])
 
 /** Opens an empty canvas. Each click, filled field and press of Enter through the result counts as one action. */
 async function openCounting(page: Page) {
   await openEmpty(page)
   let count = 0
-  let sources = 0
   const act = (action: Promise<void>) => action.then(() => void count++)
   const [guide, dialog] = [page.getByRole('region', { name: 'Guide' }), page.getByRole('dialog')]
   const click = (within: Page | Locator, name: string | RegExp) => act(within.getByRole('button', { name, exact: true }).click())
@@ -18,28 +26,27 @@ async function openCounting(page: Page) {
   return {
     guide,
     dialog,
+    act,
+    count: () => count,
     click,
     fill,
     result: dialog.getByRole('status', { name: 'Result' }),
     async load(url: string, key?: string) {
-      sources++
       await fill('URL', url)
       if (key !== undefined) await fill(/^API key/, key)
       await act(page.keyboard.press('Enter'))
     },
-    /** Starts the dry run, which is the last action, and checks the value that it would write. */
-    async finish(value: number, maxActions: number) {
+    /** Starts the dry run, which is the last action, and checks the integers that it would write. */
+    async finish(values: number[], maxActions: number) {
       await expect(guide).toContainText('It compiles.')
       // The mocks have no TLS, which is the only warning.
       await page.getByRole('button', { name: /^\d+ problems?$/ }).click()
-      await expect(page.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^(warning|error)$/ }) })).toHaveText(
-        Array(sources).fill(/insecure_url/),
-      )
+      await expect(page.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^(warning|error)$/ }) })).toHaveText([
+        /insecure_url/,
+      ])
       await click(guide, /^Dry run it/)
       await expect(page.getByText('Agreed on').first()).toBeVisible()
-      const payload = BigInt(value * 1e8)
-        .toString(16)
-        .padStart(64, '0')
+      const payload = values.map((value) => value.toString(16).padStart(64, '0')).join('')
       await page.getByRole('tab', { name: 'Call data' }).click()
       await expect(page.getByText(payload).first()).toBeVisible()
       expect(count).toBeLessThanOrEqual(maxActions)
@@ -47,56 +54,147 @@ async function openCounting(page: Page) {
   }
 }
 
-test('the median of three differently shaped APIs, one with a key, takes at most 20 actions', async ({ page }) => {
-  const [time, key] = [new Date().toISOString(), randomUUID()]
-  const pairs = [
-    { pair: 'BTC-USD', last: 90_000, at: time },
-    { pair: 'ETH-USD', last: 3003.25, at: time },
+test('a named feed from three APIs, one with OAuth2, is built and signed in at most 22 actions', async ({ page }) => {
+  const oauth = JSON.parse(process.env.PHAT_E2E_OAUTH ?? '')
+  const t = Date.now()
+  const first = await serveSource({ symbol: 'XAUUSD', price: 2650.1, timestamp: t })
+  const results = [
+    { ticker: 'XAG', last: 31.2, t },
+    { ticker: 'XAU', last: 2649.6, t },
   ]
-  const { guide, dialog, result, click, load, finish } = await openCounting(page)
+  const { guide, dialog, result, act, count, click, fill, load } = await openCounting(page)
   await click(guide, /^A number behind a URL/)
-  await load(await serveSource({ symbol: 'ETHUSD', price: '2999.75', time: Date.now() }))
-  await expect(result).toContainText('2,999.75')
+  await load(first)
+  await fill(NAME, 'Gold')
   await click(dialog, 'Add another source')
-  await load(await serveSource({ data: pairs }))
-  await click(dialog, 'last, row 2: 3003.25')
+  await load(await serveSource({ results }))
+  await expect(result).toContainText('2,649.6')
   await click(dialog, 'Add another source')
-  await load(await serveSource({ ethereum: { usd: 3001.5, last_updated_at: Math.floor(Date.now() / 1000) } }, key), key)
-  await expect(result).toContainText('3,001.5')
+  await fill('URL', oauth.url)
+  await act(dialog.getByRole('radio', { name: 'OAuth2' }).click())
+  await fill('Token URL', oauth.tokenUrl)
+  await fill(/^Client id/i, oauth.clientId)
+  await fill('Client secret', oauth.clientSecret)
+  await act(page.keyboard.press('Enter'))
+  await expect(result).toContainText('2,650.55')
   await click(dialog, 'Confirm')
-  await expect(guide.getByRole('list', { name: 'Sources' }).getByRole('listitem')).toHaveText(
-    Array(3).fill(/Added a max age .* and a range/),
-  )
   await expect(guide.getByRole('combobox', { name: 'Sources that must answer' })).toHaveText('2 of 3')
-
-  await page.keyboard.press('ControlOrMeta+z')
-  await expect(guide).toContainText('It takes three to outvote a wrong one.')
-  await page.keyboard.press('ControlOrMeta+Shift+z')
-
-  await click(guide, /^Always/)
+  await click(guide, /^It moved, or time is up/)
   await click(guide, /^A price feed/)
-  await finish(3001.5, 20)
+
+  const bricks = page.locator('.brick')
+  await expect(bricks).toHaveCount(5)
+  for (const each of await bricks.all()) await expect(each).toBeInViewport({ ratio: 0.99 })
+  const cover = await guide.evaluate((card) => card.getBoundingClientRect().bottom)
+  const { top, zoom } = await bricks.first().evaluate((card: HTMLElement) => {
+    const box = card.getBoundingClientRect()
+    return { top: box.top, zoom: box.width / card.offsetWidth }
+  })
+  expect(top).toBeGreaterThan(cover)
+  expect.soft(zoom).toBeGreaterThanOrEqual(0.8)
+
+  await click(page, 'Deploy')
+  await click(dialog, 'Sign and deploy')
+  const link = await dialog.getByRole('link', { name: 'Open the deployment' }).getAttribute('href')
+  expect(count()).toBeLessThanOrEqual(22)
+
+  const id = link?.split('/').at(-1)
+  const runs = async () => (await callApi(page.request, `runs?deployment=${id}&status=settled`)).runs
+  await expect.poll(runs).not.toEqual([])
+  const [settled] = await runs()
+  const run = await callApi(page.request, `runs/${settled.id}`)
+  const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
+  const feed = { address: run.settlements[0].receiver, abi: FEED }
+  expect(await chain.readContract({ ...feed, functionName: 'description' })).toBe('Gold')
+  expect((await chain.readContract({ ...feed, functionName: 'latestRoundData' }))[1]).toBe(2650_10000000n)
+  const evidence = JSON.stringify(await callApi(page.request, `runs/${run.id}/evidence`))
+  const tokens = (await messagesAt(`http://${process.env.PHAT_E2E_RECEIVER}/oauth-tokens`)).map(({ body }) => body)
+  expect(tokens).not.toEqual([])
+  expect(evidence).toContain('2650.55')
+  for (const secret of [...tokens, oauth.clientSecret]) expect(evidence + JSON.stringify(run)).not.toContain(secret)
+
+  // A link compares one source on the response that a run received, and not on its later one.
+  await fetch(first, { method: 'PUT', body: '{"later":1}' })
+  await page.goto(`/w/new?run=${run.id}&compare=1&source=${encodeURIComponent(run.graph.nodes[1].config.sources[0].name)}`)
+  await expect(dialog.getByRole('region', { name: 'New response' })).toContainText('2650.1')
+  await callApi(page.request, `operator/deployments/${id}/close`, { reason: 'The test has ended.' })
 })
 
-test('a final score that is written once takes at most 12 actions', async ({ page }) => {
-  const { guide, dialog, click, load, finish } = await openCounting(page)
+test('sources are added, renamed, compared, changed and removed in the inspector', async ({ page }) => {
+  const first = await serveSource({ price: 2650.1, timestamp: Date.now() })
+  const { guide, dialog, click, fill, load } = await openCounting(page)
+  const settings = page.getByRole('complementary', { name: 'Settings' })
+  const bank = settings.getByRole('listitem', { name: 'Bank' })
+  await click(guide, /^A number behind a URL/)
+  await load(first)
+  await fill(NAME, 'Gold')
+  await click(dialog, 'Confirm')
+  await settings.getByRole('textbox', { name: 'Name of source 1' }).fill('Bank')
+  await click(settings, 'Add a source')
+  await load(await serveSource({ market: 'London', silver: 31.2, gold: 2651.5 }))
+  await click(dialog, 'market: London')
+  await expect(dialog).toContainText('a text or a flag cannot join')
+  await click(dialog, 'silver: 31.2')
+  await expect(dialog).toContainText('2,650.1 from Bank')
+  await click(dialog, 'gold: 2651.5')
+  await click(dialog, 'Confirm')
+  await click(guide, /^Always/)
+  await click(guide, /^A price feed/)
+
+  await fetch(first, { method: 'PUT', body: JSON.stringify({ last: 2652.5, timestamp: Date.now() }) })
+  await click(guide, /^Dry run it/)
+  await expect(brick(page, 'Sources')).toContainText(/Bankchanged.*2,651\.5/)
+  await click(bank, 'Guards and request')
+  await bank.getByLabel('Highest', { exact: true }).fill('1')
+  await expect(bank).toContainText('is above its max')
+  await bank.getByLabel('Highest', { exact: true }).fill('4000')
+  await bank.getByLabel('Timeout', { exact: true }).fill('9')
+  await bank.getByLabel('Opening hours', { exact: true }).fill('UTC;O,O,O,O,O,O,O;')
+  expect.soft(await findSeriousViolations(page)).toEqual([])
+  await click(bank, 'Compare responses')
+  await expect(dialog.getByRole('region', { name: 'Confirmed response' })).toContainText('2650.1')
+  await click(dialog, 'last: 2652.5')
+  await click(dialog, 'Confirm')
+  await click(bank, 'Remove Bank')
+  await expect(bank).toHaveCount(0)
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect
+    .poll(async () => (await savedGraph(page))?.nodes[1]?.config.sources)
+    .toMatchObject([
+      {
+        name: 'Bank',
+        request: { timeoutMs: 9000 },
+        confirmed: { value: { path: '$.last' } },
+        guards: { range: { max: '4000' }, openingHours: 'UTC;O,O,O,O,O,O,O;' },
+      },
+      {},
+    ])
+})
+
+test('both numbers of a final score are written together in at most 12 actions', async ({ page }) => {
+  const { guide, dialog, click, fill, load, finish } = await openCounting(page)
   await click(guide, /^A final result/)
   await load(await serveSource({ id: 4711, status: 'FINISHED', score: { home: 3, away: 1 } }))
   await click(dialog, 'home: 3')
+  await click(dialog, 'away: 1')
+  await expect(dialog.getByRole('region', { name: 'Second number' })).toContainText('score.away')
   await click(dialog, 'status: FINISHED')
+  await fill(NAME, 'Arsenal v Chelsea')
   await click(dialog, 'Confirm')
   await expect(bricksCalled(page, 'Only once')).toHaveCount(1)
-  await click(guide, /^A price feed/)
-  await finish(3, 12)
+  await click(guide, /^My own contract/)
+  await finish([3, 1], 12)
 })
 
-test('the sum of a CSV file with a total row takes at most 12 actions', async ({ page }) => {
-  const { guide, dialog, click, load, finish } = await openCounting(page)
+test('the sum of a CSV file with a total row and a key takes at most 12 actions', async ({ page }) => {
+  const { guide, dialog, click, fill, load, finish } = await openCounting(page)
+  const key = randomUUID()
   await click(guide, /^A number in a CSV file/)
-  await load(await serveSource('Wallet,Balance\r\nHot,50\r\nCold,30\r\nCustody,20\r\nTotal,100\r\n'))
+  await load(await serveSource('Wallet,Balance\r\nHot,50\r\nCold,30\r\nCustody,20\r\nTotal,100\r\n', key), key)
+  await fill(NAME, 'Reserves')
   await click(dialog, 'Confirm')
   await expect(guide).toContainText('This source has no time')
   await click(guide, /^Always/)
   await click(guide, /^A price feed/)
-  await finish(100, 12)
+  await finish([100e8], 12)
 })

@@ -141,8 +141,8 @@ describe('“only when”', () => {
 
 describe.each(['My own contract', 'A message'])('both numbers of a score reach “%s” together, from one response,', (write) => {
   const sides = (home: unknown, away: unknown) => [
-    { side: 'home', score: home },
-    { side: 'away', score: away },
+    { name: 'home', score: home },
+    { name: 'away', score: away },
   ]
   it.each<[string, string, (home: unknown, away: unknown) => unknown]>([
     ['$.data.home', '$.data.away', (home, away) => ({ home, away })],

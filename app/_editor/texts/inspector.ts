@@ -20,6 +20,7 @@ export const inspectorTexts = {
       change: 'Confirm again',
       remove: 'Remove confirmation',
       compare: 'Compare responses',
+      list: 'Sources',
     },
     nothing: 'Select a brick to see its settings.',
     workflow: 'Workflow',

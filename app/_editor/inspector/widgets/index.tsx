@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { Widget } from '@/bricks/kit'
+import { editorTexts } from '../../texts'
 import { AbiWidget } from './abi-function'
 import { ChainWidget } from './chain'
 import { SelectWidget, ToggleWidget } from './choice'
@@ -18,7 +19,10 @@ import { HeadersWidget, MapWidget } from './table'
 import { TextWidget, UrlWidget } from './text'
 import type { WidgetProps } from './widget'
 
-const SourcesWidget = lazyComponent(() => import('../../source/list/sources-widget').then((module) => module.SourcesWidget), { rare: true })
+const SourcesWidget = lazyComponent(() => import('../../source/list/sources-widget').then((module) => module.SourcesWidget), {
+  rare: true,
+  fallback: <p className="h-24 font-medium text-ink-2 text-xs">{editorTexts.inspector.source.list}</p>,
+})
 
 /** The closed set of widgets that a brick’s settings may name. */
 const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {

@@ -3,7 +3,6 @@ import { Fault, readDecimal } from '@/bricks/kit'
 import { openConfirmed } from '@/bricks/kit/confirmed/open-text'
 import { formatPath } from '@/bricks/kit/confirmed/path'
 import { readConfirmed } from '@/bricks/kit/confirmed/read-confirmed'
-import { isDecimal } from '@/bricks/kit/numbers/decimal'
 import { combineRows } from '@/bricks/kit/sources/combine-rows'
 import { DEFAULT_MAX_SPREAD } from '@/bricks/kit/sources/limits'
 import { describeSpread, isWithinSpread, type Spread } from '@/bricks/kit/sources/majority'
@@ -48,6 +47,7 @@ export function amountIn(source: Omit<ConfirmedSource, 'request'>, text: string)
   }
 }
 
+const isDecimal = (text: string): boolean => /^-?\d{1,60}(?:\.\d{1,36})?$/.test(text)
 const decimalOr = <T>(value: unknown, otherwise: T) => (typeof value === 'string' && isDecimal(value) ? value : otherwise)
 const unitOf = ({ confirmed, combine }: Omit<ConfirmedSource, 'request'>) => (combine === 'count' ? undefined : confirmed.value.unit)
 
