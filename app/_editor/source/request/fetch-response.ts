@@ -30,6 +30,11 @@ export async function fetchResponse(request: SourceRequest, signal: AbortSignal,
     let reply = await send(expectsText ? 'text' : 'json')
     if (expectsText && reply.ok && sniffFormat(String(reply.outputs.text)) === 'json') reply = await send('json')
     if (!reply.ok && reply.fault.code === 'not_json') reply = await send('text')
+    if (!reply.ok && reply.fault.code === 'oauth_refused' && request.clientAuth === undefined) {
+      // Some servers take the credentials only in the body. That is found out here and stored, so that runs need not try both.
+      const inBody = await fetchResponse({ ...request, clientAuth: 'body' }, signal, version)
+      if (inBody.ok || inBody.fault.code !== 'oauth_refused') return inBody
+    }
     if (!reply.ok) return { request, ok: false, fault: { ...reply.fault, fixes: reply.fault.fixes ?? [] } }
     const text = typeof reply.outputs.text === 'string' ? reply.outputs.text : JSON.stringify(reply.outputs.body)
     return { request: withRoomFor(text, request), ok: true, text }

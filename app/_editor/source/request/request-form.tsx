@@ -1,33 +1,53 @@
 'use client'
+import { useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
-import { ConcealedInput } from '@/app/_ui/controls/concealed-input'
 import { Field } from '@/app/_ui/controls/field'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
-import { namesSecret } from '@/bricks/kit'
+import { cx } from '@/app/_ui/cx'
+import { namesSecret, secretReference } from '@/bricks/kit'
 import { sourceTexts } from '../texts'
+import { AccessFields, SecretField } from './access-fields'
 import type { SourceRequestState } from './use-source-request'
 
 const texts = sourceTexts.request
-const AUTHS = (['bearer', 'header', 'query'] as const).map((value) => ({ value, label: texts.auths[value] }))
+const KEY_AUTHS = ['bearer', 'header', 'query'] as const
+const OAUTH_OPTIONS = ['scope', 'tokenFields', 'clientAuth'] as const
+const CONNECTION_OPTIONS = ['clientCertificate', 'clientKey', 'redirectHosts'] as const
+/** The faults whose remedies name a field under “More settings”. */
+const FAULTS_OF_OPTIONS = ['oauth_refused', 'http_client_certificate']
 
-/** The URL and the key of a source. Enter sends the request. */
+/** The URL and the authentication of a source. Enter sends the request. */
 export function RequestForm({ state }: { state: SourceRequestState }) {
-  const { fields, errors, busy, fetched, isEdited, stored, change, load } = state
-  const { url, key, auth, authName } = fields
+  const { fields, errors, busy, fetched, isEdited, stored, hasAccess, change, load } = state
+  const { url = '', auth = 'bearer', authName = '', authValue, clientCertificate, clientKey } = fields
+  const [isExpanded, setExpanded] = useState(false)
   const isSettled = fetched?.ok === true && !isEdited
-  const choosesAuth = key !== '' && !isSettled && AUTHS.some(({ value }) => value === auth)
+  const signsIn = auth === 'oauth2' || auth === 'hmac'
+  const options = [...(auth === 'oauth2' ? OAUTH_OPTIONS : []), ...CONNECTION_OPTIONS]
+  const needsOptions = options.some((name) => errors?.[name]) || (fetched?.ok === false && FAULTS_OF_OPTIONS.includes(fetched.fault.code))
+  const showsOptions = hasAccess && (isExpanded || needsOptions)
+  const auths = hasAccess ? ([...KEY_AUTHS, 'oauth2', 'hmac'] as const) : KEY_AUTHS
+  const inUse = stored.filter(({ name }) => Object.values(fields).some((text) => text.includes(secretReference(name))))
+  const moreButton = hasAccess && !showsOptions && (
+    <Button type="button" size="sm" variant="ghost" onClick={() => setExpanded(true)}>
+      {texts.more}
+    </Button>
+  )
   return (
     <form
       noValidate
       className="flex shrink-0 flex-col gap-2"
+      // An edit clears the errors, which must not hide the field that is being corrected.
+      onChange={() => setExpanded(showsOptions)}
       onSubmit={(event) => {
         event.preventDefault()
+        setExpanded(false)
         load()
       }}
     >
-      <div className="grid grid-cols-[1fr_auto] items-start gap-2 sm:grid-cols-[1fr_13rem_auto]">
-        <Field label={texts.url} error={errors?.url} reserveError={false} className="max-sm:col-span-2">
+      <div className={cx('grid grid-cols-[1fr_auto] items-start gap-2', !signsIn && 'sm:grid-cols-[1fr_13rem_auto]')}>
+        <Field label={texts.url} error={errors?.url} reserveError={false} className={cx(!signsIn && 'max-sm:col-span-2')}>
           <TextInput
             mono
             autoFocus={!fetched && !busy}
@@ -38,37 +58,35 @@ export function RequestForm({ state }: { state: SourceRequestState }) {
             onChange={(event) => change({ url: event.target.value })}
           />
         </Field>
-        <Field label={texts.key} optional reserveError={false}>
-          <ConcealedInput
-            mono
-            maxLength={4096}
-            placeholder={texts.keyPlaceholder}
-            revealed={namesSecret(key)}
-            value={key}
-            onFocus={(event) => event.target.select()}
-            onChange={(event) => change({ key: event.target.value })}
-          />
-        </Field>
+        {!signsIn && <SecretField optional state={state} name="authValue" label={texts.key} />}
         <div className="flex flex-col gap-1 text-xs">
           <span aria-hidden="true">&nbsp;</span>
-          <Button type="submit" variant={isSettled ? 'secondary' : 'primary'} busy={busy}>
-            {texts.load}
-          </Button>
+          <div className="flex items-center gap-2">
+            <Button type="submit" variant={isSettled ? 'secondary' : 'primary'} busy={busy}>
+              {texts.load}
+            </Button>
+            {isSettled && (signsIn || options.some((name) => fields[name])) && moreButton}
+          </div>
         </div>
       </div>
-      {choosesAuth && (
-        <div className="flex flex-wrap items-start gap-2">
-          <Field group label={texts.sendAs} reserveError={false}>
-            <Segmented
-              label={texts.sendAs}
-              className="whitespace-nowrap"
-              value={auth}
-              options={AUTHS}
-              onValueChange={(next) => change({ auth: next })}
-            />
-          </Field>
+      {(!isSettled || showsOptions) && (
+        <div className="grid items-start gap-2 sm:grid-cols-3">
+          <div className="col-span-full flex flex-wrap items-end gap-2">
+            {auths.some((value) => value === auth) && (
+              <Field group label={texts.auth} reserveError={false}>
+                <Segmented
+                  label={texts.auth}
+                  className="whitespace-nowrap"
+                  value={auth}
+                  options={auths.map((value) => ({ value, label: texts.auths[value] }))}
+                  onValueChange={(next) => change({ auth: next })}
+                />
+              </Field>
+            )}
+            {moreButton}
+          </div>
           {(auth === 'header' || auth === 'query') && (
-            <Field label={texts.names[auth]} error={errors?.authName} reserveError={false} className="w-52">
+            <Field label={texts.names[auth]} error={errors?.authName} reserveError={false}>
               <TextInput
                 mono
                 maxLength={100}
@@ -78,12 +96,22 @@ export function RequestForm({ state }: { state: SourceRequestState }) {
               />
             </Field>
           )}
+          {auth === 'oauth2' && <AccessFields state={state} names={['tokenUrl', 'clientId']} />}
+          {signsIn && <SecretField state={state} name="authValue" label={texts.secrets[auth]} />}
+          {auth === 'hmac' && (
+            <AccessFields state={state} names={['hmacKeyEncoding', 'hmacHash', 'hmacText', 'hmacHeaders', 'hmacQuery', 'hmacEncoding']} />
+          )}
+          {showsOptions && <AccessFields state={state} names={options} />}
         </div>
       )}
       <p className="text-2xs text-ink-3 empty:hidden">
-        {key !== '' && !namesSecret(key)
-          ? texts.keyHelp
-          : stored && (url + key).includes(stored.name) && texts.stored(stored.name, stored.account ?? texts.yourAccount)}
+        {[authValue, clientCertificate, clientKey].some((text) => text && !namesSecret(text))
+          ? texts.keyHelp(auth === 'oauth2')
+          : inUse[0] &&
+            texts.stored(
+              inUse.map(({ name }) => name),
+              inUse[0].account ?? texts.yourAccount,
+            )}
       </p>
     </form>
   )

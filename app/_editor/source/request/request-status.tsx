@@ -1,9 +1,12 @@
 'use client'
 import { Button } from '@/app/_ui/controls/button'
 import type { FaultData } from '@/bricks/kit'
+import { parseRedirectHosts } from '@/bricks/kit/access/redirect-hosts'
 import { Notice } from '../notice'
 import { sourceTexts } from '../texts'
-import { findKeyInUrl, type SourceRequestState } from './use-source-request'
+import type { SourceRequest } from './fetch-response'
+import { findKeyInUrl } from './store-key'
+import type { SourceRequestState } from './use-source-request'
 
 const texts = sourceTexts.request
 
@@ -53,9 +56,18 @@ export function RequestStatus({ state }: { state: SourceRequestState }) {
       ]}
     >
       <p>{message}</p>
-      {fixes.length === 0 && <p className="text-ink-2">{code === 'http_refused_address' ? texts.allowHost(hostAndPortOf(url)) : remedy}</p>}
+      {fixes.length === 0 && (
+        <p className="text-ink-2">{code === 'http_refused_address' ? texts.allowHost(refusedHosts(fetched.request, message)) : remedy}</p>
+      )}
     </Notice>
   )
+}
+
+/** Returns the hosts of a request that the SSRF guard’s message names. It may also have refused the token URL or a redirect’s target. */
+function refusedHosts({ url, tokenUrl, redirectHosts }: SourceRequest, message: string): string {
+  const urls = [url, tokenUrl, ...parseRedirectHosts(String(redirectHosts ?? '')).map((host) => `https://${host}`)].map(String)
+  const named = urls.filter((one) => URL.canParse(one) && message.startsWith(new URL(one).hostname.replace(/^\[|\]$/g, '')))
+  return [...new Set(named.map(hostAndPortOf))].join(',') || `${message.split(' ')[0]}:443`
 }
 
 function hostAndPortOf(url: string): string {
