@@ -9,6 +9,7 @@ import { assemble } from './assemble'
 import { withAnswerChecks } from './checks/check-answers'
 import { checkChance } from './checks/check-chance'
 import { checkBeacons } from './checks/check-chance-beacon'
+import { checkFetchedTokens } from './checks/check-fetched-tokens'
 import { checkFinalityLag } from './checks/check-finality-lag'
 import { checkHeartbeats } from './checks/check-heartbeats'
 import { checkHosts } from './checks/check-hosts'
@@ -146,6 +147,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     ...checkRowTimes(validNodes),
     ...checkHosts(validNodes, allowedHosts),
     ...checkPlainHttp(validNodes),
+    ...checkFetchedTokens(validNodes),
     ...checkWakesItself(validNodes, original.meta.targets),
     ...checkTargets(validNodes, original.meta.targets),
     ...checkUpkeepTarget(resolved, original.meta.targets),

@@ -150,6 +150,12 @@ export const settingsCodes: CodeGroup = {
       cause: 'The URL uses http, so anyone on the network path can change the response.',
       remedy: 'Use https if the source supports it.',
     },
+    token_in_evidence: {
+      title: 'A fetched token is readable in evidence',
+      cause: 'One request fetches a value that another sends as a credential. Both are recorded in each run’s evidence, in plain text.',
+      remedy:
+        'Choose OAuth2 under “Authentication”, and remove the bricks that fetch the token. Revoke the tokens in evidence that you have shared.',
+    },
     secret_over_http: {
       title: 'A secret is sent unencrypted',
       cause: 'A brick uses a secret in a plain http request to another machine, so anyone on the network path can read the request.',
