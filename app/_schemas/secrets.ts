@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { SECRET_NAME } from '@/bricks/kit'
+import { isPem, MAX_PEM_LENGTH } from '@/bricks/kit/access/pem'
 import { ownerKeySchema, signInSchema } from '@/engine/core'
 import { hex32, timeMs } from './ids'
 
@@ -19,12 +20,16 @@ export const secretHostSchema = z
     'Use a host such as api.example.com, without https:// and path; add :port only if it is not the default.',
   )
 
-/** A secret’s value: one line, and long enough that masking it does not hide unrelated text. */
+/** A secret’s value: one line or PEM text, and long enough that masking it does not hide unrelated text. */
 export const secretValueSchema = z
   .string()
   .min(8, 'Use at least 8 characters: shorter values cannot be masked in responses.')
-  .max(4096, 'Use at most 4,096 characters.')
-  .refine((text) => text.isWellFormed() && !/[\p{Cc}]/u.test(text) && text.trim() === text, 'Use one line without spaces around it.')
+  .max(MAX_PEM_LENGTH, 'Use at most 4,096 characters, or 16,384 for a certificate in PEM format.')
+  .refine((text) => text.length <= 4096 || isPem(text), 'Use at most 4,096 characters.')
+  .refine(
+    (text) => text.isWellFormed() && !(isPem(text) ? /(?![\t\n\r])\p{Cc}/u : /\p{Cc}|^\s|\s$/u).test(text),
+    'Use one line without spaces around it.',
+  )
 
 export const secretParams = z.object({ name: secretNameSchema })
 /**

@@ -99,7 +99,6 @@ export function SecretDialog({
         <ConcealedInput
           mono
           autoFocus={secret !== undefined}
-          maxLength={4096}
           value={form.value}
           onChange={(event) => change({ value: event.target.value })}
         />

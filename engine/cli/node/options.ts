@@ -42,6 +42,7 @@ export async function readSecretInput(prompt: string, file?: string): Promise<st
   readline.close()
   process.stderr.write('\n')
   if (done) process.exit(EXIT.stopped)
-  if (value.includes('\n')) throw new UsageError('Several lines were pasted, but the prompt takes one. Nothing was stored.')
+  if (value.includes('\n'))
+    throw new UsageError('Several lines were pasted, but the prompt takes one. Nothing was stored. Pass a PEM file on standard input.')
   return value
 }

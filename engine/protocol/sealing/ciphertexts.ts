@@ -6,6 +6,7 @@
 import { zeroHash } from 'viem'
 import * as z from 'zod'
 import { canonicalJson } from '../../../bricks/kit'
+import { MAX_PEM_LENGTH } from '../../../bricks/kit/access/pem'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import { type DeploymentTerms, operatorSchema, type Seal, type SignedAct, sealSchema, type TermsAct } from '../deploy/act'
 import { termsHash } from '../deploy/terms'
@@ -18,7 +19,7 @@ import { type Hex, hashOf } from '../observe/witness'
 export const TOKEN_LENGTH = 32
 
 /** The longest value, at three bytes for each character, with its token, its encapsulated key and its tag, in 0x-hex. */
-const MAX_CIPHERTEXT_LENGTH = 2 + 2 * (3 * 4096 + TOKEN_LENGTH + 65 + 16)
+const MAX_CIPHERTEXT_LENGTH = 2 + 2 * (3 * MAX_PEM_LENGTH + TOKEN_LENGTH + 65 + 16)
 
 /** One secret, encrypted once for each operator. */
 export const sealCiphertextsSchema = z.strictObject({

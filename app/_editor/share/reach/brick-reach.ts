@@ -1,4 +1,5 @@
 import { type Brick, Fault } from '@/bricks/kit'
+import { hostsOfSecret, reachedHosts } from '@/bricks/kit/definition/permissions'
 import { type Binding, type Json, PLACEHOLDER, valueAt, withValueAt } from '@/engine/core'
 import { formFields } from '../../inspector/schema-fields'
 
@@ -6,14 +7,18 @@ import { formFields } from '../../inspector/schema-fields'
 export type DeclaredResources = Record<'hosts' | 'reads' | 'writes', readonly string[]>
 
 const KINDS = ['hosts', 'reads', 'writes'] as const
-const PROBE_TEXTS = ['https://probe.invalid/', 'PROBE/PROBE']
+const PROBE_TEXTS = ['https://probe.invalid/', 'probe.invalid', 'PROBE/PROBE']
 
 /** Reads what a brick declares for some settings. Returns undefined if it cannot, as for a URL that does not parse. */
-export function declaredResources(brick: Brick, config: unknown): (DeclaredResources & { secrets: readonly string[] }) | undefined {
+export function declaredResources(
+  brick: Brick,
+  config: unknown,
+): (DeclaredResources & { secrets: { name: string; hosts: string[] }[] }) | undefined {
   try {
-    const { hosts = [], chainsRead: reads = [], secrets = [] } = brick.permissions?.(config) ?? {}
+    const permissions = brick.permissions?.(config) ?? {}
+    const secrets = (permissions.secrets ?? []).map((name) => ({ name, hosts: hostsOfSecret(permissions, name) }))
     const call = brick.settle?.extrinsic?.(config)
-    return { hosts, reads, writes: call ? [call.chain] : [], secrets }
+    return { hosts: reachedHosts(permissions), reads: permissions.chainsRead ?? [], writes: call ? [call.chain] : [], secrets }
   } catch (error) {
     if (error instanceof Fault || error instanceof TypeError) return undefined
     throw error

@@ -106,8 +106,8 @@ export function reachOf(sourceGraph: Graph, catalogue: Catalogue): Reach {
       const targets = Object.hasOwn(meta.targets, node.id) ? meta.targets[node.id] : undefined
       add('writes', targets?.map(({ chain }) => chain) ?? [], true)
     }
-    for (const name of declared?.secrets ?? [])
-      merge(reach.secrets, { name, parameters: changedBy.hosts, inputs: [], hosts: [...(declared?.hosts ?? [])], isDisabled })
+    for (const { name, hosts } of declared?.secrets ?? [])
+      merge(reach.secrets, { name, parameters: changedBy.hosts, inputs: [], hosts, isDisabled })
   }
   return reach
 }

@@ -113,7 +113,7 @@ export const requestLimits: LimitTables = {
     ['request body of an approval', bytes(proposalRoutes.MAX_APPROVAL_BYTES), '413 `too_large`'],
     ['time for which an owner can stay signed in with a wallet', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
     ['read-only links that one browser remembers', count(caller.MAX_LINKS), 'the oldest is removed'],
-    ['length of a secret', `${range(secrets.secretValueSchema)} characters`, '400 `bad_request`'],
+    ['length of a secret', `${range(secrets.secretValueSchema)} characters; above 4,096 only for PEM text`, '400 `bad_request`'],
   ],
   'Command-line limits': [
     ['input file or standard input, such as evidence', bytes(readGraph.MAX_FILE_BYTES), '`file_too_large`, exit code 3'],
