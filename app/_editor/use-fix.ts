@@ -1,11 +1,16 @@
 'use client'
 import { useCallback } from 'react'
+import { importOnDemand } from '@/app/_client/import-on-demand'
+import { toProblem } from '@/app/_client/problem'
 import { toast } from '@/app/_ui/overlays/toast'
 import type { Fix } from '@/engine/core'
+import { withBricks } from './catalogue/load-bricks'
 import { applyFix } from './edit/apply-fix'
+import type { Edit } from './edit/nodes'
 import { syncNameWithPair } from './edit/sync-name-with-pair'
 import { useEditorStore } from './state/context'
 import { reportDetached } from './state/reconcile'
+import type { EditorStore } from './state/store'
 import { editorTexts } from './texts'
 
 /** Returns a function that applies a one-click fix as an undoable edit. */
@@ -13,21 +18,34 @@ export function useFix(): (fix: Fix) => void {
   const store = useEditorStore()
   return useCallback(
     (fix) => {
-      const state = store.getState()
       // The key must be stored as a secret before the setting can refer to it by name.
-      if (fix.kind === 'keep-secret') return state.set({ overlay: { kind: 'keep-secret', fix } })
-      const edit = applyFix(state.history.present, fix, state.catalogue)
-      if (!edit) return void toast.warn(editorTexts.fixes.gone)
-      state.endUndoStep()
-      state.add(edit, 'fix')
-      reportDetached(state.history.present, store.getState().history.present)
-      if (fix.kind === 'set-config' && fix.path === 'pair') {
-        const { past, present } = store.getState().history
-        state.commit({ graph: syncNameWithPair(past, present, fix.node) }, 'fix')
-      }
-      state.endUndoStep()
-      state.announce(editorTexts.fixes.done(fix.title))
+      if (fix.kind === 'keep-secret') return store.getState().set({ overlay: { kind: 'keep-secret', fix } })
+      const { history, catalogue } = store.getState()
+      if (fix.kind !== 'use-sources') return commitFix(store, fix, applyFix(history.present, fix, catalogue))
+      importOnDemand(() => import('./edit/sources/replace-with-sources')).then(
+        ({ replaceWithSources }) =>
+          withBricks(store, ['sources'], () => {
+            // The fix holds copies of settings, so it would undo an edit that was made during the download.
+            const isCurrent = store.getState().history.present === history.present
+            commitFix(store, fix, isCurrent ? replaceWithSources(history.present, fix) : undefined)
+          }),
+        (error: unknown) => toast.warn(toProblem(error).detail),
+      )
     },
     [store],
   )
+}
+
+function commitFix(store: EditorStore, fix: Fix, edit: Edit | undefined): void {
+  if (!edit) return void toast.warn(editorTexts.fixes.gone)
+  const state = store.getState()
+  state.endUndoStep()
+  state.add(edit, 'fix')
+  reportDetached(state.history.present, store.getState().history.present)
+  if (fix.kind === 'set-config' && fix.path === 'pair') {
+    const { past, present } = store.getState().history
+    state.commit({ graph: syncNameWithPair(past, present, fix.node) }, 'fix')
+  }
+  state.endUndoStep()
+  state.announce(editorTexts.fixes.done(fix.title))
 }

@@ -40,6 +40,9 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
     case 'keep-secret':
       // The key must be stored first, so its dialog makes this edit.
       return undefined
+    case 'use-sources':
+      // `useFix` loads the code of this edit on demand.
+      return undefined
     case 'add-wire':
       return connect(graph, fix.from, fix.to)
     case 'add-bricks': {

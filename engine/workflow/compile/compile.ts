@@ -40,6 +40,7 @@ import { placeNodes } from './parts'
 import type { Compiled } from './plan'
 import { type Catalogue, findBrick, type ResolvedNode, resolveNode } from './resolve'
 import { constantsAt, moveDiagnosticsToInputs, withConstants } from './typed-inputs'
+import { checkUncompared, type Reusables } from './uncompared/check-uncompared'
 
 /** A compiled graph, or the diagnostics that prevent it. `nodes` is present in both cases. */
 export interface CompileResult {
@@ -64,7 +65,8 @@ export interface CompileOptions {
  */
 export function compile(original: Graph, catalogue: Catalogue, options: CompileOptions = {}): CompileResult {
   const expansion = expandGraph(original)
-  const { compiled, ...result } = compileExpanded(expansion.graph, catalogue, options)
+  const reusables = { parents: expansion.parents, parameters: original.meta.parameters ?? [] }
+  const { compiled, ...result } = compileExpanded(expansion.graph, catalogue, options, reusables)
   // If the expansion failed, only its own errors are reported. Its instances would otherwise count as unknown bricks, and hide the cause.
   const isRefused = expansion.graph.nodes.some((node) => findDefinition(original.meta.definitions, node))
   const found = [...expansion.diagnostics.toSorted(compareDiagnostics), ...(isRefused ? [] : result.diagnostics)]
@@ -73,7 +75,8 @@ export function compile(original: Graph, catalogue: Catalogue, options: CompileO
   return compiled && isClean(diagnostics) ? { ok: true, diagnostics, nodes, compiled } : { ok: false, diagnostics, nodes }
 }
 
-function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = false, allowedHosts = [] }: CompileOptions): CompileResult {
+function compileExpanded(original: Graph, catalogue: Catalogue, options: CompileOptions, reusables: Reusables): CompileResult {
+  const { deploying = false, allowedHosts = [] } = options
   const { graph, feeds, diagnostics } = withConstants(bypass(original), catalogue)
   const nodesById = new Map(graph.nodes.map((node) => [node.id, node]))
   const wires = checkWireEndpoints(sortWiresByPort(graph.wires), nodesById, diagnostics)
@@ -143,6 +146,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     ...checkBeacons(resolved, loops, original.meta.targets),
     ...checkScale(validNodes),
     ...checkPartialTotals(validNodes),
+    ...checkUncompared(resolved, reusables),
     ...checkTextReaders(resolved),
     ...checkRowTimes(validNodes),
     ...checkHosts(validNodes, allowedHosts),

@@ -22,20 +22,26 @@ function pathsOf(schema: z.core.$ZodType, value: Json | undefined, path: Path = 
   return entries.flatMap(([key, child]) => [[...path, key], ...pathsOf(child, valueAt(value, [key]), [...path, key])])
 }
 
-/** Returns a brick whose methods, including those of its groups, record that they were called. */
+/** Returns a brick whose methods, including those of its groups, record each call with settings that its schema did not return. */
 function watched(brick: Brick, calls: string[]): Brick {
+  const parsed = new WeakSet<object>()
+  function safeParse(settings: unknown) {
+    const result = brick.config.safeParse(settings)
+    if (result.success) parsed.add(result.data)
+    return result
+  }
   const watch = <T extends object>(target: T): T =>
     new Proxy(target, {
       get(object, name) {
         const member: unknown = Reflect.get(object, name)
         if (typeof member !== 'function') return member?.constructor === Object && member instanceof Object ? watch({ ...member }) : member
-        return (...args: unknown[]) => {
-          calls.push(String(name))
+        return (...args: { config?: object }[]) => {
+          if (!args.some((each) => parsed.has(each?.config ?? each))) calls.push(String(name))
           return member.apply(object, args)
         }
       },
     })
-  return watch({ ...brick })
+  return { ...watch({ ...brick }), config: Object.create(brick.config, { safeParse: { value: safeParse } }) }
 }
 
 /**

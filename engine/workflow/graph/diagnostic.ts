@@ -4,6 +4,7 @@ import { graphNodeSchema, wireSchema } from './graph'
 const endOfWire = z.object({ node: z.string(), port: z.string() })
 const title = z.string()
 const node = z.string()
+const keys = z.array(z.union([z.string(), z.int()]))
 
 /** A repair the editor offers as one click. Every fix is data; the editor applies it with `applyFix`. */
 export const fixSchema = z.discriminatedUnion('kind', [
@@ -71,8 +72,17 @@ export const fixSchema = z.discriminatedUnion('kind', [
     wires: z.array(wireSchema),
     select: node.meta({ description: 'The new brick whose settings the owner has to complete.' }),
   }),
+  z.object({
+    kind: z.literal('use-sources'),
+    title,
+    node: node.meta({ description: 'The brick whose output a new Sources brick takes over.' }),
+    config: graphNodeSchema.shape.config,
+    removes: z.array(node),
+    moves: z.array(z.object({ node, path: keys, to: keys })).meta({ description: 'Where each old setting is in the new brick.' }),
+  }),
 ])
 export type Fix = z.output<typeof fixSchema>
+export type SourcesFix = Extract<Fix, { kind: 'use-sources' }>
 
 /** A mistake in a graph: a value with a stable code, a place and, where possible, a fix. */
 export const diagnosticSchema = z.object({

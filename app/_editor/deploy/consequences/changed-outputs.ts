@@ -1,7 +1,7 @@
 import { canonicalJson, inputPorts } from '@/bricks/kit'
 import { type BundleContent, type BundleStep, sourcesOf } from '@/engine/core'
 import type { Consequence, ConsequenceText, NamedFeed } from './consequence'
-import { GUARDS, isGuard, joinsSources, judgeSetting, onlyFilters } from './known-changes'
+import { GUARDS, isGuard, isGuardMoved, joinsSources, judgeSetting, onlyFilters } from './known-changes'
 import { consequenceTexts as texts } from './texts'
 import {
   brickOf,
@@ -85,6 +85,7 @@ function nameOf(output: BundleStep): string {
 
 /** A guard that is bypassed counts like one that is deleted. The deletion of a stateful guard is left to the list of lost state. */
 function describeRemoval(step: BundleStep, isDeleted: boolean, { added }: Match): Change[] {
+  if (isGuardMoved(step, added)) return []
   const risk = GUARDS[step.brick]
   if (risk) return isDeleted && brickOf(step)?.stateful ? [] : [texts.guards.removed(risk, titleOf(step), isDeleted)]
   if (step.kind !== 'agree') return [{ cause: isDeleted ? texts.brickRemoved(titleOf(step)) : texts.brickBypassed(titleOf(step)) }]

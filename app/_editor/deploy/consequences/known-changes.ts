@@ -1,4 +1,6 @@
 import { canonicalJson, keysInFields, secretNames } from '@/bricks/kit'
+import { defaultMinSources } from '@/bricks/kit/sources/limits'
+import { listedSourceSchema } from '@/bricks/kit/sources/schema'
 import type { BundleStep } from '@/engine/core'
 import type { consequenceTexts } from './texts'
 import { brickOf, longestPauseOf } from './version'
@@ -33,6 +35,29 @@ function withoutKeys(url: string, { kind }: BundleStep): string {
   return url.replace(/[?&]([^=&]*)=([^&]*)/g, (field, name: string, value: string) => (isKey(name, value) ? '' : field))
 }
 
+const HARMLESS_IN_REQUEST = ['timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'headers', 'authValue', 'authKey', 'authPhrase']
+
+const entriesOf = (sources: unknown) => listedSourceSchema.array().safeParse(sources).data ?? []
+const minSourcesOf = ({ config }: BundleStep): number => Number(config.minSources ?? defaultMinSources(entriesOf(config.sources).length))
+
+/** Returns the entries of Sources without their names, keys and other settings that do not change what they read. */
+const readingsOf = (sources: unknown, step: BundleStep) =>
+  entriesOf(sources).map(({ name: _, request: { url, ...request }, ...entry }) => ({
+    ...entry,
+    url: withoutKeys(url, step),
+    request: Object.entries(request).filter(([name]) => !HARMLESS_IN_REQUEST.includes(name)),
+  }))
+
+/** Whether an added Sources brick has the guard that a removed step applied to one source. */
+export const isGuardMoved = ({ brick, part, config }: BundleStep, added: readonly BundleStep[]): boolean =>
+  part === 'head' &&
+  added
+    .flatMap((step) => entriesOf(step.config.sources))
+    .some(({ confirmed, guards: { maxAgeMs, range } }) => {
+      if (brick === 'bound') return range?.min === config.min && range?.max === config.max
+      return brick === 'max-age' ? maxAgeMs === config.maxAgeMs : brick === 'when-present' && confirmed.when !== undefined
+    })
+
 /** What gets through without each brick that exists to stop something. */
 export const GUARDS: Readonly<Record<string, Risk>> = {
   bound: 'range',
@@ -49,8 +74,8 @@ export const GUARDS: Readonly<Record<string, Risk>> = {
 
 /** The rules of settings that mean the same in every brick that has them. */
 export const SHARED_RULES: Rules = {
-  ...harmless('timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'sample', 'sampleArgs', 'sampleParams', 'sampleBytesArgs', 'reason'),
-  ...harmless('headers', 'authValue', 'authKey', 'authPhrase', 'accessKey', 'secretKey'),
+  ...harmless('sample', 'sampleArgs', 'sampleParams', 'sampleBytesArgs', 'reason'),
+  ...harmless(...HARMLESS_IN_REQUEST, 'accessKey', 'secretKey'),
   url: [otherUrl],
   maxAgeMs: [raised, 'stale'],
   maxDispersion: [raised, 'workers'],
@@ -92,6 +117,14 @@ export const BRICK_RULES: Readonly<Record<string, Rules>> = {
     outliers: [raised, 'spread'],
     allowNegative: [enabled, 'range'],
     demo: [enabled, 'demo'],
+  },
+  sources: {
+    ...harmless('name'),
+    sources: [(was, now, steps) => lostItem(readingsOf(was, steps.now), readingsOf(now, steps.now), steps)],
+    minSources: [(_was, _now, { was, now }) => minSourcesOf(now) < minSourcesOf(was), 'sources'],
+    maxSpread: [raised, 'spread'],
+    maxSpreadAbs: [raised, 'spread'],
+    outliers: [raised, 'spread'],
   },
   // The quote reports both settings, because they determine the feed’s address.
   'feed-write': harmless('decimals', 'description'),

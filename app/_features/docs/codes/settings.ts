@@ -177,6 +177,13 @@ export const settingsCodes: CodeGroup = {
         'The market quotes a stablecoin instead of the pair’s currency. If the stablecoin loses its peg, the price is wrong by the same proportion.',
       remedy: 'Convert the price with the stablecoin’s own price, or remove the market.',
     },
+    sources_not_compared: {
+      title: 'The sources are never compared',
+      cause:
+        'A List or a Formula takes the median or mean of several fetched values, however far apart they are. If one of three sources is down and another is wrong, the result is halfway to the wrong value.',
+      remedy:
+        'If the values are sources of the same number, choose “Replace with one Sources brick”, which keeps the feed’s address. If that is not offered, remove the obstacle that the message names, or add a Sources brick yourself and keep the bricks after it. If the values measure different things, nothing needs to change.',
+    },
     duplicate_source: {
       title: 'Duplicate source name',
       cause: 'Two custom sources have the same name, and sources are identified by name.',

@@ -36,6 +36,8 @@ export function locateFix(expansion: Expansion, fix: Fix): Fix | undefined {
   const isInside = (id: string) => expansion.parents.has(id)
   switch (fix.kind) {
     case 'add-node':
+    // This fix unpacks the custom bricks that it changes.
+    case 'use-sources':
       return fix
     case 'insert': {
       if (fix.extraWire && isInside(fix.extraWire.from.node)) return undefined
