@@ -15,13 +15,19 @@ export function checkSources(config: SourcesConfig): ConfigIssue[] {
   const issues = sources.flatMap((source, index) =>
     [...checkRequest(source), ...checkReader(source), ...checkHours(source), ...checkAgainst(source, sources.slice(0, index))].map(
       (issue) => ({
-        ...within(`sources.${index}`, issue),
+        ...within(`sources.${index}`, withOwnSecretName(issue, index)),
         message: `${source.name}: ${issue.message}`,
       }),
     ),
   )
   return [...issues, ...checkMinimum(config), ...checkOverlap(sources, minSourcesOf(config))]
 }
+
+/** Suggests another name for each source’s secret, so that storing one key does not collide with another. */
+const withOwnSecretName = (issue: ConfigIssue, index: number): ConfigIssue =>
+  index > 0 && issue.fix && 'secret' in issue.fix
+    ? { ...issue, fix: { ...issue.fix, secret: { ...issue.fix.secret, name: `${issue.fix.secret.name}_${index + 1}` } } }
+    : issue
 
 /** Moves an issue and its fix into a nested setting. */
 const within = (parent: string, { path, fix, ...issue }: ConfigIssue): ConfigIssue => ({

@@ -163,6 +163,6 @@ test('the URLs of a sentence are confirmed in turn, and become a guarded median'
   await expect(button(draft, 'Open in the editor')).toBeFocused()
   expect(await findSeriousViolations(page)).toEqual([])
   await button(draft, 'Open in the editor').click()
-  await expect(bricksCalled(page, 'Max age')).toHaveCount(2)
+  await expect(bricksCalled(page, 'Sources')).toHaveCount(1)
   await expect.poll(async () => Object.keys((await savedGraph(page))?.meta.samples ?? {})).toHaveLength(2)
 })

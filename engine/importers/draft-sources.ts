@@ -13,6 +13,7 @@ export const confirmedSourceSchema = z.strictObject({
   guards: z.strictObject({
     maxAgeMs: z.int().min(1).optional(),
     range: z.strictObject({ min: z.string().max(100), max: z.string().max(100) }).optional(),
+    openingHours: z.string().max(4000).optional(),
   }),
 }) satisfies z.ZodType<ConfirmedSource>
 

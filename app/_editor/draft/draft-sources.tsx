@@ -75,6 +75,7 @@ export function DraftSources({
           key={openAt}
           source={open}
           earlier={confirmations[open.url]?.source}
+          others={sources.flatMap(({ url }) => (url === open.url ? [] : (confirmations[url] ?? [])))}
           title={sources.length > 1 ? texts.dialog(openAt + 1, sources.length) : undefined}
           onConfirm={(source, sample) => {
             onConfirm(open, { source, sample })

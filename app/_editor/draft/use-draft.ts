@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import type { DraftResponse } from '@/app/_schemas'
-import type { Answers, DraftedSource } from '@/engine/core'
+import { type Answers, type DraftedSource, sampleKeysOf } from '@/engine/core'
 import type { ConfirmedSource } from '@/engine/workflow/source'
 import { withSample } from '../source/samples'
 import { type LaidOutDraft, layOutDraft } from './lay-out-draft'
@@ -71,9 +71,10 @@ async function requestDraft({ source, answers, confirmations }: DraftRequest, si
   const confirmed = Object.fromEntries(Object.entries(confirmations).map(([url, confirmation]) => [url, confirmation.source]))
   const draft = await callApi(routes.makeDraft, { body: { ...source, answers, confirmed } }, { signal })
   let { graph } = draft
-  for (const { url, reader } of draft.sources ?? []) {
+  for (const [at, { url, reader }] of (draft.sources ?? []).entries()) {
     const sample = confirmations[url]?.sample
-    if (graph && reader && sample !== undefined) graph = withSample(graph, reader, sample)
+    const key = graph?.nodes.filter(({ id }) => id === reader).flatMap(sampleKeysOf)[at]
+    if (graph && key && sample !== undefined) graph = withSample(graph, key, sample)
   }
   return { ...draft, graph }
 }

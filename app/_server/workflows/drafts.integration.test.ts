@@ -30,7 +30,9 @@ it('guards a source whose response it is given, and reports the status of anothe
     sources: [{ state: 'proposed' }, { state: 'unconfirmed' }],
     questions: [{ problem: expect.stringContaining('401') }],
   })
-  expect(body.graph?.nodes.filter(({ brick }) => brick === 'bound')).toMatchObject([{ config: { min: '20', max: '500' } }])
+  expect(body.graph?.nodes.filter(({ brick }) => brick === 'sources')).toMatchObject([
+    { config: { sources: [{ guards: { range: { min: '20', max: '500' } } }] } },
+  ])
 })
 
 it('offers the nearest templates when no shape fits', async () => {

@@ -1,3 +1,4 @@
+import { Fault } from '../fault'
 import { canonicalDecimal } from '../numbers/decimal-text'
 import { cleanPastedText, type SuggestionGroups } from './suggestion'
 
@@ -12,6 +13,16 @@ export function parseNumberCandidates(
   written: string,
   { unit, whole = false }: { unit?: string | undefined; whole?: boolean } = {},
 ): string[] {
+  try {
+    return candidatesOf(written, unit, whole)
+  } catch (error) {
+    // A number with too many digits, such as 1e999, has no correction.
+    if (error instanceof Fault) return []
+    throw error
+  }
+}
+
+function candidatesOf(written: string, unit: string | undefined, whole: boolean): string[] {
   const text = cleanPastedText(written)
     .replace(/^[+]/, '')
     .replaceAll('−', '-')

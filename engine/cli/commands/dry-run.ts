@@ -119,7 +119,7 @@ Exit 3: the run was refused, or it failed.`,
           ? [`These bricks used their pinned outputs: ${Object.keys(given.pins).join(', ')}. Add --no-pins to run them.`]
           : []),
         ...readersToConfirm(graph, result).map(
-          (id) => `Check the source with: phat confirm ${[file, '--reader', id, ...replay].map(quoteWord).join(' ')}`,
+          (options) => `Check the source with: phat confirm ${[file, ...options, ...replay].map(quoteWord).join(' ')}`,
         ),
       ])
     } else {
@@ -224,9 +224,15 @@ function printDiagnostics({ diagnostics }: DryRunResult): void {
   for (const diagnostic of diagnostics) console.error(formatDiagnostic(diagnostic as Parameters<typeof formatDiagnostic>[0]))
 }
 
-/** Returns the readers that refused their response, or doubted it. A person has to look at that response. */
-function readersToConfirm(graph: Graph, { steps, diagnostics }: DryRunResult): string[] {
+const NEEDS_CONFIRMING = ['source_changed', 'value_empty', 'out_of_bounds', 'source_deviates']
+
+/** Returns the options of `phat confirm` for each reader or listed source that refused or doubted its response. */
+function readersToConfirm(graph: Graph, { steps, diagnostics }: DryRunResult): string[][] {
   const isDoubted = (id: string) => diagnostics.some(({ node, code }) => node === id && code === 'doubtful_input')
   const hasRefused = (id: string) => Object.hasOwn(steps, id) && steps[id]?.state === 'fault'
-  return graph.nodes.flatMap(({ id }) => ((isDoubted(id) || hasRefused(id)) && findReader(graph, id) ? [id] : []))
+  return graph.nodes.flatMap(({ id, brick }) => {
+    if (brick !== 'sources') return (isDoubted(id) || hasRefused(id)) && findReader(graph, id) ? [['--reader', id]] : []
+    const refused = Object.entries(steps[id]?.notes ?? {}).filter(([, note]) => NEEDS_CONFIRMING.includes(note))
+    return refused.map(([name]) => ['--reader', id, '--source', name])
+  })
 }

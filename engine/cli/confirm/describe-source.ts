@@ -73,7 +73,8 @@ export const assumptionsOf = ({ optionalQuestions, guards: proposed }: SourcePro
   )
 
 /** Says what each guard refuses, with the flag that changes it. */
-export const describeGuards = ({ maxAgeMs, range }: Guards): string[] => [
+export const describeGuards = ({ maxAgeMs, range, openingHours }: Guards): string[] => [
   ...(maxAgeMs === undefined ? [] : [`A value older than ${formatDuration(maxAgeMs)} is refused (--max-age).`]),
   ...(range ? [`A value outside ${range.min}..${range.max} is refused (--range).`] : []),
+  ...(openingHours ? [`The source is closed outside ${openingHours} (--opening-hours).`] : []),
 ]

@@ -1,31 +1,36 @@
-import { hostOf } from '../../../bricks/kit'
+import { hostOf, truncate } from '../../../bricks/kit'
 import { fieldName } from '../../../bricks/kit/confirmed/describe'
+import { MAX_NAME_LENGTH } from '../../../bricks/kit/sources/limits'
 import { createSketch } from '../../importers/sketch'
 import type { Catalogue } from '../../workflow/compile/catalogue'
-import type { Graph } from '../../workflow/graph/graph'
-import { type ConfirmedSource, drawCondition, drawMedianOfSources, drawSource, sharingFetch } from '../../workflow/source'
+import type { Graph, GraphNode } from '../../workflow/graph/graph'
+import { type ConfirmedSource, drawSource, drawSources } from '../../workflow/source'
 
-/**
- * Draws a workflow that writes a guarded source, or the median of several, to a feed at an interval. `when` is a condition of the first
- * source that is read apart from its value.
- */
+/** `settings` are those of the Sources brick, besides its name and its list. */
+export interface FeedOptions {
+  everyMs: number
+  name: string | undefined
+  settings: GraphNode['config']
+}
+
+/** Draws a workflow that writes the median of its sources to a feed at an interval. A final result has one source, and must be identical. */
 export function drawFeed(
-  [first, ...others]: readonly [ConfirmedSource, ...ConfirmedSource[]],
-  { everyMs, minSources, when }: { everyMs: number; minSources: number | undefined; when?: Record<string, string> | undefined },
+  sources: readonly [ConfirmedSource, ...ConfirmedSource[]],
+  { everyMs, name, settings, isFinal }: FeedOptions & { isFinal: boolean },
   catalogue: Catalogue,
 ): Graph {
   const { add, finish } = createSketch(catalogue)
   const run = add('interval', { everyMs }).port('run')
-  const addToFirst = sharingFetch(add)
-  const draw = (source: ConfirmedSource) => drawSource(add, run, source).value
-  const value = drawMedianOfSources(add, [drawSource(addToFirst, run, first).value, ...others.map(draw)], minSources)
-  const agreed = add(first.confirmed.when ? 'identical' : 'median', {}, { value }).port('value')
-  let present = first.confirmed.when ? add('when-present', {}, { value: agreed }).port('value') : agreed
-  if (when) {
-    const condition = add('identical', {}, { value: drawCondition(addToFirst, run, first, when).value }).port('value')
-    present = add('when-present', { waitFor: 'condition' }, { value: agreed, condition }).port('value')
+  const [first, second] = sources
+  const field = fieldName(first.confirmed.value.path)
+  const title = name ?? `${field} from ${second ? `${sources.length} sources` : hostOf(String(first.request.url))}`
+  const feed = { description: title.slice(0, MAX_NAME_LENGTH).toWellFormed() }
+  if (isFinal) {
+    const agreed = add('identical', {}, { value: drawSource(add, run, first).value }).port('value')
+    add('feed-write', feed, { value: add('when-present', {}, { value: agreed }).port('value') })
+    return finish(title)
   }
-  const name = `${fieldName(first.confirmed.value.path)} from ${others.length > 0 ? `${others.length + 1} sources` : hostOf(String(first.request.url))}`
-  add('feed-write', { description: name.slice(0, 64).toWellFormed() }, { value: present })
-  return finish(name)
+  const read = drawSources(add, run, sources, { name: name ?? truncate(field, MAX_NAME_LENGTH), ...settings })
+  add('feed-write', feed, { value: add('median', {}, { value: read.value }).port('value') })
+  return finish(title)
 }

@@ -9,6 +9,7 @@ import type { withSources } from '../../sdk/run/sources'
 import { defaultRosterSize } from '../../simulator/roster'
 import { type Graph, type GraphNode, type PortRef, withReusables } from '../../workflow/graph/graph'
 import { READERS, type ReaderInGraph, type SourceChoices } from '../../workflow/source'
+import { MAX_RESPONSE_BYTES } from '../../workflow/source/entries/size-limit'
 import { compileGraph } from '../compile-graph'
 
 /** A response, and the time at which it was received. */
@@ -22,12 +23,15 @@ type WithSources = typeof withSources<FetchedResponse>
 /** Calls `work` with the network, or with a recording. */
 export type Network = (built: Parameters<WithSources>[0], work: Parameters<WithSources>[2]) => Promise<FetchedResponse>
 
-/** Requests a URL as the confirmed workflow will: as JSON, unless the format or the response is another. @throws {Fault} */
+/**
+ * Requests a URL as the confirmed workflow will: as JSON, unless the format or the response is another. The size limit is the highest, so
+ * the caller must apply `withRoomFor`. @throws {Fault}
+ */
 export async function fetchRequest(request: GraphNode['config'], format: SourceChoices['format'], network: Network) {
   const catalogue = await loadCatalogue(['manual', 'http-fetch'])
   const fetchAs = (expect: 'json' | 'text') => {
     const sketch = createSketch(catalogue)
-    const fetch = sketch.add('http-fetch', { ...request, expect }, { run: sketch.add('manual').port('run') })
+    const fetch = sketch.add('http-fetch', { ...request, expect, maxBytes: MAX_RESPONSE_BYTES }, { run: sketch.add('manual').port('run') })
     return fetchOutput(sketch.finish('Source'), fetch.port(expect === 'json' ? 'body' : 'text'), network)
   }
   try {
@@ -39,13 +43,13 @@ export async function fetchRequest(request: GraphNode['config'], format: SourceC
 }
 
 /** Returns the response that a reader of a workflow gets. `format` replaces the reader’s own. @throws {Fault} */
-export function fetchForReader(graph: Graph, reader: ReaderInGraph, format: SourceChoices['format'], network: Network) {
+export function fetchForReader(whole: Graph, reader: ReaderInGraph, format: SourceChoices['format'], network: Network) {
   const { node, fetch } = reader
-  if (fetch && format && format !== reader.format) {
-    const config = { ...fetch.node.config, expect: format === 'json' ? 'json' : 'text' }
-    const nodes = graph.nodes.map((each) => (each.id === fetch.node.id ? { ...each, config } : each))
-    return fetchOutput({ ...graph, nodes }, { node: fetch.node.id, port: READERS[format].output }, network)
-  }
+  const changesFormat = format !== undefined && format !== reader.format
+  const settings = { maxBytes: MAX_RESPONSE_BYTES, ...(changesFormat && { expect: format === 'json' ? 'json' : 'text' }) }
+  const nodes = whole.nodes.map((each) => (each === fetch?.node ? { ...each, config: { ...each.config, ...settings } } : each))
+  const graph = { ...whole, nodes }
+  if (fetch && changesFormat) return fetchOutput(graph, { node: fetch.node.id, port: READERS[format].output }, network)
   const input = fetch?.to ?? { node: node.id, port: READERS[reader.format].input }
   const wire = graph.wires.find(({ to }) => to.node === input.node && to.port === input.port)
   if (wire) return fetchOutput(graph, wire.from, network)
@@ -67,6 +71,9 @@ async function fetchOutput(whole: Graph, { node, port }: PortRef, network: Netwo
     { definitions },
   )
   const built = await compileGraph(graph)
+  const error = built.diagnostics.find(({ severity }) => severity === 'error')
+  if (error)
+    throw new Fault(error.code, error.message, { remedy: error.path ? `Correct the setting “${error.path}”.` : 'Correct the workflow.' })
   return network(built, async ({ clock, httpOf }) => {
     const traces = new Map<string, StepTrace>()
     const { reason } = await dryRun({

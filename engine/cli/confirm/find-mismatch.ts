@@ -1,4 +1,7 @@
+import { sourcesConfig } from '../../../bricks/kit/sources/schema'
 import { areFarApart } from '../../importers/sentence/sources/compare'
+import type { GraphNode } from '../../workflow/graph/graph'
+import { describeFarValue, type NamedValue } from '../../workflow/source/entries/far-values'
 import type { Review } from './print-review'
 import type { SourceArgument } from './read-arguments'
 
@@ -19,4 +22,13 @@ export function findMismatch(reviews: readonly Review[], sources: readonly Sourc
         return `The values of ${a.name} (${a.value}) and ${b.name} (${b.value}) are far apart, so they may differ in their unit. Choose another value or source. To keep both, put --range MIN..MAX before the first source.`
     }
   return undefined
+}
+
+/** Adds a doubt to a review whose value is far from those of the other sources. `settings` are those of their Sources brick. */
+export function withSpreadDoubt(review: Review, others: readonly NamedValue[], settings: GraphNode['config']): Review {
+  const { proposal } = review
+  const spread = sourcesConfig.safeParse({ ...settings, sources: [] }).data
+  const far = describeFarValue({ name: 'this source', value: proposal.result?.value }, others, spread)
+  const advice = 'Check that it is the same thing in the same unit. If such a difference is normal, raise “Max spread” (--max-spread).'
+  return far ? { ...review, proposal: { ...proposal, doubts: [...proposal.doubts, `${far} ${advice}`] } } : review
 }

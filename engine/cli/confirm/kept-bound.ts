@@ -15,11 +15,16 @@ export function boundOfValue(graph: Graph, { node, list, bound }: ReaderInGraph)
 
 /** Says that a Bound would fail on this value, if it would. `range` replaces the Bound’s own. */
 export function findOutOfRange({ id, config }: GraphNode, range: Guards['range'], value: unknown): string | undefined {
-  if (typeof value !== 'string' || !isDecimal(value) || (config.outside ?? 'fault') !== 'fault') return undefined
-  const { min, max } = range ?? { min: String(config.min ?? '0'), max: String(config.max ?? '') }
+  if ((config.outside ?? 'fault') !== 'fault') return undefined
+  return describeOutOfRange(range ?? { min: String(config.min ?? '0'), max: String(config.max ?? '') }, value, `the Bound “${id}”`)
+}
+
+/** Says that a value is outside the range of `owner`, if it is. */
+export function describeOutOfRange({ min, max }: NonNullable<Guards['range']>, value: unknown, owner: string): string | undefined {
+  if (typeof value !== 'string' || !isDecimal(value)) return undefined
   const compareTo = (limit: string) => (isDecimal(limit) ? compareDecimals(readDecimal(value), readDecimal(limit)) : 0)
   return compareTo(min) < 0 || compareTo(max) > 0
-    ? `The value ${value} is outside the range ${min}..${max} of the Bound “${id}”, so every run would fail. If the value is right, give a new range with --range MIN..MAX.`
+    ? `The value ${value} is outside the range ${min}..${max} of ${owner}, so every run would refuse it. If the value is right, give a new range with --range MIN..MAX.`
     : undefined
 }
 

@@ -1,6 +1,7 @@
-import { keysInFields, keysInUrl } from '../../../bricks/kit/http/plaintext-key'
+import httpFetch from '../../../bricks/http-fetch'
+import { keysInUrl } from '../../../bricks/kit/http/plaintext-key'
+import type { GraphNode } from '../../workflow/graph/graph'
 import { UsageError } from '../command'
-import type { SourceArgument } from './read-arguments'
 
 /** Hides in a text the API keys that a URL contains. */
 export const maskKeys = (text: string, url: string): string =>
@@ -11,10 +12,14 @@ export const maskKeys = (text: string, url: string): string =>
   }, text)
 
 /** Refuses a source for which the compiler would report `plain_key`. @throws {UsageError} */
-export function refusePlainKeys({ name, headers }: SourceArgument): void {
-  const [issue] = [...keysInUrl(name, 'url'), ...keysInFields(headers, 'headers', true)]
-  if (!issue) return
-  const place = issue.path === 'url' ? 'The URL' : `The header “${issue.path?.replace('headers.', '')}” of`
+export function refusePlainKeys(request: GraphNode['config']): void {
+  const { data: config } = httpFetch.config.safeParse(request)
+  const issues = config ? httpFetch.check?.({ config, inputs: {} }) : []
+  const path = issues?.find(({ code }) => code === 'plain_key')?.path
+  if (path === undefined) return
+  const name = String(request.url)
+  const place =
+    path === 'url' ? 'The URL' : `The ${path.startsWith('headers.') ? 'header' : 'setting'} “${path.replace('headers.', '')}” of`
   throw new UsageError(
     `${place} ${maskKeys(name, name)} has a key that anyone could read in the workflow, so nothing was written. Write {secret:NAME} in its place, and put the key in the environment variable PHAT_SECRET_NAME.`,
   )

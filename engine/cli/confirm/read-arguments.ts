@@ -1,9 +1,12 @@
 import { parseArgs } from 'node:util'
-import { compareDecimals, isDecimal, readDecimal } from '../../../bricks/kit'
+import { compareDecimals, Fault, isDecimal, readDecimal } from '../../../bricks/kit'
 import { parseDurations } from '../../../bricks/kit/fixes/durations'
+import { tryOpeningHours } from '../../../bricks/kit/hours/parse'
+import { canonicalDecimal } from '../../../bricks/kit/numbers/decimal'
 import { COMBINATIONS, type Combination, type Guards, MAX_SOURCES, type SourceChoices } from '../../workflow/source'
 import { UsageError } from '../command'
 import { CHOICE_OPTIONS, type Flag, readChoices } from './choice-flags'
+import { REQUEST_FLAGS } from './request-flags'
 
 /** A URL or a file, with the options that apply to it. A guard that is present and undefined was turned off. */
 export interface SourceArgument {
@@ -11,7 +14,9 @@ export interface SourceArgument {
   choices: SourceChoices
   combine: Combination | undefined
   guards: Guards
-  headers: Record<string, string>
+  requestFlags: Flag[]
+  /** The source’s name in a Sources brick. */
+  entryName: string | undefined
   responseFile: string | undefined
 }
 
@@ -22,7 +27,15 @@ const OPTIONS = {
   'no-max-age': flag,
   range: text,
   'no-range': flag,
+  'opening-hours': text,
+  'no-opening-hours': flag,
   header: text,
+  request: text,
+  'redirect-host': text,
+  source: text,
+  name: text,
+  'max-spread': text,
+  'max-spread-abs': text,
   response: text,
   reader: text,
   write: flag,
@@ -49,7 +62,7 @@ export function readArguments(args: string[]) {
 
 function readSource(name: string, flags: readonly Flag[]): SourceArgument {
   const last = (option: string) => flags.findLast((each) => each.name === option || each.name === `no-${option}`)
-  const [combine, maxAge, range] = [last('combine')?.value, last('max-age'), last('range')]
+  const [combine, maxAge, range, hours] = [last('combine')?.value, last('max-age'), last('range'), last('opening-hours')]
   const known = COMBINATIONS.find((each) => each === combine)
   if (combine !== undefined && !known) throw new UsageError(`--combine takes ${COMBINATIONS.join(', ')}, not “${combine}”.`)
   return {
@@ -59,8 +72,10 @@ function readSource(name: string, flags: readonly Flag[]): SourceArgument {
     guards: {
       ...(maxAge && { maxAgeMs: maxAge.value === undefined ? undefined : readDuration(maxAge.value, '--max-age') }),
       ...(range && { range: range.value === undefined ? undefined : readRange(range.value) }),
+      ...(hours && { openingHours: hours.value === undefined ? undefined : readOpeningHours(hours.value) }),
     },
-    headers: Object.fromEntries(flags.flatMap((each) => (each.name === 'header' ? [readHeader(each.value ?? '')] : []))),
+    requestFlags: flags.filter((each) => REQUEST_FLAGS.includes(each.name)),
+    entryName: last('source')?.value,
     responseFile: last('response')?.value,
   }
 }
@@ -79,9 +94,19 @@ function readRange(written: string): Guards['range'] {
   throw new UsageError(`--range takes MIN..MAX, such as 100..9000.5, not “${written}”.`)
 }
 
-/** The text is not quoted in the error, because it may hold a key. */
-function readHeader(written: string): [string, string] {
-  const [, name, value] = /^([\w-]+): *(.*)$/.exec(written) ?? []
-  if (name === undefined || value === undefined) throw new UsageError('Write the option as --header "NAME: VALUE".')
-  return [name.toLowerCase(), value]
+function readOpeningHours(written: string): string {
+  const hours = tryOpeningHours(written)
+  if (hours instanceof Fault) throw new UsageError(`--opening-hours: ${hours.message} ${hours.remedy}`)
+  return written
+}
+
+/** Returns the settings of the Sources brick that options give. @throws {UsageError} */
+export function readSpread(values: Partial<Record<'max-spread' | 'max-spread-abs', string>>): Record<string, string> {
+  const read = (option: keyof typeof values, setting: string) => {
+    const written = values[option]
+    if (written === undefined) return {}
+    if (!/^\d{1,30}(?:\.\d{1,30})?$/.test(written)) throw new UsageError(`--${option} takes a number such as 2.5, not “${written}”.`)
+    return { [setting]: canonicalDecimal(written) }
+  }
+  return { ...read('max-spread', 'maxSpread'), ...read('max-spread-abs', 'maxSpreadAbs') }
 }

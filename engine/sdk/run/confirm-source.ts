@@ -5,6 +5,7 @@ import { type FetchedResponse, fetchRequest } from '../../cli/confirm/fetch-resp
 import { reviewSource } from '../../cli/confirm/review-source'
 import { graphNodeSchema } from '../../workflow/graph/graph'
 import { COMBINATIONS, sourceChoicesSchema } from '../../workflow/source'
+import { withRoomFor } from '../../workflow/source/entries/size-limit'
 import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from '../source-types'
 import { withSources } from './sources'
 
@@ -32,6 +33,9 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
   }
   const { response: opened, confirmed, result, rows, guards, doubts, questions, fault } = reviewSource(response, choices, options.combine)
   if (!opened || !confirmed || !result || questions.length > 0) return { ok: false, questions, ...(fault && reasonOf(fault)) }
+  const request = source.response === undefined ? settingsOf(source) : {}
+  const { maxBytes } = withRoomFor(response.text, request)
+  if (maxBytes !== request.maxBytes) doubts.push(`The response is large. Set maxBytes of its request to ${maxBytes}.`)
   return {
     ok: true,
     format: opened.format,

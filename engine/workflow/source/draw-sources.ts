@@ -1,6 +1,5 @@
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
 import type { Combination } from '../../../bricks/kit/sources/combine-rows'
-import { defaultMinSources } from '../../../bricks/kit/sources/limits'
 import type { GraphNode, PortRef } from '../graph/graph'
 import type { Guards } from './propose-guards'
 
@@ -50,16 +49,4 @@ export function drawSource(add: AddBrick, run: PortRef, source: ConfirmedSource)
   }
   if (guards.range) value = add('bound', { ...guards.range }, { value }).port('value')
   return { value, reader: reader.id }
-}
-
-/** Adds the median over the values of several sources, of which `minSources` must answer. One value is returned as it is. */
-export function drawMedianOfSources(
-  add: AddBrick,
-  values: readonly [PortRef, ...PortRef[]],
-  minSources = defaultMinSources(values.length),
-): PortRef {
-  if (values.length === 1) return values[0]
-  const inputs = Object.fromEntries(values.map((value, at) => [`value${at + 1}`, value]))
-  const value = add('merge', { give: 'list', count: values.length }, inputs).port('value')
-  return add('list', { operation: 'median', convention: 'mean-of-two', minItems: minSources, fillValues: 'keep' }, { value }).port('value')
 }

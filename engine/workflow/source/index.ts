@@ -3,13 +3,11 @@
 export { COMBINATIONS, type Combination } from '../../../bricks/kit/sources/combine-rows'
 export { defaultMinSources, MAX_SOURCES } from '../../../bricks/kit/sources/limits'
 export { choicesOf, mergeChoices, type SourceChoices, type SourceQuestion, sourceChoicesSchema } from './choices'
-export { drawCondition, sharingFetch, withoutCondition } from './condition'
 export { type ConfirmedGraph, confirmReader } from './confirm-reader'
 export { proposeSource, type SourceProposal } from './confirm-source'
 export {
   type AddBrick,
   type ConfirmedSource,
-  drawMedianOfSources,
   drawSource,
   READERS,
 } from './draw-sources'
@@ -18,4 +16,4 @@ export { type OpenResponse, openResponse } from './open-response'
 export type { Guards } from './propose-guards'
 export { numbersIn } from './propose-value'
 export { choicesOfReader } from './reader-choices'
-export { givesNumber, type NamedSource, sourcesIn, withSource } from './sources-settings'
+export { drawSources, givesNumber, type NamedSource, sourcesIn, withSource } from './sources-settings'

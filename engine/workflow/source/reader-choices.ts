@@ -43,6 +43,9 @@ type Settings = z.output<typeof settingsSchema>
  */
 export function choicesOfReader(format: Format, config: GraphNode['config'], response?: string): SourceChoices {
   const { data: confirmed } = confirmedSchema.safeParse(config.confirmed)
+  // A draft that never saw a response has only a path and a condition, so everything else is still to be proposed.
+  if (confirmed && Object.keys({ ...confirmed, ...confirmed.value }).every((name) => ['value', 'when', 'path', 'as'].includes(name)))
+    return { format, value: confirmed.value.path, as: confirmed.value.as, when: confirmed.when }
   if (confirmed) return { format, ...choicesOf(confirmed) }
   const settings = settingsSchema.parse(config)
   const { as, unit, delimiter, headerRow, decimalMark, dateOrder, take } = settings

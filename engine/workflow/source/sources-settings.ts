@@ -2,8 +2,8 @@ import * as z from 'zod'
 import { hostOf, truncate } from '../../../bricks/kit'
 import { MAX_NAME_LENGTH } from '../../../bricks/kit/sources/limits'
 import { listedSourceSchema } from '../../../bricks/kit/sources/schema'
-import type { GraphNode } from '../graph/graph'
-import type { ConfirmedSource } from './draw-sources'
+import type { GraphNode, PortRef } from '../graph/graph'
+import type { AddBrick, ConfirmedSource } from './draw-sources'
 
 /** An entry of a Sources brick as a graph holds it, whose request has no defaults filled in. */
 export type NamedSource = ConfirmedSource & { name: string }
@@ -42,6 +42,13 @@ export function withSource(
   }
   // The round trip drops undefined fields, which a graph cannot hold.
   return { ...settings, sources: entries.toSpliced(at, 1, JSON.parse(JSON.stringify(entry))) }
+}
+
+/** Adds a Sources brick with these sources and its other settings. Returns its value and its id. */
+export function drawSources(add: AddBrick, run: PortRef, sources: readonly ConfirmedSource[], settings: GraphNode['config']) {
+  const config = sources.reduce((edited, source) => withSource(edited, source), settings)
+  const { id, port } = add('sources', config, { run })
+  return { value: port('value'), reader: id }
 }
 
 function freeName(wanted: string, taken: readonly string[]): string {

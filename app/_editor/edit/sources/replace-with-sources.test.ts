@@ -162,10 +162,12 @@ test.each<[string, Graph]>([
 
 test('the key of an entry becomes a secret for its host alone, and plain http is reported at that entry', () => {
   const graph = fixed(oldFeed([A, { ...B, request: { url: 'http://b.example.com/?apikey=open-sesame' } }, C]))
-  const fix = compile(graph, catalogue).diagnostics[0]?.fix
+  const fix = compile(graph, catalogue).diagnostics.find(({ code }) => code === 'plain_key')?.fix
   if (fix?.kind !== 'keep-secret') throw new Error('The key was not found.')
   expect(hostsOfKey(graph, fix, catalogue)).toEqual(['b.example.com'])
   const kept = keepSecret(graph, fix)?.graph ?? graph
-  expect(JSON.stringify(kept)).not.toContain('open-sesame')
-  expect(compile(kept, catalogue).diagnostics).toMatchObject([{ code: 'secret_over_http', path: 'sources.1.request.url' }])
+  expect(JSON.stringify(kept)).toContain('?apikey={secret:API_KEY_2}"')
+  expect(compile(kept, catalogue).diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'secret_over_http', path: 'sources.1.request.url' }),
+  )
 })

@@ -3,15 +3,13 @@ import { toProblem } from '@/app/_client/problem'
 import type { FaultData } from '@/bricks/kit'
 import { sniffFormat } from '@/bricks/kit/text-format'
 import type { GraphNode } from '@/engine/core'
+import { MAX_RESPONSE_BYTES, withRoomFor } from '@/engine/workflow/source/entries/size-limit'
 
 /** The settings of HTTP fetch. */
 export type SourceRequest = GraphNode['config']
 
 /** A response as text, or why there is none. `request` are the settings with which a run gets the same response. */
 export type Fetched = { request: SourceRequest } & ({ ok: true; text: string } | { ok: false; fault: FaultData })
-
-const DEFAULT_MAX_BYTES = 262_144
-const MAX_BYTES = 4_194_304
 
 /** Sends the request with HTTP fetch, by default its newest version, so that whatever a run would refuse fails here too. Never throws. */
 export async function fetchResponse(request: SourceRequest, signal: AbortSignal, version?: number): Promise<Fetched> {
@@ -20,7 +18,7 @@ export async function fetchResponse(request: SourceRequest, signal: AbortSignal,
       routes.tryBrick,
       {
         params: { id: version ? `http-fetch@${version}` : 'http-fetch' },
-        body: { config: { ...request, expect, maxBytes: MAX_BYTES }, inputs: [{}], types: {} },
+        body: { config: { ...request, expect, maxBytes: MAX_RESPONSE_BYTES }, inputs: [{}], types: {} },
       },
       { signal },
     )
@@ -42,11 +40,4 @@ export async function fetchResponse(request: SourceRequest, signal: AbortSignal,
     const { code, detail, remedy } = toProblem(error)
     return { request, ok: false, fault: { code, message: detail, remedy, retry: true } }
   }
-}
-
-/** Raises the size limit if the response could not grow by half. */
-function withRoomFor(text: string, request: SourceRequest): SourceRequest {
-  const neededBytes = 1.5 * new TextEncoder().encode(text).length
-  if (neededBytes <= Number(request.maxBytes ?? DEFAULT_MAX_BYTES)) return request
-  return { ...request, maxBytes: Math.min(MAX_BYTES, 2 ** Math.ceil(Math.log2(neededBytes))) }
 }

@@ -69,7 +69,7 @@ test('three differently shaped sources, one with a key, become a guarded median 
       'data.last',
     ],
     ...[serve('table', 'Coin;Price\nBTC;9000,5\nETH;102,5\n'), '--value', 'Price', '--where', 'Coin=ETH', '--range', '50..200'],
-    ...[serve('xml', '<quote><price>110</price></quote>'), '--out', out],
+    ...[serve('xml', '<quote><price>104</price></quote>'), '--out', out],
   )
   expect(code, output).toBe(EXIT.ok)
   expect(output).toMatch(/\$\.data\.last +101 +← value\n.*\n +\$\.data\.updated .* ← time/)
@@ -144,7 +144,7 @@ test('a live price with a condition is agreed by Median, and keeps its age guard
   const out = path.join(folder, 'live.json')
   const market = (status: string) => serve('market', JSON.stringify({ status, price: 3000.5, time: new Date().toISOString() }))
   expect((await phat('confirm', market('CLOSED'), '--value', 'price', '--when', 'status=OPEN', '-o', out)).code).toBe(EXIT.ok)
-  expect(readFileSync(out, 'utf8')).toMatch(/"brick": "max-age".*"brick": "median"/s)
+  expect(readFileSync(out, 'utf8')).toMatch(/"brick": "sources".*"maxAgeMs".*"brick": "median"/s)
   expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/^(?:Skipped|Refused): nothing would be written/)
   market('OPEN')
   expect((await phat('dry-run', out, '--committee', '1')).output).toMatch(/^Would write 3,000.5 to the feed/)

@@ -1,16 +1,19 @@
 import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { Fault } from '../../../../bricks/kit'
+import { MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { replayExchanges } from '../../../protocol/observe/exchanges'
 import { withSources } from '../../../sdk/run/sources'
 import type { Graph } from '../../../workflow/graph/graph'
 import { defaultMinSources } from '../../../workflow/source'
 import { type Command, EXIT, UsageError, wholeNumber } from '../../command'
 import { compileGraph } from '../../compile-graph'
+import { chooseInWorkflow, confirmEntry } from '../../confirm/confirm-entry'
 import { confirmInWorkflow, confirmSources, isUrl, type Outcome } from '../../confirm/confirm-sources'
 import type { Network } from '../../confirm/fetch-response'
 import { printReview, printSection, reviewJson } from '../../confirm/print-review'
-import { readArguments, readDuration } from '../../confirm/read-arguments'
+import { readArguments, readDuration, readSpread } from '../../confirm/read-arguments'
+import { printRedirect, redirectJson } from '../../confirm/redirect-question'
 import { loadWorkflow } from '../../deploying/load-workflow'
 import { readFrom } from '../../read-graph'
 import { quoteWord } from '../../terminal/quote-word'
@@ -21,16 +24,25 @@ const MODULE = /\.m?[jt]s$/
 
 /** `phat confirm`: shows what a run would read from a source, and records it in a workflow. */
 export const command: Command = {
-  help: `phat confirm URL|FILE [CHOICES] [URL [CHOICES]]… [-o OUT] [--every 1h] [--min-sources N]
-phat confirm WORKFLOW [--reader ID] [CHOICES] [--write | -o OUT]
+  help: `phat confirm URL|FILE [CHOICES] [URL [CHOICES]]… [-o OUT] [--name NAME] [--every 1h] [--min-sources N]
+phat confirm WORKFLOW [--reader ID] [--source NAME] [CHOICES] [--write | -o OUT]
 
 Shows a source’s response, and what a run would read from it. The command proposes the settings that you do not give, and asks where it is unsure. FILE is a saved response.
 In a WORKFLOW, the reader is the brick that reads the response. The command starts from that brick’s settings, and shows how the source has changed since you confirmed it.
 An option applies to the source before it, or to all sources if it comes first.
--o, --out      write a feed with guards to OUT. With several URLs, the feed takes their median
+-o, --out      write a feed with guards to OUT. With several URLs, the feed compares them and takes their median
+--name         what the number is, such as "Gold in USD". It names the value and the feed
+--source       the name of a source. In a WORKFLOW, the name or number of the one to confirm in a Sources brick
 --min-sources  how many sources must answer; by default, more than half
+--max-spread   how far apart the sources may be, in percent; by default, 5. For values near zero, add --max-spread-abs DISTANCE
 --write        confirm the reader in the workflow file, and add the guards that it lacks; --range replaces its range
 --header       send "NAME: VALUE"; repeatable. The environment variable PHAT_SECRET_NAME is the value of {secret:NAME}.
+--request      SETTING=VALUE sets any setting of HTTP fetch, and SETTING.NAME=VALUE an entry of a map; repeatable. To sign in, set:
+               OAuth2: auth=oauth2, tokenUrl=URL, clientId=ID, authValue={secret:NAME}
+               HMAC: auth=hmac, hmacText=TEXT, hmacHeaders.NAME={signature}, authValue={secret:NAME}
+               a client certificate: clientCertificate={secret:NAME}
+--redirect-host  follow a redirect to this host; repeatable
+--opening-hours  when the source is open, in Pyth’s notation, such as "Europe/London;O,O,O,O,0000-2200,C,C;1225/C"
 --response     read this saved response instead of making the request
 --http-replay  use recorded responses, as in “phat dry-run”
 --json         print {ok, sources, notes, objection, diagnostics, written}. Each source has its reader’s settings, or its questions.
@@ -70,12 +82,18 @@ Exit 3: the request failed, or the choices do not fit the response.`,
     const target = write ? first.name : out
     if (isWorkflow) {
       const graph = await loadGraph(first.name)
-      return finish(await confirmInWorkflow(graph, first, { network, nowMs, readerId }), { target, before: graph, json: values.json })
+      const chosen = chooseInWorkflow(graph, readerId, first.entryName)
+      const context = { network, nowMs }
+      const outcome = await ('entry' in chosen
+        ? confirmEntry(graph, chosen, first, context)
+        : confirmInWorkflow(graph, chosen, first, context))
+      return finish(outcome, { target, before: graph, json: values.json })
     }
     const minSources = min === undefined ? defaultMinSources(sources.length) : wholeNumber(min, '--min-sources', 1, sources.length)
-    const feed = out === undefined ? undefined : { everyMs: readDuration(every, '--every'), minSources }
-    const outcome = await confirmSources(sources, { network, nowMs, feed })
-    const median = sources.length > 1 ? `the median of the sources, of which ${minSources} must answer,` : 'the value'
+    const settings = { ...readSpread(values), ...(min !== undefined && { minSources }) }
+    const feed = { everyMs: readDuration(every, '--every'), name: values.name?.trim(), settings }
+    const outcome = await confirmSources(sources, { network, nowMs, feed, drawsFeed: out !== undefined })
+    const median = sources.length > 1 ? `the median of the sources, of which ${minSources} must answer and agree,` : 'the value'
     return finish(
       { ...outcome, notes: outcome.graph ? [`It writes ${median} to a feed every ${every}.`] : [] },
       { target, json: values.json },
@@ -90,7 +108,7 @@ const isWorkflowFile = async (name: string): Promise<boolean> =>
   !isUrl(name) && name !== '-' && (MODULE.test(name) || (await readFrom(name, (text) => /format["”]?\s*:\s*["“]phat\.graph\//.test(text))))
 
 function checkArguments(
-  { out, write, reader, every, 'min-sources': min, 'http-replay': replay }: Arguments['values'],
+  { out, write, reader, every, 'min-sources': min, 'http-replay': replay, ...values }: Arguments['values'],
   sources: Arguments['sources'],
   isWorkflow: boolean,
 ): void {
@@ -98,6 +116,16 @@ function checkArguments(
   const problems: [unknown, string][] = [
     [isWorkflow && sources.length > 1, 'Specify one workflow file, without other sources.'],
     [!isWorkflow && (write || reader !== undefined), '--write and --reader need a workflow file.'],
+    [
+      isWorkflow && (values.name ?? values['max-spread'] ?? values['max-spread-abs']) !== undefined,
+      '--name, --max-spread and --max-spread-abs need URLs. In a workflow, change the settings of its bricks.',
+    ],
+    [
+      [values.name, ...sources.map(({ entryName }) => entryName)].some(
+        (name) => name !== undefined && (!name.trim() || name.length > MAX_NAME_LENGTH),
+      ),
+      `--name and --source take 1 to ${MAX_NAME_LENGTH} characters.`,
+    ],
     [write && out !== undefined, '--write cannot be combined with --out.'],
     [write && MODULE.test(sources[0].name), '--write cannot edit a module. Copy the reader’s settings from --json, or use --out.'],
     [(isWorkflow || out === undefined) && (every ?? min) !== undefined, '--every and --min-sources need URLs and --out.'],
@@ -121,7 +149,7 @@ async function loadGraph(file: string): Promise<Graph> {
 
 /** Writes the workflow if nothing is open, prints the result, and returns the exit code. */
 async function finish(
-  { reviews, graph, notes = [], objection }: Outcome,
+  { reviews, graph, notes = [], objection, redirect }: Outcome,
   { target, before, json }: { target: string | undefined; before?: Graph; json: boolean | undefined },
 ): Promise<number> {
   const compiled = graph && (await compileGraph(graph))
@@ -132,16 +160,19 @@ async function finish(
     await writeFile(written, `${JSON.stringify(graph, null, 2)}\n`).catch((cause: Error) => {
       throw new Fault('no_file', `${written} cannot be written: ${cause.message}`, { remedy: 'Check the path and its permissions.', cause })
     })
-  const isAsked = reviews.some(({ proposal }) => proposal.questions.length > 0)
+  const isAsked = redirect !== undefined || reviews.some(({ proposal }) => proposal.questions.length > 0)
   const isRefused = !isAsked && reviews.some(({ proposal }) => proposal.fault)
   const ok = fits && !objection && !isAsked && !isRefused && (written !== undefined || !reviews.some(({ departure }) => departure))
   const diagnostics = compiled?.diagnostics ?? []
-  if (json) console.log(JSON.stringify({ ok, sources: reviews.map(reviewJson), notes, objection, diagnostics, written }))
+  const sources = [...reviews.map(reviewJson), ...(redirect ? [redirectJson(redirect)] : [])]
+  if (json) console.log(JSON.stringify({ ok, sources, notes, objection, diagnostics, written }))
   else {
     for (const [at, review] of reviews.entries()) {
       if (at > 0) console.log('')
       printReview(review)
     }
+    if (redirect && reviews.length > 0) console.log('')
+    if (redirect) printRedirect(redirect)
     printSection('Workflow', [...notes, ...diagnostics.map(formatDiagnostic)])
     printSection('Cannot be confirmed', objection ? [objection] : [])
     const save = before ? 'Add --write to confirm this in the workflow.' : 'Add --out FILE to write a feed that reads this.'

@@ -21,11 +21,12 @@ const TOPICS: Record<string, RegExp> = {
 export function askAboutCompileError(graph: Graph, catalogue: Catalogue, chips: readonly Chip[]): void {
   const error = compile(graph, catalogue).diagnostics.find(({ severity }) => severity === 'error')
   if (!error) return
-  const brick = graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''
+  // An entry of Sources does the work of a request and a reader.
+  const [, entry, part] = /^sources\.(\d)\.(\w+)/.exec(error.path ?? '') ?? []
+  const own = graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''
+  const brick = own !== 'sources' ? own : part === 'request' ? 'http-fetch' : 'json-select'
   const matching = chips.filter(({ id }) => (TOPICS[brick] ?? /^threshold$/).test(id))
-  // Of several sources, the second request or reader belongs to the second topic.
-  const alike = graph.nodes.filter((node) => TOPICS[node.brick]?.source === TOPICS[brick]?.source)
-  const chip = (brick !== 'notify' && matching[alike.findIndex(({ id }) => id === error.node)]) || matching[0]
+  const chip = matching[Number(entry ?? 0)] ?? matching[0]
   if (!chip) throw new Error(`A drafted graph does not compile: ${error.message}`)
   throw new Unanswered({ ...questionSchema.parse(chip), problem: error.message })
 }

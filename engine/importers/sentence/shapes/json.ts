@@ -1,8 +1,8 @@
-import { defaultMinSources } from '../../../../bricks/kit/sources/limits'
-import { drawMedianOfSources } from '../../../workflow/source/draw-sources'
+import { truncate } from '../../../../bricks/kit'
+import { defaultMinSources, MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import type { Topic } from '../ask/interview'
 import { readUrl } from '../ask/typed'
-import { settleSources } from '../sources'
+import { drawSettled, settleSources } from '../sources'
 import { aggregateTopic, SAMPLE } from '../sources/path'
 import { planSources } from '../sources/plan'
 import { drawAgreement, settleOnce } from '../sources/wait'
@@ -21,7 +21,7 @@ const minSourcesTopic = (count: number): Topic<number> => ({
 
 /** The subject for a number at a URL, or the median of several. It is used for anything that is neither a coin nor the weather. */
 export function json(drafting: Drafting): Subject {
-  const { interview, reading, sketch } = drafting
+  const { interview, reading } = drafting
   const [other] = reading.all('other')
   const currency = reading.all('fiat')[0]?.value ?? 'USD'
   const substituteCoin = other?.value === 'gold' ? 'PAXG' : reading.all('coin')[0]?.value
@@ -45,8 +45,8 @@ export function json(drafting: Drafting): Subject {
   const plan = planSources(drafting, url)
   const count = plan.length
   const minSources = count > 1 ? interview.settle(minSourcesTopic(count), String(defaultMinSources(count))) : 1
-  const [first, ...others] = settleSources(drafting, plan)
-  const { field, operation, when } = first
+  const sources = settleSources(drafting, plan)
+  const [{ field, operation, when }] = sources
   const name = operation === 'one' ? (field ?? 'The value') : `T${aggregateTopic.format(operation).slice(1)} of ${field ?? 'the values'}`
   return {
     name: count > 1 ? `${name} from ${count} sources` : `${name} at ${new URL(url).hostname.slice(0, 60)}`,
@@ -55,9 +55,10 @@ export function json(drafting: Drafting): Subject {
     waits: when !== undefined || interview.peek('once') === 'once',
     draw(run, condition) {
       const isOnce = settleOnce(drafting, when)
-      const { value: own, state } = first.draw(run, condition, isOnce)
-      const value = drawMedianOfSources(sketch.add, [own, ...others.map(({ draw }) => draw(run, condition, isOnce).value)], minSources)
-      return drawAgreement(drafting, { value, state }, when, isOnce)
+      const settings = { name: truncate(name, MAX_NAME_LENGTH), ...(minSources !== defaultMinSources(count) && { minSources }) }
+      const awaited = isOnce ? when : undefined
+      const value = drawSettled(drafting, sources, { run, condition, settings, isFinal: awaited !== undefined })
+      return drawAgreement(drafting, value, awaited, isOnce)
     },
   }
 }

@@ -1,4 +1,5 @@
 import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
+import { describeFarValue } from '../../../workflow/source/entries/far-values'
 import type { Guards } from '../../../workflow/source/propose-guards'
 import { type Interview, oneOf } from '../ask/interview'
 import { refuseSource } from './path'
@@ -6,10 +7,15 @@ import type { PlannedSource } from './plan'
 
 /**
  * Checks that the sources of a median measure the same thing, as far as their responses show it. Another unit is refused. Ranges that do
- * not overlap, such as those of dollars and of cents, are asked about.
+ * not overlap, such as those of dollars and of cents, are asked about, and so is a value outside the default spread.
  */
-export function compareSources(interview: Interview, sources: readonly { planned: PlannedSource; source: ConfirmedSource }[]): void {
-  let isAsked = false
+export function compareSources(
+  interview: Interview,
+  sources: readonly { planned: PlannedSource; source: ConfirmedSource; value: unknown }[],
+): void {
+  const values = sources.map(({ planned: { name }, value }) => ({ name, value }))
+  const far = values.map((own, at) => describeFarValue(own, values.toSpliced(at, 1))).findLast(Boolean)
+  let text = far && `${far} Keep it?`
   for (const [at, { planned, source }] of sources.entries())
     for (const earlier of sources.slice(0, at)) {
       const [unit, otherUnit] = [source.confirmed.value.unit, earlier.source.confirmed.value.unit]
@@ -18,11 +24,10 @@ export function compareSources(interview: Interview, sources: readonly { planned
           planned,
           `This value is in ${unit}, but that of ${earlier.planned.name} is in ${otherUnit}. Choose another value or source.`,
         )
-      if (isAsked || !areFarApart(source.guards, earlier.source.guards)) continue
-      isAsked = true
-      const text = `The values of ${earlier.planned.name} and ${planned.name} are far apart, so they may differ in their unit. Keep both?`
-      interview.settleLater({ ...oneOf('spread', text, { keep: 'keep sources that are far apart' }), about: 'source' })
+      if (areFarApart(source.guards, earlier.source.guards))
+        text ??= `The values of ${earlier.planned.name} and ${planned.name} are far apart, so they may differ in their unit. Keep both?`
     }
+  if (text) interview.settleLater({ ...oneOf('spread', text, { keep: 'keep sources that are far apart' }), about: 'source' })
 }
 
 /** Whether two sources have ranges that do not overlap. */

@@ -44,19 +44,20 @@ const rangeTopic = ({ id, name }: PlannedSource, proposed: Guards['range']): Top
 export function settleGuards(
   drafting: Drafting,
   planned: PlannedSource,
-  { source: { confirmed, guards }, by }: { source: ConfirmedSource; by: Chip['by'] },
+  { source: { confirmed, guards }, by, isFinal }: { source: ConfirmedSource; by: Chip['by']; isFinal: boolean },
   condition: Condition,
 ): Guards {
   const { interview } = drafting
   const range = rangeText(fitRange(drafting, { confirmed, guards }, condition))
   interview.propose(planned.id('range'), range, range === rangeText(guards.range) ? by : 'assumed')
   interview.propose(planned.id('maxAge'), guards.maxAgeMs ? `${guards.maxAgeMs} ms` : OFF, by)
-  if (!confirmed.time && !confirmed.when) {
+  if (!confirmed.time && !isFinal) {
     const text = 'Without a time, a run cannot tell whether the value is current.'
     interview.chips.push({ id: planned.id('maxAge'), about: 'guard', text, choices: [], label: 'no time, so no age guard', by: 'text' })
   }
   return {
-    ...(confirmed.time && !confirmed.when && interview.settle(maxAgeTopic(planned))),
+    openingHours: guards.openingHours,
+    ...(confirmed.time && !isFinal && interview.settle(maxAgeTopic(planned))),
     ...(confirmed.value.as === 'decimal' && interview.settle(rangeTopic(planned, guards.range))),
   }
 }

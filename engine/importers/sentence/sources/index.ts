@@ -1,8 +1,8 @@
 import { describeSelection } from '../../../../bricks/kit/confirmed/describe'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
-import type { PortRef } from '../../../workflow/graph/graph'
-import { drawCondition, sharingFetch, withoutCondition } from '../../../workflow/source/condition'
+import type { GraphNode, PortRef } from '../../../workflow/graph/graph'
 import { type ConfirmedSource, drawSource } from '../../../workflow/source/draw-sources'
+import { drawSources } from '../../../workflow/source/sources-settings'
 import type { DraftedSource } from '../../draft'
 import { questionOf } from '../ask/interview'
 import type { Condition, Drafting } from '../shapes/drafting'
@@ -11,21 +11,24 @@ import { settleGuards } from './guards'
 import { aggregateTopic, combinationOf, doubtfulAggregate, pathTopic, refuseSource } from './path'
 import { claimFieldWords, type PlannedSource, type SourcePlan } from './plan'
 import { proposeFromResponse, startingChoices } from './propose'
-import { drawUnconfirmed, settleUnconfirmed } from './unconfirmed'
-import type { DrawnSource } from './wait'
+import { drawUnconfirmed, settleUnconfirmed, sourceAtPath, type UnconfirmedSource } from './unconfirmed'
 
 /** A source about which everything is decided, except its guards, which depend on the workflow’s condition. */
 export interface SettledSource {
   planned: PlannedSource
-  /** Absent if the source is unconfirmed. */
+  entry: DraftedSource
+  /** Exactly one of `source` and `unconfirmed` is present. */
   source?: ConfirmedSource
+  unconfirmed?: UnconfirmedSource
+  /** The value in its response, if that is known. */
+  value?: unknown
   /** The name of the value’s field. */
   field: string | undefined
   /** How its items are combined, or `one`. */
   operation: string
   when: Confirmed['when']
-  /** A value that is used more than once keeps changing, so its state is read apart from it. */
-  draw(run: PortRef, condition: Condition, isOnce: boolean): DrawnSource
+  /** Decides the guards, and returns the source with them. */
+  guard(condition: Condition, isFinal: boolean): ConfirmedSource
 }
 
 const HOW_TO_CONFIRM = 'To add them, confirm the source in the editor, or with `phat confirm FILE --write`.'
@@ -62,44 +65,56 @@ export function settleSources(drafting: Drafting, [first, ...others]: SourcePlan
   const settled: [SettledSource, ...SettledSource[]] = [settleFirst(), ...settleOthers.map((settle) => settle())]
   compareSources(
     interview,
-    settled.flatMap(({ planned, source }) => (source ? [{ planned, source }] : [])),
+    settled.flatMap(({ planned, source, value }) => (source ? [{ planned, source, value }] : [])),
   )
   return settled
+}
+
+/** Adds the bricks that read the sources, and returns their value. `settings` are those of the Sources brick, if they get one. */
+export function drawSettled(
+  { sketch }: Drafting,
+  sources: readonly [SettledSource, ...SettledSource[]],
+  { run, condition, settings, isFinal }: { run: PortRef; condition: Condition; settings: GraphNode['config']; isFinal: boolean },
+): PortRef {
+  const [first, second] = sources
+  function draw() {
+    // JSON select judges a response that nobody has seen, and a single value has nothing to be compared with.
+    if (first.unconfirmed && !second && (isFinal || !first.when)) return drawUnconfirmed(sketch.add, run, first.unconfirmed)
+    if (isFinal) return drawSource(sketch.add, run, first.guard(condition, true))
+    const live = sources.map(({ guard }) => asLive(guard(condition, false)))
+    return drawSources(sketch.add, run, live, settings)
+  }
+  const { value, reader } = draw()
+  for (const { entry, planned } of sources) {
+    entry.reader = reader
+    for (const note of entry.notes) sketch.note(`${planned.name}: ${note}`, reader)
+  }
+  return value
+}
+
+/** A number that was confirmed as a final result may get a fraction if it keeps changing. */
+function asLive(source: ConfirmedSource): ConfirmedSource {
+  const { whole: _, ...value } = source.confirmed.value
+  return source.confirmed.when ? { ...source, confirmed: { ...source.confirmed, value } } : source
 }
 
 const namesIn = (path: string): string[] => path.match(/[a-z]\w{0,30}/gi) ?? []
 const fieldOf = (path: string) => namesIn(path.replace(/\[\?[^\]]*\]/g, '')).at(-1)
 
 function settleSource(drafting: Drafting, planned: PlannedSource, entry: DraftedSource): SettledSource {
-  const { known, sketch } = drafting
+  const { known } = drafting
   const response = known?.responses?.get(planned.url)
-  const add = sharingFetch(sketch.add)
-  const placed = ({ reader, ...drawn }: DrawnSource & { reader: string }) => {
-    entry.reader = reader
-    for (const note of entry.notes) sketch.note(`${planned.name}: ${note}`, reader)
-    return drawn
-  }
-  const live = (source: ConfirmedSource): ConfirmedSource => {
-    const { when: _, ...confirmed } = source.confirmed
-    const proposed =
-      known && response && 'body' in response && withoutCondition({ source, sample: response.body, nowMs: known.nowMs }, true)
-    return proposed || { ...source, confirmed }
-  }
   const guarded = (source: ConfirmedSource, by: 'answer' | 'assumed'): SettledSource => {
     const { value, rows, when } = source.confirmed
     claimFieldWords(drafting, planned, [value.path, ...Object.values(rows?.where ?? {})].flatMap(namesIn))
     return {
       planned,
+      entry,
       source,
       field: fieldOf(value.path),
       operation: rows?.take === 'all' ? (source.combine ?? 'sum') : 'one',
       when,
-      draw(run, condition, isOnce) {
-        const apart = isOnce ? undefined : when
-        const own = apart ? live(source) : source
-        const drawn = drawSource(add, run, { ...own, guards: settleGuards(drafting, planned, { source: own, by }, condition) })
-        return placed({ ...drawn, state: apart && drawCondition(add, run, source, apart).value })
-      },
+      guard: (condition, isFinal) => ({ ...source, guards: settleGuards(drafting, planned, { source, by, isFinal }, condition) }),
     }
   }
   const confirmed = known?.confirmed?.get(planned.url)
@@ -116,14 +131,14 @@ function settleSource(drafting: Drafting, planned: PlannedSource, entry: Drafted
     requireNumber(planned, source.confirmed)
     entry.state = 'proposed'
     entry.notes.push(`The draft reads ${describeSelection(source.confirmed)}. This was proposed from one response, so check it.`, ...doubts)
-    return guarded(source, 'assumed')
+    return { ...guarded(source, 'assumed'), value: proposed.value }
   }
   entry.notes.push(
     `${proposed ? `${proposed.problem} ` : ''}The draft left this source unconfirmed, with no age or range guard. ${HOW_TO_CONFIRM}`,
   )
   const source = settleUnconfirmed(drafting, planned, proposed)
   claimFieldWords(drafting, planned, [fieldOf(source.path) ?? ''])
-  return { ...source, planned, field: fieldOf(source.path), draw: (run, _, isOnce) => placed(drawUnconfirmed(add, run, source, isOnce)) }
+  return { ...source, planned, entry, unconfirmed: source, field: fieldOf(source.path), guard: () => sourceAtPath(source) }
 }
 
 /** Records a confirmation as the answer to the source’s topics. It replaces what the sentence and other answers say about them. */

@@ -4,6 +4,7 @@ import { normalizeName } from '../../../../bricks/kit/json/json-fields'
 import { mergeChoices, type SourceChoices, type SourceQuestion } from '../../../workflow/source/choices'
 import { proposeSource, type SourceProposal } from '../../../workflow/source/confirm-source'
 import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
+import { withRoomFor } from '../../../workflow/source/entries/size-limit'
 import { fieldsBelow } from '../../../workflow/source/fields'
 import { looksLikeTime } from '../../../workflow/source/propose-time'
 import type { Topic } from '../ask/interview'
@@ -11,12 +12,12 @@ import type { Drafting } from '../shapes/drafting'
 import { mayBeOneNumber } from '../tokens/aggregates'
 import { aggregateTopic, combinationOf, doubtfulAggregate, givenPath, isAggregateInName, pathTopic, readPath } from './path'
 import type { PlannedSource } from './plan'
-import { readWhen, whenTopic } from './wait'
+import { assumeOnce, readWhen, whenTopic } from './wait'
 
 const MAX_OFFERS = 8
 
 /** A source as it was proposed from its response, or why it could not be, with the paths that the response really has. */
-export type Proposed = { source: ConfirmedSource; doubts: string[] } | { problem: string; offers: string[] }
+export type Proposed = { source: ConfirmedSource; value: unknown; doubts: string[] } | { problem: string; offers: string[] }
 
 /** Returns what the sentence and the answers say about a source, from which its confirmation starts. */
 export function startingChoices(drafting: Drafting, planned: PlannedSource): SourceChoices {
@@ -51,6 +52,7 @@ export function proposeFromResponse(drafting: Drafting, planned: PlannedSource, 
   const value = response.format === 'csv' && !path.includes('[*]') && !/^\$\[[\d?-]/.test(path) ? `$[*]${path.slice(1)}` : path
   let choices: SourceChoices = { ...start, value, ...(interview.peek('aggregate') === 'one' && path.includes('*') && { take: 'one' }) }
   if (planned.isOnly && (drafting.reading.has('state') || interview.peek('when'))) choices.when = settleWhen(drafting, propose(choices))
+  if (choices.when) choices.final = (interview.peek('once') ?? assumeOnce(drafting.reading, choices.when)) === 'once'
 
   // “The sum of $.items” may name the list instead of its items.
   const asList: SourceChoices = { ...choices, value: `${value}[*]`, take: 'all' }
@@ -71,7 +73,8 @@ export function proposeFromResponse(drafting: Drafting, planned: PlannedSource, 
     interview.settle(aggregateTopic)
   }
   if (doubtfulAggregate(drafting) && !isInName) interview.confirm('aggregate', aggregateTopic.text)
-  return { source: { request: { url: planned.url }, format: response.format, confirmed, combine, guards }, doubts }
+  const request = withRoomFor(body, { url: planned.url })
+  return { source: { request, format: response.format, confirmed, combine, guards }, value: result.value, doubts }
 }
 
 /** Decides the state to wait for. A field that the sentence only names is looked up in the response. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { dryCommittee } from '../../../analysis/dry-run/dry-committee'
 import { dryRun } from '../../../analysis/dry-run/dry-run'
 import { NOW_MS, stress } from '../../../analysis/stress/stress.fixture'
-import { type ConfirmedSource, proposeSource, type SourceChoices } from '../../../workflow/source'
+import { type ConfirmedSource, proposeSource, type SourceChoices, sourcesIn } from '../../../workflow/source'
 import { type Answers, type Draft, draftSchema } from '../../draft'
 import type { SourceResponse } from '../../draft-sources'
 import { draftSentence } from '..'
@@ -43,6 +43,7 @@ async function outcomeOf({ graph, questions }: Draft, bodies: Record<string, str
 }
 
 const settingsOf = ({ graph }: Draft, brick: string) => graph?.nodes.filter((node) => node.brick === brick).map(({ config }) => config)
+const entriesOf = (drafted: Draft) => settingsOf(drafted, 'sources')?.flatMap(sourcesIn) ?? []
 const bricksOf = ({ graph }: Draft) => graph?.nodes.map(({ brick }) => brick).join(' ')
 const labelOf = ({ chips }: Draft, id: string) => chips.find((chip) => chip.id === id)?.label
 
@@ -50,9 +51,10 @@ describe('several URLs', () => {
   it('become one median, which survives one source but not two', async () => {
     const drafted = draft(`Median of $.price from ${A}, ${B} and ${C} every minute, write it on chain`)
     expect(drafted).toMatchObject({ questions: [], notConverted: [] })
-    const [a, b, c] = [{ [A]: '{"price":1}' }, { [B]: '{"price":2}' }, { [C]: '{"price":90}' }]
-    expect(await outcomeOf(drafted, { ...a, ...b, ...c })).toBe('2')
-    expect(await outcomeOf(drafted, { ...a, ...b })).toBe('1.5')
+    const [a, b, c] = [{ [A]: '{"price":100}' }, { [B]: '{"price":101}' }, { [C]: '{"price":900}' }]
+    expect(await outcomeOf(drafted, { ...a, ...b, ...c })).toBe('100.5')
+    expect(await outcomeOf(drafted, { ...a, ...c })).toBe('failed')
+    expect(await outcomeOf(drafted, { ...a, ...b })).toBe('100.5')
     expect(await outcomeOf(drafted, c)).toBe('failed')
   })
 
@@ -76,12 +78,14 @@ describe('several URLs', () => {
     [`${A}, ${B} and ${C} at $.a`, {}, '$.a $.a $.a'],
     [`the median from ${A}, ${B} and ${C}`, { path: '$.a', 'path-3': '$.c' }, '$.a $.a $.c'],
   ])('gives each source its path in “%s”', (phrase, answers, paths) => {
-    const readers = settingsOf(draft(`write ${phrase} hourly`, { across: 'median', ...answers }), 'json-select')
-    expect(readers?.map(({ path }) => path).join(' ')).toBe(paths)
+    const readers = entriesOf(draft(`write ${phrase} hourly`, { across: 'median', ...answers }))
+    expect(readers.map((entry) => entry?.confirmed.value.path).join(' ')).toBe(paths)
   })
 
   it.each(['at least 3 must answer', 'at least 3 sources', 'at least 3 of 3'])('reads “%s” as the minimum count', (phrase) => {
-    expect(settingsOf(draft(`write $.p from ${A}, ${B} and ${C} hourly, ${phrase}`), 'list')).toMatchObject([{ minItems: 3 }])
+    expect(settingsOf(draft(`write $.p from ${A}, ${B} and ${C} hourly, ${phrase}`), 'sources')).toMatchObject([
+      { name: 'p', minSources: 3 },
+    ])
   })
 
   it.each([
@@ -108,7 +112,10 @@ describe('several URLs', () => {
 
   it('keeps a destination apart from the sources', () => {
     const drafted = draft(`send the median of $.p from ${A} and ${B} to ${C} hourly`)
-    expect([settingsOf(drafted, 'http-fetch'), settingsOf(drafted, 'notify')]).toMatchObject([[{ url: A }, { url: B }], [{ url: C }]])
+    expect([entriesOf(drafted).map((entry) => entry?.request), settingsOf(drafted, 'notify')]).toMatchObject([
+      [{ url: A }, { url: B }],
+      [{ url: C }],
+    ])
   })
 
   it('refuses more sources than a median takes', () => {
@@ -220,8 +227,9 @@ describe('a value that waits for a state', () => {
     const text = `Write $.price from ${A} once an hour when status is OPEN`
     const market = (status: string, price: string | null) => ({ [A]: JSON.stringify({ ...JSON.parse(TICKER), price, status }) })
     const drafted = draftWith(text, market('CLOSED', '3000.5'))
-    expect(bricksOf(drafted)).toBe('interval http-fetch json-select max-age bound json-select median identical when-present feed-write')
-    expect(bricksOf(draft(text))).toBe('interval http-fetch json-select json-select median identical when-present feed-write')
+    expect(bricksOf(drafted)).toBe('interval sources median feed-write')
+    expect(entriesOf(drafted)[0]?.guards.maxAgeMs).toBeDefined()
+    expect(bricksOf(draft(text))).toBe('interval sources median feed-write')
     expect(await outcomeOf(drafted, market('CLOSED', null))).toBe('skipped')
     expect(await outcomeOf(drafted, market('OPEN', '3001'))).toBe('3001')
   })
@@ -250,11 +258,11 @@ describe('a source with a response', () => {
 
   it('takes other guards as answers', () => {
     const drafted = draftWith(FEED, { [A]: TICKER }, { maxAge: 'off', range: '1 to 2' })
-    expect([settingsOf(drafted, 'max-age'), settingsOf(drafted, 'bound')]).toEqual([[], [{ min: '1', max: '2' }]])
+    expect(entriesOf(drafted)[0]?.guards).toEqual({ range: { min: '1', max: '2' } })
   })
 
   it('does not refuse the values that the workflow watches for', async () => {
-    expect(settingsOf(draftWith(`slack when $.price from ${A} is below 10`, { [A]: TICKER }), 'bound')).toEqual([])
+    expect(entriesOf(draftWith(`slack when $.price from ${A} is below 10`, { [A]: TICKER }))[0]?.guards).not.toHaveProperty('range')
     const write = draftWith(`write $.price from ${A} when it is above 90000`, { [A]: TICKER })
     expect(await outcomeOf(write, { [A]: TICKER.replace('3000.5', '95000') })).toBe('95000')
   })
@@ -281,9 +289,7 @@ describe('a source with a response', () => {
   it('asks what the response leaves open', () => {
     const bodies = { [A]: '{"price":5,"date":"10/11/2026"}' }
     expect(draftWith(FEED, bodies)).toMatchObject({ graph: null, questions: [{ id: 'dateOrder' }] })
-    expect(settingsOf(draftWith(FEED, bodies, { dateOrder: 'dmy' }), 'json-select')).toMatchObject([
-      { confirmed: { time: { dateOrder: 'dmy' } } },
-    ])
+    expect(entriesOf(draftWith(FEED, bodies, { dateOrder: 'dmy' }))).toMatchObject([{ confirmed: { time: { dateOrder: 'dmy' } } }])
   })
 
   it('reports a failed request, and suggests no paths', () => {
@@ -304,8 +310,8 @@ describe('a confirmed source', () => {
     const [listed] = draft(SUM).sources ?? []
     expect(listed).toMatchObject({ url: A, state: 'unconfirmed', choices: { words: ['Balance'], take: 'all' }, combine: 'sum' })
     const drafted = draftWith(SUM, {}, {}, confirm(A, RESERVES, listed?.choices ?? {}))
-    expect(drafted).toMatchObject({ questions: [], notConverted: [], sources: [{ state: 'confirmed', reader: 'csv' }] })
-    expect(settingsOf(drafted, 'http-fetch')).toMatchObject([{ timeoutMs: 9000 }])
+    expect(drafted).toMatchObject({ questions: [], notConverted: [], sources: [{ state: 'confirmed', reader: 'sources' }] })
+    expect(entriesOf(drafted)).toMatchObject([{ request: { timeoutMs: 9000 } }])
     expect(await outcomeOf(drafted, { [A]: RESERVES })).toBe('15')
   })
 
@@ -313,7 +319,7 @@ describe('a confirmed source', () => {
     const text = `write $.price from ${A} and ${B} hourly`
     const { graph, questions } = draftWith(text, {}, {}, { ...confirm(A, TICKER, { unit: 'USD' }), ...confirm(B, TICKER, { unit: 'EUR' }) })
     expect([graph, questions]).toMatchObject([null, [{ id: 'path-2', problem: expect.stringMatching(/EUR.*USD/) }]])
-    expect(draftWith(text, { [A]: TICKER, [B]: '{"price":300050}' }).questions).toMatchObject([{ id: 'spread' }])
+    expect(draftWith(text, { [A]: TICKER, [B]: '{"price":3300}' }).questions).toMatchObject([{ id: 'spread' }])
   })
 
   it('must be a number', () => {

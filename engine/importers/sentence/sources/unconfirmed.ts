@@ -1,13 +1,12 @@
 import { parsePath, ROW } from '../../../../bricks/kit/confirmed/path'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import type { PortRef } from '../../../workflow/graph/graph'
-import { drawCondition } from '../../../workflow/source/condition'
-import type { AddBrick } from '../../../workflow/source/draw-sources'
+import type { AddBrick, ConfirmedSource } from '../../../workflow/source/draw-sources'
 import { questionOf, Unanswered } from '../ask/interview'
 import { hasSeveralPaths } from '../read/sources'
 import type { Drafting } from '../shapes/drafting'
 import { isListPath, mayBeOneNumber } from '../tokens/aggregates'
-import { aggregateTopic, doubtfulAggregate, isAggregateInName, pathTopic, readPath, SAMPLE } from './path'
+import { aggregateTopic, doubtfulAggregate, isAggregateInName, pathTopic, readPath, refuseSource, SAMPLE } from './path'
 import type { PlannedSource } from './plan'
 import { whenTopic } from './wait'
 
@@ -33,7 +32,7 @@ export function settleUnconfirmed(
   const waits = isOnly && (reading.has('state') || interview.peek('when') !== undefined)
   const topic = pathTopic(planned, failure?.offers ?? USUAL_PATHS)
   const oneValue = {
-    rule: 'To wait for a state, give the path of one value, or confirm the source.',
+    rule: `To ${waits ? 'wait for a state' : 'compare sources'}, give the path of one value, or confirm the source.`,
     read: (text: string) => [readPath(text)].find((path) => parsePath(path ?? '')?.includes(ROW) === false),
   }
   // One answer is enough for sources that are alike.
@@ -41,7 +40,7 @@ export function settleUnconfirmed(
   const assumed = url === SAMPLE ? '$.price' : isAlike ? interview.peek('path') : undefined
   let path: string
   try {
-    path = interview.settle({ ...topic, ...(waits && oneValue) }, assumed)
+    path = interview.settle({ ...topic, ...((waits || !isOnly) && oneValue) }, assumed)
   } catch (error) {
     throw error instanceof Unanswered && failure ? new Unanswered({ problem: failure.problem, ...error.question }) : error
   }
@@ -60,25 +59,31 @@ export function settleUnconfirmed(
   if (waits) return { url, path, operation: 'one', when: interview.settle(whenTopic(drafting)) }
   if (isInName || (doubtfulAggregate(drafting) && !isListPath(path))) interview.imply('aggregate', 'one')
   const operation = interview.peek('aggregate') || path.includes('*') ? interview.settle(aggregateTopic, 'one') : 'one'
+  if (!isOnly && operation !== 'one') refuseSource(planned, 'Confirm this source, so that the draft knows which of its rows count.')
   // The path may come from an answer, and only then show that the sentence’s “sum” is of a list.
   if (operation === 'one' ? !isInName || isListPath(path) : mayBeOneNumber(operation, path))
     interview.confirm('aggregate', aggregateTopic.text)
   return { url, path, operation, when: undefined }
 }
 
+/** Returns a source that reads the number at a path, and checks nothing else. */
+export const sourceAtPath = ({ url, path, when }: Omit<UnconfirmedSource, 'operation'>): ConfirmedSource => ({
+  request: { url },
+  format: 'json',
+  confirmed: { value: { path, as: 'decimal' }, ...(when && { when }) },
+  guards: {},
+})
+
 /** Adds the bricks that select a number, or that select a list and reduce it with an operation of List. */
-export function drawUnconfirmed(add: AddBrick, run: PortRef, { url, path, operation, when }: UnconfirmedSource, isOnce: boolean) {
+export function drawUnconfirmed(add: AddBrick, run: PortRef, { url, path, operation, when }: UnconfirmedSource) {
   // Items of any type can be counted, and so can none.
   const isCount = operation === 'count'
   const matches = isCount ? { as: 'json', take: 'all', ifNone: 'empty' } : { as: 'decimal', take: 'all' }
   const selection = operation === 'one' ? { as: 'decimal' } : isListPath(path) ? matches : { as: 'json' }
   // Only the setting `confirmed` can wait for a state.
-  const confirmed: Confirmed = { value: { path, as: 'decimal' }, ...(when && { when }) }
-  const config = when && isOnce ? { confirmed } : { path, ...selection }
+  const config = when ? { confirmed: sourceAtPath({ url, path, when }).confirmed } : { path, ...selection }
   const reader = add('json-select', config, { json: add('http-fetch', { url }, { run }).port('body') })
   const value = reader.port('value')
   const combined = operation === 'one' ? value : add('list', { operation, ...(isCount && { items: 'any' }) }, { value }).port('value')
-  const state =
-    when && !isOnce ? drawCondition(add, run, { request: { url }, format: 'json', confirmed, guards: {} }, when).value : undefined
-  return { value: combined, state, reader: reader.id }
+  return { value: combined, reader: reader.id }
 }

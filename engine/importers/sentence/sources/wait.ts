@@ -8,12 +8,6 @@ import { readPath } from './path'
 
 type When = NonNullable<Confirmed['when']>
 
-/** The outputs of a source. `state` is present if its condition is read apart from its value. */
-export interface DrawnSource {
-  value: PortRef
-  state?: PortRef | undefined
-}
-
 const describeWhen = (when: When): string =>
   Object.entries(when)
     .map(([path, text]) => `${path} is “${text}”`)
@@ -39,32 +33,24 @@ export const whenTopic = ({ reading }: Drafting): Topic<When> => ({
 
 const onceTopic = oneOf('once', 'Should the workflow act only once, or at every run?', { once: 'only once', always: 'at every run' })
 
+/** Returns the answer to the topic `once` that the awaited state suggests. */
+export const assumeOnce = (reading: Drafting['reading'], when: When | undefined): 'once' | 'always' =>
+  [...reading.all('state').map(textOfState), ...Object.values(when ?? {})].some(isFinalState) ? 'once' : 'always'
+
 /** Decides whether the workflow acts only once. A doubtful “once” is asked about. */
 export function settleOnce({ interview, reading }: Drafting, when: When | undefined): boolean {
   if (!when && !interview.peek('once')) return false
-  const isFinal = [...reading.all('state').map(textOfState), ...Object.values(when ?? {})].some(isFinalState)
-  const isOnce = interview.settle(onceTopic, isFinal ? 'once' : 'always') === 'once'
+  const isOnce = interview.settle(onceTopic, assumeOnce(reading, when)) === 'once'
   const [word] = reading.all('once')
   if (word) interview.confirm('once', `Does “${word.text}” mean that the workflow acts only once and never again, or at every run?`)
   return isOnce
 }
 
-/** Adds the agreement on a value, and the bricks that wait for its state and pass it on only once. */
-export function drawAgreement(
-  { sketch }: Drafting,
-  { value: observed, state }: DrawnSource,
-  when: When | undefined,
-  isOnce: boolean,
-): PortRef {
-  // A median cannot be taken while the value is null, which it is if it waits for its state itself.
-  let value = sketch.add(when && !state ? 'identical' : 'median', {}, { value: observed }).port('value')
-  if (when) {
-    const reason = `Waiting until ${describeWhen(when)}.`.slice(0, 200)
-    const condition = state && sketch.add('identical', {}, { value: state }).port('value')
-    const gate = condition
-      ? sketch.add('when-present', { waitFor: 'condition', reason }, { value, condition })
-      : sketch.add('when-present', { reason }, { value })
-    value = gate.port('value')
-  }
+/** Adds the agreement on a value, and the bricks that wait for a final result’s state and pass the value on only once. */
+export function drawAgreement({ sketch }: Drafting, observed: PortRef, awaited: When | undefined, isOnce: boolean): PortRef {
+  // A median cannot be taken while the value is null, which a result is until its state is reached.
+  let value = sketch.add(awaited ? 'identical' : 'median', {}, { value: observed }).port('value')
+  if (awaited)
+    value = sketch.add('when-present', { reason: `Waiting until ${describeWhen(awaited)}.`.slice(0, 200) }, { value }).port('value')
   return isOnce ? sketch.add('once', {}, { value }).port('value') : value
 }

@@ -1,0 +1,109 @@
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { createServer, type RequestListener } from 'node:http'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { graphSchema } from '../../../workflow/graph/graph'
+import { sourcesIn } from '../../../workflow/source'
+import { EXIT } from '../../command'
+import { main } from '../../main'
+
+const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-confirm-'))
+const out = path.join(folder, 'feed.json')
+const bodies = new Map<string, string>()
+const hosts: string[] = []
+const answer: RequestListener = ({ url = '', headers }, response) => {
+  if (url === '/moved') response.writeHead(307, { location: `http://${hosts[1]}/file` }).end()
+  else response.writeHead(url === '/private' && headers.authorization !== 'Bearer made-up-token' ? 401 : 200).end(bodies.get(url))
+}
+const servers = [createServer(answer), createServer(answer)]
+
+beforeAll(async () => {
+  for (const server of servers) {
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const address = server.address()
+    hosts.push(`127.0.0.1:${typeof address === 'object' && address?.port}`)
+  }
+})
+beforeEach(() => void vi.stubEnv('PHAT_ALLOW_HOSTS', hosts.join()))
+afterAll(() => {
+  for (const server of servers) server.close()
+  rmSync(folder, { recursive: true })
+})
+
+function serve(name: string, body: string): string {
+  bodies.set(`/${name}`, body)
+  return `http://${hosts[0]}/${name}`
+}
+
+async function phat(...args: string[]) {
+  const lines: string[] = []
+  for (const method of ['log', 'error'] as const) vi.spyOn(console, method).mockImplementation((line) => void lines.push(line))
+  return { code: await main(args), output: lines.join('\n') }
+}
+
+const dryRun = async () => (await phat('dry-run', out, '--committee', '1')).output
+const nodes = () => graphSchema.parse(JSON.parse(readFileSync(out, 'utf8'))).nodes
+const entries = () => nodes().flatMap(({ config }) => sourcesIn(config))
+const threeSources = (...prices: number[]) =>
+  ['a', 'b', 'c'].flatMap((name, at) => [serve(name, `{"price":${prices[at]}}`), '--source', name])
+
+test('three URLs become a named feed, and a far value is named', async () => {
+  const args = ['confirm', ...threeSources(2650, 2651, 3000), '--name', 'Gold', '-o', out, '--json']
+  const doubts = [{ doubts: [] }, { doubts: [] }, { doubts: [expect.stringMatching(/\(3000\) is more than 5\s% from .*2650/)] }]
+  expect(JSON.parse((await phat(...args)).output)).toMatchObject({ ok: true, diagnostics: [], sources: doubts })
+  expect(nodes()).toMatchObject([{}, { config: { name: 'Gold' } }, {}, { config: { description: 'Gold' } }])
+  expect(await dryRun()).toContain('Would write 2,650.5 ')
+  expect((await phat(...args, '--max-spread', '20')).output).not.toContain('is more than')
+})
+
+test('a dry run names the entry that changed, which is confirmed again alone and keeps its guards', async () => {
+  await phat('confirm', '--opening-hours', 'UTC;O,O,O,O,O,O,O;', '--range', '1..9000', ...threeSources(2650, 2651, 2652), '-o', out)
+  const [a, b, c] = entries()
+  expect(b?.guards.openingHours).toBeDefined()
+  serve('b', '{"gold":2651,"silver":31}')
+  expect(await dryRun()).toContain(`phat confirm ${out} --reader sources --source b`)
+  expect(await phat('confirm', out)).toEqual({ code: EXIT.usage, output: expect.stringContaining('--source a, --source b, --source c') })
+  expect((await phat('confirm', out, '--source', '2', '--value', 'silver')).output).toMatch(/Changed since.*from a \(2650\) and c/s)
+  expect((await phat('confirm', out, '--source', 'b', '--value', 'gold', '--write')).code).toBe(EXIT.ok)
+  expect(entries()).toMatchObject([a, { ...b, confirmed: { value: { path: '$.gold' } } }, c])
+})
+
+test('a large response raises the size limit', async () => {
+  await phat('confirm', serve('large', `{"price":92.5}${' '.repeat(450_000)}`), '-o', out)
+  expect(entries()[0]?.request.maxBytes).toBe(1_048_576)
+  expect(await dryRun()).toContain('Would write 92.5 ')
+})
+
+test('a redirect to another host is a question', async () => {
+  serve('file', 'Fund,NAV\nA,10.5\n')
+  const args = ['confirm', `http://${hosts[0]}/moved`, '--value', 'NAV', '-o', out, '--json']
+  const { code, output } = await phat(...args)
+  const approval = JSON.parse(output).sources[0].questions[0].options[0].arguments
+  expect([code, approval]).toEqual([EXIT.different, ['--redirect-host', hosts[1]]])
+  await phat(...args, ...approval)
+  expect(await dryRun()).toContain('Would write 10.5 ')
+})
+
+test('a source signs in with OAuth2, and its client secret is never written or printed', async () => {
+  vi.stubEnv('PHAT_SECRET_CLIENT', 'open-sesame')
+  const tokenUrl = serve('token', '{"access_token":"made-up-token","token_type":"Bearer","expires_in":600}')
+  const settings = ['auth=oauth2', `tokenUrl=${tokenUrl}`, 'clientId=7', 'tokenFields.audience=funds', 'timeoutMs=9000']
+  const args = ['confirm', serve('private', '{"nav":10.18}'), ...settings.flatMap((each) => ['--request', each]), '-o', out]
+  const plain = await phat(...args, '--request', 'authValue=open-sesame')
+  expect([plain.code === EXIT.ok, plain.output]).toEqual([false, expect.not.stringContaining('open-sesame')])
+  expect(await phat(...args, '--request', 'authValue={secret:CLIENT}')).toEqual({ code: EXIT.ok, output: expect.stringContaining('10.18') })
+  expect(await dryRun()).toContain('Would write 10.18 ')
+})
+
+test.each([
+  [['--request', 'tokenURL=x'], 'tokenUrl'],
+  [['--request', 'auth=oauth'], 'oauth2'],
+  [['--request', 'query=x'], 'query.NAME=VALUE'],
+  [['--opening-hours', 'weekdays'], '--opening-hours: '],
+  [['--max-spread', 'wide'], 'takes a number'],
+  [['--name', ' '], '1 to 64 characters'],
+])('%j is a usage error', async (args, message) => {
+  expect(await phat('confirm', serve('a', '{"price":1}'), ...args)).toEqual({ code: EXIT.usage, output: expect.stringContaining(message) })
+})

@@ -1,0 +1,108 @@
+import { Fault } from '../../../bricks/kit'
+import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
+import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
+import { combineRows } from '../../../bricks/kit/sources/combine-rows'
+import type { Graph, GraphNode } from '../../workflow/graph/graph'
+import { syncParameters } from '../../workflow/graph/parameters/sync-parameters'
+import {
+  choicesOfReader,
+  findReader,
+  givesNumber,
+  type NamedSource,
+  type ReaderInGraph,
+  sourcesIn,
+  withSource,
+} from '../../workflow/source'
+import type { NamedValue } from '../../workflow/source/entries/far-values'
+import { withRoomFor } from '../../workflow/source/entries/size-limit'
+import { UsageError } from '../command'
+import { quoteWord } from '../terminal/quote-word'
+import { guardsOf, type Outcome, readSaved, sourceOf, withNewChoices } from './confirm-sources'
+import { fetchRequest, type Network } from './fetch-response'
+import { withSpreadDoubt } from './find-mismatch'
+import { describeOutOfRange } from './kept-bound'
+import { refusePlainKeys } from './plain-keys'
+import type { SourceArgument } from './read-arguments'
+import { redirectOf } from './redirect-question'
+import { withRequestFlags } from './request-flags'
+import { findDeparture, reviewSource } from './review-source'
+
+/** One source in the list of a Sources brick. */
+interface EntryInGraph {
+  node: GraphNode
+  index: number
+  entry: NamedSource
+}
+
+/** Finds the reader or the entry that the options name. `name` is an entry’s name, or its number from 1. @throws {UsageError} */
+export function chooseInWorkflow(graph: Graph, id: string | undefined, name: string | undefined): ReaderInGraph | EntryInGraph {
+  const readers = graph.nodes.flatMap((node) => findReader(graph, node.id) ?? [])
+  const lists = graph.nodes.filter(({ brick }) => brick === 'sources')
+  const entries = lists.flatMap((node) => sourcesIn(node.config).flatMap((entry, index) => (entry ? [{ node, index, entry }] : [])))
+  const named = entries.filter(({ entry }) => entry.name === name)
+  const candidates =
+    name === undefined ? [...readers, ...entries] : named.length > 0 ? named : entries.filter(({ index }) => `${index + 1}` === name)
+  const [only, other] = candidates.filter(({ node }) => id === undefined || node.id === id)
+  if (only && !other) return only
+  if (readers.length + entries.length === 0)
+    throw new UsageError('The workflow has no valid entry of Sources, and no CSV, XML or JSON select brick, outside its custom bricks.')
+  const options = [
+    ...readers.map(({ node }) => `--reader ${node.id}`),
+    ...entries.map(({ node, entry }) => `${lists.length > 1 ? `--reader ${node.id} ` : ''}--source ${quoteWord(entry.name)}`),
+  ]
+  throw new UsageError(`Choose what to confirm: ${options.join(', ')}.`)
+}
+
+/** Reviews one entry of a Sources brick, starting from its settings, and confirms it in a copy of the graph. @throws {Fault | UsageError} */
+export async function confirmEntry(
+  graph: Graph,
+  { node, index, entry }: EntryInGraph,
+  source: SourceArgument,
+  { network, nowMs }: { network: Network; nowMs: number },
+): Promise<Outcome> {
+  const { choices, responseFile, requestFlags, combine = entry.combine } = source
+  if (choices.final) throw new UsageError('Sources reads live numbers. For a final result, confirm its URL with --final and --out.')
+  const name = `${source.name}, source “${entry.name}”`
+  const request = withRequestFlags(entry.request, requestFlags)
+  if (requestFlags.some((flag) => flag.name !== 'redirect-host')) refusePlainKeys(request)
+  const fetching =
+    responseFile === undefined ? fetchRequest(request, choices.format ?? entry.format, network) : readSaved(responseFile, nowMs)
+  const response = await fetching.catch((error: unknown) => redirectOf(error, name, request))
+  if ('host' in response) return { reviews: [], redirect: response }
+
+  const own = { ...choicesOfReader(entry.format, { confirmed: entry.confirmed }, response.text), final: false }
+  const proposal = reviewSource(response, withNewChoices(own, choices), combine)
+  // The entry keeps its limits, unless the user has just said how often it publishes, or it no longer has a time.
+  const { maxAgeMs, ...kept } = entry.guards
+  const keepsAge = maxAgeMs !== undefined && proposal.confirmed?.time && !choices.publishes
+  const guards = guardsOf({ ...proposal, guards: { ...proposal.guards, ...kept, ...(keepsAge && { maxAgeMs }) } }, source)
+  const review = { name, proposal, combine, guards, departure: findDeparture(response, entry.confirmed, entry.format) }
+  const confirmed = sourceOf(review, withRoomFor(response.text, request))
+  if (!confirmed) return { reviews: [review] }
+  if (!givesNumber(confirmed)) throw new UsageError('Sources compares numbers. Choose one with --value.')
+  const objection = guards.range && describeOutOfRange(guards.range, proposal.result?.value, `the source “${entry.name}”`)
+  if (objection) return { reviews: [review], objection }
+
+  const others = responseFile === undefined ? sourcesIn(node.config).flatMap((other, at) => (other && at !== index ? [other] : [])) : []
+  const values = await Promise.all(others.map((other) => currentValueOf(other, network)))
+  const config = withSource(node.config, { ...confirmed, name: entry.name }, index)
+  return {
+    reviews: [withSpreadDoubt(review, values, node.config)],
+    graph: syncParameters(graph, { ...graph, nodes: graph.nodes.map((each) => (each === node ? { ...node, config } : each)) }),
+    notes: [
+      ...(maxAgeMs !== undefined && !confirmed.confirmed.time ? ['The max age was removed, because the source has no time.'] : []),
+      ...values.flatMap(({ name, value }) => (value instanceof Fault ? `${name} could not be read for a comparison (${value.code}).` : [])),
+    ],
+  }
+}
+
+/** Reads another source of the list. Its value is the fault if that fails. */
+async function currentValueOf({ name, request, format, confirmed, combine }: NamedSource, network: Network): Promise<NamedValue> {
+  try {
+    const { text, nowMs } = await fetchRequest(request, format, network)
+    const { value } = readConfirmed(openConfirmed(text, format, confirmed), confirmed, nowMs)
+    return { name, value: Array.isArray(value) ? combineRows(value, combine) : value }
+  } catch (error) {
+    return { name, value: Fault.from(error) }
+  }
+}
