@@ -19,3 +19,8 @@ it('holds other methods, and what carries a secret', () => {
   expect(held('graphql', { url, query: '{ a }' })).toEqual([`POST ${url}`])
   expect(held('http-fetch', { url, headers: { key: '{secret:KEY}' } })).toEqual([`GET ${url}`])
 })
+
+it('judges each request of Sources', () => {
+  const sources = [{ request: { url } }, { request: { url, method: 'PUT' } }]
+  expect(held('sources', { sources })).toEqual([`PUT ${url}`])
+})

@@ -31,7 +31,7 @@ it('guards a source whose response it is given, and reports the status of anothe
     questions: [{ problem: expect.stringContaining('401') }],
   })
   expect(body.graph?.nodes.filter(({ brick }) => brick === 'sources')).toMatchObject([
-    { config: { sources: [{ guards: { range: { min: '20', max: '500' } } }] } },
+    { config: { sources: [{ guards: { range: { min: '20', max: '500' } } }, {}] } },
   ])
 })
 

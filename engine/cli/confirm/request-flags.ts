@@ -14,13 +14,16 @@ export const REQUEST_FLAGS = ['header', 'request', 'redirect-host']
 const schema = listedSourceSchema.shape.request
 
 /** Returns a request with what the flags add. No error quotes a value, because it may hold a key. @throws {UsageError} */
-export const withRequestFlags = (request: GraphNode['config'], flags: readonly Flag[]): GraphNode['config'] =>
-  flags.reduce((edited, { name, value = '' }) => {
-    if (name === 'redirect-host')
-      return { ...edited, redirectHosts: parseRedirectHosts(`${edited.redirectHosts ?? ''} ${value}`).join(', ') }
-    const { setting, keys, parsed } = name === 'header' ? readHeader(value) : readSetting(value)
-    return { ...edited, [setting]: withValueAt(edited[setting], keys, parsed) ?? null }
-  }, request)
+export function withRequestFlags(request: GraphNode['config'], flags: readonly Flag[]): GraphNode['config'] {
+  const edited = { ...request }
+  for (const { name, value = '' } of flags)
+    if (name === 'redirect-host') edited.redirectHosts = parseRedirectHosts(`${edited.redirectHosts ?? ''} ${value}`).join(', ')
+    else {
+      const { setting, keys, parsed } = name === 'header' ? readHeader(value) : readSetting(value)
+      edited[setting] = withValueAt(edited[setting], keys, parsed) ?? null
+    }
+  return edited
+}
 
 function readHeader(written: string) {
   const [, name, value] = /^([\w-]+): *(.*)$/.exec(written) ?? []
