@@ -19,6 +19,7 @@ export const outsideRequestSchema = z.object({
   maxAgeMs: z.number().exactOptional(),
   keepBytes: z.boolean().exactOptional(),
   bytesOnly: z.boolean().exactOptional(),
+  readMetaCharset: z.boolean().exactOptional(),
   readXmlDeclaration: z.boolean().exactOptional(),
   keepPagingHeaders: z.boolean().exactOptional(),
   rawBody: z.boolean().exactOptional(),

@@ -150,7 +150,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
 
 /** Returns the function with which a version fetches its reply. `decoding` is added to each of its requests. */
 export const fetcherAt =
-  (version: 1 | 2 | 3, pagesOf: typeof readPages, decoding: Pick<HttpRequest, 'readXmlDeclaration'> = {}) =>
+  (version: 1 | 2 | 3, pagesOf: typeof readPages, decoding: Pick<HttpRequest, 'readXmlDeclaration' | 'readMetaCharset'> = {}) =>
   (context: ExecuteContext<HttpFetchConfig, 'http'>, reading: Reading) => {
     const { config, inputs, host } = context
     return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, async () => {

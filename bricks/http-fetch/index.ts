@@ -16,4 +16,7 @@ const v4 = requireExamples(
   },
 )
 
-export default addAccess(ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: true })), { followsRedirects: true })
+const v5 = ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: true }))
+const { execute } = ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: true, readMetaCharset: true }))
+
+export default addAccess(v5, { followsRedirects: true, execute })

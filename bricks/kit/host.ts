@@ -48,6 +48,8 @@ export interface HttpRequest {
   bytesOnly?: boolean
   /** Decodes the body in the encoding of its XML declaration, unless a byte-order mark or the Content-Type header names one (RFC 7303). */
   readXmlDeclaration?: boolean
+  /** Decodes a web page in the charset of its `<meta>` tag, if nothing else names one and the page is not UTF-8. */
+  readMetaCharset?: boolean
   /** Asks that the recorded reply also has the headers that describe pages, such as X-Total-Count. */
   keepPagingHeaders?: boolean
   /** The signature to add as the request leaves the worker. Recordings never contain it. */

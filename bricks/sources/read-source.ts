@@ -1,6 +1,5 @@
 import { type ExecuteContext, Fault, writeJson } from '../kit'
 import { withAccess } from '../kit/access/with-access'
-import { openConfirmed } from '../kit/confirmed/open-text'
 import { readConfirmed } from '../kit/confirmed/read-confirmed'
 import { fetchChecked } from '../kit/fetch/fetch-checked'
 import { buildRequest } from '../kit/fetch/request'
@@ -37,8 +36,9 @@ export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteC
       itemUses: [confirmed.rows?.take === 'all' ? 'sums' : 'picks'],
       explain: (remark) => remarks.push(remark),
     }
-    const send = senderOf(withAccess(host.http, settings), settings, { readXmlDeclaration: true })
+    const send = senderOf(withAccess(host.http, settings), settings, { readXmlDeclaration: true, readMetaCharset: true })
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
+    const { openConfirmed } = await import('../kit/confirmed/open-text')
     const text = reply.text ?? writeJson(reply.body ?? null)
     const { value, time, notes } = readConfirmed(openConfirmed(text, format, confirmed), confirmed, nowMs)
     remarks.push(...notes)

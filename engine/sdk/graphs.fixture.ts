@@ -44,7 +44,7 @@ function awkwardGraph(): Graph {
     time: { paths: ['$[*].Time'], format: 's' },
     rows: { take: 'all', where: { '$[*].Metal': AWKWARD_TEXT }, changes: 'any' },
   } as const
-  const rows = flow.add('rows', bricks.csv.v3({ confirmed }, { value: table.text }))
+  const rows = flow.add('rows', bricks.csv.v4({ confirmed }, { value: table.text }))
   const mean = flow.add('mean', bricks.list.v2({ operation: 'mean' }, { value: rows.value }))
   flow.add('age', bricks.maxAge.v1({}, { value: mean.value, time: rows.time }))
   flow.setTargets('constructor', [{ chain: 'eip155:1', contract: 'feed' }])

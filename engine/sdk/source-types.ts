@@ -12,6 +12,8 @@ export type Source = { response: string } | { url: string; response?: never; [se
 export interface SourceChoices {
   format?: 'json' | 'csv' | 'xml' | undefined
   delimiter?: 'comma' | 'semicolon' | 'tab' | 'pipe' | 'spaces' | undefined
+  /** The table of a web page, by its number among those with data. */
+  table?: number | undefined
   /** The row with the column names, or 0 if there is none. */
   headerRow?: number | undefined
   /** One value, such as `$.data[2].price`, or a column, such as `$.data[*].price`. */
@@ -30,7 +32,13 @@ export interface SourceChoices {
   dateOrder?: 'dmy' | 'mdy' | 'ymd' | undefined
   /** The IANA zone of a time without an offset. */
   timeZone?: string | undefined
-  take?: 'one' | 'newest' | 'oldest' | 'first' | 'last' | 'all' | undefined
+  take?: 'one' | 'newest' | 'oldest' | 'first' | 'last' | 'all' | 'current' | undefined
+  /** When a row is valid, if the current one is read. */
+  valid?: 'from-time' | 'until-time' | 'until-next' | undefined
+  /** The fields that say when a row ends. An empty list says that it has none. */
+  endTime?: string[] | undefined
+  /** Which entry of a dated list around the rows is read: the newest, or always the picked one. */
+  entry?: 'newest' | 'same' | undefined
   /** The texts that a row’s fields must have. */
   where?: Record<string, string> | undefined
   /** The fields that make up a row’s label. */

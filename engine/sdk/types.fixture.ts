@@ -77,23 +77,23 @@ bricks.median.v1({}, { value: flow.add('a', bricks.jsonSelect.v3({ as: 'text' },
 bricks.median.v1({}, { value: flow.add('a', anyBrick('new-brick', 1)({ any: 1 }, { any: api.body })).any })
 
 const price = { path: '$.price', as: 'decimal' } as const
-const dated = flow.add('a', bricks.jsonSelect.v5({ confirmed: { value: price, time: { paths: ['$.at'], format: 's' } } }, json))
+const dated = flow.add('a', bricks.jsonSelect.v6({ confirmed: { value: price, time: { paths: ['$.at'], format: 's' } } }, json))
 dated.value satisfies Output<'decimal'>
 dated.time satisfies Output<'text'>
 // @ts-expect-error a confirmed time is text
 dated.time satisfies Output<'time'>
 // @ts-expect-error a source without a time has no such output
-flow.add('a', bricks.jsonSelect.v5({ confirmed: { value: price } }, json)).time
+flow.add('a', bricks.jsonSelect.v6({ confirmed: { value: price } }, json)).time
 // @ts-expect-error a confirmed value is not JSON, although there is no column
-flow.add('a', bricks.csv.v3({ confirmed: { value: price } }, { value: api.text })).value satisfies Output<'json'>
+flow.add('a', bricks.csv.v4({ confirmed: { value: price } }, { value: api.text })).value satisfies Output<'json'>
 // @ts-expect-error the confirmed type decides the kind
-flow.add('a', bricks.xml.v3({ confirmed: { value: { path: '$.a', as: 'text' } } }, { value: api.text })).value satisfies Output<'decimal'>
-flow.add('a', bricks.csv.v3({ confirmed: { value: price, rows: { take: 'all' } } }, { value: api.text })).value satisfies Output<'list'>
+flow.add('a', bricks.xml.v4({ confirmed: { value: { path: '$.a', as: 'text' } } }, { value: api.text })).value satisfies Output<'decimal'>
+flow.add('a', bricks.csv.v4({ confirmed: { value: price, rows: { take: 'all' } } }, { value: api.text })).value satisfies Output<'list'>
 // @ts-expect-error one row is no list
-flow.add('a', bricks.csv.v3({ confirmed: { value: price, rows: { take: 'one' } } }, { value: api.text })).value satisfies Output<'list'>
+flow.add('a', bricks.csv.v4({ confirmed: { value: price, rows: { take: 'one' } } }, { value: api.text })).value satisfies Output<'list'>
 // @ts-expect-error without a confirmation, the other settings decide
-flow.add('a', bricks.jsonSelect.v5({ path: '$.a', as: 'text' }, json)).value satisfies Output<'decimal'>
+flow.add('a', bricks.jsonSelect.v6({ path: '$.a', as: 'text' }, json)).value satisfies Output<'decimal'>
 declare const confirmed: Confirmed
-const unknownSource = flow.add('a', bricks.csv.v3({ confirmed }, { value: api.text }))
+const unknownSource = flow.add('a', bricks.csv.v4({ confirmed }, { value: api.text }))
 unknownSource.value satisfies Output<'list'>
 unknownSource.time satisfies Output<'text'>

@@ -1,4 +1,5 @@
 import { describeFilters, describeTexts, fieldName } from '@/bricks/kit/confirmed/describe'
+import { describeSearch } from '@/bricks/kit/confirmed/describe-search'
 import type { Confirmed, ConfirmedRows } from '@/bricks/kit/confirmed/schema'
 import { quoteList } from '@/bricks/kit/documents/quote-list'
 import type { Combination } from '@/engine/workflow/source'
@@ -12,6 +13,7 @@ export function describeConfirmed(confirmed: Confirmed, combine?: Combination): 
   const notation = time && [time.dateOrder && ORDERS[time.dateOrder], time.timeZone].filter(Boolean).join(', ')
   return [
     `Reads ${describeValue(confirmed, combine)}${value.unit ? `, in ${value.unit}` : ''}.`,
+    ...describeSearch(confirmed),
     when && `There is no value until ${describeTexts(when)}.`,
     rows?.leaveOut && `Leaves out ${quoteList(rows.leaveOut)}.`,
     rows?.total && `The rows must add up to “${'label' in rows.total ? rows.total.label : fieldName(rows.total.path)}”.`,

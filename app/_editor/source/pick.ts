@@ -49,7 +49,7 @@ export function pickRows(
   // The filter that found one row would hide the others, whereas that of a series still applies.
   const where = take === 'one' || before === 'one' ? undefined : (choices.where ?? confirmed?.rows?.where)
   // The newest row is still one about the same thing, which the proposal finds from the cell.
-  const keepsCell = take === 'one' || (before === 'one' && (take === 'newest' || take === 'oldest'))
+  const keepsCell = take === 'one' || (before === 'one' && (take === 'newest' || take === 'oldest' || take === 'current'))
   const value = keepsCell || !confirmed?.rows ? cell : confirmed.value.path
   return { ...choices, value: value ?? choices.value, take, where: before === 'one' && !keepsCell ? {} : where }
 }

@@ -113,7 +113,16 @@ export const sourceTexts = {
   },
   rows: {
     read: 'Rows to read',
-    takes: { one: 'One row', newest: 'The newest row', oldest: 'The oldest row', first: 'The first row', last: 'The last row' },
+    valid: 'A row is valid',
+    validities: { 'from-time': 'From its time', 'until-time': 'Until its time', 'until-next': 'Until the next row begins' },
+    takes: {
+      one: 'One row',
+      current: 'The row that is valid now',
+      newest: 'The newest row',
+      oldest: 'The oldest row',
+      first: 'The first row',
+      last: 'The last row',
+    },
     combinations: {
       sum: 'The sum of the rows',
       mean: 'The mean of the rows',
@@ -187,6 +196,9 @@ export const sourceTexts = {
     delimiter: 'Delimiter',
     delimiters: { comma: 'Comma', semicolon: 'Semicolon', tab: 'Tab', pipe: 'Pipe', spaces: 'Spaces' },
     headerRow: 'Header row',
+    headerRows: 'Header rows',
+    table: 'Table',
+    webPage: 'Web page',
     headerHint: '0 for none',
   },
   compare: {

@@ -22,8 +22,13 @@ function tryOpen(text: string, layout: SourceChoices): OpenResponse | undefined 
 
 /** Proposes how to read a response. `isPending` says that the proposal does not yet reflect the latest choices. */
 export function useProposal(text: string, choices: SourceChoices, combine: Combination) {
-  const { format, delimiter, headerRow } = choices
-  const response = useMemo(() => tryOpen(text, { format, delimiter, headerRow }), [text, format, delimiter, headerRow])
+  const { format, delimiter, table, headerRow } = choices
+  // The value can decide which table of a page is open.
+  const value = table === undefined && /<table/i.test(text) ? choices.value : undefined
+  const response = useMemo(
+    () => tryOpen(text, { format, delimiter, table, headerRow, value }),
+    [text, format, delimiter, table, headerRow, value],
+  )
   const job = useMemo(() => ({ text, choices, combine }), [text, choices, combine])
   const inline = useMemo(() => (job.text.length <= MAX_INLINE_CHARS ? runProposeJob(job) : undefined), [job])
   const [done, setDone] = useState<{ job: ProposeJob; proposal: Proposal }>()

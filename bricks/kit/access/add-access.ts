@@ -11,6 +11,8 @@ type ContextOf<Method extends ((context: never) => unknown) | undefined> = Param
 interface AccessOptions {
   /** Also adds “Redirect hosts”. */
   followsRedirects?: boolean
+  /** Replaces the released `execute`. */
+  execute?: Brick['execute']
   /** The values of other settings for which the brick has “Authentication”. */
   onlyIf?: Readonly<Record<string, readonly string[]>>
 }
@@ -18,7 +20,7 @@ interface AccessOptions {
 /** Adds a version to a released brick that has “Authentication”. It differs only by OAuth2, HMAC signatures and client certificates. */
 export function addAccess<Released extends Brick>(
   released: Released,
-  { followsRedirects = false, onlyIf = {} }: AccessOptions = {},
+  { followsRedirects = false, onlyIf = {}, execute = released.execute }: AccessOptions = {},
 ): Released {
   const { earlier = [], ...last }: Brick = released
   const { effect, config: schema } = last
@@ -55,6 +57,6 @@ export function addAccess<Released extends Brick>(
     },
     ...(effect
       ? { effect: { ...effect, perform: (context: ContextOf<typeof effect.perform>) => effect.perform(connect(context)) } }
-      : { execute: (context: ContextOf<Brick['execute']>) => last.execute(connect(context)) }),
+      : { execute: (context: ContextOf<Brick['execute']>) => execute(connect(context)) }),
   }
 }

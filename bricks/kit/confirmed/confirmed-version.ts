@@ -5,17 +5,31 @@ import { Fault } from '../fault'
 import { canonicalJson } from '../json/canonical'
 import { asOptionalAs } from '../optional'
 import { UNSET } from '../settings'
+import { documentText } from '../text-fields'
 import type { PortValues, Value } from '../types/values'
-import { describeSelection, describeTexts, fieldName, findContradiction } from './describe'
+import { describeSelection, describeTexts, fieldName, findContradiction, pathsOf } from './describe'
+import { withJsonInText } from './json-in-text'
+import { stepsOf } from './path'
 import { readConfirmed } from './read-confirmed'
-import { type Confirmed, confirmedSchema } from './schema'
+import { type Confirmed, confirmedSchema, firstConfirmedSchema } from './schema'
 import type { Source } from './source'
 
-const confirmedSetting = confirmedSchema.optional().meta({
+const SETTING = {
   title: 'Confirmed source',
   widget: 'source',
   description: 'What you confirmed on a real response. A run reads exactly this, and fails if the response departs from it.',
-})
+} as const
+
+const hasNewestStep = (path: string): boolean => stepsOf(path).some((step) => typeof step === 'object' && step.newest)
+const firstSchema = firstConfirmedSchema.refine(
+  (confirmed) => !pathsOf(confirmed).some(hasNewestStep),
+  'The step “newest” needs the newest version of this brick.',
+)
+
+const clockChangeRisk = ({ confirmed }: Config): string | undefined =>
+  confirmed?.time?.timeZone?.includes('/')
+    ? 'This version cannot tell apart the two hours that have the same local time when the clocks go back; the newest version can.'
+    : undefined
 
 interface Reader extends VersionDifference<Record<string, unknown>> {
   /** The input port of the response. */
@@ -28,20 +42,24 @@ interface Reader extends VersionDifference<Record<string, unknown>> {
 type Config = Record<string, unknown> & { confirmed?: Confirmed }
 
 /**
- * Adds the version of a reader that has the setting `confirmed`, which replaces all other settings. Without it, the version keeps the
+ * Adds the two versions of a reader that have the setting `confirmed`, which replaces all other settings. Without it, they keep the
  * released settings, because a brick id without a version means the newest.
  */
 export function withConfirmedSource(released: Brick, reader: Reader): Brick {
   const { earlier = [], ...last } = released
+  const first = { ...confirmedVersion(last, reader, true), replaced: { differs: clockChangeRisk } }
+  return { ...confirmedVersion(last, reader, false), earlier: [...earlier, { ...last, replaced: { differs: reader.differs } }, first] }
+}
+
+function confirmedVersion(last: Brick, reader: Reader, isFirstVersion: boolean): Brick {
   const schema: z.ZodObject = last.config
   const defaults = schema.parse({})
   const names = Object.keys(schema.shape)
   const { execute = last.execute } = reader
   return {
     ...last,
-    version: last.version + 1,
-    earlier: [...earlier, { ...last, replaced: { differs: reader.differs } }],
-    config: schema.extend({ confirmed: confirmedSetting }),
+    version: last.version + (isFirstVersion ? 1 : 2),
+    config: schema.extend({ confirmed: (isFirstVersion ? firstSchema : confirmedSchema).optional().meta(SETTING) }),
     settingConditions: Object.fromEntries(
       names.map((name) => [name, [last.settingConditions?.[name] ?? {}].flat().map((rule) => ({ ...rule, confirmed: [UNSET] }))]),
     ),
@@ -80,12 +98,16 @@ export function withConfirmedSource(released: Brick, reader: Reader): Brick {
       try {
         if (!confirmed) return execute?.(context) ?? {}
         // A missing text stays missing, whereas null in JSON is a response.
-        const { value, time, notes } =
-          input === null && last.data?.parsedFormat
-            ? { value: null, time: null, notes: [] }
-            : readConfirmed(reader.open(input, confirmed), confirmed, context.nowMs)
-        for (const note of notes) context.explain(note)
-        return { value, ...(confirmed.time && { time }) }
+        if (input === null && last.data?.parsedFormat) return { value: null, ...(confirmed.time && { time: null }) }
+        const read = (source: Source) => {
+          const { value, time, notes } = readConfirmed(source, confirmed, context.nowMs, { isFirstVersion })
+          for (const note of notes) context.explain(note)
+          return { value, ...(confirmed.time && { time }) }
+        }
+        const { html, jsonInText } = confirmed
+        if (html) return import('./html/open-html').then(({ openHtml }) => read(openHtml(documentText(input), html, confirmed)))
+        const source = reader.open(input, confirmed)
+        return read(jsonInText ? withJsonInText(source) : source)
       } catch (error) {
         // A reader would name the first column or field that it misses, which hides the cause.
         if (!(error instanceof Fault) || typeof input !== 'string' || input.trim() !== '') throw error

@@ -40,6 +40,7 @@ export function describeSelection({ value, rows }: Confirmed): string {
 export const pathsOf = ({ value, time, rows, checks, lengths, when }: Confirmed): string[] => [
   value.path,
   ...(time?.paths ?? []),
+  ...(rows?.end ?? []),
   ...(rows?.labelBy ?? []),
   ...(rows?.total && 'path' in rows.total ? [rows.total.path] : []),
   ...[rows?.where, checks, lengths, when].flatMap((record) => Object.keys(record ?? {}).sort()),
@@ -52,11 +53,22 @@ export const columnsOf = (confirmed: Confirmed): string[] => [
 
 /** Says why the parts of a setting that was written by hand do not fit together, if they do not. */
 export function findContradiction(confirmed: Confirmed, isCsv: boolean): string | undefined {
-  const { csv, value, time, rows } = confirmed
+  const { csv, html, value, time, rows } = confirmed
   const isInRow = (path: string) => stepsOf(path).includes(ROW)
   const hasLabels = rows && [rows.include, rows.leaveOut, rows.blank, rows.total && 'label' in rows.total].some(Boolean)
   const problems: [unknown, string][] = [
-    [isCsv !== (csv !== undefined), 'The part “csv” belongs to the CSV brick, which requires it.'],
+    [html && (csv || !isCsv), 'The part “html” belongs to the CSV format, where it replaces “csv”.'],
+    [isCsv && confirmed.jsonInText, '“jsonInText” applies only to JSON and XML.'],
+    [rows?.take === 'current' && !time?.paths.some(isInRow), 'The row that is valid now needs a time with [*].'],
+    [
+      rows?.take === 'current' && !(rows.end || rows.stepMs || rows.valid === 'until-next' || time?.interval || time?.format === 'period'),
+      'The row that is valid now needs an end, or a step between at least two rows.',
+    ],
+    [
+      rows?.take !== 'current' && (rows?.valid || rows?.end || rows?.stepMs),
+      '“valid”, “end” and “stepMs” apply only to the row that is valid now.',
+    ],
+    [isCsv !== ((csv ?? html) !== undefined), 'The part “csv” belongs to the CSV brick, which requires it.'],
     [csv?.headerRow === 0 && csv.width === undefined, 'A file without a header needs “width”.'],
     [rows ? !isInRow(value.path) : pathsOf(confirmed).some(isInRow), '“rows” and a value path with [*] require each other.'],
     [(rows?.take === 'newest' || rows?.take === 'oldest') && !time?.paths.some(isInRow), 'The newest or oldest row needs a time with [*].'],

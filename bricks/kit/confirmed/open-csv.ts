@@ -5,7 +5,7 @@ import { textTooLarge } from '../text-fields'
 import { type ConfirmedCsv, DELIMITERS } from './schema'
 import { type Source, sourceChanged } from './source'
 
-const MAX_CELLS = 500_000
+export const MAX_CELLS = 500_000
 
 /** A CSV file as a list of records, with the columns and the rows that they came from. */
 export interface CsvSource extends Source {
@@ -28,7 +28,8 @@ export function splitCsv(file: string, delimiter: ConfirmedCsv['delimiter']): Cs
 /** Returns a row as `lines` holds it. */
 export const lineOf = ({ cells }: CsvRecord): string => cells.filter((cell) => cell !== '').join(', ')
 
-function matchesLine(text: string, pattern: string): boolean {
+/** Whether a text fits a pattern in which “…” is any text. */
+export function matchesLine(text: string, pattern: string): boolean {
   const [start = '', ...parts] = pattern.split('…')
   const end = parts.reduce((at, part) => (at >= 0 && text.includes(part, at) ? text.indexOf(part, at) + part.length : -1), start.length)
   return parts.length === 0 ? text === start : text.startsWith(start) && end >= 0 && text.endsWith(parts.at(-1) ?? '')
@@ -44,6 +45,18 @@ export function openCsv(file: string, layout: ConfirmedCsv, required: readonly s
   const width = header?.cells.length ?? layout.width ?? 1
   checkSize(0, width)
   const columns = header ? nameColumns(header.cells) : Array.from({ length: width }, (_, at) => String(at + 1))
+  return tableSource(columns, records, width, (index) => {
+    const { number, cells } = records[index] ?? { number: 0, cells: [] }
+    // A single cell, such as a heading, cannot have moved.
+    if (cells.length > 1 && !(layout.extraCells ?? [0]).includes(cells.length - width))
+      throw sourceChanged(`Row ${number} has ${cells.length} cells instead of ${width}: ${quoteList(cells)}.`)
+    if (layout.endsWithLineBreak && number === all.length)
+      throw sourceChanged(`The file no longer ends with a line break, so row ${number} may be cut off.`)
+  })
+}
+
+/** Returns the rows of a table as a list of records. @throws {Fault} `text_too_large`. */
+export function tableSource(columns: string[], records: CsvRecord[], width: number, checkRow: (index: number) => void): CsvSource {
   if (records.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
   return {
     columns,
@@ -52,14 +65,7 @@ export function openCsv(file: string, layout: ConfirmedCsv, required: readonly s
     tree: records.map(({ cells }) => withOrder(Object.fromEntries(columns.map((name, at) => [name, cells[at] ?? ''])), columns)),
     describe: ([index, column]) =>
       index === undefined ? 'The file' : `${column === undefined ? 'Row' : `“${column}” in row`} ${records[Number(index)]?.number}`,
-    checkRow(index) {
-      const { number, cells } = records[index] ?? { number: 0, cells: [] }
-      // A single cell, such as a heading, cannot have moved.
-      if (cells.length > 1 && !(layout.extraCells ?? [0]).includes(cells.length - width))
-        throw sourceChanged(`Row ${number} has ${cells.length} cells instead of ${width}: ${quoteList(cells)}.`)
-      if (layout.endsWithLineBreak && number === all.length)
-        throw sourceChanged(`The file no longer ends with a line break, so row ${number} may be cut off.`)
-    },
+    checkRow,
   }
 }
 

@@ -1,17 +1,32 @@
 import { unicodePattern } from '../standards/unicode/pattern'
+import { DATE_ORDERS, type DateOrder } from '../time/date-text'
 
 /** The step `[*]`, which stands for the row that is being read. */
 export const ROW = Symbol('row')
-/** The step `~` after `[*]`, which gives the row’s key instead of its content. */
+/** The step `~` after `[*]` or the newest entry, which gives its key instead of its content. */
 export const ROW_KEY = Symbol('row key')
 
-/** A field name, a list index (negative from the end), or the texts that the fields of exactly one list item have. */
-export type Step = string | number | { where: readonly (readonly [field: string, text: string])[] } | typeof ROW | typeof ROW_KEY
+/** The step `[?newest(@.date)]`, which selects the entry with the latest time at `field`. In `[?newest(@)]`, the keys are the times. */
+export interface Newest {
+  field: readonly string[]
+  order: DateOrder | undefined
+}
+
+/** A field name, a list index (negative from the end), the texts that the fields of exactly one list item have, or the newest entry. */
+export type Step =
+  | string
+  | number
+  | { where: readonly (readonly [field: string, text: string])[]; newest?: Newest }
+  | typeof ROW
+  | typeof ROW_KEY
 
 const QUOTED = String.raw`"(?:[^"\\\0-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"`
 const NAME = String.raw`\.[\p{L}_][\p{L}\d_]*|\[${QUOTED}\]`
 const CONDITION = `@(${NAME})==(${QUOTED})`
-const STEP = unicodePattern(new RegExp(String.raw`${NAME}|\[(?:-?\d{1,9}|\*|\?${CONDITION}(?:&&${CONDITION})*)\]|(?<=\[\*\])~$`, 'guy'))
+const NEWEST = String.raw`\?newest\(@(?:${NAME})*(?:,(?:dmy|mdy|ymd))?\)`
+const STEP = unicodePattern(
+  new RegExp(String.raw`${NAME}|\[(?:-?\d{1,9}|\*|${NEWEST}|\?${CONDITION}(?:&&${CONDITION})*)\]|(?<=[*)]\])~$`, 'guy'),
+)
 
 const readName = (token: string): string => (token.startsWith('.') ? token.slice(1) : JSON.parse(token.slice(1, -1)))
 const formatName = (name: string): string =>
@@ -29,6 +44,10 @@ export function parsePath(path: string): Step[] | undefined {
   const steps = tokens.map((token): Step => {
     if (token === '[*]') return ROW
     if (token === '~') return ROW_KEY
+    if (token.startsWith('[?newest')) {
+      const names: string[] = token.match(unicodePattern(new RegExp(NAME, 'gu')).for(token)) ?? []
+      return { where: [], newest: { field: names.map(readName), order: DATE_ORDERS.find((order) => token.endsWith(`,${order})]`)) } }
+    }
     if (token.startsWith('[?')) {
       const conditions = [...token.matchAll(unicodePattern(new RegExp(CONDITION, 'gu')).for(token))]
       return { where: conditions.map(([, name = '', text = '']) => [readName(name), JSON.parse(text)]) }
@@ -47,6 +66,8 @@ export const formatPath = (steps: readonly Step[]): string => `$${steps.map(form
 function formatStep(step: Step): string {
   if (step === ROW) return '[*]'
   if (step === ROW_KEY) return '~'
+  if (typeof step === 'object' && step.newest)
+    return `[?newest(@${step.newest.field.map(formatName).join('')}${step.newest.order ? `,${step.newest.order}` : ''})]`
   if (typeof step === 'object')
     return `[?${step.where.map(([field, text]) => `@${formatName(field)}==${JSON.stringify(text)}`).join('&&')}]`
   return typeof step === 'number' ? `[${step}]` : formatName(step)

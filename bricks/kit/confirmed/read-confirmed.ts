@@ -5,7 +5,7 @@ import { ROW, type Step, stepsOf } from './path'
 import { timeReader } from './read-time'
 import { hasOtherMark, isMissing, readValue } from './read-value'
 import type { Confirmed, ConfirmedValue } from './schema'
-import { selectRows, sortedEntries } from './select-rows'
+import { labelReader, selectRows, sortedEntries } from './select-rows'
 import {
   attributesAt,
   contentOf,
@@ -19,6 +19,8 @@ import {
   sourceChanged,
   textAt,
 } from './source'
+import { clockChangeOf } from './time/clock-change'
+import { periodsOf, requireCurrent } from './time/current-row'
 
 /** The result of reading a source. `value` is null while a condition of `when` is not met, and `rows` are those that were read. */
 export interface ConfirmedReading {
@@ -32,9 +34,9 @@ const isInRow = (path: string): boolean => stepsOf(path).includes(ROW)
 
 /**
  * Reads a source exactly as it was confirmed. No decision depends on the size of a number or the meaning of a word.
- * @throws {Fault} `source_changed`, `value_empty`, `total_mismatch`.
+ * @throws {Fault} `source_changed`, `value_empty`, `total_mismatch`, `no_current_row`.
  */
-export function readConfirmed(source: Source, confirmed: Confirmed, _nowMs: number): ConfirmedReading {
+export function readConfirmed(source: Source, confirmed: Confirmed, nowMs: number, { isFirstVersion = false } = {}): ConfirmedReading {
   const { value, rows: rule, time } = confirmed
   const waiting = (reason: string): ConfirmedReading => ({ value: null, time: null, rows: [], notes: [reason] })
   // The rows of a result may not exist until the condition is met.
@@ -42,12 +44,20 @@ export function readConfirmed(source: Source, confirmed: Confirmed, _nowMs: numb
   if (early) return waiting(early)
   checkShape(source, confirmed, undefined)
 
-  const { rows: candidates, total } = rule ? selectRows(source, value.path, rule) : { rows: [], total: undefined }
+  const clockChange = isFirstVersion ? undefined : clockChangeOf(source, confirmed)
+  const { rows: candidates, total } = rule ? selectRows(source, value.path, rule, clockChange) : { rows: [], total: undefined }
   const steps = stepsOf(value.path)
   const present = candidates.filter((row) => !(value.skipMissing && isMissing(contentOf(source, find(source, steps, row).value), value)))
-  const times = time && timeReader(source, time)
+  const seriesOf = rule?.ties ? ({ key }: Row) => String(key) : rule?.take === 'all' ? labelReader(source, rule.labelBy) : undefined
+  const times = time && timeReader(source, time, { rows: candidates, nowMs, seriesOf, isEnd: rule?.valid === 'until-time', isFirstVersion })
+  const usable = present.length > 0 ? present : candidates
+  const periods =
+    times && rule?.take === 'current'
+      ? periodsOf(rule.valid === 'until-next' ? usable : candidates, times, rule, time?.timeZone)
+      : undefined
+  const current = times && periods && requireCurrent(periods, times, nowMs)
   const read = valueReader(source, value, candidates)
-  const rows = pickRows(source, confirmed, present.length > 0 ? present : candidates, times?.orderOf, read)
+  const rows = pickRows(source, confirmed, current?.map(({ row }) => row) ?? usable, times?.orderOf, read)
   const [late] = rows.flatMap((row) => findUnmet(source, confirmed, row) ?? [])
   if (late) return waiting(late)
   for (const row of rows) checkShape(source, confirmed, row)
@@ -63,10 +73,12 @@ export function readConfirmed(source: Source, confirmed: Confirmed, _nowMs: numb
   }
   const values = amounts.map((amount) => (value.as === 'bool' ? amount.value === 'true' : amount.value))
   const byTime = times && rows.map((row) => ({ row, order: times.orderOf(row) })).sort((a, b) => a.order - b.order)
+  // The end of the current row is in the future, so its start dates the value.
+  const startMs = rule?.valid === 'until-time' ? current?.[0]?.startMs : undefined
   const skipped = candidates.length - present.length
   return {
     value: rule?.take === 'all' ? values : (values[0] ?? null),
-    time: times?.textOf(byTime?.at(time?.ofNewestRow ? -1 : 0)?.row) ?? null,
+    time: times?.textOf(byTime?.at(time?.ofNewestRow ? -1 : 0)?.row, startMs) ?? null,
     rows,
     notes: skipped > 0 ? [`Skipped ${skipped} of ${candidates.length} rows, which have no value.`] : [],
   }
@@ -109,7 +121,7 @@ function pickRows(
     if (rows.length > 1) throw sourceChanged(`${rows.length} rows match instead of one, starting with ${places(rows).join(' and ')}.`)
     return rows
   }
-  const orders = rows.map((row) => (rule.take === 'newest' ? 1 : -1) * orderOf(row))
+  const orders = rows.map((row) => (rule.take === 'current' ? 0 : (rule.take === 'newest' ? 1 : -1) * orderOf(row)))
   const best = orders.reduce((a, b) => Math.max(a, b))
   const tied = rows.filter((_, at) => orders[at] === best)
   if (!rule.ties && tied.length > 1 && new Set(tied.map((row) => read(steps, row).value)).size > 1)

@@ -1,11 +1,13 @@
 import { unicodePattern } from '../standards/unicode/pattern'
 import { normalizeTimeText } from '../time/calendar-text'
-import { readTimestamp, type Timestamp } from '../time/timestamp'
-import { offsetAt, offsetMinutes } from '../time/zone-offset'
-import { stepsOf } from './path'
+import { readTimestamp } from '../time/timestamp'
+import { ROW, stepsOf } from './path'
 import type { ConfirmedTime } from './schema'
 import { type Row, requireText, type Source, sourceChanged } from './source'
+import { beforeSkip, instantsOf, resolveRepeatedHour, toUtc } from './time/local-times'
+import { readWrittenTime, splitInterval, type WrittenTime } from './time/written-time'
 
+const DAY_MS = 86_400_000
 const UNIT_NAMES = { s: 'seconds', ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds' }
 
 /** Joins the fields of a time. Several whole numbers are the year, month, day, hour, minute and second, in this order. */
@@ -23,40 +25,114 @@ export const notationOf = (text: string): string =>
     .replace(unicodePattern(/\p{L}+\.?/gu).for(text), 'a')
     .replace(/\d+/g, ({ length }) => (length > 2 ? 'Y' : '9'))
 
+/** What decides the instant of a local time in the hour that a change of clocks repeats. */
+interface TimeContext {
+  /** The rows of the series, in the order of the response. */
+  rows?: readonly Row[]
+  nowMs?: number
+  /** Tells apart rows that may have the same time. */
+  seriesOf?: ((row: Row) => string) | undefined
+  /** Whether the times are the ends of periods. */
+  isEnd?: boolean
+  /** The first version of each reader with a confirmed source knows neither a zone after a time nor changes of clocks. */
+  isFirstVersion?: boolean
+}
+
 /** Returns the functions that read a row’s time in the confirmed notation. They throw `source_changed`. */
-export function timeReader(source: Source, { paths, format, example = '', dateOrder, timeZone }: ConfirmedTime) {
+export function timeReader(
+  source: Source,
+  { paths, format, example = '', dateOrder, timeZone, interval }: ConfirmedTime,
+  { rows = [], nowMs = 0, seriesOf, isEnd = false, isFirstVersion = false }: TimeContext = {},
+) {
   const fields = paths.map(stepsOf)
   const isUnix = format !== 'date' && format !== 'period'
-  const [notation, { kind } = { kind: undefined }] = [notationOf(example), readTimestamp(example, format, dateOrder)]
+  const parse: typeof readWrittenTime = isFirstVersion ? readTimestamp : readWrittenTime
+  const kindOf = (time: WrittenTime | undefined) => (time?.offsetsMs?.length && !timeZone ? 'instant' : time?.kind)
+  const [notation, kind] = [notationOf(example), kindOf(parse(example, format, dateOrder))]
+  const cache = new Map<Row['key'] | undefined, ReturnType<typeof readText>>()
+  let resolved: Map<Row['key'] | undefined, number | undefined> | undefined
 
-  function written(row: Row | undefined) {
-    const parts = fields.map((steps) => requireText(source, steps, row))
+  function written(row: Row | undefined, from = fields) {
+    const parts = from.map((steps) => requireText(source, steps, row))
     return { text: joinTime(parts.map(({ text }) => text.trim())), place: () => parts[0]?.place() }
   }
 
-  function read(row: Row | undefined): Timestamp & { text: string } {
-    const { text, place } = written(row)
-    const timestamp = readTimestamp(text, format, dateOrder)
-    if (!timestamp || (!isUnix && (timestamp.kind !== kind || notationOf(text) !== notation))) {
+  /** Reads a time with the instants that it can mean. `fitsZone` is false if its abbreviation contradicts the confirmed zone. */
+  function readText({ text, place }: ReturnType<typeof written>, asEnd: boolean) {
+    const time = parse(text, format, dateOrder)
+    if (!time || (!isUnix && (kindOf(time) !== kind || notationOf(text) !== notation))) {
       const expected = isUnix ? `a Unix time in ${UNIT_NAMES[format]}` : `a date like “${example}”`
       throw sourceChanged(`${place()} is ${text === '' ? 'empty' : `“${text.slice(0, 64)}”`}, but was ${expected}.`)
     }
-    if (timestamp.kind !== 'local' || timeZone === undefined) return { ...timestamp, text }
-    const toUtc = (nearMs: number) => timestamp.timeMs - offsetMinutes(offsetAt(timeZone, nearMs)) * 60_000
-    return { timeMs: toUtc(toUtc(timestamp.timeMs)), kind: 'instant', text }
+    const { timeMs, offsetsMs = [] } = time
+    if (time.kind !== 'local' || timeZone === undefined) return { ...time, text, instants: [timeMs - (offsetsMs[0] ?? 0)], fitsZone: true }
+    const possible = isFirstVersion ? [toUtc(timeMs, timeZone)] : instantsOf(timeMs, timeZone, asEnd)
+    const stated = possible.filter((instant) => offsetsMs.includes(timeMs - instant)).slice(-1)
+    // Some sources write CET all year for their local time, so the confirmed zone has priority.
+    return { ...time, text, instants: stated.length > 0 ? stated : possible, fitsZone: stated.length > 0 || offsetsMs.length === 0 }
+  }
+
+  function read(row: Row | undefined) {
+    const known = cache.get(row?.key)
+    if (known) return known
+    const { text, place } = written(row)
+    const time = readText({ text: (interval && splitInterval(text)?.start) || text, place }, isEnd)
+    cache.set(row?.key, time)
+    return time
+  }
+
+  function instantOf(row: Row | undefined): number {
+    const {
+      instants: [only, second],
+      timeMs,
+      text,
+    } = read(row)
+    if (second === undefined) return only ?? beforeSkip(timeMs, timeZone ?? 'UTC')
+    if (!resolved?.has(row?.key)) {
+      const isInSeries = fields.some((steps) => steps.includes(ROW)) && rows.some(({ key }) => key === row?.key)
+      const series: readonly (Row | undefined)[] = isInSeries ? rows : [row]
+      const local = series.map((each) => ({
+        wallMs: read(each).timeMs,
+        instants: read(each).instants,
+        series: (each && seriesOf?.(each)) ?? '',
+      }))
+      resolved = new Map(resolveRepeatedHour(local, nowMs)?.map((instant, at) => [series[at]?.key, instant]))
+    }
+    const instant = resolved.get(row?.key)
+    if (instant === undefined) throw sourceChanged(`“${text}” occurs twice in ${timeZone}, and the rows do not show which is meant.`)
+    return instant
   }
 
   return {
+    read,
+    instantOf,
+    /** Returns the instant at which a row says that it ends, in its interval or in the fields `end`. An empty end is Infinity. */
+    endOf(row: Row, end: readonly string[] | undefined): number | undefined {
+      const { text, place } = written(row, end?.map(stepsOf))
+      const stated = end ? { end: text, sharesDate: end.length > 1 && end[0] === paths[0] } : interval && splitInterval(text)
+      if (!stated || 'lengthMs' in stated) return stated && instantOf(row) + stated.lengthMs
+      if (text === '') return Infinity
+      const time = readText({ text: stated.end, place }, true)
+      if (time.kind === 'day') return toUtc(time.endMs ?? time.timeMs + DAY_MS, timeZone ?? 'UTC')
+      // The last row of a day ends at 00:00, which is on the next day.
+      const lengthMs = time.timeMs - read(row).timeMs + DAY_MS
+      const endMs =
+        time.instants.find((instant) => instant > instantOf(row)) ?? instantOf(row) + (stated.sharesDate ? lengthMs % DAY_MS : 0)
+      // An end such as 09:59:59 includes its last second.
+      return endMs % 60_000 >= 59_000 ? Math.ceil(endMs / 60_000) * 60_000 : endMs
+    },
     /** Returns a number that sorts rows by time. Unlike the time that is output, it may be a Unix time before 2000. */
     orderOf(row: Row | undefined): number {
       const text = isUnix ? written(row).text : ''
-      return /^-?\d+(?:\.\d+)?$/.test(text) ? Number(text) : read(row).timeMs
+      return /^-?\d+(?:\.\d+)?$/.test(text) ? Number(text) : instantOf(row)
     },
     /** Returns the time as ISO 8601 text. A plain date and a period stay what they are, because they age from their end. */
-    textOf(row: Row | undefined): string {
-      const { timeMs, kind, endMs, text } = read(row)
+    textOf(row: Row | undefined, timeMs = instantOf(row)): string {
+      const { kind, endMs, text } = read(row)
       const iso = new Date(timeMs).toISOString().replace('.000', '')
       return endMs !== undefined ? text : kind === 'day' ? iso.slice(0, 10) : iso
     },
   }
 }
+
+export type TimeReader = ReturnType<typeof timeReader>

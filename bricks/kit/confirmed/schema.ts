@@ -57,7 +57,7 @@ const value = z.strictObject({
   attributes: z.array(text).max(50).exactOptional(),
 })
 
-const time = z.strictObject({
+const firstTime = z.strictObject({
   /** One field, or several that are joined, such as a date and a time of day. */
   paths: z.array(path).min(1).max(6),
   format: z.enum(['s', 'ms', 'us', 'ns', 'date', 'period']),
@@ -70,7 +70,30 @@ const time = z.strictObject({
   ofNewestRow: flag,
 })
 
-const rows = z.strictObject({
+const time = firstTime.extend({
+  /** Set if the text is an interval, such as “20.11.2026 09:00 - 10:00”. Its start is the time. */
+  interval: flag,
+})
+
+/** When a row is valid: from its time or until its time, for one step or up to its stated end, or else until the next row begins. */
+export const VALIDITIES = ['from-time', 'until-time', 'until-next'] as const
+
+const html = z.strictObject({
+  /** How many rows below any titles hold the column names. */
+  headerRows: z.int().min(0).max(1000),
+  /** The number of columns, if one is read by its position. */
+  width: z.int().min(1).exactOptional(),
+  /** Columns that the table must have besides those that are read. */
+  columns: z.array(text).max(1000).exactOptional(),
+  /** Texts that the table must have in or above it, such as its caption. “…” is any text. */
+  titles: z.array(text).max(10).exactOptional(),
+  /** The id of the table, or of the nearest element around it that has one. */
+  id: text.exactOptional(),
+  /** Set for a table that the page does not show at first, as in a closed tab. */
+  hidden: flag,
+})
+
+const firstRows = z.strictObject({
   take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all']),
   where: textsAt.exactOptional(),
   /** Which of several rows with the same time is read. Without it, they must have the same value. */
@@ -92,12 +115,27 @@ const rows = z.strictObject({
   total: z.union([z.strictObject({ label: text }), z.strictObject({ path })]).exactOptional(),
 })
 
-/** What a person confirmed about a source, as the setting `confirmed` holds it. A path has `[*]` where it passes through the rows. */
-export const confirmedSchema = z.strictObject({
+const rows = firstRows.extend({
+  /** `current` is the row that is valid at the time of the run. */
+  take: z.enum([...firstRows.shape.take.options, 'current']),
+  /** The default is `from-time`. */
+  valid: z.enum(VALIDITIES).exactOptional(),
+  /** The fields that say when a row ends, in the notation of its time. */
+  end: firstTime.shape.paths.exactOptional(),
+  /** How long a row is valid if it does not say so itself. */
+  stepMs: z
+    .int()
+    .min(1)
+    .max(400 * 86_400_000)
+    .exactOptional(),
+})
+
+/** The setting `confirmed` of the first version of each reader that had it. */
+export const firstConfirmedSchema = z.strictObject({
   csv: csv.exactOptional(),
   value,
-  time: time.exactOptional(),
-  rows: rows.exactOptional(),
+  time: firstTime.exactOptional(),
+  rows: firstRows.exactOptional(),
   /** Fields that say what the value is, such as a currency, with the text that each must have. */
   checks: textsAt.exactOptional(),
   /** The lengths of the lists that are read by position. */
@@ -106,6 +144,17 @@ export const confirmedSchema = z.strictObject({
   when: textsAt.exactOptional(),
 })
 
+/** What a person confirmed about a source, as the setting `confirmed` holds it. A path has `[*]` where it passes through the rows. */
+export const confirmedSchema = firstConfirmedSchema.extend({
+  /** Replaces `csv` for a table in a web page. Exactly one table must fit. */
+  html: html.exactOptional(),
+  /** Whether paths continue inside texts that hold a JSON list or object. */
+  jsonInText: flag,
+  time: time.exactOptional(),
+  rows: rows.exactOptional(),
+})
+
+export type ConfirmedHtml = z.output<typeof html>
 export type Confirmed = z.output<typeof confirmedSchema>
 export type ConfirmedCsv = z.output<typeof csv>
 export type ConfirmedValue = z.output<typeof value>

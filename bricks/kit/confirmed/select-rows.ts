@@ -3,6 +3,7 @@ import { ROW, stepsOf } from './path'
 import { looksNumeric } from './read-value'
 import type { ConfirmedRows } from './schema'
 import { contentOf, find, type Row, rowsAt, type Source, sourceChanged, textAt } from './source'
+import type { ClockChange } from './time/clock-change'
 
 /** Returns a record’s entries in an order that does not depend on how it was stored. */
 export const sortedEntries = <T>(record: Readonly<Record<string, T>> = {}): [string, T][] =>
@@ -21,13 +22,18 @@ export function labelReader(source: Source, labelBy: readonly string[] = []): (r
  * Returns the rows that hold data, and the row of the total. It leaves out notes, other labels and rows that the filter rejects.
  * @throws {Fault} `source_changed` if the rows are not the confirmed ones.
  */
-export function selectRows(source: Source, valuePath: string, confirmed: ConfirmedRows): { rows: Row[]; total: Row | undefined } {
+export function selectRows(
+  source: Source,
+  valuePath: string,
+  confirmed: ConfirmedRows,
+  clockChange?: ClockChange,
+): { rows: Row[]; total: Row | undefined } {
   const { take, notesAbove = 0, notesBelow = 0, leaveOut = [], blank = [], total } = confirmed
   const steps = stepsOf(valuePath)
   const hasNumber = (row: Row) => looksNumeric(contentOf(source, find(source, steps, row).value))
   const all = source.rows ?? rowsAt(source, steps)
   const body = all.filter((row, at) => (at >= notesAbove && at < all.length - notesBelow) || hasNumber(row))
-  const matching = filterRows(source, body, confirmed)
+  const matching = filterRows(source, body, confirmed).filter((row) => !clockChange?.isPlaceholder(row))
   const labelOf = labelReader(source, confirmed.labelBy)
   const totalLabel = total && 'label' in total ? [total.label] : []
   const others = new Set([...leaveOut, ...blank, ...totalLabel])
@@ -36,11 +42,20 @@ export function selectRows(source: Source, valuePath: string, confirmed: Confirm
   // A row whose cells have moved may escape the filter, which only a lookup of one row notices by itself.
   for (const row of take === 'one' ? [] : body)
     if (typeof row.key === 'number' && (others.size === 0 || !others.has(labelOf(row)))) source.checkRow?.(row.key)
-  if (take === 'all' && confirmed.labelBy) checkLabels(matching.map(labelOf), [...leaveOut, ...blank, ...totalLabel], confirmed)
+  if (take === 'all' && confirmed.labelBy) {
+    const labels = matching.map(labelOf)
+    // A label in the repeated hour may occur once more.
+    const twice = new Set(matching.filter((row) => confirmed.changes === 'any' && clockChange?.isRepeated(row)).map(labelOf))
+    checkLabels(
+      labels.filter((label) => !twice.delete(label)),
+      [...leaveOut, ...blank, ...totalLabel],
+      confirmed,
+    )
+  }
   const filled = blank.length > 0 ? matching.find((row) => blank.includes(labelOf(row)) && hasNumber(row)) : undefined
   if (filled) throw sourceChanged(`The row ${quoteList([labelOf(filled)])} has a value, but had none.`)
   if (rows.length === 0) throw sourceChanged('The response has no rows with data.')
-  if (rows.length !== (confirmed.count ?? rows.length))
+  if (rows.length !== (confirmed.count ?? rows.length) && clockChange?.usualCount(rows) !== confirmed.count)
     throw sourceChanged(`The number of rows is ${rows.length}, but was ${confirmed.count}.`)
   return { rows, total: totalRow }
 }

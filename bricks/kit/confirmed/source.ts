@@ -3,7 +3,8 @@ import { Fault } from '../fault'
 import { decimalLiteral, type Json } from '../json/json'
 import { isJsonObject } from '../json/json-fields'
 import { keysOf } from '../json/key-order'
-import { formatPath, ROW, ROW_KEY, type Step } from './path'
+import { formatPath, type Newest, ROW, ROW_KEY, type Step } from './path'
+import { readWrittenTime } from './time/written-time'
 
 /** The keys and indices that lead to a value. */
 export type Location = readonly (string | number)[]
@@ -70,13 +71,20 @@ export function find(source: Source, steps: readonly Step[], row?: Row): Found {
   let value: Json | undefined = source.tree
   const location: (string | number)[] = []
   for (const step of steps) {
-    if (step === ROW_KEY) return { value: String(row?.key), location }
+    if (step === ROW_KEY) return { value: String(location.at(-1)), location }
     const parent: Json | undefined = value
     const items = itemsOf(source, parent)
     const place = () => describePlace(source, location)
     if (step === ROW && typeof row?.key === 'number' && items && items.length !== row.count)
       throw sourceChanged(`${place()} has ${items.length} items, but the list of values has ${row.count}.`)
-    const key = step === ROW ? row?.key : typeof step === 'object' ? matchOf(source, items, step.where, place) : step
+    const key =
+      step === ROW
+        ? row?.key
+        : typeof step === 'object'
+          ? step.newest
+            ? newestOf(source, parent, step.newest, place)
+            : matchOf(source, items, step.where, place)
+          : step
     value = typeof key === 'number' ? items?.at(key) : key === undefined ? undefined : fieldOf(parent, key)
     if (key === undefined || value === undefined) {
       const wanted = () => formatPath([...location, key ?? step]).slice(0, 200)
@@ -92,6 +100,27 @@ function matchOf(source: Source, items: readonly Json[] = [], where: Extract<Ste
   const [first, last] = [items.findIndex(isMatch), items.findLastIndex(isMatch)]
   if (first !== last) throw sourceChanged(`Several items of ${place()} have ${quoteList(where.map(([, text]) => text))}.`)
   return first < 0 ? undefined : first
+}
+
+/** Every cell of an entry is found through the same step, so its result is cached for each list. */
+const newestKeys = new WeakMap<object, Map<string, string | number | undefined>>()
+
+function newestOf(source: Source, list: Json | undefined, { field, order }: Newest, place: () => string) {
+  if (typeof list !== 'object' || list === null) return undefined
+  const id = JSON.stringify([field, order])
+  const known = newestKeys.get(list) ?? new Map<string, string | number | undefined>()
+  if (known.has(id)) return known.get(id)
+  const keys = itemsOf(source, list)?.keys() ?? keysOf(list)
+  const entries = [...keys].map((key) => {
+    const text = field.length === 0 ? String(key) : (textAt({ ...source, tree: list }, [key, ...field]) ?? '')
+    const time = readWrittenTime(text, 'auto', order) ?? readWrittenTime(text, 'period')
+    if (!time) throw sourceChanged(`An entry of ${place()} has ${quoteList([text])} instead of a date.`)
+    return { key, text, timeMs: time.timeMs - (time.offsetsMs?.[0] ?? 0) }
+  })
+  const [first, second] = entries.sort((a, b) => b.timeMs - a.timeMs)
+  if (first && first.timeMs === second?.timeMs) throw sourceChanged(`Several entries of ${place()} have the newest date, “${first.text}”.`)
+  newestKeys.set(list, known.set(id, first?.key))
+  return first?.key
 }
 
 /** Returns the names of the attributes of the XML element at a path. */

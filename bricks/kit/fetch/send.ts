@@ -4,7 +4,8 @@ import { type HttpFetchConfig, pageLimit } from './config'
 
 /** Returns a function that sends a request with the retries and the secrets of these settings. `decoding` is added to each request. */
 export const senderOf =
-  (http: Host['http'], config: HttpFetchConfig, decoding: Pick<HttpRequest, 'readXmlDeclaration'>) => (request: HttpRequest) =>
+  (http: Host['http'], config: HttpFetchConfig, decoding: Pick<HttpRequest, 'readXmlDeclaration' | 'readMetaCharset'>) =>
+  (request: HttpRequest) =>
     requestWithRetries(http, onlySecretsOf(textsOf(config), { ...request, ...decoding }), config)
 
 /** Returns the hosts and secrets that a request with these settings needs. */

@@ -65,5 +65,17 @@ export function createHttpCache(nowMs: () => number, size: CacheSize = DEFAULT_S
 function keyOf(scope: string, request: HttpRequest): string {
   const { method, url, headers, body, sign, maxBytes, keepBytes = false, bytesOnly = false, readXmlDeclaration = false } = request
   const access = [sign, request.oauth, request.hmac, request.certificate, request.redirectHosts].map((part) => part ?? null)
-  return canonicalJson([scope, method, url, headers, body ?? null, access, maxBytes, keepBytes, bytesOnly, readXmlDeclaration])
+  return canonicalJson([
+    scope,
+    method,
+    url,
+    headers,
+    body ?? null,
+    access,
+    maxBytes,
+    keepBytes,
+    bytesOnly,
+    readXmlDeclaration,
+    request.readMetaCharset ?? false,
+  ])
 }

@@ -1,9 +1,12 @@
+import { isUtf8 } from 'node:buffer'
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib'
 import { Fault, type HttpRequest } from '../../../bricks/kit'
 import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
 import { decodeText } from '../../../bricks/kit/standards/encoding/decode-text'
 import { charsetOf } from '../../../bricks/kit/standards/encoding/older-decoders'
 import type { SentRequest } from './send-request'
+
+type Decoding = Pick<HttpRequest, 'readXmlDeclaration' | 'readMetaCharset'>
 
 /**
  * Reads a response body, as text and as its decompressed bytes. `maxBytes` applies both before and after decompression. Set `isBodiless`
@@ -13,14 +16,14 @@ import type { SentRequest } from './send-request'
 export async function readBody(
   receive: SentRequest['body'],
   headers: Readonly<Record<string, string>>,
-  { maxBytes, bytesOnly, readXmlDeclaration = false }: Pick<HttpRequest, 'maxBytes' | 'bytesOnly' | 'readXmlDeclaration'>,
+  { maxBytes, bytesOnly, ...decoding }: Pick<HttpRequest, 'maxBytes' | 'bytesOnly'> & Decoding,
   isBodiless = false,
 ): Promise<{ text: string; bytes: Buffer }> {
   if (!isBodiless && Number(headers['content-length'] ?? 0) > maxBytes) throw tooLarge(maxBytes)
   const received = await receive(maxBytes)
   if (!received) throw tooLarge(maxBytes)
   const bytes = inflate(received, headers['content-encoding'] ?? '', maxBytes)
-  return { text: bytesOnly ? '' : await decode(bytes, headers['content-type'] ?? '', readXmlDeclaration), bytes }
+  return { text: bytesOnly ? '' : await decode(bytes, headers['content-type'] ?? '', decoding), bytes }
 }
 
 /** The content codings in IANA’s registry. Other Content-Encoding values, such as a charset, a media type or “none”, are ignored. */
@@ -77,13 +80,14 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
  * Decodes text in the charset of its byte-order mark, else that of the Content-Type header, else that of its XML declaration if the request
  * asks for it, else UTF-8. This is the order of RFC 7303. The mark is removed.
  */
-async function decode(bytes: Buffer, contentType: string, readXmlDeclaration: boolean): Promise<string> {
+async function decode(bytes: Buffer, contentType: string, { readXmlDeclaration, readMetaCharset }: Decoding): Promise<string> {
   const named = charsetFromBom(bytes) ?? charsetOf(contentType)
-  const charset = named ?? (readXmlDeclaration ? charsetFromXml(bytes) : undefined) ?? 'utf-8'
+  const declared = readXmlDeclaration ? charsetFromXml(bytes) : undefined
+  const charset = named ?? declared ?? (readMetaCharset && !isUtf8(bytes) ? charsetFromMeta(bytes) : undefined) ?? 'utf-8'
   try {
     return await decodeText(bytes, charset)
   } catch (cause) {
-    if (named === undefined && cause instanceof RangeError)
+    if (named === undefined && declared !== undefined && cause instanceof RangeError)
       throw badEncoding(`The response’s XML declaration names the encoding ${charset}, which is not supported.`, false, cause)
     throw badEncoding(`The response is not valid ${charset} text.`, false, cause)
   }
@@ -96,6 +100,14 @@ function charsetFromXml(bytes: Buffer): string | undefined {
   const start = bytes.toString('latin1', 0, MAX_DECLARATION_BYTES)
   if (start.startsWith('<\0?\0')) return 'utf-16le'
   return start.startsWith('\0<\0?') ? 'utf-16be' : declaredXmlEncoding(start)
+}
+
+/** The HTML standard wants the tag in the first 1,024 bytes, but browsers also follow a later one. */
+const MAX_HEAD_BYTES = 16_384
+
+function charsetFromMeta(bytes: Buffer): string | undefined {
+  const head = bytes.toString('latin1', 0, MAX_HEAD_BYTES).replace(/<!--.*?(?:-->|$)/gs, '')
+  return /<meta\s[^<>]*?\bcharset\s*=\s*["']?(?!utf-?16)([\w:.-]{1,40})/i.exec(head)?.[1]
 }
 
 function charsetFromBom(bytes: Buffer): string | undefined {

@@ -54,19 +54,28 @@ export function replayServed(served: readonly ServedExchange[], startMs: number)
 
 /** Everything that a request sends or that shapes its response, apart from its backoff and the options that the checks below compare. */
 function keyOf(request: HttpRequest): string {
-  const { timeoutMs: _timeout, maxBytes: _size, delayMs: _delay, keepPagingHeaders: _headers, readXmlDeclaration: _xml, ...rest } = request
+  const {
+    timeoutMs: _timeout,
+    maxBytes: _size,
+    delayMs: _delay,
+    keepPagingHeaders: _headers,
+    readXmlDeclaration: _xml,
+    readMetaCharset: _meta,
+    ...rest
+  } = request
   return canonicalJson(rest)
 }
 
 /** Whether a text has characters that windows-1252 decodes differently from Latin-1, or is UTF-16 that was read as UTF-8. */
 const mayBeMisdecoded = (text: string): boolean => /[\u0080-\u009f]/.test(text) || text.slice(0, 2).includes('\0')
 
-/** Whether only one of the versions reads XML declarations, and that could have changed the recorded result. */
+/** Whether only one of the versions reads XML declarations or meta tags, and that could have changed the recorded result. */
 const decodesDifferently = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>
-  next.readXmlDeclaration !== old.readXmlDeclaration &&
-  (result instanceof Fault
-    ? result.code === 'http_encoding'
-    : declaredXmlEncoding(result.body) !== undefined || mayBeMisdecoded(result.body))
+  (next.readMetaCharset !== old.readMetaCharset && result instanceof Fault && result.code === 'http_encoding') ||
+  (next.readXmlDeclaration !== old.readXmlDeclaration &&
+    (result instanceof Fault
+      ? result.code === 'http_encoding'
+      : declaredXmlEncoding(result.body) !== undefined || mayBeMisdecoded(result.body)))
 
 /** Whether the new version needs paging headers that the old one did not record. They only matter for a response that has a JSON list. */
 const lacksHeaders = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>

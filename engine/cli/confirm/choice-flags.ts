@@ -15,6 +15,7 @@ type Choice = Exclude<keyof SourceChoices, 'roles'>
 const FLAGS: Readonly<Record<Choice, readonly [name: string, kind: Kind]>> = {
   format: ['format', 'text'],
   delimiter: ['delimiter', 'text'],
+  table: ['table', 'number'],
   headerRow: ['header-row', 'number'],
   value: ['value', 'text'],
   words: ['word', 'list'],
@@ -28,6 +29,9 @@ const FLAGS: Readonly<Record<Choice, readonly [name: string, kind: Kind]>> = {
   dateOrder: ['date-order', 'text'],
   timeZone: ['time-zone', 'text'],
   take: ['take', 'text'],
+  valid: ['valid', 'text'],
+  endTime: ['end-time', 'list'],
+  entry: ['entry', 'text'],
   where: ['where', 'pairs'],
   labelBy: ['label-by', 'list'],
   totalField: ['total-field', 'text'],

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../../bricks/kit'
 import { describeFilters, describeTexts, fieldName } from '../../../bricks/kit/confirmed/describe'
+import { describeSearch } from '../../../bricks/kit/confirmed/describe-search'
 import type { Confirmed, ConfirmedRows, ConfirmedTime, ConfirmedValue } from '../../../bricks/kit/confirmed/schema'
 import { quoteList } from '../../../bricks/kit/documents/quote-list'
 import { DATE_ORDER_NAMES } from '../../../bricks/kit/time/date-order'
@@ -26,6 +27,7 @@ export function describeReading(
   return [
     `A run reads ${what}. ${now}`,
     ...(when ? [`It waits until ${describeTexts(when)}.`] : []),
+    ...describeSearch(confirmed),
     ...describeNumber(value),
     ...(rows ? describeRows(rows) : []),
     ...(time ? [describeTime(time, result.time)] : []),

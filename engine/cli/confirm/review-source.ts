@@ -14,8 +14,9 @@ const MAX_OPTIONS = 8
 export function reviewSource({ text, nowMs }: FetchedResponse, choices: SourceChoices, combine: Combination | undefined): SourceProposal {
   const proposal = proposeSource(text, choices, { nowMs, combine })
   const { suggestions, confirmed } = proposal
+  if (proposal.questions[0]?.choice === 'table') return { ...proposal, questions: proposal.questions.slice(0, 1) }
   const rows = confirmed?.rows
-  const picksRow = rows && !rows.total && rows.take !== 'newest' && !choices.take && !choices.where
+  const picksRow = rows && !rows.total && rows.take !== 'newest' && rows.take !== 'current' && !choices.take && !choices.where
   if (choices.value !== undefined || suggestions.length === 0 || (suggestions.length === 1 && !picksRow))
     return choices.take || combine ? proposal : askBeforeSum(proposal)
   const options = suggestions.slice(0, MAX_OPTIONS).map(({ path, text }) => ({ label: text, choices: { value: path } }))

@@ -11,7 +11,7 @@ test('the settings of a confirmed URL read its response in a workflow', async ()
   if (!source.ok) return
   const flow = workflow('Reserves')
   const api = flow.add('api', bricks.httpFetch.v4({ url, expect: 'text' }, { run: flow.add('trigger', bricks.manual.v1()).run }))
-  flow.add('read', bricks.csv.v3(source.settings, { value: api.text }))
+  flow.add('read', bricks.csv.v4(source.settings, { value: api.text }))
   expect((await dryRun(flow, { replies, committee: 1 })).steps.read?.outputs).toEqual({ value: ['10', '5'], time: '2026-11-20' })
 })
 

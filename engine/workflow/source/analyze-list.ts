@@ -1,10 +1,11 @@
-import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { formatPath, ROW, ROW_KEY, type Step } from '../../../bricks/kit/confirmed/path'
 import { type Row, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
 import { bothEnds } from '../../../bricks/kit/tables/row-times'
+import { isClock } from '../../../bricks/kit/time/calendar-text'
 import type { SourceChoices } from './choices'
 import { CHANGING_NAME, ID_NAME, QUANTITY_NAME, THING_NAME } from './field-names'
 import { type Field, fieldsOfRow, isPlainNumber, nameOf } from './fields'
-import { findParallelTimes, findTimeAmong, isTimeText, looksLikeTime, timeTextOf } from './propose-time'
+import { findParallelTimes, findTimeAmong, isSeasonal, isTimeText, looksLikeTime, timeTextOf } from './propose-time'
 
 const MAX_FILTERS = 4
 
@@ -20,6 +21,8 @@ export interface ListOnPath {
   keys: Field[]
   /** Whether the rows have times, by which the newest could be found. */
   isDated: boolean
+  /** The row’s own time, whether or not the rows are read as a series. */
+  dateFields: Step[][]
   /** The fields that date the rows, if they are read as a series. */
   time: Step[][]
   /** The labels that pick the row, or in a series its rows. */
@@ -33,9 +36,15 @@ export interface ListOnPath {
 /** Whether a label says what thing its row is about. */
 export const namesThing = ({ name }: Field): boolean => THING_NAME.test(name)
 
+/** Whether the filter of a list names a thing. The entries of a series may have names too, such as “October report”. */
+export const namesRow = ({ where, isDated }: ListOnPath): boolean =>
+  where.some((label) => namesThing(label) && !(isDated && /^(?:name|label|item)$/.test(label.name)))
+
 /** Whether a field’s text, or that of the object around it, is likely to change in the ordinary course of things. */
-export const mayChange = ({ name, steps }: Field): boolean =>
-  CHANGING_NAME.test(name) || (typeof steps.at(-2) === 'string' && CHANGING_NAME.test(nameOf(steps.slice(0, -1))))
+export const mayChange = ({ name, steps, text }: Field): boolean =>
+  CHANGING_NAME.test(name) ||
+  isSeasonal({ name, text }) ||
+  (typeof steps.at(-2) === 'string' && CHANGING_NAME.test(nameOf(steps.slice(0, -1))))
 
 /** Looks at the list in which the path’s step `at` is one row. */
 export function analyzeList(source: Source, path: readonly Step[], at: number, { take, when = {} }: SourceChoices): ListOnPath {
@@ -53,6 +62,7 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
     field.steps.length
   const labels = fields
     .filter((field, position) => isLabel(field, position === 0) && !isAwaited(field) && !own.includes(field.steps))
+    .filter(({ text }) => own.length < 2 || !isClock(text))
     .slice(0, 30)
     .sort((a, b) => rank(b) - rank(a))
   const stable = labels.filter((field) => field.text !== '' && !mayChange(field))
@@ -68,8 +78,11 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
   const timeOf = (each: Row) => timeTextOf(source, time, each)
   const times = time.length > 0 ? bothEnds(rows).map(timeOf).filter(isTimeText) : []
   const isDated = new Set(times).size > 1 || (times.length === 1 && (filled.length === 0 || typeof row.key === 'string'))
-  const list = { rows, row, fields, labels, keys, isDated, groups: [] }
-  const isSeries = take === 'newest' || take === 'oldest' ? time.length > 0 : isDated && keys.length === 0 && take !== 'one'
+  const list = { rows, row, fields, labels, keys, isDated, dateFields: own, groups: [] }
+  const isSeries =
+    take === 'newest' || take === 'oldest' || take === 'current'
+      ? time.length > 0
+      : isDated && (keys.length === 0 || time[0]?.at(-1) === ROW_KEY) && take !== 'one'
   // The symbol of a single row must stay, because other rows may join it.
   const things = filled.filter(namesThing).slice(0, 1)
   if (!isSeries) {
@@ -82,7 +95,9 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
   const picked = separate(source, repeated.filter(namesThing), simultaneous, symbols)
   const counters = picked.isUnique
     ? []
-    : fields.filter((field) => /^\d{1,4}$/.test(field.text) && !QUANTITY_NAME.test(field.name) && !own.includes(field.steps))
+    : fields.filter(
+        (field) => /^\d{1,4}$/.test(field.text) && !QUANTITY_NAME.test(field.name) && !isSeasonal(field) && !own.includes(field.steps),
+      )
   const splitsRows = (field: Field) => {
     const texts = textsIn(
       field,
@@ -95,7 +110,7 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
 
 function isLabel(field: Field, isFirst: boolean): boolean {
   const { name, text, value } = field
-  if (text.length > 200 || typeof value === 'boolean' || looksLikeTime(field)) return false
+  if (text.length > 200 || typeof value === 'boolean' || looksLikeTime(field) || isSeasonal(field)) return false
   const isKey = ID_NAME.test(name) || namesThing(field) || (isFirst && /\p{L}/u.test(name))
   return !isPlainNumber(value) || text.startsWith('0x') || (isKey && !QUANTITY_NAME.test(name) && /^\d+$/.test(text))
 }

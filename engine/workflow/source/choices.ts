@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
+import { type Confirmed, VALIDITIES } from '../../../bricks/kit/confirmed/schema'
 import { DATE_ORDERS } from '../../../bricks/kit/time/date-text'
 
 const field = z.string().max(2000)
@@ -12,6 +12,8 @@ const textsAt = z.record(field, z.string().max(1000))
 export const sourceChoicesSchema = z.strictObject({
   format: z.enum(['json', 'csv', 'xml']).optional(),
   delimiter: z.enum(['comma', 'semicolon', 'tab', 'pipe', 'spaces']).optional(),
+  /** The table of a web page, by its number among those with data. A run finds it by its columns and titles. */
+  table: z.int().min(1).max(1000).optional(),
   /** 0 means that the file has no header. */
   headerRow: z.int().min(0).max(1000).optional(),
   /** One value, such as `$.data[2].price`, or a column, such as `$.data[*].price`. */
@@ -28,7 +30,13 @@ export const sourceChoicesSchema = z.strictObject({
   time: z.array(field).max(6).optional(),
   dateOrder: z.enum(DATE_ORDERS).optional(),
   timeZone: z.string().max(64).optional(),
-  take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all']).optional(),
+  take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all', 'current']).optional(),
+  /** When a row is valid, if the current one is read. */
+  valid: z.enum(VALIDITIES).optional(),
+  /** The fields that say when a row ends. An empty list says that it has none. */
+  endTime: z.array(field).max(6).optional(),
+  /** Which entry of a dated list around the rows is read: the newest, or always the picked one. */
+  entry: z.enum(['newest', 'same']).optional(),
   where: textsAt.optional(),
   labelBy: z.array(field).max(8).optional(),
   /** The roles of rows, by their labels. */
@@ -70,25 +78,28 @@ export interface Findings {
 
 /** Adds choices to earlier ones. Another value starts afresh, except for the choices that describe the whole response or its table. */
 export function mergeChoices(earlier: SourceChoices, change: SourceChoices): SourceChoices {
-  const { format, delimiter, headerRow, words, when, final, publishes } = earlier
+  const { format, delimiter, table, headerRow, words, when, final, publishes } = earlier
   const changesTable = (['format', 'delimiter', 'headerRow'] as const).some((name) => name in change && change[name] !== earlier[name])
-  if (changesTable) return { format, delimiter, words, when, final, publishes, ...change }
+  if ('table' in change && change.table !== table && change.value === undefined) return { format, words, when, ...change }
+  if (changesTable) return { format, delimiter, table, words, when, final, publishes, ...change }
   const rowsOf = (path = '') => (path.startsWith('$') ? /^.*\[(?:\d+|\*)\]/.exec(path)?.[0].replace(/\d+\]$/, '*]') : '$[*]')
   const staysInTable = rowsOf(change.value) !== undefined && rowsOf(change.value) === rowsOf(earlier.value)
   const { take, where, labelBy, roles, changes } =
     staysInTable && (change.take === 'all' || !/\[\d+\]/.test(change.value ?? '')) ? earlier : {}
   if ('value' in change && change.value !== earlier.value)
-    return { format, delimiter, headerRow, words, when, final, publishes, take, where, labelBy, roles, changes, ...change }
+    return { format, delimiter, table, headerRow, words, when, final, publishes, take, where, labelBy, roles, changes, ...change }
   return { ...earlier, ...change, ...(change.roles && { roles: { ...earlier.roles, ...change.roles } }) }
 }
 
 /** Returns the choices that confirm a new response as an earlier one was confirmed. Its layout and any new rows are proposed again. */
-export function choicesOf({ csv, value, time, rows, checks, when }: Confirmed): SourceChoices {
+export function choicesOf({ csv, html, value, time, rows, checks, when }: Confirmed): SourceChoices {
   const role = <Role>(labels: readonly string[] | undefined, name: Role) => (labels ?? []).map((label) => [label, name] as const)
   const total = rows?.total && 'label' in rows.total ? [rows.total.label] : []
   return {
     value: value.path,
     ...(csv?.headerRow === 0 && { headerRow: 0 }),
+    ...(html && { headerRow: html.headerRows }),
+    ...(rows?.take === 'current' && { valid: rows.valid ?? 'from-time', endTime: rows.end ?? [] }),
     ...(!rows && { take: 'one', where: {} }),
     as: value.as,
     // A unit that a field states is proposed again, so that it follows that field.

@@ -1,6 +1,6 @@
 import { Fault, type FaultData } from '../../../bricks/kit'
-import { columnsOf, findContradiction } from '../../../bricks/kit/confirmed/describe'
-import { openCsv } from '../../../bricks/kit/confirmed/open-csv'
+import { findContradiction } from '../../../bricks/kit/confirmed/describe'
+import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import { type Confirmed, confirmedSchema } from '../../../bricks/kit/confirmed/schema'
@@ -8,7 +8,6 @@ import { contentOf, find, requireText, rowsAt, sourceChanged } from '../../../br
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import { type Combination, combineRows } from '../../../bricks/kit/sources/combine-rows'
 import { TOTAL } from '../../../bricks/kit/tables/total-labels'
-import { documentText } from '../../../bricks/kit/text-fields'
 import type { Findings, OptionalQuestion, SourceChoices } from './choices'
 import { attempt, fieldsOfRow, readPath } from './fields'
 import type { AgeContext } from './history/propose-age'
@@ -16,6 +15,7 @@ import { proposeFinal } from './history/propose-final'
 import { replayHistory } from './history/replay-history'
 import { proposeTestedGuards } from './history/test-guards'
 import { type OpenResponse, openResponse } from './open-response'
+import { askForTable } from './page/propose-html'
 import { proposeConfirmed } from './propose-confirmed'
 import { type Guards, proposeAwaitedRange, proposeRange } from './propose-guards'
 import { describeLeftOut } from './propose-rows'
@@ -66,13 +66,14 @@ export function proposeSource(text: string, choices: SourceChoices, { nowMs, com
   try {
     const response = openResponse(text, choices)
     proposal.response = response
+    if (response.page) proposal.questions.push(...askForTable(response.page, choices))
     proposal.suggestions = suggestValues(response.source, choices.words)
     const clicked =
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
     const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs }, clicked, choices, proposal)
     proposal.rows = rows
     proposal.confirmed = validate(proposed, response)
-    const source = proposed.csv ? openCsv(documentText(text), proposed.csv, columnsOf(proposed)) : response.source
+    const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed) : response.source
     const { confirmed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)
     proposal.confirmed = confirmed
     const reading = readConfirmed(source, confirmed, nowMs)

@@ -1,28 +1,49 @@
 import { Fault, parseLossless } from '../../../bricks/kit'
+import { openTable } from '../../../bricks/kit/confirmed/html/open-html'
+import { withJsonInText } from '../../../bricks/kit/confirmed/json-in-text'
 import { type CsvSource, openCsv, splitCsv } from '../../../bricks/kit/confirmed/open-csv'
 import { openXml } from '../../../bricks/kit/confirmed/open-xml'
 import { parsePath } from '../../../bricks/kit/confirmed/path'
 import type { ConfirmedCsv } from '../../../bricks/kit/confirmed/schema'
-import type { Source } from '../../../bricks/kit/confirmed/source'
+import { type Source, textAt } from '../../../bricks/kit/confirmed/source'
 import { documentText } from '../../../bricks/kit/text-fields'
 import { sniffFormat } from '../../../bricks/kit/text-format'
 import type { SourceChoices } from './choices'
+import { attempt, readPath } from './fields'
+import { chooseTable, type Page } from './page/choose-table'
 import { commonWidth, proposeLayout } from './table/layout'
 
-/** A response as a tree. A CSV file also has its layout, columns and rows. */
-export type OpenResponse = { format: 'json' | 'xml'; source: Source } | { format: 'csv'; source: CsvSource; csv: ConfirmedCsv }
+/** A response as a tree, in which JSON inside texts is opened, unlike in `plain`. A CSV file or a page’s table also has columns and rows. */
+export type OpenResponse =
+  | { format: 'json' | 'xml'; source: Source; plain: Source; csv?: never; page?: never }
+  | { format: 'csv'; source: CsvSource; csv: ConfirmedCsv; page?: never }
+  | { format: 'csv'; source: CsvSource; csv?: never; page: Page }
 
 /** Opens a response in the chosen or the detected format. @throws {Fault} `not_json`, `not_xml`, `not_csv`, `text_too_large`. */
 export function openResponse(response: string, choices: SourceChoices = {}): OpenResponse {
   const text = documentText(response)
   const sniffed = sniffFormat(text)
-  if (text.trim() === '' || (sniffed === 'html' && !choices.format))
-    throw new Fault('not_json', `The response is ${sniffed ? 'a web page, not JSON, CSV or XML' : 'empty'}.`, {
+  if (text.trim() === '')
+    throw new Fault('not_json', 'The response is empty.', {
       remedy: 'Use the URL of the data itself. The source may also require an API key.',
     })
+  const isPage =
+    sniffed === 'html' ||
+    (sniffed === 'xml' &&
+      /<!doctype html|<html[\s>]|^\s*<table[\s>].*<t[dh][\s>]/is.test(text.slice(0, 20_000).split('<![CDATA[')[0] ?? ''))
+  if (choices.format === 'csv' ? isPage || (sniffed === 'xml' && /<table[\s>]/i.test(text)) : isPage && !choices.format) {
+    const page = chooseTable(text, choices)
+    return { format: 'csv', source: openTable(page.table, page.headerRows), page }
+  }
   const isJson = sniffed === 'json' || /^\s*(?:[[{]\s*[[{"\]}tfn]|(?:-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|"[^"]*"|true|false)\s*$)/i.test(text)
   const format = choices.format ?? (isJson ? 'json' : sniffed === 'xml' && !/^<\w+>[,;\t]/.test(text) ? 'xml' : 'csv')
-  if (format !== 'csv') return { format, source: format === 'json' ? { tree: parseLossless(text) } : openXml(text) }
+  if (format !== 'csv') {
+    const plain = format === 'json' ? { tree: parseLossless(text) } : openXml(text)
+    const opened = attempt(() => withJsonInText(plain)) ?? plain
+    // The value may be such a text as a whole.
+    const hasValue = (source: Source) => attempt(() => textAt(source, readPath(choices.value ?? '$'))) !== undefined
+    return { format, plain, source: choices.value !== undefined && hasValue(plain) && !hasValue(opened) ? plain : opened }
+  }
   const { width, ...layout } = proposeLayout(text, choices)
   if (choices.headerRow === undefined && layout.headerRow > 0) layout.headerRow = findRowWithColumn(text, layout, choices.value)
   const csv = { ...layout, ...(layout.headerRow === 0 && { width }) }

@@ -5,7 +5,7 @@ import { quoteList } from '../../../bricks/kit/documents/quote-list'
 import type { Findings } from './choices'
 import { CHANGING_NAME, THING_NAME } from './field-names'
 import { type Field, fieldsAround, fieldsBelow, fieldsOfRow, isFlatList, isPlainNumber, nameOf } from './fields'
-import { looksLikeTime } from './propose-time'
+import { isSeasonal, looksLikeTime } from './propose-time'
 import { holdsDate } from './table/header'
 
 /** Names of texts that say what a value is. */
@@ -33,7 +33,15 @@ export const statesScale = (field: readonly Step[], texts: readonly (string | un
 export function isDescription(field: Field): boolean {
   const { name, text, steps } = field
   if (steps.length === 1 && name === 'status') return SUCCESS_STATUS.test(text)
-  if (text === '' || text.length > 100 || looksLikeTime(field) || CHANGING_NAME.test(name) || /^(?:open|closed)$/i.test(text)) return false
+  if (
+    text === '' ||
+    text.length > 100 ||
+    looksLikeTime(field) ||
+    isSeasonal(field) ||
+    CHANGING_NAME.test(name) ||
+    /^(?:open|closed)$/i.test(text)
+  )
+    return false
   if (/^(?:true|false)$/.test(text)) return HEALTH_NAME.test(name)
   if (looksNumeric(text) && !THING_NAME.test(name) && !/series/.test(name))
     return EXPONENT_NAME.test(name) || (FACTOR_NAME.test(name) && POWER_OF_TEN.test(text))
@@ -112,10 +120,17 @@ function findUnitRows(source: Source, steps: readonly Step[], row: Row | undefin
 function findColumnName(source: Source, steps: readonly Step[], row: Row | undefined): Step[][] {
   const [index, record] = [steps.at(-1), find(source, steps.slice(0, -1), row).value]
   if (typeof index !== 'number' || !isFlatList(record)) return []
-  const header = fieldsBelow(source, [], undefined, () => [0])
-    .map((field) => field.steps.slice(0, -1))
+  // The nearest list comes first, and among those one with a like name, as “outcomes” for “outcomePrices”. Other entries have their own.
+  const stem = nameOf(steps).slice(0, 4)
+  const listsIn = (start: Step[]) =>
+    fieldsBelow(source, start, row, (list) => (isFlatList(list) || start.length === 0 ? [0] : []))
+      .sort((a, b) => Number(b.name.startsWith(stem)) - Number(a.name.startsWith(stem)))
+      .map((field) => field.steps.slice(0, -1))
+  const header = [...steps.keys()]
+    .reverse()
+    .flatMap((length) => listsIn(steps.slice(0, length)))
     .find((each) => {
-      const list = find(source, each).value
+      const list = find(source, each, row).value
       return (
         list !== record &&
         isFlatList(list) &&

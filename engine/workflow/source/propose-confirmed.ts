@@ -1,23 +1,25 @@
-import { columnsOf } from '../../../bricks/kit/confirmed/describe'
-import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { columnsOf, pathsOf } from '../../../bricks/kit/confirmed/describe'
+import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
 import { isMissing } from '../../../bricks/kit/confirmed/read-value'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
 import { labelReader, selectRows } from '../../../bricks/kit/confirmed/select-rows'
 import { attributesAt, contentOf, find, type Row } from '../../../bricks/kit/confirmed/source'
 import { mayChange } from './analyze-list'
 import type { Findings, SourceChoices } from './choices'
-import { fieldsAround, readField } from './fields'
+import { attempt, fieldsAround, readField } from './fields'
 import { picksByTime } from './history/replay-history'
 import type { OpenResponse } from './open-response'
+import { proposeHtml } from './page/propose-html'
 import { proposeChecks, readChecks } from './propose-checks'
 import { proposeCsv } from './propose-csv'
 import { proposeNumber } from './propose-number'
 import { proposePath } from './propose-path'
 import { countNotes, proposeTake } from './propose-rows'
 import { type ProposedRow, proposeTable } from './propose-table'
-import { isTimeText, proposeTime, proposeTimeFields, timeTextOf } from './propose-time'
+import { isTimeText, proposeTime, proposeTimeFields, reachesAhead, timeTextOf, withZoneField } from './propose-time'
 import { askHowToFindRow } from './row-question'
 import { holdsDate } from './table/header'
+import { proposeCurrent } from './time/current-row'
 import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
@@ -39,7 +41,7 @@ export function proposeConfirmed(
     ? textsAt(choices.where)
     : Object.fromEntries((picksByLabel ? list.where : []).map(({ steps, text }) => [formatPath(steps), text]))
   const filter = Object.keys(where).length > 0 ? { where } : {}
-  if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings)
+  if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings, reachesAhead(source, list.dateFields, list.rows, nowMs))
   const notes = list && (isAll || !filter.where) ? countNotes(source, steps, list) : {}
   const lenient = { tree: source.tree, ...(source.isXml && { isXml: source.isXml }) }
   const matching = list ? selectRows(lenient, formatPath(steps), { take: 'one', ...filter, ...notes }).rows : []
@@ -54,18 +56,29 @@ export function proposeConfirmed(
   }
   const value = proposeNumber(response, text, column, choices, findings)
 
-  const table = list && isAll ? proposeTable(source, { list, rows: matching, value }, choices, findings) : undefined
+  const table =
+    list && isAll
+      ? proposeTable(source, { list: { ...list, time: withZoneField(source, list.time, row) }, rows: matching, value }, choices, findings)
+      : undefined
   if (table && filter.where && matching.length === 1 && (list?.rows.length ?? 0) > 1)
     findings.doubts.push('The filter leaves only one row. Remove it to combine all rows.')
   const series = list?.time ?? []
-  const timeFields = choices.time?.map(fieldAt) ?? (series.length > 0 ? series : proposeTimeFields(source, steps, row))
+  const timeFields = withZoneField(
+    source,
+    choices.time?.map(fieldAt) ?? (series.length > 0 ? series : proposeTimeFields(source, steps, row)),
+    row,
+  )
   const isDated = (each: Row) => series.length === 0 || isTimeText(timeTextOf(source, series, each))
   const data = table ? table.rows.filter(({ role }) => role === 'include').map((each) => each.row) : matching.filter(isDated)
-  const time =
+  const ownTime =
     timeFields.length > 0 ? proposeTime(source, timeFields, list ? [...data, ...list.rows] : [undefined], choices, findings) : undefined
+  const current =
+    list && ownTime && !table ? proposeCurrent(source, { list, steps, data, time: ownTime, isColumn, nowMs }, choices, findings) : undefined
+  const time = current?.time ?? ownTime
   if (!time && !choices.when) findings.doubts.push('This source has no time, so a run cannot tell whether its value is current.')
 
-  const { row: readRow = row, ...picked } = list && !table ? proposeTake(source, { list, data, time, nowMs }, choices.take, findings) : {}
+  const { row: readRow = row, ...picked } =
+    list && !table ? (current?.picked ?? proposeTake(source, { list, data, time, nowMs }, choices.take, findings)) : {}
   const undated = table ? [] : matching.filter((each) => !isDated(each))
   const labelBy = series.map(formatPath)
   const rule = table?.rule ?? (undated.length > 0 ? { labelBy, leaveOut: undated.map(labelReader(source, labelBy)) } : {})
@@ -95,6 +108,19 @@ export function proposeConfirmed(
     findings.doubts.push(`A run looks for “${dated}”, which holds a date. If that date moves on, choose another header row or row.`)
   const unchecked = describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)
-  const csv = response.format === 'csv' && { csv: proposeCsv(text, response, confirmed) }
-  return { confirmed: { ...csv, ...confirmed }, rows: table?.rows ?? [] }
+  return { confirmed: { ...proposeOpening(response, text, confirmed, readRow), ...confirmed }, rows: table?.rows ?? [] }
+}
+
+/** Proposes the settings with which a run opens the response. */
+function proposeOpening(
+  response: OpenResponse,
+  text: string,
+  confirmed: Confirmed,
+  row: Row | undefined,
+): Pick<Confirmed, 'csv' | 'html' | 'jsonInText'> {
+  if (response.format === 'csv')
+    return response.page ? { html: proposeHtml(response.page, confirmed) } : { csv: proposeCsv(text, response, confirmed) }
+  const entersText = (steps: Step[]) =>
+    attempt(() => find(response.plain, steps, row).value) === undefined && find(response.source, steps, row).value !== undefined
+  return pathsOf(confirmed).map(stepsOf).some(entersText) ? { jsonInText: true } : {}
 }

@@ -5,7 +5,7 @@ import { documentText } from '../../../bricks/kit/text-fields'
 import { monthOf } from '../../../bricks/kit/time/calendar-names'
 import { holdsDate, isData } from './table/header'
 
-const STATES_UNIT =
+export const STATES_UNIT =
   /\b(?:in|thousands?|millions?|billions?|tausend|mio|mrd|milliers|units?|einheit|dimension|currency|währung|USD|EUR|GBP|CHF|JPY)\b|[$€£(=%]|000/i
 const MAX_LINES = 10
 
@@ -42,7 +42,7 @@ export function proposeCsv(file: string, { csv, source }: { csv: ConfirmedCsv; s
 }
 
 /** Replaces the numbers, months and weekdays of a line, which may change. Scales such as 1000 and 2015=100 stay. */
-function withoutDate(line: string): string {
+export function withoutDate(line: string): string {
   const mayChange = (word: string) => {
     const name = word.replace(/\P{L}/gu, '').toLowerCase()
     // Units such as m3/s have a digit too, and so has a quarter.

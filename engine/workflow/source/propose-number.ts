@@ -89,7 +89,7 @@ function proposeMark(
   if (proven && !other) return proven
   const doubtful = digits.find((text) => /[.,]/.test(text))
   const nearby = detectDecimalMarks(around.map(({ text }) => text).filter((text) => !isDottedDate(text)))
-  const isEuropean = (response.format === 'csv' && response.csv.delimiter === 'semicolon') || around.some(({ text }) => isDottedDate(text))
+  const isEuropean = response.csv?.delimiter === 'semicolon' || around.some(({ text }) => isDottedDate(text))
   const likely = nearby.length === 1 && nearby[0] ? nearby[0] : isEuropean ? 'comma' : 'point'
   if (doubtful === undefined) return nearby.length === 1 || likely === 'point' ? likely : undefined
   if (!other && (nearby.length === 1 || (likely === 'point' && !doubtful.includes(',')))) return likely

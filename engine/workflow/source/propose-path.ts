@@ -1,12 +1,13 @@
 import type { Json } from '../../../bricks/kit'
 import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
 import { looksNumeric } from '../../../bricks/kit/confirmed/read-value'
-import { find, type Row, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import { find, type Row, rowsAt, type Source, sourceChanged, textAt } from '../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import { analyzeList, type ListOnPath } from './analyze-list'
 import type { Findings, SourceChoices } from './choices'
 import { isFlatList, MAX_TUPLE } from './fields'
 import { isTimeText } from './propose-time'
+import { proposeEntry } from './time/newest-entry'
 
 /** The path of the value, with `[*]` at the list that holds its rows. */
 export interface ProposedPath {
@@ -50,10 +51,11 @@ export function proposePath(source: Source, clicked: readonly Step[], choices: S
   }
   const wantsRows = choices.take !== undefined && choices.take !== 'one'
   const plain = [...lists.keys()].filter((at) => !tuples.includes(at))
-  const byTime = choices.take === 'newest' || choices.take === 'oldest'
+  const byTime = choices.take === 'newest' || choices.take === 'oldest' || choices.take === 'current'
   const byPosition = choices.take === 'one' && choices.where !== undefined && Object.keys(choices.where).length === 0
-  const series =
-    choices.take === 'all' || byPosition ? undefined : plain.find((at) => (byTime ? lists.get(at)?.isDated : lists.get(at)?.time.length))
+  const dated = plain.filter((at) => (byTime ? lists.get(at)?.isDated : lists.get(at)?.time.length))
+  const innermost = dated.findLast((at) => lists.get(at)?.time.length) ?? dated[0]
+  const series = choices.take === 'all' || byPosition || (choices.entry === 'same' && innermost !== plain.at(-1)) ? undefined : innermost
   const inner = byPosition ? undefined : plain.at(-1)
   const rowAt = given >= 0 ? given : (series ?? inner ?? (wantsRows ? (tuples.at(-1) ?? objectOfRows(source, concrete, valueAt)) : -1))
 
@@ -64,7 +66,10 @@ export function proposePath(source: Source, clicked: readonly Step[], choices: S
     const filter = where.flatMap(({ steps: own, text }) =>
       own.length === at + 2 && typeof own[at + 1] === 'string' ? [[String(own[at + 1]), text] as const] : [],
     )
+    const outer = at < rowAt && !tuples.includes(at) ? lists.get(at) : undefined
+    const entry = outer && proposeEntry(source, steps, outer, choices, findings)
     if (at === rowAt) steps.push(ROW)
+    else if (entry) steps.push(entry)
     else if (typeof step !== 'number') steps.push(step)
     else if (
       !(byPosition && at === plain.at(-1)) &&
@@ -83,7 +88,19 @@ export function proposePath(source: Source, clicked: readonly Step[], choices: S
     }
   }
   if (rowAt < 0) return { steps, list: undefined, lengths }
-  return { steps, list: analyzeList(source, steps.with(rowAt, concrete[rowAt] ?? 0), rowAt, choices), lengths }
+  // In the newest entry, the picked row may have another position.
+  const labels = given < 0 && steps.some((step) => typeof step === 'object' && step.newest) ? (lists.get(rowAt)?.where ?? []) : []
+  const hasLabels = (row: Row) =>
+    labels.every(({ steps: own, text }) => textAt(source, [...steps.slice(0, rowAt), ...own.slice(rowAt)], row) === text)
+  const same =
+    labels.length > 0
+      ? rowsAt(source, steps)
+          .filter(hasLabels)
+          .map(({ key }) => key)
+      : [concrete[rowAt] ?? 0]
+  const key = same.find((each) => each === concrete[rowAt]) ?? same[0]
+  if (key === undefined) throw sourceChanged(`The newest entry has no row with “${labels[0]?.text}”.`)
+  return { steps, list: analyzeList(source, steps.with(rowAt, key), rowAt, choices), lengths }
 }
 
 const isNumbered = (keys: readonly string[]): boolean => keys.length > 1 && keys.every((key) => /^\d+$/.test(key))

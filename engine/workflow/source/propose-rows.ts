@@ -64,7 +64,7 @@ export function proposeTake(
     time?.paths.some((path) => path.includes('[*]')) &&
     (list.time.length > 0 || chosen === 'newest' || chosen === 'oldest' || (data.length === 1 && isDaily))
   if (time && isDated && (chosen === undefined || chosen === 'newest' || chosen === 'oldest')) {
-    const times = timeReader(source, time)
+    const times = timeReader(source, time, { rows: data, nowMs })
     const orders = data.map(times.orderOf)
     const isAscending = (orders[0] ?? 0) <= (orders.at(-1) ?? 0)
     const [oldest, newest] = isAscending ? [data[0], data.at(-1)] : [data.at(-1), data[0]]

@@ -1,15 +1,17 @@
 import { Fault } from '../../../bricks/kit'
-import { formatPath, ROW, type Step } from '../../../bricks/kit/confirmed/path'
+import { formatPath, ROW, ROW_KEY, type Step } from '../../../bricks/kit/confirmed/path'
 import { joinTime, notationOf } from '../../../bricks/kit/confirmed/read-time'
 import type { ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
 import { find, type Row, type Source, sourceChanged, textAt } from '../../../bricks/kit/confirmed/source'
-import { bothEnds, isDate } from '../../../bricks/kit/tables/row-times'
+import { readOffsets, readWrittenTime, splitInterval } from '../../../bricks/kit/confirmed/time/written-time'
+import { bothEnds, isDate as isPlainDate } from '../../../bricks/kit/tables/row-times'
 import { isClock } from '../../../bricks/kit/time/calendar-text'
 import { DATE_ORDER_NAMES } from '../../../bricks/kit/time/date-order'
-import { formatTimestamp, possibleOrders, readTimestamp } from '../../../bricks/kit/time/timestamp'
+import { DATE_ORDERS } from '../../../bricks/kit/time/date-text'
+import { formatTimestamp, readTimestamp } from '../../../bricks/kit/time/timestamp'
 import { isZoneName, requireZone } from '../../../bricks/kit/time/zone-offset'
 import type { Findings, SourceChoices } from './choices'
-import { type Field, fieldsAround, fieldsBelow, isFlatList } from './fields'
+import { type Field, fieldsAround, fieldsBelow, isFlatList, nameOf } from './fields'
 
 const TIME_NAME = /time|date|datum|updat|modif|publish|\b(?:ts|t|dt|at|as ?of|epoch|unix|period|day|key|zeit|stand)\b/
 const UPDATE_NAME = /updat|modif|publish|refresh|\b(?:as ?of|last|stand)\b/
@@ -25,6 +27,46 @@ const PART_NAMES = [
 const UNIX_UNITS = ['s', 'ms', 'us', 'ns'] as const
 
 const unixUnitOf = (text: string) => UNIX_UNITS.find((unit) => readTimestamp(text, unit))
+
+const startOf = (text: string): string => splitInterval(text)?.start ?? text
+const possibleOrders = (texts: readonly string[]) =>
+  DATE_ORDERS.filter((order) => texts.every((text) => readWrittenTime(text, 'date', order)))
+const isDate = (text: string): boolean =>
+  isPlainDate(text) || (/\d[:T]\d\d|\dZ$|^\/Date/.test(text) && possibleOrders([startOf(text)]).length > 0)
+
+/** Whether a field gives the zone of a time. Its name decides, because WEST is also a region and EST a country. */
+const isZone = ({ name, text }: Pick<Field, 'name' | 'text'>): boolean =>
+  readOffsets(text) !== undefined &&
+  (/time ?zone|zeitzone|\btz|(?:utc|gmt) ?offset/.test(name) ||
+    /^(?:[ECMP]DT|[CE]EST|MES?Z|[+-]\d\d:\d\d|UTC[+-].*)$/.test(text) ||
+    (/^(?:zone|offset|season|\d*)$/.test(name) &&
+      /^(?:[ECMP]ST|[CE]ET|GMT|BST|[+-]\d+)$/.test(text) &&
+      (name === 'offset' || !/\d/.test(text))))
+
+/** Whether a field changes with the clocks, so that it is neither a label nor a text that must stay. */
+export const isSeasonal = (field: Pick<Field, 'name' | 'text'>): boolean => isZone(field) || /\bdst|daylight|repeated hour/.test(field.name)
+
+/** Adds the field with the zone to a local time. One outside the rows describes only the present, so it does not date a series. */
+export function withZoneField(source: Source, fields: Step[][], row: Row | undefined): Step[][] {
+  const last = fields.at(-1)
+  const text = timeTextOf(source, fields, row)
+  if (
+    !last ||
+    fields.length > 3 ||
+    /\butc\b|gmt/.test(nameOf(last)) ||
+    !DATE_ORDERS.some((order) => readTimestamp(startOf(text), 'date', order)?.kind === 'local')
+  )
+    return fields
+  // Open-Meteo shifts all times of a response by this one offset.
+  const zone = fieldsAround(source, last, row).find(
+    (field) => isZone(field) && (field.name === 'utc offset seconds' || field.distance === 0),
+  )
+  return zone && isDate(timeTextOf(source, [...fields, zone.steps], row)) ? [...fields, zone.steps] : fields
+}
+
+/** Whether a series has a row that begins after now. */
+export const reachesAhead = (source: Source, fields: readonly Step[][], rows: readonly Row[], nowMs: number): boolean =>
+  bothEnds(rows).some((row) => (readWrittenTime(startOf(timeTextOf(source, fields, row)), 'auto')?.timeMs ?? 0) > nowMs)
 
 /** Whether a field holds a time. A large number only counts under the name of a time, or without any name. */
 export const looksLikeTime = ({ name, text, steps }: Field): boolean =>
@@ -42,8 +84,9 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
   const parts = count < 0 ? following : following.slice(0, count)
   const scoreOf = ({ name, distance = 0 }: (typeof fields)[number]) =>
     (use ? -1 : 3) * Number(UPDATE_NAME.test(name)) +
-    Number(TIME_NAME.test(name)) -
-    3 * Number(/creat|start|open|server|realtime/.test(name)) -
+    Number(TIME_NAME.test(name)) +
+    Number(/\b(?:utc|gmt)\b/.test(name)) / 2 -
+    3 * Number(/creat|start|open|server|realtime|in title/.test(name)) -
     3 * distance
   const times = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
   const [best] = times.filter((field) => field !== parts[0] || times.length === 1).sort((a, b) => scoreOf(b) - scoreOf(a))
@@ -53,7 +96,9 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
     return (hasPeriod ? following.slice(0, 2) : parts).map(({ steps }) => steps)
   }
   const next = fields[fields.indexOf(best) + 1]
-  return next && isClock(next.text) && !best.text.includes(':') ? [best.steps, next.steps] : [best.steps]
+  return next && isClock(next.text.replace(/ ?[-–] ?\d\d?:\d\d$| [A-Z]{2,4}$/, '')) && !best.text.includes(':')
+    ? [best.steps, next.steps]
+    : [best.steps]
 }
 
 /** Finds a list of times that is as long as the rows, as in `{"time": […], "temperature": […]}`. */
@@ -71,8 +116,14 @@ export function findParallelTimes(source: Source, listSteps: readonly Step[], co
 }
 
 /** Proposes the fields that date a value. */
-export const proposeTimeFields = (source: Source, valueSteps: readonly Step[], row: Row | undefined): Step[][] =>
-  findTimeAmong(fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4))
+export function proposeTimeFields(source: Source, valueSteps: readonly Step[], row: Row | undefined): Step[][] {
+  const at = valueSteps.findLastIndex((step) => typeof step === 'object' && step.newest)
+  const entry = valueSteps[at]
+  const field = typeof entry === 'object' ? entry.newest?.field : undefined
+  if (!field) return findTimeAmong(fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4))
+  const inner: readonly Step[] = field.length > 0 ? field : [ROW_KEY]
+  return [[...valueSteps.slice(0, at + 1), ...inner]]
+}
 
 /** Returns the text of a row’s time. */
 export const timeTextOf = (source: Source, fields: readonly Step[][], row: Row | undefined): string =>
@@ -94,7 +145,18 @@ export function proposeTime(
   { questions, doubts }: Findings,
 ): ConfirmedTime {
   const paths = fields.map(formatPath)
-  const texts = bothEnds(rows).map((row) => timeTextOf(source, fields, row))
+  const written = bothEnds(rows).map((row) => timeTextOf(source, fields, row))
+  // In “2026-11-20 04:00-05:00”, the end may be an offset, which unlike an end stays the same.
+  const intervals = written.filter(splitInterval)
+  const isInterval =
+    intervals.some((text) => !/^\d{4}.*\d ?-\d\d:\d\d$/.test(text) && !/ -\d\d:\d\d$/.test(text) && !isPlainDate(text)) ||
+    new Set(intervals.map((text) => text.slice(-5))).size > 2
+  const texts = isInterval ? written.map(startOf) : written
+  if (timeZone && timeZone !== 'UTC' && !isZoneName(timeZone))
+    throw new Fault('bad_time_zone', `“${timeZone}” is not the name of a time zone.`, {
+      remedy: 'Use a name such as Europe/Berlin, or UTC.',
+    })
+  if (timeZone) requireZone(timeZone)
   const example = texts.find(isTimeText)
   if (example === undefined) throw sourceChanged(`“${texts[0]?.slice(0, 64)}” at ${paths.join(' and ')} is not a date or a time.`)
   const unit = /^[\d.e+]+$/i.test(example) ? texts.map(unixUnitOf).find(Boolean) : undefined
@@ -110,23 +172,27 @@ export function proposeTime(
       choice: 'dateOrder',
       text: `Which date is “${example}”?`,
       options: orders.flatMap((each) => {
-        const timestamp = readTimestamp(example, 'date', each)
+        const timestamp = readWrittenTime(example, 'date', each)
         return timestamp ? [{ label: `${formatTimestamp(timestamp)} (${DATE_ORDER_NAMES[each]})`, choices: { dateOrder: each } }] : []
       }),
     })
   const provisional = order === null ? orders[0] : order
-  const isLocal = readTimestamp(example, 'date', provisional)?.kind === 'local'
-  if (isLocal && timeZone && timeZone !== 'UTC' && !isZoneName(timeZone))
-    throw new Fault('bad_time_zone', `“${timeZone}” is not the name of a time zone.`, {
-      remedy: 'Use a name such as Europe/Berlin, or UTC.',
-    })
-  if (isLocal && timeZone) requireZone(timeZone)
-  if (isLocal && !timeZone) doubts.push(`“${example}” has no time zone and is read as UTC. Choose the zone if it is a local time.`)
+  const { kind, offsetsMs = [] } = readWrittenTime(example, 'date', provisional) ?? {}
+  const isLocal = kind === 'local'
+  // A field that is named after UTC stays in UTC, even if the user gives the zone of the source.
+  const zone = offsetsMs.length === 0 && fields.some((steps) => /\butc\b(?! \d)/.test(nameOf(steps))) ? 'UTC' : timeZone
+  if (isLocal && !zone && offsetsMs.length === 0)
+    doubts.push(`“${example}” has no time zone and is read as UTC. Choose the zone if it is a local time.`)
+  if (!zone && offsetsMs.length > 1)
+    doubts.push(
+      `The zone in “${example}” has several meanings, and is read as ${(offsetsMs[0] ?? 0) / 3_600_000} hours from UTC. Choose the zone if that is wrong.`,
+    )
   return {
     paths,
     format: 'date',
     example,
+    ...(isInterval && { interval: true }),
     ...(provisional && { dateOrder: provisional }),
-    ...(isLocal && timeZone && { timeZone }),
+    ...(isLocal && zone && { timeZone: zone }),
   }
 }

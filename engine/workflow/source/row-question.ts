@@ -1,7 +1,7 @@
 import { describeTexts } from '../../../bricks/kit/confirmed/describe'
 import { formatPath } from '../../../bricks/kit/confirmed/path'
 import { readTimestamp } from '../../../bricks/kit/time/timestamp'
-import { type ListOnPath, namesThing } from './analyze-list'
+import { type ListOnPath, namesRow } from './analyze-list'
 import type { Findings, SourceChoices, SourceQuestion } from './choices'
 import type { Field } from './fields'
 
@@ -13,19 +13,28 @@ const option = (label: string, choices: SourceChoices): Options => [{ label, cho
 const filterOf = (fields: readonly Field[]) => Object.fromEntries(fields.map(({ steps, text }) => [formatPath(steps), text]))
 
 /** Asks how a run finds the clicked row again, unless a label names its thing or the rows are plainly one series. */
-export function askHowToFindRow(list: ListOnPath, isColumn: boolean, { take }: SourceChoices, { questions }: Findings): void {
+export function askHowToFindRow(
+  list: ListOnPath,
+  isColumn: boolean,
+  { take }: SourceChoices,
+  { questions }: Findings,
+  reachesAhead: boolean,
+): void {
   const isSeries = list.time.length > 0
-  if (list.rows.length < 2 || (take !== undefined && !(isSeries && take === 'newest'))) return
-  const options = isSeries ? optionsInSeries(list, take === undefined) : optionsInTable(list, isColumn)
+  if (list.rows.length < 2 || (take !== undefined && !(isSeries && (take === 'newest' || take === 'current')))) return
+  const options = isSeries
+    ? optionsInSeries(list, take === undefined, take ?? (reachesAhead ? undefined : 'newest'))
+    : optionsInTable(list, isColumn, reachesAhead)
   if (options.length > 1) questions.push({ choice: 'take', text: 'Which row should a run read when the rows change?', options })
 }
 
-function optionsInSeries({ row, time, where, groups, isUnique }: ListOnPath, isOpen: boolean): Options {
+/** Without `take`, the options only choose the series, and its row is proposed afterwards. */
+function optionsInSeries({ row, time, where, groups, isUnique }: ListOnPath, isOpen: boolean, take: SourceChoices['take']): Options {
   const newest = (fields: readonly Field[]) => {
     const filter = filterOf(fields)
-    const label = `The newest row${fields.length > 0 ? ` where ${describeTexts(filter)}` : ''}`
+    const label = `${take ? `The ${take} row` : 'One of the rows'}${fields.length > 0 ? ` where ${describeTexts(filter)}` : ''}`
     return option(isUnique || fields !== where ? label : `${label}, by its position among rows with the same time`, {
-      take: 'newest',
+      ...(take && { take }),
       where: filter,
     })
   }
@@ -38,18 +47,18 @@ function optionsInSeries({ row, time, where, groups, isUnique }: ListOnPath, isO
   ]
 }
 
-function optionsInTable({ rows, row, keys, where, isDated, isUnique }: ListOnPath, isColumn: boolean): Options {
+function optionsInTable(list: ListOnPath, isColumn: boolean, reachesAhead: boolean): Options {
+  const { rows, row, keys, where, isDated, isUnique } = list
   const end = row.key === rows[0]?.key ? 'first' : row.key === rows.at(-1)?.key ? 'last' : undefined
   const isLabelled = isUnique && where.length > 0
-  // The entries of a series may have names too, such as “October report”.
-  const namesRow = where.some((label) => namesThing(label) && !(isDated && /^(?:name|label|item)$/.test(label.name)))
-  if (isLabelled && (namesRow || (!end && !isDated && keys.length < 2))) return []
+  if (isLabelled && (namesRow(list) || (!end && !isDated && keys.length < 2))) return []
   const filters = keys.length > 0 ? keys.slice(0, MAX_LABEL_OPTIONS).map((key) => [key]) : isLabelled ? [where] : []
   const labelled = filters
     .map(filterOf)
     .flatMap((filter) => option(`The row where ${describeTexts(filter)}`, { take: 'one', where: filter }))
   const all = option('All rows', { take: 'all' })
-  const newest = isDated ? option('The newest row', { take: 'newest' }) : []
+  const current = reachesAhead ? option('The row that is valid now', { take: 'current' }) : []
+  const newest = isDated ? [...current, ...option('The newest row', { take: 'newest' })] : []
   if (isColumn) return [...newest, ...all]
   const position = typeof row.key === 'number' ? option(`Row ${row.key + 1} of exactly ${rows.length}`, { take: 'one', where: {} }) : []
   return [

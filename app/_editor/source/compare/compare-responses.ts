@@ -26,7 +26,14 @@ const SEARCHED_ROWS = 2000
 export function compareResponses(earlier: Earlier, text: string, source: Source | undefined) {
   const { format, confirmed, sample } = earlier
   const departure = findDeparture(earlier, text)
-  const before = sample === undefined ? undefined : proposeSource(sample, { format, ...choicesOf(confirmed) }, { nowMs: 0 })
+  const before =
+    sample === undefined
+      ? undefined
+      : proposeSource(
+          sample,
+          { format, ...choicesOf(confirmed), ...(confirmed.rows?.take === 'current' && { take: 'newest' }) },
+          { nowMs: 0 },
+        )
   const old = before?.response?.source
   const [changes, gone]: [Changes, Changes] = [new Map(), new Map()]
   if (source && departure) {

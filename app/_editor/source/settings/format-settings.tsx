@@ -2,8 +2,8 @@
 import { ChevronRight } from 'lucide-react'
 import { useId } from 'react'
 import { Checkbox } from '@/app/_ui/controls/checkbox'
+import { readWrittenTime } from '@/bricks/kit/confirmed/time/written-time'
 import { DATE_ORDER_NAMES } from '@/bricks/kit/time/date-order'
-import { readTimestamp } from '@/bricks/kit/time/timestamp'
 import type { OpenResponse } from '@/engine/workflow/source'
 import { sourceTexts } from '../texts'
 import { Choice, FieldList, LinkButton, type SettingsProps, TextSetting } from './controls'
@@ -15,7 +15,8 @@ export function NotationSettings({ choices, confirmed, choose }: SettingsProps) 
   const zonesId = useId()
   if (!confirmed) return null
   const { value, time } = confirmed
-  const isLocal = time?.example !== undefined && readTimestamp(time.example, 'date', time.dateOrder)?.kind === 'local'
+  const kind = time?.example && readWrittenTime(time.example, time.format, time.dateOrder)?.kind
+  const isLocal = kind === 'local' || (kind === 'day' && confirmed.rows?.take === 'current')
   return (
     <div className="grid grid-cols-2 gap-x-2 gap-y-3 empty:hidden">
       {value.as === 'decimal' && (
@@ -70,7 +71,7 @@ export function MoreSettings({
 }: SettingsProps & { response: OpenResponse | undefined; isOpen: boolean }) {
   const value = confirmed?.value
   const checks = choices.checks ?? Object.keys(confirmed?.checks ?? {})
-  const csv = response?.format === 'csv' ? response.csv : undefined
+  const { csv, page } = response ?? {}
   const hasTime = (choices.time ?? confirmed?.time?.paths ?? []).length > 0
   return (
     <details className="group border-line border-t pt-2" ref={(details) => void (isOpen && details?.setAttribute('open', ''))}>
@@ -83,10 +84,26 @@ export function MoreSettings({
           <Choice
             label={texts.format}
             value={response?.format ?? choices.format}
-            names={texts.formats}
+            names={{ ...texts.formats, ...(page && { csv: texts.webPage }) }}
             onChange={(format) => choose({ format })}
           />
           {value && <Choice label={texts.as} value={choices.as ?? value.as} names={texts.types} onChange={(as) => choose({ as })} />}
+          {page && (
+            <>
+              <Choice<string>
+                label={texts.table}
+                value={String(page.number)}
+                names={Object.fromEntries(page.offered.map(({ number, label }) => [number, label]))}
+                onChange={(table) => choose({ table: Number(table) })}
+              />
+              <TextSetting
+                label={texts.headerRows}
+                hint={texts.headerHint}
+                value={String(page.headerRows)}
+                onChange={(text) => /^\d{1,3}$/.test(text) && choose({ headerRow: Number(text) })}
+              />
+            </>
+          )}
           {csv && (
             <>
               <Choice

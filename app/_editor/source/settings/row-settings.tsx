@@ -39,17 +39,18 @@ export function RowSettings({
 }) {
   const rule = confirmed?.rows
   const take = choices.take ?? (isRefused && choices.value?.includes('[*]') ? 'all' : rule?.take) ?? 'one'
-  const { one, newest, oldest, ...byPosition } = texts.takes
-  const hasRowTime = confirmed?.time?.paths.some((path) => path.includes('[*]')) || take === 'newest' || take === 'oldest'
+  const { one, newest, current, oldest, ...byPosition } = texts.takes
+  const hasRowTime =
+    confirmed?.time?.paths.some((path) => path.includes('[*]')) || take === 'newest' || take === 'oldest' || take === 'current'
   const names = {
     one,
-    ...(hasRowTime && { newest, oldest }),
+    ...(hasRowTime && { newest, current, oldest }),
     ...(combine ? texts.combinations : { all: texts.all }),
     ...byPosition,
   }
   function read(choice: Take | Combination) {
     const combination = COMBINATIONS.find((each) => each === choice)
-    const single = (['one', 'newest', 'oldest', 'first', 'last'] as const).find((each) => each === choice)
+    const single = (['one', 'newest', 'current', 'oldest', 'first', 'last'] as const).find((each) => each === choice)
     onRead(single ?? 'all', combination)
   }
   const total = rule?.total
@@ -63,7 +64,7 @@ export function RowSettings({
     ...Object.fromEntries(labels.map((label) => [`row ${label}`, texts.totalRow(label)])),
     ...(total && 'label' in total && { [`row ${total.label}`]: texts.totalRow(total.label) }),
     ...(total && 'path' in total && { field: `“${fieldName(total.path)}”` }),
-    ...(!confirmed?.csv && { pick: texts.totalField }),
+    ...(!confirmed?.csv && !confirmed?.html && { pick: texts.totalField }),
   }
   function chooseTotal(key: string) {
     if (key === 'field') return
@@ -73,6 +74,9 @@ export function RowSettings({
   return (
     <>
       <Choice<Take | Combination> label={texts.read} value={take === 'all' ? (combine ?? take) : take} names={names} onChange={read} />
+      {take === 'current' && (
+        <Choice label={texts.valid} value={choices.valid ?? rule?.valid} names={texts.validities} onChange={(valid) => choose({ valid })} />
+      )}
       <FieldTexts title={sourceTexts.fields.where} fields={choices.where ?? rule?.where ?? {}} onChange={(where) => choose({ where })} />
       {rule && <LinkButton onClick={() => startPicking('where')}>{texts.addFilter}</LinkButton>}
       {take === 'all' && (

@@ -76,6 +76,12 @@ export const valueCodes: CodeGroup = {
       remedy:
         'Open the run in the editor to see the response beside the confirmed one, or run “phat confirm” on the workflow file. If the change is intended, confirm the source again and deploy a new version.',
     },
+    no_current_row: {
+      title: 'No row is valid now',
+      cause:
+        'The source was confirmed to give the row that is valid now, but its rows have ended, have not begun, or have a gap at this time.',
+      remedy: 'Check that the source has published this period, that its URL names no fixed date, and that the time zone is right.',
+    },
     total_mismatch: {
       title: 'The rows do not add up to their total',
       cause:

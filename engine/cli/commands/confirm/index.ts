@@ -51,7 +51,9 @@ In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options 
 --value FIELD  --word WORD… (ranks the proposed values)  --as decimal|text|bool  --unit USD
 --decimal-mark point|comma  --thousands-separator  --missing MARK…  --skip-missing
 --time FIELD…  --date-order dmy|mdy|ymd  --time-zone Europe/Berlin
---take one|newest|oldest|first|last|all  --where FIELD=TEXT…
+--take one|newest|current|oldest|first|last|all  --where FIELD=TEXT…
+--valid from-time|until-time|until-next  --end-time FIELD… (both for the current row)
+--entry newest|same (of a dated list around the rows)  --table N (of a web page)
 --label-by FIELD…  --include LABEL…  --leave-out LABEL…  --total LABEL  --total-field FIELD
 --combine sum|mean|median|min|max|count  --changes none|added|same-count|any (expected of rows)
 --check FIELD… (must keep its text)  --when FIELD=TEXT… (no value until then)

@@ -34,7 +34,7 @@ export const timestampOf = (time: string | null, confirmed: Confirmed): Timestam
   readTimestamp(time, confirmed.time?.format === 'period' ? 'period' : 'auto')
 
 /** Whether a run picks its row by time, so that the other rows show what earlier or later runs read. */
-export const picksByTime = (take: string | undefined): boolean => take === 'newest' || take === 'oldest' || take === 'now'
+export const picksByTime = (take: string | undefined): boolean => take === 'newest' || take === 'oldest' || take === 'current'
 
 /**
  * Reads each recent row of a series with the code that runs use, as if it were the newest. A proposed setting that fails on a row is
@@ -91,9 +91,10 @@ export function replayHistory(
 /** Returns the rows of each time, the newest first. */
 function groupByTime(source: Source, { rows, time, value }: Confirmed): Row[][] {
   if (!rows || !time || !picksByTime(rows.take)) return []
-  const { orderOf } = timeReader(source, time)
+  const series = selectRows(source, value.path, rows).rows
+  const { orderOf } = timeReader(source, time, { rows: series })
   const groups = new Map<number, Row[]>()
-  for (const row of selectRows(source, value.path, rows).rows) {
+  for (const row of series) {
     const order = attempt(() => orderOf(row))
     if (order !== undefined && !groups.get(order)?.push(row)) groups.set(order, [row])
   }

@@ -1,0 +1,96 @@
+import { nameColumns } from '../../documents/csv-records'
+import { quoteList } from '../../documents/quote-list'
+import { Fault } from '../../fault'
+import { unicodePattern } from '../../standards/unicode/pattern'
+import { textTooLarge } from '../../text-fields'
+import { possibleOrders } from '../../time/timestamp'
+import { columnsOf } from '../describe'
+import { type CsvSource, MAX_CELLS, matchesLine, tableSource } from '../open-csv'
+import { stepsOf } from '../path'
+import type { Confirmed, ConfirmedHtml } from '../schema'
+import { sourceChanged } from '../source'
+import { type PageTable, readPage } from './page-tables'
+
+/** The column that is added for a date in a table’s titles. */
+export const TITLE_DATE = 'Date in title'
+
+const DATE = unicodePattern(
+  /(?<!\d)(?:\d{1,4}([-./]) ?\d\d?\1 ?\d{2,4}|\d\d?(?:\.|st|nd|rd|th)?[ -](?:de )?\p{L}{3,12}[.,]?[ -](?:de )?\d{4}|\p{L}{3,12}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?!\d)/gu,
+)
+
+/** Returns the dates inside a text. */
+export const datesIn = (text: string): string[] =>
+  [...(text.match(DATE.for(text)) ?? [])].filter((date) => possibleOrders([date]).length > 0)
+
+/** Returns a table’s column names. Those of several header rows are joined, as in “Cash Buy”. */
+export function headerOf({ rows }: PageTable, headerRows: number): string[] {
+  const header = rows.slice(0, headerRows)
+  const width = rows.slice(0, headerRows || 1).reduce((most, row) => Math.max(most, row.length), 0)
+  return Array.from({ length: width }, (_, at) => [...new Set(header.flatMap((row) => row[at]?.text || []))].join(' ').slice(0, 200))
+}
+
+const namesOf = (table: PageTable, headerRows: number): string[] =>
+  nameColumns(headerOf(table, headerRows).map((name, at) => name || String(at + 1)))
+
+/** Whether a table is as it was confirmed, and has the `required` columns. */
+export function fitsTable(
+  table: PageTable,
+  { headerRows, width, columns = [], titles = [], id, hidden }: ConfirmedHtml,
+  required: readonly string[],
+): boolean {
+  if (table.rows.length <= headerRows || table.isHidden !== (hidden ?? false) || table.id !== (id ?? table.id)) return false
+  const names = namesOf(table, headerRows)
+  return (
+    names.length === (width ?? names.length) &&
+    [...required, ...columns].every((name) => name === TITLE_DATE || names.includes(name)) &&
+    titles.every((pattern) => [...table.titles, table.lead].some((title) => matchesLine(title, pattern)))
+  )
+}
+
+/** Opens a table as a CSV file is opened. No cell of the column `counted` may span rows. @throws {Fault} `not_csv`, `text_too_large`. */
+export function openTable(table: PageTable, headerRows: number, counted?: unknown): CsvSource {
+  if (table.isCutOff)
+    throw new Fault('not_csv', 'The web page ends inside the table, so it may be cut off.', {
+      remedy: 'Check the source, or try again.',
+      retry: true,
+    })
+  const names = namesOf(table, headerRows)
+  const [date, otherDate] = new Set([...table.titles, table.lead].map(datesIn).find((dates) => dates.length > 0))
+  const added = date && !otherDate && !names.includes(TITLE_DATE) ? [date] : []
+  const header = JSON.stringify(table.rows[0]?.map((cell) => cell?.text))
+  // Long tables repeat their header.
+  const rows = table.rows.slice(headerRows).filter((row) => headerRows === 0 || JSON.stringify(row.map((cell) => cell?.text)) !== header)
+  if (rows.length * names.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
+  const isNote = (row: PageTable['rows'][number]) => names.length > 1 && new Set(row).size === 1
+  const records = rows.map((row, at) => ({
+    number: headerRows + at + 1,
+    cells: isNote(row) ? [row[0]?.text ?? ''] : [...names.map((_, column) => row[column]?.text ?? ''), ...added],
+  }))
+  const columns = [...names, ...added.map(() => TITLE_DATE)]
+  const countedAt = typeof counted === 'string' ? names.indexOf(counted) : -1
+  return tableSource(columns, records, columns.length, (index) => {
+    const [row = [], number] = [rows[index], records[index]?.number]
+    if (!isNote(row) && row.length !== names.length)
+      throw sourceChanged(`Row ${number} of the table has ${row.length} cells instead of ${names.length}.`)
+    if (row[countedAt]?.text && row[countedAt] === rows[index - 1]?.[countedAt])
+      throw sourceChanged(`Row ${number} of the table shares its value with the row above, so the value would count twice.`)
+  })
+}
+
+/** Opens the one table of a page that fits the confirmation. @throws {Fault} `source_changed`, `not_csv`, `text_too_large`. */
+export function openHtml(text: string, html: ConfirmedHtml, confirmed: Confirmed): CsvSource {
+  const { title, tables } = readPage(text)
+  const required = columnsOf(confirmed)
+  const [table, ...others] = tables.filter((each) => fitsTable(each, html, required))
+  if (table && others.length === 0)
+    return openTable(table, html.headerRows, confirmed.rows?.take === 'all' && stepsOf(confirmed.value.path).at(-1))
+  const page = title ? `The web page “${title}”` : 'The response'
+  if (tables.length === 0) throw sourceChanged(`${page} has no table. It may be a login or an error page.`)
+  const wanted = [
+    `the columns ${quoteList([...new Set([...required, ...(html.columns ?? [])])].filter((name) => name !== TITLE_DATE))}`,
+    html.width && `${html.width} columns in all`,
+    html.titles && `the title ${quoteList(html.titles)}`,
+    html.id && `the id “${html.id}”`,
+  ].filter(Boolean)
+  throw sourceChanged(`${page} has ${table ? `${others.length + 1} tables` : 'no table'} with ${wanted.join(' and ')}.`)
+}

@@ -1,0 +1,72 @@
+import { Fault } from '../../../../bricks/kit'
+import { columnsOf } from '../../../../bricks/kit/confirmed/describe'
+import { datesIn, fitsTable, headerOf, TITLE_DATE } from '../../../../bricks/kit/confirmed/html/open-html'
+import type { Confirmed, ConfirmedHtml } from '../../../../bricks/kit/confirmed/schema'
+import { isFiller } from '../../../../bricks/kit/time/calendar-names'
+import type { SourceChoices, SourceQuestion } from '../choices'
+import { STATES_UNIT, withoutDate } from '../propose-csv'
+import type { Page } from './choose-table'
+
+const MAX_OPTIONS = 12
+
+/** Asks which table is meant, if several fit the choices. */
+export function askForTable({ candidates }: Page, { value }: SourceChoices): SourceQuestion[] {
+  const options = candidates
+    .slice(0, MAX_OPTIONS)
+    .map(({ label, number }) => ({ label, choices: { table: number, ...(value && { value }) } }))
+  return options.length > 1 ? [{ choice: 'table', text: 'Which table of the page should be read?', options }] : []
+}
+
+/** Replaces the dates of a title, with a weekday before them. */
+const maskDates = (title: string): string =>
+  datesIn(title)
+    .reduce((text, date) => text.replace(date, '…'), title)
+    .replace(/([\p{L}-]+)\.?,? (?:den )?…/gu, (part, word: string) => (isFiller(word.toLowerCase()) ? '…' : part))
+
+/** Proposes what recognises a table wherever it moves: the columns that are read, and whatever else tells it from the others. @throws {Fault} */
+export function proposeHtml({ table, headerRows, all }: Page, confirmed: Confirmed): ConfirmedHtml {
+  const required = columnsOf(confirmed)
+  const header = headerOf(table, headerRows)
+  const patternsOf = (titles: readonly string[], mask = withoutDate) =>
+    titles
+      .map(maskDates)
+      .map(mask)
+      .filter((title) => /\p{L}/u.test(title))
+  const columns = header.filter((name) => name !== '' && datesIn(name).length === 0 && header.indexOf(name) === header.lastIndexOf(name))
+  const isPositional = required.some((name) => name !== TITLE_DATE && !header.includes(name))
+  const units = patternsOf(
+    [...new Set([...table.titles, ...(table.lead.length <= 60 ? [table.lead] : [])])].filter((title) => STATES_UNIT.test(title)),
+  )
+  let html: ConfirmedHtml = {
+    headerRows,
+    ...(isPositional && { width: header.length }),
+    ...(isPositional && columns.length > 0 && { columns }),
+    ...(units.length > 0 && { titles: units }),
+    ...(table.isHidden && { hidden: true }),
+  }
+  const countFitting = (each: ConfirmedHtml) => all.filter((other) => fitsTable(other, each, required)).length
+  const withTitles = (titles: string[]) => ({ titles: [...new Set([...(html.titles ?? []), ...titles])].slice(0, 10) })
+  const features = [
+    () => withTitles(patternsOf(table.titles)),
+    () => ({ columns, width: header.length }),
+    // A number in a title may be a term, as in “10-year bonds”.
+    () => withTitles(patternsOf(table.titles, String)),
+    // An id with digits is usually generated from a position.
+    () => (/^\D{1,200}$/.test(table.id) ? { id: table.id } : {}),
+    () => withTitles(patternsOf([table.lead])),
+  ]
+  let count = countFitting(html)
+  for (const feature of features) {
+    const narrower = { ...html, ...feature() }
+    const remaining = count > 1 && fitsTable(table, narrower, required) ? countFitting(narrower) : count
+    if (remaining < count) [html, count] = [narrower, remaining]
+  }
+  if (count <= 1) return html
+  throw new Fault(
+    'bad_confirmation',
+    `The web page has ${count} tables with these columns, and no caption, heading or id tells them apart.`,
+    {
+      remedy: 'Use a page that shows only this table, or the source’s download.',
+    },
+  )
+}
