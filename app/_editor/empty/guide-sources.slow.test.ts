@@ -179,6 +179,22 @@ it.each([
   expect(Object.keys(meta.samples ?? {})).toHaveLength(3)
 })
 
+it('takes both numbers of a score that is -1 until its match has ended', async () => {
+  const event = (event_status: string, home_points_scored: number, away_points_scored: number) => ({
+    event_status,
+    home_points_scored,
+    away_points_scored,
+  })
+  const guide = start()
+  const choices = { value: '$.home_points_scored', when: { '$.event_status': 'completed' }, final: true }
+  guide.confirm('m.example/v', event('scheduled', -1, -1), choices, '$.away_points_scored')
+  guide.answer('My own contract')
+  expect(await run(guide.graph(), { 'm.example/v': event('completed', 94, 127) })).toEqual({
+    home_points_scored: '94',
+    away_points_scored: '127',
+  })
+})
+
 it('finishes a workflow that an earlier release began with a brick for each step', async () => {
   const drawing = new RowDrawing(start().graph(), catalogue)
   const { source } = confirmedAnswer('a.example/eth', PRICES['a.example/eth'])

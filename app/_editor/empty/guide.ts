@@ -44,6 +44,8 @@ const EVENT_SOURCES = new Map<string | undefined, NextValue['source']>([
   ['chain-event', 'event'],
   ['substrate-event', 'substrate-event'],
 ])
+/** With this gap between bricks, a whole feed is readable between the side panels of a laptop’s screen. */
+const GAP_X = 56
 const MAIN_INPUTS = ['value', 'price']
 const readContract = z.object({ chain: z.string(), contract: z.string().regex(/^0x[0-9a-fA-F]{40}$/) })
 
@@ -132,7 +134,7 @@ function extend(graphContext: GraphContext, brick: Brick, config: GraphNode['con
   // A flow or state brick must act on the agreed value, so the agree brick is spliced in before it.
   const testedWire = brick.kind === 'agree' && decides(end, catalogue) ? testedWireOf(graph, graphContext.views, end.id) : undefined
   if (testedWire) return spliceNode(graph, brick, testedWire.to, { in: 'value', out: 'value' }, config)
-  return addAfter(graphContext, { node: end.id }, brick, placeBeside(graph, catalogue, end.id, brick), config)
+  return addAfter(graphContext, { node: end.id }, brick, placeBeside(graph, catalogue, end.id, brick, GAP_X), config)
 }
 
 /**

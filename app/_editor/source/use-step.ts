@@ -52,8 +52,8 @@ export function useStep(
   const choose = (change: SourceChoices) => setChoices(mergeChoices(choices, change))
   const lacksCondition = asksCondition && Object.keys(choices.when ?? {}).length === 0
   const proposedGuards = {
-    maxAgeMs: present?.age ? undefined : proposal.guards.maxAgeMs,
-    range: present?.range ? undefined : proposal.guards.range,
+    maxAgeMs: present?.age ? undefined : (proposal.guards.maxAgeMs ?? (confirmed?.time && kept?.maxAgeMs)),
+    range: present?.range ? undefined : (proposal.guards.range ?? kept?.range),
   }
   const guardForm = readGuardForm(proposedGuards, guardEdits, proposal.result?.value)
 

@@ -71,7 +71,9 @@ export function proposeNumber(
     ...(type === 'text' && (choices.thousandsSeparator ?? isGrouped) && { thousandsSeparator: true }),
     ...(symbol && { symbol }),
     ...(choices.when &&
-      steps.some((step) => /\b(?:scores?|goals|votes|seats)\b/.test(nameOf([step]))) &&
+      steps.some(
+        (step) => /\b(?:scores?|goals|votes|seats)\b/.test(nameOf([step])) || (choices.final && /\b(?:home|away)\b/.test(nameOf([step]))),
+      ) &&
       !read.some((text) => text.includes('.')) && { whole: true }),
     ...(numbers.some(({ inParentheses }) => inParentheses) && { negativeInParentheses: true }),
     ...(missing.length > 0 && { missing }),

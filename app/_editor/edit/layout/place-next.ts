@@ -24,14 +24,14 @@ export function placeAfter(position: Point, { width, height }: BrickLayout, port
 }
 
 /** The position for a brick that is added after another. Values flow to the right, and a brick that a trigger starts goes below it. */
-export function placeBeside(graph: Graph, catalogue: Catalogue, id: string, next: Brick): Point {
+export function placeBeside(graph: Graph, catalogue: Catalogue, id: string, next: Brick, gapX = GAP_X): Point {
   const node = graph.nodes.find((one) => one.id === id)
   if (!node) return { x: 0, y: 0 }
   const brick = findBrick(catalogue, node.brick, node.version)
   const { x, y } = node.position
   const { width, height } = brickLayoutOf(node, brick, undefined, NO_WIRES, false)
   const passesValue = brick?.kind !== 'trigger' || (brick.trigger?.watch !== undefined && next.kind !== 'observe')
-  if (passesValue) return { x: x + width + GAP_X, y }
+  if (passesValue) return { x: x + width + gapX, y }
   return {
     x: x + (width - brickLayoutOf({ ...node, config: {} }, next, undefined, NO_WIRES, false).width) / 2,
     y: y + Math.max(MIN_OFFSET_Y, height + 48),

@@ -30,6 +30,7 @@ describe('a further source', () => {
     ['{"price":2640,"open":2650}', undefined],
     ['{"id":2650,"price":9000}', undefined],
     ['Date,Price\n2026-01-13,2650\n2026-01-14,5000\n2026-01-15,9000\n', undefined],
+    ['{"base":"USD","rates":{"XAU":0.00037736,"USDXAU":2649.989401}}', '$.rates.USDXAU'],
     ['<html>', undefined],
   ])('preselects in %j the number at %s', (text, path) => {
     expect(findMatch(text, peers('2650'))).toBe(path)
