@@ -23,6 +23,13 @@ describe('the step that confirms a source', () => {
     expect(isBlocked(html)).toBe(false)
   })
 
+  it('marks how often the source is assumed to publish, unless it keeps its own max age', () => {
+    const text = JSON.stringify({ rate: 5.5, time: new Date(Date.now() - 7_200_000) })
+    expect(render(text)).toMatch(/aria-pressed="true"(?:(?!<button).)*On working days/)
+    expect(isBlocked(render(text))).toBe(false)
+    expect(render(text, { guards: { maxAgeMs: 60_000 } })).not.toContain('How often')
+  })
+
   it('highlights the text of an XML element that has attributes', () => {
     expect(marked(render('<r><price unit="USD">12.5</price></r>'), 'value')).toEqual(['#text: 12.5'])
   })

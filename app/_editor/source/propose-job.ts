@@ -1,7 +1,7 @@
-import { type Combination, proposeSource, type SourceChoices, type SourceProposal } from '@/engine/workflow/source'
+import { type Combination, type ProposalOptions, proposeSource, type SourceChoices, type SourceProposal } from '@/engine/workflow/source'
 
 /** A response, and what the user has decided about it. */
-export interface ProposeJob {
+export interface ProposeJob extends Omit<ProposalOptions, 'nowMs'> {
   text: string
   choices: SourceChoices
   combine: Combination
@@ -11,7 +11,7 @@ export interface ProposeJob {
 export type Proposal = Omit<SourceProposal, 'response'>
 
 /** Proposes how to read a response. */
-export function runProposeJob({ text, choices, combine }: ProposeJob): Proposal {
-  const { response: _, ...proposal } = proposeSource(text, choices, { nowMs: Date.now(), combine })
+export function runProposeJob({ text, choices, ...options }: ProposeJob): Proposal {
+  const { response: _, ...proposal } = proposeSource(text, choices, { ...options, nowMs: Date.now() })
   return proposal
 }

@@ -15,7 +15,8 @@ const texts = sourceTexts.summary
 
 /** What a run would read now, in sentences, with the questions and doubts of the proposal. */
 export function Summary({
-  proposal: { confirmed, result, fault, questions, optionalQuestions, doubts },
+  proposal: { confirmed, result, fault, questions, doubts },
+  optionalQuestions = [],
   combine,
   guards,
   isPending,
@@ -23,6 +24,7 @@ export function Summary({
   onStartOver,
 }: {
   proposal: Proposal
+  optionalQuestions?: Proposal['optionalQuestions']
   combine: Combination | undefined
   guards: Guards
   isPending: boolean

@@ -21,7 +21,12 @@ function tryOpen(text: string, layout: SourceChoices): OpenResponse | undefined 
 }
 
 /** Proposes how to read a response. `isPending` says that the proposal does not yet reflect the latest choices. */
-export function useProposal(text: string, choices: SourceChoices, combine: Combination) {
+export function useProposal(
+  text: string,
+  choices: SourceChoices,
+  combine: Combination,
+  { openingHours, siblingMaxAgeMs }: Pick<ProposeJob, 'openingHours' | 'siblingMaxAgeMs'> = {},
+) {
   const { format, delimiter, table, headerRow } = choices
   // The value can decide which table of a page is open.
   const value = table === undefined && /<table/i.test(text) ? choices.value : undefined
@@ -29,7 +34,10 @@ export function useProposal(text: string, choices: SourceChoices, combine: Combi
     () => tryOpen(text, { format, delimiter, table, headerRow, value }),
     [text, format, delimiter, table, headerRow, value],
   )
-  const job = useMemo(() => ({ text, choices, combine }), [text, choices, combine])
+  const job = useMemo(
+    () => ({ text, choices, combine, openingHours, siblingMaxAgeMs }),
+    [text, choices, combine, openingHours, siblingMaxAgeMs],
+  )
   const inline = useMemo(() => (job.text.length <= MAX_INLINE_CHARS ? runProposeJob(job) : undefined), [job])
   const [done, setDone] = useState<{ job: ProposeJob; proposal: Proposal }>()
   useEffect(() => {

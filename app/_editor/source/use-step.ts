@@ -43,7 +43,7 @@ export function useStep(
   const [combine, setCombine] = useState(options.combine ?? 'sum')
   const [mode, setMode] = useState<PickMode>(asksCondition && choices.value !== undefined && !choices.when ? 'when' : 'value')
   const [guardEdits, setGuardEdits] = useState<GuardEdits>(kept ? editsOf(kept) : {})
-  const { response, proposal, isPending } = useProposal(text, decided, combine)
+  const { response, proposal, isPending } = useProposal(text, decided, combine, { siblingMaxAgeMs: peers?.maxAgeMs })
   // A choice that fails leaves no settings. The last ones stay in the form, so that the user can take the choice back.
   const [last, setLast] = useState(proposal)
   if (proposal.confirmed && proposal !== last) setLast(proposal)
@@ -106,6 +106,10 @@ export function useStep(
     isPending,
     mode,
     lacksCondition,
+    /** The optional questions that neither the workflow nor a max age of the user’s own has settled. */
+    optionalQuestions: proposal.optionalQuestions.filter(({ choice }) =>
+      choice === 'final' ? !isResult && !peers && !present : !present?.age && guardForm.hasAge && !guardEdits.age,
+    ),
     second,
     pickSecond,
     secondProblem: hasText ? sourceTexts.second.notNumbers : isSameField ? sourceTexts.second.same : undefined,

@@ -71,7 +71,7 @@ export async function confirmEntry(
   if ('host' in response) return { reviews: [], redirect: response }
 
   const own = { ...choicesOfReader(entry.format, { confirmed: entry.confirmed }, response.text), final: false }
-  const proposal = reviewSource(response, withNewChoices(own, choices), combine)
+  const proposal = reviewSource(response, withNewChoices(own, choices), combine, { ...entry.guards, ...source.guards })
   // The entry keeps its limits, unless the user has just said how often it publishes, or it no longer has a time.
   const { maxAgeMs, ...kept } = entry.guards
   const keepsAge = maxAgeMs !== undefined && proposal.confirmed?.time && !choices.publishes

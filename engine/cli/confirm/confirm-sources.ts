@@ -80,7 +80,7 @@ export async function confirmSources(
     const response = await fetching.catch((error: unknown) => redirectOf(error, name, request))
     if ('host' in response) return { reviews: single, redirect: response }
     const isLive = sources.length > 1 || source.guards.openingHours !== undefined
-    const proposal = reviewSource(response, { ...(isLive && { final: false }), ...choices }, combine)
+    const proposal = reviewSource(response, { ...(isLive && { final: false }), ...choices }, combine, source.guards)
     const review = { name, proposal, combine, guards: guardsOf(proposal, source) }
     const own = sourceOf(review, withRoomFor(response.text, request))
     single.push(review)
@@ -122,7 +122,7 @@ export async function confirmInWorkflow(
   const own = choicesOfReader(reader.format, node.config, response.text)
   const combine = source.combine ?? list?.combine
   // A reader with a condition gives null until it is met, which no age guard accepts.
-  const proposal = reviewSource(response, withNewChoices({ ...own, final: true }, source.choices), combine)
+  const proposal = reviewSource(response, withNewChoices({ ...own, final: true }, source.choices), combine, source.guards)
   const guards = guardsOf(proposal, source)
   const review = {
     name: `${source.name}, reader “${node.id}”`,

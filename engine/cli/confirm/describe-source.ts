@@ -66,10 +66,10 @@ function describeTime({ paths, format, dateOrder, timeZone }: ConfirmedTime, now
   return `The time is ${paths.map((path) => `“${fieldName(path)}”`).join(' and ')}${details && ` (${details})`}${now ? `, now ${now}` : ''}.`
 }
 
-/** Returns the questions whose answers were assumed. A max age that the user gave answers how often the source publishes. */
-export const assumptionsOf = ({ optionalQuestions, guards: proposed }: SourceProposal, guards: Guards) =>
+/** Returns the questions whose answers were assumed. How often a source publishes matters only if it gets a max age. */
+export const assumptionsOf = ({ optionalQuestions }: SourceProposal, guards: Guards) =>
   optionalQuestions.flatMap(({ selected, isAssumed, ...question }) =>
-    isAssumed && (question.choice !== 'publishes' || guards.maxAgeMs === proposed.maxAgeMs)
+    isAssumed && (question.choice !== 'publishes' || guards.maxAgeMs !== undefined)
       ? [{ ...question, assumed: question.options[selected]?.label ?? '' }]
       : [],
   )

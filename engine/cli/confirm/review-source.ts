@@ -2,7 +2,7 @@ import { Fault, type FaultData } from '../../../bricks/kit'
 import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
-import { type Combination, proposeSource, type SourceChoices, type SourceProposal } from '../../workflow/source'
+import { type Combination, type Guards, proposeSource, type SourceChoices, type SourceProposal } from '../../workflow/source'
 import type { FetchedResponse } from './fetch-response'
 
 const MAX_OPTIONS = 8
@@ -11,8 +11,15 @@ const MAX_OPTIONS = 8
  * Proposes how to read a response. The editor shows a proposed value before anyone confirms it, whereas a program may never look. So here
  * the value is a question, unless it was chosen or the response offers nothing else.
  */
-export function reviewSource({ text, nowMs }: FetchedResponse, choices: SourceChoices, combine: Combination | undefined): SourceProposal {
-  const proposal = proposeSource(text, choices, { nowMs, combine })
+export function reviewSource(
+  { text, nowMs }: FetchedResponse,
+  choices: SourceChoices,
+  combine: Combination | undefined,
+  given: Guards = {},
+): SourceProposal {
+  const proposal = proposeSource(text, choices, { nowMs, combine, openingHours: given.openingHours })
+  // A max age that the user gave answers how often the source publishes.
+  if ('maxAgeMs' in given) proposal.optionalQuestions = proposal.optionalQuestions.filter(({ choice }) => choice !== 'publishes')
   const { suggestions, confirmed } = proposal
   if (proposal.questions[0]?.choice === 'table') return { ...proposal, questions: proposal.questions.slice(0, 1) }
   const rows = confirmed?.rows

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { Fault, type FaultData } from '../../../bricks/kit'
-import { describeReading } from '../../cli/confirm/describe-source'
+import { assumptionsOf, describeReading } from '../../cli/confirm/describe-source'
 import { type FetchedResponse, fetchRequest } from '../../cli/confirm/fetch-response'
 import { reviewSource } from '../../cli/confirm/review-source'
 import { graphNodeSchema } from '../../workflow/graph/graph'
@@ -31,7 +31,8 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     if (error instanceof Fault) return { ok: false, questions: [], ...reasonOf(error) }
     throw error
   }
-  const { response: opened, confirmed, result, rows, guards, doubts, questions, fault } = reviewSource(response, choices, options.combine)
+  const proposal = reviewSource(response, choices, options.combine)
+  const { response: opened, confirmed, result, rows, guards, doubts, questions, fault } = proposal
   if (!opened || !confirmed || !result || questions.length > 0) return { ok: false, questions, ...(fault && reasonOf(fault)) }
   const request = source.response === undefined ? settingsOf(source) : {}
   const { maxBytes } = withRoomFor(response.text, request)
@@ -44,7 +45,12 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     time: result.time,
     rows: rows.map(({ label, role }) => ({ label, role })),
     guards,
-    summary: describeReading(confirmed, result, options.combine),
+    summary: [
+      ...describeReading(confirmed, result, options.combine),
+      ...assumptionsOf(proposal, guards).map(
+        ({ text, assumed, choice }) => `${text} Assumed: ${assumed.toLowerCase()}. The choice “${choice}” changes that.`,
+      ),
+    ],
     doubts,
   }
 }

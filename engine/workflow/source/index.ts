@@ -4,7 +4,7 @@ export { COMBINATIONS, type Combination } from '../../../bricks/kit/sources/comb
 export { defaultMinSources, MAX_SOURCES } from '../../../bricks/kit/sources/limits'
 export { choicesOf, mergeChoices, type SourceChoices, type SourceQuestion, sourceChoicesSchema } from './choices'
 export { type ConfirmedGraph, confirmReader } from './confirm-reader'
-export { proposeSource, type SourceProposal } from './confirm-source'
+export { type ProposalOptions, proposeSource, type SourceProposal } from './confirm-source'
 export {
   type AddBrick,
   type ConfirmedSource,

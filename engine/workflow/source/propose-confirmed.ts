@@ -7,7 +7,7 @@ import { attributesAt, contentOf, find, type Row } from '../../../bricks/kit/con
 import { mayChange } from './analyze-list'
 import type { Findings, SourceChoices } from './choices'
 import { attempt, fieldsAround, readField } from './fields'
-import { picksByTime } from './history/replay-history'
+import { picksByTime, spansDay } from './history/replay-history'
 import type { OpenResponse } from './open-response'
 import { proposeHtml } from './page/propose-html'
 import { proposeChecks, readChecks } from './propose-checks'
@@ -86,7 +86,7 @@ export function proposeConfirmed(
 
   // A label that all rows of a series share names the series.
   const constantLabels =
-    list && series.length > 0 && data.length > 1
+    list && series.length > 0 && data.length > 1 && time && spansDay(source, time, data)
       ? list.labels.flatMap((field) => (field.text === '' || mayChange(field) ? [] : [field.steps]))
       : []
   const fields = choices.checks?.map(fieldAt) ?? [...proposeChecks(source, steps, table ? data[0] : readRow), ...constantLabels]

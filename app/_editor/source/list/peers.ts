@@ -19,6 +19,8 @@ export interface Peers {
   quotes: { name: string; amount: string }[]
   spread: Spread
   unit: string | undefined
+  /** The max age of the last of them, which suggests how often a further source publishes. */
+  maxAgeMs?: number | undefined
 }
 
 /** Values below this size may be temperatures or rates, for which a percentage is the wrong measure. */
@@ -64,7 +66,7 @@ export function peersOf(graph: Graph, { id, config }: GraphNode, entry?: number,
     return amount === undefined ? [] : [{ name: source.name, amount }]
   })
   const spread = { maxSpread: decimalOr(config.maxSpread, DEFAULT_MAX_SPREAD), maxSpreadAbs: decimalOr(config.maxSpreadAbs, '0') }
-  return { quotes, spread, unit: others.map(unitOf).find(Boolean) }
+  return { quotes, spread, unit: others.map(unitOf).find(Boolean), maxAgeMs: others.map(({ guards }) => guards.maxAgeMs).findLast(Boolean) }
 }
 
 /** Says why a source cannot join the others. */

@@ -45,6 +45,7 @@ export function SettingsColumn({
       )}
       <Summary
         proposal={isEmpty ? withoutFault : proposal}
+        optionalQuestions={step.optionalQuestions}
         guards={step.guardForm.guards}
         combine={combine}
         isPending={step.isPending}

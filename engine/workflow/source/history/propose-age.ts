@@ -1,5 +1,4 @@
-import type { OpeningHours } from '../../../../bricks/kit/hours/parse'
-import { openTimeBetween } from '../../../../bricks/kit/hours/schedule'
+import { type OpeningHours, openTimeBetween } from '../../../../bricks/kit/hours/schedule'
 import type { Timestamp } from '../../../../bricks/kit/time/timestamp'
 import type { OptionalQuestion, SourceChoices } from '../choices'
 

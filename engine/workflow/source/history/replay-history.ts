@@ -3,7 +3,7 @@ import { fieldName } from '../../../../bricks/kit/confirmed/describe'
 import { stepsOf } from '../../../../bricks/kit/confirmed/path'
 import { readConfirmed } from '../../../../bricks/kit/confirmed/read-confirmed'
 import { timeReader } from '../../../../bricks/kit/confirmed/read-time'
-import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
+import type { Confirmed, ConfirmedTime } from '../../../../bricks/kit/confirmed/schema'
 import { selectRows } from '../../../../bricks/kit/confirmed/select-rows'
 import { type Row, type Source, textAt } from '../../../../bricks/kit/confirmed/source'
 import { readTimestamp, type Timestamp } from '../../../../bricks/kit/time/timestamp'
@@ -86,6 +86,13 @@ export function replayHistory(
     }
   }
   return { ...history, points: history.points.toReversed(), confirmed }
+}
+
+/** Whether rows cover at least a day. In less, a state such as “estimated” or a wind direction may not have changed yet. */
+export function spansDay(source: Source, time: ConfirmedTime, rows: readonly Row[]): boolean {
+  const { textOf } = timeReader(source, time)
+  const [firstMs = 0, lastMs = 0] = attempt(() => [rows[0], rows.at(-1)].map((row) => Date.parse(textOf(row)))) ?? []
+  return time.format === 'period' || Math.abs(lastMs - firstMs) >= 86_400_000
 }
 
 /** Returns the rows of each time, the newest first. */

@@ -1,6 +1,7 @@
 import { Fault } from '../../../../bricks/kit'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import { tryOpeningHours } from '../../../../bricks/kit/hours/parse'
+import { isOpenAt } from '../../../../bricks/kit/hours/schedule'
 import { checkGuards } from '../../../../bricks/kit/sources/check-guards'
 import { ageOf, formatAge, formatTimestamp, isInFuture } from '../../../../bricks/kit/time/timestamp'
 import type { Findings, OptionalQuestion } from '../choices'
@@ -35,7 +36,8 @@ export function proposeTestedGuards(
 
   function refusalOf(point: Omit<Point, 'timestamp'>, guards: Guards, atMs: number): string[] {
     try {
-      checkGuards(point, { confirmed, guards: { ...guards, ...(context.hours && { openingHours }) } }, atMs)
+      const { hours } = context
+      if (!hours || isOpenAt(hours, atMs)) checkGuards(point, { confirmed, guards }, atMs, hours)
       return []
     } catch (error) {
       if (error instanceof Fault) return [error.message]
