@@ -1,0 +1,174 @@
+import { describe, expect, it } from 'vitest'
+import type { HttpReply, HttpRequest } from '../../../../bricks/kit'
+import type { AccessSettings } from '../../../../bricks/kit/access/settings'
+import { withAccess } from '../../../../bricks/kit/access/with-access'
+import { formsOf } from '../mask-secrets'
+import { permitOnly } from '../permit'
+import { withSecrets } from '../secrets'
+import { createTokenCache } from './token-cache'
+
+const API = 'https://api.example.com'
+const HOSTS = ['api.example.com', 'auth.example.com']
+const OAUTH = { auth: 'oauth2', tokenUrl: 'https://auth.example.com/token', clientId: 'fund', authValue: '{secret:KEY}' } as const
+const GET: HttpRequest = { method: 'GET', url: API, headers: {}, timeoutMs: 5000, maxBytes: 1000 }
+const tokenAt = (n: number) => `q7Zk${n}Xp2+Lm9/Vb4${n}Rt6==`
+
+type Answer = (request: HttpRequest) => Partial<HttpReply>
+
+function setUp(settings: Partial<AccessSettings>, { value = 'the+client/secret', hosts = HOSTS, nowMs = 0 } = {}) {
+  const sent: HttpRequest[] = []
+  const server: { nowMs: number; issued: number; api: Answer; token: Answer } = {
+    nowMs,
+    issued: 0,
+    api: () => ({}),
+    token: () => ({ body: JSON.stringify({ access_token: tokenAt(++server.issued), expires_in: '600' }) }),
+  }
+  async function request(one: HttpRequest) {
+    sent.push(one)
+    return { status: 200, headers: {}, body: '', receivedAtMs: 0, ...(one.url === OAUTH.tokenUrl ? server.token : server.api)(one) }
+  }
+  const http = withSecrets({ request }, [{ name: 'KEY', value, hosts }], () => server.nowMs)
+  const tokensOf = createTokenCache(2)
+  const get = (more: Partial<HttpRequest> = {}, worker = 'a', own = settings) =>
+    withAccess(http.using(tokensOf(worker)), { url: API, ...own }).request({ ...GET, ...more })
+  return { server, sent, get, http }
+}
+
+describe('OAuth2', () => {
+  it('shares one token between concurrent and later requests, until it expires', async () => {
+    const { server, get } = setUp(OAUTH)
+    await Promise.all([get(), get(), get()])
+    server.nowMs = 569_999
+    await get()
+    expect(server.issued).toBe(1)
+    server.nowMs++
+    await get()
+    expect(server.issued).toBe(2)
+  })
+
+  it('shares no token between workers or credentials, and forgets the least recent worker', async () => {
+    const { server, get } = setUp(OAUTH)
+    for (const worker of ['a', 'b', 'c', 'a']) await get({}, worker)
+    await get({}, 'a', { ...OAUTH, scope: 'other' })
+    expect(server.issued).toBe(5)
+  })
+
+  it('renews once after a 401, also for concurrent requests', async () => {
+    const { server, get } = setUp(OAUTH)
+    server.api = () => ({ status: 401 })
+    expect(await Promise.all([get(), get()])).toMatchObject([{ status: 401 }, { status: 401 }])
+    expect(server.issued).toBe(2)
+  })
+
+  it('masks an earlier token in every encoding, also for a request that does not sign in', async () => {
+    const { server, get } = setUp(OAUTH)
+    await get()
+    server.nowMs = 600_000
+    await get()
+    for (const form of [...formsOf(tokenAt(1)), tokenAt(1).replace('+', '\\u002B'), tokenAt(2).replaceAll('=', '\\u003d')]) {
+      server.api = () => ({ body: form, headers: { link: form } })
+      expect(await get({}, 'a', {})).toMatchObject({ body: '{secret:_TOKEN}', headers: { link: '{secret:_TOKEN}' } })
+    }
+    server.api = ({ headers }) => {
+      throw new Error(headers.authorization)
+    }
+    await expect(get()).rejects.toThrow('Bearer {secret:_TOKEN}')
+  })
+
+  it.each(HOSTS)('sends nothing if the secret is allowed only for %s', async (host) => {
+    const { sent, get } = setUp(OAUTH, { hosts: [host] })
+    await expect(get()).rejects.toMatchObject({ code: 'secret_host' })
+    expect(sent).toEqual([])
+  })
+
+  it('quotes a refusal without the credentials, and does not cache it', async () => {
+    const { server, get } = setUp(OAUTH)
+    const { token } = server
+    server.token = ({ headers }) => ({ status: 401, body: `{"error":"invalid_client","error_description":"${headers.authorization}"}` })
+    await expect(get()).rejects.toThrow('The token URL at auth.example.com answered 401: “invalid_client: Basic …”.')
+    server.token = token
+    expect(await get()).toMatchObject({ status: 200 })
+  })
+
+  it('sends extra fields and credentials in the body, within the request’s own timeout and backoff', async () => {
+    const { server, sent, get } = setUp({ ...OAUTH, clientAuth: 'body', scope: 'a b', tokenFields: { audience: 'nav' } })
+    server.token = () => {
+      server.nowMs += 3250
+      return { body: 'access_token=a-token-in-a-form' }
+    }
+    await get({ delayMs: 250 })
+    expect(sent).toMatchObject([
+      { delayMs: 250, body: 'grant_type=client_credentials&scope=a+b&audience=nav&client_id=fund&client_secret=the%2Bclient%2Fsecret' },
+      { delayMs: 0, timeoutMs: 2000, headers: { authorization: 'Bearer a-token-in-a-form' } },
+    ])
+  })
+})
+
+it.each([OAUTH, { redirectHosts: '*.example.com' }])('a host that the owner has not signed for is refused: %j', async (settings) => {
+  const permissions = { hosts: ['api.example.com'], chainsRead: [], gatewayTrust: false }
+  const http = permitOnly(setUp({}).http, { permissions, limits: { requests: 1, bytes: 1, timeMs: 1 } })
+  await expect(withAccess(http, { url: API, ...settings }).request(GET)).rejects.toMatchObject({ code: 'host_not_permitted' })
+})
+
+describe('HMAC', () => {
+  const HMAC = { auth: 'hmac', authValue: '{secret:KEY}', hmacHeaders: { Sign: '{signature}' } } as const
+
+  it('gives the example in Gate’s documentation', async () => {
+    const hmacText = '{method}\\n{path}\\n{query}\\n{bodyHash}\\n{timestamp}'
+    const { sent, get } = setUp({ ...HMAC, hmacText, hmacHash: 'sha512' }, { value: 'secret', nowMs: 1_541_993_715_000 })
+    const body = '{"contract":"BTC_USD","type":"limit","size":100,"price":6800,"time_in_force":"gtc"}'
+    await get({ method: 'POST', url: `${API}/api/v4/futures/orders`, body })
+    expect(sent[0]?.headers.sign).toBe(
+      'eae42da914a590ddf727473aff25fc87d50b64783941061f47a3fdb92742541fc4c2c14017581b4199a1418d54471c269c03a38d788d802e2c306c37636389f0',
+    )
+  })
+
+  it.each(['hex', 'base64'] as const)('gives the example in BitMEX’s documentation, with key and signature in %s', async (encoding) => {
+    const value = Buffer.from('chNOOS4KvNXR_Xq4k4c9qsfoKWvnDecLATCRlcBwyKDYnWgO').toString(encoding)
+    const settings = { ...HMAC, hmacText: '{method}{pathAndQuery}{expires}{body}', hmacKeyEncoding: encoding, hmacEncoding: encoding }
+    const { sent, get } = setUp(settings, { value, nowMs: 1_518_064_207_000 })
+    await get({ url: `${API}/api/v1/instrument?filter=%7B%22symbol%22%3A+%22XBTM15%22%7D` })
+    expect(Buffer.from(sent[0]?.headers.sign ?? '', encoding).toString('hex')).toBe(
+      'e2f422547eecb5b3cb29ade2127e21b858b235b386bfa45e1c1756eb3383919f',
+    )
+  })
+
+  it('gives the example in Binance’s documentation, which signs its own timestamp in the query', async () => {
+    const value = 'NhqPtmdSJYdKjVHjA7PZj4Mge3R5YNiP1e3UZjInClVN65XAbvqqM6A7H5fATj0j'
+    const settings = { ...HMAC, hmacText: '{query}{body}', hmacQuery: 'timestamp={timestampMs}&signature={signature}' }
+    const { sent, get } = setUp(settings, { value, nowMs: 1_499_827_319_559 })
+    const url = `${API}/?symbol=LTCBTC&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=0.1&recvWindow=5000`
+    await get({ url })
+    expect(sent[0]?.url).toBe(`${url}&timestamp=1499827319559&signature=c8db56825ae71d6d79447849e617115f4a920fa2acdcab2b053c4b2838bd6b71`)
+  })
+
+  it('fills no secret into a wired body, and uses a nonce once', async () => {
+    const { sent, get } = setUp({ ...HMAC, hmacText: '{nonce}', hmacHeaders: { body: '{body}', nonce: '{nonce}' } })
+    await get({ body: '{secret:KEY}', rawBody: true })
+    await get()
+    expect(sent[0]?.headers.body).toBe('{secret:KEY}')
+    expect(sent[0]?.headers.nonce).not.toBe(sent[1]?.headers.nonce)
+  })
+})
+
+describe('an approved redirect', () => {
+  const settings = { ...OAUTH, clientCertificate: '{secret:KEY}', redirectHosts: 'files.example.com' }
+
+  it('carries no key, token, certificate or body', async () => {
+    const { server, sent, get } = setUp(settings)
+    server.api = ({ url }) => (url === API ? { status: 303, headers: { location: 'https://files.example.com/1' } } : {})
+    await get({ method: 'POST', body: '{secret:KEY}', headers: { accept: 'text/csv', cookie: 'a=b', 'user-agent': '{secret:KEY}' } })
+    expect(sent.at(-1)?.headers).toEqual({ accept: 'text/csv' })
+    expect(JSON.stringify(sent.at(-1))).not.toMatch(/secret|POST/)
+  })
+
+  it.each([
+    [encodeURIComponent(tokenAt(1)), 'contains a secret'],
+    ['the%252Bclient%252Fsecret', 'contains a secret'],
+    ['loop', 'more than 3 times'],
+  ])('to a URL with %s is refused', async (text, message) => {
+    const { server, get } = setUp(settings)
+    server.api = () => ({ status: 302, headers: { location: `https://files.example.com/?q=${text}` } })
+    await expect(get()).rejects.toThrow(message)
+  })
+})
