@@ -19,11 +19,11 @@ describe.each<[string, Brick, Record<string, unknown>]>([
   const code = brick === graphql ? 'graphql_errors' : 'http_error_body'
 
   it.each([{ validation: null }, { token: [] }, { code: 0, message: '' }, { fields: [{ name: false }, {}] }])(
-    'accepts the errors %j, and the previous version names the upgrade',
+    'accepts the errors %j, and an earlier version names the upgrade',
     async (errors) => {
       expect(JSON.stringify((await run({ errors, data })).outputs)).toContain('148.5')
-      await expect(run({ errors, data }, brick.earlier?.at(-1))).rejects.toMatchObject({
-        fixes: [{ version: brick.version }],
+      await expect(run({ errors, data }, brick.earlier?.at(-2))).rejects.toMatchObject({
+        fixes: [{ version: brick.version - 1 }],
         code,
         remedy: expect.stringContaining('Upgrade'),
       })
@@ -33,7 +33,7 @@ describe.each<[string, Brick, Record<string, unknown>]>([
   it.each([{ token: ['is invalid'] }, { code: 0, message: 'Bad key' }, { validation: null, rate: { limited: true } }, { code: -1 }])(
     'refuses the errors %j',
     async (errors) => {
-      for (const version of [brick, brick.earlier?.at(-1)])
+      for (const version of [brick, brick.earlier?.at(-2)])
         await expect(run({ errors, data }, version)).rejects.toMatchObject({ code, remedy: expect.not.stringContaining('Upgrade') })
     },
   )
@@ -53,7 +53,7 @@ it.each([
 it.each<[string, Brick, Record<string, unknown>]>([
   ['HTTP send', httpSend, { url }],
   ['Notify', notify, { channel: 'webhook', url, message: 'Done' }],
-])('%s counts a message as sent despite an empty error field, and its previous version names the upgrade', async (_, brick, config) => {
+])('%s counts a message as sent despite an empty error field, and an earlier version names the upgrade', async (_, brick, config) => {
   async function send(errors: object, version = brick) {
     const { http } = fakeHttp(() => ({ body: JSON.stringify({ errors, id: 7 }) }))
     const context = { inputs: {}, host: { http }, deployment: '0x01', run: '0x02', idempotencyKey: 'key', nowMs: 0 } as const
@@ -61,5 +61,5 @@ it.each<[string, Brick, Record<string, unknown>]>([
   }
   expect(await send({ validation: null })).toContain('Sent to')
   await expect(send({ validation: 'No text' })).rejects.toThrow('reported an error')
-  await expect(send({ validation: null }, brick.earlier?.at(-1))).rejects.toMatchObject({ remedy: expect.stringContaining('Upgrade') })
+  await expect(send({ validation: null }, brick.earlier?.at(-2))).rejects.toMatchObject({ remedy: expect.stringContaining('Upgrade') })
 })

@@ -1,4 +1,5 @@
 import { readSettings, secretReference } from '@/bricks/kit'
+import { hostsOfSecret } from '@/bricks/kit/definition/permissions'
 import {
   boundValue,
   type Catalogue,
@@ -40,12 +41,12 @@ export function plaintextKey(graph: Graph, fix: KeepSecretFix): string | undefin
 
 /** Returns the hosts to which a brick sends a key. The key of one source must not be allowed for the hosts of the others. */
 export function hostsOfKey(graph: Graph, fix: KeepSecretFix, catalogue: Catalogue): string[] {
-  const node = graph.nodes.find(({ id }) => id === fix.node)
+  // The proposed name may already be used by another source.
+  const name = 'KEY_TO_BE_STORED'
+  const node = keepSecret(graph, { ...fix, name })?.graph.nodes.find(({ id }) => id === fix.node)
   const brick = node && findBrick(catalogue, node.brick, node.version)
-  if (!brick) return []
-  const entry = pathIn(node.config, fix.path).slice(0, 2)
-  const { data } = readSettings(brick, entry[0] === 'sources' ? { sources: [valueAt(node.config, entry)] } : node.config)
-  return [...new Set(data && brick.permissions?.(data).hosts)]
+  const config = brick && readSettings(brick, node.config).data
+  return config ? hostsOfSecret(brick.permissions?.(config) ?? {}, name) : []
 }
 
 /** Writes the secret’s name in place of the key, also in the parameter that fills the setting. */

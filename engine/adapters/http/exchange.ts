@@ -182,9 +182,10 @@ function toFault(error: unknown, { url, timeoutMs, certificate, detectMutualTls 
   if (alert && detectMutualTls) return certificateFault(host, certificate !== undefined, `TLS alert: ${alert}`)
   // Some servers refuse a certificate by closing the connection without an alert.
   const mayNeedCertificate = alert || (/^https:/i.test(url) && /other side closed|ECONNRESET|EPIPE|before secure TLS/.test(reason))
-  return new Fault('http_unreachable', `${host} cannot be reached: ${reason}.`, {
+  const hint = mayNeedCertificate && detectMutualTls ? ` It may require ${certificate ? 'another' : 'a'} “Client certificate”.` : ''
+  return new Fault('http_unreachable', `${host} cannot be reached: ${reason}.${hint}`, {
     remedy: mayNeedCertificate
-      ? 'The server ended the connection. If it requires mutual TLS, set a valid “Client certificate” in the newest version of the brick.'
+      ? 'If the server requires mutual TLS, set a valid “Client certificate” in the brick’s newest version. Otherwise, the source or the network is down.'
       : 'Check the host name. If it is right, the source or the network is down.',
     retry: true,
     cause: error,

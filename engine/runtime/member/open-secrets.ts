@@ -46,10 +46,10 @@ export async function openNodeSecrets(
 const MAX_TOKEN_SCOPES = 5000
 const tokenCaches = new WeakMap<object, (scope: string) => Tokens>()
 
-/** Returns the access tokens that a worker holds for a deployment. They live as long as its HTTP client. */
-export function tokensOf({ worker, deployment }: MemberTask, { http }: MemberDeps): Tokens {
-  const cache = tokenCaches.get(http) ?? createTokenCache(MAX_TOKEN_SCOPES)
-  tokenCaches.set(http, cache)
+/** Returns the access tokens that a worker holds for a deployment. Each clock has its own cache, because tokens expire by it. */
+export function tokensOf({ worker, deployment }: MemberTask, { clock }: MemberDeps): Tokens {
+  const cache = tokenCaches.get(clock) ?? createTokenCache(MAX_TOKEN_SCOPES)
+  tokenCaches.set(clock, cache)
   return cache(`${worker.address}/${deployment.owner}/${deployment.id}`)
 }
 

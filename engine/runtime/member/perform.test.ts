@@ -14,7 +14,7 @@ import { bundleOf, CONSTANT, CRON, FEED, membersOf, OWNER, proposalOf, taskOf } 
 
 // The member’s HTTP client is a fake, so nothing is sent to these hosts.
 const [HOST, OTHER_HOST, UNSIGNED_HOST] = ['127.0.0.1:8001', '127.0.0.1:8002', '127.0.0.1:8003']
-const send = { id: 'send', brick: 'http-send', version: 3, config: { method: 'PUT', url: `https://${HOST}/values` } }
+const send = { id: 'send', brick: 'http-send', version: httpSend.version, config: { method: 'PUT', url: `https://${HOST}/values` } }
 const { content } = bundleOf(CRON, CONSTANT, send, 'body')
 /** The bundle also has a host and a secret that are for other bricks. */
 const permissions = { ...content.permissions, hosts: [HOST, OTHER_HOST], secrets: ['OTHER', 'OWN'] }

@@ -14,8 +14,8 @@ const texts = sourceTexts.request
 const KEY_AUTHS = ['bearer', 'header', 'query'] as const
 const OAUTH_OPTIONS = ['scope', 'tokenFields', 'clientAuth'] as const
 const CONNECTION_OPTIONS = ['clientCertificate', 'clientKey', 'redirectHosts'] as const
-/** The faults whose remedies name a field under “More settings”. */
-const FAULTS_OF_OPTIONS = ['oauth_refused', 'http_client_certificate']
+/** Matches a fault that names a field under “More settings”. */
+const NAMES_OPTION = /“(?:Scope|Client certificate)”/
 
 /** The URL and the authentication of a source. Enter sends the request. */
 export function RequestForm({ state }: { state: SourceRequestState }) {
@@ -25,7 +25,8 @@ export function RequestForm({ state }: { state: SourceRequestState }) {
   const isSettled = fetched?.ok === true && !isEdited
   const signsIn = auth === 'oauth2' || auth === 'hmac'
   const options = [...(auth === 'oauth2' ? OAUTH_OPTIONS : []), ...CONNECTION_OPTIONS]
-  const needsOptions = options.some((name) => errors?.[name]) || (fetched?.ok === false && FAULTS_OF_OPTIONS.includes(fetched.fault.code))
+  const needsOptions =
+    options.some((name) => errors?.[name]) || (fetched?.ok === false && NAMES_OPTION.test(fetched.fault.message + fetched.fault.remedy))
   const showsOptions = hasAccess && (isExpanded || needsOptions)
   const auths = hasAccess ? ([...KEY_AUTHS, 'oauth2', 'hmac'] as const) : KEY_AUTHS
   const inUse = stored.filter(({ name }) => Object.values(fields).some((text) => text.includes(secretReference(name))))

@@ -103,7 +103,10 @@ test('every brick with Authentication gets a token from oidc-provider', async ()
   expect(await tryBrick({ brick: graphql, config: { ...config, query: '{ nav }' }, inputs: {}, nowMs: 0, http })).toMatchObject({
     ok: true,
   })
-  for (const brick of [httpSend, notify]) expect(brick.permissions?.(brick.config.parse(config)).otherHosts).toHaveLength(1)
+  const host = { http: withSecrets(http, [], nowMs) }
+  const context = { host, inputs: {}, inputTypes: {}, deployment: '0x1', run: '0x2', idempotencyKey: 'key', nowMs: 0 }
+  for (const brick of [httpSend, notify])
+    expect(await brick.effect?.perform({ ...context, config: brick.config.parse({ ...config, message: 'Hello' }) })).toContain('Sent to')
 })
 
 test.each(['TLSv1.2', 'TLSv1.3'] as const)(
@@ -116,7 +119,7 @@ test.each(['TLSv1.2', 'TLSv1.3'] as const)(
     expect(ANN.length).toBeGreaterThan(4096)
     expect(await fetchWith({ url, clientCertificate: ANN })).toMatchObject({ outputs: { text: 'ann' } })
     expect(await fetchWith({ url, ...pasted })).toMatchObject({ outputs: { text: 'bob' } })
-    expect(await fetchWith({ url })).toMatchObject({ fault: { message: expect.stringContaining('no “Client certificate” is set') } })
+    expect(await fetchWith({ url })).toMatchObject({ fault: { message: expect.stringContaining('“Client certificate”') } })
     expect(await fetchWith({ url, clientCertificate: bob.cert + ann.key })).toMatchObject({ fault: { code: 'http_client_certificate' } })
     expect(JSON.stringify(await fetchWith({ url, clientCertificate: bob.cert + bob.key }))).toContain('“Client certificate”')
     const released = http.request({ method: 'GET', url, headers: {}, timeoutMs: 30_000, maxBytes: 100 })
