@@ -57,6 +57,6 @@ export function addAccess<Released extends Brick>(
     },
     ...(effect
       ? { effect: { ...effect, perform: (context: ContextOf<typeof effect.perform>) => effect.perform(connect(context)) } }
-      : { execute: (context: ContextOf<Brick['execute']>) => execute(connect(context)) }),
+      : { execute: (context: ContextOf<Brick['execute']>) => execute?.(connect(context)) ?? {} }),
   }
 }

@@ -6,7 +6,12 @@ import type { Confirmed, ConfirmedRows } from './schema'
 
 /** Says in sentences how a run finds the table of a page, the newest entry and the current row. */
 export function describeSearch({ html, value, rows }: Confirmed): string[] {
-  const marks = ['its columns', html?.titles && `the title ${quoteList(html.titles)}`, html?.id && `the id “${html.id}”`].filter(Boolean)
+  const marks = [
+    'its columns',
+    html?.titles && `the title ${quoteList(html.titles)}`,
+    html?.labels && `the row ${quoteList(html.labels)}`,
+    html?.id && `the id “${html.id}”`,
+  ].filter(Boolean)
   const entries = stepsOf(value.path).flatMap((step) =>
     typeof step === 'object' && step.newest ? [step.newest.field.at(-1) ?? 'key'] : [],
   )

@@ -87,6 +87,8 @@ const html = z.strictObject({
   columns: z.array(text).max(1000).exactOptional(),
   /** Texts that the table must have in or above it, such as its caption. “…” is any text. */
   titles: z.array(text).max(10).exactOptional(),
+  /** Texts that cells of the table must have, such as the label of the row that is read. */
+  labels: z.array(text).max(10).exactOptional(),
   /** The id of the table, or of the nearest element around it that has one. */
   id: text.exactOptional(),
   /** Set for a table that the page does not show at first, as in a closed tab. */

@@ -62,7 +62,7 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
     field.steps.length
   const labels = fields
     .filter((field, position) => isLabel(field, position === 0) && !isAwaited(field) && !own.includes(field.steps))
-    .filter(({ text }) => own.length < 2 || !isClock(text))
+    .filter(({ text }) => !isClock(text) || (own.length < 2 && !timeTextOf(source, own, row).includes(text)))
     .slice(0, 30)
     .sort((a, b) => rank(b) - rank(a))
   const stable = labels.filter((field) => field.text !== '' && !mayChange(field))

@@ -32,7 +32,7 @@ const startOf = (text: string): string => splitInterval(text)?.start ?? text
 const possibleOrders = (texts: readonly string[]) =>
   DATE_ORDERS.filter((order) => texts.every((text) => readWrittenTime(text, 'date', order)))
 const isDate = (text: string): boolean =>
-  isPlainDate(text) || (/\d[:T]\d\d|\dZ$|^\/Date/.test(text) && possibleOrders([startOf(text)]).length > 0)
+  isPlainDate(text) || (/\d[:T]\d\d|\d[Z分분]$|^\/Date/.test(text) && possibleOrders([startOf(text)]).length > 0)
 
 /** Whether a field gives the zone of a time. Its name decides, because WEST is also a region and EST a country. */
 const isZone = ({ name, text }: Pick<Field, 'name' | 'text'>): boolean =>

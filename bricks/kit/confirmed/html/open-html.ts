@@ -11,7 +11,7 @@ import type { Confirmed, ConfirmedHtml } from '../schema'
 import { sourceChanged } from '../source'
 import { type PageTable, readPage } from './page-tables'
 
-/** The column that is added for a date in a table’s titles. */
+/** The column that is added for a date in a table’s titles or column names. */
 export const TITLE_DATE = 'Date in title'
 
 const DATE = unicodePattern(
@@ -22,8 +22,21 @@ const DATE = unicodePattern(
 export const datesIn = (text: string): string[] =>
   [...(text.match(DATE.for(text)) ?? [])].filter((date) => possibleOrders([date]).length > 0)
 
-/** Returns a table’s column names. Those of several header rows are joined, as in “Cash Buy”. */
-export function headerOf({ rows }: PageTable, headerRows: number): string[] {
+/** Returns the one date that column names such as “Rate on 20.11.2026” have. A column that is only a date belongs to a series. */
+function dateOfHeader(names: readonly string[]): string | undefined {
+  const [date, other] = new Set(names.flatMap(datesIn))
+  return date && !other && !names.includes(date) ? date : undefined
+}
+
+/** Returns a table’s column names, with “…” for the table’s date and any time after it. */
+export function headerOf(table: PageTable, headerRows: number): string[] {
+  const names = joinHeader(table, headerRows)
+  const date = dateOfHeader(names)
+  return date ? names.map((name) => name.replace(date, '…').replace(/…,? \d\d?:[\d:]+(?: ?[AaPp][Mm])?(?: [A-Z]{1,3}T\b)?/, '…')) : names
+}
+
+/** Joins the names of several header rows, as in “Cash Buy”. */
+function joinHeader({ rows }: PageTable, headerRows: number): string[] {
   const header = rows.slice(0, headerRows)
   const width = rows.slice(0, headerRows || 1).reduce((most, row) => Math.max(most, row.length), 0)
   return Array.from({ length: width }, (_, at) => [...new Set(header.flatMap((row) => row[at]?.text || []))].join(' ').slice(0, 200))
@@ -35,7 +48,7 @@ const namesOf = (table: PageTable, headerRows: number): string[] =>
 /** Whether a table is as it was confirmed, and has the `required` columns. */
 export function fitsTable(
   table: PageTable,
-  { headerRows, width, columns = [], titles = [], id, hidden }: ConfirmedHtml,
+  { headerRows, width, columns = [], titles = [], labels = [], id, hidden }: ConfirmedHtml,
   required: readonly string[],
 ): boolean {
   if (table.rows.length <= headerRows || table.isHidden !== (hidden ?? false) || table.id !== (id ?? table.id)) return false
@@ -43,6 +56,7 @@ export function fitsTable(
   return (
     names.length === (width ?? names.length) &&
     [...required, ...columns].every((name) => name === TITLE_DATE || names.includes(name)) &&
+    labels.every((label) => table.rows.some((row) => row.some((cell) => cell?.text === label))) &&
     titles.every((pattern) => [...table.titles, table.lead].some((title) => matchesLine(title, pattern)))
   )
 }
@@ -55,7 +69,9 @@ export function openTable(table: PageTable, headerRows: number, counted?: unknow
       retry: true,
     })
   const names = namesOf(table, headerRows)
-  const [date, otherDate] = new Set([...table.titles, table.lead].map(datesIn).find((dates) => dates.length > 0))
+  const [date, otherDate] = new Set(
+    [dateOfHeader(joinHeader(table, headerRows)) ?? '', ...table.titles, table.lead].map(datesIn).find((dates) => dates.length > 0),
+  )
   const added = date && !otherDate && !names.includes(TITLE_DATE) ? [date] : []
   const header = JSON.stringify(table.rows[0]?.map((cell) => cell?.text))
   // Long tables repeat their header.
@@ -90,6 +106,7 @@ export function openHtml(text: string, html: ConfirmedHtml, confirmed: Confirmed
     `the columns ${quoteList([...new Set([...required, ...(html.columns ?? [])])].filter((name) => name !== TITLE_DATE))}`,
     html.width && `${html.width} columns in all`,
     html.titles && `the title ${quoteList(html.titles)}`,
+    html.labels && `the row ${quoteList(html.labels)}`,
     html.id && `the id “${html.id}”`,
   ].filter(Boolean)
   throw sourceChanged(`${page} has ${table ? `${others.length + 1} tables` : 'no table'} with ${wanted.join(' and ')}.`)

@@ -8,6 +8,7 @@ const MAX_TITLE_LENGTH = 300
 const MAX_TITLE_ROWS = 5
 const MAX_CELL_LENGTH = 1000
 const MAX_TABLES = 1000
+const MAX_COLUMNS = 5000
 
 /** A cell that spans rows or columns is the same object in each of its places. */
 export interface Cell {
@@ -57,6 +58,7 @@ export function readPage(text: string): { title: string; tables: PageTable[] } {
   if (found.length > MAX_TABLES) throw textTooLarge(`${MAX_TABLES} tables`)
 
   const budget = { cells: MAX_CELLS }
+  let columns = 0
   const headings = new Map([...new Set(found.map((each) => each.heading))].map((each) => [each, each && visibleText(each)]))
   const tables = found.map(({ element, heading, ...place }): PageTable => {
     const groups = [/^thead$/, /^tbody$/, /^tfoot$/].flatMap((name) => childrenOf(element, name))
@@ -72,6 +74,8 @@ export function readPage(text: string): { title: string; tables: PageTable[] } {
       ...rows.slice(0, top).map(([cell]) => cell?.text),
       headings.get(heading),
     ]
+    columns += rows.reduce((most, row) => Math.max(most, row.length), 0)
+    if (columns > MAX_COLUMNS) throw textTooLarge(`${MAX_COLUMNS} columns in all its tables`)
     return {
       ...place,
       titles: titles.flatMap((each) => each?.slice(0, MAX_TITLE_LENGTH) || []),

@@ -34,6 +34,7 @@ export function readWrittenTime(written: string, format: TimestampFormat = 'date
   const text = written
     .replace(/(?<=Z|[+-]\d\d:\d\d)\[[\w/+-]+\]$|(?<=^\d{4}-\d\d-\d\d)(?:Z|[+-]\d\d:\d\d)$|,? at(?= \d\d?:)/, '')
     .replace(/^\d{4}-\d\d-\d\dT\d\d(?=Z?$|[+-]\d\d$)/, '$&:00')
+    .replace(/(\d)[時时시] ?(\d\d)[分분]$/, '$1:$2')
   const [, clock, zone = '', year = ''] = ZONE_AFTER_CLOCK.exec(text) ?? []
   const offsetsMs = readOffsets(zone)
   const local = offsetsMs && readTimestamp(`${clock}${year}`, 'date', order)

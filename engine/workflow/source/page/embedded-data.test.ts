@@ -49,6 +49,13 @@ describe('a table in a web page', () => {
     expect(cards.read(page(table('1.5', 'Cash')))).toMatch('has no table with')
   })
 
+  it('follows a date in a column’s name, and finds a table of names and values by its row', () => {
+    const dated = (date: string) => page(table('1.5').replace('Rate', `Rate as at ${date}`))
+    expect(confirmAt(NOW, dated('20 Nov 2026 05:30')).reading(dated('1 Dec 2026 06:00')).time).toBe('2026-12-01')
+    const facts = ['NAV', 'Yield'].map((name, at) => `<table><tr><td>${name}<td>${at}.5<tr><td>Change<td>0.1</table>`)
+    expect(confirmAt(NOW, page(...facts), { table: 2, take: 'one' }).read(page(...facts.toReversed()))).toBe('1.5')
+  })
+
   it('refuses twins, a cut-off page and a login page', () => {
     const twins = page(table('1.5'), table('2.5'))
     expect(confirmAt(NOW, twins, { table: 1 }).fault?.message).toMatch('tells them apart')

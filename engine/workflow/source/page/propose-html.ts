@@ -34,13 +34,16 @@ export function proposeHtml({ table, headerRows, all }: Page, confirmed: Confirm
       .filter((title) => /\p{L}/u.test(title))
   const columns = header.filter((name) => name !== '' && datesIn(name).length === 0 && header.indexOf(name) === header.lastIndexOf(name))
   const isPositional = required.some((name) => name !== TITLE_DATE && !header.includes(name))
-  const units = patternsOf(
-    [...new Set([...table.titles, ...(table.lead.length <= 60 ? [table.lead] : [])])].filter((title) => STATES_UNIT.test(title)),
-  )
+  const lead = table.lead.length <= 60 && /\b(?:in|per|units?)\b|000/i.test(table.lead) ? [table.lead] : []
+  const units = patternsOf([...new Set([...table.titles, ...lead])]).filter((title) => STATES_UNIT.test(title))
+  const labels = Object.values(confirmed.rows?.where ?? {})
+    .filter(Boolean)
+    .slice(0, 10)
   let html: ConfirmedHtml = {
     headerRows,
     ...(isPositional && { width: header.length }),
     ...(isPositional && columns.length > 0 && { columns }),
+    ...(headerRows === 0 && labels.length > 0 && { labels }),
     ...(units.length > 0 && { titles: units }),
     ...(table.isHidden && { hidden: true }),
   }
@@ -51,6 +54,7 @@ export function proposeHtml({ table, headerRows, all }: Page, confirmed: Confirm
     () => ({ columns, width: header.length }),
     // A number in a title may be a term, as in “10-year bonds”.
     () => withTitles(patternsOf(table.titles, String)),
+    () => ({ labels }),
     // An id with digits is usually generated from a position.
     () => (/^\D{1,200}$/.test(table.id) ? { id: table.id } : {}),
     () => withTitles(patternsOf([table.lead])),
@@ -62,11 +66,7 @@ export function proposeHtml({ table, headerRows, all }: Page, confirmed: Confirm
     if (remaining < count) [html, count] = [narrower, remaining]
   }
   if (count <= 1) return html
-  throw new Fault(
-    'bad_confirmation',
-    `The web page has ${count} tables with these columns, and no caption, heading or id tells them apart.`,
-    {
-      remedy: 'Use a page that shows only this table, or the source’s download.',
-    },
-  )
+  throw new Fault('bad_confirmation', `The web page has ${count} tables with these columns, and no title, row or id tells them apart.`, {
+    remedy: 'Use a page that shows only this table, or the source’s download.',
+  })
 }
