@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { dryCommittee } from '../../analysis/dry-run/dry-committee'
 import { dryRun } from '../../analysis/dry-run/dry-run'
+import { sourcesIn } from '../../workflow/source'
 import { proposeSource } from '../../workflow/source/confirm-source'
 import { draftSentence } from '.'
 import { NOW } from './firing.fixture'
@@ -122,7 +123,10 @@ it('needs no lookup for a complete path', () => {
 
 const draftOn = (phrase, body) =>
   draftSentence(`write ${phrase} from ${URL} hourly`, { catalogue, known: { responses: new Map([[URL, { body }]]), nowMs: NOW } })
-const operationsOf = ({ graph }) => graph.nodes.flatMap(({ brick, config }) => (brick === 'list' ? config.operation : []))
+const operationsOf = ({ graph }: Draft) =>
+  graph?.nodes.flatMap(({ brick, config }) =>
+    brick === 'list' ? [config.operation] : sourcesIn(config).flatMap((entry) => entry?.combine ?? []),
+  )
 const WALLETS = 'Wallet,Balance\nA,10\nB,25\nC,17\n'
 
 it.each([

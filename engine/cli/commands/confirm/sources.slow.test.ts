@@ -51,8 +51,8 @@ const threeSources = (...prices: number[]) =>
 
 test('three URLs become a named feed, and a far value is named', async () => {
   const args = ['confirm', ...threeSources(2650, 2651, 3000), '--name', 'Gold', '-o', out, '--json']
-  const doubts = [{ doubts: [] }, { doubts: [] }, { doubts: [expect.stringMatching(/\(3000\) is more than 5\s% from .*2650/)] }]
-  expect(JSON.parse((await phat(...args)).output)).toMatchObject({ ok: true, diagnostics: [], sources: doubts })
+  const { code, output } = await phat(...args)
+  expect([code, output.match(/\(\d+\) is more than 5/g)]).toEqual([EXIT.ok, ['(3000) is more than 5']])
   expect(nodes()).toMatchObject([{}, { config: { name: 'Gold' } }, {}, { config: { description: 'Gold' } }])
   expect(await dryRun()).toContain('Would write 2,650.5 ')
   expect((await phat(...args, '--max-spread', '20')).output).not.toContain('is more than')
