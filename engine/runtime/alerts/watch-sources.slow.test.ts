@@ -46,10 +46,11 @@ test.each(['sources', 'list'] as const)('%s: the owner is told which source has 
     return health && shownHealthOf(health)
   }
   async function runForThreeMinutes() {
-    for (const waitMs of [90_000, 90_000, 65_000]) {
+    for (const waitMs of [90_000, 90_000, 0]) {
       expect((await run()).run.status).toBe('skipped')
-      await clock.advance(waitMs)
+      clock.shiftWallClock(waitMs)
     }
+    await clock.advance(65_000)
   }
   expect((await run()).run.status).toBe('settled')
 

@@ -101,3 +101,16 @@ test.each<[(typeof SHAPES)[number], string, Record<string, Partial<StepDigest>>]
   add(observe([], changes))
   expect(add(observe([], changes))).toMatchObject([{ code }])
 })
+
+test.each([
+  ['2651', 0],
+  ['2750', 1],
+])('an outlier at %s is lost only if it is also far from the others', (amount, lost) => {
+  const { observe, follow } = planOf('oracle')
+  const add = follow(DAY_MS)
+  const seen = observe(['source_deviates'], {
+    gold: { text: `api0 excluded: ${amount} is more than 3 median deviations from the others.` },
+  })
+  add(seen)
+  expect(add(seen)).toHaveLength(lost)
+})

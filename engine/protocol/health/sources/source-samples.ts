@@ -44,6 +44,8 @@ export interface SourceSample {
 }
 
 const MAX_MESSAGE_LENGTH = 400
+/** If the other sources agree closely, “Outlier threshold” can exclude a sound one for days. Within this distance, that is no failure. */
+const MIN_OUTLIER_PERCENT = 1
 
 /** Derives one sample per requested source from a worker’s observation. `agreed` holds the numeric result of each agree brick. */
 export function samplesOf(
@@ -86,10 +88,12 @@ export function samplesOf(
     }
     // A brick notes each id once, for the first source that has the id.
     const notes = listed.map(({ id }, index) => (listed.findIndex((one) => one.id === id) === index ? noteOf(step, id) : undefined))
-    const quotes = notes
-      .filter((_, index) => !listed[index]?.group)
-      .filter(isQuote)
-      .map(Number)
+    const quotesOf = (group?: string) =>
+      notes
+        .filter((_, index) => listed[index]?.group === group)
+        .filter(isQuote)
+        .map(Number)
+    const quotes = quotesOf()
     const isUnconverted = step.output === amountOf(source) && isCombinationOf(step.output, quotes)
     const middle = (isUnconverted ? reference : null) ?? quantile(quotes, 0.5)
     return listed.flatMap((one, index): SourceSample[] => {
@@ -101,8 +105,11 @@ export function samplesOf(
       const exclusion = exclusionOf(step, one, listed)
       // Nodes before 0.4.0 note nothing for a second pair, and note the price of a source that is excluded for that price.
       const quoteError = exclusion?.startsWith(`${note} is `) ? 'source_deviates' : rejectionOf(source)
-      const error = note === undefined ? replyError(one, reply) : isQuote(note) ? quoteError : note
-      const amount = [note, error === 'source_deviates' ? exclusion?.split(' ')[0] : undefined].find(isQuote) ?? null
+      const code = note === undefined ? replyError(one, reply) : isQuote(note) ? quoteError : note
+      const amount = [note, code === 'source_deviates' ? exclusion?.split(' ')[0] : undefined].find(isQuote) ?? null
+      const offPercent = amount === null ? null : distance(Number(amount), quantile(quotesOf(one.group), 0.5))
+      const isNearOutlier = exclusion?.includes(' median deviations ') && offPercent !== null && offPercent < MIN_OUTLIER_PERCENT
+      const error = isNearOutlier && step.state === 'ok' ? null : code
       const receivedMs = error === null ? reply?.receivedAtMs : null
       const latencyMs = receivedMs ? Math.max(0, receivedMs - (startsMs.get(node) ?? receivedMs)) : null
       const distancePercent = amount === null || one.group ? null : distance(Number(amount), middle)
