@@ -77,7 +77,7 @@ export function find(source: Source, steps: readonly Step[], row?: Row): Found {
     const place = () => describePlace(source, location)
     if (step === ROW && typeof row?.key === 'number' && items && items.length !== row.count)
       throw sourceChanged(`${place()} has ${items.length} items, but the list of values has ${row.count}.`)
-    const key =
+    const key: string | number | undefined =
       step === ROW
         ? row?.key
         : typeof step === 'object'

@@ -6,6 +6,7 @@ import { readArguments } from './read-arguments'
 const EVERY_CHOICE: Required<SourceChoices> = {
   format: 'csv',
   delimiter: 'tab',
+  table: 2,
   headerRow: 0,
   value: '$[*]["Mid price"]',
   words: ['gold', 'usd'],
@@ -19,6 +20,9 @@ const EVERY_CHOICE: Required<SourceChoices> = {
   dateOrder: 'dmy',
   timeZone: 'Europe/Berlin',
   take: 'all',
+  valid: 'until-next',
+  endTime: ['To'],
+  entry: 'newest',
   where: { '$.a[?@.code=="USD"].rows[*].kind': 'x=y', Metal: '' },
   labelBy: ['Wallet'],
   roles: { "Bob's": 'include', '- other': 'leave-out', Sum: 'total' },

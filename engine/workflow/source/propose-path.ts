@@ -92,13 +92,13 @@ export function proposePath(source: Source, clicked: readonly Step[], choices: S
   const labels = given < 0 && steps.some((step) => typeof step === 'object' && step.newest) ? (lists.get(rowAt)?.where ?? []) : []
   const hasLabels = (row: Row) =>
     labels.every(({ steps: own, text }) => textAt(source, [...steps.slice(0, rowAt), ...own.slice(rowAt)], row) === text)
-  const same =
+  const same: Step[] =
     labels.length > 0
       ? rowsAt(source, steps)
           .filter(hasLabels)
           .map(({ key }) => key)
       : [concrete[rowAt] ?? 0]
-  const key = same.find((each) => each === concrete[rowAt]) ?? same[0]
+  const key: Step | undefined = same.find((each) => each === concrete[rowAt]) ?? same[0]
   if (key === undefined) throw sourceChanged(`The newest entry has no row with “${labels[0]?.text}”.`)
   return { steps, list: analyzeList(source, steps.with(rowAt, key), rowAt, choices), lengths }
 }
