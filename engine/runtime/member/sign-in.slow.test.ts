@@ -4,6 +4,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import graphql from '../../../bricks/graphql'
 import httpFetch from '../../../bricks/http-fetch'
 import httpSend from '../../../bricks/http-send'
+import manual from '../../../bricks/manual'
 import notify from '../../../bricks/notify'
 import sourcesExample from '../../../bricks/sources/example.json'
 import { createHttp } from '../../adapters/http'
@@ -75,7 +76,15 @@ test('a node signs in with OAuth2, a certificate and an HMAC from sealed secrets
   const recipient = { name: 'Node', address: node.signer.address, sealingKey: keyPair.publicKey }
   const { sealed, ciphertexts } = await sealValues(new Map(Object.entries(values)), { deployment: task.deployment.id, terms }, [recipient])
   const secrets = await openNodeSecrets({ ...task, ciphertexts }, { bundle, catalogue, terms: { ...terms, sealed } }, { node })
-  const input = { bundle, catalogue, run: task.run.id, worker: task.worker.address, trigger: null, settled: {}, nowMs: nowMs() }
+  const input = {
+    bundle,
+    catalogue,
+    run: task.run.id,
+    worker: task.worker.address,
+    trigger: manual.trigger?.input(nowMs()) ?? null,
+    settled: {},
+    nowMs: nowMs(),
+  }
   const run = (client: Http = withSecrets(http, secrets, nowMs).using(tokensOf(task, deps))) =>
     observe({ ...input, state: { version: 0, values: {} }, http: client })
 
