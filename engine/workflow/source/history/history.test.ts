@@ -109,6 +109,12 @@ describe('a history', () => {
     expect([confirmed?.checks, guards.range]).toEqual([{ '$[*].nominal': '100' }, { min: '10', max: '250' }])
   })
 
+  it('counts only open time for a source with opening hours', () => {
+    const rows = seriesOf(Array(60).fill({ price: 5.5 }), HOUR_MS).filter(({ time }) => /T1[0-3]/.test(time))
+    const openingHours = `UTC;${'1000-1400,'.repeat(5)}C,C;`
+    expect(propose(rows, {}, { openingHours })).toMatchObject({ doubts: [], optionalQuestions: [], guards: { maxAgeMs: 4 * HOUR_MS } })
+  })
+
   it('names a row that a run would have refused', () => {
     const { doubts } = propose(seriesOf(['1.5', '1.6*', '1.7'].map((rate) => ({ rate }))))
     expect(doubts).toEqual([expect.stringMatching(/refused 1 of the last 3 rows.*1\.6\*/)])

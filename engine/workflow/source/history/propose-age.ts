@@ -61,9 +61,10 @@ export function proposeAge(
   const weekdayAgeMs = hours || shown.hasAllWeekdays ? ageMs : Math.max(0, ageMs - weekendTime(agesFrom(current), nowMs))
 
   function limitOf(cadence: Cadence) {
-    // The value’s age is an upper limit for the delay. A weekend is part of the pause, and days are no delay of an hourly source.
+    // The value’s age is an upper limit for the delay. A weekend is part of the pause, except that Friday’s value may come on
+    // Saturday. Days are no delay of an hourly source.
     const mostMs = cadence === CONTINUOUSLY ? 0 : cadence.pauseMs < DAY_MS ? DAY_MS / 2 : Infinity
-    const delayMs = Math.min(cadence === WORKING_DAYS ? weekdayAgeMs : ageMs, mostMs)
+    const delayMs = Math.min(cadence === WORKING_DAYS ? Math.max(weekdayAgeMs, Math.min(ageMs, DAY_MS)) : ageMs, mostMs)
     return { delayMs, maxAgeMs: roundUp(Math.max(pauseOf(cadence), shown.pauseMs) + delayMs) }
   }
 

@@ -82,10 +82,12 @@ export function proposeTestedGuards(
     doubts.push(
       `Runs would have refused ${refused.length} of the last ${count} rows. If such rows are right, change the settings. For example: ${refused[0]}`,
     )
+  const isShort = guards.range && (points.at(-1) ?? first).timestamp.timeMs - first.timestamp.timeMs < 20 * 3_600_000
+  const caveat = isShort ? ' They cover less than a day, so check that the range also fits other hours.' : ''
   const passed = refused.length === 0 ? 'each was' : `${count - refused.length} of them were`
   const since = formatTimestamp({ timeMs: first.timestamp.timeMs, kind: 'day' })
   return {
     guards,
-    tested: `Tested on ${count} rows since ${since}: ${passed} read, and passed the proposed guards until the next row was due.`,
+    tested: `Tested on ${count} rows since ${since}: ${passed} read, and passed the proposed guards until the next row was due.${caveat}`,
   }
 }
