@@ -57,6 +57,7 @@ it.each([
 })
 
 it('warns of hours without a time', () => {
-  const config = brick.config.parse({ sources: [marketSource('a', { openingHours: FX, maxAgeMs: undefined }, { time: undefined })] })
+  const source = marketSource('a', { openingHours: FX, maxAgeMs: undefined })
+  const config = brick.config.parse({ sources: [{ ...source, confirmed: { value: source.confirmed.value } }] })
   expect(brick.check({ config, inputs: {} })).toMatchObject([{ code: 'hours_without_time', severity: 'warning' }])
 })

@@ -69,7 +69,7 @@ export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother
   const distance = peers && amount !== undefined ? describeDistance(amount, peers) : undefined
   const disabledReason =
     blockedReason ?? step.blockedReason ?? objection ?? (asksName && name.trim() === '' ? texts.blocked.name : undefined)
-  const isAlone = source && (proposal.isFinal || !givesNumber({ ...source, request: {} }))
+  const isAlone = source && (proposal.isFinal || !givesNumber(source))
   function confirm(next: 'done' | 'another') {
     if (!source) return
     const other = second?.proposal.confirmed && {

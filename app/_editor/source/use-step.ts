@@ -1,12 +1,12 @@
 'use client'
 import { useMemo, useState } from 'react'
 import { type Location, textAt } from '@/bricks/kit/confirmed/source'
-import { type Combination, type Guards, mergeChoices, type SourceChoices } from '@/engine/workflow/source'
+import { type Combination, type Guards, givesNumber, mergeChoices, type SourceChoices } from '@/engine/workflow/source'
 import { same } from '../versions/same'
 import { findMatch, type Peers } from './list/peers'
 import { mayBeScore, type PickMode, pickColumn, pickField, pickRows } from './pick'
 import { pathIn, type RowRole } from './response/marks'
-import { editsOf, type GuardEdits, readGuardForm } from './settings/guard-form'
+import { editsOf, type GuardEdits, readGuardForm, readHoursForm } from './settings/guard-form'
 import { withTotalRow } from './settings/row-settings'
 import { sourceTexts } from './texts'
 import { useProposal } from './use-proposal'
@@ -43,7 +43,11 @@ export function useStep(
   const [combine, setCombine] = useState(options.combine ?? 'sum')
   const [mode, setMode] = useState<PickMode>(asksCondition && choices.value !== undefined && !choices.when ? 'when' : 'value')
   const [guardEdits, setGuardEdits] = useState<GuardEdits>(kept ? editsOf(kept) : {})
-  const { response, proposal, isPending } = useProposal(text, decided, combine, { siblingMaxAgeMs: peers?.maxAgeMs })
+  const hours = readHoursForm(guardEdits)
+  const { response, proposal, isPending } = useProposal(text, decided, combine, {
+    openingHours: hours.value,
+    siblingMaxAgeMs: peers?.maxAgeMs,
+  })
   // A choice that fails leaves no settings. The last ones stay in the form, so that the user can take the choice back.
   const [last, setLast] = useState(proposal)
   if (proposal.confirmed && proposal !== last) setLast(proposal)
@@ -55,7 +59,9 @@ export function useStep(
     maxAgeMs: present?.age ? undefined : (proposal.guards.maxAgeMs ?? (confirmed?.time && kept?.maxAgeMs)),
     range: present?.range ? undefined : (proposal.guards.range ?? kept?.range),
   }
-  const guardForm = readGuardForm(proposedGuards, guardEdits, proposal.result?.value)
+  // Only Sources has opening hours. With `present`, the value goes into a reader brick.
+  const isForSources = !present && !final && !proposal.isFinal && confirmed && givesNumber({ confirmed, combine })
+  const guardForm = readGuardForm(proposedGuards, guardEdits, proposal.result?.value, isForSources ? hours : undefined)
 
   /** A range that was typed for one value does not apply to another. A source that is confirmed again keeps its range. */
   function chooseValue(next: SourceChoices) {
@@ -85,7 +91,7 @@ export function useStep(
     [!proposal.result, blocked.awaited],
     [proposal.questions.length > 0, blocked.question],
     [lacksCondition, blocked.condition],
-    [guardForm.ageError ?? guardForm.rangeError, blocked.guards],
+    [guardForm.ageError ?? guardForm.rangeError ?? guardForm.hours?.error, blocked.guards],
     [
       second && (second.isPending || !second.proposal.result || second.proposal.questions[0] || second.guardForm.rangeError),
       blocked.second,

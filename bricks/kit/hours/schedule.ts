@@ -47,6 +47,7 @@ export const localTime = ({ zone }: OpeningHours, ms: number): Date => new Date(
 
 /** Returns the key of the holiday that applies at a time. One with a year has priority. */
 export function holidayAt(hours: OpeningHours, ms: number): string | undefined {
+  if (hours.holidays.size === 0) return undefined
   const date = localTime(hours, ms).toISOString().slice(0, 10).replaceAll('-', '')
   return [date, date.slice(4)].find((key) => hours.holidays.has(key))
 }

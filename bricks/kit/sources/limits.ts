@@ -9,3 +9,6 @@ export const DEFAULT_MAX_SPREAD = '5'
 
 /** The default number of sources that must answer: more than half. */
 export const defaultMinSources = (count: number): number => Math.floor(count / 2) + 1
+
+/** The max length of opening hours, which is enough for many years of holidays. */
+export const MAX_HOURS_LENGTH = 4000

@@ -5,7 +5,7 @@ import { checkedFetchConfig } from '../fetch/config'
 import { isDecimal } from '../numbers/decimal'
 import { decimalSetting, durationSetting } from '../settings'
 import { COMBINATIONS } from './combine-rows'
-import { DEFAULT_MAX_SPREAD, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
+import { DEFAULT_MAX_SPREAD, MAX_HOURS_LENGTH, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
 
 /** The settings of HTTP fetch. The format follows from the source, and a fallback value would count as an answer. */
 const request = checkedFetchConfig
@@ -20,7 +20,7 @@ const guards = z.strictObject({
   /** An empty limit means no limit. */
   range: z.strictObject({ min: limit.default(''), max: limit.default('') }).optional(),
   /** In Pyth’s market schedule notation. Without it, the source is always open. */
-  openingHours: z.string().trim().max(4000).optional(),
+  openingHours: z.string().trim().max(MAX_HOURS_LENGTH).optional(),
 })
 
 /** One entry in the list of a Sources brick. */

@@ -21,5 +21,5 @@ export function marketsGraph(names: (keyof typeof SOURCES)[], nodes: Nodes = {},
   ])
   const row = 'trigger.run>@-sources.run @-sources.value>@.value @.value>@-gate.value @-gate.value>@-feed.value @-gate.pass>@-feed.run'
   const all = [...names.map((name) => row.replaceAll('@', name)), wires].join(' ').trim()
-  return graphOf({ trigger: ['cron'], ...Object.fromEntries(rows), ...nodes }, all)
+  return graphOf({ trigger: ['cron', { punctual: true }], ...Object.fromEntries(rows), ...nodes }, all)
 }

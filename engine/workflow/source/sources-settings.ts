@@ -15,7 +15,7 @@ export const sourcesIn = ({ sources }: GraphNode['config']): (NamedSource | unde
   Array.isArray(sources) ? sources.map((entry) => storedSource.safeParse(entry).data) : []
 
 /** Whether a Sources brick can hold a source, which must give a number. */
-export const givesNumber = ({ confirmed, combine }: ConfirmedSource): boolean =>
+export const givesNumber = ({ confirmed, combine }: Pick<ConfirmedSource, 'confirmed' | 'combine'>): boolean =>
   confirmed.value.as === 'decimal' || (confirmed.rows?.take === 'all' && combine === 'count')
 
 /**

@@ -39,7 +39,7 @@ export function rememberAmount(source: ConfirmedSource, sample: string): void {
 /** Reads a source’s number from a response, even while its condition is not met. */
 export function amountIn(source: Omit<ConfirmedSource, 'request'>, text: string): string | undefined {
   const { when: _, ...confirmed } = source.confirmed
-  if (!givesNumber({ ...source, request: {} })) return undefined
+  if (!givesNumber(source)) return undefined
   try {
     const { value } = readConfirmed(openConfirmed(text, source.format, confirmed), confirmed, Date.now())
     return Array.isArray(value) ? combineRows(value, source.combine) : value?.toString()
@@ -71,7 +71,7 @@ export function peersOf(graph: Graph, { id, config }: GraphNode, entry?: number,
 
 /** Says why a source cannot join the others. */
 export function refuseSource(source: Omit<ConfirmedSource, 'request'>, peers: Peers): string | undefined {
-  if (!givesNumber({ ...source, request: {} })) return texts.notNumber
+  if (!givesNumber(source)) return texts.notNumber
   const unit = unitOf(source)
   return unit && peers.unit && unit !== peers.unit ? texts.otherUnit(unit, peers.unit) : undefined
 }

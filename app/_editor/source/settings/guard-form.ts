@@ -1,5 +1,7 @@
 import { bestUnit, DURATION_UNITS, type DurationUnit } from '@/app/_format/duration-units'
-import { compareDecimals, readDecimal } from '@/bricks/kit'
+import { compareDecimals, Fault, readDecimal } from '@/bricks/kit'
+import { describeHours, warnOfUndatedHolidays } from '@/bricks/kit/hours/describe'
+import { tryOpeningHours } from '@/bricks/kit/hours/parse'
 import type { Guards } from '@/engine/workflow/source'
 import { msOf } from '../../inspector/widgets/numbers'
 import { sourceTexts } from '../texts'
@@ -13,13 +15,33 @@ export interface GuardEdits {
   age?: { text: string; unit: DurationUnit }
   hasRange?: boolean
   range?: { min: string; max: string }
+  hasHours?: boolean
+  hours?: string
+}
+
+/** The field for opening hours. `value` is set if they are switched on and valid. */
+export interface HoursForm {
+  isOn: boolean
+  text: string
+  value?: string
+  words?: string
+  error?: string
+  warning?: string | undefined
+}
+
+/** Reads the opening hours, which the proposed max age depends on. */
+export function readHoursForm({ hasHours: isOn = false, hours: text = '' }: GuardEdits): HoursForm {
+  if (!isOn) return { isOn, text }
+  const hours = tryOpeningHours(text)
+  if (hours instanceof Fault) return { isOn, text, error: hours.message }
+  return { isOn, text, value: text.trim(), words: describeHours(hours), warning: warnOfUndatedHolidays(hours) }
 }
 
 const isDecimal = (text: string): boolean => /^-?\d{1,60}(?:\.\d{1,36})?$/.test(text)
 const compare = (a: string, b: string): number => compareDecimals(readDecimal(a), readDecimal(b))
 
 /** Applies the user’s edits to the proposed guards. Returns the fields to show, their problems, and the guards to add. */
-export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknown) {
+export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknown, hours?: HoursForm) {
   const unit = bestUnit(proposed.maxAgeMs)
   const age = proposed.maxAgeMs === undefined ? undefined : (edits.age ?? { text: String(proposed.maxAgeMs / DURATION_UNITS[unit]), unit })
   const range = proposed.range && (edits.range ?? proposed.range)
@@ -30,12 +52,17 @@ export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknow
   const valid = limits && isDecimal(limits.min) && isDecimal(limits.max) && compare(limits.min, limits.max) <= 0 ? limits : undefined
   const isOutside =
     valid && typeof value === 'string' && isDecimal(value) && (compare(value, valid.min) < 0 || compare(value, valid.max) > 0)
-  const guards: Guards = { ...(maxAgeMs !== undefined && { maxAgeMs }), ...(valid && { range: valid }) }
+  const guards: Guards = {
+    ...(maxAgeMs !== undefined && { maxAgeMs }),
+    ...(valid && { range: valid }),
+    ...(hours?.value !== undefined && { openingHours: hours.value }),
+  }
   return {
     age,
     range,
     hasAge,
     hasRange,
+    hours,
     guards,
     ageError: ms !== undefined && maxAgeMs === undefined ? texts.badAge : undefined,
     rangeError: limits && !valid ? texts.badRange : undefined,
@@ -46,8 +73,9 @@ export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknow
 export type GuardForm = ReturnType<typeof readGuardForm>
 
 /** Returns the edits that give the guards that a source already has. */
-export function editsOf({ maxAgeMs, range }: Guards): GuardEdits {
+export function editsOf({ maxAgeMs, range, openingHours }: Guards): GuardEdits {
   const unit = bestUnit(maxAgeMs)
   const age = maxAgeMs !== undefined && { age: { text: String(maxAgeMs / DURATION_UNITS[unit]), unit } }
-  return { hasAge: maxAgeMs !== undefined, ...age, hasRange: range !== undefined, ...(range && { range }) }
+  const hours = openingHours ? { hasHours: true, hours: openingHours } : {}
+  return { hasAge: maxAgeMs !== undefined, ...age, hasRange: range !== undefined, ...(range && { range }), ...hours }
 }

@@ -5,14 +5,15 @@ import { NumberInput } from '@/app/_ui/controls/number-input'
 import { Select } from '@/app/_ui/controls/select'
 import { sourceTexts } from '../texts'
 import type { GuardEdits, GuardForm } from './guard-form'
+import { GuardHours } from './guard-hours'
 
 const texts = sourceTexts.guards
 const UNITS = (['s', 'min', 'h', 'd'] as const).map((value) => ({ value, label: texts.units[value] }))
 
-/** The guards that are added after the source. Both are on by default. */
+/** The guards that are added after the source. Age and range are on by default. */
 export function GuardSettings({ form, onEdit }: { form: GuardForm; onEdit: (edits: GuardEdits) => void }) {
-  const { age, range, hasAge, hasRange, ageError, rangeError, rangeWarning } = form
-  if (!age && !range) return null
+  const { age, range, hours, hasAge, hasRange, ageError, rangeError, rangeWarning } = form
+  if (!age && !range && !hours) return null
   return (
     <section aria-label={texts.title} className="flex flex-col gap-1 border-line border-t pt-3">
       <h3 className="font-medium text-ink-2 text-xs">{texts.heading}</h3>
@@ -42,6 +43,7 @@ export function GuardSettings({ form, onEdit }: { form: GuardForm; onEdit: (edit
           </p>
         </div>
       )}
+      {hours && <GuardHours form={hours} onEdit={onEdit} />}
     </section>
   )
 }

@@ -82,7 +82,7 @@ export function AgreedCard({
 function noValueReason({ agreement, refusal, committee, status }: RunView, hasOperators: boolean): string {
   if (refusal) return runTexts.agreed.none
   if ('code' in status && status.code === 'no_response') return runTexts.agreed.noValue
-  if (agreement) return runTexts.agreed.trigger
+  if (agreement) return Object.keys(agreement.values).length > 0 ? runTexts.agreed.noValue : runTexts.agreed.trigger
   return status.kind === 'ended' && !committee ? (hasOperators ? operatorTexts : runTexts.agreed).unasked : runTexts.agreed.waiting
 }
 

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { EQUITIES } from '@/bricks/kit/hours/markets.fixture'
+import { editsOf, readGuardForm, readHoursForm } from './guard-form'
+
+test('opening hours are kept, read back, and added only where they apply', () => {
+  const edits = editsOf({ openingHours: EQUITIES })
+  const hours = readHoursForm(edits)
+  expect(hours).toMatchObject({ words: expect.stringContaining('Mon–Fri 09:30–16:00'), warning: expect.stringContaining('0326') })
+  expect(readGuardForm({}, edits, '1', hours).guards).toEqual({ openingHours: EQUITIES })
+  expect(readGuardForm({}, edits, '1').guards).toEqual({})
+})
+
+test('invalid opening hours are an error only while they are switched on', () => {
+  expect(readHoursForm({ hasHours: true, hours: 'UTC;O' }).error).toContain('7 days')
+  expect(readHoursForm({ hasHours: false, hours: 'UTC;O' }).error).toBeUndefined()
+})
