@@ -123,7 +123,7 @@ it('needs no lookup for a complete path', () => {
 
 const draftOn = (phrase, body) =>
   draftSentence(`write ${phrase} from ${URL} hourly`, { catalogue, known: { responses: new Map([[URL, { body }]]), nowMs: NOW } })
-const operationsOf = ({ graph }: Draft) =>
+const operationsOf = ({ graph }) =>
   graph?.nodes.flatMap(({ brick, config }) =>
     brick === 'list' ? [config.operation] : sourcesIn(config).flatMap((entry) => entry?.combine ?? []),
   )
