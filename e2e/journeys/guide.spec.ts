@@ -91,7 +91,7 @@ test('a named feed from three APIs, one with OAuth2, is built and signed in at m
     return { top: box.top, zoom: box.width / card.offsetWidth }
   })
   expect(top).toBeGreaterThan(cover)
-  expect.soft(zoom).toBeGreaterThanOrEqual(0.8)
+  expect(zoom).toBeGreaterThanOrEqual(0.8)
 
   await click(page, 'Deploy')
   await click(dialog, 'Sign and deploy')
@@ -103,6 +103,7 @@ test('a named feed from three APIs, one with OAuth2, is built and signed in at m
   await expect.poll(runs).not.toEqual([])
   const [settled] = await runs()
   const run = await callApi(page.request, `runs/${settled.id}`)
+  expect(run.graph.name).toMatch(/^Gold/)
   const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
   const feed = { address: run.settlements[0].receiver, abi: FEED }
   expect(await chain.readContract({ ...feed, functionName: 'description' })).toBe('Gold')
@@ -117,7 +118,6 @@ test('a named feed from three APIs, one with OAuth2, is built and signed in at m
   await fetch(first, { method: 'PUT', body: '{"later":1}' })
   await page.goto(`/w/new?run=${run.id}&compare=1&source=${encodeURIComponent(run.graph.nodes[1].config.sources[0].name)}`)
   await expect(dialog.getByRole('region', { name: 'New response' })).toContainText('2650.1')
-  await callApi(page.request, `operator/deployments/${id}/close`, { reason: 'The test has ended.' })
 })
 
 test('sources are added, renamed, compared, changed and removed in the inspector', async ({ page }) => {
@@ -148,13 +148,15 @@ test('sources are added, renamed, compared, changed and removed in the inspector
   await bank.getByLabel('Highest', { exact: true }).fill('1')
   await expect(bank).toContainText('is above its max')
   await bank.getByLabel('Highest', { exact: true }).fill('4000')
+  await bank.getByLabel('Lowest', { exact: true }).fill('')
   await bank.getByLabel('Timeout', { exact: true }).fill('9')
   await bank.getByLabel('Opening hours', { exact: true }).fill('UTC;O,O,O,O,O,O,O;')
-  expect.soft(await findSeriousViolations(page)).toEqual([])
+  expect(await findSeriousViolations(page)).toEqual([])
   await click(bank, 'Compare responses')
   await expect(dialog.getByRole('region', { name: 'Confirmed response' })).toContainText('2650.1')
   await click(dialog, 'last: 2652.5')
   await click(dialog, 'Confirm')
+  await expect(bank.getByRole('button', { name: 'Confirm again' })).toBeVisible()
   await click(bank, 'Remove Bank')
   await expect(bank).toHaveCount(0)
   await page.keyboard.press('ControlOrMeta+z')
@@ -165,7 +167,7 @@ test('sources are added, renamed, compared, changed and removed in the inspector
         name: 'Bank',
         request: { timeoutMs: 9000 },
         confirmed: { value: { path: '$.last' } },
-        guards: { range: { max: '4000' }, openingHours: 'UTC;O,O,O,O,O,O,O;' },
+        guards: { range: { min: '', max: '4000' }, openingHours: 'UTC;O,O,O,O,O,O,O;' },
       },
       {},
     ])

@@ -4,10 +4,10 @@ import type { Catalogue, Graph, PortRef } from '@/engine/core'
 import { type AddBrick, type ConfirmedSource, drawSource, givesNumber, READERS, withSource } from '@/engine/workflow/source'
 import { startOf } from '../edit/add-after'
 import type { Edit } from '../edit/nodes'
+import { isUntitled } from '../save/is-untitled'
 import type { ConfirmDetails } from '../source/confirm-step'
 import { putSource } from '../source/list/put-source'
 import { withSample } from '../source/samples'
-import { editorTexts } from '../texts'
 import { guideSourceTexts as texts } from '../texts/guide-sources'
 import { findSources } from './find-sources'
 import { RowDrawing } from './row-drawing'
@@ -34,7 +34,7 @@ export function addSource(graph: Graph, catalogue: Catalogue, answer: ConfirmedA
   const run = startOf(graph, catalogue, undefined)
   if (!run) return { graph }
   // Only Sources has a setting for the name. Any other value is known by the name of its workflow.
-  const keepsTitle = name === '' || (isLiveNumber(answer) && ![editorTexts.untitled, ''].includes(graph.name))
+  const keepsTitle = name === '' || (isLiveNumber(answer) && !isUntitled(graph))
   const drawing = new RowDrawing(keepsTitle ? graph : { ...graph, name }, catalogue)
   if (!isLiveNumber(answer)) return addExactValue(drawing, run, answer)
   const sources = drawing.newRow(run.node)('sources', withSource({ name }, source), { run })

@@ -167,7 +167,7 @@ describe.each(['My own contract', 'A message'])('both numbers of a score reach �
 })
 
 it.each([
-  ['Untitled', 'Gold'],
+  ['Untitled 2', 'Gold'],
   ['Metals', 'Metals'],
 ])('builds five bricks in the workflow “%s”, and names the value and its feed', (title, expected) => {
   const guide = startGuide({ ...start().graph(), name: title })

@@ -16,7 +16,7 @@ export function confirmedAnswer(url: string, body: unknown, choices: SourceChoic
 }
 
 /** Follows the guide as a user does: by the titles of its answers, and by typing settings. */
-export function startGuide(start = emptyGraph('Untitled')) {
+export function startGuide(start = emptyGraph()) {
   let graph = start
   const skipped = new Set<string>()
   const drawn = () => ({ graph, views: compile(graph, catalogue).nodes, catalogue })

@@ -19,7 +19,7 @@ import { addAfter, type GraphContext, testedWireOf } from '../edit/add-after'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { placeBeside } from '../edit/layout/place-next'
 import { addNode, connect, type Edit, spliceNode } from '../edit/nodes'
-import { editorTexts } from '../texts'
+import { isUntitled } from '../save/is-untitled'
 import { guideCardTexts } from '../texts/guide-card'
 import { findResultParts, findSources, settingOfSources } from './find-sources'
 import { type NextValue, RECIPES } from './recipes'
@@ -214,7 +214,7 @@ function nextValueOf(graphContext: GraphContext): NextValue {
 /** Returns what the user called the value: the name in Sources, or else that of the workflow. It is empty if there is neither. */
 export function valueNameOf(graph: Graph): string {
   const name = findSources(graph)?.config.name
-  return truncate((typeof name === 'string' && name.trim()) || (graph.name === editorTexts.untitled ? '' : graph.name), MAX_NAME_LENGTH)
+  return truncate((typeof name === 'string' && name.trim()) || (isUntitled(graph) ? '' : graph.name), MAX_NAME_LENGTH)
 }
 
 /** The brick from which the workflow continues: the newest that has an incoming wire and no outgoing one. */

@@ -4,7 +4,7 @@ import type { GraphNode } from '@/engine/core'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { traceOf } from '../dry-run/view'
 import { useSs58Prefix } from '../show/use-chains'
-import { notesIn } from '../source/list/notes'
+import { currentNotes } from '../source/refusals'
 import { useEditor } from '../state/context'
 import { resolveCurrentInputs } from './data/current-inputs'
 import { type FormEnvironment, InsertTargets } from './form-environment'
@@ -48,7 +48,7 @@ export function useBrickEnvironment(node: GraphNode): FormEnvironment & { output
   )
   const diagnostics = useMemo(() => all.filter((one) => one.node === node.id), [all, node.id])
   const trace = useMemo(() => (result ? traceOf(result, node.id, seenBy) : undefined), [result, node.id, seenBy])
-  const notes = useMemo(() => (result ? notesIn(result, node.id, seenBy) : {}), [result, node.id, seenBy])
+  const notes = useMemo(() => (run.state === 'done' ? currentNotes(run, node, seenBy) : {}), [run, node, seenBy])
   return useMemo(
     () => ({
       inputs: types,

@@ -16,15 +16,15 @@ export function CompareButtons({ node, className }: { node?: string; className?:
   const { compare } = editorTexts.inspector.source
   return (
     <div className={cx('flex flex-wrap gap-1.5', className)}>
-      {sources.map(({ name, ...place }) => (
+      {sources.map(({ name, node: id, entry }) => (
         <Button
-          key={`${place.node} ${name}`}
+          key={`${id} ${name}`}
           size="sm"
           className="text-accent"
           icon={<Columns2 size={13} aria-hidden="true" />}
-          onClick={() => store.getState().set({ overlay: { kind: 'source', ...place, refused: true } })}
+          onClick={() => store.getState().set({ overlay: { kind: 'source', node: id, entry, refused: true } })}
         >
-          {sources.length > 1 || place.entry !== undefined ? `${compare}: ${name}` : compare}
+          {sources.length > 1 || entry !== undefined ? `${compare}: ${name}` : compare}
         </Button>
       ))}
     </div>

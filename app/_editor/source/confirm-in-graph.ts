@@ -66,7 +66,9 @@ export function startingChoices(
   return mayChangeFormat && hasOtherFormat(text, format) ? {} : choicesOfReader(format, node.config, text)
 }
 
-const hasOtherFormat = (text: string, format: ConfirmedSource['format']): boolean => (sniffFormat(text) ?? format) !== format
+/** A table in a web page is read as CSV. */
+const hasOtherFormat = (text: string, format: ConfirmedSource['format']): boolean =>
+  (sniffFormat(text) ?? format).replace('html', 'csv') !== format
 
 /** Returns the choices that confirm a response as an earlier one was confirmed. */
 export function choicesAfter(

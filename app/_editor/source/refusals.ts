@@ -1,8 +1,8 @@
 import type { GraphNode, TraceView } from '@/engine/core'
 import type { CompletedDryRun } from '../state/dry-run'
 import type { EditorStore } from '../state/store'
-import { isRecord } from '../versions/same'
-import { noteIn, readNote } from './list/notes'
+import { isRecord, same } from '../versions/same'
+import { noteIn, notesIn, readNote } from './list/notes'
 
 type Traces = Readonly<Record<string, TraceView>>
 
@@ -39,5 +39,13 @@ export function compareAfterDryRun(store: EditorStore, name?: string, brick?: st
 /** Returns the names and positions of the confirmed sources in a brick’s list. */
 export const listedIn = ({ id, config: { sources } }: GraphNode) =>
   (Array.isArray(sources) ? sources : []).flatMap((source, entry) =>
-    isRecord(source) && typeof source.name === 'string' ? [{ node: id, entry, name: source.name.trim() }] : [],
+    isRecord(source) && typeof source.name === 'string' ? [{ node: id, entry, name: source.name.trim(), confirmed: source.confirmed }] : [],
   )
+
+/** Returns a brick’s notes in a dry run, without those of the sources that have since been confirmed in another way. */
+export function currentNotes({ graph, result }: CompletedDryRun, node: GraphNode, seenBy: string | undefined): Record<string, string> {
+  const ran = graph.nodes.find(({ id }) => id === node.id) ?? node
+  const confirmedIn = (each: GraphNode, key: string) => listedIn(each).find(({ name }) => name === key)?.confirmed
+  const notes = Object.entries(notesIn(result, node.id, seenBy))
+  return Object.fromEntries(notes.filter(([key]) => same(confirmedIn(ran, key), confirmedIn(node, key))))
+}

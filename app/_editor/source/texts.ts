@@ -66,7 +66,7 @@ export const sourceTexts = {
     modes: { value: 'Value', second: 'Second number', time: 'Time', when: 'Only when…' },
     prompts: {
       value: 'Click the value to read.',
-      second: 'Click a second number, such as the other team’s goals, or the status that says when the result is final.',
+      second: 'Click a second number, or the status that says when the result is final.',
       time: 'Click the field that says when the value was measured.',
       timePart: 'Click the field with the rest of the time, such as the time of day.',
       when: 'Click the field that says when the value is final, such as a status.',
@@ -101,7 +101,7 @@ export const sourceTexts = {
     none: 'No value can be read yet',
     at: (time: string) => `as of ${time}`,
     ageGuard: (age: string) => `An age guard refuses a value older than ${age}.`,
-    rangeGuard: (min: string, max: string) => `A range guard refuses a value outside ${min} to ${max}.`,
+    rangeGuard: (min: string, max: string) => `A range guard refuses a value outside ${min || '−∞'} to ${max || '∞'}.`,
     assumed: 'The response does not show this, so the marked answer is assumed.',
     alreadyMet: 'The condition is already met, so the first run reads this value. To wait for a later state, type its text.',
     workerFailed: {

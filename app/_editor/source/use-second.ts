@@ -5,12 +5,12 @@ import { type GuardEdits, readGuardForm } from './settings/guard-form'
 import { useProposal } from './use-proposal'
 
 /** Holds the second number of a final result, which is read from the same response as the first, under the same condition. */
-export function useSecond(text: string, { format, delimiter, headerRow, when, time, dateOrder, timeZone }: SourceChoices) {
+export function useSecond(text: string, { format, delimiter, table, headerRow, when, time, dateOrder, timeZone }: SourceChoices) {
   const [own, setOwn] = useState<SourceChoices>()
   const [guardEdits, setGuardEdits] = useState<GuardEdits>({})
   const choices = useMemo(
-    () => ({ time, dateOrder, timeZone, ...own, format, delimiter, headerRow, when, final: true }),
-    [own, format, delimiter, headerRow, when, time, dateOrder, timeZone],
+    () => ({ time, dateOrder, timeZone, ...own, format, delimiter, table, headerRow, when, final: true }),
+    [own, format, delimiter, table, headerRow, when, time, dateOrder, timeZone],
   )
   const { proposal, isPending } = useProposal(own ? text : '', choices, 'sum')
   const second = own && {

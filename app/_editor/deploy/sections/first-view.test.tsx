@@ -5,9 +5,9 @@ import { expect, it } from 'vitest'
 import type { Quote } from '@/app/_schemas'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, graphSchema } from '@/engine/core'
+import { isUntitled } from '../../save/is-untitled'
 import { formOf, LOCAL } from '../sheet.fixture'
 import { Costs } from './costs'
-import { isUntitled } from './name-section'
 import { PermissionsSection } from './permissions-section'
 
 const graph = graphSchema.parse(JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8')))

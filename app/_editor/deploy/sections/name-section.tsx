@@ -1,10 +1,6 @@
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
-import { deployedName, type Graph } from '@/engine/core'
 import { deployTexts as texts } from '../texts'
-
-/** Whether a workflow still has the name that it was created with. Later ones are numbered. */
-export const isUntitled = (graph: Pick<Graph, 'name'>): boolean => /^Untitled( \d+)?$/.test(deployedName(graph))
 
 /** Asks for the name of an untitled workflow. */
 export function NameSection({ name, onChange }: { name: string; onChange: (name: string) => void }) {

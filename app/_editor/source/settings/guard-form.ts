@@ -38,7 +38,8 @@ export function readHoursForm({ hasHours: isOn = false, hours: text = '' }: Guar
 }
 
 const isDecimal = (text: string): boolean => /^-?\d{1,60}(?:\.\d{1,36})?$/.test(text)
-const compare = (a: string, b: string): number => compareDecimals(readDecimal(a), readDecimal(b))
+/** An empty limit means no limit, so it conflicts with no number. */
+const compare = (a: string, b: string): number => (a === '' || b === '' ? 0 : compareDecimals(readDecimal(a), readDecimal(b)))
 
 /** Applies the user’s edits to the proposed guards. Returns the fields to show, their problems, and the guards to add. */
 export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknown, hours?: HoursForm) {
@@ -49,7 +50,8 @@ export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknow
   const ms = age && hasAge ? msOf(age.text, age.unit) : undefined
   const maxAgeMs = typeof ms === 'number' && ms >= 1000 && ms <= MAX_AGE_MS ? ms : undefined
   const limits = range && hasRange ? { min: range.min.trim(), max: range.max.trim() } : undefined
-  const valid = limits && isDecimal(limits.min) && isDecimal(limits.max) && compare(limits.min, limits.max) <= 0 ? limits : undefined
+  const ends = Object.values(limits ?? {}).filter((end) => end !== '')
+  const valid = limits && ends.length > 0 && ends.every(isDecimal) && compare(limits.min, limits.max) <= 0 ? limits : undefined
   const isOutside =
     valid && typeof value === 'string' && isDecimal(value) && (compare(value, valid.min) < 0 || compare(value, valid.max) > 0)
   const guards: Guards = {

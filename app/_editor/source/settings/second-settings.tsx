@@ -20,7 +20,7 @@ export function SecondSettings({ step: { second, pickSecond, proposal: first } }
         <LinkButton onClick={() => pickSecond(undefined)}>{texts.remove}</LinkButton>
       </div>
       <Summary
-        proposal={{ ...proposal, doubts, ...(fault && fault.code !== first.fault?.code && { fault }) }}
+        proposal={{ ...proposal, doubts, optionalQuestions: [], ...(fault && fault.code !== first.fault?.code && { fault }) }}
         guards={second.guardForm.guards}
         combine={undefined}
         isPending={second.isPending}
