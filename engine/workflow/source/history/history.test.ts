@@ -64,9 +64,9 @@ it('reads every later row of a series whenever it was confirmed, and refuses a f
       const publishedMs = (at: number) => (times[at] ?? 0) + (Math.min(stepMs, DAY_MS) * delayPercent) / 100
       const first = length - 1
       const moment = { nowMs: Math.round(publishedMs(first) + ((publishedMs(length) - publishedMs(first)) * momentPercent) / 100) }
-      const unanswered = propose(replyAt(first), { value: '$[0].rate' }, moment)
+      const unanswered = propose(replyAt(first), { value: `$[${first}].rate` }, moment)
       const proposal =
-        unanswered.optionalQuestions.length > 0 ? propose(replyAt(first), { value: '$[0].rate', publishes }, moment) : unanswered
+        unanswered.optionalQuestions.length > 0 ? propose(replyAt(first), { value: `$[${first}].rate`, publishes }, moment) : unanswered
       expect(proposal.questions).toEqual([])
       for (let at = first; at < rows.length - 1; at++)
         expect(run(proposal, replyAt(at), publishedMs(at + 1) - 1)).toBe(String(rows[at]?.rate))
