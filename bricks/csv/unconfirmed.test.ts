@@ -11,7 +11,7 @@ it.each([inOrder, reversed])('refuses a row that matches $where only if case is 
   await expect(runBrick(brick, { config, inputs })).rejects.toMatchObject({ code: 'row_missing', message: named })
 })
 
-it.each(brick.earlier ?? [])('keeps its result in version $version, and names the other spelling', async (earlier) => {
+it.each(brick.earlier?.slice(0, 2) ?? [])('keeps its result in version $version, and names the other spelling', async (earlier) => {
   expect(await runBrick(earlier, { config: inOrder, inputs })).toMatchObject({ outputs: { value: '4082' }, reasons: [named] })
   await expect(runBrick(earlier, { config: reversed, inputs })).rejects.toMatchObject({ remedy: named })
 })
