@@ -55,7 +55,7 @@ describe('the guards of the step', () => {
   })
 
   it('report what cannot be a limit, instead of dropping the guard', () => {
-    for (const min of ['', '1,000', '600']) expect(readGuardForm(proposed, { range: { min, max: '500' } }, '100').rangeError).toBeDefined()
+    for (const min of ['-', '1,000', '600']) expect(readGuardForm(proposed, { range: { min, max: '500' } }, '100').rangeError).toBeDefined()
     for (const text of ['', '0', 'soon']) expect(readGuardForm(proposed, { age: { text, unit: 'h' } }, '100').ageError).toBeDefined()
   })
 })
