@@ -61,6 +61,10 @@ const series: Source = {
   choices: { value: '$[*].Rate', take: 'newest' },
 }
 const xml: Source = { body: '<Cube time="2026-11-20"><Rate currency="USD">1.1712</Rate><Rate currency="JPY">170.2</Rate></Cube>' }
+const page: Source = {
+  body: '<html><table><tr><th>Code<th>Rate<th>Date</tr><tr><td>USD<td>605.52<td>2026-11-21</tr><tr><td>EUR<td>655.96<td>2026-11-21</tr></table></html>',
+  choices: { value: '$[0].Rate' },
+}
 const score: Source = {
   body: { status: 'FINISHED', utcDate: time, score: { home: 2, away: 1 } },
   sample: { status: 'TIMED', utcDate: time, score: { home: null, away: null } },
@@ -75,6 +79,8 @@ describe('with the proposed guards', () => {
     ['a median of three differently shaped APIs', [ticker, untimed, nested], ['old data from 1 of 3 sources']],
     ['a CSV sum with a total row', [wallets], ['old data']],
     ['an XML source', [xml], undefined],
+    ['a table in a web page', [page], undefined],
+    ['JSON inside a string', [{ body: { time, prices: '["0.62","0.38"]' } }], undefined],
   ])('nothing gets through %s', async (_, sources, untested) => {
     const result = await stressSources(sources)
     expect(brief(result)).toEqual([])
@@ -85,10 +91,14 @@ describe('with the proposed guards', () => {
 
   it('a plausible wrong number gets through a median that compares nothing, once a source is lost', async () => {
     const { reached } = await stressSources([ticker, untimed, nested], { isWired: true })
-    expect(reached).toHaveLength(6)
+    expect(reached.map(({ guard }) => guard?.fix.kind)).toEqual(Array(6).fill('use-sources'))
     expect(reached).toContainEqual(
       expect.objectContaining({ source: 's2.example', corruption: '× 1.5', down: 's1.example', value: '3751' }),
     )
+  })
+
+  it('a median of two unlike numbers does not pass', async () => {
+    expect((await stressSources([ticker, { body: { silver: 31.2 } }], { isWired: true })).verdict).toBe('reached')
   })
 
   it('only the day before gets through a daily CSV file, because a dropped row looks like one that is not published yet', async () => {

@@ -1,7 +1,7 @@
 import { type HttpRequest, hostOf } from '../../../bricks/kit'
 import { buildRequest } from '../../../bricks/kit/fetch/request'
 import { type ListedSource, listedSourceSchema } from '../../../bricks/kit/sources/schema'
-import type { BundleStep } from '../../workflow/bundle/bundle'
+import type { Step } from '../../workflow/compile/plan'
 
 /** A confirmed source in the list of a brick. */
 export interface Entry {
@@ -12,7 +12,7 @@ export interface Entry {
 }
 
 /** Returns the confirmed sources that the steps list in their setting `sources`. */
-export const entriesOf = (steps: readonly Pick<BundleStep, 'id' | 'config'>[]): Entry[] =>
+export const entriesOf = (steps: readonly Pick<Step, 'id' | 'config'>[]): Entry[] =>
   steps.flatMap(({ id, config }) =>
     (listedSourceSchema.array().safeParse(config.sources).data ?? []).map((source, index) => {
       const firstRequest = buildRequest({ ...source.request, expect: source.format === 'json' ? 'json' : 'text' }, {})

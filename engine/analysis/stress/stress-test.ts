@@ -12,6 +12,7 @@ import { confirmedReadersOf } from './confirmed-readers'
 import { summarizeStress } from './describe'
 import { withFirstRows } from './first-rows'
 import { findGaps, type Gap } from './gaps'
+import { comparisonFixesOf } from './guards/compare-sources'
 import { findGuards } from './guards/find-guards'
 import { createJudge, type Outcome } from './judge'
 import { entriesOf } from './listed-sources'
@@ -70,7 +71,8 @@ export async function stressTest({ graph: whole, catalogue, http, nowMs, given =
   const readersOf = (source: StressSource) => confirmedReadersOf(source, compiled, clean, catalogue)
   const { targets, limited: probesLimited } = await findTargets(answering, run, { limit, nowMs, readersOf })
   const judge = createJudge(run, clean, targets)
-  const cases = await planCases(targets, judge, [])
+  const uncompared = targets.filter((target) => comparisonFixesOf(target, diagnostics).length > 0)
+  const cases = await planCases(targets, judge, uncompared)
   const counts = { tried: Math.min(cases.length, limit), same: 0, refused: 0 }
   const findings = new Map<Case, Finding>()
   // A corruption that reaches the chain alone would only repeat its finding with each other source down.
@@ -90,6 +92,7 @@ export async function stressTest({ graph: whole, catalogue, http, nowMs, given =
     graph: expansion.graph,
     expansion,
     compiled,
+    diagnostics,
     stressContext,
     replies,
     clean,

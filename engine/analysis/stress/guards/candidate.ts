@@ -1,7 +1,7 @@
 import { absolute, divide, multiply, readDecimal } from '../../../../bricks/kit'
 import type { Compiled } from '../../../workflow/compile/plan'
 import type { Expansion } from '../../../workflow/graph/custom/expand'
-import type { Fix } from '../../../workflow/graph/diagnostic'
+import type { Diagnostic, Fix } from '../../../workflow/graph/diagnostic'
 import type { Graph, Wire } from '../../../workflow/graph/graph'
 import { roundToTwoDigits } from '../../../workflow/source/propose-guards'
 import type { Target } from '../cases'
@@ -11,7 +11,7 @@ import type { Run, StressContext } from '../runner'
 import type { Replies } from '../sources'
 
 /** The bricks that guards add. A caller that loads bricks on demand loads these together with the workflow’s own. */
-export const GUARD_BRICKS = ['bound', 'max-age', 'formula', 'condition', 'stop'] as const
+export const GUARD_BRICKS = ['bound', 'max-age', 'formula', 'condition', 'stop', 'sources'] as const
 
 /** What a stress test knows about a workflow when it looks for guards. */
 export interface GuardContext {
@@ -19,6 +19,7 @@ export interface GuardContext {
   graph: Graph
   expansion: Expansion
   compiled: Compiled
+  diagnostics: readonly Diagnostic[]
   stressContext: StressContext
   replies: Replies
   clean: Run

@@ -11,6 +11,7 @@ import type { Guard } from '../result'
 import { createRunner } from '../runner'
 import { replay, type Scenario } from '../sources'
 import { type Candidate, type GuardContext, insertion, rangeAround, wiresAfter } from './candidate'
+import { comparisonCandidates } from './compare-sources'
 import { confirmedTimeCandidates } from './confirmed-time'
 import { listedAgeCandidates, listedRangeCandidates } from './listed-source'
 import { maxAgeCandidates } from './max-age'
@@ -32,6 +33,7 @@ const allowsRange = (testCase: Case): boolean => !isAboutAge(testCase) && testCa
 /** The kinds of guard in the order of preference, each with the cases that it is meant for. */
 const TIERS: { appliesTo(testCase: Case): boolean; candidates(target: Target, context: GuardContext): Candidate[] }[] = [
   { appliesTo: () => true, candidates: upgradeCandidates },
+  { appliesTo: (testCase) => !isAboutAge(testCase), candidates: comparisonCandidates },
   { appliesTo: isAboutAge, candidates: listedAgeCandidates },
   { appliesTo: allowsAgeGuard, candidates: confirmedTimeCandidates },
   { appliesTo: allowsAgeGuard, candidates: maxAgeCandidates },
