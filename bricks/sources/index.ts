@@ -91,13 +91,13 @@ export default defineBrick({
     },
   },
   async execute(context) {
+    const availability = availabilityOf(context.config.sources, minSourcesOf(context.config))
     const answers = await Promise.all(context.config.sources.map((source) => readSource(source, context)))
     const remarks = answers.flatMap(({ source, remarks }) => remarks.map((remark) => ({ ...source, ...splitReason(remark) })))
     for (const { title, note } of remarks) if (note) context.explain(`${title}: ${note}`)
     try {
       const value = aggregate(answers, context)
       if (value !== null) return { value }
-      const availability = availabilityOf(context.config.sources, minSourcesOf(context.config))
       if (availability) context.explain(describeIdle(availability, context.nowMs))
       return {}
     } finally {

@@ -1,6 +1,7 @@
 import { type ExecuteContext, Fault, writeJson } from '../kit'
 import { withAccess } from '../kit/access/with-access'
 import { readConfirmed } from '../kit/confirmed/read-confirmed'
+import type { Source } from '../kit/confirmed/source'
 import { fetchChecked } from '../kit/fetch/fetch-checked'
 import { buildRequest } from '../kit/fetch/request'
 import { senderOf } from '../kit/fetch/send'
@@ -10,6 +11,7 @@ import { type Reading, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkGuards } from '../kit/sources/check-guards'
 import { combineRows } from '../kit/sources/combine-rows'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
+import { bindTzdata } from '../kit/standards/time-zones'
 
 /** What one source gave. A source that is `closed` or `waiting` has no value by design, so it has not failed. `remarks` may include warnings. */
 export type Answer = { source: { title: string }; remarks: string[] } & (
@@ -37,10 +39,11 @@ export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteC
       explain: (remark) => remarks.push(remark),
     }
     const send = senderOf(withAccess(host.http, settings), settings, { readXmlDeclaration: true, readMetaCharset: true })
+    const read = bindTzdata((source: Source) => readConfirmed(source, confirmed, nowMs))
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
     const { openConfirmed } = await import('../kit/confirmed/open-text')
     const text = reply.text ?? writeJson(reply.body ?? null)
-    const { value, time, notes } = readConfirmed(openConfirmed(text, format, confirmed), confirmed, nowMs)
+    const { value, time, notes } = read(openConfirmed(text, format, confirmed))
     remarks.push(...notes)
     if (value === null) return { ...base, state: 'waiting' }
     const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)

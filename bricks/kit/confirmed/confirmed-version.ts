@@ -5,6 +5,7 @@ import { Fault } from '../fault'
 import { canonicalJson } from '../json/canonical'
 import { asOptionalAs } from '../optional'
 import { UNSET } from '../settings'
+import { bindTzdata } from '../standards/time-zones'
 import { documentText } from '../text-fields'
 import type { PortValues, Value } from '../types/values'
 import { describeSelection, describeTexts, fieldName, findContradiction, pathsOf } from './describe'
@@ -99,11 +100,11 @@ function confirmedVersion(last: Brick, reader: Reader, isFirstVersion: boolean):
         if (!confirmed) return execute?.(context) ?? {}
         // A missing text stays missing, whereas null in JSON is a response.
         if (input === null && last.data?.parsedFormat) return { value: null, ...(confirmed.time && { time: null }) }
-        const read = (source: Source) => {
+        const read = bindTzdata((source: Source) => {
           const { value, time, notes } = readConfirmed(source, confirmed, context.nowMs, { isFirstVersion })
           for (const note of notes) context.explain(note)
           return { value, ...(confirmed.time && { time }) }
-        }
+        })
         const { html, jsonInText } = confirmed
         if (html) return import('./html/open-html').then(({ openHtml }) => read(openHtml(documentText(input), html, confirmed)))
         const source = reader.open(input, confirmed)

@@ -19,6 +19,12 @@ export function underTzdata<Result>(version: string, work: () => Result): Result
   }
 }
 
+/** Returns `work` bound to the version of the data that applies now. A brick needs it to read local times after it has awaited. */
+export function bindTzdata<Input, Result>(work: (input: Input) => Result): (input: Input) => Result {
+  const version = activeVersion()
+  return (input) => underTzdata(version, () => work(input))
+}
+
 function activeVersion(): string {
   const host = olderHost()
   return replayedVersion ?? (host && TZDATA_OF_HOST[host]) ?? TZDATA_VERSION
