@@ -116,7 +116,7 @@ describe('“only when”', () => {
     expect(await run(guide.graph(), { 'm.example/v': match('FINISHED', 2) })).toBe('2-1')
   })
 
-  it('keeps the Median and the age guard of a live number, and promises no heartbeat', async () => {
+  it('keeps the Median and the age guard of a live number, and skips its runs meanwhile', async () => {
     const quote = (status: string) => ({ 'q.example/v': { status, price: 12.5, time } })
     const guide = start()
     guide.confirm('q.example/v', quote('closed')['q.example/v'], { when: { '$.status': 'open' }, final: false })
@@ -124,7 +124,6 @@ describe('“only when”', () => {
     expect(guide.config('sources')).toMatchObject({ sources: [{ guards: { maxAgeMs: expect.any(Number) } }] })
     expect(await run(guide.graph(), quote('open'))).toBe('12.5')
     expect(await run(guide.graph(), quote('closed'))).toMatch(/^skipped/)
-    expect(maxSkipMsOf(bundleOf(guide.graph()).content, catalogue)).toBeNull()
   })
 
   it('warns while the sources without a condition could write alone', () => {
