@@ -18,3 +18,12 @@ it.each([
   await Promise.allSettled([http.request({ ...request, readXmlDeclaration: true })])
   expect(misses).toHaveLength(missCount)
 })
+
+it.each([
+  [{ detectMutualTls: true }, 0],
+  [{ certificate: '{secret:CERT}' }, 1],
+])('a new version whose request adds %j misses %i responses', async (added, missCount) => {
+  const { http, misses } = replayServed([{ request, result: Promise.resolve(reply('1')) }], 0)
+  await Promise.allSettled([http.request({ ...request, ...added })])
+  expect(misses).toHaveLength(missCount)
+})

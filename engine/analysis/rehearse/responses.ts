@@ -61,6 +61,8 @@ function keyOf(request: HttpRequest): string {
     keepPagingHeaders: _headers,
     readXmlDeclaration: _xml,
     readMetaCharset: _meta,
+    // This option only changes how a failed connection is reported.
+    detectMutualTls: _tls,
     ...rest
   } = request
   return canonicalJson(rest)
