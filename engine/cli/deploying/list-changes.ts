@@ -1,4 +1,5 @@
 import { zeroAddress, zeroHash } from 'viem'
+import * as z from 'zod'
 import { canonicalJson, truncate } from '../../../bricks/kit'
 import { traitsOf } from '../../../bricks/kit/chains/chain-id'
 import { formatAccount } from '../../../bricks/kit/chains/ss58'
@@ -68,7 +69,7 @@ function entriesOf({ name, bundle, terms }: Version): VersionEntry[] {
     ['bundle', '', bundle.id],
     ...bundle.content.plan.steps.flatMap(({ id, brick, version, config, inputs }): VersionEntry[] => [
       ['brick', id, `${brick}@${version}`],
-      ...Object.entries(config).map(([key, value]): VersionEntry => ['setting', `${id}.${key}`, canonicalJson(value)]),
+      ...Object.entries(config).flatMap(([key, value]) => settingEntries(`${id}.${key}`, value)),
       ...Object.entries(inputs).map(([port, from]): VersionEntry => ['wire', `${id}.${port}`, `from ${from.node}.${from.port}`]),
     ]),
     ...each('host', hosts),
@@ -83,6 +84,18 @@ function entriesOf({ name, bundle, terms }: Version): VersionEntry[] {
     ),
     ...Object.entries(termsOf(terms)).map(([subject, value]): VersionEntry => ['term', subject, value]),
   ]
+}
+
+const recordSchema = z.record(z.string(), z.unknown())
+const sourceListSchema = z.array(z.looseObject({ name: z.string(), request: recordSchema })).min(1)
+
+/** A list of sources gets an entry for each of its settings, because one shortened line would show only its first change. */
+function settingEntries(subject: string, value: unknown, isInSource = false): VersionEntry[] {
+  const sources = sourceListSchema.safeParse(value).data
+  if (sources) return sources.flatMap(({ name, ...source }) => settingEntries(`${subject}[${JSON.stringify(name)}]`, source, true))
+  const fields = isInSource && recordSchema.safeParse(value).data
+  if (!fields) return [['setting', subject, canonicalJson(value)]]
+  return Object.entries(fields).flatMap(([key, field]) => settingEntries(`${subject}.${key}`, field, true))
 }
 
 /** Returns the `subject` of the change that shows a seal’s hash. */
