@@ -14,6 +14,10 @@ const wire = (from: string, output: string, to: string, input: string) => ({
 
 it.each([
   ["{ Authorization: 'Token ' + inputs.reply.key }", 'headers', ['api']],
+  ["{ 'X-Vault-Token': inputs.reply.key }", 'headers', ['api']],
+  ["{ 'X-Authentication': inputs.reply.key }", 'headers', ['api']],
+  ['{ token: inputs.reply.key }', 'headers', ['api']],
+  ["{ 'x-continuation-token': inputs.reply.nextPageToken }", 'headers', []],
   ['{ access_token: inputs.reply.key }', 'query', ['api']],
   ["{ 'if-match': inputs.reply.etag }", 'headers', []],
   ['{ pageToken: inputs.reply.next, token: inputs.reply.coin }', 'query', []],

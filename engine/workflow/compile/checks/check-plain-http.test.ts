@@ -38,8 +38,8 @@ it.each([
   expect(warningsOf({ url })).toEqual([])
 })
 
-function exposedBy(name: string, settings: object) {
-  const brick = findBrick(catalogue, name, 5)
+function exposedBy(name: string, settings: object, version = 5) {
+  const brick = findBrick(catalogue, name, version)
   const config = brick.config.parse(settings)
   return findPlainHttpSecrets(config, brick.permissions(config)).map(({ name, path, url }) => `${name} ${path} ${url.host}`)
 }
@@ -56,4 +56,10 @@ it('finds the secrets of a notification, but not those of its unused settings', 
     'HOOK url a.example.com',
     'KEY url a.example.com',
   ])
+})
+
+it('reports the secret of one source once', () => {
+  const confirmed = { value: { path: '$.price', as: 'decimal' } }
+  const sources = ['http://a.example/', 'http://b.example/{secret:KEY}'].map((url) => ({ name: url, request: { url }, confirmed }))
+  expect(exposedBy('sources', { sources }, 1)).toEqual(['KEY sources.1.request.url b.example'])
 })

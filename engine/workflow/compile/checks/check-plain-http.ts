@@ -1,7 +1,6 @@
 import { type Permissions, secretNames } from '../../../../bricks/kit'
 import { parseUrl, tryParseUrl, type Url } from '../../../../bricks/kit/standards/url/url'
 import type { Diagnostic } from '../../graph/diagnostic'
-import { requestsIn } from '../../graph/requests'
 import type { ResolvedNode } from '../resolve'
 
 const LOOPBACK = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|\[::1\])$/
@@ -15,25 +14,23 @@ export function findPlainHttpSecrets(
   { hosts = [], secrets = [], secretUses }: Permissions,
 ): { name: string; path: string; url: Url }[] {
   if (secrets.length === 0) return []
-  return requestsIn(config).flatMap(({ prefix, settings: request }) => {
-    if (secretUses)
-      return secretUses
-        .map((use) => ({ ...use, url: parseUrl(use.url) }))
-        .filter(({ name, url }) => secrets.includes(name) && url.protocol === 'http:')
-    const settings = Object.entries(request).flatMap(([path, value]) =>
-      [value ?? []].flat().map((item: unknown) => {
-        const text = typeof item === 'string' ? item : JSON.stringify(item)
-        const url = tryParseUrl(text)
-        return { path: prefix + path, text, url: url && hosts.includes(url.host) ? url : undefined }
-      }),
-    )
-    const sharedTexts = settings.filter(({ url }) => !url).map(({ text }) => text)
-    return settings.flatMap(({ path, text, url }) =>
-      url?.protocol === 'http:'
-        ? secretNames([text, ...sharedTexts]).flatMap((name) => (secrets.includes(name) ? { name, path, url } : []))
-        : [],
-    )
-  })
+  if (secretUses)
+    return secretUses
+      .map((use) => ({ ...use, url: parseUrl(use.url) }))
+      .filter(({ name, url }) => secrets.includes(name) && url.protocol === 'http:')
+  const settings = Object.entries(config).flatMap(([path, value]) =>
+    [value ?? []].flat().map((item: unknown) => {
+      const text = typeof item === 'string' ? item : JSON.stringify(item)
+      const url = tryParseUrl(text)
+      return { path, text, url: url && hosts.includes(url.host) ? url : undefined }
+    }),
+  )
+  const sharedTexts = settings.filter(({ url }) => !url).map(({ text }) => text)
+  return settings.flatMap(({ path, text, url }) =>
+    url?.protocol === 'http:'
+      ? secretNames([text, ...sharedTexts]).flatMap((name) => (secrets.includes(name) ? { name, path, url } : []))
+      : [],
+  )
 }
 
 /** Warns of secrets that leave the worker’s machine unencrypted. Code: `secret_over_http`. */
