@@ -118,6 +118,7 @@ describe('a host with a rate limit', () => {
   it.each([
     ['another host', { url: 'https://b.example/v1/price' }],
     ['another endpoint', { url: 'https://a.example/v2/price' }],
+    ['another client certificate', { certificate: 'other' }],
     ['another key', { headers: { 'x-api-key': 'other' } }],
   ])('does not slow down %s', async (_name, other) => {
     let source = slidingWindow(1, 1000)

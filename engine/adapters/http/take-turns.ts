@@ -93,9 +93,9 @@ export function createAdaptiveLimiter({
   }
 }
 
-function keysOf(name: string, url: Url, { method, headers, body = '' }: HttpRequest): LimitKeys {
+function keysOf(name: string, url: Url, { method, headers, body = '', certificate = '' }: HttpRequest): LimitKeys {
   const credentials = [...Object.entries(headers), ...parseQuery(url.search)].filter(([field]) => CREDENTIAL.test(field))
-  const host = `${name} ${credentials.join()}`
+  const host = `${name} ${credentials.join()}${certificate}`
   return { host, endpoint: `${host} /${url.pathname.split('/')[1] ?? ''}`, request: `${host} ${method} ${url.href} ${body}` }
 }
 

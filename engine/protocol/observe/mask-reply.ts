@@ -15,8 +15,10 @@ export function tokenSecrets(tokens: readonly string[]): { name: string; value: 
 
 /** Returns the function that masks the reply to a request, which must still hold references instead of values. */
 export function maskerOf(request: HttpRequest, secrets: Parameters<typeof maskWith>[0], maskAll = maskWith(secrets)) {
+  // Fragments are masked only for what the request sends. Otherwise, any source could test guesses of a token, one character at a time.
+  const token = request.oauth || request.hmac ? secretReference(TOKEN_NAME) : ''
   // A certificate’s key is never sent, so a reply is not searched for fragments of it.
-  const requestText = secrets.length === 0 ? '' : JSON.stringify({ ...request, certificate: undefined }) + secretReference(TOKEN_NAME)
+  const requestText = secrets.length === 0 ? '' : JSON.stringify({ ...request, certificate: undefined }) + token
   return (text: string): string => maskAll(text, requestText)
 }
 

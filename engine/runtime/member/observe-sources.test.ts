@@ -35,6 +35,19 @@ test('simulated workers send a secret only to its hosts, and take the secrets fr
   expect(deps.http.request.mock.calls).toMatchObject([[{ url: expect.stringContaining(`?key=of-${OWNER}`) }]])
 })
 
+test.each([
+  ['named', nodeDeps],
+  ['drawn', simulatedDeps],
+] as const)('a %s member reuses its access token, and does not record it', async (kind, depsOf) => {
+  const oauth = { auth: 'oauth2', tokenUrl: 'https://auth.example.com/', clientId: 'fund', authValue: 'client-secret' }
+  const nodes = fetchExample.nodes.map((node) => (node.id === 'fetch' ? { ...node, config: { ...node.config, ...oauth } } : node))
+  const deps = { ...depsOf(), http: replying('{"price":"2000","access_token":"q7Zk1Xp2Lm9"}') }
+  const observeOnce = () => observeAsMember(taskOf(kind, scheduledBundleOf({ ...fetchExample, nodes })), { ...deps })
+  expect(JSON.stringify([await observeOnce(), await observeOnce()])).not.toContain('q7Zk1Xp2Lm9')
+  const signedIn = [{ headers: { authorization: 'Bearer q7Zk1Xp2Lm9' } }]
+  expect(deps.http.request.mock.calls).toMatchObject([[{ url: oauth.tokenUrl }], signedIn, signedIn])
+})
+
 test('a member observes a chain trigger only after it has looked the block up', async () => {
   const onBlock = bundleOf({ id: 'start', brick: 'new-block', version: 1, config: { chain: CHAIN } }, CONSTANT, FEED)
   const input = { kind: 'block', block: { number: 10, hash: word('block'), timeMs: NOW_MS } }

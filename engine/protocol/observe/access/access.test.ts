@@ -75,6 +75,13 @@ describe('OAuth2', () => {
     await expect(get()).rejects.toThrow('Bearer {secret:_TOKEN}')
   })
 
+  it('masks part of a token only for a request that sent one, so that another source cannot test guesses', async () => {
+    const { server, get } = setUp(OAUTH)
+    server.api = () => ({ body: 'q7Zk1Xp2…' })
+    expect(await get()).toMatchObject({ body: '{secret:_TOKEN}…' })
+    expect(await get({}, 'a', {})).toMatchObject({ body: 'q7Zk1Xp2…' })
+  })
+
   it.each(HOSTS)('sends nothing if the secret is allowed only for %s', async (host) => {
     const { sent, get } = setUp(OAUTH, { hosts: [host] })
     await expect(get()).rejects.toMatchObject({ code: 'secret_host' })
@@ -140,6 +147,13 @@ describe('HMAC', () => {
     const url = `${API}/?symbol=LTCBTC&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=0.1&recvWindow=5000`
     await get({ url })
     expect(sent[0]?.url).toBe(`${url}&timestamp=1499827319559&signature=c8db56825ae71d6d79447849e617115f4a920fa2acdcab2b053c4b2838bd6b71`)
+  })
+
+  it('replaces the timestamp and signature that the link to a next page repeats', async () => {
+    const { sent, get } = setUp({ ...HMAC, hmacText: '{query}', hmacQuery: 'time={timestamp}&sign={signature}' })
+    await get({ url: `${API}/?page=2` })
+    await get({ url: `${API}/?time=1&page=2&sign={secret:_TOKEN}` })
+    expect(sent[1]?.url).toBe(sent[0]?.url)
   })
 
   it('fills no secret into a wired body, and uses a nonce once', async () => {

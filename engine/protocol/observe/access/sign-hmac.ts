@@ -20,6 +20,8 @@ const DECODERS = {
 }
 const EXPIRES_AFTER_S = 30
 
+const nameOf = (field: string) => field.split('=')[0]
+
 /** Signs a request as it will be sent. The query parameters that do not hold the signature are added first, so that it covers them. */
 export function signHmac(request: HttpRequest, settings: Hmac, session: Pick<Session, 'fill' | 'nowMs' | 'conceal'>): HttpRequest {
   const { method, body = '', delayMs = 0 } = request
@@ -42,7 +44,7 @@ export function signHmac(request: HttpRequest, settings: Hmac, session: Pick<Ses
   // A template is filled in one pass, so that a wired body cannot name a secret.
   const render = (template: string, parts: Parts, encode = (text: string) => text) =>
     template.replace(/\{([\w:]+)\}/g, (whole, name: string) => encode(new Map(Object.entries(parts)).get(name) ?? session.fill(whole)))
-  const fields = settings.query.replace(/^\?/, '').split('&')
+  const fields = settings.query.replace(/^\?/, '').split('&').filter(Boolean)
   function withFields(url: Url, parts: Parts): Url {
     const due = fields.filter((field) => field.includes('{signature}') === (parts.signature !== undefined))
     const query = [parts.query, ...due.map((field) => render(field, parts, encodeURIComponent))].filter(Boolean).join('&')
@@ -50,7 +52,12 @@ export function signHmac(request: HttpRequest, settings: Hmac, session: Pick<Ses
   }
 
   const given = parseUrl(request.url)
-  const signed = withFields(given, partsAt(given))
+  // The link to a next page may repeat the fields of the previous signature.
+  const ownFields = given.search
+    .slice(1)
+    .split('&')
+    .filter((own) => !fields.some((field) => nameOf(field) === nameOf(own)))
+  const signed = withFields(given, { ...partsAt(given), query: ownFields.join('&') })
   const text = render(settings.text.replaceAll('\\n', '\n'), partsAt(signed))
   const parts = { ...partsAt(signed), signature: ENCODERS[settings.encoding](hmac(hash, key, utf8ToBytes(text))) }
   session.conceal(parts.signature)
