@@ -21,3 +21,7 @@ it('accepts a pasted secret, and marks the fields that are incomplete', () => {
   expect(Object.keys(checkFields({ url, auth: 'oauth2' }) ?? {})).toEqual(['tokenUrl', 'clientId', 'authValue'])
   expect(checkFields({ ...fieldsOf(request), tokenFields: 'audience' })).toHaveProperty('tokenFields')
 })
+
+it('keeps the line breaks of a text to sign in its one-line field', () => {
+  expect(settingsOf(fieldsOf({ url, auth: 'hmac', hmacText: '{method}\n{body}\n' })).hmacText).toBe('{method}\\n{body}\\n')
+})

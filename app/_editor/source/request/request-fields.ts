@@ -18,12 +18,13 @@ const MAPS: readonly FieldName[] = ['tokenFields', 'hmacHeaders']
 const ENTRY = /^\s*([^\s:=]+)\s*[:=]\s*(.*?)\s*$/
 const linesOf = (text = '') => text.split('\n').filter((line) => line.trim() !== '')
 
+/** A one-line field drops line breaks, so they are written as `\n`, which a text to sign and PEM text both accept. */
 const textOf = (value: unknown): string =>
   typeof value === 'object' && value !== null
     ? Object.entries(value)
         .map((entry) => entry.join(': '))
         .join('\n')
-    : String(value ?? '')
+    : String(value ?? '').replaceAll('\n', '\\n')
 
 /** Returns the fields for those settings that the form has. */
 export function fieldsOf(request: SourceRequest): RequestFields {
