@@ -73,9 +73,10 @@ export function openTable(table: PageTable, headerRows: number, counted?: unknow
     [dateOfHeader(joinHeader(table, headerRows)) ?? '', ...table.titles, table.lead].map(datesIn).find((dates) => dates.length > 0),
   )
   const added = date && !otherDate && !names.includes(TITLE_DATE) ? [date] : []
-  const header = JSON.stringify(table.rows[0]?.map((cell) => cell?.text))
+  const [header = []] = table.rows
+  const isHeader = (row: typeof header) => row.length === header.length && row.every((cell, at) => cell?.text === header[at]?.text)
   // Long tables repeat their header.
-  const rows = table.rows.slice(headerRows).filter((row) => headerRows === 0 || JSON.stringify(row.map((cell) => cell?.text)) !== header)
+  const rows = table.rows.slice(headerRows).filter((row) => headerRows === 0 || !isHeader(row))
   if (rows.length * names.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
   const isNote = (row: PageTable['rows'][number]) => names.length > 1 && new Set(row).size === 1
   const records = rows.map((row, at) => ({

@@ -2,7 +2,7 @@ import { checkSize } from '../../documents/csv-records'
 import { textTooLarge } from '../../text-fields'
 import { MAX_CELLS } from '../open-csv'
 import { MAX_NESTING, type PageElement, type PageNode, parsePage } from './parse-page'
-import { attributeOf, isBlock, isHidden, visibleText } from './visible-text'
+import { attributeOf, isBlock, isHeading, isHidden, visibleText } from './visible-text'
 
 const MAX_TITLE_LENGTH = 300
 const MAX_TITLE_ROWS = 5
@@ -40,14 +40,17 @@ export function readPage(text: string): { title: string; tables: PageTable[] } {
   function visit(node: PageNode, depth: number, around: { id: string; isHidden: boolean }) {
     if (depth > 2 * MAX_NESTING) throw textTooLarge(`${MAX_NESTING} levels of elements`)
     if ('value' in node && (!isNewLine || node.value.trim() !== '')) {
-      lead = `${isNewLine ? '' : lead}${node.value}`.replace(/\s+/g, ' ').slice(0, MAX_TITLE_LENGTH)
+      lead = `${isNewLine ? '' : lead}${node.value}`
       isNewLine = false
     }
     if (!('tagName' in node) || /^(?:script|style|select|svg)$/.test(node.tagName)) return
     const own = { id: attributeOf(node, 'id') ?? around.id, isHidden: around.isHidden || isHidden(node) }
     if (node.tagName === 'title') title ||= visibleText(node).slice(0, 100)
-    if (/^h[1-6]$/.test(node.tagName)) heading = node
-    if (node.tagName === 'table') found.push({ element: node, heading, lead: lead.trim(), ...own })
+    if (isHeading(node)) heading = node
+    if (node.tagName === 'table') {
+      lead = lead.replace(/\s+/g, ' ').slice(0, MAX_TITLE_LENGTH)
+      found.push({ element: node, heading, lead: lead.trim(), ...own })
+    }
     const breaksLine = isBlock(node) || node.tagName === 'tr'
     isNewLine ||= breaksLine
     for (const child of node.childNodes) visit(child, depth + 1, own)

@@ -9,6 +9,8 @@ const MAX_ELEMENTS = 200_000
 const MAX_ATTRIBUTES = 200
 /** The parser searches an element’s children to move misplaced content. This limits the children that it passes in all. */
 const MAX_SEARCHED = 20_000_000
+/** An unclosed formatting tag is copied into each later block. This limits the characters that the copies’ attributes add to a page. */
+const MAX_COPIED = 2_000_000
 
 class LimitedTokenizer extends Tokenizer {
   protected override _leaveAttrName(): void {
@@ -32,7 +34,7 @@ class PageParser extends Parser<DefaultTreeAdapterMap> {
  * quadratic time for deep nesting, many attributes and misplaced content, so each has a limit. @throws {Fault} `text_too_large`.
  */
 export function parsePage(text: string): { document: PageNode; unclosed: PageNode[] } {
-  let [elements, searched] = [0, 0]
+  let [elements, searched, attributeChars] = [0, 0, 0]
   function search(parent: DefaultTreeAdapterMap['parentNode'] | null) {
     searched += parent?.childNodes.length ?? 0
     if (searched > MAX_SEARCHED) throw textTooLarge('the supported amount of misplaced HTML')
@@ -44,6 +46,8 @@ export function parsePage(text: string): { document: PageNode; unclosed: PageNod
       createElement(...parts) {
         if (++elements > MAX_ELEMENTS) throw textTooLarge(`${MAX_ELEMENTS} elements`)
         if (parser.openElements.stackTop >= MAX_NESTING) throw textTooLarge(`${MAX_NESTING} levels of elements`)
+        for (const { name, value } of parts[2]) attributeChars += name.length + value.length
+        if (attributeChars > text.length + MAX_COPIED) throw textTooLarge('the supported amount of unclosed HTML')
         return defaultTreeAdapter.createElement(...parts)
       },
       insertBefore(parent, node, reference) {

@@ -9,6 +9,8 @@ const HIDING_CLASS = /(?:^|\s)(?:sr-only|visually-?hidden|screen-reader-text|sor
 /** Whether an element begins a new line. */
 export const isBlock = ({ tagName }: PageElement): boolean => BLOCK.test(tagName)
 
+export const isHeading = ({ tagName }: PageElement): boolean => /^h[1-6]$/.test(tagName)
+
 export const attributeOf = ({ attrs }: PageElement, wanted: string): string | undefined => attrs.find(({ name }) => name === wanted)?.value
 
 /** Whether an element takes up no space. */
@@ -18,7 +20,7 @@ export const isHidden = (element: PageElement): boolean =>
 const isUnseen = (element: PageElement): boolean =>
   IGNORED.test(element.tagName) ||
   isHidden(element) ||
-  /visibility\s*:\s*hidden/i.test(attributeOf(element, 'style') ?? '') ||
+  /visibility\s*:\s*hidden|line-through/i.test(attributeOf(element, 'style') ?? '') ||
   HIDING_CLASS.test(attributeOf(element, 'class') ?? '')
 
 /** Returns the text that a person sees in an element, without footnote marks. Digits on different lines never form one number. */
@@ -43,8 +45,10 @@ export function visibleText(element: PageElement): string {
   function visit(node: PageNode) {
     if ('value' in node) return add(node.value)
     if (!('tagName' in node) || (node !== element && isUnseen(node))) return
+    // A heading inside an unclosed one is read by itself, and not again for each heading around it.
+    if (node !== element && isHeading(node) && isHeading(element)) return
     if (node !== element && (node.tagName === 'sup' || node.tagName === 'sub')) {
-      const mark = visibleText(node)
+      const mark = isHeading(element) && node.childNodes.some((child) => 'tagName' in child) ? '' : visibleText(node)
       // Cents, an exponent or a count of zeros belong to the number, which is then refused instead of being read without them.
       const isPart =
         /^[-−.,]?\d+$/.test(mark) &&
