@@ -4,6 +4,7 @@ import {
   costWei,
   deliveryGasOf,
   groupWorksOf,
+  intermittentOutputsOf,
   type Metering,
   repeatWork,
   type Surcharges,
@@ -101,7 +102,9 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     sumWork([repeatWork(round(runs * repeated), value), repeatWork(round(runs), groupWorks(repeatedInGroup).values)])
   const month = (day: Work) =>
     repeatWork(MONTH_DAYS, sumWork([day, repeatWork(inputs.hasOperators ? 0 : Math.min(day.transactions, 1), signerSet)]))
-  const gapOf = writeGapsOf(inputs.content, catalogue, Date.now())
+  const openGapOf = writeGapsOf(inputs.content, catalogue, Date.now())
+  // A heartbeat guarantees no write while the sources are closed or waiting.
+  const gapOf = (node: string) => (intermittentOutputsOf(inputs.content.plan.steps, catalogue).has(node) ? null : openGapOf(node))
   const [separateRates, groupRates] = [minWritesPerDayOf(separate, gapOf), minWritesPerDayOf(grouped, gapOf)]
   // A group costs least if its feeds are due together: the runs that write a rarer feed also write all the more frequent ones.
   const quietDay = sumWork([

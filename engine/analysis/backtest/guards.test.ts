@@ -58,6 +58,19 @@ describe('a guard before agreement', () => {
     expect(minutes).toEqual([0, 1, 2])
     expect(noted).toContain('Sources (all) would have stopped 2 of 5 runs')
   })
+  it('writes and costs nothing outside the opening hours of Sources', async () => {
+    const source = { name: 'a', request: { url: 'https://a.example/' }, confirmed: { value: { path: '$.price', as: 'decimal' } } }
+    const runWith = (day: string) => {
+      const sources = [{ ...source, guards: { openingHours: `UTC;${Array(7).fill(day).join()};` } }]
+      return run(guardedFeed({ all: ['sources', { sources }] }, ['start.run all.run', 'all.value agree.value']), RISING)
+    }
+    const { minutes, own, noted } = await runWith('0001-0003')
+    expect([minutes, own?.failures]).toEqual([[1, 2], null])
+    const scheduled = await run(feedWorkflow({}, { start: ['cron', { expression: '1,2 0 * * *' }] }), RISING)
+    expect(own?.perMonth).toEqual(scheduled.own?.perMonth)
+    expect(noted).toContain('opening hours write nothing')
+    await expect(runWith('C')).rejects.toThrow('the sources are open')
+  })
   it('replays a Condition with a Stop', async () => {
     const graph = guardedFeed({ high: ['condition', { operator: 'gt', right: '110' }], halt: ['stop', { reason: 'Too high.' }] }, [
       'select.value agree.value',

@@ -70,6 +70,7 @@ export function notesOf(
   const { checked, missed, rejected } = past
   const isWrite = output.kind === 'settle'
   const notes: string[] = []
+  if (subject.skipsClosedHours) notes.push('Runs outside the sources’ opening hours write nothing, and are not counted.')
   const gapsMs = gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0)
   if (gaps.length > 0) {
     const skipped = missed > 0 ? ` ${countOf(missed, 'run')} due then could not be replayed.` : ''

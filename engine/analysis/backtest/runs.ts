@@ -29,7 +29,7 @@ export interface PastRuns {
 }
 
 /** Lists the runs that the trigger would have started. No run starts in a gap. @throws {Fault} `backtest_too_large`, `backtest_no_data`. */
-export function pastRuns({ trigger }: Subject, history: History, coverage: Coverage): PastRuns {
+export function pastRuns({ trigger, skipsClosedHours }: Subject, history: History, coverage: Coverage): PastRuns {
   const { timesMs, values } = history
   const check = trigger.brick.trigger?.backtest?.check
   const duesMs = trigger.next(0) === null ? undefined : dueTimes(trigger, coverage)
@@ -71,9 +71,13 @@ export function pastRuns({ trigger }: Subject, history: History, coverage: Cover
     }
   }
   if (found.checked === 0)
-    throw new Fault('backtest_no_data', 'The history has no value at any time at which the trigger is due.', {
-      remedy: 'Choose a longer period or another source.',
-    })
+    throw new Fault(
+      'backtest_no_data',
+      `The history has no value at any time at which the trigger is due${skipsClosedHours ? ' and the sources are open' : ''}.`,
+      {
+        remedy: 'Choose a longer period or another source.',
+      },
+    )
   return found
 }
 

@@ -1,5 +1,7 @@
 import { type Brick, Fault, type WireType } from '../../../bricks/kit'
+import { hoursIn } from '../../../bricks/kit/hours/schedule'
 import { DEMO_HOST } from '../../../bricks/kit/http/demo-host'
+import { intermittentOutputsOf } from '../../protocol/evaluate/availability'
 import { tailProgram } from '../../protocol/evaluate/bundle-programs'
 import { type Program, prepare } from '../../protocol/evaluate/program'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
@@ -12,6 +14,7 @@ import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import type { Graph, PortRef } from '../../workflow/graph/graph'
 import { ancestorsOf } from '../dry-run/dry-stage'
 import { type Guards, guardsOf } from './guards'
+import { whileOpen } from './open-times'
 import { findReplayable, portName as nameOf } from './replayable'
 
 /** A plan’s step, with its brick’s definition. */
@@ -28,6 +31,8 @@ export interface Subject {
   diagnostics: readonly Diagnostic[]
   catalogue: Catalogue
   trigger: StepWithBrick & Pick<Trigger, 'next' | 'input'>
+  /** Whether the trigger’s due times leave out those at which the sources are closed. */
+  skipsClosedHours: boolean
   /** The agreed value that the history replaces. Undefined if only the trigger reads the history. */
   source: PortRef | undefined
   /** The type of the history’s values. */
@@ -72,8 +77,12 @@ export function backtestSubjectOf(graph: Graph, catalogue: Catalogue): Subject {
   for (const { step } of tail.toReversed())
     if (step.part === 'tail' || used.has(step.id)) for (const { node } of Object.values(step.inputs)) used.add(node)
   const steps = tail.map(({ step }) => step).filter(({ id, part }) => part === 'tail' || used.has(id))
+  const schedule = intermittentOutputsOf(plan.steps, catalogue).get(output.id)?.schedule
+  // A trigger that watches a value keeps checking it while the sources are closed.
+  const skipsClosedHours = schedule !== undefined && hoursIn(schedule).length > 0 && !trigger.brick.trigger?.backtest?.check
   return {
-    ...{ bundle, catalogue, trigger, source, output },
+    ...{ bundle, catalogue, source, output, skipsClosedHours },
+    trigger: skipsClosedHours ? { ...trigger, next: whileOpen(trigger.next, schedule) } : trigger,
     // A backtest sends no request, and does not know which private hosts the installation allows.
     diagnostics: diagnostics.filter(({ code }) => code !== 'inner_host'),
     guards: guardsOf(bundle.content, catalogue, source),
