@@ -2,6 +2,7 @@ import { canonicalJson } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../bundle/bundle'
 import type { PortRef } from '../graph/graph'
 import { ownEntryOf } from '../graph/of-node'
+import { listedReadingsOf, wiredReadingsOf } from './confirmed-readings'
 
 type Content = Pick<BundleContent, 'plan' | 'types'>
 
@@ -12,7 +13,7 @@ export const hasSameSettings = ({ config: old }: BundleStep, { config: now }: Bu
 /**
  * Returns a function that tells whether an input gets the same value from the same data in two versions: it has the same type, and comes
  * from the same bricks and ports. Step ids do not count. Neither do the settings of bricks that only fetch, agree on or hold back a value,
- * such as a URL or a timeout.
+ * such as a URL or a timeout. A brick that lists its sources is compared by what it reads from them.
  */
 export function compareInputs(running: Content, next: Content): (old: BundleStep, now: BundleStep, port: string) => boolean {
   const [oldSteps, newSteps] = [running, next].map(({ plan }) => new Map(plan.steps.map((step) => [step.id, step])))
@@ -21,7 +22,10 @@ export function compareInputs(running: Content, next: Content): (old: BundleStep
 
   function isSameOutput(was: PortRef | undefined, is: PortRef | undefined): boolean {
     const [old, now] = [was && oldSteps?.get(was.node), is && newSteps?.get(is.node)]
-    if (!old || !now || was?.port !== is?.port || old.brick !== now.brick) return false
+    if (!old || !now) return false
+    const readings = listedReadingsOf(now)
+    if (readings) return readings === (listedReadingsOf(old) ?? wiredReadingsOf(old, oldSteps))
+    if (was?.port !== is?.port || old.brick !== now.brick) return false
     const pair = `${old.id} ${now.id}`
     const isSame = compared.get(pair) ?? isSameStep(old, now)
     compared.set(pair, isSame)

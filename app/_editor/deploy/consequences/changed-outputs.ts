@@ -1,7 +1,7 @@
 import { canonicalJson, inputPorts } from '@/bricks/kit'
 import { type BundleContent, type BundleStep, sourcesOf } from '@/engine/core'
 import type { Consequence, ConsequenceText, NamedFeed } from './consequence'
-import { GUARDS, isGuard, isGuardMoved, joinsSources, judgeSetting, onlyFilters } from './known-changes'
+import { GUARDS, isGuard, isGuardMoved, joinsSources, judgeEntries, judgeSetting, onlyFilters } from './known-changes'
 import { consequenceTexts as texts } from './texts'
 import {
   brickOf,
@@ -107,6 +107,8 @@ function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): 
     // A write’s own settings determine the bytes that its receiver decodes.
     return [risk ? texts.guards.loosened(risk, cause) : { cause, breaksConsumers: now.kind === 'settle' }]
   })
+  if (changedSettings(was, now).includes('sources'))
+    for (const { cause, risk } of judgeEntries(was, now)) changes.push(risk ? texts.guards.loosened(risk, cause) : { cause })
   const behavesDifferently =
     now.version < was.version || (now.version > was.version && brickOf(was)?.replaced?.differs(was.config, was.config) !== undefined)
   return behavesDifferently ? [...changes, { cause: texts.versionChanges(titleOf(now), was.version, now.version) }] : changes

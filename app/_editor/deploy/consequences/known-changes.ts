@@ -1,8 +1,8 @@
 import { canonicalJson, keysInFields, secretNames } from '@/bricks/kit'
 import { defaultMinSources } from '@/bricks/kit/sources/limits'
-import { listedSourceSchema } from '@/bricks/kit/sources/schema'
+import { type ListedSource, listedSourceSchema } from '@/bricks/kit/sources/schema'
 import type { BundleStep } from '@/engine/core'
-import type { consequenceTexts } from './texts'
+import { consequenceTexts } from './texts'
 import { brickOf, longestPauseOf } from './version'
 
 export type Risk = keyof typeof consequenceTexts.guards.risks
@@ -40,13 +40,31 @@ const HARMLESS_IN_REQUEST = ['timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'h
 const entriesOf = (sources: unknown) => listedSourceSchema.array().safeParse(sources).data ?? []
 const minSourcesOf = ({ config }: BundleStep): number => Number(config.minSources ?? defaultMinSources(entriesOf(config.sources).length))
 
-/** Returns the entries of Sources without their names, keys and other settings that do not change what they read. */
-const readingsOf = (sources: unknown, step: BundleStep) =>
-  entriesOf(sources).map(({ name: _, request: { url, ...request }, ...entry }) => ({
-    ...entry,
-    url: withoutKeys(url, step),
-    request: Object.entries(request).filter(([name]) => !HARMLESS_IN_REQUEST.includes(name)),
-  }))
+/** Identifies what an entry of Sources reads. Its name, keys and guards do not count. */
+function readingOf({ request: { url, ...request }, format, confirmed, combine }: ListedSource, step: BundleStep): string {
+  const settings = Object.entries(request).filter(([name]) => !HARMLESS_IN_REQUEST.includes(name))
+  return canonicalJson([withoutKeys(url, step), Object.fromEntries(settings), format, confirmed, combine ?? 'sum'])
+}
+
+/** Lists the changes to the entries of Sources that can do harm. An added entry and a stricter guard are harmless. */
+export function judgeEntries(was: BundleStep, now: BundleStep): { cause: string; risk?: Risk }[] {
+  const { entries: texts } = consequenceTexts
+  const entries = entriesOf(now.config.sources)
+  return entriesOf(was.config.sources).flatMap((old) => {
+    const { name, guards } = old
+    const alike = entries.filter((entry) => readingOf(entry, now) === readingOf(old, now))
+    const next = alike.find((entry) => entry.name === name) ?? alike[0] ?? entries.find((entry) => entry.name === name)
+    if (!next) return [{ cause: texts.removed(name) }]
+    const { maxAgeMs, range, openingHours = '' } = next.guards
+    const changes: ReturnType<typeof judgeEntries> = alike.length > 0 ? [] : [{ cause: texts.otherReading(name) }]
+    if (raised(guards.maxAgeMs, maxAgeMs)) changes.push({ cause: texts.older(name), risk: 'stale' })
+    if (lowered(guards.range?.min, range?.min) || raised(guards.range?.max, range?.max))
+      changes.push({ cause: texts.wider(name), risk: 'range' })
+    if (openingHours !== (guards.openingHours ?? ''))
+      changes.push({ cause: texts.otherHours(name), risk: guards.openingHours ? 'cases' : 'slower' })
+    return changes
+  })
+}
 
 /** Whether an added Sources brick has the guard that a removed step applied to one source. */
 export const isGuardMoved = ({ brick, part, config }: BundleStep, added: readonly BundleStep[]): boolean =>
@@ -119,8 +137,8 @@ export const BRICK_RULES: Readonly<Record<string, Rules>> = {
     demo: [enabled, 'demo'],
   },
   sources: {
-    ...harmless('name'),
-    sources: [(was, now, steps) => lostItem(readingsOf(was, steps.now), readingsOf(now, steps.now), steps)],
+    // The list is judged entry by entry, in `judgeEntries`.
+    ...harmless('name', 'sources'),
     minSources: [(_was, _now, { was, now }) => minSourcesOf(now) < minSourcesOf(was), 'sources'],
     maxSpread: [raised, 'spread'],
     maxSpreadAbs: [raised, 'spread'],

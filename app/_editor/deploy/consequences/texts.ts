@@ -41,6 +41,13 @@ export const consequenceTexts = {
   },
   settingChanges: (brick: string, label: string, was: string | undefined, now: string | undefined) =>
     `In ${brick}, ${label} changes${was === undefined || now === undefined ? '' : ` from ${was} to ${now}`}.`,
+  entries: {
+    removed: (name: string) => `The source “${name}” is removed.`,
+    otherReading: (name: string) => `The source “${name}” is requested or read differently.`,
+    older: (name: string) => `The max age of “${name}” is raised or removed.`,
+    wider: (name: string) => `The range of “${name}” is widened or removed.`,
+    otherHours: (name: string) => `The opening hours of “${name}” change.`,
+  },
   brickRemoved: (brick: string) => `${brick} is removed.`,
   brickAdded: (brick: string) => `${brick} is added.`,
   brickBypassed: (brick: string) => `The wires now bypass ${brick}.`,

@@ -5,6 +5,9 @@ import { dryRun } from '@/engine/analysis/dry-run/dry-run'
 import { catalogueOf, compile, type Graph, type GraphNode, graphSchema, sampleKeysOf, updateParameters, withReusables } from '@/engine/core'
 import { createSketch } from '@/engine/importers/sketch'
 import { type ConfirmedSource, drawSource } from '@/engine/workflow/source'
+import { compareInputs } from '@/engine/workflow/upgrade/compare-inputs'
+import { listChangedOutputs } from '../../deploy/consequences/changed-outputs'
+import { contentOf } from '../../deploy/consequences/version'
 import { hostsOfKey, keepSecret } from '../keep-secret'
 import { replaceWithSources } from './replace-with-sources'
 
@@ -81,6 +84,13 @@ function fixed(graph: Graph): Graph {
   return graphSchema.parse(replaceWithSources(graph, fix)?.graph)
 }
 
+/** Whether a brick after the agreement, such as Dedupe, can still use the keys that it has stored. */
+function keepsKeys(...graphs: [Graph, Graph]): boolean | undefined {
+  const [was, now] = graphs.map(contentOf)
+  const gate = was?.plan.steps.find(({ brick }) => brick === 'deviation')
+  return was && now && gate && compareInputs(was, now)(gate, gate, 'value')
+}
+
 /** Returns the values on which a run agrees. A host without a price answers 404. */
 async function agreedOn(graph: Graph, prices: Record<string, number>) {
   const request = async ({ url }: { url: string }) => {
@@ -115,9 +125,27 @@ test.each<[string, Graph]>([
   // A settlement has all that a graph contributes to its feed’s address: the brick’s id, the decimals and the description.
   expect(now.compiled?.settlements).toEqual(was.compiled?.settlements)
   expect(now.compiled?.plan.steps.slice(-2)).toEqual(was.compiled?.plan.steps.slice(-2))
+  expect(keepsKeys(before, after)).toBe(true)
   expect(Math.max(...after.nodes.map(({ position }) => position.x))).toBeLessThan(1100)
   for (const graph of [before, after]) expect(await agreedOn(graph, { a: 2650, b: 2651, c: 2652 })).toEqual(['2651'])
   expect(await agreedOn(after, { a: 2650, c: 9000 })).toEqual([])
+})
+
+test('stored keys survive another order or URL of the sources, but not another field or computation', () => {
+  const bid = source('b', { value: { ...value, path: '$.bid' } })
+  const now = fixed(oldFeed([A, bid]))
+  const earlier = [fixed(oldFeed([bid, C])), fixed(oldFeed([A, B])), oldFeed([A, bid], { operation: 'sum' })]
+  expect(earlier.map((was) => keepsKeys(was, now))).toEqual([true, false, false])
+})
+
+test.each<[ConfirmedSource, string[]]>([
+  [{ ...B, guards: { maxAgeMs: 30_000, range: { min: '2', max: '5000' } } }, []],
+  [{ ...B, guards: {} }, ['The max age of “b.example.com” is raised or removed.', 'The range of “b.example.com” is widened or removed.']],
+  [source('b', {}, 'silver'), ['The source “b.example.com” is requested or read differently.']],
+  [source('d'), ['The source “b.example.com” is removed.']],
+])('the deploy sheet names a later change of an entry, unless it is harmless (%#)', (changed, causes) => {
+  const [was, now] = [oldFeed(), oldFeed([changed, C, A])].map(fixed).map(contentOf)
+  expect(was && now && listChangedOutputs({ was, now }, [], new Map()).map(({ cause }) => cause)).toEqual(causes)
 })
 
 test('parameters and samples move into the entries', () => {
