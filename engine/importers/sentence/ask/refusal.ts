@@ -26,7 +26,9 @@ export function askAboutCompileError(graph: Graph, catalogue: Catalogue, chips: 
   const own = graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''
   const brick = own !== 'sources' ? own : part === 'request' ? 'http-fetch' : 'json-select'
   const matching = chips.filter(({ id }) => (TOPICS[brick] ?? /^threshold$/).test(id))
-  const chip = matching[Number(entry ?? 0)] ?? matching[0]
+  // Of several sources, the second entry, request or reader belongs to the second topic.
+  const alike = graph.nodes.filter((node) => TOPICS[node.brick]?.source === TOPICS[brick]?.source)
+  const chip = (brick !== 'notify' && matching[Number(entry ?? alike.findIndex(({ id }) => id === error.node))]) || matching[0]
   if (!chip) throw new Error(`A drafted graph does not compile: ${error.message}`)
   throw new Unanswered({ ...questionSchema.parse(chip), problem: error.message })
 }

@@ -1,5 +1,6 @@
 import { describeSelection } from '../../../../bricks/kit/confirmed/describe'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
+import { defaultMinSources } from '../../../../bricks/kit/sources/limits'
 import type { GraphNode, PortRef } from '../../../workflow/graph/graph'
 import { type ConfirmedSource, drawSource } from '../../../workflow/source/draw-sources'
 import { drawSources } from '../../../workflow/source/sources-settings'
@@ -11,7 +12,7 @@ import { settleGuards } from './guards'
 import { aggregateTopic, combinationOf, doubtfulAggregate, pathTopic, refuseSource } from './path'
 import { claimFieldWords, type PlannedSource, type SourcePlan } from './plan'
 import { proposeFromResponse, startingChoices } from './propose'
-import { drawUnconfirmed, settleUnconfirmed, sourceAtPath, type UnconfirmedSource } from './unconfirmed'
+import { drawUnconfirmed, needsJsonSelect, settleUnconfirmed, sourceAtPath, type UnconfirmedSource } from './unconfirmed'
 
 /** A source about which everything is decided, except its guards, which depend on the workflow’s condition. */
 export interface SettledSource {
@@ -77,19 +78,31 @@ export function drawSettled(
   { run, condition, settings, isFinal }: { run: PortRef; condition: Condition; settings: GraphNode['config']; isFinal: boolean },
 ): PortRef {
   const [first, second] = sources
-  function draw() {
-    // JSON select judges a response that nobody has seen, and a single value has nothing to be compared with.
-    if (first.unconfirmed && !second && (isFinal || !first.when)) return drawUnconfirmed(sketch.add, run, first.unconfirmed)
-    if (isFinal) return drawSource(sketch.add, run, first.guard(condition, true))
+  function record(drawn: readonly SettledSource[], { value, reader }: { value: PortRef; reader: string }): PortRef {
+    for (const { entry, planned } of drawn) {
+      entry.reader = reader
+      for (const note of entry.notes) sketch.note(`${planned.name}: ${note}`, reader)
+    }
+    return value
+  }
+  function drawAlone(source: SettledSource): PortRef {
+    const { unconfirmed, guard } = source
+    return record(
+      [source],
+      unconfirmed ? drawUnconfirmed(sketch.add, run, unconfirmed) : drawSource(sketch.add, run, guard(condition, isFinal)),
+    )
+  }
+  // JSON select judges a response that nobody has seen, and a single value has nothing to be compared with.
+  if (isFinal || (first.unconfirmed && !second && !first.when)) return drawAlone(first)
+  if (!sources.some(({ unconfirmed }) => unconfirmed && needsJsonSelect(unconfirmed))) {
     const live = sources.map(({ guard }) => asLive(guard(condition, false)))
-    return drawSources(sketch.add, run, live, settings)
+    return record(sources, drawSources(sketch.add, run, live, settings))
   }
-  const { value, reader } = draw()
-  for (const { entry, planned } of sources) {
-    entry.reader = reader
-    for (const note of entry.notes) sketch.note(`${planned.name}: ${note}`, reader)
-  }
-  return value
+  first.entry.notes.push('Until all sources are confirmed, their values are not compared, so a wrong one can change the median.')
+  const inputs = Object.fromEntries(sources.map((source, at) => [`value${at + 1}`, drawAlone(source)]))
+  const value = sketch.add('merge', { give: 'list', count: sources.length }, inputs).port('value')
+  const minItems = settings.minSources ?? defaultMinSources(sources.length)
+  return sketch.add('list', { operation: 'median', convention: 'mean-of-two', minItems, fillValues: 'keep' }, { value }).port('value')
 }
 
 /** A number that was confirmed as a final result may get a fraction if it keeps changing. */

@@ -110,6 +110,12 @@ describe('several URLs', () => {
     expect(draft(`write the median of ${A} $.a, ${B} and ${C} $.c hourly`)).toMatchObject({ graph: null, questions: [{ id: 'path-2' }] })
   })
 
+  it.each<Answers>([{ path: '$.a[*].p', aggregate: 'sum' }, { path: '$..p' }])('are drafted with a warning for %j', async (answers) => {
+    const drafted = draft(`write the median from ${A} and ${B} hourly`, { across: 'median', ...answers })
+    expect(await outcomeOf(drafted, { [A]: '{"a":[{"p":100}]}', [B]: '{"a":[{"p":102}]}' })).toBe('101')
+    expect(drafted.sources?.[0]?.notes.at(-1)).toContain('not compared')
+  })
+
   it('keeps a destination apart from the sources', () => {
     const drafted = draft(`send the median of $.p from ${A} and ${B} to ${C} hourly`)
     expect([entriesOf(drafted).map((entry) => entry?.request), settingsOf(drafted, 'notify')]).toMatchObject([

@@ -6,7 +6,7 @@ import { questionOf, Unanswered } from '../ask/interview'
 import { hasSeveralPaths } from '../read/sources'
 import type { Drafting } from '../shapes/drafting'
 import { isListPath, mayBeOneNumber } from '../tokens/aggregates'
-import { aggregateTopic, doubtfulAggregate, isAggregateInName, pathTopic, readPath, refuseSource, SAMPLE } from './path'
+import { aggregateTopic, doubtfulAggregate, isAggregateInName, pathTopic, readPath, SAMPLE } from './path'
 import type { PlannedSource } from './plan'
 import { whenTopic } from './wait'
 
@@ -21,6 +21,11 @@ export interface UnconfirmedSource {
 
 const USUAL_PATHS = ['$.price', '$.value', '$.data.amount']
 
+const isPathOfOneValue = (path = ''): boolean => parsePath(path)?.includes(ROW) === false
+
+/** Whether only JSON select can read a source. Sources needs a confirmation for rows, and knows only a part of JSONPath. */
+export const needsJsonSelect = ({ path, operation }: UnconfirmedSource): boolean => operation !== 'one' || !isPathOfOneValue(path)
+
 /** Decides how to read a source from the sentence and the answers alone. `failure` says why its response could not be used. */
 export function settleUnconfirmed(
   drafting: Drafting,
@@ -32,15 +37,15 @@ export function settleUnconfirmed(
   const waits = isOnly && (reading.has('state') || interview.peek('when') !== undefined)
   const topic = pathTopic(planned, failure?.offers ?? USUAL_PATHS)
   const oneValue = {
-    rule: `To ${waits ? 'wait for a state' : 'compare sources'}, give the path of one value, or confirm the source.`,
-    read: (text: string) => [readPath(text)].find((path) => parsePath(path ?? '')?.includes(ROW) === false),
+    rule: 'To wait for a state, give the path of one value, or confirm the source.',
+    read: (text: string) => [readPath(text)].find(isPathOfOneValue),
   }
   // One answer is enough for sources that are alike.
   const isAlike = id('path') !== 'path' && !failure && !hasSeveralPaths(reading)
   const assumed = url === SAMPLE ? '$.price' : isAlike ? interview.peek('path') : undefined
   let path: string
   try {
-    path = interview.settle({ ...topic, ...((waits || !isOnly) && oneValue) }, assumed)
+    path = interview.settle({ ...topic, ...(waits && oneValue) }, assumed)
   } catch (error) {
     throw error instanceof Unanswered && failure ? new Unanswered({ problem: failure.problem, ...error.question }) : error
   }
@@ -59,7 +64,6 @@ export function settleUnconfirmed(
   if (waits) return { url, path, operation: 'one', when: interview.settle(whenTopic(drafting)) }
   if (isInName || (doubtfulAggregate(drafting) && !isListPath(path))) interview.imply('aggregate', 'one')
   const operation = interview.peek('aggregate') || path.includes('*') ? interview.settle(aggregateTopic, 'one') : 'one'
-  if (!isOnly && operation !== 'one') refuseSource(planned, 'Confirm this source, so that the draft knows which of its rows count.')
   // The path may come from an answer, and only then show that the sentence’s “sum” is of a list.
   if (operation === 'one' ? !isInName || isListPath(path) : mayBeOneNumber(operation, path))
     interview.confirm('aggregate', aggregateTopic.text)
