@@ -53,7 +53,7 @@ export interface SourceChoices {
   checks?: string[] | undefined
   /** The texts that fields must have before the value is read. */
   when?: Record<string, string> | undefined
-  /** Whether a number with a condition is a final result. A live value keeps its max age and range. */
+  /** Whether a number with a condition is a final result, which is the default. A live value keeps its max age and range. */
   final?: boolean | undefined
   /** How often the source has a new value, from which the max age follows. */
   publishes?: 'continuously' | 'hourly' | 'daily' | 'working-days' | 'weekly' | 'monthly' | 'quarterly' | 'yearly' | undefined

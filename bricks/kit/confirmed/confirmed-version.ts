@@ -12,6 +12,7 @@ import { describeSelection, describeTexts, fieldName, findContradiction, pathsOf
 import { withJsonInText } from './json-in-text'
 import { stepsOf } from './path'
 import { readConfirmed } from './read-confirmed'
+import { hasNewerNotation } from './read-time'
 import { type Confirmed, confirmedSchema, firstConfirmedSchema } from './schema'
 import type { Source } from './source'
 
@@ -77,7 +78,11 @@ function confirmedVersion(last: Brick, reader: Reader, isFirstVersion: boolean):
       const message = other
         ? `The setting “${other}” has no effect on a confirmed source. Remove it, or confirm the source again.`
         : findContradiction(config.confirmed, last.data?.parsedFormat === 'CSV')
-      return message === undefined ? [] : [{ code: 'bad_confirmation', path: other ?? 'confirmed', message }]
+      if (message !== undefined) return [{ code: 'bad_confirmation', path: other ?? 'confirmed', message }]
+      const { time } = config.confirmed
+      if (!isFirstVersion || !time || !hasNewerNotation(time)) return []
+      const warning = `This version cannot read a time like “${time.example}”, so every run would fail. Use the newest version of this brick.`
+      return [{ code: 'bad_confirmation', severity: 'warning', path: 'confirmed', message: warning }]
     },
     summaryPhrase: (config: Config) =>
       config.confirmed ? `read ${describeSelection(config.confirmed)}` : (last.summaryPhrase?.(config) ?? ''),

@@ -136,3 +136,7 @@ export function timeReader(
 }
 
 export type TimeReader = ReturnType<typeof timeReader>
+
+/** Whether a time has a notation that the first version of each reader cannot read, such as a zone after it. */
+export const hasNewerNotation = ({ format, example, dateOrder }: ConfirmedTime): boolean =>
+  example !== undefined && !readTimestamp(example, format, dateOrder) && readWrittenTime(example, format, dateOrder) !== undefined

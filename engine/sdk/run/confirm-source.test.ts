@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { bricks, confirmSource, dryRun, workflow } from '../index'
+import { bricks, compile, confirmSource, dryRun, workflow } from '../index'
 
 const url = 'https://data.example.com/reserves'
 const body = 'Wallet,Balance,Date\nHot,10,2026-11-20\nCold,5,2026-11-20\nTotal,15,2026-11-20\n'
@@ -32,4 +32,26 @@ test('a failed request is a reason, and the network is off by default', async ()
 test('a misspelt choice is an error', async () => {
   // @ts-expect-error the type check refuses it too
   await expect(confirmSource({ response: '1' }, { colum: 'a' })).rejects.toThrow(RangeError)
+})
+
+test.each([
+  [{ utc_offset_seconds: 3600, time: '2026-11-20T14:00' }, ['$.time', '$.utc_offset_seconds']],
+  [{ time: '/Date(1795179600000)/' }, ['$.time']],
+])('an earlier reader can read the settings for %j, and warns if the exact time was chosen', async (fields, paths) => {
+  const options = { replies: { [url]: { body: JSON.stringify({ ...fields, price: 1.5 }) } }, nowMs: Date.parse('2026-11-20T14:00Z') }
+  async function flowWith(time?: string[]) {
+    const { settings } = await confirmSource({ url }, { value: '$.price', time }, options)
+    if (!settings) throw new Error('The source was not confirmed.')
+    const flow = workflow('Price')
+    const api = flow.add('api', bricks.httpFetch.v4({ url }, { run: flow.add('trigger', bricks.manual.v1()).run }))
+    flow.add('read', bricks.jsonSelect.v5(settings, { json: api.body }))
+    return flow
+  }
+  expect((await dryRun(await flowWith(), { ...options, committee: 1 })).steps.read?.outputs).toMatchObject({ value: '1.5' })
+  expect((await compile(await flowWith(paths))).diagnostics).toContainEqual(expect.objectContaining({ code: 'bad_confirmation' }))
+})
+
+test('a condition needs no further choice', async () => {
+  const source = await confirmSource({ response: '{"price":0.62,"state":"open"}' }, { value: '$.price', when: { '$.state': 'resolved' } })
+  expect(source).toMatchObject({ ok: true, value: null })
 })

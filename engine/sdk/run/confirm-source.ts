@@ -2,11 +2,11 @@ import * as z from 'zod'
 import { Fault, type FaultData } from '../../../bricks/kit'
 import { assumptionsOf, describeReading } from '../../cli/confirm/describe-source'
 import { type FetchedResponse, fetchRequest } from '../../cli/confirm/fetch-response'
-import { reviewSource } from '../../cli/confirm/review-source'
 import { graphNodeSchema } from '../../workflow/graph/graph'
 import { COMBINATIONS, sourceChoicesSchema } from '../../workflow/source'
 import { withRoomFor } from '../../workflow/source/entries/size-limit'
 import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from '../source-types'
+import { reviewForAnyVersion } from './review-for-any-version'
 import { withSources } from './sources'
 
 const argumentsSchema = z.object({
@@ -14,6 +14,8 @@ const argumentsSchema = z.object({
   choices: sourceChoicesSchema,
   combine: z.enum(COMBINATIONS).optional(),
 })
+
+const ASSUMED_FINAL = 'The value is taken as a final result, so it has no max age. For a live value, choose final: false.'
 
 const reasonOf = ({ code, message, remedy }: FaultData) => ({ reason: { code, message, remedy } })
 
@@ -31,7 +33,8 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     if (error instanceof Fault) return { ok: false, questions: [], ...reasonOf(error) }
     throw error
   }
-  const proposal = reviewSource(response, choices, options.combine)
+  // A reader with a condition gives null until it is met, which no age guard accepts.
+  const proposal = reviewForAnyVersion(response, { ...choices, final: choices.final ?? true }, options.combine)
   const { response: opened, confirmed, result, rows, guards, doubts, questions, fault } = proposal
   if (!opened || !confirmed || !result || questions.length > 0) return { ok: false, questions, ...(fault && reasonOf(fault)) }
   const request = source.response === undefined ? settingsOf(source) : {}
@@ -47,6 +50,7 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     guards,
     summary: [
       ...describeReading(confirmed, result, options.combine),
+      ...(confirmed.when && choices.final === undefined ? [ASSUMED_FINAL] : []),
       ...assumptionsOf(proposal, guards).map(
         ({ text, assumed, choice }) => `${text} Assumed: ${assumed.toLowerCase()}. The choice “${choice}” changes that.`,
       ),

@@ -44,6 +44,8 @@ export interface SourceProposal extends Findings {
 /** What a proposal depends on besides the response and the choices. */
 export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeContext, 'nowMs' | 'siblingMaxAgeMs'> {
   combine?: Combination | undefined
+  /** Keeps a field with a zone from being added to the time. */
+  omitsZoneField?: boolean
 }
 
 /**
@@ -53,7 +55,11 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
  * @example
  * proposeSource('Wallet,Balance\nHot,10\nCold,5\nTotal,15\n', {}, { nowMs }).result?.value // => '15', checked against the row Total
  */
-export function proposeSource(text: string, choices: SourceChoices, { nowMs, combine, ...context }: ProposalOptions): SourceProposal {
+export function proposeSource(
+  text: string,
+  choices: SourceChoices,
+  { nowMs, combine, omitsZoneField = false, ...context }: ProposalOptions,
+): SourceProposal {
   const proposal: SourceProposal = {
     suggestions: [],
     questions: [],
@@ -70,7 +76,7 @@ export function proposeSource(text: string, choices: SourceChoices, { nowMs, com
     proposal.suggestions = suggestValues(response.source, choices.words)
     const clicked =
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
-    const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs }, clicked, choices, proposal)
+    const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs, omitsZoneField }, clicked, choices, proposal)
     proposal.rows = rows
     proposal.confirmed = validate(proposed, response)
     const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed) : response.source

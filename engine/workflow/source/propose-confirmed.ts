@@ -24,7 +24,7 @@ import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
 export function proposeConfirmed(
-  { response, text, nowMs }: { response: OpenResponse; text: string; nowMs: number },
+  { response, text, nowMs, omitsZoneField }: { response: OpenResponse; text: string; nowMs: number; omitsZoneField: boolean },
   clicked: readonly Step[],
   choices: SourceChoices,
   findings: Findings,
@@ -63,11 +63,8 @@ export function proposeConfirmed(
   if (table && filter.where && matching.length === 1 && (list?.rows.length ?? 0) > 1)
     findings.doubts.push('The filter leaves only one row. Remove it to combine all rows.')
   const series = list?.time ?? []
-  const timeFields = withZoneField(
-    source,
-    choices.time?.map(fieldAt) ?? (series.length > 0 ? series : proposeTimeFields(source, steps, row)),
-    row,
-  )
+  const ownFields = choices.time?.map(fieldAt) ?? (series.length > 0 ? series : proposeTimeFields(source, steps, row))
+  const timeFields = omitsZoneField ? ownFields : withZoneField(source, ownFields, row)
   const isDated = (each: Row) => series.length === 0 || isTimeText(timeTextOf(source, series, each))
   const data = table ? table.rows.filter(({ role }) => role === 'include').map((each) => each.row) : matching.filter(isDated)
   const ownTime =
