@@ -105,3 +105,14 @@ test('a closed value that could have stopped the run skips all of it', async () 
 test('the verifier finds the zone of opening hours', () => {
   expect(zonesIn(sourcesOf('stock'))).toEqual(['America/New_York'])
 })
+
+test('a message that arrives while closed is skipped for a feed, and fails if it asks for more', async () => {
+  const trigger = ['webhook', { auth: 'ed25519', publicKey: 'f5c09e7e6e2ef82a88ddadb4e0fd613069cf9a4b2e984fa508618f8de392837b' }]
+  const tell = ['notify', { url: 'https://hooks.example.com/', message: '{{value}}' }]
+  expect(await run(marketsGraph(['stock'], { trigger }))).toMatchObject(SKIPPED)
+  expect(await run(marketsGraph(['stock'], { tell }, 'stock.value>tell.value'))).toMatchObject(SKIPPED)
+  expect(await run(marketsGraph(['stock'], { trigger, tell }, 'stock.value>tell.value'))).toMatchObject({
+    ok: false,
+    reason: { message: expect.stringContaining(CLOSED.slice(0, -1)) },
+  })
+})

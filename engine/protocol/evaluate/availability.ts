@@ -1,7 +1,8 @@
 import { inputPorts } from '../../../bricks/kit'
 import type { Availability } from '../../../bricks/kit/definition/source'
 import { ALWAYS_OPEN } from '../../../bricks/kit/hours/schedule'
-import { findBrick } from '../../workflow/compile/catalogue'
+import type { BundleStep } from '../../workflow/bundle/bundle'
+import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import { traceMissingValues } from '../../workflow/compile/optional-values'
 import { outputsOf } from './outputs-of'
 import { cachePerPlan } from './per-plan'
@@ -32,13 +33,25 @@ export const intermittentValuesOf = cachePerPlan((steps, catalogue): ReadonlyMap
   if (found.size === 0) return new Map()
   const idsIn = (wanted: string) => new Set(steps.flatMap(({ id, part }) => (part === wanted ? id : [])))
   const [frontier, tail] = [idsIn('frontier'), idsIn('tail')]
+  const owed = owedOutputsOf(steps, catalogue)
   return new Map(
     traceMissingValues(steps, catalogue, ({ id }) => frontier.has(id)).flatMap(({ node, skipped, affected }) => {
       const availability = found.get(node)
-      return availability ? [[node, { ...availability, skipped: affected ? tail : skipped, stopsRun: affected !== undefined }]] : []
+      if (!availability || owed.some((id) => affected || skipped.has(id))) return []
+      return [[node, { ...availability, skipped: affected ? tail : skipped, stopsRun: affected !== undefined }]]
     }),
   )
 })
+
+/** Returns the calls and effects that a message, an event or a request asks for. No later run makes up for them, so a skip would lose them. */
+function owedOutputsOf(steps: readonly BundleStep[], catalogue: Catalogue): string[] {
+  const brickOf = ({ brick, version }: BundleStep) => findBrick(catalogue, brick, version)
+  const arrivesOnce = steps.some((step) => {
+    const trigger = brickOf(step)?.trigger
+    return trigger?.delivery || (trigger?.watch && trigger.watch(step.config).kind !== 'block')
+  })
+  return arrivesOnce ? outputsOf(steps.filter((step) => !brickOf(step)?.settle?.feed)) : []
+}
 
 /** Returns the availability of each write and effect that an idle value skips. */
 export const intermittentOutputsOf = cachePerPlan((steps, catalogue): ReadonlyMap<string, Availability> => {

@@ -1,6 +1,5 @@
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
-import { intermittentValuesOf } from './availability'
 import { own } from './inputs'
 import type { StepTrace } from './trace'
 
@@ -14,7 +13,6 @@ export function findIdleSteps(
   catalogue: Catalogue,
 ): ReadonlyMap<string, StepTrace> {
   const idle = new Map<string, StepTrace>()
-  if (intermittentValuesOf(steps, catalogue).size === 0) return idle
   const hasFailed = (id: string) => !idle.has(id) && (own(traces, id)?.fault ?? own(traces, id)?.because) !== undefined
   // On failure passes on no fault that it does not handle, so a failure is also followed through the steps that it leaves empty.
   const failed = new Set<string>()

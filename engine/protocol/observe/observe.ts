@@ -1,6 +1,7 @@
 import { type HttpReply, type HttpRequest, type PortValues, plainValues, type Value } from '../../../bricks/kit'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
+import { intermittentValuesOf } from '../evaluate/availability'
 import { headProgram } from '../evaluate/bundle-programs'
 import { derivedSteps, evaluate, type StepTrace } from '../evaluate/evaluate'
 import { findIdleSteps } from '../evaluate/idle-steps'
@@ -74,7 +75,7 @@ export async function observe({
   for (const [id, trace] of idle) traces[id] = trace
   for (const step of steps) {
     const trace = step.part === 'frontier' ? traces[step.id] : undefined
-    if (trace && idle.has(step.id)) values[step.id] = {}
+    if (idle.has(step.id) && intermittentValuesOf(steps, catalogue).has(step.id)) values[step.id] = {}
     if (trace?.state !== 'ok') continue
     const fault = checkVoteSize(trace.inputs)
     if (fault) traces[step.id] = { ...trace, state: 'fault', fault: fault.toJSON() }
