@@ -28,6 +28,7 @@ export default defineBrick({
     failure: 'record{code:text,message:text,retry:bool}',
     failed: 'signal',
   }),
+  source: { redundancy: () => ({}) },
   summaryPhrase: ({ codes }) =>
     codes.length === 0 ? 'if it failed, take another branch' : `if it failed with ${codes.join(' or ')}, take another branch`,
   editor: {

@@ -9,7 +9,7 @@ export interface Availability {
   schedule: Schedule
   /** How much open time it may need for its first value after an opening. */
   warmUpMs: number
-  /** Whether it may also wait for a condition, for any length of time. */
+  /** Whether it may also wait for a condition. */
   hasCondition: boolean
 }
 
@@ -20,9 +20,7 @@ export interface SourceTraits<Config> {
    * name, `symbol` is the market that it quotes, and `id` identifies it in a setting that lists sources. `read` throws `source_error` if a
    * response is the source’s own error message. `group` marks sources of another value than the main one, such as a second pair.
    */
-  endpoints?(
-    config: Config,
-  ): readonly {
+  endpoints?(config: Config): readonly {
     url: string
     title?: string
     symbol?: string

@@ -21,8 +21,9 @@ it.each([
   ['the write after that wait', ['stock'], '23T14:47', '23T14:45', undefined, 'open'],
   ['a wait that outlasts the max age', ['stock'], '24T14:35', '24T14:35', 'write_overdue', 'waiting'],
   ['runs that never fall into the hours', ['stock'], '23T15:00', '23T00:00', 'write_overdue', 'open', { nextDue: every(86_400_000) }],
-  ['an unmet condition', ['flagged'], '29T12:00', '29T12:00', undefined, 'waiting'],
-  ['a heartbeat that is missed once it is met', ['flagged'], '29T12:04', '29T12:00', 'write_overdue', 'open'],
+  ['an unmet condition', ['flagged'], '27T12:00', '27T12:00', undefined, 'waiting'],
+  ['a condition that stays unmet for a week', ['flagged'], '28T12:00', '28T12:00', 'write_overdue', 'waiting'],
+  ['a heartbeat that is missed once it is met', ['flagged'], '27T12:04', '27T12:00', 'write_overdue', 'open'],
 ])('judges %s', (_, markets, now, lastIdle, cause, state, change = {}) => {
   const { content } = makeBundle(compile(marketsGraph(markets), catalogue).compiled)
   const facts = {

@@ -5,6 +5,7 @@ import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import { intermittentOutputsOf } from '../evaluate/availability'
 import { writeSkipsOf } from '../schedule/write-skip'
+import { MAX_SOURCE_WAIT_MS } from './deadlines'
 
 /** How many openings are searched for one that a scheduled run falls into. */
 const MAX_OPENINGS = 14
@@ -58,7 +59,7 @@ export const availabilityAt = (
 
 /**
  * Postpones a write that its heartbeat makes due at `dueMs` to the first run that can have a value. Idle runs excuse it while a condition
- * is unmet, and otherwise only for the warm-up, so that a source which never has a value of the current session is noticed.
+ * is unmet, and otherwise only for the warm-up. Both have a limit in calendar time, so that a frozen source is noticed.
  */
 export function postponeWhileIdle(
   dueMs: number,
@@ -79,6 +80,7 @@ export function postponeWhileIdle(
   if (!isOpenAt(schedule, nowMs)) return firstOpenRun(Math.max(dueMs, nowMs))
   const openMs = firstOpenRun(dueMs)
   if (lastIdleMs === null || lastIdleMs < openMs) return openMs
+  if (lastIdleMs - openMs > Math.max(MAX_SOURCE_WAIT_MS, warmUpMs)) return openMs
   const isExcused = hasCondition || openTimeBetween(schedule, openMs, lastIdleMs, warmUpMs) <= warmUpMs
   return isExcused ? firstOpenRun(lastIdleMs + 1) : openMs
 }

@@ -16,6 +16,7 @@ import { feedIncidentsOf } from './feed-incidents'
 import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
 import { holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
+import { isRecoveryUnproven } from './unproven-recovery'
 import { watchCommittees } from './watch-committees'
 import { watchSources } from './watch-sources'
 import { watchSubstrate } from './watch-substrate'
@@ -157,7 +158,8 @@ export function createAlertScanner(deps: AlertDeps) {
       const incident = incidents.get(key)
       const of = byId.get((known ?? incident)?.deploymentId ?? '0x')
       const alert = isTracked(of, known, incident) ? nextAlertState(known, incident, nowMs) : null
-      if (of && alert && isDue(alert, nowMs)) due.push({ of, alert, known })
+      if (of && alert && isDue(alert, nowMs) && ('stop' in of || !(await isRecoveryUnproven(deps, of, alert))))
+        due.push({ of, alert, known })
       else if (alert) await save({ alert, known })
       else if (known) await store.deleteAlert(known)
     }

@@ -10,6 +10,9 @@ const MAX_FAILING_MS = 180_000
 /** An owner who has chosen a threshold is alerted at the latest this long after the heartbeat. */
 const OVERDUE_MS = 600_000
 
+/** Returns the subject of the alert about the feed that the step `node` writes. */
+export const feedSubjectOf = (node: string): string => `(feed) ${node}`
+
 /**
  * Returns an incident for each feed that enough runs in a row have left out, or that has failed for so long that it must be stale. Each
  * has a subject of its own, so that a feed which fails for weeks does not hide the next one.
@@ -27,7 +30,7 @@ export function feedIncidentsOf(
     if (runs < (alertAfter ?? MIN_FAILING) && nowMs - sinceMs <= staleAfterMs) return []
     return {
       deploymentId: id,
-      subject: `(feed) ${node}`,
+      subject: feedSubjectOf(node),
       code: 'feeds_failing',
       text: `${describeFailingFeeds(feed, 0)} ${stored.reason.replace(/[^.!?]$/, '$&.')}`,
       remedy: stored.remedy,

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { truncate } from '../../../bricks/kit'
 import type { Incident, IncidentFix } from '../../interfaces'
-import type { findLostSources, LostSource } from '../../protocol/health/sources/lost-sources'
+import { AVERAGED_CODE, type findLostSources, type LostSource } from '../../protocol/health/sources/lost-sources'
 import type { PlannedSource } from '../../protocol/health/sources/source-plan'
 import { countLeft, type SourceResult } from '../../protocol/health/sources/source-results'
 import type { BundleContent } from '../../workflow/bundle/bundle'
@@ -21,7 +21,7 @@ export function lostSourceIncident(
   const mend = withoutSource(source, content, catalogue)
   const why = message === null ? '.' : `: ${message.replace(/[^.!?]$/, '$&.')}`
   const repair = `Repair or replace the source${mend ? ', or leave it out' : ''}.`
-  return {
+  const incident: Incident = {
     deploymentId,
     subject: source.subject,
     code: 'source_gone',
@@ -30,6 +30,12 @@ export function lostSourceIncident(
     overText: `${name} is no longer a failing source.`,
     mend,
     sinceMs,
+  }
+  if (code !== AVERAGED_CODE) return incident
+  return {
+    ...incident,
+    text: `${name} contradicts the other sources, so a wrong value may have been written (${code})${why}`,
+    remedy: 'Correct the source that is wrong. In the editor, choose “Replace with one Sources brick”, which refuses such runs.',
   }
 }
 

@@ -1,7 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { bricks } from '../../../bricks'
+import { marketSource } from '../../../bricks/kit/hours/markets.fixture'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { createStore } from '../../adapters/prisma/store'
+import { marketsGraph } from '../../protocol/agree/markets.fixture'
 import { shownHealthOf } from '../../protocol/health/shown-health'
 import { goldGraph, NAMES } from '../../protocol/health/sources/gold.fixture'
 import { sourceStepsOf } from '../../protocol/health/sources/source-plan'
@@ -75,6 +77,14 @@ test.each(['sources', 'list'] as const)('%s: the owner is told which source has 
   expect(messages.slice(3).map((message) => message.split('\n')[1])).toEqual(['Runs succeed again.', `${a} is no longer a failing source.`])
   expect(await shownHealth()).toBe('healthy')
 
+  if (shape === 'list') {
+    prices = { p1: 9000, p2: 2650 }
+    expect((await run()).run.status).toBe('settled')
+    await clock.advance(65_000)
+    expect(await shownHealth()).toBe('degraded')
+    expect(messages.join()).toMatch(/contradicts the other sources.*It gave 9000/)
+  }
+
   const { content } = bundleOf(graph)
   const steps = sourceStepsOf(content, catalogue)
   const digest = await store.runDigest(refused.run.id, steps)
@@ -84,4 +94,36 @@ test.each(['sources', 'list'] as const)('%s: the owner is told which source has 
     {},
     { amount: '2652' },
   ])
+})
+
+test('a broken feed does not recover because its market closes', async () => {
+  let quote = {}
+  const messages: string[] = []
+  const server = await startLoopback(async (request, response) => {
+    if (request.method === 'POST') messages.push(JSON.parse((await request.toArray()).join('')).message)
+    response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(quote))
+  })
+  const installation = await openInstallation({ allow: [server.host] })
+  const { engine, owner, clock, settings } = installation
+  const store = createStore(settings.databaseUrl, { connections: 2 })
+  onTestFinished(async () => {
+    await store.close()
+    await Promise.all([installation.close(), server.close()])
+  })
+  await engine.start()
+  await engine.putDestination(owner.key, null, { channel: 'webhook', url: server.origin })
+  await store.saveAlertSetting(owner.key, { channel: '@notices', failures: 2 })
+  const sources = [{ ...marketSource('a', {}, { when: { '$.market': 'open' } }), request: { url: server.origin, retries: 0 } }]
+  const graph = marketsGraph(['flagged'], { trigger: ['manual'], 'flagged-sources': ['sources', { sources }] })
+  const id = await deployGraph(installation, graph, 4)
+  async function run(market: string, price?: string) {
+    quote = { market, price, time: clock.nowMs() }
+    await untilEnded(engine, await pressRun(installation, id))
+    await clock.advance(65_000)
+  }
+
+  for (const market of ['open', 'open', 'closed', 'open', 'open', 'closed']) await run(market)
+  expect(messages.slice(1)).toEqual([expect.stringContaining('did not succeed')])
+  await run('open', '7')
+  expect(messages.slice(2)).toEqual([expect.stringContaining('Runs succeed again')])
 })

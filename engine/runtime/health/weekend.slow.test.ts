@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi } from '../../contracts/abi.gen'
 import { marketsGraph } from '../../protocol/agree/markets.fixture'
+import { watchSources } from '../alerts/watch-sources'
 import { openLaggingModel } from '../chaos/model/lagging-model.fixture'
 import { OPERATORS } from '../chaos/model/open-model.fixture'
 import { tick } from '../scheduler/tick'
@@ -56,6 +57,7 @@ test('feeds keep Friday’s value and time over a weekend without an alarm, alon
     await chain.mine(1)
     await engine.run(Number.POSITIVE_INFINITY)
     const runs = await Promise.all(ids.map(async (deployment) => (await engine.store.runs({ deployment, limit: 1 }))[0]))
+    expect(await watchSources(engine.deps()).scan(await engine.store.watched(), [])).toEqual([])
     const healthy = { state: 'healthy', problem: null, lastOutcome: 'succeeded', delays: [], availability: [{ node: 'stock-feed', state }] }
     const healths = await assessDeployments(engine.deps(), { isEngineUp: true })
     expect([...healths.values()], `${time}: ${runs.map(({ reason }) => reason)}`).toMatchObject([healthy, healthy])

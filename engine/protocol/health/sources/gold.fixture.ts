@@ -38,7 +38,7 @@ export function goldGraph(shape: (typeof SHAPES)[number], urls: readonly string[
       nodes: [
         ...branches,
         node('merge', 'merge', 1, { give: 'list', count: 3 }),
-        node('gold', 'list', 2, { operation: 'median', minItems: 2 }),
+        node('gold', 'list', 2, { operation: 'median', convention: 'mean-of-two', minItems: 2 }),
       ],
       wires: [...wiresTo('merge'), wire('merge', 'gold')],
     },

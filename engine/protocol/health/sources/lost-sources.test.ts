@@ -1,13 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
+import type { BundleStep } from '../../../workflow/bundle/bundle'
 import { makeBundle } from '../../../workflow/bundle/make-bundle'
 import { compile } from '../../../workflow/compile/compile'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { goldGraph, SHAPES } from './gold.fixture'
 import { advanceStreaks, findLostSources, type SourceStreak } from './lost-sources'
 import { listSources, sourceStepsOf } from './source-plan'
-import { sourceResultsOf } from './source-results'
+import { sourceResultsOf, sourcesToBlame } from './source-results'
 import { type ObservationDigest, type StepDigest, samplesOf } from './source-samples'
 import { sourceStatisticsOf } from './source-statistics'
 
@@ -113,4 +114,37 @@ test.each([
   })
   add(seen)
   expect(add(seen)).toHaveLength(lost)
+})
+
+test('a source that waits for a week is lost, unless the others wait too', () => {
+  const { observe, follow } = planOf('sources')
+  const alone = observe(['waiting'])
+  const all = observe(['waiting', 'waiting', 'waiting'], { agree: { state: 'skipped' } })
+  const add = follow(3 * DAY_MS)
+  const runs = [all, all, all, all, alone, observe([]), alone, all, observe(['http_server']), alone]
+  expect(runs.map((seen) => add(seen).length)).toEqual([0, 0, 0, 0, 0, 0, 0, 0, 0, 1])
+})
+
+test.each([
+  [9000, ['fetch1', 'fetch2']],
+  [2700, []],
+])('a median of 2650 and %i is reported at once if it is far from both', (other, nodes) => {
+  const { observe, follow } = planOf('list')
+  const seen = observe(['source_changed'], { bound1: { output: 2650 }, bound2: { output: other }, gold: { output: (2650 + other) / 2 } })
+  expect(follow(60_000)(seen).map(({ node }) => node)).toEqual(nodes)
+})
+
+test('a lost source does not hide two that disagree', () => {
+  const { content, steps, observe } = planOf('sources')
+  const seen = observe(['source_changed', '9000'], { gold: { state: 'fault', code: 'sources_disagree' }, agree: { state: 'skipped' } })
+  const blamed = sourcesToBlame(sourceResultsOf(content, steps, { f: 0, observations: [seen] }))
+  expect(blamed.map(({ state }) => state)).toEqual(['failed', 'disputed', 'disputed'])
+})
+
+test('a sole source is watched if On failure handles its errors', () => {
+  const fetch = planOf('list').content.plan.steps.filter(({ id }) => id === 'fetch0')
+  const inputs = { value: { node: 'fetch0', port: 'body' } }
+  const caught: BundleStep = { id: 'caught', brick: 'on-failure', version: 1, kind: 'flow', part: 'head', config: {}, inputs }
+  const found = [fetch, [...fetch, caught]].flatMap((steps) => sourceStepsOf({ plan: { steps } }, catalogue))
+  expect(found.map(({ isRedundant }) => isRedundant)).toEqual([false, true])
 })

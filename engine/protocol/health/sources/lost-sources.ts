@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { MAX_SOURCE_WAIT_MS } from '../deadlines'
 import type { PlannedSource } from './source-plan'
 import { countLeft, type SourceResult } from './source-results'
 
@@ -7,6 +8,10 @@ const THRESHOLDS = [
   { runs: 3, spanMs: 180_000 },
   { runs: 2, spanMs: 600_000 },
 ]
+
+/** The code of a source whose value is used although it contradicts the others. */
+export const AVERAGED_CODE = 'sources_not_compared'
+const FROZEN = 'It has waited for a new value or its condition for over a week, while other sources gave values.'
 
 const failureSchema = z.object({
   code: z.string(),
@@ -21,6 +26,8 @@ export const sourceStreakSchema = z.object({
   lostSinceMs: z.number().nullable(),
   /** The consecutive runs that would change its state: failures while it is not lost, and successes while it is. */
   pending: z.object({ runs: z.int(), sinceMs: z.number() }).nullable(),
+  /** Since when it has only been waiting or closed, although other sources gave a value. */
+  waitingSinceMs: z.number().optional(),
   failure: failureSchema,
   message: z.string().nullable(),
   /** The bundle in which it last failed. */
@@ -64,10 +71,22 @@ function advance(before: SourceStreak | undefined, result: SourceResult, { id, a
   const { source, state, code, message, reader, isBlocked } = result
   const pending = { runs: (before?.pending?.runs ?? 0) + 1, sinceMs: before?.pending?.sinceMs ?? atMs }
   const hasLasted = THRESHOLDS.some(({ runs, spanMs }) => pending.runs >= runs && atMs - pending.sinceMs >= spanMs)
+  const streakOf = (code: string, message: string | null, sinceMs: number | null): SourceStreak => ({
+    ...{ subject: source.subject, bundleId, message, failure: { code, runId: id, reader } },
+    ...{ lostSinceMs: before?.lostSinceMs ?? sinceMs, pending: null, waitingSinceMs: before?.waitingSinceMs },
+  })
   if (code !== null) {
-    const lostSinceMs = before?.lostSinceMs ?? (hasLasted ? pending.sinceMs : null)
-    const failure = { code, runId: id, reader }
-    return { subject: source.subject, lostSinceMs, pending: lostSinceMs === null ? pending : null, failure, message, bundleId }
+    const streak = streakOf(code, message, hasLasted ? pending.sinceMs : null)
+    return streak.lostSinceMs === null ? { ...streak, pending } : streak
+  }
+  // The median of these values may have been written, so one run is enough.
+  if (state === 'disputed' && !isBlocked && !source.entry)
+    return streakOf(AVERAGED_CODE, `It gave ${result.amount ?? 'a value'}, and their median is far from all of them.`, atMs)
+  if (state === 'waiting' && (before?.lostSinceMs ?? null) === null) {
+    const waitingSinceMs = before?.waitingSinceMs ?? (isBlocked ? undefined : atMs)
+    if (waitingSinceMs === undefined) return undefined
+    const isFrozen = !isBlocked && atMs - waitingSinceMs > MAX_SOURCE_WAIT_MS
+    return { ...streakOf('stale_value', FROZEN, isFrozen ? waitingSinceMs : null), waitingSinceMs }
   }
   if (!before || state === 'closed') return before
   if (before.lostSinceMs === null) return undefined
@@ -84,7 +103,8 @@ export function findLostSources(sources: readonly PlannedSource[], streaks: read
     const streak = streaks.find(({ subject }) => subject === source.subject)
     return streak && streak.lostSinceMs !== null ? { ...streak, source, sinceMs: streak.lostSinceMs } : []
   })
-  const failing = sources.filter((source) => streaks.some(({ subject }) => subject === source.subject))
+  const out = streaks.filter(({ lostSinceMs, pending, failure }) => (lostSinceMs !== null || pending) && failure.code !== AVERAGED_CODE)
+  const failing = sources.filter((source) => out.some(({ subject }) => subject === source.subject))
   return found.map(({ source, failure, message, sinceMs }) => {
     const { step, entry, name } = source
     const lost: LostSource = { ...failure, node: step.node, entry: entry?.id, name, sinceMs, counts: countLeft(source, failing) }

@@ -32,8 +32,8 @@ export interface SourceStep {
   branch: string[]
   /** The confirmed readers in `branch`. */
   readers: string[]
-  /** The first brick that can go on without its value, such as a Fallback, with that brick’s number of inputs. */
-  join?: { node: string; port: string; inputs: number; minSources: number | undefined }
+  /** The first brick that can go on without its value, such as a Fallback, with its number of inputs and the step that takes their median. */
+  join?: { node: string; port: string; inputs: number; minSources: number | undefined; median: string | undefined }
   /** Whether runs can succeed while it fails, so that nothing else reports the failure. */
   isRedundant: boolean
   /** Whether the trigger’s message chooses what is requested, so that an error may be the sender’s. */
@@ -69,10 +69,13 @@ export function sourceStepsOf({ plan }: Pick<BundleContent, 'plan'>, catalogue: 
     const redundancy = !own && findBrick(catalogue, step.brick, step.version)?.source?.redundancy?.(step.config)
     if (!redundancy) continue
     const minSources = redundancy.minSources ?? minItemsAfter(step, plan.steps, catalogue)
+    const median = plan.steps.find(({ inputs, config }) => inputs.value?.node === step.id && config.operation === 'median')?.id
     for (const source of sources) {
+      // A brick with one input, such as On failure, has no other source to use, but still hides the failure.
+      if (inputs.length === 1) source.isRedundant = true
       const [first, ...others] = inputs.filter((input) => input.sources.includes(source))
       if (!first || others.length === inputs.length - 1) continue
-      source.join ??= { node: step.id, port: first.port, inputs: inputs.length, minSources }
+      source.join ??= { node: step.id, port: first.port, inputs: inputs.length, minSources, median }
       source.isRedundant = true
     }
   }

@@ -50,10 +50,10 @@ export function sourceResultsOf(content: Pick<BundleContent, 'plan'>, steps: rea
   })
 }
 
-/** Returns the sources for whose failure a run lacks a value. If none has failed, it returns those that disagree. */
+/** Returns the sources for which a run lacks a value: those that have failed, and then those that disagree. */
 export function sourcesToBlame(results: readonly SourceResult[]): SourceResult[] {
   const blocking = (wanted: SourceResult['state']) => results.filter(({ state, isBlocked }) => isBlocked && state === wanted)
-  return blocking('failed').length > 0 ? blocking('failed') : blocking('disputed')
+  return [...blocking('failed'), ...blocking('disputed')]
 }
 
 /** Counts what is left of a source’s pool without the sources that are `out`. */

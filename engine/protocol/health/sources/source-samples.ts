@@ -1,5 +1,6 @@
 import { Fault, parseLossless, truncate } from '../../../../bricks/kit'
 import { USED_FALLBACK } from '../../../../bricks/kit/http/io-settings'
+import { DEFAULT_MAX_SPREAD } from '../../../../bricks/kit/sources/limits'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { own } from '../../evaluate/inputs'
 import type { ListedSource, SourceStep } from './source-plan'
@@ -67,6 +68,16 @@ export function samplesOf(
   const amountOf = (source: SourceStep) =>
     errorOf(source) ? null : (source.branch.map((id) => steps[id]?.output).findLast((value) => typeof value === 'number') ?? null)
 
+  /** Earlier releases drew a median of confirmed sources that compares nothing. With an even number, it can be far from all of them. */
+  function isAveragedApart({ join }: SourceStep): boolean {
+    const median = steps[join?.median ?? '']?.output ?? null
+    if (median === null) return false
+    const joined = sources.filter((other) => other.join?.node === join?.node)
+    const amounts = joined.flatMap((other) => amountOf(other) ?? [])
+    if (joined.some(({ readers }) => readers.length === 0) || !isCombinationOf(median, amounts)) return false
+    return amounts.every((amount) => (distance(amount, median) ?? 0) > Number(DEFAULT_MAX_SPREAD))
+  }
+
   return sources.flatMap((source): SourceSample[] => {
     const { node, listed, agreeNode = '' } = source
     const step = steps[node]
@@ -84,7 +95,7 @@ export function samplesOf(
         latencyMs: error ? null : step.ms,
         distancePercent: distance(amount, reference),
       }
-      return [{ node, index: 0, state: error ? 'failed' : 'ok', error, message, ...figures }]
+      return [{ node, index: 0, state: error ? 'failed' : isAveragedApart(source) ? 'disputed' : 'ok', error, message, ...figures }]
     }
     // A brick notes each id once, for the first source that has the id.
     const notes = listed.map(({ id }, index) => (listed.findIndex((one) => one.id === id) === index ? noteOf(step, id) : undefined))
