@@ -227,3 +227,10 @@ test('a secret is masked in a large reply to a dry run in the browser', async ()
   const reply = await http.request({ method: 'GET', url, headers: {}, timeoutMs: 1000, maxBytes: 300_000 })
   expect(reply).toEqual({ status: 200, headers: { url }, body: padding + url, receivedAtMs: 1 })
 })
+
+test('a certificate chain is stored with its line breaks', async () => {
+  const { cookie } = await session(alice)
+  const value = `-----BEGIN CERTIFICATE-----\r\n${`${'A'.repeat(64)}\r\n`.repeat(200)}-----END CERTIFICATE-----\r\n`
+  expect(await send(put, { method: 'PUT', name: 'CERT', cookie, body: { value, hosts: [] } })).toMatchObject({ status: 200 })
+  expect(await installation.engine.openSecrets(alice.owner, ['CERT'])).toMatchObject([{ value }])
+})
