@@ -1,18 +1,8 @@
-import {
-  defineBrick,
-  type ExecuteContext,
-  fallbackConditions,
-  formatDuration,
-  type HttpRequest,
-  hostOf,
-  orFallback,
-  signedAuthConditions,
-  UNSET,
-} from '../kit'
+import { defineBrick, type ExecuteContext, formatDuration, type HttpRequest, hostOf, orFallback } from '../kit'
 import { checkCount, checkSettings } from '../kit/fetch/check'
+import { fetchConditions } from '../kit/fetch/conditions'
 import { checkedFetchConfig, type HttpFetchConfig, httpFetchConfig, pageLimit, version1Config } from '../kit/fetch/config'
 import { fetchChecked } from '../kit/fetch/fetch-checked'
-import { pagesConditions } from '../kit/fetch/page-settings'
 import type { readPages } from '../kit/fetch/pages'
 import { readList } from '../kit/fetch/read-list'
 import { readReply } from '../kit/fetch/reply'
@@ -20,8 +10,6 @@ import { buildRequest } from '../kit/fetch/request'
 import { fetchLimits, fetchPermissions, senderOf } from '../kit/fetch/send'
 import { type Reading, releasedTwice } from '../kit/releases/reader-rules'
 import { parseUrl } from '../kit/standards/url/url'
-
-const METHODS_WITH_BODY = ['POST', 'PUT', 'PATCH', 'DELETE']
 
 /** Defines one version of the brick. Version 2 changed how pages are read, and version 3 refuses error bodies and partial lists. */
 export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
@@ -35,16 +23,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
     icon: 'globe',
     needs: ['http'],
     config: version === 1 ? version1Config : version === 2 ? httpFetchConfig : checkedFetchConfig,
-    settingConditions: {
-      body: { method: METHODS_WITH_BODY, bodyAs: [UNSET, 'json', 'text'] },
-      bodyAs: { method: METHODS_WITH_BODY },
-      form: { method: METHODS_WITH_BODY, bodyAs: ['form'] },
-      ...signedAuthConditions,
-      ...pagesConditions,
-      pagedBody: pagesConditions.itemsPath,
-      partialList: { pages: [UNSET, 'one'] },
-      ...fallbackConditions,
-    },
+    settingConditions: fetchConditions,
     inputs: {
       path: { title: 'Path', accepts: ['text'], optional: true },
       query: { title: 'Query', accepts: ['json'], optional: true },

@@ -13,7 +13,11 @@ interface OmittedExample {
 }
 
 /** Whether a setting has an effect, given the values of the others with their defaults. */
-export const settingApplies = ({ settingConditions }: Brick, config: Readonly<Record<string, unknown>>, name: string): boolean =>
+export const settingApplies = (
+  { settingConditions }: Pick<Brick, 'settingConditions'>,
+  config: Readonly<Record<string, unknown>>,
+  name: string,
+): boolean =>
   [settingConditions?.[name] ?? {}]
     .flat()
     .some((rule) => Object.entries(rule).every(([other, values]) => values.includes(String(config[other]))))

@@ -1,6 +1,6 @@
 import type { Brick } from './brick'
 import type { Hex } from './chains/hex'
-import type { SettledValue } from './definition/execute'
+import type { ExecuteContext, SettledValue } from './definition/execute'
 import type { FaultData } from './fault'
 import type { Host, HttpReply, HttpRequest } from './host'
 import type { PortValues, Value } from './types/values'
@@ -34,7 +34,7 @@ interface Given {
 export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
   const reasons: string[] = []
   let remembered: Value | undefined
-  const outputs = await brick.execute?.({
+  const members: ExecuteContext<unknown, 'http' | 'chain' | 'script'> = {
     config: brick.config.parse(given.config ?? {}),
     inputs: given.inputs ?? {},
     inputName: (port: string) => given.inputNames?.[port],
@@ -52,7 +52,11 @@ export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
     settled: given.settled ?? null,
     explain: (reason: string) => reasons.push(reason),
     note: given.note ?? (() => {}),
-  })
+  }
+  // As in a run, the context inherits its members, so a brick that spreads it loses them.
+  const outputs = await brick.execute?.(
+    Object.assign(Object.create(members), { config: members.config, inputs: members.inputs, nowMs: members.nowMs }),
+  )
   return { outputs: outputs ?? {}, reasons, remembered }
 }
 

@@ -28,12 +28,13 @@ export function addAccess<Released extends Brick>(
   const fields = Object.entries<z.ZodType>(schema.shape)
   // Forms show settings in the schema’s order, so the new ones follow those of authentication.
   const leading = Object.fromEntries(fields.slice(0, fields.findLastIndex(([name]) => name.startsWith('auth')) + 1))
-  const shownIf = (settings: object, rule = {}) => Object.fromEntries(Object.keys(settings).map((name) => [name, { ...onlyIf, ...rule }]))
   const applies = (config: Config) => Object.entries(onlyIf).every(([name, values]) => values.includes(String(config[name])))
-  const connect = <Context extends { config: Config; host: Pick<Host, 'http'> }>(context: Context): Context =>
-    applies(context.config)
-      ? { ...context, host: { ...context.host, http: withAccess(context.host.http, context.config, followsRedirects) } }
-      : context
+  function connect<Context extends { config: Config; host: Pick<Host, 'http'> }>(context: Context): Context {
+    if (!applies(context.config)) return context
+    const host = { ...context.host, http: withAccess(context.host.http, context.config, followsRedirects) }
+    // A run’s context has getters, which spreading it would lose.
+    return new Proxy(context, { get: (target, key) => (key === 'host' ? host : Reflect.get(target, key)) })
+  }
   return {
     ...released,
     version: released.version + 1,
@@ -42,10 +43,7 @@ export function addAccess<Released extends Brick>(
     config: z.object({ ...leading, ...added, ...(followsRedirects && redirectSettings), ...schema.shape, auth: added.auth }),
     settingConditions: {
       ...last.settingConditions,
-      authValue: { ...onlyIf, auth: added.auth.unwrap().options.filter((method) => method !== 'none') },
-      ...shownIf(oauthSettings, { auth: ['oauth2'] }),
-      ...shownIf(hmacSettings, { auth: ['hmac'] }),
-      ...(Object.keys(onlyIf).length > 0 && shownIf(certificateSettings)),
+      ...accessConditions(added.auth.unwrap().options, onlyIf),
     },
     check: (context: ContextOf<Brick['check']>) => [
       ...(last.check?.(context) ?? []),
@@ -58,5 +56,16 @@ export function addAccess<Released extends Brick>(
     ...(effect
       ? { effect: { ...effect, perform: (context: ContextOf<typeof effect.perform>) => effect.perform(connect(context)) } }
       : { execute: (context: ContextOf<Brick['execute']>) => execute?.(connect(context)) ?? {} }),
+  }
+}
+
+/** Returns the `settingConditions` of the access settings. `methods` are the options of “Authentication”. */
+export function accessConditions(methods: readonly string[], onlyIf: AccessOptions['onlyIf'] = {}) {
+  const shownIf = (settings: object, rule = {}) => Object.fromEntries(Object.keys(settings).map((name) => [name, { ...onlyIf, ...rule }]))
+  return {
+    authValue: { ...onlyIf, auth: methods.filter((method) => method !== 'none') },
+    ...shownIf(oauthSettings, { auth: ['oauth2'] }),
+    ...shownIf(hmacSettings, { auth: ['hmac'] }),
+    ...(Object.keys(onlyIf).length > 0 && shownIf(certificateSettings)),
   }
 }
