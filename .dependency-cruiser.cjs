@@ -38,6 +38,7 @@ const STORE = '^engine/adapters/prisma/store\\.ts$'
 const PURE = [
   'zod',
   'json-p3',
+  'parse5',
   'lossless-json',
   '@marcbachmann/cel-js',
   'croner',

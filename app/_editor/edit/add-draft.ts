@@ -1,5 +1,5 @@
 import type { Graph } from '@/engine/core'
-import { editorTexts } from '../texts'
+import { isUntitled } from '../save/is-untitled'
 import { pasteGraph } from './clipboard'
 import type { Edit } from './nodes'
 import { notesOf } from './parts'
@@ -29,7 +29,7 @@ export function addDraft(graph: Graph, draft: Graph): Edit {
   return {
     graph: {
       ...added.graph,
-      name: name === editorTexts.untitled ? draft.name : name,
+      name: isUntitled({ name }) ? draft.name : name,
       meta: { ...meta, summary: meta.summary || draft.meta.summary, tags: meta.tags.length > 0 ? meta.tags : draft.meta.tags },
     },
     selection: [],

@@ -1,5 +1,4 @@
-import type { SourceCheck } from '../../adapters/prisma/queries/source-checks'
-import type { AlertRecord, Store, WatchedDeployment } from '../../adapters/prisma/store'
+import type { AlertRecord, SourceCheck, Store, WatchedDeployment } from '../../adapters/prisma/store'
 import type { Clock, Incident, OpenIncident } from '../../interfaces'
 import { groupBy } from '../../protocol/agree/group-by'
 import { advanceStreaks, findLostSources, type SourceStreak } from '../../protocol/health/sources/lost-sources'

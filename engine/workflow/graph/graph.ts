@@ -166,13 +166,10 @@ export const graphSchema = z.strictObject({
         description:
           'Brick → output port → the value that dry runs use instead of running the brick. Never part of a bundle or a share link.',
       }),
-    samples: z
-      .record(nodeId, z.string())
-      .exactOptional()
-      .meta({
-        description:
-          'Reader, or hash of an entry of Sources → the response on which it was confirmed. Never part of a bundle or a share link.',
-      }),
+    samples: z.record(nodeId, z.string()).exactOptional().meta({
+      description:
+        'Reader, or hash of an entry of Sources → the response on which it was confirmed. Never part of a bundle or a share link.',
+    }),
     parameters: z.array(parameterSchema).max(MAX_PARAMETERS).exactOptional(),
     definitions: z
       .array(definitionSchema)

@@ -11,7 +11,8 @@ export {
   drawSource,
   READERS,
 } from './draw-sources'
-export { findReader, type ReaderInGraph } from './find-reader'
+export { MAX_RESPONSE_BYTES, withRoomFor } from './entries/size-limit'
+export { downstreamOf, findReader, type ReaderInGraph } from './find-reader'
 export { type OpenResponse, openResponse } from './open-response'
 export type { Guards } from './propose-guards'
 export { numbersIn } from './propose-value'

@@ -10,7 +10,7 @@ import {
   unpackBrick,
   updateParameters,
 } from '@/engine/core'
-import { downstreamOf } from '@/engine/workflow/source/find-reader'
+import { downstreamOf } from '@/engine/workflow/source'
 import { sampleOf, withSample } from '../../source/samples'
 import { type Edit, removeNodes, samePort } from '../nodes'
 

@@ -2,9 +2,12 @@
 import { type ComponentType, useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
-import httpFetch from '@/bricks/http-fetch'
+import { accessConditions } from '@/bricks/kit/access/add-access'
+import { settingApplies } from '@/bricks/kit/example-defaults'
+import { fetchConditions } from '@/bricks/kit/fetch/conditions'
+import { listedSourceSchema } from '@/bricks/kit/sources/schema'
 import { type Diagnostic, type Json, valueAt } from '@/engine/core'
-import { type FormField, fieldsOf, isFieldRelevant, isWide } from '../../inspector/schema-fields'
+import { type FormField, fieldsOf, isWide } from '../../inspector/schema-fields'
 import type { WidgetProps } from '../../inspector/widgets/widget'
 import { editorTexts } from '../../texts'
 import { isRecord } from '../../versions/same'
@@ -20,6 +23,7 @@ const HOURS: FormField = { name: 'openingHours', widget: 'text', schema: { title
 const LIMITS = (['min', 'max'] as const).map(
   (name): FormField => ({ name, widget: 'number', schema: { type: 'string', title: texts[name], placeholder: texts.noLimit } }),
 )
+const settingConditions = { ...fetchConditions, ...accessConditions(listedSourceSchema.shape.request.shape.auth.unwrap().options) }
 const USUAL_SETTINGS = ['url', 'timeoutMs', 'retries']
 
 /** The guards and the request settings of one source. They need no response, so they can be changed while the source is down. */
@@ -40,7 +44,7 @@ export function EntrySettings({
   const request = isRecord(stored) ? stored : {}
   // Another URL gives another response, so in the editor it is changed by confirming the source again.
   const requestFields = fieldsOf(list.field.schema.items?.properties?.request ?? {}).filter(
-    ({ name }) => (name !== 'url' || !list.onConfirmSource) && (name in request || isFieldRelevant(httpFetch, request, name)),
+    ({ name }) => (name !== 'url' || !list.onConfirmSource) && (name in request || settingApplies({ settingConditions }, request, name)),
   )
   const isUsual = ({ name }: FormField) => USUAL_SETTINGS.includes(name)
   function render(parent: readonly string[], field: FormField) {

@@ -3,7 +3,7 @@ import { toProblem } from '@/app/_client/problem'
 import type { FaultData } from '@/bricks/kit'
 import { sniffFormat } from '@/bricks/kit/text-format'
 import type { GraphNode } from '@/engine/core'
-import { MAX_RESPONSE_BYTES, withRoomFor } from '@/engine/workflow/source/entries/size-limit'
+import { MAX_RESPONSE_BYTES, withRoomFor } from '@/engine/workflow/source'
 
 /** The settings of HTTP fetch. */
 export type SourceRequest = GraphNode['config']

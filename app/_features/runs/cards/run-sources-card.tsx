@@ -1,4 +1,4 @@
-import { chainName, type LabelledChains } from '@/app/_features/deployments/gas-amount'
+import { type NamedChains, withChainNames } from '@/app/_format/chain-names'
 import type { RunSource } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { type Column, Table } from '@/app/_ui/display/table'
@@ -7,13 +7,13 @@ import { Card } from '@/app/_ui/layout/card'
 import { runTexts } from '../texts'
 import { compareHrefOf } from './compare-href'
 
-const STATES = { ok: 'Read', failed: 'Failed', disputed: 'No majority', closed: 'Closed', waiting: 'Waiting for its condition' }
+const STATES = { ok: 'Read', failed: 'Failed', disputed: 'No majority', closed: 'Closed', waiting: 'Waiting' }
 
 interface Props {
   sources: readonly RunSource[]
   /** The run’s id, if the user may open it in the editor. */
   editableRun: string | undefined
-  chains: LabelledChains
+  chains: NamedChains
 }
 
 /** Each source’s value or failure in one run. */
@@ -25,7 +25,7 @@ export function RunSourcesCard({ sources, editableRun, chains }: Props) {
       head: 'Source',
       cell: ({ name, node }) => (
         <span className="wrap-anywhere inline-block min-w-24">
-          <span className="font-medium">{chainName(name, chains)}</span>{' '}
+          <span className="font-medium">{withChainNames(name, chains)}</span>{' '}
           {hasSeveralBricks && <span className="text-2xs text-ink-3">{node}</span>}
         </span>
       ),
