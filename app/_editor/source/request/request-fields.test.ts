@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkFields, fieldsOf, settingsOf } from './request-fields'
+import { checkFields, fieldsOf, settingsOf, withUrl } from './request-fields'
 
 const url = 'https://api.example.com/'
 const request = {
@@ -24,4 +24,12 @@ it('accepts a pasted secret, and marks the fields that are incomplete', () => {
 
 it('keeps the line breaks of a text to sign in its one-line field', () => {
   expect(settingsOf(fieldsOf({ url, auth: 'hmac', hmacText: '{method}\n{body}\n' })).hmacText).toBe('{method}\\n{body}\\n')
+})
+
+it('takes neither a plain-text key nor approved redirects to another origin', () => {
+  const earlier = { url, auth: 'bearer', authValue: 'old-key', redirectHosts: 'files.example.com' }
+  const other = 'https://other.example/'
+  expect(settingsOf(withUrl(earlier, other, earlier))).toEqual({ url: other })
+  expect(withUrl(earlier, `${url}v2`, earlier)).toEqual({ ...earlier, url: `${url}v2` })
+  expect(withUrl({ ...earlier, authValue: 'new-key' }, other, earlier).authValue).toBe('new-key')
 })

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { signedAuthSettings } from '@/bricks/kit'
+import { namesSecret, signedAuthSettings } from '@/bricks/kit'
 import { checkAccess } from '@/bricks/kit/access/check-access'
 import { accessSettings, certificateSettings, hmacSettings, oauthSettings, redirectSettings } from '@/bricks/kit/access/settings'
 import { sourceTexts } from '../texts'
@@ -34,6 +34,22 @@ export function fieldsOf(request: SourceRequest): RequestFields {
 /** Returns the settings that the form has no field for. */
 export const withoutFields = (request: SourceRequest): SourceRequest =>
   Object.fromEntries(Object.entries(request).filter(([name]) => !FIELD_NAMES.some((field) => field === name)))
+
+const HOST_FIELDS = ['authValue', 'clientCertificate', 'clientKey', 'redirectHosts'] as const
+const originOf = (url = '') => (URL.canParse(url) ? new URL(url).origin : undefined)
+
+/**
+ * Returns the form with another URL. The plain-text keys and approved redirects of the `earlier` request do not go to another origin. A
+ * reference may stay, because a secret is sent only to its own hosts.
+ */
+export function withUrl(fields: RequestFields, url: string, earlier: SourceRequest): RequestFields {
+  const old = fieldsOf(earlier)
+  const [from, to] = [originOf(old.url), originOf(url)]
+  const next = { ...fields, url }
+  if (from && to && from !== to)
+    for (const name of HOST_FIELDS) if (next[name] === old[name] && !namesSecret(old[name] ?? '')) delete next[name]
+  return next
+}
 
 function namesInUse({ auth, authValue, authName }: RequestFields): string[] {
   if (auth === 'oauth2' || auth === 'hmac') return ['auth', 'authValue', ...Object.keys(auth === 'hmac' ? hmacSettings : oauthSettings)]

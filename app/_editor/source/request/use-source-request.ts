@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { type Problem, toProblem } from '@/app/_client/api'
 import { type Fetched, fetchResponse, type SourceRequest } from './fetch-response'
-import { checkFields, fieldsOf, type RequestFields, settingsOf, withoutFields } from './request-fields'
+import { checkFields, fieldsOf, type RequestFields, settingsOf, withoutFields, withUrl } from './request-fields'
 import { openSession, type StoredKey, storeKeys } from './store-key'
 
 /** The first version of HTTP fetch that has OAuth2, HMAC, client certificates and redirect hosts. */
@@ -87,7 +87,7 @@ export function useSourceRequest(initial: SourceRequest, response?: string, fetc
     load,
     signInAndLoad: () => void send(() => openSession().then(() => fetched?.request ?? first.request)),
     change(part: RequestFields) {
-      setFields((before) => ({ ...before, ...part }))
+      setFields((before) => ({ ...(part.url ? withUrl(before, part.url, fetched?.request ?? first.request) : before), ...part }))
       setErrors(undefined)
       setEdited(true)
     },
