@@ -1,10 +1,8 @@
 'use client'
 import { useMemo } from 'react'
 import { toast } from '@/app/_ui/overlays/toast'
-import { sampleKeyOf, valueAt } from '@/engine/core'
-import { sourcesIn } from '@/engine/workflow/source'
+import { sampleKeyOf } from '@/engine/core'
 import { useEditor, useEditorStore } from '../../state/context'
-import { isRecord } from '../../versions/same'
 import { choicesAfter } from '../confirm-in-graph'
 import { ConfirmSourceDialog } from '../confirm-source-dialog'
 import { sampleOf } from '../samples'
@@ -12,6 +10,7 @@ import { sourceTexts } from '../texts'
 import { peersOf } from './peers'
 import { putSource } from './put-source'
 import { recordedResponseOf } from './recorded-response'
+import { storedEntryOf } from './stored-entry'
 import { sourceListTexts as texts } from './texts'
 
 /** Confirms one entry of a Sources brick, or a new one. With `refused`, it starts from the response of the run that is being replayed. */
@@ -21,25 +20,24 @@ export function EntryOverlay({ node: id, entry, refused }: { node: string; entry
   const { run, recording } = useEditor((state) => state.dry)
   const node = graph.nodes.find((each) => each.id === id)
   const peers = useMemo(() => node && peersOf(graph, node, entry, run), [graph, node, entry, run])
+  const stored = useMemo(() => node && storedEntryOf(node, entry), [node, entry])
   const earlier = useMemo(() => {
-    const source = node && sourcesIn(node.config)[entry]
-    if (!source) return undefined
+    if (!stored?.confirmed) return undefined
+    const source = { ...stored, confirmed: stored.confirmed }
     const recorded = refused && recording ? recordedResponseOf(source, recording) : undefined
     return { ...source, sample: sampleOf(graph, sampleKeyOf(source)), recorded }
-  }, [graph, node, entry, refused, recording])
+  }, [graph, stored, refused, recording])
   if (!node) return null
-  // An entry that is not valid may still have a request to start from.
-  const request = valueAt(node.config, ['sources', entry, 'request'])
   const close = () => store.getState().set({ overlay: undefined })
   return (
     <ConfirmSourceDialog
-      title={earlier ? `${sourceTexts.compare.title}: ${earlier.name}` : texts.title(entry + 1)}
-      request={isRecord(request) ? request : {}}
+      title={earlier?.name ? `${sourceTexts.compare.title}: ${earlier.name}` : texts.title(entry + 1)}
+      request={stored?.request ?? {}}
       response={earlier?.recorded}
       earlier={earlier}
       choices={earlier && ((text) => choicesAfter(earlier, text, true))}
-      combine={earlier?.combine}
-      guards={earlier?.guards}
+      combine={stored?.combine}
+      guards={earlier || Object.keys(stored?.guards ?? {}).length > 0 ? stored?.guards : undefined}
       peers={peers}
       onClose={close}
       onConfirm={(source, sample) => {

@@ -88,6 +88,9 @@ export function describeDistance(amount: string, peers: Peers): string | undefin
   return `${texts.far(formatDecimal(amount), describeSpread(peers.spread), others)}${isNearZero ? ` ${texts.nearZero}` : ''}`
 }
 
+/** A field with such a name can be close to the other sources without being the same quantity. */
+const OTHER_QUANTITY = /\b(?:open|high|low|min|max|prev|previous|yesterday|ath|change|vol|volume|size|qty|count|limit)(?![a-z])/
+
 const columnOf = (path: string): string => path.replace(/\[\d+\]/g, '[*]')
 
 /**
@@ -102,7 +105,8 @@ export function findMatch(text: string, peers: Peers): string | undefined {
   if (!response || matches(result?.value)) return undefined
   const proposed = columnOf(suggestions[0]?.path ?? '')
   const distanceOf = (amount: string) => Math.min(...peers.quotes.map((quote) => Math.abs(Number(quote.amount) - Number(amount))))
-  const candidates = numbersIn(response.source).flatMap(({ steps, text }) => {
+  const candidates = numbersIn(response.source).flatMap(({ steps, name, text }) => {
+    if (OTHER_QUANTITY.test(name)) return []
     // Either mark may be the decimal one. The proposal for the chosen field decides that.
     const amount = [text.replace(/[^\d.-]/g, ''), text.replace(/[^\d,-]/g, '').replace(',', '.')].find(matches)
     const path = formatPath(steps)

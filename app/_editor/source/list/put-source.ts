@@ -1,16 +1,19 @@
-import { type Graph, sampleKeyOf } from '@/engine/core'
+import { hostOf } from '@/bricks/kit'
+import { type Graph, sampleKeyOf, valueAt } from '@/engine/core'
 import { type ConfirmedSource, withSource } from '@/engine/workflow/source'
 import { listedIn } from '../refusals'
 import { withSample } from '../samples'
 import { rememberAmount } from './peers'
 
-/** Adds a source and its sample to a Sources brick, or replaces the one at `entry`, whose name it keeps. */
+/** Adds a source and its sample to a Sources brick, or replaces the one at `entry`, whose name it keeps unless that names a former host. */
 export function putSource(graph: Graph, id: string, source: ConfirmedSource, sample: string, entry?: number): Graph {
   rememberAmount(source, sample)
   const nodes = graph.nodes.map((node) => {
     if (node.id !== id) return node
     const name = listedIn(node).find((each) => each.entry === entry)?.name
-    return { ...node, config: withSource(node.config, { ...source, ...(name && { name }) }, entry) }
+    const host = hostOf(String(valueAt(node.config, ['sources', entry ?? 0, 'request', 'url'])))
+    const isOutdated = name?.replace(/ \(\d+\)$/, '') === host && host !== hostOf(String(source.request.url))
+    return { ...node, config: withSource(node.config, { ...source, ...(name && !isOutdated && { name }) }, entry) }
   })
   return withSample({ ...graph, nodes }, sampleKeyOf(source), sample)
 }

@@ -3,12 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { brickLayoutOf } from '@/app/_graph/brick-layout'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
 import sourcesBrick from '@/bricks/sources'
-import type { Json } from '@/engine/core'
+import { emptyGraph, type Json } from '@/engine/core'
 import { sourcesIn } from '@/engine/workflow/source'
 import { diffSettings } from '../../versions/diff/diff-settings'
 import { describeDistance, findMatch, type Peers } from './peers'
+import { putSource } from './put-source'
 import { recordedResponseOf } from './recorded-response'
 import { SourcesWidget } from './sources-widget'
+import { storedEntryOf } from './stored-entry'
 
 const peers = (...amounts: string[]): Peers => ({
   quotes: amounts.map((amount, at) => ({ name: `s${at}`, amount })),
@@ -31,6 +33,8 @@ describe('a further source', () => {
     ['{"id":2650,"price":9000}', undefined],
     ['Date,Price\n2026-01-13,2650\n2026-01-14,5000\n2026-01-15,9000\n', undefined],
     ['{"base":"USD","rates":{"XAU":0.00037736,"USDXAU":2649.989401}}', '$.rates.USDXAU'],
+    ['{"symbol":"XAG","price":31.2,"volume":2600}', undefined],
+    ['{"price":2400,"previousClose":2650,"high24h":2660}', undefined],
     ['<html>', undefined],
   ])('preselects in %j the number at %s', (text, path) => {
     expect(findMatch(text, peers('2650'))).toBe(path)
@@ -59,6 +63,24 @@ describe('the list of sources', () => {
       </TooltipProvider>,
     )
     expect(html.match(/aria-label="Remove /g)).toHaveLength(value.length)
+  })
+
+  it('keeps the reader and the guards of an entry with a half-typed setting', () => {
+    const guards = { range: { min: '1,5', max: '' }, openingHours: 'UTC;O,O,O,O,O,C,C;' }
+    const invalid = { ...entry('a'), name: '', format: 'json', guards }
+    expect(storedEntryOf(nodeWith([invalid]), 0)).toEqual(invalid)
+    expect(storedEntryOf(nodeWith([{ guards: { ...guards, maxAgeMs: 'x' } }]), 0)?.guards).toEqual({ ...guards, maxAgeMs: 0 })
+  })
+
+  it.each([
+    ['Bank', 'b', 'Bank'],
+    ['a.example (2)', 'a', 'a.example (2)'],
+    ['a.example (2)', 'b', 'b.example'],
+  ])('calls %s, confirmed again at host %s, %s', (name, host, expected) => {
+    const graph = { ...emptyGraph(), nodes: [nodeWith([{ ...entry('a'), name }])] }
+    const confirmed = { value: { path: '$.price', as: 'decimal' } } as const
+    const { nodes } = putSource(graph, 'sources', { request: entry(host).request, format: 'json', confirmed, guards: {} }, '{}', 0)
+    expect(nodes[0]?.config.sources).toMatchObject([{ name: expected }])
   })
 
   it('has a row on the card for each of eight sources', () => {
@@ -90,7 +112,7 @@ describe('the list of sources', () => {
       reply: { status, headers: {}, body, receivedAtMs: 0 },
     })
     const recorded = { one: [exchange('b', 'down', 503), exchange('a', '{"price":1}')], two: [exchange('a', '{"last":1}')] }
-    const sources = sourcesIn({ sources: [entry('a'), entry('b')] })
-    expect(sources.map((source) => source && recordedResponseOf(source, { recorded }))).toEqual(['{"last":1}', undefined])
+    const sources = sourcesIn({ sources: [entry('a'), entry('b'), { ...entry('c'), request: { url: 'https://' } }] })
+    expect(sources.map((source) => source && recordedResponseOf(source, { recorded }))).toEqual(['{"last":1}', undefined, undefined])
   })
 })

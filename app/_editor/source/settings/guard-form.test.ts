@@ -14,3 +14,8 @@ test('invalid opening hours are an error only while they are switched on', () =>
   expect(readHoursForm({ hasHours: true, hours: 'UTC;O' }).error).toContain('7 days')
   expect(readHoursForm({ hasHours: false, hours: 'UTC;O' }).error).toBeUndefined()
 })
+
+test('a range whose limits were both cleared does not prevent confirming again', () => {
+  const guards = { range: { min: '', max: '' } }
+  expect(readGuardForm(guards, editsOf(guards), '1').rangeError).toBeUndefined()
+})

@@ -79,5 +79,5 @@ export function editsOf({ maxAgeMs, range, openingHours }: Guards): GuardEdits {
   const unit = bestUnit(maxAgeMs)
   const age = maxAgeMs !== undefined && { age: { text: String(maxAgeMs / DURATION_UNITS[unit]), unit } }
   const hours = openingHours ? { hasHours: true, hours: openingHours } : {}
-  return { hasAge: maxAgeMs !== undefined, ...age, hasRange: range !== undefined, ...(range && { range }), ...hours }
+  return { hasAge: maxAgeMs !== undefined, ...age, hasRange: Boolean(range?.min || range?.max), ...(range && { range }), ...hours }
 }
