@@ -4,6 +4,7 @@ import { withOrder } from '../json/key-order'
 import { textTooLarge } from '../text-fields'
 import { type ConfirmedCsv, DELIMITERS } from './schema'
 import { type Source, sourceChanged } from './source'
+import { dateInLine, type LinesAround, matchesLine, TITLE_DATE } from './titles'
 
 export const MAX_CELLS = 500_000
 
@@ -28,41 +29,48 @@ export function splitCsv(file: string, delimiter: ConfirmedCsv['delimiter']): Cs
 /** Returns a row as `lines` holds it. */
 export const lineOf = ({ cells }: CsvRecord): string => cells.filter((cell) => cell !== '').join(', ')
 
-/** Whether a text fits a pattern in which “…” is any text. */
-export function matchesLine(text: string, pattern: string): boolean {
-  const [start = '', ...parts] = pattern.split('…')
-  const end = parts.reduce((at, part) => (at >= 0 && text.includes(part, at) ? text.indexOf(part, at) + part.length : -1), start.length)
-  return parts.length === 0 ? text === start : text.startsWith(start) && end >= 0 && text.endsWith(parts.at(-1) ?? '')
-}
-
 /** Opens a CSV file whose header must have the `required` columns. @throws {Fault} `source_changed`, `not_csv`, `text_too_large`. */
-export function openCsv(file: string, layout: ConfirmedCsv, required: readonly string[]): CsvSource {
+export function openCsv(file: string, layout: ConfirmedCsv, required: readonly string[]): CsvSource & { around: LinesAround } {
   const all = splitCsv(file, layout.delimiter)
-  const header = layout.headerRow === 0 ? undefined : findHeader(all, layout.headerRow, required)
+  const named = required.filter((name) => layout.dateLine === undefined || name !== TITLE_DATE)
+  const header = layout.headerRow === 0 ? undefined : findHeader(all, layout.headerRow, named)
   const records = all.slice(header?.number ?? 0).filter((record) => countFilled(record) > 0)
   const lost = layout.lines?.find((line) => !all.some((record) => matchesLine(lineOf(record), line)))
   if (lost !== undefined) throw sourceChanged(`The file no longer has the line “${lost.slice(0, 200)}”.`)
   const width = header?.cells.length ?? layout.width ?? 1
   checkSize(0, width)
   const columns = header ? nameColumns(header.cells) : Array.from({ length: width }, (_, at) => String(at + 1))
-  return tableSource(columns, records, width, (index) => {
+  const notes = width > 1 ? records.filter((record) => countFilled(record) === 1) : []
+  const around: LinesAround = [all.slice(0, (header?.number ?? 1) - 1).map(lineOf), notes.map(lineOf)]
+  const date = layout.dateLine === undefined ? undefined : dateInLine(around, layout.dateLine)
+  function checkRow(index: number) {
     const { number, cells } = records[index] ?? { number: 0, cells: [] }
     // A single cell, such as a heading, cannot have moved.
     if (cells.length > 1 && !(layout.extraCells ?? [0]).includes(cells.length - width))
       throw sourceChanged(`Row ${number} has ${cells.length} cells instead of ${width}: ${quoteList(cells)}.`)
     if (layout.endsWithLineBreak && number === all.length)
       throw sourceChanged(`The file no longer ends with a line break, so row ${number} may be cut off.`)
-  })
+  }
+  return { ...tableSource(columns, records, width, checkRow, date), around }
 }
 
-/** Returns the rows of a table as a list of records. @throws {Fault} `text_too_large`. */
-export function tableSource(columns: string[], records: CsvRecord[], width: number, checkRow: (index: number) => void): CsvSource {
+/** Returns the rows of a table as a list of records, each with the `date` of its title. @throws {Fault} `text_too_large`. */
+export function tableSource(
+  names: string[],
+  records: CsvRecord[],
+  width: number,
+  checkRow: (index: number) => void,
+  date?: string,
+): CsvSource {
+  const columns = date === undefined ? names : [...names, TITLE_DATE]
   if (records.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
   return {
     columns,
     width,
     records,
-    tree: records.map(({ cells }) => withOrder(Object.fromEntries(columns.map((name, at) => [name, cells[at] ?? ''])), columns)),
+    tree: records.map(({ cells }) =>
+      withOrder(Object.fromEntries(columns.map((name, at) => [name, (at < names.length ? cells[at] : date) ?? ''])), columns),
+    ),
     describe: ([index, column]) =>
       index === undefined ? 'The file' : `${column === undefined ? 'Row' : `“${column}” in row`} ${records[Number(index)]?.number}`,
     checkRow,

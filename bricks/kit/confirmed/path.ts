@@ -12,7 +12,7 @@ export interface Newest {
   order: DateOrder | undefined
 }
 
-/** A field name, a list index (negative from the end), the texts that the fields of exactly one list item have, or the newest entry. */
+/** A field name, a list index (negative from the end), the texts that the fields of exactly one list item have, or the newest entry with such texts. */
 export type Step =
   | string
   | number
@@ -23,7 +23,7 @@ export type Step =
 const QUOTED = String.raw`"(?:[^"\\\0-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"`
 const NAME = String.raw`\.[\p{L}_][\p{L}\d_]*|\[${QUOTED}\]`
 const CONDITION = `@(${NAME})==(${QUOTED})`
-const NEWEST = String.raw`\?newest\(@(?:${NAME})*(?:,(?:dmy|mdy|ymd))?\)`
+const NEWEST = String.raw`\?newest\(@(?:${NAME})*(?:,(?:dmy|mdy|ymd))?\)(?:&&${CONDITION})*`
 const STEP = unicodePattern(
   new RegExp(String.raw`${NAME}|\[(?:-?\d{1,9}|\*|${NEWEST}|\?${CONDITION}(?:&&${CONDITION})*)\]|(?<=[*)]\])~$`, 'guy'),
 )
@@ -44,13 +44,13 @@ export function parsePath(path: string): Step[] | undefined {
   const steps = tokens.map((token): Step => {
     if (token === '[*]') return ROW
     if (token === '~') return ROW_KEY
-    if (token.startsWith('[?newest')) {
-      const names: string[] = token.match(unicodePattern(new RegExp(NAME, 'gu')).for(token)) ?? []
-      return { where: [], newest: { field: names.map(readName), order: DATE_ORDERS.find((order) => token.endsWith(`,${order})]`)) } }
-    }
     if (token.startsWith('[?')) {
       const conditions = [...token.matchAll(unicodePattern(new RegExp(CONDITION, 'gu')).for(token))]
-      return { where: conditions.map(([, name = '', text = '']) => [readName(name), JSON.parse(text)]) }
+      const where = conditions.map(([, name = '', text = '']): [string, string] => [readName(name), JSON.parse(text)])
+      if (!token.startsWith('[?newest')) return { where }
+      const call = token.slice(0, conditions[0] ? conditions[0].index - '&&'.length : -1)
+      const names: string[] = call.match(unicodePattern(new RegExp(NAME, 'gu')).for(call)) ?? []
+      return { where, newest: { field: names.map(readName), order: DATE_ORDERS.find((order) => call.endsWith(`,${order})`)) } }
     }
     return /^\[-?\d/.test(token) ? Number(token.slice(1, -1)) : readName(token)
   })
@@ -66,9 +66,10 @@ export const formatPath = (steps: readonly Step[]): string => `$${steps.map(form
 function formatStep(step: Step): string {
   if (step === ROW) return '[*]'
   if (step === ROW_KEY) return '~'
-  if (typeof step === 'object' && step.newest)
-    return `[?newest(@${step.newest.field.map(formatName).join('')}${step.newest.order ? `,${step.newest.order}` : ''})]`
-  if (typeof step === 'object')
-    return `[?${step.where.map(([field, text]) => `@${formatName(field)}==${JSON.stringify(text)}`).join('&&')}]`
+  if (typeof step === 'object') {
+    const { where, newest } = step
+    const call = newest ? [`newest(@${newest.field.map(formatName).join('')}${newest.order ? `,${newest.order}` : ''})`] : []
+    return `[?${[...call, ...where.map(([field, text]) => `@${formatName(field)}==${JSON.stringify(text)}`)].join('&&')}]`
+  }
   return typeof step === 'number' ? `[${step}]` : formatName(step)
 }

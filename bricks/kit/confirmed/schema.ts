@@ -18,7 +18,7 @@ const flag = z.literal(true).exactOptional()
 /** The characters between the cells of a CSV row. `spaces` stands for any run of white space. */
 export const DELIMITERS = { comma: ',', semicolon: ';', tab: '\t', pipe: '|', spaces: ' ' } as const
 
-const csv = z.strictObject({
+const firstCsv = z.strictObject({
   delimiter: z.enum(['comma', 'semicolon', 'tab', 'pipe', 'spaces']),
   /** The row with the column names, or 0 if there is none. If that row lacks them, the first row that has them is the header. */
   headerRow: z.int().min(0).max(1000),
@@ -30,6 +30,11 @@ const csv = z.strictObject({
   /** Lines that must stay as they are, such as a title that states the unit. Their filled cells are joined by “, ”, and “…” is any text. */
   lines: z.array(text).max(10).exactOptional(),
 })
+
+/** The line around a table whose date becomes the column “Date in title”, such as “Last updated: …”. */
+const dateLine = text.exactOptional()
+
+const csv = firstCsv.extend({ dateLine })
 
 const value = z.strictObject({
   path,
@@ -93,6 +98,7 @@ const html = z.strictObject({
   id: text.exactOptional(),
   /** Set for a table that the page does not show at first, as in a closed tab. */
   hidden: flag,
+  dateLine,
 })
 
 const firstRows = z.strictObject({
@@ -134,7 +140,7 @@ const rows = firstRows.extend({
 
 /** The setting `confirmed` of the first version of each reader that had it. */
 export const firstConfirmedSchema = z.strictObject({
-  csv: csv.exactOptional(),
+  csv: firstCsv.exactOptional(),
   value,
   time: firstTime.exactOptional(),
   rows: firstRows.exactOptional(),
@@ -148,6 +154,7 @@ export const firstConfirmedSchema = z.strictObject({
 
 /** What a person confirmed about a source, as the setting `confirmed` holds it. A path has `[*]` where it passes through the rows. */
 export const confirmedSchema = firstConfirmedSchema.extend({
+  csv: csv.exactOptional(),
   /** Replaces `csv` for a table in a web page. Exactly one table must fit. */
   html: html.exactOptional(),
   /** Whether paths continue inside texts that hold a JSON list or object. */

@@ -82,7 +82,7 @@ export function find(source: Source, steps: readonly Step[], row?: Row): Found {
         ? row?.key
         : typeof step === 'object'
           ? step.newest
-            ? newestOf(source, parent, step.newest, place)
+            ? newestOf(source, parent, step.newest, step.where, place)
             : matchOf(source, items, step.where, place)
           : step
     value = typeof key === 'number' ? items?.at(key) : key === undefined ? undefined : fieldOf(parent, key)
@@ -95,7 +95,9 @@ export function find(source: Source, steps: readonly Step[], row?: Row): Found {
   return { value, location }
 }
 
-function matchOf(source: Source, items: readonly Json[] = [], where: Extract<Step, object>['where'], place: () => string) {
+type Filter = Extract<Step, object>['where']
+
+function matchOf(source: Source, items: readonly Json[] = [], where: Filter, place: () => string) {
   const isMatch = (item: Json) => where.every(([field, text]) => textOf(contentOf(source, fieldOf(item, field))) === text)
   const [first, last] = [items.findIndex(isMatch), items.findLastIndex(isMatch)]
   if (first !== last) throw sourceChanged(`Several items of ${place()} have ${quoteList(where.map(([, text]) => text))}.`)
@@ -105,13 +107,14 @@ function matchOf(source: Source, items: readonly Json[] = [], where: Extract<Ste
 /** Every cell of an entry is found through the same step, so its result is cached for each list. */
 const newestKeys = new WeakMap<object, Map<string, string | number | undefined>>()
 
-function newestOf(source: Source, list: Json | undefined, { field, order }: Newest, place: () => string) {
+function newestOf(source: Source, list: Json | undefined, { field, order }: Newest, where: Filter, place: () => string) {
   if (typeof list !== 'object' || list === null) return undefined
-  const id = JSON.stringify([field, order])
+  const id = JSON.stringify([field, order, where])
   const known = newestKeys.get(list) ?? new Map<string, string | number | undefined>()
   if (known.has(id)) return known.get(id)
   const keys = itemsOf(source, list)?.keys() ?? keysOf(list)
-  const entries = [...keys].map((key) => {
+  const isMatch = (key: string | number) => where.every(([name, text]) => textAt({ ...source, tree: list }, [key, name]) === text)
+  const entries = [...keys].filter(isMatch).map((key) => {
     const text = field.length === 0 ? String(key) : (textAt({ ...source, tree: list }, [key, ...field]) ?? '')
     const time = readWrittenTime(text, 'auto', order) ?? readWrittenTime(text, 'period')
     if (!time) throw sourceChanged(`An entry of ${place()} has ${quoteList([text])} instead of a date.`)

@@ -6,6 +6,8 @@ import { assertFresh } from '../time/assert-fresh'
 import { readTimestamp } from '../time/timestamp'
 import type { ListedSource } from './schema'
 
+const MAX_AHEAD_MS = 7 * 86_400_000
+
 /**
  * Checks the age and the range of what a source gave. With `hours`, a source is `waiting` while its value is from before the opening.
  * @throws {Fault} `stale_value`, `timestamp_in_future`, `timestamp_unreadable`, `out_of_bounds`.
@@ -23,7 +25,11 @@ export function checkGuards(
     if (hours && awaitsUpdate(timestamp, hours, maxAgeMs, nowMs)) return 'waiting'
     // West of Greenwich, a plain date is still current after it has ended in UTC.
     const isCurrent = hours && timestamp.timeMs <= nowMs && nowMs - lastInstantOf(timestamp, hours) <= (maxAgeMs ?? 0)
-    if (!isCurrent) assertFresh(timestamp, maxAgeMs ?? Number.POSITIVE_INFINITY, nowMs, 'confirm the source with its time zone')
+    // A rate may bear the date on which it takes effect, as Friday’s rate for Monday does.
+    const aheadMs = timestamp.kind === 'day' && timestamp.endMs === undefined ? timestamp.timeMs - nowMs : 0
+    const isAnnounced = aheadMs > 0 && aheadMs <= Math.min(maxAgeMs ?? 0, MAX_AHEAD_MS)
+    if (!isCurrent && !isAnnounced)
+      assertFresh(timestamp, maxAgeMs ?? Number.POSITIVE_INFINITY, nowMs, 'confirm the source with its time zone')
   }
   const fault = refuseOutOfRange(amount, guards)
   if (fault) throw fault

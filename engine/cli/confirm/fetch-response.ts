@@ -11,6 +11,7 @@ import { type Graph, type GraphNode, type PortRef, withReusables } from '../../w
 import { READERS, type ReaderInGraph, type SourceChoices } from '../../workflow/source'
 import { MAX_RESPONSE_BYTES } from '../../workflow/source/entries/size-limit'
 import { compileGraph } from '../compile-graph'
+import { quoteWord } from '../terminal/quote-word'
 
 /** A response, and the time at which it was received. */
 export interface FetchedResponse {
@@ -32,7 +33,7 @@ export async function fetchRequest(request: GraphNode['config'], format: SourceC
   const fetchAs = (expect: 'json' | 'text') => {
     const sketch = createSketch(catalogue)
     const fetch = sketch.add('http-fetch', { ...request, expect, maxBytes: MAX_RESPONSE_BYTES }, { run: sketch.add('manual').port('run') })
-    return fetchOutput(sketch.finish('Source'), fetch.port(expect === 'json' ? 'body' : 'text'), network)
+    return fetchOutput(sketch.finish('Source'), fetch.port(expect === 'json' ? 'body' : 'text'), network).catch(throwWithFlags)
   }
   try {
     return await fetchAs(format === 'csv' || format === 'xml' ? 'text' : 'json')
@@ -40,6 +41,16 @@ export async function fetchRequest(request: GraphNode['config'], format: SourceC
     if (format || !(error instanceof Fault) || !['not_json', 'not_recorded'].includes(error.code)) throw error
     return fetchAs('text')
   }
+}
+
+/** Adds the options that apply a fault’s fixes, because its remedy names the settings as the editor does. */
+function throwWithFlags(error: unknown): never {
+  if (!(error instanceof Fault) || error.code !== 'more_pages') throw error
+  const hints = error.fixes.map(({ title, settings }) => {
+    const flags = Object.entries(settings).map(([name, value]) => `--request ${quoteWord(`${name}=${value}`)}`)
+    return `${title}: add ${flags.join(' ')}.`
+  })
+  throw new Fault(error.code, error.message, { remedy: [error.remedy, ...hints].join(' ') })
 }
 
 /** Returns the response that a reader of a workflow gets. `format` replaces the reader’s own. @throws {Fault} */
@@ -93,9 +104,11 @@ async function fetchOutput(whole: Graph, { node, port }: PortRef, network: Netwo
     // The text of a JSON response has its numbers as the source wrote them.
     const output: Json | undefined = (port === 'body' ? outputs.text : undefined) ?? outputs[port]
     if (output !== undefined) return { text: typeof output === 'string' ? output : writeJson(output), nowMs: clock.nowMs() }
-    const failure = [...traces.values()].find(({ fault }) => fault)?.fault ?? reason
+    const fault = [...traces.values()].find((trace) => trace.fault)?.fault
+    const failure = fault ?? reason
     throw new Fault(failure?.code ?? 'input_missing', failure?.message ?? `“${node}” has no response.`, {
       remedy: failure?.remedy ?? 'Pass a saved response with --response.',
+      fixes: fault?.fixes ?? [],
     })
   })
 }

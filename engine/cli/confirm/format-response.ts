@@ -1,7 +1,7 @@
 import { formatCount, type Json, keysOf, truncate } from '../../../bricks/kit'
 import type { CsvSource } from '../../../bricks/kit/confirmed/open-csv'
 import { formatPath, stepsOf } from '../../../bricks/kit/confirmed/path'
-import { find, type Location, textOf } from '../../../bricks/kit/confirmed/source'
+import { find, type Location, textAt, textOf } from '../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import type { SourceProposal } from '../../workflow/source'
 
@@ -56,16 +56,17 @@ function abridge<Item>(
 
 const isAtEnd = (at: number, count: number, ends: number): boolean => at < ends || at >= count - ends || count === 2 * ends + 1
 
-function formatTable({ columns, records }: CsvSource, { at: marks, kept }: Marks): string[][] {
+function formatTable({ columns, records, tree }: CsvSource, { at: marks, kept }: Marks): string[][] {
   const marked = new Set([...kept].map((path) => stepsOf(path)[1]))
   const shown = [...columns.entries()].filter(([at, name]) => at < MAX_COLUMNS || marked.has(name))
   const more = shown.length < columns.length ? `… ${columns.length - shown.length} more columns` : ''
   const rows = abridge(
     records,
     (_, at) => isAtEnd(at, records.length, ENDS.table) || kept.has(formatPath([at])),
-    ({ number, cells }, index) => {
+    ({ number }, index) => {
       const own = shown.map(([, name]) => marks.get(formatPath([index, name])))
-      const texts = shown.map(([at], position) => (own[position] ? `[${shorten(cells[at] ?? '', 40)}]` : shorten(cells[at] ?? '', 24)))
+      const cells = shown.map(([, name]) => textAt({ tree }, [index, name]) ?? '')
+      const texts = cells.map((cell, at) => (own[at] ? `[${shorten(cell, 40)}]` : shorten(cell, 24)))
       return [[String(number), ...texts, own.some(Boolean) ? `← ${[...new Set(own.filter(Boolean))].join(', ')}` : '']]
     },
     (count) => ['…', `${count} more`],

@@ -6,6 +6,7 @@ import type { SourceChoices } from './choices'
 import { CHANGING_NAME, ID_NAME, QUANTITY_NAME, THING_NAME } from './field-names'
 import { type Field, fieldsOfRow, isPlainNumber, nameOf } from './fields'
 import { findParallelTimes, findTimeAmong, isSeasonal, isTimeText, looksLikeTime, timeTextOf } from './propose-time'
+import { findTitleTime } from './time/title-date'
 
 const MAX_FILTERS = 4
 
@@ -52,7 +53,8 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
   const rows = rowsAt(source, valueSteps)
   const row = rows.find(({ key }) => key === path[at]) ?? { key: 0, count: rows.length }
   const fields = fieldsOfRow(source, valueSteps.slice(0, at + 1), row).filter(({ steps }) => formatPath(steps) !== formatPath(valueSteps))
-  const own = findTimeAmong(fields, 'series')
+  const [inRow, withTitle] = [findTimeAmong(fields, 'series'), findTitleTime(source, valueSteps, row)]
+  const own = inRow.length === 0 && withTitle.length > 1 ? withTitle : inRow
   const isAwaited = ({ steps }: Field) => Object.keys(when).some((field) => field.replace(/["'\]]+$/, '').endsWith(String(steps.at(-1))))
   const rank = (field: Field) =>
     4 * Number(namesThing(field)) +
@@ -62,7 +64,9 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
     field.steps.length
   const labels = fields
     .filter((field, position) => isLabel(field, position === 0) && !isAwaited(field) && !own.includes(field.steps))
-    .filter(({ text }) => !isClock(text) || (own.length < 2 && !timeTextOf(source, own, row).includes(text)))
+    .filter(({ text }) =>
+      isClock(text) ? own.length < 2 && !timeTextOf(source, own, row).includes(text) : own !== withTitle || text !== fields[0]?.text,
+    )
     .slice(0, 30)
     .sort((a, b) => rank(b) - rank(a))
   const stable = labels.filter((field) => field.text !== '' && !mayChange(field))

@@ -2,6 +2,7 @@ import { Fault, type Json, keysOf } from '../../../bricks/kit'
 import { formatPath, parsePath, ROW, ROW_KEY, type Step } from '../../../bricks/kit/confirmed/path'
 import { looksNumeric, splitNumber, typeOfValue } from '../../../bricks/kit/confirmed/read-value'
 import { contentOf, find, type Row, type Source, textOf } from '../../../bricks/kit/confirmed/source'
+import { TITLE_DATE } from '../../../bricks/kit/confirmed/titles'
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import { splitWords } from '../../../bricks/kit/tables/total-labels'
 
@@ -42,7 +43,8 @@ export function fieldsBelow(
 ): Field[] {
   const fields: Field[] = []
   function visit(value: Json | undefined, steps: Step[]) {
-    if (value === undefined || fields.length >= MAX_FIELDS || steps.length > start.length + MAX_DEPTH) return
+    // The date in a title is no content of a row.
+    if (value === undefined || steps.at(-1) === TITLE_DATE || fields.length >= MAX_FIELDS || steps.length > start.length + MAX_DEPTH) return
     const content = contentOf(source, value) ?? null
     const text = content === null ? '' : textOf(content)
     if (text !== undefined && (content === value || text !== '')) fields.push({ steps, name: nameOf(steps), value: content, text })

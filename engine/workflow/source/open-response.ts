@@ -6,12 +6,14 @@ import { openXml } from '../../../bricks/kit/confirmed/open-xml'
 import { parsePath } from '../../../bricks/kit/confirmed/path'
 import type { ConfirmedCsv } from '../../../bricks/kit/confirmed/schema'
 import { type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import { TITLE_DATE } from '../../../bricks/kit/confirmed/titles'
 import { documentText } from '../../../bricks/kit/text-fields'
 import { sniffFormat } from '../../../bricks/kit/text-format'
 import type { SourceChoices } from './choices'
 import { attempt, readPath } from './fields'
 import { chooseTable, type Page } from './page/choose-table'
 import { commonWidth, proposeLayout } from './table/layout'
+import { proposeDateLine } from './time/title-date'
 
 /** A response as a tree, in which JSON inside texts is opened, unlike in `plain`. A CSV file or a page’s table also has columns and rows. */
 export type OpenResponse =
@@ -33,7 +35,11 @@ export function openResponse(response: string, choices: SourceChoices = {}): Ope
       /<!doctype html|<html[\s>]|^\s*<table[\s>].*<t[dh][\s>]/is.test(text.slice(0, 20_000).split('<![CDATA[')[0] ?? ''))
   if (choices.format === 'csv' ? isPage || (sniffed === 'xml' && /<table[\s>]/i.test(text)) : isPage && !choices.format) {
     const page = chooseTable(text, choices)
-    return { format: 'csv', source: openTable(page.table, page.headerRows), page }
+    const { table, headerRows } = page
+    const source = openTable(table, { headerRows })
+    const dateLine = source.columns.includes(TITLE_DATE) ? undefined : proposeDateLine(table.around)
+    if (dateLine === undefined) return { format: 'csv', source, page }
+    return { format: 'csv', source: openTable(table, { headerRows, dateLine }), page: { ...page, dateLine } }
   }
   const isJson = sniffed === 'json' || /^\s*(?:[[{]\s*[[{"\]}tfn]|(?:-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|"[^"]*"|true|false)\s*$)/i.test(text)
   const format = choices.format ?? (isJson ? 'json' : sniffed === 'xml' && !/^<\w+>[,;\t]/.test(text) ? 'xml' : 'csv')
@@ -46,8 +52,11 @@ export function openResponse(response: string, choices: SourceChoices = {}): Ope
   }
   const { width, ...layout } = proposeLayout(text, choices)
   if (choices.headerRow === undefined && layout.headerRow > 0) layout.headerRow = findRowWithColumn(text, layout, choices.value)
-  const csv = { ...layout, ...(layout.headerRow === 0 && { width }) }
-  const source = openCsv(text, csv, [])
+  const undated = { ...layout, ...(layout.headerRow === 0 && { width }) }
+  const plain = openCsv(text, undated, [])
+  const dateLine = plain.columns.includes(TITLE_DATE) ? undefined : proposeDateLine(plain.around)
+  const csv = { ...undated, ...(dateLine !== undefined && { dateLine }) }
+  const source = dateLine === undefined ? plain : (attempt(() => openCsv(text, csv, [])) ?? plain)
   // Rows may be shorter than most if the file shows that they are, but never longer.
   const usual = commonWidth(source.records, 0)
   const widths = new Set([usual, ...source.records.map(({ cells }) => cells.length).filter((width) => width < usual)])

@@ -75,7 +75,7 @@ export function proposeConfirmed(
   if (!time && !choices.when) findings.doubts.push('This source has no time, so a run cannot tell whether its value is current.')
 
   const { row: readRow = row, ...picked } =
-    list && !table ? (current?.picked ?? proposeTake(source, { list, data, time, nowMs }, choices.take, findings)) : {}
+    list && !table ? (current?.picked ?? proposeTake(source, { list, steps, data, time, nowMs }, choices.take, findings)) : {}
   const undated = table ? [] : matching.filter((each) => !isDated(each))
   const labelBy = series.map(formatPath)
   const rule = table?.rule ?? (undated.length > 0 ? { labelBy, leaveOut: undated.map(labelReader(source, labelBy)) } : {})

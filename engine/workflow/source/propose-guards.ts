@@ -89,11 +89,11 @@ function withoutFills(points: readonly Point[]): readonly Point[] {
 export const proposeAwaitedRange = (confirmed: Confirmed): Guards['range'] =>
   SCORE_NAME.test(valueName(confirmed)) ? { min: '0', max: '999' } : undefined
 
-const valueName = ({ value }: Confirmed): string =>
-  stepsOf(value.path)
-    .slice(-2)
-    .map((step) => nameOf([step]))
-    .join(' ')
+/** A field that is only called “value” takes its name from further out, as in `temperature.data[*].value`. */
+function valueName({ value }: Confirmed): string {
+  const names = stepsOf(value.path).map((step) => nameOf([step]))
+  return [names.findLast((name) => !/^(?:values?|data|)$/.test(name)), ...names.slice(-2)].join(' ')
+}
 
 /** Rounds a positive number to two significant digits: down, or up if `carry` is 1. */
 export function roundToTwoDigits({ coefficient, scale }: Exact, carry: 0n | 1n): string {

@@ -3,6 +3,7 @@ import { timeReader } from '../../../bricks/kit/confirmed/read-time'
 import { looksNumeric } from '../../../bricks/kit/confirmed/read-value'
 import type { Confirmed, ConfirmedRows, ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
 import { find, type Row, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
+import { TITLE_DATE } from '../../../bricks/kit/confirmed/titles'
 import { quoteList } from '../../../bricks/kit/documents/quote-list'
 import type { ListOnPath } from './analyze-list'
 import type { Findings } from './choices'
@@ -51,29 +52,48 @@ export function describeLeftOut(source: Source, { value, rows: rule }: Confirmed
   ]
 }
 
+/** Whether the numbered periods of one date ascend, which they may do although the dates descend. */
+function periodsAscend(source: Source, { fields }: ListOnPath, data: readonly Row[], orders: readonly number[]): boolean | undefined {
+  const period = fields.find(({ name, text }) => /\b(?:hour|hora|period|interval)\b/.test(name) && /^\d{1,3}$/.test(text))
+  const at = orders.findIndex((order, index) => order === orders[index + 1])
+  const step = period && Number(textAt(source, period.steps, data[at + 1])) - Number(textAt(source, period.steps, data[at]))
+  return step ? step > 0 : undefined
+}
+
 /** Proposes which single row is read: the only match, the newest of a series, or else the first or the last. */
 export function proposeTake(
   source: Source,
-  { list, data, time, nowMs }: { list: ListOnPath; data: readonly Row[]; time: ConfirmedTime | undefined; nowMs: number },
+  {
+    list,
+    steps,
+    data,
+    time,
+    nowMs,
+  }: { list: ListOnPath; steps: readonly Step[]; data: readonly Row[]; time: ConfirmedTime | undefined; nowMs: number },
   chosen: ConfirmedRows['take'] | undefined,
   { doubts }: Findings,
 ): Pick<ConfirmedRows, 'take' | 'ties'> & { row: Row | undefined } {
   // A table of one day’s rows may get those of the next day.
   const isDaily = time?.example !== undefined && !time.example.includes(':') && !list.isDated
   const isDated =
-    time?.paths.some((path) => path.includes('[*]')) &&
+    time?.paths.some((path) => path.includes('[*]') && !path.includes(TITLE_DATE)) &&
     (list.time.length > 0 || chosen === 'newest' || chosen === 'oldest' || (data.length === 1 && isDaily))
   if (time && isDated && (chosen === undefined || chosen === 'newest' || chosen === 'oldest')) {
     const times = timeReader(source, time, { rows: data, nowMs })
     const orders = data.map(times.orderOf)
     const isAscending = (orders[0] ?? 0) <= (orders.at(-1) ?? 0)
-    const [oldest, newest] = isAscending ? [data[0], data.at(-1)] : [data.at(-1), data[0]]
-    const isForecast = Date.parse(times.textOf(newest)) > nowMs + 86_400_000
+    // Rows that wait for their measurement are no forecast, and neither is a history with a rate for next week.
+    const isFilled = (row: Row) => !isPlaceholder(textAt(source, steps, row)?.trim() ?? '')
+    const ends = [data.find(isFilled) ?? data[0], data.findLast(isFilled) ?? data.at(-1)]
+    const [oldest, newest] = isAscending ? ends : ends.toReversed()
+    const daysAhead = (row: Row | undefined) => (Date.parse(times.textOf(row)) - nowMs) / 86_400_000
+    const isForecast = daysAhead(newest) > 1 && daysAhead(oldest) > -2
     const take = chosen ?? (isForecast && oldest?.key === list.row.key ? 'oldest' : 'newest')
     // Trades that are seconds apart will sooner or later have the same time.
     const gapsMs = orders.slice(1, 20).map((order, at) => Math.abs(order - (orders[at] ?? 0)) * MS_PER_UNIT[time.format])
     const hasTies = new Set(orders).size > 1 && gapsMs.some((ms) => ms < 60_000)
-    const ties = isAscending === (take === 'newest') ? 'last' : 'first'
+    const ties =
+      ((hasTies ? periodsAscend(source, list, data, orders) : undefined) ?? isAscending) === (take === 'newest') ? 'last' : 'first'
     if (hasTies) doubts.push(`Of several rows with the same time, a run reads the ${ties}.`)
     return { take, row: take === 'newest' ? newest : oldest, ...(hasTies && { ties }) }
   }

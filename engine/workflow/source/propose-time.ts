@@ -12,6 +12,7 @@ import { formatTimestamp, readTimestamp } from '../../../bricks/kit/time/timesta
 import { isZoneName, requireZone } from '../../../bricks/kit/time/zone-offset'
 import type { Findings, SourceChoices } from './choices'
 import { type Field, fieldsAround, fieldsBelow, isFlatList, nameOf } from './fields'
+import { findTitleTime } from './time/title-date'
 
 const TIME_NAME = /time|date|datum|updat|modif|publish|\b(?:ts|t|dt|at|as ?of|epoch|unix|period|day|key|zeit|stand)\b/
 const UPDATE_NAME = /updat|modif|publish|refresh|\b(?:as ?of|last|stand)\b/
@@ -86,7 +87,7 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
     (use ? -1 : 3) * Number(UPDATE_NAME.test(name)) +
     Number(TIME_NAME.test(name)) +
     Number(/\b(?:utc|gmt)\b/.test(name)) / 2 -
-    3 * Number(/creat|start|open|server|realtime|in title/.test(name)) -
+    3 * Number(/creat|start|open|server|realtime/.test(name)) -
     3 * distance
   const times = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
   const [best] = times.filter((field) => field !== parts[0] || times.length === 1).sort((a, b) => scoreOf(b) - scoreOf(a))
@@ -120,7 +121,10 @@ export function proposeTimeFields(source: Source, valueSteps: readonly Step[], r
   const at = valueSteps.findLastIndex((step) => typeof step === 'object' && step.newest)
   const entry = valueSteps[at]
   const field = typeof entry === 'object' ? entry.newest?.field : undefined
-  if (!field) return findTimeAmong(fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4))
+  if (!field) {
+    const own = findTimeAmong(fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4))
+    return own.length > 0 ? own : findTitleTime(source, valueSteps, row)
+  }
   const inner: readonly Step[] = field.length > 0 ? field : [ROW_KEY]
   return [[...valueSteps.slice(0, at + 1), ...inner]]
 }

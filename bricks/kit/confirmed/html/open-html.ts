@@ -1,26 +1,14 @@
 import { nameColumns } from '../../documents/csv-records'
 import { quoteList } from '../../documents/quote-list'
 import { Fault } from '../../fault'
-import { unicodePattern } from '../../standards/unicode/pattern'
 import { textTooLarge } from '../../text-fields'
-import { possibleOrders } from '../../time/timestamp'
 import { columnsOf } from '../describe'
-import { type CsvSource, MAX_CELLS, matchesLine, tableSource } from '../open-csv'
+import { type CsvSource, MAX_CELLS, tableSource } from '../open-csv'
 import { stepsOf } from '../path'
 import type { Confirmed, ConfirmedHtml } from '../schema'
 import { sourceChanged } from '../source'
+import { dateInLine, datesIn, matchesLine, TITLE_DATE } from '../titles'
 import { type PageTable, readPage } from './page-tables'
-
-/** The column that is added for a date in a table’s titles or column names. */
-export const TITLE_DATE = 'Date in title'
-
-const DATE = unicodePattern(
-  /(?<!\d)(?:\d{1,4}([-./]) ?\d\d?\1 ?\d{2,4}|\d\d?(?:\.|st|nd|rd|th)?[ -](?:de )?\p{L}{3,12}[.,]?[ -](?:de )?\d{4}|\p{L}{3,12}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?!\d)/gu,
-)
-
-/** Returns the dates inside a text. */
-export const datesIn = (text: string): string[] =>
-  [...(text.match(DATE.for(text)) ?? [])].filter((date) => possibleOrders([date]).length > 0)
 
 /** Returns the one date that column names such as “Rate on 20.11.2026” have. A column that is only a date belongs to a series. */
 function dateOfHeader(names: readonly string[]): string | undefined {
@@ -62,7 +50,7 @@ export function fitsTable(
 }
 
 /** Opens a table as a CSV file is opened. No cell of the column `counted` may span rows. @throws {Fault} `not_csv`, `text_too_large`. */
-export function openTable(table: PageTable, headerRows: number, counted?: unknown): CsvSource {
+export function openTable(table: PageTable, { headerRows, dateLine }: ConfirmedHtml, counted?: unknown): CsvSource {
   if (table.isCutOff)
     throw new Fault('not_csv', 'The web page ends inside the table, so it may be cut off.', {
       remedy: 'Check the source, or try again.',
@@ -70,7 +58,9 @@ export function openTable(table: PageTable, headerRows: number, counted?: unknow
     })
   const names = namesOf(table, headerRows)
   const [date, otherDate] = new Set(
-    [dateOfHeader(joinHeader(table, headerRows)) ?? '', ...table.titles, table.lead].map(datesIn).find((dates) => dates.length > 0),
+    dateLine !== undefined
+      ? [dateInLine(table.around, dateLine)]
+      : [dateOfHeader(joinHeader(table, headerRows)) ?? '', ...table.titles, table.lead].map(datesIn).find((dates) => dates.length > 0),
   )
   const added = date && !otherDate && !names.includes(TITLE_DATE) ? [date] : []
   const [header = []] = table.rows
@@ -99,8 +89,7 @@ export function openHtml(text: string, html: ConfirmedHtml, confirmed: Confirmed
   const { title, tables } = readPage(text)
   const required = columnsOf(confirmed)
   const [table, ...others] = tables.filter((each) => fitsTable(each, html, required))
-  if (table && others.length === 0)
-    return openTable(table, html.headerRows, confirmed.rows?.take === 'all' && stepsOf(confirmed.value.path).at(-1))
+  if (table && others.length === 0) return openTable(table, html, confirmed.rows?.take === 'all' && stepsOf(confirmed.value.path).at(-1))
   const page = title ? `The web page “${title}”` : 'The response'
   if (tables.length === 0) throw sourceChanged(`${page} has no table. It may be a login or an error page.`)
   const wanted = [

@@ -1,6 +1,7 @@
 import { checkSize } from '../../documents/csv-records'
 import { textTooLarge } from '../../text-fields'
 import { MAX_CELLS } from '../open-csv'
+import type { LinesAround } from '../titles'
 import { MAX_NESTING, type PageElement, type PageNode, parsePage } from './parse-page'
 import { attributeOf, isBlock, isHeading, isHidden, visibleText } from './visible-text'
 
@@ -22,11 +23,15 @@ export interface PageTable {
   titles: string[]
   /** The last line of text before it. */
   lead: string
+  /** The visible lines under its heading, and those of the whole page. */
+  around: LinesAround
   id: string
   isHidden: boolean
   isCutOff: boolean
   rows: (Cell | undefined)[][]
 }
+
+const asTitle = (text: string): string => text.replace(/\s+/g, ' ').slice(0, MAX_TITLE_LENGTH)
 
 const childrenOf = ({ childNodes }: PageElement, names: RegExp): PageElement[] =>
   childNodes.flatMap((node) => ('tagName' in node && names.test(node.tagName) && !isHidden(node) ? [node] : []))
@@ -34,30 +39,41 @@ const childrenOf = ({ childNodes }: PageElement, names: RegExp): PageElement[] =
 /** Returns a page’s title and its tables, including those inside others. @throws {Fault} `text_too_large`. */
 export function readPage(text: string): { title: string; tables: PageTable[] } {
   const { document, unclosed } = parsePage(text)
-  const found: { element: PageElement; heading: PageElement | undefined; lead: string; id: string; isHidden: boolean }[] = []
+  const found: ({ element: PageElement; heading: PageElement | undefined } & Pick<PageTable, 'lead' | 'around' | 'id' | 'isHidden'>)[] = []
   let heading: PageElement | undefined
   let [title, lead, isNewLine] = ['', '', true]
+  const lines: string[] = []
+  let section: string[] = []
+  let line = ''
+  function endLine() {
+    line = asTitle(line).trim()
+    if (line !== '') for (const list of [section, lines]) list.push(line)
+    line = ''
+    isNewLine = true
+  }
   function visit(node: PageNode, depth: number, around: { id: string; isHidden: boolean }) {
     if (depth > 2 * MAX_NESTING) throw textTooLarge(`${MAX_NESTING} levels of elements`)
     if ('value' in node && (!isNewLine || node.value.trim() !== '')) {
       lead = `${isNewLine ? '' : lead}${node.value}`
+      if (!around.isHidden) line += node.value
       isNewLine = false
     }
     if (!('tagName' in node) || /^(?:script|style|select|svg)$/.test(node.tagName)) return
     const own = { id: attributeOf(node, 'id') ?? around.id, isHidden: around.isHidden || isHidden(node) }
     if (node.tagName === 'title') title ||= visibleText(node).slice(0, 100)
-    if (isHeading(node)) heading = node
-    if (node.tagName === 'table') {
-      lead = lead.replace(/\s+/g, ' ').slice(0, MAX_TITLE_LENGTH)
-      found.push({ element: node, heading, lead: lead.trim(), ...own })
-    }
     const breaksLine = isBlock(node) || node.tagName === 'tr'
-    isNewLine ||= breaksLine
+    if (breaksLine) endLine()
+    if (isHeading(node)) [heading, section] = [node, []]
+    if (node.tagName === 'table') {
+      lead = asTitle(lead)
+      found.push({ element: node, heading, lead: lead.trim(), around: [section, lines], ...own })
+    }
     for (const child of node.childNodes) visit(child, depth + 1, own)
-    isNewLine ||= breaksLine
+    if (breaksLine) endLine()
     if (node.tagName === 'table' || node.tagName === 'head') lead = ''
   }
   for (const node of 'childNodes' in document ? document.childNodes : []) visit(node, 0, { id: '', isHidden: false })
+  endLine()
   if (found.length > MAX_TABLES) throw textTooLarge(`${MAX_TABLES} tables`)
 
   const budget = { cells: MAX_CELLS }

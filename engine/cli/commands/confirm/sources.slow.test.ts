@@ -58,6 +58,12 @@ test('three URLs become a named feed, and a far value is named', async () => {
   expect((await phat(...args, '--max-spread', '20')).output).not.toContain('is more than')
 })
 
+test('a partial list names the option that accepts it', async () => {
+  const url = serve('paged', '{"total":500,"limit":2,"records":[{"area":"A","load":5},{"area":"B","load":6}]}')
+  expect((await phat('confirm', url)).output).toContain('partialList=accept')
+  expect((await phat('confirm', url, '--value', '$.records[1].load', '--request', 'partialList=accept')).code).toBe(EXIT.ok)
+})
+
 test('a dry run names the entry that changed, which is confirmed again alone and keeps its guards', async () => {
   await phat('confirm', '--opening-hours', 'UTC;O,O,O,O,O,O,O;', '--range', '1..9000', ...threeSources(2650, 2651, 2652), '-o', out)
   const [a, b, c] = entries()

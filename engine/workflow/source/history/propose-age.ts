@@ -65,7 +65,9 @@ export function proposeAge(
     // Saturday. Days are no delay of an hourly source.
     const mostMs = cadence === CONTINUOUSLY ? 0 : cadence.pauseMs < DAY_MS ? DAY_MS / 2 : Infinity
     const delayMs = Math.min(cadence === WORKING_DAYS ? Math.max(weekdayAgeMs, Math.min(ageMs, DAY_MS)) : ageMs, mostMs)
-    return { delayMs, maxAgeMs: roundUp(Math.max(pauseOf(cadence), shown.pauseMs) + delayMs) }
+    // West of Greenwich, a plain date is still current after it has ended in UTC.
+    const zoneMs = current.kind === 'day' && !hours && cadence.pauseMs < DAY_MS ? DAY_MS / 2 : 0
+    return { delayMs, maxAgeMs: roundUp(Math.max(pauseOf(cadence) + zoneMs, shown.pauseMs) + delayMs) }
   }
 
   // Many sources write a date as its midnight.

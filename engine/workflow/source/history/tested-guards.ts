@@ -67,7 +67,9 @@ export function proposeTestedGuards(
     const [refusal] = context.isWaiting ? [] : refusalOf({ amount: '0', time }, { maxAgeMs: guards.maxAgeMs }, nowMs)
     const ageMs = ageOf(timestamp, nowMs)
     const gapMs = timestamp.timeMs - (points.at(-2)?.timestamp ?? timestamp).timeMs
-    if (isInFuture(timestamp, nowMs))
+    if (isInFuture(timestamp, nowMs) && !refusal && !context.isWaiting)
+      doubts.push(`The date ${time} is in the future. The Sources brick uses such a value at once, whereas a Max age brick refuses it.`)
+    else if (isInFuture(timestamp, nowMs))
       doubts.push(`The time ${time} is in the future, which the age guard refuses. Choose another time or its zone, or turn the guard off.`)
     else if (refusal) doubts.push(`${refusal} Check how often the source publishes, or give its opening hours.`)
     else if (ageMs > Math.max(STALE_AFTER_MS, 3 * gapMs) && confirmed.time?.format !== 'period')

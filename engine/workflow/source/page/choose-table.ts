@@ -21,6 +21,7 @@ export interface Page extends DataTable {
   all: PageTable[]
   offered: DataTable[]
   candidates: DataTable[]
+  dateLine?: string
 }
 
 /** Finds the chosen table of a page, or else the one with the most numbers among those with the chosen column. @throws {Fault} */

@@ -1,10 +1,11 @@
 import { Fault } from '../../../../bricks/kit'
 import { columnsOf } from '../../../../bricks/kit/confirmed/describe'
-import { datesIn, fitsTable, headerOf, TITLE_DATE } from '../../../../bricks/kit/confirmed/html/open-html'
+import { fitsTable, headerOf } from '../../../../bricks/kit/confirmed/html/open-html'
 import type { Confirmed, ConfirmedHtml } from '../../../../bricks/kit/confirmed/schema'
-import { isFiller } from '../../../../bricks/kit/time/calendar-names'
+import { datesIn, TITLE_DATE } from '../../../../bricks/kit/confirmed/titles'
 import type { SourceChoices, SourceQuestion } from '../choices'
 import { STATES_UNIT, withoutDate } from '../propose-csv'
+import { maskDates } from '../time/title-date'
 import type { Page } from './choose-table'
 
 const MAX_OPTIONS = 12
@@ -17,14 +18,8 @@ export function askForTable({ candidates }: Page, { value }: SourceChoices): Sou
   return options.length > 1 ? [{ choice: 'table', text: 'Which table of the page should be read?', options }] : []
 }
 
-/** Replaces the dates of a title, with a weekday before them. */
-const maskDates = (title: string): string =>
-  datesIn(title)
-    .reduce((text, date) => text.replace(date, '…'), title)
-    .replace(/([\p{L}-]+)\.?,? (?:den )?…/gu, (part, word: string) => (isFiller(word.toLowerCase()) ? '…' : part))
-
 /** Proposes what recognises a table wherever it moves: the columns that are read, and whatever else tells it from the others. @throws {Fault} */
-export function proposeHtml({ table, headerRows, all }: Page, confirmed: Confirmed): ConfirmedHtml {
+export function proposeHtml({ table, headerRows, all, dateLine }: Page, confirmed: Confirmed): ConfirmedHtml {
   const required = columnsOf(confirmed)
   const header = headerOf(table, headerRows)
   const patternsOf = (titles: readonly string[], mask = withoutDate) =>
@@ -45,6 +40,7 @@ export function proposeHtml({ table, headerRows, all }: Page, confirmed: Confirm
     ...(isPositional && columns.length > 0 && { columns }),
     ...(headerRows === 0 && labels.length > 0 && { labels }),
     ...(units.length > 0 && { titles: units }),
+    ...(dateLine !== undefined && required.includes(TITLE_DATE) && { dateLine }),
     ...(table.isHidden && { hidden: true }),
   }
   const countFitting = (each: ConfirmedHtml) => all.filter((other) => fitsTable(other, each, required)).length

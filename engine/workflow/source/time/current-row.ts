@@ -10,6 +10,7 @@ import { isInFuture, MAX_ZONE_OFFSET_MS } from '../../../../bricks/kit/time/time
 import type { ListOnPath } from '../analyze-list'
 import type { Findings, SourceChoices, SourceQuestion } from '../choices'
 import { attempt, fieldsAround, nameOf, readField } from '../fields'
+import { isPlaceholder } from '../propose-number'
 import { looksLikeTime, proposeTime } from '../propose-time'
 
 const DAY_MS = 86_400_000
@@ -49,7 +50,7 @@ export function proposeCurrent(
   const namesEnd = !end && time.paths.some((path) => END_NAME.test(nameOf(stepsOf(path))))
   const readerFor = (valid: Rule['valid']) => timeReader(source, time, { rows: data, nowMs, isEnd: valid === 'until-time' })
   const times = readerFor(choices.valid ?? (namesEnd ? 'until-time' : undefined))
-  const filled = data.filter((row) => textAt(source, steps, row))
+  const filled = data.filter((row) => !isPlaceholder(textAt(source, steps, row)?.trim() ?? ''))
   const lastMs = Math.max(...[filled[0], filled.at(-1)].map((row) => attempt(() => times.instantOf(row)) ?? 0))
   if (!isChosen && !isInFuture({ timeMs: lastMs, kind: 'instant' }, nowMs)) return undefined
 

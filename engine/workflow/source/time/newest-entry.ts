@@ -1,10 +1,15 @@
 import { describeTexts } from '../../../../bricks/kit/confirmed/describe'
 import { formatPath, ROW, type Step } from '../../../../bricks/kit/confirmed/path'
 import { find, type Source } from '../../../../bricks/kit/confirmed/source'
-import { type ListOnPath, namesRow } from '../analyze-list'
+import { monthOf } from '../../../../bricks/kit/time/calendar-names'
+import { type ListOnPath, namesRow, namesThing } from '../analyze-list'
 import type { Findings, SourceChoices } from '../choices'
-import { attempt } from '../fields'
+import { attempt, type Field } from '../fields'
 import { proposeTime } from '../propose-time'
+
+/** Whether a label is the code of a thing, such as “price_SA1”, and not the name of an edition, such as “Q3” or “October report”. */
+const isCode = (label: Field): boolean =>
+  namesThing(label) && !/\s|\d\d|^(?:.?|\p{L}\p{Ll}+[-_]?)\d$/u.test(label.text) && monthOf(label.text.toLowerCase()) === undefined
 
 /**
  * Decides about an outer list at `listSteps`, whose entries hold the rows. Returns the step that selects its newest entry, or undefined if
@@ -29,15 +34,21 @@ export function proposeEntry(
   const inner = date?.slice(date.indexOf(ROW) + 1) ?? []
   const own: Findings = { questions: [], doubts: [] }
   const notation = date && attempt(() => proposeTime(source, [date], rows, choices, own))
-  const step: Step = { where: [], newest: { field: inner.filter((each) => typeof each === 'string'), order: notation?.dateOrder } }
+  // If the list holds several series, the newest entry of another one must not be read.
+  const labels = typeof row.key === 'string' && time.length > 0 ? [] : [...where, ...list.groups]
+  const series = labels.filter((field) => where.includes(field) && field.steps.at(-2) === ROW && (time.length > 0 || isCode(field)))
+  const ignored = labels.find((field) => !series.includes(field))
+  const filter = series.map(({ steps, text }) => [String(steps.at(-1)), text] as const)
+  const step: Step = { where: filter, newest: { field: inner.filter((each) => typeof each === 'string'), order: notation?.dateOrder } }
   const newestKey =
     notation && (isDated || rows.length === 1) && attempt(() => find(source, [...listSteps, step]).location[listSteps.length])
-  if (typeof newestKey !== 'string' && typeof newestKey !== 'number') {
+  const keepsLabel = time.length === 0 && series.length > 0 && !choices.entry
+  if (keepsLabel || (typeof newestKey !== 'string' && typeof newestKey !== 'number')) {
     if (isDated || typeof row.key === 'string' || where.some(({ text }) => /\d/.test(text)))
       findings.doubts.push(`A run always reads ${picked} of ${formatPath(listSteps)}, even if the source adds newer entries.`)
     return undefined
   }
-  if (choices.entry === 'newest' || (time.length > 0 && newestKey === row.key)) {
+  if (choices.entry === 'newest' || (time.length > 0 && !ignored && newestKey === row.key)) {
     findings.questions.push(...own.questions)
     return step
   }
@@ -45,7 +56,7 @@ export function proposeEntry(
     choice: 'entry',
     text: `The entries of ${listSteps.length > 0 ? formatPath(listSteps) : 'the response'} have dates. Which one should a run read?`,
     options: [
-      { label: 'The newest entry', choices: { entry: 'newest' } },
+      { label: `The newest entry${ignored ? `, whatever its ${ignored.name}` : ''}`, choices: { entry: 'newest' } },
       { label: `Always ${picked}`, choices: { entry: 'same' } },
     ],
   })

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest'
+import { checkGuards } from '../../../../bricks/kit/sources/check-guards'
+import { confirmAt } from './read-later.fixture'
+
+const FRIDAY = '2026-11-20T12:30:00Z'
+const USD = { value: 'Rate', where: { Code: 'USD' } }
+const CSV = 'Code,Rate\nUSD,1.25\nGBP,0.85\n'
+const TABLE = '<table><tr><th>Code<th>Rate<tr><td>USD<td>1.25<tr><td>GBP<td>0.85</table>'
+
+describe('a date outside the rows', () => {
+  it.each([
+    `DAY.11.2026 #1DAY\n${CSV}`,
+    `Inception date: 15 May 2004\nRates as of DAY Nov 2026\n${CSV}`,
+    `${CSV}Updated 2026-11-DAY\n`,
+    `<html><h2>Rates</h2><p>Updated: <b>DAY Nov 2026</b><p>Apply</p>${TABLE}<h2>Means</h2><p>Updated: 31 Oct 2026`,
+    `<html>${TABLE}<h2>Notes</h2><p hidden>As of 1 Nov 2026</p><p>As of DAY Nov 2026`,
+  ])('dates the value of %j', (text) => {
+    const { guards, reading, read } = confirmAt(FRIDAY, text.replaceAll('DAY', '20'), USD)
+    expect(guards.maxAgeMs).toBe(5 * 86_400_000)
+    expect(reading(text.replaceAll('DAY', '23'))).toMatchObject({ value: '1.25', time: '2026-11-23' })
+    expect(read(text.includes(TABLE) ? TABLE : CSV)).toContain('no longer has a date')
+  })
+
+  it('does not replace the dates of the rows', () => {
+    const rows = 'year,month,day,level\n2026,11,18,4.5\n2026,11,19,4.6\n'
+    expect(confirmAt(FRIDAY, `Updated 2026-11-20\n${rows}`, { value: 'level' }).reading(rows).time).toBe('2026-11-19')
+  })
+
+  it('completes the rows’ times of day', () => {
+    const text = 'Load on 2026-11-20\nTime,Load\n11:00,50\n12:00,51\n'
+    const { reading } = confirmAt(FRIDAY, text, { value: '$[1].Load' })
+    expect(reading(`${text}13:00,52\n`)).toMatchObject({ value: '52', time: '2026-11-20T13:00:00Z' })
+  })
+})
+
+describe('a later response', () => {
+  it.each([
+    ['GMT+0000 (Greenwich Mean Time)', 'GMT+0100 (British Summer Time)'],
+    ['AEDT Fri', 'AEST Mon'],
+  ])('may have another zone than %s in a title, but no other unit', (first, later) => {
+    const { read } = confirmAt(FRIDAY, `In EUR at 11:00 ${first}\n${CSV}`, USD)
+    expect(read(`In EUR at 12:00 ${later}\n${CSV}`)).toBe('1.25')
+    expect(read(`In CHF at 12:00 ${later}\n${CSV}`)).toContain('no longer has the line')
+  })
+
+  it.each(['', '-'])('gives its newest measurement if future rows hold “%s”', (mark) => {
+    const text = `Date,Load\n2026-11-19,50\n2026-11-20,51\n2026-11-21,${mark}\n2026-11-22,${mark}\n`
+    expect(confirmAt(FRIDAY, text, { value: 'Load' }).read()).toBe('51')
+  })
+
+  it('gives the last hour of the newest day if only the days descend', () => {
+    const text = 'Date,Hour,Load\n2026-11-20,1,52\n2026-11-20,2,53\n2026-11-19,1,50\n2026-11-19,2,51\n'
+    expect(confirmAt(FRIDAY, text, { value: 'Load', take: 'newest', where: {} }).read()).toBe('53')
+  })
+
+  const entry = (name: string, day: number, price: number) => ({
+    name,
+    date_end: `2026-11-${day}`,
+    data: [10, 11].map((hour) => ({ time: `2026-11-${day}T${hour}:00:00Z`, price })),
+  })
+  it.each([
+    { others: [] },
+    { others: [entry('price_VIC1', 19, 70)] },
+    { others: [entry('price_VIC1', 19, 70), entry('price_SA1', 18, 40)] },
+  ])('never gives the newer entry of another region (%#)', ({ others }) => {
+    for (const choices of [{}, { entry: 'newest' as const }]) {
+      const { read } = confirmAt(FRIDAY, [entry('price_SA1', 20, 50), ...others], { value: '$[0].data[1].price', ...choices })
+      expect(read([entry('price_VIC1', 22, 71), entry('price_SA1', 21, 51)])).toBe('51')
+    }
+  })
+
+  function guarded(...args: Parameters<typeof confirmAt>) {
+    const { confirmed, guards, fault } = confirmAt(...args)
+    if (!confirmed) throw new Error(fault?.message)
+    return (amount: string, time: string | null, now = FRIDAY) => checkGuards({ amount, time }, { confirmed, guards }, Date.parse(now))
+  }
+
+  it('may be dated the next working day, but not next month', () => {
+    const check = guarded(FRIDAY, { date: '2026-11-20', rate: 27.5 })
+    expect(check('27', '2026-11-23')).toBe('ok')
+    for (const time of ['2026-12-11', '2026-11-21T00:00:00Z']) expect(() => check('27', time)).toThrow('in the future')
+  })
+
+  it('may keep its date through an American evening', () => {
+    const check = guarded(FRIDAY, { date: '2026-11-20', rate: 27.5 }, { publishes: 'continuously' })
+    expect(check('27', '2026-11-20', '2026-11-21T07:00:00Z')).toBe('ok')
+  })
+
+  it('may show frost in a field that is only called “value”', () => {
+    expect(guarded(FRIDAY, { temperature: { data: [{ place: 'Park', value: 30 }] } })('-2', null)).toBe('ok')
+  })
+})
