@@ -54,7 +54,7 @@ export function withZoneField(source: Source, fields: Step[][], row: Row | undef
   if (
     !last ||
     fields.length > 3 ||
-    /\butc\b|gmt/.test(nameOf(last)) ||
+    /utc\b|gmt/.test(nameOf(last)) ||
     !DATE_ORDERS.some((order) => readTimestamp(startOf(text), 'date', order)?.kind === 'local')
   )
     return fields
@@ -86,7 +86,7 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
   const scoreOf = ({ name, distance = 0 }: (typeof fields)[number]) =>
     (use ? -1 : 3) * Number(UPDATE_NAME.test(name)) +
     Number(TIME_NAME.test(name)) +
-    Number(/\b(?:utc|gmt)\b/.test(name)) / 2 -
+    Number(/(?:utc|gmt)\b/.test(name)) / 2 -
     3 * Number(/creat|start|open|server|realtime/.test(name)) -
     3 * distance
   const times = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
@@ -184,7 +184,7 @@ export function proposeTime(
   const { kind, offsetsMs = [] } = readWrittenTime(example, 'date', provisional) ?? {}
   const isLocal = kind === 'local'
   // A field that is named after UTC stays in UTC, even if the user gives the zone of the source.
-  const zone = offsetsMs.length === 0 && fields.some((steps) => /\butc\b(?! \d)/.test(nameOf(steps))) ? 'UTC' : timeZone
+  const zone = offsetsMs.length === 0 && fields.some((steps) => /utc\b(?! \d)/.test(nameOf(steps))) ? 'UTC' : timeZone
   if (isLocal && !zone && offsetsMs.length === 0)
     doubts.push(`“${example}” has no time zone and is read as UTC. Choose the zone if it is a local time.`)
   if (!zone && offsetsMs.length > 1)

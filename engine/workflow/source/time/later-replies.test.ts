@@ -53,6 +53,11 @@ describe('a later response', () => {
     expect(confirmAt(FRIDAY, text, { value: 'Load', take: 'newest', where: {} }).read()).toBe('53')
   })
 
+  it.each(['Minutes5UTC', 'dateutc'])('keeps %s in UTC, whatever the zone of the source', (name) => {
+    const body = { [name]: '2026-11-20T12:25:00', load: 50 }
+    expect(confirmAt(FRIDAY, body, { timeZone: 'Europe/Copenhagen' }).reading(body).time).toBe('2026-11-20T12:25:00Z')
+  })
+
   const entry = (name: string, day: number, price: number) => ({
     name,
     date_end: `2026-11-${day}`,
