@@ -33,7 +33,7 @@ describe('a form made from a brick’s schema', () => {
 
   it.each([
     ['notify', { channel: 'telegram' }, ['channel', 'message', 'token', 'chat', 'timeoutMs']],
-    ['notify', {}, ['channel', 'message', 'url', 'auth', 'timeoutMs']],
+    ['notify', {}, ['channel', 'message', 'url', 'auth', 'clientCertificate', 'clientKey', 'timeoutMs']],
     ['convert', { to: 'price' }, ['to', 'pair', 'decimals', 'rounding']],
     ['evm-read', { mode: 'balance' }, ['chain', 'mode', 'account', 'decimals', 'unit']],
     ['storage-read', { from: 'ipfs' }, ['from', 'cid', 'gateway', 'expect', 'sha256', 'timeoutMs']],

@@ -36,12 +36,13 @@ export function sourceResultsOf(content: Pick<BundleContent, 'plan'>, steps: rea
     const [state, most = []] = [...byState].find(([, group]) => isMost(group)) ?? []
     if (!state) return []
     const textsOf = (field: 'error' | 'message' | 'amount') => most.flatMap((sample) => sample[field] ?? [])
+    const code = state === 'failed' ? (identicalText(textsOf('error'), f) ?? 'source_error') : null
     const isMostly = (node: string, wanted: string) => isMost(observations.filter((one) => one.steps[node]?.state === wanted))
     const amounts = textsOf('amount').sort((a, b) => Number(a) - Number(b))
     return {
       source,
       state,
-      code: state === 'failed' ? (identicalText(textsOf('error'), f) ?? 'source_error') : null,
+      code,
       message: step.readsChain ? null : (sharedText(textsOf('message'), f) ?? null),
       amount: amounts.length > f ? (amounts[Math.floor((amounts.length - 1) / 2)] ?? null) : null,
       reader: entry?.isConfirmed ? step.node : (step.readers.find((node) => isMostly(node, 'fault')) ?? step.readers[0]),
