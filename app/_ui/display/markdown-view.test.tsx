@@ -18,6 +18,9 @@ describe('a help page', () => {
     expect(page).toMatch(/<ul.*<ul.*deeper/s)
     expect(page).toMatch(/<td[^>]*>.*1/s)
   })
+  it('lets links lead to its headings', () => {
+    expect(html('# Sources\n\n## Opening hours')).toContain('<h2 id="opening-hours"')
+  })
   it('shows HTML as text, and makes no link of a script or of another origin’s path', () => {
     expect(html('<script>alert(1)</script>')).not.toContain('<script')
     expect(html('a <img src=x onerror=alert(1)> b')).not.toContain('<img')

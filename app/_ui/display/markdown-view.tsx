@@ -3,6 +3,7 @@ import { TextLink } from '../controls/text-link'
 import { cx } from '../cx'
 import { uiTexts } from '../texts'
 import { CodeBlock } from './code-block'
+import { anchorOf } from './heading-anchor'
 
 /** An image of a page, with its size in pixels. */
 export interface Picture {
@@ -17,7 +18,7 @@ export function MarkdownView({ text, wide = false }: { text: string /** Lines as
   const blocks = first?.type === 'heading' && first.depth === 1 ? rest : first ? [first, ...rest] : rest
   return (
     <div className={cx('flex flex-col gap-3 text-sm leading-normal', !wide && 'max-w-160')}>
-      <Blocks tokens={blocks} />
+      <Blocks tokens={blocks.map((block) => (is(block, 'heading') ? { ...block, id: anchorOf(block.text) } : block))} />
     </div>
   )
 }
@@ -56,11 +57,11 @@ function Block({ token }: { token: Token }) {
   return token.type === 'space' ? null : <p className="text-ink-2">{token.raw}</p>
 }
 
-function Heading({ heading: { depth, tokens, anchor } }: { heading: TokenTypes['heading'] }) {
+function Heading({ heading: { depth, tokens, anchor, id = anchor } }: { heading: TokenTypes['heading'] }) {
   const Tag = depth > 2 ? 'h3' : 'h2'
   const isChapter = anchor !== undefined && depth === 2
   return (
-    <Tag id={anchor} className={cx('font-strong first:mt-0', isChapter ? 'mt-7 text-lg' : 'mt-3 text-md')}>
+    <Tag id={id} className={cx('font-strong first:mt-0', isChapter ? 'mt-7 text-lg' : 'mt-3 text-md')}>
       {anchor === undefined ? (
         <InlineTokens tokens={tokens} />
       ) : (
@@ -170,8 +171,8 @@ function InlineToken({ token }: { token: Token }) {
 }
 
 interface TokenTypes {
-  /** Has an anchor if the page uses anchors. */
-  heading: Tokens.Heading & { anchor?: string }
+  /** A heading of the manual has an `anchor`, and links to itself. With only an `id`, it is just the target of links. */
+  heading: Tokens.Heading & { anchor?: string; id?: string }
   paragraph: Tokens.Paragraph
   code: Tokens.Code
   list: Tokens.List

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
+import { anchorOf } from '@/app/_ui/display/heading-anchor'
 import { SUBSTRATE_FILES } from '@/engine/host/supervisor/substrate/files'
 import { manualPages } from './pages'
-import { anchorOf } from './read-page'
 
 const root = path.resolve(import.meta.dirname, '../../../..')
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
@@ -64,10 +64,11 @@ test('every link leads to a file, and to a heading in it', () => {
   const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard', '*.md'], { cwd: root, encoding: 'utf8' }).trim().split('\n')
   const broken = files.flatMap((file) =>
     [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].flatMap(([, link = '']) => {
-      if (/^(?:https?:|\/(?!docs\/(?!bricks)))/.test(link)) return []
+      if (/^(?:https?:|\/(?!docs\/))/.test(link)) return []
       const [to = '', anchor] = link.split('#')
       // A brick’s help links to the manual by the app’s URLs.
-      const target = to.startsWith('/') ? `${to.slice(1)}.md` : to === '' ? file : path.join(path.dirname(file), to)
+      const page = to.startsWith('/docs/bricks') ? `${to.slice('/docs/'.length)}/README.md` : `${to.slice(1)}.md`
+      const target = to.startsWith('/') ? page : to === '' ? file : path.join(path.dirname(file), to)
       const exists = existsSync(path.join(root, target)) && (anchor === undefined || anchorsOf(target).includes(anchor))
       return exists ? [] : [`${file}: ${link}`]
     }),

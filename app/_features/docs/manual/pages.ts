@@ -108,7 +108,7 @@ export const pageGroups = Object.entries(GROUP_TITLES).map(([group, title]) => (
 }))
 
 const PAGE_LINK = /^([a-z-]+)\.md(#.*)?$/
-const BRICK_LINK = /^\.\.\/bricks(\/[a-z0-9-]+)?\/README\.md(?:#.*)?$/
+const BRICK_LINK = /^\.\.\/bricks(\/[a-z0-9-]+)?\/README\.md(#.*)?$/
 
 /** Converts a link in a Markdown page to its URL in the app. Returns undefined for a file that the app does not show. */
 export function hrefOf(link: string): string | undefined {
@@ -116,5 +116,5 @@ export function hrefOf(link: string): string | undefined {
   const [, page, anchor = ''] = PAGE_LINK.exec(link) ?? []
   if (page === 'errors' || manualPages.some(({ id }) => id === page)) return `/docs/${page}${anchor}`
   const brick = BRICK_LINK.exec(link)
-  return brick ? `/docs/bricks${brick[1] ?? ''}` : undefined
+  return brick ? `/docs/bricks${brick[1] ?? ''}${brick[2] ?? ''}` : undefined
 }

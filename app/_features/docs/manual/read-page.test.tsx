@@ -1,8 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { anchorOf } from '@/app/_ui/display/heading-anchor'
 import { Blocks } from '@/app/_ui/display/markdown-view'
 import { hrefOf } from './pages'
-import { anchorOf, readPage } from './read-page'
+import { readPage } from './read-page'
 
 const picture = { src: 'data:,', width: 6, height: 4 }
 const places = { hrefOf, pictureOf: (name: string) => (name === 'a.svg' ? picture : undefined) }
@@ -34,7 +35,7 @@ test('links lead to pages of the app, and what it does not show is text', () => 
   const drawn = (markdown: string) => renderToStaticMarkup(<Blocks tokens={readPage(`# T\n\n${markdown}`, places).tokens} />)
   expect(drawn('[`x`](api.md#webhooks)')).toMatch(/href="\/docs\/api#webhooks".*<code[^>]*>x<\/code>/)
   expect(drawn('[x](../bricks/webhook/README.md)')).toContain('href="/docs/bricks/webhook"')
-  expect(drawn('[x](../bricks/webhook/README.md#senders)')).toContain('href="/docs/bricks/webhook"')
+  expect(drawn('[x](../bricks/webhook/README.md#senders)')).toContain('href="/docs/bricks/webhook#senders"')
   expect(drawn('[x](../bricks/README.md)')).toContain('href="/docs/bricks"')
   expect(drawn('[x](errors.md)')).toContain('href="/docs/errors"')
   expect(drawn('[x](errors.md#http_timeout)')).toContain('href="/docs/errors#http_timeout"')

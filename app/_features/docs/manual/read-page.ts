@@ -1,4 +1,5 @@
 import { lexer, type Token, type Tokens, walkTokens } from 'marked'
+import { anchorOf } from '@/app/_ui/display/heading-anchor'
 import type { Picture } from '@/app/_ui/display/markdown-view'
 
 /** A heading of a page, with the plain text below it until the next one. */
@@ -24,13 +25,6 @@ export interface UrlResolver {
   hrefOf: (link: string) => string | undefined
   pictureOf: (path: string) => Picture | undefined
 }
-
-/** The anchor that GitHub gives a heading. */
-export const anchorOf = (title: string): string =>
-  title
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-')
 
 /** Parses a page. Its first heading is its title. Headings get anchors, and links and images are resolved to URLs of the app. */
 export function readPage(markdown: string, { hrefOf, pictureOf }: UrlResolver): ManualPage {
