@@ -134,6 +134,20 @@ test.each([
   expect(follow(60_000)(seen).map(({ node }) => node)).toEqual(nodes)
 })
 
+test.each([
+  [20, 30, '4', 2, 'ok'],
+  [20, 45, '4', 2, 'disputed'],
+  [20, 30, '4', 3, 'disputed'],
+  [0.1, 0.4, '-50', 3, 'ok'],
+  [14, 22, '-50', 3, 'ok'],
+  [5, 41, '-50', 3, 'disputed'],
+])('%d and %d, in a range from %s to 50 and out of %i sources, are %s', (a, b, min, count, state) => {
+  const { content, steps, observe } = planOf('list')
+  const plan = { steps: content.plan.steps.map((step) => (step.brick === 'bound' ? { ...step, config: { min, max: '50' } } : step)) }
+  const seen = observe([GOOD, GOOD, 'http_timeout'], { bound0: { output: a }, bound1: { output: b }, gold: { output: (a + b) / 2 } })
+  expect(samplesOf({ plan }, steps.slice(0, count), seen, {})[0]?.state).toBe(state)
+})
+
 test('a lost source does not hide two that disagree', () => {
   const { content, steps, observe } = planOf('sources')
   const seen = observe(['source_changed', '9000'], { gold: { state: 'fault', code: 'sources_disagree' }, agree: { state: 'skipped' } })

@@ -47,6 +47,8 @@ export interface SourceSample {
 const MAX_MESSAGE_LENGTH = 400
 /** If the other sources agree closely, “Outlier threshold” can exclude a sound one for days. Within this distance, that is no failure. */
 const MIN_OUTLIER_PERCENT = 1
+/** A median may be meant to combine different things, such as cities. While none is missing, only a factor of two between them is suspect. */
+const MAX_INTENDED_PERCENT = 33
 
 /** Derives one sample per requested source from a worker’s observation. `agreed` holds the numeric result of each agree brick. */
 export function samplesOf(
@@ -75,7 +77,12 @@ export function samplesOf(
     const joined = sources.filter((other) => other.join?.node === join?.node)
     const amounts = joined.flatMap((other) => amountOf(other) ?? [])
     if (joined.some(({ readers }) => readers.length === 0) || !isCombinationOf(median, amounts)) return false
-    return amounts.every((amount) => (distance(amount, median) ?? 0) > Number(DEFAULT_MAX_SPREAD))
+    // A percentage of a value near zero means nothing, so a range that includes zero gives the scale.
+    const scales = plan.steps
+      .filter(({ id, config }) => Number.parseFloat(String(config.min)) <= 0 && joined.some(({ branch }) => branch.includes(id)))
+      .map(({ config }) => Number(config.max) - Number(config.min) || 0)
+    const percent = amounts.length < joined.length ? Number(DEFAULT_MAX_SPREAD) : MAX_INTENDED_PERCENT
+    return amounts.every((amount) => 100 * Math.abs(amount - median) > percent * Math.max(Math.abs(median), ...scales))
   }
 
   return sources.flatMap((source): SourceSample[] => {
