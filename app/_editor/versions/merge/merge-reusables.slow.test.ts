@@ -13,6 +13,7 @@ import {
   type Parameter,
   putParameter,
   removeParameter,
+  syncParameters,
   withReusables,
 } from '@/engine/core'
 import { pack, templateFile } from '@/engine/workflow/graph/custom/custom.fixture'
@@ -129,4 +130,13 @@ describe('merging parameters and custom bricks', () => {
       { text: 'Custom brick “One” (version 1) added' },
     ])
   })
+})
+
+it.each(['Abc', 'abcd', 'ac'])('keeps a parameter with its item when the list abc becomes bc on one side and %s on the other', (names) => {
+  const nodesOf = (pairs: string) => [{ ...brick('a'), config: { sources: [...pairs].map((pair) => ({ pair })) } }]
+  const settings = [{ node: 'a', path: ['sources', 2, 'pair'] }]
+  const base = putParameter({ ...plain, nodes: nodesOf('abc') }, { ...pair(), default: 'c', settings })
+  const edit = (pairs: string) => syncParameters(base, { ...base, nodes: nodesOf(pairs) })
+  for (const side of ['mine', 'theirs'] as const)
+    expect(mergeGraphs(base, edit('bc'), edit(names), side).graph.meta.parameters).toMatchObject([{ default: 'c', settings: [{}] }])
 })

@@ -8,6 +8,7 @@ import {
   type Parameter,
   syncParameters,
   updateParameters,
+  valueAt,
   withParameters,
 } from '@/engine/core'
 import { definitionKey, same } from '../same'
@@ -61,6 +62,18 @@ function slotsOf({ meta }: Graph): Map<string, Slot> {
   return slots
 }
 
+/** After a list has changed length, a position can mean another item on each side. Returns the only side that has the merged item there. */
+function sideWithItem(graphs: ThreeWay<Graph>, merged: readonly GraphNode[], { node, path }: Slot['setting']) {
+  const at = path.slice(0, -1).findIndex((key) => typeof key === 'number')
+  if (at < 0) return undefined
+  const read = (nodes: readonly GraphNode[], depth: number) => valueAt(nodes.find(({ id }) => id === node)?.config, path.slice(0, depth))
+  const lists = [graphs.base, graphs.mine, graphs.theirs].map(({ nodes }) => read(nodes, at))
+  if (new Set(lists.flatMap((list) => (Array.isArray(list) ? list.length : []))).size < 2) return undefined
+  const { mine, theirs } = map(graphs, ({ nodes }) => same(read(nodes, at + 1), read(merged, at + 1)))
+  if (mine === theirs) return undefined
+  return mine ? 'mine' : 'theirs'
+}
+
 /** Merges parameters setting by setting. A parameter exists as long as it fills a setting of one of the merged `nodes`. */
 export function mergeParameters(graphs: ThreeWay<Graph>, nodes: readonly GraphNode[], collector: ConflictCollector): Parameter[] {
   const slots = map(graphs, slotsOf)
@@ -73,7 +86,9 @@ export function mergeParameters(graphs: ThreeWay<Graph>, nodes: readonly GraphNo
     const fillersOf = (side: keyof typeof slots) => slots[ids[side].has(setting.node) ? side : 'base'].get(key)?.fillers ?? []
     const threeWay = { base: fillersOf('base'), mine: fillersOf('mine'), theirs: fillersOf('theirs') }
     const decide = () => collector.decide({ key: `binding ${key}`, kind: 'binding', id: setting.node, path: setting.path, ...threeWay })
-    for (const { name, ...text } of pick(threeWay, decide)) bindings.set(name, [...(bindings.get(name) ?? []), { ...setting, ...text }])
+    const side = sideWithItem(graphs, nodes, setting)
+    for (const { name, ...text } of side ? threeWay[side] : pick(threeWay, decide))
+      bindings.set(name, [...(bindings.get(name) ?? []), { ...setting, ...text }])
   }
   const all = map(graphs, byName)
   return inOrder(map(all, (parameters) => [...parameters.keys()])).flatMap((name) => {
