@@ -52,6 +52,7 @@ function SourceWindow({ title = texts.title, request, fetchVersion, response, ex
   const state = useSourceRequest(request ?? {}, response, fetchVersion)
   const { fetched, busy, isEdited } = state
   const [received] = useState(fetched)
+  const [name, setName] = useState<string>()
   const loaded = fetched?.ok ? fetched : undefined
   const hasForm = request !== undefined || response === undefined
   const intro = !loaded ? texts.intro : !hasForm ? texts.reader.lastInput : loaded === received ? texts.compare.recorded : undefined
@@ -67,6 +68,8 @@ function SourceWindow({ title = texts.title, request, fetchVersion, response, ex
           {...options}
           key={String(loaded.request.url)}
           text={loaded.text}
+          name={options.name === undefined ? undefined : (name ?? options.name)}
+          onNameChange={setName}
           blockedReason={busy ? texts.blocked.pending : isEdited ? texts.blocked.edited : undefined}
           check={check && ((source) => check({ ...source, request: loaded.request }, loaded.text))}
           onConfirm={(source, next, details) => onConfirm({ ...source, request: loaded.request }, loaded.text, next, details)}

@@ -1,6 +1,6 @@
 'use client'
 import { Plus } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
@@ -38,6 +38,7 @@ interface Props extends StepOptions {
   /** Returns why the source cannot be used, if it cannot. */
   check?: ((source: ConfirmedResponse) => string | undefined) | undefined
   name?: string | undefined
+  onNameChange?: (name: string) => void
   offersAnother?: boolean | undefined
   onConfirm: (source: ConfirmedResponse, next: 'done' | 'another', details: ConfirmDetails) => void
   onClose: () => void
@@ -47,8 +48,7 @@ interface Props extends StepOptions {
 export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother, onConfirm, onClose, ...options }: Props) {
   const step = useStep(text, options)
   const { response, proposal, shown, mode, second } = step
-  const { peers } = options
-  const [name, setName] = useState(options.name ?? '')
+  const { peers, name = '', onNameChange } = options
   const asksName = options.name !== undefined
   const secondPath = second?.path
   const comparison = useMemo(() => earlier && compareResponses(earlier, text, response?.source), [earlier, text, response])
@@ -126,7 +126,7 @@ export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother
               maxLength={MAX_NAME_LENGTH}
               placeholder={options.isResult ? texts.name.resultExample : texts.name.example}
               value={name}
-              onChange={(event) => setName(event.target.value)}
+              onChange={(event) => onNameChange?.(event.target.value)}
             />
           </div>
         )}

@@ -33,3 +33,8 @@ it('takes neither a plain-text key nor approved redirects to another origin', ()
   expect(withUrl(earlier, `${url}v2`, earlier)).toEqual({ ...earlier, url: `${url}v2` })
   expect(withUrl({ ...earlier, authValue: 'new-key' }, other, earlier).authValue).toBe('new-key')
 })
+
+it('takes no signature headers or query to another origin, however they were typed', () => {
+  const typed = { url, auth: 'hmac', hmacHeaders: 'id=fund\nkey={secret:KEY}\n', hmacQuery: 'key=plain&sign={signature} ' }
+  expect(withUrl(typed, 'https://other.example/', settingsOf(typed))).toEqual({ url: 'https://other.example/', auth: 'hmac' })
+})

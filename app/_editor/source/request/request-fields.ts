@@ -36,6 +36,9 @@ export const withoutFields = (request: SourceRequest): SourceRequest =>
   Object.fromEntries(Object.entries(request).filter(([name]) => !FIELD_NAMES.some((field) => field === name)))
 
 const HOST_FIELDS = ['authValue', 'clientCertificate', 'clientKey', 'redirectHosts'] as const
+/** These may hold a plain-text key beside a reference, and describe the scheme of one API. */
+const SIGNATURE_FIELDS = ['hmacHeaders', 'hmacQuery'] as const
+const normalize = (fields: RequestFields): RequestFields => ({ ...fields, ...fieldsOf(settingsOf(fields)) })
 const originOf = (url = '') => (URL.canParse(url) ? new URL(url).origin : undefined)
 
 /**
@@ -43,11 +46,13 @@ const originOf = (url = '') => (URL.canParse(url) ? new URL(url).origin : undefi
  * reference may stay, because a secret is sent only to its own hosts.
  */
 export function withUrl(fields: RequestFields, url: string, earlier: SourceRequest): RequestFields {
-  const old = fieldsOf(earlier)
+  const old = normalize(fieldsOf(earlier))
+  const now = normalize(fields)
   const [from, to] = [originOf(old.url), originOf(url)]
   const next = { ...fields, url }
-  if (from && to && from !== to)
-    for (const name of HOST_FIELDS) if (next[name] === old[name] && !namesSecret(old[name] ?? '')) delete next[name]
+  if (!from || !to || from === to) return next
+  for (const name of SIGNATURE_FIELDS) if (now[name] === old[name]) delete next[name]
+  for (const name of HOST_FIELDS) if (now[name] === old[name] && !namesSecret(old[name] ?? '')) delete next[name]
   return next
 }
 
