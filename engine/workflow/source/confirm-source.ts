@@ -104,6 +104,7 @@ export function proposeSource(
       const known = { ...context, nowMs, publishes: choices.publishes, isWaiting: value === null }
       const { guards, tested } = proposeTestedGuards({ confirmed: live, amount, time }, history, known, proposal)
       proposal.guards = guards
+      if (amount !== undefined && /^\d{4}-\d\d-\d\d$/.test(time ?? '') && confirmed.rows?.take !== 'current') notes.push(DATED_AHEAD)
       if (tested) notes.push(tested)
     } else if (confirmed.value.as === 'decimal')
       proposal.guards.range = typeof value === 'string' ? proposeRange(value, confirmed) : proposeAwaitedRange(confirmed)
@@ -115,6 +116,7 @@ export function proposeSource(
   return proposal
 }
 
+const DATED_AHEAD = 'If a value is dated a few days ahead, the Sources brick uses it at once, without waiting for its day.'
 const NO_ROWS = 'The response has no rows with data.'
 
 /** Whether a response is an empty list, or a CSV file with only a header. */
