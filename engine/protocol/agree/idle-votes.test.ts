@@ -116,3 +116,13 @@ test('a message that arrives while closed is skipped for a feed, and fails if it
     reason: { message: expect.stringContaining(CLOSED.slice(0, -1)) },
   })
 })
+
+test('a request that arrives while closed gets an error answer', async () => {
+  const graph = (market) =>
+    graphOf(
+      { trigger: ['request', { source: 'return price' }], stock: sourcesOf(market), agree: ['median'], out: ['answer'] },
+      'trigger.run>stock.run stock.value>agree.value agree.value>out.response trigger.request>out.request',
+    )
+  expect(await run(graph('coin'))).toMatchObject({ ok: true })
+  expect(await run(graph('stock'))).toMatchObject({ ok: false, reason: { code: 'no_response' }, report: { slots: [{ node: 'out' }] } })
+})

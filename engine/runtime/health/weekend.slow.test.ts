@@ -1,5 +1,6 @@
 import { getAbiItem } from 'viem'
 import { expect, onTestFinished, test } from 'vitest'
+import { EQUITIES, marketSource } from '../../../bricks/kit/hours/markets.fixture'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi } from '../../contracts/abi.gen'
 import { marketsGraph } from '../../protocol/agree/markets.fixture'
@@ -15,12 +16,15 @@ const BLOCK_MS = 12_000
 const at = (time) => Date.parse(`2027-03-${time}Z`)
 const CLOSED = 'Closed until Mon 09:30 on 15 Mar (America/New_York).'
 
-test('feeds keep Friday’s value and time over a weekend without an alarm, alone on nodes and in a group', async () => {
+test('feeds rest over a weekend without an alarm, name a lost source and refuse a wrong one, alone on nodes and in a group', async () => {
   let quote = { price: '100', time: at('12T20:57') }
   let stockRequests = 0
+  const changes = {}
   async function request({ url }) {
     if (url.includes('stock')) stockRequests++
-    const body = JSON.stringify(url.includes('stock') ? quote : { price: '7', time: clock.nowMs() })
+    const body = JSON.stringify(
+      url.includes('stock') ? { ...quote, ...changes[new URL(url).hostname.split('.')[0]] } : { price: '7', time: clock.nowMs() },
+    )
     return { status: 200, headers: {}, body, receivedAtMs: clock.nowMs() }
   }
   const model = await openLaggingModel({
@@ -31,9 +35,11 @@ test('feeds keep Friday’s value and time over a weekend without an alarm, alon
   })
   onTestFinished(model.close)
   const { clock, chain, engine } = model
+  const sources = ['stock1', 'stock2', 'stock3'].map((name) => marketSource(name, { openingHours: EQUITIES }))
+  const nodes = { 'stock-sources': ['sources', { sources }] }
   const ids = [
-    await engine.deploy(engine.createOwner('alone'), marketsGraph(['stock']), secondGeneration(OPERATORS)),
-    await engine.deploy(engine.createOwner('group'), marketsGraph(['stock', 'coin']), secondGeneration(OPERATORS, { group: true })),
+    await engine.deploy(engine.createOwner('alone'), marketsGraph(['stock'], nodes), secondGeneration(OPERATORS)),
+    await engine.deploy(engine.createOwner('group'), marketsGraph(['stock', 'coin'], nodes), secondGeneration(OPERATORS, { group: true })),
   ]
 
   async function roundsOf(id, node) {
@@ -42,8 +48,8 @@ test('feeds keep Friday’s value and time over a weekend without an alarm, alon
     return logs.map(({ args }) => [Number(args.current), new Date(Number(args.updatedAt) * 1000).toISOString().slice(8, 16)])
   }
 
-  /** Runs both deployments at a time, checks their health, and returns their runs. */
-  async function runAt(time, state) {
+  /** Runs both deployments at a time, and returns their runs and the incidents of their sources. */
+  async function runBoth(time) {
     await chain.mine(1, at(time) - clock.nowMs() - BLOCK_MS)
     await engine.run(Number.POSITIVE_INFINITY)
     await tick(engine.deps())
@@ -57,7 +63,13 @@ test('feeds keep Friday’s value and time over a weekend without an alarm, alon
     await chain.mine(1)
     await engine.run(Number.POSITIVE_INFINITY)
     const runs = await Promise.all(ids.map(async (deployment) => (await engine.store.runs({ deployment, limit: 1 }))[0]))
-    expect(await watchSources(engine.deps()).scan(await engine.store.watched(), [])).toEqual([])
+    return { runs, incidents: await watchSources(engine.deps()).scan(await engine.store.watched(), []) }
+  }
+
+  /** Runs both deployments at a time, checks that they are healthy, and returns their runs. */
+  async function runAt(time, state) {
+    const { runs, incidents } = await runBoth(time)
+    expect(incidents).toEqual([])
     const healthy = { state: 'healthy', problem: null, lastOutcome: 'succeeded', delays: [], availability: [{ node: 'stock-feed', state }] }
     const healths = await assessDeployments(engine.deps(), { isEngineUp: true })
     expect([...healths.values()], `${time}: ${runs.map(({ reason }) => reason)}`).toMatchObject([healthy, healthy])
@@ -77,7 +89,15 @@ test('feeds keep Friday’s value and time over a weekend without an alarm, alon
   expect(stockRequests).toBe(0)
   await runAt('15T13:44', 'waiting')
   quote = { price: '101', time: at('15T13:30') }
+  changes.stock1 = { price: undefined }
   await runAt('15T13:45', 'open')
+
+  // Monday’s write is not final yet.
+  quote = { price: '110', time: at('15T13:55') }
+  changes.stock2 = { price: '300' }
+  const refused = { status: 'refused', reason: expect.stringContaining('disagree') }
+  const lost = { code: 'source_gone', text: expect.stringMatching(/^stock1 no longer counts.*2 of 3 sources are left/) }
+  expect(await runBoth('15T13:56')).toMatchObject({ runs: [refused, refused], incidents: [lost, lost] })
 
   for (const id of ids)
     expect(await roundsOf(id, 'stock-feed')).toEqual([
