@@ -5,7 +5,8 @@ import { ROW, stepsOf } from './path'
 import type { ConfirmedTime } from './schema'
 import { type Row, requireText, type Source, sourceChanged } from './source'
 import { beforeSkip, instantsOf, resolveRepeatedHour, toUtc } from './time/local-times'
-import { readWrittenTime, splitInterval, type WrittenTime } from './time/written-time'
+import { instantsOfPeriod, splitNumbered } from './time/numbered-periods'
+import { inUsualOrder, readWrittenTime, splitInterval, type WrittenTime } from './time/written-time'
 
 const DAY_MS = 86_400_000
 const UNIT_NAMES = { s: 'seconds', ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds' }
@@ -41,15 +42,17 @@ interface TimeContext {
 /** Returns the functions that read a row’s time in the confirmed notation. They throw `source_changed`. */
 export function timeReader(
   source: Source,
-  { paths, format, example = '', dateOrder, timeZone, interval }: ConfirmedTime,
+  { paths, format, example = '', dateOrder, timeZone, interval, numbered }: ConfirmedTime,
   { rows = [], nowMs = 0, seriesOf, isEnd = false, isFirstVersion = false }: TimeContext = {},
 ) {
   const fields = paths.map(stepsOf)
   const isUnix = format !== 'date' && format !== 'period'
   const parse: typeof readWrittenTime = isFirstVersion ? readTimestamp : readWrittenTime
   const kindOf = (time: WrittenTime | undefined) => (time?.offsetsMs?.length && !timeZone ? 'instant' : time?.kind)
-  const [notation, kind] = [notationOf(example), kindOf(parse(example, format, dateOrder))]
+  const notationIn = (text: string) => notationOf(isFirstVersion ? text : inUsualOrder(text))
+  const [notation, kind] = [notationIn(example), kindOf(parse(example, format, dateOrder))]
   const cache = new Map<Row['key'] | undefined, ReturnType<typeof readText>>()
+  let periods: ReturnType<typeof splitNumbered>[] | undefined
   let resolved: Map<Row['key'] | undefined, number | undefined> | undefined
 
   function written(row: Row | undefined, from = fields) {
@@ -60,7 +63,7 @@ export function timeReader(
   /** Reads a time with the instants that it can mean. `fitsZone` is false if its abbreviation contradicts the confirmed zone. */
   function readText({ text, place }: ReturnType<typeof written>, asEnd: boolean) {
     const time = parse(text, format, dateOrder)
-    if (!time || (!isUnix && (kindOf(time) !== kind || notationOf(text) !== notation))) {
+    if (!time || (!isUnix && (kindOf(time) !== kind || notationIn(text) !== notation))) {
       const expected = isUnix ? `a Unix time in ${UNIT_NAMES[format]}` : `a date like “${example}”`
       throw sourceChanged(`${place()} is ${text === '' ? 'empty' : `“${text.slice(0, 64)}”`}, but was ${expected}.`)
     }
@@ -72,11 +75,28 @@ export function timeReader(
     return { ...time, text, instants: stated.length > 0 ? stated : possible, fitsZone: stated.length > 0 || offsetsMs.length === 0 }
   }
 
+  function readNumbered(
+    { text, place }: ReturnType<typeof written>,
+    { from, lengthMs }: NonNullable<typeof numbered>,
+  ): ReturnType<typeof readText> {
+    const { date = text, number = -1, end = number + 1 } = splitNumbered(text) ?? {}
+    const [dayMs, startMs] = [readText({ text: date, place }, false).timeMs, (number - from) * lengthMs]
+    const instants = instantsOfPeriod({ dayMs, startMs, lengthMs }, timeZone ?? 'UTC', () => {
+      periods ??= rows.map((row) => splitNumbered(written(row).text))
+      return periods.flatMap((each) => (each?.date === date ? [(each.number - from) * lengthMs] : []))
+    })
+    if (!instants || (end - number + 24) % 24 > 2)
+      throw sourceChanged(`The time “${text}” at ${place()} is not one of that day’s periods of ${lengthMs / 60_000} minutes.`)
+    return { kind: 'local', timeMs: dayMs + startMs, text, instants, fitsZone: true }
+  }
+
   function read(row: Row | undefined) {
     const known = cache.get(row?.key)
     if (known) return known
     const { text, place } = written(row)
-    const time = readText({ text: (interval && splitInterval(text)?.start) || text, place }, isEnd)
+    const time = numbered
+      ? readNumbered({ text, place }, numbered)
+      : readText({ text: (interval && splitInterval(text)?.start) || text, place }, isEnd)
     cache.set(row?.key, time)
     return time
   }
@@ -108,6 +128,7 @@ export function timeReader(
     instantOf,
     /** Returns the instant at which a row says that it ends, in its interval or in the fields `end`. An empty end is Infinity. */
     endOf(row: Row, end: readonly string[] | undefined): number | undefined {
+      if (numbered) return instantOf(row) + numbered.lengthMs
       const { text, place } = written(row, end?.map(stepsOf))
       const stated = end ? { end: text, sharesDate: end.length > 1 && end[0] === paths[0] } : interval && splitInterval(text)
       if (!stated || 'lengthMs' in stated) return stated && instantOf(row) + stated.lengthMs
@@ -140,3 +161,13 @@ export type TimeReader = ReturnType<typeof timeReader>
 /** Whether a time has a notation that the first version of each reader cannot read, such as a zone after it. */
 export const hasNewerNotation = ({ format, example, dateOrder }: ConfirmedTime): boolean =>
   example !== undefined && !readTimestamp(example, format, dateOrder) && readWrittenTime(example, format, dateOrder) !== undefined
+
+/** Whether an instant is the midnight as which the source writes a date. An offset in the example may since have changed by an hour. */
+export function isMidnight(timeMs: number, { example, dateOrder, timeZone = 'UTC' }: ConfirmedTime): boolean {
+  if (example === undefined) return timeMs % DAY_MS === 0
+  if (!/[T ]0?0:00(?!:?\d?[1-9])|12:00(?::00)? ?AM|^\/Date\(\d+00000\D/.test(inUsualOrder(example))) return false
+  const first = readWrittenTime(example, 'date', dateOrder)
+  if (first?.kind === 'instant' && first.timeMs % DAY_MS !== 0)
+    return [-3_600_000, 0, 3_600_000].some((shiftMs) => (timeMs + shiftMs - first.timeMs) % DAY_MS === 0)
+  return [Math.floor, Math.ceil].some((round) => toUtc(round(timeMs / DAY_MS) * DAY_MS, timeZone) === timeMs)
+}

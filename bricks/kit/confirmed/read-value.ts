@@ -76,7 +76,9 @@ export function readValue(
   }
   if (type === 'number') return canonicalDecimal(text)
   if (type === 'hex') return BigInt(text).toString()
-  const { digits = '', symbol, inParentheses } = splitNumber(text) ?? {}
+  const { before = '', after = '' } = confirmed
+  if (!text.startsWith(before) || !text.endsWith(after)) throw changed(`but had the form “${before}…${after}”`)
+  const { digits = '', symbol, inParentheses } = splitNumber(text.slice(before.length, text.length - after.length)) ?? {}
   const other = readWithMark(digits, mark === 'point' ? 'comma' : 'point')
   const number = readWithMark(digits, mark) ?? (confirmed.eitherMark && other)
   if (number === undefined) throw changed(`which is not a number with a decimal ${mark}`)

@@ -36,7 +36,7 @@ const dateLine = text.exactOptional()
 
 const csv = firstCsv.extend({ dateLine })
 
-const value = z.strictObject({
+const firstValue = z.strictObject({
   path,
   as: z.enum(['decimal', 'text', 'bool']),
   /** How the source writes the value. It is absent if the confirmed response had no value yet. */
@@ -62,6 +62,12 @@ const value = z.strictObject({
   attributes: z.array(text).max(50).exactOptional(),
 })
 
+const value = firstValue.extend({
+  /** The texts before and after the number of a quotation, such as “1 USD = ” or “/US$1.00”. */
+  before: text.exactOptional(),
+  after: text.exactOptional(),
+})
+
 const firstTime = z.strictObject({
   /** One field, or several that are joined, such as a date and a time of day. */
   paths: z.array(path).min(1).max(6),
@@ -78,6 +84,8 @@ const firstTime = z.strictObject({
 const time = firstTime.extend({
   /** Set if the text is an interval, such as “20.11.2026 09:00 - 10:00”. Its start is the time. */
   interval: flag,
+  /** Set if the last field numbers the periods of a day, as hours from 1 to 24 do. `example` is then only the date. */
+  numbered: z.strictObject({ from: z.int().min(0).max(1), lengthMs: z.int().min(60_000).max(3_600_000) }).exactOptional(),
 })
 
 /** When a row is valid: from its time or until its time, for one step or up to its stated end, or else until the next row begins. */
@@ -126,6 +134,8 @@ const firstRows = z.strictObject({
 const rows = firstRows.extend({
   /** `current` is the row that is valid at the time of the run. */
   take: z.enum([...firstRows.shape.take.options, 'current']),
+  /** In a list that mixes years, quarters and months, the rows whose period has another length are left out. */
+  period: z.strictObject({ path, months: z.int().min(1).max(12) }).exactOptional(),
   /** The default is `from-time`. */
   valid: z.enum(VALIDITIES).exactOptional(),
   /** The fields that say when a row ends, in the notation of its time. */
@@ -141,7 +151,7 @@ const rows = firstRows.extend({
 /** The setting `confirmed` of the first version of each reader that had it. */
 export const firstConfirmedSchema = z.strictObject({
   csv: firstCsv.exactOptional(),
-  value,
+  value: firstValue,
   time: firstTime.exactOptional(),
   rows: firstRows.exactOptional(),
   /** Fields that say what the value is, such as a currency, with the text that each must have. */
@@ -159,6 +169,7 @@ export const confirmedSchema = firstConfirmedSchema.extend({
   html: html.exactOptional(),
   /** Whether paths continue inside texts that hold a JSON list or object. */
   jsonInText: flag,
+  value,
   time: time.exactOptional(),
   rows: rows.exactOptional(),
 })

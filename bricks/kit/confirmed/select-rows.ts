@@ -4,6 +4,7 @@ import { looksNumeric } from './read-value'
 import type { ConfirmedRows } from './schema'
 import { contentOf, find, type Row, rowsAt, type Source, sourceChanged, textAt } from './source'
 import type { ClockChange } from './time/clock-change'
+import { monthsIn } from './time/numbered-periods'
 
 /** Returns a record’s entries in an order that does not depend on how it was stored. */
 export const sortedEntries = <T>(record: Readonly<Record<string, T>> = {}): [string, T][] =>
@@ -28,12 +29,13 @@ export function selectRows(
   confirmed: ConfirmedRows,
   clockChange?: ClockChange,
 ): { rows: Row[]; total: Row | undefined } {
-  const { take, notesAbove = 0, notesBelow = 0, leaveOut = [], blank = [], total } = confirmed
+  const { take, notesAbove = 0, notesBelow = 0, leaveOut = [], blank = [], total, period } = confirmed
   const steps = stepsOf(valuePath)
   const hasNumber = (row: Row) => looksNumeric(contentOf(source, find(source, steps, row).value))
   const all = source.rows ?? rowsAt(source, steps)
   const body = all.filter((row, at) => (at >= notesAbove && at < all.length - notesBelow) || hasNumber(row))
-  const matching = filterRows(source, body, confirmed).filter((row) => !clockChange?.isPlaceholder(row))
+  const hasPeriod = (row: Row) => !period || (monthsIn(textAt(source, stepsOf(period.path), row)) ?? period.months) === period.months
+  const matching = filterRows(source, body, confirmed).filter((row) => hasPeriod(row) && !clockChange?.isPlaceholder(row))
   const labelOf = labelReader(source, confirmed.labelBy)
   const totalLabel = total && 'label' in total ? [total.label] : []
   const others = new Set([...leaveOut, ...blank, ...totalLabel])

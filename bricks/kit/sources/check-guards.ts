@@ -1,3 +1,4 @@
+import { isMidnight } from '../confirmed/read-time'
 import { Fault } from '../fault'
 import { awaitsUpdate, lastInstantOf } from '../hours/await-update'
 import type { OpeningHours } from '../hours/schedule'
@@ -6,7 +7,8 @@ import { assertFresh } from '../time/assert-fresh'
 import { readTimestamp } from '../time/timestamp'
 import type { ListedSource } from './schema'
 
-const MAX_AHEAD_MS = 7 * 86_400_000
+const DAY_MS = 86_400_000
+const MAX_AHEAD_MS = 7 * DAY_MS
 
 /**
  * Checks the age and the range of what a source gave. With `hours`, a source is `waiting` while its value is from before the opening.
@@ -26,8 +28,12 @@ export function checkGuards(
     // West of Greenwich, a plain date is still current after it has ended in UTC.
     const isCurrent = hours && timestamp.timeMs <= nowMs && nowMs - lastInstantOf(timestamp, hours) <= (maxAgeMs ?? 0)
     // A rate may bear the date on which it takes effect, as Friday’s rate for Monday does.
-    const aheadMs = timestamp.kind === 'day' && timestamp.endMs === undefined ? timestamp.timeMs - nowMs : 0
-    const isAnnounced = aheadMs > 0 && aheadMs <= Math.min(maxAgeMs ?? 0, MAX_AHEAD_MS)
+    const isDate = () =>
+      timestamp.kind === 'day'
+        ? timestamp.endMs === undefined
+        : (maxAgeMs ?? 0) > DAY_MS && confirmed.time && isMidnight(timestamp.timeMs, confirmed.time)
+    const aheadMs = timestamp.timeMs - nowMs
+    const isAnnounced = aheadMs > 0 && aheadMs <= Math.min(maxAgeMs ?? 0, MAX_AHEAD_MS) && isDate()
     if (!isCurrent && !isAnnounced)
       assertFresh(timestamp, maxAgeMs ?? Number.POSITIVE_INFINITY, nowMs, 'confirm the source with its time zone')
   }

@@ -5,7 +5,7 @@ import { isClock } from '../../../bricks/kit/time/calendar-text'
 import type { SourceChoices } from './choices'
 import { CHANGING_NAME, ID_NAME, QUANTITY_NAME, THING_NAME } from './field-names'
 import { type Field, fieldsOfRow, isPlainNumber, nameOf } from './fields'
-import { findParallelTimes, findTimeAmong, isSeasonal, isTimeText, looksLikeTime, timeTextOf } from './propose-time'
+import { findParallelTimes, findTimeAmong, isSeasonal, isTimeText, looksLikeTime, timeTextOf, withPartOfDay } from './propose-time'
 import { findTitleTime } from './time/title-date'
 
 const MAX_FILTERS = 4
@@ -48,14 +48,17 @@ export const mayChange = ({ name, steps, text }: Field): boolean =>
   (typeof steps.at(-2) === 'string' && CHANGING_NAME.test(nameOf(steps.slice(0, -1))))
 
 /** Looks at the list in which the path’s step `at` is one row. */
-export function analyzeList(source: Source, path: readonly Step[], at: number, { take, when = {} }: SourceChoices): ListOnPath {
+export function analyzeList(source: Source, path: readonly Step[], at: number, { take, when = {}, where = {} }: SourceChoices): ListOnPath {
   const valueSteps = path.with(at, ROW)
   const rows = rowsAt(source, valueSteps)
   const row = rows.find(({ key }) => key === path[at]) ?? { key: 0, count: rows.length }
   const fields = fieldsOfRow(source, valueSteps.slice(0, at + 1), row).filter(({ steps }) => formatPath(steps) !== formatPath(valueSteps))
   const [inRow, withTitle] = [findTimeAmong(fields, 'series'), findTitleTime(source, valueSteps, row)]
-  const own = inRow.length === 0 && withTitle.length > 1 ? withTitle : inRow
-  const isAwaited = ({ steps }: Field) => Object.keys(when).some((field) => field.replace(/["'\]]+$/, '').endsWith(String(steps.at(-1))))
+  const date = inRow.length === 0 && withTitle.length > 1 ? withTitle : inRow
+  const isIn = (texts: object, { steps }: Field) =>
+    Object.keys(texts).some((field) => field.replace(/["'\]]+$/, '').endsWith(String(steps.at(-1))))
+  const free = take === 'one' || take === 'all' ? [] : fields.filter((field) => !isIn(where, field))
+  const own = withPartOfDay(source, date, free, { steps: valueSteps, row, rows })
   const rank = (field: Field) =>
     4 * Number(namesThing(field)) +
     2 * Number(ID_NAME.test(field.name)) +
@@ -63,14 +66,17 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
     10 * Number(mayChange(field)) -
     field.steps.length
   const labels = fields
-    .filter((field, position) => isLabel(field, position === 0) && !isAwaited(field) && !own.includes(field.steps))
+    .filter((field, position) => isLabel(field, position === 0) && !isIn(when, field) && !own.includes(field.steps))
     .filter(({ text }) =>
       isClock(text) ? own.length < 2 && !timeTextOf(source, own, row).includes(text) : own !== withTitle || text !== fields[0]?.text,
     )
     .slice(0, 30)
     .sort((a, b) => rank(b) - rank(a))
   const stable = labels.filter((field) => field.text !== '' && !mayChange(field))
-  const filled = stable.length > 0 || own.length > 0 ? stable : labels.filter(({ text }) => text !== '')
+  // Rows of one moment are different things, even if only a field such as “category” tells them apart.
+  const isSnapshot = rows.length > 1 && new Set(bothEnds(rows).map((each) => timeTextOf(source, own, each))).size === 1
+  const isEnough = isSnapshot && own.length > 0 ? separate(source, stable, rows, []).isUnique : stable.length > 0 || own.length > 0
+  const filled = isEnough ? stable : labels.filter(({ text }) => text !== '')
   const textsIn = ({ steps }: Field, among: readonly Row[]) => among.flatMap((each) => textAt(source, steps, each) || [])
   const keys = filled.filter((field) => {
     const texts = textsIn(field, rows)

@@ -20,6 +20,7 @@ import { isTimeText, proposeTime, proposeTimeFields, reachesAhead, timeTextOf, w
 import { askHowToFindRow } from './row-question'
 import { holdsDate } from './table/header'
 import { proposeCurrent } from './time/current-row'
+import { isPartOfDay, proposePeriod } from './time/periods'
 import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
@@ -43,8 +44,17 @@ export function proposeConfirmed(
   const filter = Object.keys(where).length > 0 ? { where } : {}
   if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings, reachesAhead(source, list.dateFields, list.rows, nowMs))
   const notes = list && (isAll || !filter.where) ? countNotes(source, steps, list) : {}
+  const pinned = picksByLabel && !choices.where ? list.where.find(isPartOfDay) : undefined
+  if (pinned)
+    findings.doubts.push(
+      `A run reads the row “${pinned.text}” at every time of day. To follow the clock, choose the rows’ time and the current row.`,
+    )
+  const period =
+    list && !isAll && !list.time.some((field) => formatPath(field) in where)
+      ? proposePeriod(source, list.time, list.rows, isColumn ? undefined : list.row)
+      : {}
   const lenient = { tree: source.tree, ...(source.isXml && { isXml: source.isXml }) }
-  const matching = list ? selectRows(lenient, formatPath(steps), { take: 'one', ...filter, ...notes }).rows : []
+  const matching = list ? selectRows(lenient, formatPath(steps), { take: 'one', ...filter, ...period, ...notes }).rows : []
   const row = list && (matching.find(({ key }) => key === list.row.key) ?? matching[0])
   const valueIn = (each: Row | undefined) => contentOf(source, find(source, steps, each).value)
   const when = choices.when && Object.keys(choices.when).length > 0 ? { when: textsAt(choices.when) } : {}
@@ -95,7 +105,7 @@ export function proposeConfirmed(
   const confirmed: Confirmed = {
     value: { ...value, ...(skipMissing && list && { skipMissing }), ...(attributes.length > 0 && { attributes }) },
     ...(time && { time: { ...time, ...(isAll && series.length > 0 && { ofNewestRow: true }) } }),
-    ...(list && { rows: { take: 'all', ...picked, ...filter, ...notes, ...rule } }),
+    ...(list && { rows: { take: 'all', ...picked, ...filter, ...period, ...notes, ...rule } }),
     ...(checks.length > 0 && { checks: Object.fromEntries(checks) }),
     ...(Object.keys(lengths).length > 0 && { lengths }),
     ...when,

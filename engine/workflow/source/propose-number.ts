@@ -7,7 +7,7 @@ import { declaredFills, judgeFillValues } from '../../../bricks/kit/numbers/fill
 import { type DecimalMark, detectDecimalMarks, isDottedDate, readWithMark } from '../../../bricks/kit/numbers/written-number'
 import { PLACEHOLDER } from '../../../bricks/kit/tables/take-fields'
 import type { Findings, SourceChoices } from './choices'
-import { type Field, nameOf } from './fields'
+import { type Field, nameOf, splitQuotation } from './fields'
 import type { OpenResponse } from './open-response'
 import { isMissingCell } from './table/number-cell'
 
@@ -41,6 +41,12 @@ export function proposeNumber(
   const { steps, values } = column
   const hasValue = (value: Json | undefined) => !isPlaceholder(textOf(value)?.trim() ?? '')
   const sample = hasValue(column.own) ? column.own : (values.find(looksNumeric) ?? values.find(hasValue))
+  const quotation = (choices.as ?? 'decimal') === 'decimal' ? splitQuotation(sample) : undefined
+  if (quotation) {
+    const { before, number, after } = quotation
+    const numbers = { ...column, own: number, values: values.map((value) => splitQuotation(value)?.number ?? value) }
+    return { ...proposeNumber(response, file, numbers, choices, findings), ...(before && { before }), ...(after && { after }) }
+  }
   const isBool = /^(?:true|false)$/.test(textOf(sample) ?? '')
   const as = choices.as ?? (sample === undefined || looksNumeric(sample) ? 'decimal' : isBool ? 'bool' : 'text')
   const written = typeOfValue(sample)

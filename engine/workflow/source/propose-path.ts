@@ -5,8 +5,8 @@ import { find, type Row, rowsAt, type Source, sourceChanged, textAt } from '../.
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import { analyzeList, type ListOnPath } from './analyze-list'
 import type { Findings, SourceChoices } from './choices'
-import { isFlatList, MAX_TUPLE } from './fields'
-import { isTimeText } from './propose-time'
+import { fieldsOfRow, isFlatList, MAX_TUPLE } from './fields'
+import { isTimeText, looksLikeTime } from './propose-time'
 import { proposeEntry } from './time/newest-entry'
 
 /** The path of the value, with `[*]` at the list that holds its rows. */
@@ -105,10 +105,14 @@ export function proposePath(source: Source, clicked: readonly Step[], choices: S
 
 const isNumbered = (keys: readonly string[]): boolean => keys.length > 1 && keys.every((key) => /^\d+$/.test(key))
 
-/** Returns the first row that has a number at a path with `[*]`. */
+/** Returns the first row that has a number at a path with `[*]`, or the last if only that has a time, as below rows of metadata. */
 function sampleRow(source: Source, steps: readonly Step[]): Row | undefined {
   const rows = rowsAt(source, steps)
-  return rows.find((row) => looksNumeric(textAt(source, steps, row))) ?? rows[0]
+  const hasNumber = (row: Row) => looksNumeric(textAt(source, steps, row))
+  const ends = [rows.find(hasNumber), rows.findLast(hasNumber)]
+  return (
+    ends.find((row) => row && fieldsOfRow(source, steps.slice(0, steps.indexOf(ROW) + 1), row).some(looksLikeTime)) ?? ends[0] ?? rows[0]
+  )
 }
 
 /** Returns the position of the innermost object whose fields are alike, as in `{"hot": {"balance": 1}, "cold": {"balance": 2}}`. */

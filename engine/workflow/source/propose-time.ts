@@ -3,7 +3,8 @@ import { formatPath, ROW, ROW_KEY, type Step } from '../../../bricks/kit/confirm
 import { joinTime, notationOf } from '../../../bricks/kit/confirmed/read-time'
 import type { ConfirmedTime } from '../../../bricks/kit/confirmed/schema'
 import { find, type Row, type Source, sourceChanged, textAt } from '../../../bricks/kit/confirmed/source'
-import { readOffsets, readWrittenTime, splitInterval } from '../../../bricks/kit/confirmed/time/written-time'
+import { splitNumbered } from '../../../bricks/kit/confirmed/time/numbered-periods'
+import { inUsualOrder, readOffsets, readWrittenTime, splitInterval } from '../../../bricks/kit/confirmed/time/written-time'
 import { bothEnds, isDate as isPlainDate } from '../../../bricks/kit/tables/row-times'
 import { isClock } from '../../../bricks/kit/time/calendar-text'
 import { DATE_ORDER_NAMES } from '../../../bricks/kit/time/date-order'
@@ -12,12 +13,15 @@ import { formatTimestamp, readTimestamp } from '../../../bricks/kit/time/timesta
 import { isZoneName, requireZone } from '../../../bricks/kit/time/zone-offset'
 import type { Findings, SourceChoices } from './choices'
 import { type Field, fieldsAround, fieldsBelow, isFlatList, nameOf } from './fields'
+import { isClockName } from './table/column-names'
+import { isPartOfDay, proposeNumbered } from './time/periods'
 import { findTitleTime } from './time/title-date'
 
-const TIME_NAME = /time|date|datum|updat|modif|publish|\b(?:ts|t|dt|at|as ?of|epoch|unix|period|day|key|zeit|stand)\b/
+const TIME_NAME = /time|date|datum|updat|modif|publish|\b(?:ts|t|dt|at|as ?of|epoch|unix|period|day|key|zeit|stand|fecha|tid|x)\b/
 const UPDATE_NAME = /updat|modif|publish|refresh|\b(?:as ?of|last|stand)\b/
 /** Times that do not say when the value was measured. */
-const OTHER_TIME_NAME = /next|expir|matur|kick|founded|listed|launch|genesis|birth|sunrise|sunset|\b(?:until|due|ath|atl|added|prev\w*)\b/
+const OTHER_TIME_NAME =
+  /next|expir|matur|kick|founded|listed|launch|genesis|birth|sunrise|sunset|\b(?:until|due|ath|atl|added|first|inception|ipo|dividend|earnings|prev\w*)\b/
 const PART_NAMES = [
   /^(?:y+|yr|year|jahr)$/,
   /^(?:mm?|mo|month|monat)$/,
@@ -33,7 +37,8 @@ const startOf = (text: string): string => splitInterval(text)?.start ?? text
 const possibleOrders = (texts: readonly string[]) =>
   DATE_ORDERS.filter((order) => texts.every((text) => readWrittenTime(text, 'date', order)))
 const isDate = (text: string): boolean =>
-  isPlainDate(text) || (/\d[:T]\d\d|\d[Z分분]$|^\/Date/.test(text) && possibleOrders([startOf(text)]).length > 0)
+  isPlainDate(text) ||
+  ((/\d[:T]\d\d|\d[Z分분]$|^\/Date/.test(text) || inUsualOrder(text) !== text) && possibleOrders([startOf(text)]).length > 0)
 
 /** Whether a field gives the zone of a time. Its name decides, because WEST is also a region and EST a country. */
 const isZone = ({ name, text }: Pick<Field, 'name' | 'text'>): boolean =>
@@ -55,7 +60,7 @@ export function withZoneField(source: Source, fields: Step[][], row: Row | undef
     !last ||
     fields.length > 3 ||
     /utc\b|gmt/.test(nameOf(last)) ||
-    !DATE_ORDERS.some((order) => readTimestamp(startOf(text), 'date', order)?.kind === 'local')
+    !DATE_ORDERS.some((order) => readTimestamp(inUsualOrder(startOf(text)), 'date', order)?.kind === 'local')
   )
     return fields
   // Open-Meteo shifts all times of a response by this one offset.
@@ -78,12 +83,15 @@ export const looksLikeTime = ({ name, text, steps }: Field): boolean =>
   (/^(?:19|20)\d\d(?:\d\d)?$/.test(text) && /^(?:year|jahr|date|key|(?:time )?period)$/.test(name))
 
 /** Returns the fields that make up the best time among the given ones, or none. A series is ordered by its dates, not by its revisions. */
-export function findTimeAmong(fields: readonly (Field & { distance?: number })[], use?: 'series'): Step[][] {
+export function findTimeAmong(fields: readonly (Field & { distance?: number })[], use?: 'series', valueName = ''): Step[][] {
   const start = fields.findIndex(({ name, text }) => PART_NAMES[0]?.test(name) && /^\d{4}$/.test(text))
   const following = start < 0 ? [] : fields.slice(start, start + PART_NAMES.length)
   const count = following.findIndex(({ name }, at) => !PART_NAMES[at]?.test(name))
   const parts = count < 0 ? following : following.slice(0, count)
-  const scoreOf = ({ name, distance = 0 }: (typeof fields)[number]) =>
+  const scoreOf = ({ name, text, distance = 0 }: (typeof fields)[number]) =>
+    // “regularMarketTime” dates “regularMarketPrice”.
+    Number(name.includes(' ') && valueName.startsWith(name.replace(/\S+$/, ''))) -
+    Number(/^20\d{10}(?:\d\d)?$/.test(text)) / 4 +
     (use ? -1 : 3) * Number(UPDATE_NAME.test(name)) +
     Number(TIME_NAME.test(name)) +
     Number(/(?:utc|gmt)\b/.test(name)) / 2 -
@@ -96,10 +104,29 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
     const hasPeriod = parts.length === 1 && next && /\p{L}/u.test(next.text) && readTimestamp(`${parts[0]?.text} ${next.text}`)
     return (hasPeriod ? following.slice(0, 2) : parts).map(({ steps }) => steps)
   }
-  const next = fields[fields.indexOf(best) + 1]
-  return next && isClock(next.text.replace(/ ?[-–] ?\d\d?:\d\d$| [A-Z]{2,4}$/, '')) && !best.text.includes(':')
-    ? [best.steps, next.steps]
-    : [best.steps]
+  const named = fields.filter(({ name, distance }) => isClockName(name) && distance === best.distance)
+  const next = [fields[fields.indexOf(best) + 1], ...named].find(
+    (field) => field && isClock(field.text.replace(/ ?[-–] ?\d\d?:\d\d$| [A-Z]{2,4}$/, '')),
+  )
+  return next && !best.text.includes(':') ? [best.steps, next.steps] : [best.steps]
+}
+
+/** Adds the field with a row’s part of the day to its date. If the row has no date, that of the whole list is used. */
+export function withPartOfDay(
+  source: Source,
+  own: Step[][],
+  fields: readonly Field[],
+  { steps, row, rows }: { steps: readonly Step[]; row: Row; rows: readonly Row[] },
+): Step[][] {
+  const parts = own.length > 1 ? [] : fields.filter(isPartOfDay)
+  if (parts.length === 0) return own
+  const outer = fieldsAround(source, steps, row).filter(({ name, text }) => !UPDATE_NAME.test(name) && !text.includes(':') && isDate(text))
+  const date = own[0] ?? (outer.length === 1 ? outer[0]?.steps : findTitleTime(source, steps, row)[0])
+  if (!date) return own
+  const part = parts.find(({ name, text, steps: field }) =>
+    text.includes(':') ? own.length === 0 && isClockName(name) : proposeNumbered(source, [date, field], rows),
+  )
+  return part ? [date, part.steps] : own
 }
 
 /** Finds a list of times that is as long as the rows, as in `{"time": […], "temperature": […]}`. */
@@ -122,8 +149,17 @@ export function proposeTimeFields(source: Source, valueSteps: readonly Step[], r
   const entry = valueSteps[at]
   const field = typeof entry === 'object' ? entry.newest?.field : undefined
   if (!field) {
-    const own = findTimeAmong(fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4))
-    return own.length > 0 ? own : findTitleTime(source, valueSteps, row)
+    const own = findTimeAmong(
+      fieldsAround(source, valueSteps, row).filter(({ distance }) => distance <= 4),
+      undefined,
+      nameOf(valueSteps),
+    )
+    if (own.length > 0) return own
+    const title = findTitleTime(source, valueSteps, row)
+    if (title.length > 0 || valueSteps.at(-1) === ROW) return title
+    // One time may be listed twice, in UTC and in local time.
+    const listed = fieldsBelow(source, valueSteps.slice(0, -1), row, (list) => (list.length <= 2 && !isFlatList(list) ? [0] : []))
+    return findTimeAmong(listed.filter(({ steps }) => /^(?:date|time|date ?time)$/.test(nameOf(steps.slice(0, valueSteps.length)))))
   }
   const inner: readonly Step[] = field.length > 0 ? field : [ROW_KEY]
   return [[...valueSteps.slice(0, at + 1), ...inner]]
@@ -137,6 +173,7 @@ export const timeTextOf = (source: Source, fields: readonly Step[][], row: Row |
 export const isTimeText = (text: string): boolean =>
   /^\d{4}-\d\d-\d\d|^\d{9,10}(?:\d{3})?$/.test(text) ||
   isDate(text) ||
+  isDate(splitNumbered(text)?.date ?? '') ||
   unixUnitOf(text) !== undefined ||
   readTimestamp(text, 'period') !== undefined
 
@@ -149,7 +186,10 @@ export function proposeTime(
   { questions, doubts }: Findings,
 ): ConfirmedTime {
   const paths = fields.map(formatPath)
-  const written = bothEnds(rows).map((row) => timeTextOf(source, fields, row))
+  const numbered = proposeNumbered(source, fields, rows)
+  const written = bothEnds(rows)
+    .map((row) => timeTextOf(source, fields, row))
+    .map((text) => (numbered && splitNumbered(text)?.date) || text)
   // In “2026-11-20 04:00-05:00”, the end may be an offset, which unlike an end stays the same.
   const intervals = written.filter(splitInterval)
   const isInterval =
@@ -167,10 +207,11 @@ export function proposeTime(
   if (unit) return { paths, format: unit }
   if (readTimestamp(example, 'period')) return { paths, format: 'period', example }
   const orders = possibleOrders(texts.filter((text) => notationOf(text) === notationOf(example) && isDate(text)))
-  const needsOrder = notationOf(example).match(/9/g)?.length !== 1 && !notationOf(example).startsWith('Y')
+  const plain = inUsualOrder(example)
+  const needsOrder = notationOf(plain).match(/9/g)?.length !== 1 && !notationOf(plain).startsWith('Y')
   // Dates with dots start with the day wherever they are used.
-  const usual = /^\d\d?\.\d\d?\.\d{4}/.test(example) && orders.includes('dmy') ? 'dmy' : orders.length === 1 ? orders[0] : undefined
-  const order = needsOrder && !/\p{L}{3}/u.test(example.replace(/\d:.*/, '')) ? (dateOrder ?? usual ?? null) : undefined
+  const usual = /^\d\d?\.\d\d?\.\d{4}/.test(plain) && orders.includes('dmy') ? 'dmy' : orders.length === 1 ? orders[0] : undefined
+  const order = needsOrder && !/\p{L}{3}/u.test(plain.replace(/\d:.*/, '')) ? (dateOrder ?? usual ?? null) : undefined
   if (order === null)
     questions.push({
       choice: 'dateOrder',
@@ -182,7 +223,11 @@ export function proposeTime(
     })
   const provisional = order === null ? orders[0] : order
   const { kind, offsetsMs = [] } = readWrittenTime(example, 'date', provisional) ?? {}
-  const isLocal = kind === 'local'
+  const isLocal = kind === 'local' || numbered !== undefined
+  if (numbered?.from === 1)
+    doubts.push(
+      `The number 1 at ${paths[1]} is read as the first ${numbered.lengthMs / 60_000} minutes of the day. If that is wrong, choose only the date as the time.`,
+    )
   // A field that is named after UTC stays in UTC, even if the user gives the zone of the source.
   const zone = offsetsMs.length === 0 && fields.some((steps) => /utc\b(?! \d)/.test(nameOf(steps))) ? 'UTC' : timeZone
   if (isLocal && !zone && offsetsMs.length === 0)
@@ -195,6 +240,7 @@ export function proposeTime(
     paths,
     format: 'date',
     example,
+    ...(numbered && { numbered }),
     ...(isInterval && { interval: true }),
     ...(provisional && { dateOrder: provisional }),
     ...(isLocal && zone && { timeZone: zone }),

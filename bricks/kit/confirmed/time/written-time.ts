@@ -26,12 +26,25 @@ export type WrittenTime = Timestamp & { offsetsMs?: number[] }
 
 const ZONE_AFTER_CLOCK = /^(.*\d:\d\d(?:\.\d+)?(?: ?[AaPp]\.?[Mm]\.?)?) \(?([A-Z/]{2,8}|(?:UTC|GMT)?[+-]?[\d:]+)\)?( \d{4})?$/
 
+const COMPACT = /^((?:19|20)\d\d)(0[1-9]|1[0-2])([0-3]\d)[T _-]?([0-2]\d)([0-5]\d)([0-5]\d)?(?=$|[Z +-])/
+
+/** Rewrites notations such as 2026M11D20, 202611201430, “14:30 20.11.2026” and “As of 20 Nov 2026 - 14:30” as a date and then a time. */
+export const inUsualOrder = (text: string): string =>
+  text.length > 100
+    ? text
+    : text
+        .replace(/^(?:(?:last )?updated?(?: on| at)?|as (?:of|at|on)|stand):? /i, '')
+        .replace(/^(\d{4})[M:](\d\d)[D:](\d\d)/, '$1-$2-$3')
+        .replace(COMPACT, (_, year, month, day, hour, minute, second = '00') => `${year}-${month}-${day}T${hour}:${minute}:${second}`)
+        .replace(/^(\d\d?:\d\d(?::\d\d)?(?: ?[AaPp][Mm])?(?: [A-Z]{1,3}T| UTC)?),? (?:on |- )?([^:]*\d{4}[^:]*)$/, '$2 $1')
+        .replace(/^([^:]{7,}?\d)(?: [-–|/@] |[_:])(?=\d\d?:\d\d)(?<![ T]\d\d?:)/i, '$1 ')
+
 /** Reads what `readTimestamp` reads, and also a time that a zone follows, a date with an offset, and the `/Date(…)/` of .NET. */
 export function readWrittenTime(written: string, format: TimestampFormat = 'date', order?: DateOrder): WrittenTime | undefined {
   if (written.length > 100 || (format !== 'date' && format !== 'auto')) return readTimestamp(written, format, order)
   const [, unixMs] = /^\/Date\((\d{1,13})(?:[+-]\d{4})?\)\/$/.exec(written) ?? []
   if (unixMs) return { timeMs: Number(unixMs), kind: 'instant' }
-  const text = written
+  const text = inUsualOrder(written)
     .replace(/(?<=Z|[+-]\d\d:\d\d)\[[\w/+-]+\]$|(?<=^\d{4}-\d\d-\d\d)(?:Z|[+-]\d\d:\d\d)$|,? at(?= \d\d?:)/, '')
     .replace(/^\d{4}-\d\d-\d\dT\d\d(?=Z?$|[+-]\d\d$)/, '$&:00')
     .replace(/(\d)[時时시] ?(\d\d)[分분]$/, '$1:$2')

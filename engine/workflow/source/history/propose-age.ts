@@ -52,7 +52,7 @@ export function proposeAge(
   current: Timestamp,
   history: readonly Timestamp[],
   { nowMs, publishes, siblingMaxAgeMs, hours, isWaiting }: AgeContext,
-): { maxAgeMs: number; delayMs: number; question?: OptionalQuestion } {
+): { maxAgeMs: number; delayMs: number; isMeasured: boolean; question?: OptionalQuestion } {
   const elapsed = (fromMs: number, untilMs: number) => Math.max(0, hours ? openTimeBetween(hours, fromMs, untilMs) : untilMs - fromMs)
   const openShare = elapsed(nowMs - 4 * WEEK_MS, nowMs) / (4 * WEEK_MS)
   const pauseOf = ({ pauseMs }: Cadence) => (pauseMs > DAY_MS ? pauseMs * openShare : pauseMs)
@@ -71,7 +71,8 @@ export function proposeAge(
   }
 
   // Many sources write a date as its midnight.
-  const isDate = current.kind === 'day' || (shown.stepMs === 0 && current.timeMs % DAY_MS === 0 && ageMs > 120_000)
+  const isDate =
+    current.kind === 'day' || (shown.stepMs === 0 && current.timeMs % DAY_MS === 0 && (ageMs > 120_000 || current.timeMs > nowMs + HOUR_MS))
   const isDaily = isDate || shown.stepMs >= 0.8 * DAY_MS * openShare
   const closes = !hours && !shown.hasAllWeekdays && shown.longestMs >= Math.max(6 * HOUR_MS, 3 * shown.stepMs)
   // A value that is much older than the gaps explain comes in a batch, as the hours of a day may come on the next morning.
@@ -85,11 +86,15 @@ export function proposeAge(
   const sibling = CADENCES.findLast((cadence) => !isShown && pauseOf(cadence) <= (siblingMaxAgeMs ?? 0))
   const inherited = sibling && ageMs <= pauseOf(sibling) && (!isDaily || sibling.pauseMs > DAY_MS) ? sibling : undefined
   const cadence = CADENCES.find((each) => each.publishes === publishes) ?? inherited ?? suggested
-  if (isShown && !publishes) return limitOf(cadence)
+  // Daily rows that end before today may be published once a week, which their dates do not show.
+  const mayBeBatch = isDaily && shown.stepMs < 5 * DAY_MS && nowMs - current.timeMs > DAY_MS
+  const isMeasured = isShown && !publishes
+  if (isMeasured && !mayBeBatch) return { ...limitOf(cadence), isMeasured }
   const options = CADENCES.map(({ label, publishes }) => ({ label, choices: { publishes } }))
   const text = 'How often does the source publish a new value?'
   return {
     ...limitOf(cadence),
+    isMeasured,
     question: { choice: 'publishes', text, options, selected: CADENCES.indexOf(cadence), isAssumed: !publishes },
   }
 }

@@ -61,7 +61,7 @@ export function proposeTestedGuards(
   }
   if (age && timestamp && time !== null) {
     const olderMs = ageFrom(older)?.maxAgeMs ?? 0
-    const shortfallMs = failsLater({ maxAgeMs: olderMs }) && !age.question ? Math.max(0, age.maxAgeMs - olderMs) : 0
+    const shortfallMs = failsLater({ maxAgeMs: olderMs }) && age.isMeasured ? Math.max(0, age.maxAgeMs - olderMs) : 0
     guards.maxAgeMs = Math.min(age.maxAgeMs + shortfallMs, 3650 * 86_400_000)
     if (age.question) optionalQuestions.push(age.question)
     const [refusal] = context.isWaiting ? [] : refusalOf({ amount: '0', time }, { maxAgeMs: guards.maxAgeMs }, nowMs)

@@ -1,3 +1,4 @@
+import { monthsIn } from '../../../../bricks/kit/confirmed/time/numbered-periods'
 import { type CsvRecord, countFilled } from '../../../../bricks/kit/documents/csv-records'
 import { isDate } from '../../../../bricks/kit/tables/row-times'
 import { isPlainNumber } from '../fields'
@@ -45,6 +46,14 @@ export function findTableHeader(records: readonly CsvRecord[], width: number): n
   const firstData = full.findIndex(({ cells }) => cells.some(isData))
   const [first, second] = full
   if (!first) return records[0]?.number ?? 1
+  // Rows of metadata above a series of months or years may hold numbers too.
+  const start = full.findIndex(({ cells }) => monthsIn(cells[0]))
+  const ofPeriods = full
+    .slice(0, Math.max(0, start))
+    .findLast(
+      ({ cells: [name = '', ...others] }) => (isTimeName(name) || /^(?:period|year|quarter|month)$/i.test(name)) && !others.some(isData),
+    )
+  if (ofPeriods && firstData < start) return ofPeriods.number
   // Lines such as “Source,Central bank” may come first. A row of units may follow the header, and has a blank or brackets.
   const above = full.slice(0, firstData < 0 ? 1 : firstData)
   const named = above.findLast(

@@ -47,7 +47,7 @@ export function proposeCurrent(
   )
     return undefined
   const { time, end } = findBounds(source, series, choices)
-  const namesEnd = !end && time.paths.some((path) => END_NAME.test(nameOf(stepsOf(path))))
+  const namesEnd = !end && !time.numbered && time.paths.some((path) => END_NAME.test(nameOf(stepsOf(path))))
   const readerFor = (valid: Rule['valid']) => timeReader(source, time, { rows: data, nowMs, isEnd: valid === 'until-time' })
   const times = readerFor(choices.valid ?? (namesEnd ? 'until-time' : undefined))
   const filled = data.filter((row) => !isPlaceholder(textAt(source, steps, row)?.trim() ?? ''))
@@ -62,7 +62,7 @@ export function proposeCurrent(
     .map((ms, at) => ms - (instants[at] ?? 0))
     .map((ms) => (ms > 0.9 * DAY_MS ? Math.round(ms / DAY_MS) * DAY_MS : ms))
   const stepMs = gaps.length > 0 ? gaps.reduce((a, b) => Math.min(a, b)) : kind === 'day' ? DAY_MS : undefined
-  const statesEnd = Boolean(end || time.interval || time.format === 'period')
+  const statesEnd = Boolean(end || time.interval || time.numbered || time.format === 'period')
   const skipsDays = !statesEnd && (stepMs ?? 0) >= DAY_MS && gaps.some((ms) => ms !== stepMs)
   const ruleFor = (valid: NonNullable<Rule['valid']>): Rule => ({
     take: 'current',
@@ -132,6 +132,7 @@ function findBounds(
   { list, steps, data, time: given }: Series,
   choices: SourceChoices,
 ): { time: ConfirmedTime; end?: string[] } {
+  if (given.numbered) return { time: given }
   const isOwn = (field: ListOnPath['fields'][number]) => given.paths.includes(formatPath(field.steps))
   const starts = choices.time ? [] : list.fields.filter((field) => START_NAME.test(field.name) && looksLikeTime(field))
   const start = starts.some(isOwn) ? undefined : (starts.find(({ name }) => /(?:utc|gmt)\b/.test(name)) ?? starts[0])
