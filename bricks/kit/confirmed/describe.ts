@@ -61,7 +61,8 @@ export function findContradiction(confirmed: Confirmed, isCsv: boolean): string 
     [isCsv && confirmed.jsonInText, '“jsonInText” applies only to JSON and XML.'],
     [rows?.take === 'current' && !time?.paths.some(isInRow), 'The row that is valid now needs a time with [*].'],
     [
-      rows?.take === 'current' && !(rows.end || rows.stepMs || rows.valid === 'until-next' || time?.interval || time?.format === 'period'),
+      rows?.take === 'current' &&
+        !(rows.end || rows.stepMs || rows.valid === 'until-next' || time?.interval || time?.numbered || time?.format === 'period'),
       'The row that is valid now needs an end, or a step between at least two rows.',
     ],
     [

@@ -44,6 +44,8 @@ export const namesRow = ({ where, isDated }: ListOnPath): boolean =>
 /** Whether a field’s text, or that of the object around it, is likely to change in the ordinary course of things. */
 export const mayChange = ({ name, steps, text }: Field): boolean =>
   CHANGING_NAME.test(name) ||
+  // The symbol of a forecast is its icon.
+  (/\bsymbol\b/.test(name) && /^\d{1,3}$|_(?:day|night)$/.test(text)) ||
   isSeasonal({ name, text }) ||
   (typeof steps.at(-2) === 'string' && CHANGING_NAME.test(nameOf(steps.slice(0, -1))))
 

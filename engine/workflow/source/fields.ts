@@ -26,13 +26,13 @@ export const nameOf = (steps: readonly Step[]): string =>
     .trim()
     .toLowerCase()
 
-const QUOTATION = /^([^=]{1,30}=\s*)?([^/=]{1,40}?)((?:\s*\/|\sper\s)[\d\s]*[\p{L}\p{Sc}][^/]{0,30})?$/u
+const QUOTATION = /^([^=\d]{0,8}10*[^=\d]{0,20}=\s*)?([^/=]{1,40}?)((?:\s*\/|\sper\s)[\d\s]*[\p{L}\p{Sc}][^/]{0,30})?$/u
 
 /** Splits a quotation such as “1 USD = 0.92 EUR” or “$4.10/100 kg” into its number and the texts around it. */
 export function splitQuotation(value: Json | undefined): { before: string; number: string; after: string } | undefined {
   const [, before = '', number = '', after = ''] = QUOTATION.exec(textOf(value)?.trim() ?? '') ?? []
-  const isAmount = before !== '' || /[.,\p{Sc}]/u.test(number)
-  return (before || after) && isAmount && looksNumeric(number) && !looksNumeric(value) ? { before, number, after } : undefined
+  const isAmount = before !== '' || (after !== '' && /[.,\p{Sc}]/u.test(number) && !looksNumeric(value))
+  return isAmount && looksNumeric(number) ? { before, number, after } : undefined
 }
 
 /** Whether a value is a number without letters beside it, as opposed to a label such as “Q1” or “10Y”. */

@@ -53,6 +53,10 @@ export function proposeConfirmed(
     list && !isAll && !list.time.some((field) => formatPath(field) in where)
       ? proposePeriod(source, list.time, list.rows, isColumn ? undefined : list.row)
       : {}
+  if (period.period && isColumn)
+    findings.doubts.push(
+      'The rows mix periods such as years and months, and a run reads only the shortest. For another length, choose the value in such a row.',
+    )
   const lenient = { tree: source.tree, ...(source.isXml && { isXml: source.isXml }) }
   const matching = list ? selectRows(lenient, formatPath(steps), { take: 'one', ...filter, ...period, ...notes }).rows : []
   const row = list && (matching.find(({ key }) => key === list.row.key) ?? matching[0])

@@ -67,3 +67,8 @@ it.each(['', 'Z', '+03:00'])('accepts the next value date as T00:00:00%s', (zone
 it('asks how often daily rows are published if they end before today', () => {
   expect(confirmAt(NOW, 'Date,Rate\n2026-11-17,1.5\n2026-11-18,1.6\n').optionalQuestions).toMatchObject([{ choice: 'publishes' }])
 })
+
+it('does not filter a forecast by its weather symbol', () => {
+  const body = (symbols: number[]) => symbols.map((symbol, at) => ({ time: `2026-11-20T1${at + 2}:00Z`, symbol, temp: at + 0.5 }))
+  expect(confirmAt(NOW, body([1, 1, 3]), { value: '$[0].temp', take: 'first' }).read(body([3, 1, 1]))).toBe('0.5')
+})
