@@ -16,7 +16,7 @@ export function checkSources(config: SourcesConfig): ConfigIssue[] {
     [...checkRequest(source), ...checkReader(source), ...checkHours(source), ...checkAgainst(source, sources.slice(0, index))].map(
       (issue) => ({
         ...within(`sources.${index}`, withOwnSecretName(issue, index)),
-        message: `${source.name}: ${issue.message}`,
+        message: issue.message.startsWith(`${source.name} `) ? issue.message : `${source.name}: ${issue.message}`,
       }),
     ),
   )
