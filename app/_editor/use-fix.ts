@@ -13,21 +13,21 @@ import { reportDetached } from './state/reconcile'
 import type { EditorStore } from './state/store'
 import { editorTexts } from './texts'
 
-/** Returns a function that applies a one-click fix as an undoable edit. */
-export function useFix(): (fix: Fix) => void {
+/** Returns a function that applies a one-click fix as an undoable edit. `onApplied` follows the edit, which may wait for a download. */
+export function useFix(): (fix: Fix, onApplied?: () => void) => void {
   const store = useEditorStore()
   return useCallback(
-    (fix) => {
+    (fix, onApplied) => {
       // The key must be stored as a secret before the setting can refer to it by name.
       if (fix.kind === 'keep-secret') return store.getState().set({ overlay: { kind: 'keep-secret', fix } })
       const { history, catalogue } = store.getState()
-      if (fix.kind !== 'use-sources') return commitFix(store, fix, applyFix(history.present, fix, catalogue))
+      if (fix.kind !== 'use-sources') return commitFix(store, fix, applyFix(history.present, fix, catalogue), onApplied)
       importOnDemand(() => import('./edit/sources/replace-with-sources')).then(
         ({ replaceWithSources }) =>
           withBricks(store, ['sources'], () => {
             // The fix holds copies of settings, so it would undo an edit that was made during the download.
             const isCurrent = store.getState().history.present === history.present
-            commitFix(store, fix, isCurrent ? replaceWithSources(history.present, fix) : undefined)
+            commitFix(store, fix, isCurrent ? replaceWithSources(history.present, fix) : undefined, onApplied)
           }),
         (error: unknown) => toast.warn(toProblem(error).detail),
       )
@@ -36,7 +36,7 @@ export function useFix(): (fix: Fix) => void {
   )
 }
 
-function commitFix(store: EditorStore, fix: Fix, edit: Edit | undefined): void {
+function commitFix(store: EditorStore, fix: Fix, edit: Edit | undefined, onApplied?: () => void): void {
   if (!edit) return void toast.warn(editorTexts.fixes.gone)
   const state = store.getState()
   state.endUndoStep()
@@ -48,4 +48,5 @@ function commitFix(store: EditorStore, fix: Fix, edit: Edit | undefined): void {
   }
   state.endUndoStep()
   state.announce(editorTexts.fixes.done(fix.title))
+  onApplied?.()
 }

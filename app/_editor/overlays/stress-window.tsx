@@ -29,15 +29,16 @@ export function StressWindow() {
   const close = () => store.getState().set({ overlay: undefined })
 
   const addGuard = ({ fix }: Guard) =>
-    withBricks(store, fix.kind === 'insert' ? [fix.brick] : [], () => {
-      applyFix(fix)
-      if (store.getState().history.present === graph) return
-      if (fix.kind !== 'add-bricks') return setApplied([...applied, fix.title])
-      // The new source has no URL yet, so the graph cannot be tested until the owner has entered one.
-      store.getState().set({ overlay: undefined, aside: 'brick' })
-      store.getState().canvas?.fitAfter(() => {})
-      toast.warn(texts.enterUrl)
-    })
+    withBricks(store, fix.kind === 'insert' ? [fix.brick] : [], () =>
+      applyFix(fix, () => {
+        if (store.getState().history.present === graph) return
+        if (fix.kind !== 'add-bricks') return setApplied([...applied, fix.title])
+        // The new source has no URL yet, so the graph cannot be tested until the owner has entered one.
+        store.getState().set({ overlay: undefined, aside: 'brick' })
+        store.getState().canvas?.fitAfter(() => {})
+        toast.warn(texts.enterUrl)
+      }),
+    )
   const undoGuard = () => {
     run(undo)
     setApplied(applied.slice(0, -1))
