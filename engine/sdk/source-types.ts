@@ -30,6 +30,8 @@ export interface SourceChoices {
   /** The fields that hold the time. An empty list says that the source has none. */
   time?: string[] | undefined
   dateOrder?: 'dmy' | 'mdy' | 'ymd' | undefined
+  /** Which hour has the highest number on a day with 25 numbered hours. */
+  extraHour?: 'last' | 'repeated' | 'unknown' | undefined
   /** The IANA zone of a time without an offset. */
   timeZone?: string | undefined
   take?: 'one' | 'newest' | 'oldest' | 'first' | 'last' | 'all' | 'current' | undefined

@@ -114,7 +114,9 @@ export function useStep(
     lacksCondition,
     /** The optional questions that neither the workflow nor a max age of the user’s own has settled. */
     optionalQuestions: proposal.optionalQuestions.filter(({ choice }) =>
-      choice === 'final' ? !isResult && !peers && !present : !present?.age && guardForm.hasAge && !guardEdits.age,
+      choice === 'final'
+        ? !isResult && !peers && !present
+        : choice !== 'publishes' || (!present?.age && guardForm.hasAge && !guardEdits.age),
     ),
     second,
     pickSecond,

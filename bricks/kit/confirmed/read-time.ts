@@ -42,7 +42,7 @@ interface TimeContext {
 /** Returns the functions that read a row’s time in the confirmed notation. They throw `source_changed`. */
 export function timeReader(
   source: Source,
-  { paths, format, example = '', dateOrder, timeZone, interval, numbered }: ConfirmedTime,
+  { paths, format, example = '', dateOrder, timeZone, interval, numbered, extraHour }: ConfirmedTime,
   { rows = [], nowMs = 0, seriesOf, isEnd = false, isFirstVersion = false }: TimeContext = {},
 ) {
   const fields = paths.map(stepsOf)
@@ -51,7 +51,7 @@ export function timeReader(
   const kindOf = (time: WrittenTime | undefined) => (time?.offsetsMs?.length && !timeZone ? 'instant' : time?.kind)
   const notationIn = (text: string) => notationOf(isFirstVersion ? text : inUsualOrder(text))
   const [notation, kind] = [notationIn(example), kindOf(parse(example, format, dateOrder))]
-  const cache = new Map<Row['key'] | undefined, ReturnType<typeof readText>>()
+  const cache = new Map<Row['key'] | undefined, ReturnType<typeof readNumbered>>()
   let periods: ReturnType<typeof splitNumbered>[] | undefined
   let resolved: Map<Row['key'] | undefined, number | undefined> | undefined
 
@@ -78,19 +78,26 @@ export function timeReader(
   function readNumbered(
     { text, place }: ReturnType<typeof written>,
     { from, lengthMs }: NonNullable<typeof numbered>,
-  ): ReturnType<typeof readText> {
-    const { date = text, number = -1, end = number + 1 } = splitNumbered(text) ?? {}
+  ): ReturnType<typeof readText> & { isUncertain?: boolean } {
+    const { date = text, number = -1, end } = splitNumbered(text) ?? {}
     const [dayMs, startMs] = [readText({ text: date, place }, false).timeMs, (number - from) * lengthMs]
-    const instants = instantsOfPeriod({ dayMs, startMs, lengthMs }, timeZone ?? 'UTC', () => {
+    const period = instantsOfPeriod({ dayMs, startMs, lengthMs }, { timeZone, extraHour }, () => {
       periods ??= rows.map((row) => splitNumbered(written(row).text))
       return periods.flatMap((each) => (each?.date === date ? [(each.number - from) * lengthMs] : []))
     })
-    if (!instants || (end - number + 24) % 24 > 2)
+    if (!period || (end !== undefined && (end - number + 24) % 24 > 2))
       throw sourceChanged(`The time “${text}” at ${place()} is not one of that day’s periods of ${lengthMs / 60_000} minutes.`)
-    return { kind: 'local', timeMs: dayMs + startMs, text, instants, fitsZone: true }
+    return {
+      kind: 'local',
+      timeMs: dayMs + startMs,
+      text,
+      instants: period.instants,
+      fitsZone: true,
+      ...(period.isUncertain && end === undefined && { isUncertain: true }),
+    }
   }
 
-  function read(row: Row | undefined) {
+  function read(row: Row | undefined): ReturnType<typeof readNumbered> {
     const known = cache.get(row?.key)
     if (known) return known
     const { text, place } = written(row)
@@ -149,7 +156,11 @@ export function timeReader(
     },
     /** Returns the time as ISO 8601 text. A plain date and a period stay what they are, because they age from their end. */
     textOf(row: Row | undefined, timeMs = instantOf(row)): string {
-      const { kind, endMs, text } = read(row)
+      const { kind, endMs, text, isUncertain } = read(row)
+      if (isUncertain)
+        throw sourceChanged(
+          `“${text}” is on a day with 25 hours, and it was not confirmed whether the highest number is the last or the repeated hour.`,
+        )
       const iso = new Date(timeMs).toISOString().replace('.000', '')
       return endMs !== undefined ? text : kind === 'day' ? iso.slice(0, 10) : iso
     },

@@ -86,12 +86,16 @@ const time = firstTime.extend({
   interval: flag,
   /** Set if the last field numbers the periods of a day, as hours from 1 to 24 do. `example` is then only the date. */
   numbered: z.strictObject({ from: z.int().min(0).max(1), lengthMs: z.int().min(60_000).max(3_600_000) }).exactOptional(),
+  /** Which hour has the highest number on a day with 25. Without it, a run refuses the hours that depend on this. */
+  extraHour: z.enum(['last', 'repeated']).exactOptional(),
 })
 
 /** When a row is valid: from its time or until its time, for one step or up to its stated end, or else until the next row begins. */
 export const VALIDITIES = ['from-time', 'until-time', 'until-next'] as const
 
 const html = z.strictObject({
+  /** Headings of the sections that contain the table, in which “…” is any text. */
+  sections: z.array(text).max(6).exactOptional(),
   /** How many rows below any titles hold the column names. */
   headerRows: z.int().min(0).max(1000),
   /** The number of columns, if one is read by its position. */

@@ -28,6 +28,7 @@ const FLAGS: Readonly<Record<Choice, readonly [name: string, kind: Kind]>> = {
   time: ['time', 'list'],
   dateOrder: ['date-order', 'text'],
   timeZone: ['time-zone', 'text'],
+  extraHour: ['extra-hour', 'text'],
   take: ['take', 'text'],
   valid: ['valid', 'text'],
   endTime: ['end-time', 'list'],
@@ -58,8 +59,12 @@ export const CHOICE_OPTIONS: Record<string, { type: 'string' | 'boolean' }> = Ob
 
 /** Splits `FIELD=TEXT` at the first “=” outside brackets, because a path may have a filter. */
 function splitCondition(text: string, name: string): [string, string] {
-  const [, field, wanted] = /^((?:\[[^\]]*\]|[^=])+)=(.*)$/s.exec(text) ?? []
-  return field === undefined || wanted === undefined ? splitPair(text, `--${name} FIELD=TEXT`) : [field, wanted]
+  let depth = 0
+  for (const { 0: token, index } of text.matchAll(/(?<=[[=])"(?:[^"\\]|\\.)*"|[[\]=]/g)) {
+    if (token === '=' && depth <= 0 && index > 0) return [text.slice(0, index), text.slice(index + 1)]
+    depth += Number(token === '[') - Number(token === ']')
+  }
+  return splitPair(text, `--${name} FIELD=TEXT`)
 }
 
 /** Returns the choices that flags state. @throws {UsageError} */

@@ -67,8 +67,10 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
     3 * Number(!isPlainNumber(field.value)) -
     10 * Number(mayChange(field)) -
     field.steps.length
+  // A leading number may tell rows apart. If no other row has one, it is another measurement.
+  const hasRivals = ({ steps }: Field) => rows.some((each) => each.key !== row.key && isPlainNumber(textAt(source, steps, each)))
   const labels = fields
-    .filter((field, position) => isLabel(field, position === 0) && !isIn(when, field) && !own.includes(field.steps))
+    .filter((field, position) => isLabel(field, position === 0 && hasRivals(field)) && !isIn(when, field) && !own.includes(field.steps))
     .filter(({ text }) =>
       isClock(text) ? own.length < 2 && !timeTextOf(source, own, row).includes(text) : own !== withTitle || text !== fields[0]?.text,
     )
@@ -117,7 +119,10 @@ export function analyzeList(source: Source, path: readonly Step[], at: number, {
     )
     return new Set(texts).size > 1 && new Set(texts).size < texts.length
   }
-  return { ...list, time, ...picked, groups: [...new Set([...repeated, ...counters])].filter(splitsRows) }
+  // A field such as “category” names a series if it tells apart rows that come several at a time.
+  const isPanel = !picked.isUnique && new Set(times).size * 2 <= times.length
+  const kinds = isPanel ? labels.filter((field) => field.text !== '' && separate(source, [field], simultaneous, picked.where).isUnique) : []
+  return { ...list, time, ...picked, groups: [...new Set([...repeated, ...kinds, ...counters])].filter(splitsRows) }
 }
 
 function isLabel(field: Field, isFirst: boolean): boolean {

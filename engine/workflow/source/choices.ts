@@ -30,6 +30,8 @@ export const sourceChoicesSchema = z.strictObject({
   time: z.array(field).max(6).optional(),
   dateOrder: z.enum(DATE_ORDERS).optional(),
   timeZone: z.string().max(64).optional(),
+  /** Which hour has the highest number on a day with 25 numbered hours. */
+  extraHour: z.enum(['last', 'repeated', 'unknown']).optional(),
   take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all', 'current']).optional(),
   /** When a row is valid, if the current one is read. */
   valid: z.enum(VALIDITIES).optional(),
@@ -111,6 +113,7 @@ export function choicesOf({ csv, html, value, time, rows, checks, when }: Confir
     time: time?.paths ?? [],
     dateOrder: time?.dateOrder,
     timeZone: time?.timeZone,
+    extraHour: time?.extraHour,
     checks: Object.keys(checks ?? {}),
     when,
     ...(rows && {

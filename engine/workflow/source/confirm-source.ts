@@ -21,6 +21,7 @@ import { type Guards, proposeAwaitedRange, proposeRange } from './propose-guards
 import { describeLeftOut } from './propose-rows'
 import type { ProposedRow } from './propose-table'
 import { suggestValues, type ValueSuggestion } from './propose-value'
+import { askForExtraHour } from './time/periods'
 
 /** A proposal for reading a response. It may be confirmed if it has a `result` and no `questions`. */
 export interface SourceProposal extends Findings {
@@ -78,6 +79,7 @@ export function proposeSource(
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
     const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs, omitsZoneField }, clicked, choices, proposal)
     proposal.rows = rows
+    proposal.optionalQuestions.push(...askForExtraHour(proposed.time))
     proposal.confirmed = validate(proposed, response)
     const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed) : response.source
     const { confirmed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)

@@ -3,7 +3,7 @@ import { looksNumeric } from '../../../bricks/kit/confirmed/read-value'
 import { find, type Row, requireText, rowsAt, type Source, textAt } from '../../../bricks/kit/confirmed/source'
 import { quoteList } from '../../../bricks/kit/documents/quote-list'
 import type { Findings } from './choices'
-import { CHANGING_NAME, THING_NAME } from './field-names'
+import { CHANGING_NAME, ID_NAME, THING_NAME } from './field-names'
 import { type Field, fieldsAround, fieldsBelow, fieldsOfRow, isFlatList, isPlainNumber, nameOf } from './fields'
 import { isSeasonal, looksLikeTime } from './propose-time'
 import { holdsDate } from './table/header'
@@ -47,6 +47,14 @@ export function isDescription(field: Field): boolean {
     return EXPONENT_NAME.test(name) || (FACTOR_NAME.test(name) && POWER_OF_TEN.test(text))
   return !isPlainNumber(text) && (DESCRIPTION.test(name) || THING_NAME.test(name) || isCode(text) || (name === 'id' && !/\d/.test(text)))
 }
+
+/** Whether a text that all rows of a series share may only put their values into words, as “Low” does. A few rows agree by chance. */
+export const mayGradeValue = ({ name, text }: Field, rowCount: number): boolean =>
+  /\b(?:classification|rating|band|level|severity|risk|tendency|change|colou?r)$/.test(name) ||
+  (rowCount < 10 &&
+    /^(?:\p{L}\p{Ll}+(?: |$)){1,2}$/u.test(text) &&
+    !ID_NAME.test(name) &&
+    !/name|series|measure|metric|variable/.test(name))
 
 /** Proposes the fields that must keep their text, because another text would change the meaning of the value. */
 export function proposeChecks(source: Source, steps: readonly Step[], row: Row | undefined): Step[][] {

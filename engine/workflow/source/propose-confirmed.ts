@@ -1,4 +1,4 @@
-import { columnsOf, pathsOf } from '../../../bricks/kit/confirmed/describe'
+import { pathsOf } from '../../../bricks/kit/confirmed/describe'
 import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
 import { isMissing } from '../../../bricks/kit/confirmed/read-value'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
@@ -10,7 +10,7 @@ import { attempt, fieldsAround, readField } from './fields'
 import { picksByTime, spansDay } from './history/replay-history'
 import type { OpenResponse } from './open-response'
 import { proposeHtml } from './page/propose-html'
-import { proposeChecks, readChecks } from './propose-checks'
+import { mayGradeValue, proposeChecks, readChecks } from './propose-checks'
 import { proposeCsv } from './propose-csv'
 import { proposeNumber } from './propose-number'
 import { proposePath } from './propose-path'
@@ -18,9 +18,9 @@ import { countNotes, proposeTake } from './propose-rows'
 import { type ProposedRow, proposeTable } from './propose-table'
 import { isTimeText, proposeTime, proposeTimeFields, reachesAhead, timeTextOf, withZoneField } from './propose-time'
 import { askHowToFindRow } from './row-question'
-import { holdsDate } from './table/header'
 import { proposeCurrent } from './time/current-row'
-import { isPartOfDay, proposePeriod } from './time/periods'
+import { proposePeriod } from './time/periods'
+import { describeTimeDoubts } from './time/time-doubts'
 import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
@@ -44,11 +44,6 @@ export function proposeConfirmed(
   const filter = Object.keys(where).length > 0 ? { where } : {}
   if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings, reachesAhead(source, list.dateFields, list.rows, nowMs))
   const notes = list && (isAll || !filter.where) ? countNotes(source, steps, list) : {}
-  const pinned = picksByLabel && !choices.where ? list.where.find(isPartOfDay) : undefined
-  if (pinned)
-    findings.doubts.push(
-      `A run reads the row “${pinned.text}” at every time of day. To follow the clock, choose the rows’ time and the current row.`,
-    )
   const period =
     list && !isAll && !list.time.some((field) => formatPath(field) in where)
       ? proposePeriod(source, list.time, list.rows, isColumn ? undefined : list.row)
@@ -98,7 +93,7 @@ export function proposeConfirmed(
   // A label that all rows of a series share names the series.
   const constantLabels =
     list && series.length > 0 && data.length > 1 && time && spansDay(source, time, data)
-      ? list.labels.flatMap((field) => (field.text === '' || mayChange(field) ? [] : [field.steps]))
+      ? list.labels.flatMap((field) => (field.text === '' || mayChange(field) || mayGradeValue(field, data.length) ? [] : [field.steps]))
       : []
   const fields = choices.checks?.map(fieldAt) ?? [...proposeChecks(source, steps, table ? data[0] : readRow), ...constantLabels]
   const open = fields.filter((field) => !(formatPath(field) in { ...where, ...when.when }))
@@ -114,9 +109,7 @@ export function proposeConfirmed(
     ...(Object.keys(lengths).length > 0 && { lengths }),
     ...when,
   }
-  const dated = [...columnsOf(confirmed), ...Object.values(choices.where ? {} : where)].find(holdsDate)
-  if (dated)
-    findings.doubts.push(`A run looks for “${dated}”, which holds a date. If that date moves on, choose another header row or row.`)
+  findings.doubts.push(...describeTimeDoubts(confirmed, choices, { rowCount: list?.rows.length ?? 0, nowMs }))
   const unchecked = describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)
   return { confirmed: { ...proposeOpening(response, text, confirmed, readRow), ...confirmed }, rows: table?.rows ?? [] }

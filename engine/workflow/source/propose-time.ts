@@ -31,7 +31,9 @@ const PART_NAMES = [
 ]
 const UNIX_UNITS = ['s', 'ms', 'us', 'ns'] as const
 
-const unixUnitOf = (text: string) => UNIX_UNITS.find((unit) => readTimestamp(text, unit))
+/** 2026112014 is a date with its hour, although it would also be a Unix time in 2034. */
+const unixUnitOf = (text: string) =>
+  /^\d{10}$/.test(text) && readWrittenTime(text) ? undefined : UNIX_UNITS.find((unit) => readTimestamp(text, unit))
 
 const startOf = (text: string): string => splitInterval(text)?.start ?? text
 const possibleOrders = (texts: readonly string[]) =>
@@ -91,7 +93,7 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
   const scoreOf = ({ name, text, distance = 0 }: (typeof fields)[number]) =>
     // “regularMarketTime” dates “regularMarketPrice”.
     Number(name.includes(' ') && valueName.startsWith(name.replace(/\S+$/, ''))) -
-    Number(/^20\d{10}(?:\d\d)?$/.test(text)) / 4 +
+    Number(/^20\d{8}(?:\d\d){0,2}$/.test(text)) / 4 +
     (use ? -1 : 3) * Number(UPDATE_NAME.test(name)) +
     Number(TIME_NAME.test(name)) +
     Number(/(?:utc|gmt)\b/.test(name)) / 2 -
@@ -104,6 +106,12 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
     const hasPeriod = parts.length === 1 && next && /\p{L}/u.test(next.text) && readTimestamp(`${parts[0]?.text} ${next.text}`)
     return (hasPeriod ? following.slice(0, 2) : parts).map(({ steps }) => steps)
   }
+  // “trade_timestamp” is the exact form of “trade_date”.
+  const exact = times.find(
+    ({ name, distance }) =>
+      distance === best.distance && name.replace(/ (?:timestamp|time|ts)$/, ' date') === best.name && name !== best.name,
+  )
+  if (exact && !best.text.includes(':')) return [exact.steps]
   const named = fields.filter(({ name, distance }) => isClockName(name) && distance === best.distance)
   const next = [fields[fields.indexOf(best) + 1], ...named].find(
     (field) => field && isClock(field.text.replace(/ ?[-–] ?\d\d?:\d\d$| [A-Z]{2,4}$/, '')),
@@ -182,7 +190,7 @@ export function proposeTime(
   source: Source,
   fields: readonly Step[][],
   rows: readonly (Row | undefined)[],
-  { dateOrder, timeZone }: SourceChoices,
+  { dateOrder, timeZone, extraHour }: SourceChoices,
   { questions, doubts }: Findings,
 ): ConfirmedTime {
   const paths = fields.map(formatPath)
@@ -241,6 +249,7 @@ export function proposeTime(
     format: 'date',
     example,
     ...(numbered && { numbered }),
+    ...(numbered && extraHour && extraHour !== 'unknown' && { extraHour }),
     ...(isInterval && { interval: true }),
     ...(provisional && { dateOrder: provisional }),
     ...(isLocal && zone && { timeZone: zone }),

@@ -36,7 +36,7 @@ const namesOf = (table: PageTable, headerRows: number): string[] =>
 /** Whether a table is as it was confirmed, and has the `required` columns. */
 export function fitsTable(
   table: PageTable,
-  { headerRows, width, columns = [], titles = [], labels = [], id, hidden }: ConfirmedHtml,
+  { headerRows, width, columns = [], titles = [], sections = [], labels = [], id, hidden }: ConfirmedHtml,
   required: readonly string[],
 ): boolean {
   if (table.rows.length <= headerRows || table.isHidden !== (hidden ?? false) || table.id !== (id ?? table.id)) return false
@@ -45,6 +45,7 @@ export function fitsTable(
     names.length === (width ?? names.length) &&
     [...required, ...columns].every((name) => name === TITLE_DATE || names.includes(name)) &&
     labels.every((label) => table.rows.some((row) => row.some((cell) => cell?.text === label))) &&
+    sections.every((pattern) => table.outline.some((heading) => matchesLine(heading, pattern))) &&
     titles.every((pattern) => [...table.titles, table.lead].some((title) => matchesLine(title, pattern)))
   )
 }
@@ -96,6 +97,7 @@ export function openHtml(text: string, html: ConfirmedHtml, confirmed: Confirmed
     `the columns ${quoteList([...new Set([...required, ...(html.columns ?? [])])].filter((name) => name !== TITLE_DATE))}`,
     html.width && `${html.width} columns in all`,
     html.titles && `the title ${quoteList(html.titles)}`,
+    html.sections && `the heading ${quoteList(html.sections)}`,
     html.labels && `the row ${quoteList(html.labels)}`,
     html.id && `the id “${html.id}”`,
   ].filter(Boolean)

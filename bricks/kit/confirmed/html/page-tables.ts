@@ -21,6 +21,8 @@ export interface Cell {
 export interface PageTable {
   /** Its caption, the rows at its top that have a single cell, and the last heading before it. */
   titles: string[]
+  /** The headings of the sections that contain it, the outermost first. */
+  outline: string[]
   /** The last line of text before it. */
   lead: string
   /** The visible lines under its heading, and those of the whole page. */
@@ -39,8 +41,8 @@ const childrenOf = ({ childNodes }: PageElement, names: RegExp): PageElement[] =
 /** Returns a page’s title and its tables, including those inside others. @throws {Fault} `text_too_large`. */
 export function readPage(text: string): { title: string; tables: PageTable[] } {
   const { document, unclosed } = parsePage(text)
-  const found: ({ element: PageElement; heading: PageElement | undefined } & Pick<PageTable, 'lead' | 'around' | 'id' | 'isHidden'>)[] = []
-  let heading: PageElement | undefined
+  const found: ({ element: PageElement; outline: PageElement[] } & Pick<PageTable, 'lead' | 'around' | 'id' | 'isHidden'>)[] = []
+  let outline: PageElement[] = []
   let [title, lead, isNewLine] = ['', '', true]
   const lines: string[] = []
   let section: string[] = []
@@ -63,10 +65,10 @@ export function readPage(text: string): { title: string; tables: PageTable[] } {
     if (node.tagName === 'title') title ||= visibleText(node).slice(0, 100)
     const breaksLine = isBlock(node) || node.tagName === 'tr'
     if (breaksLine) endLine()
-    if (isHeading(node)) [heading, section] = [node, []]
+    if (isHeading(node)) [outline, section] = [[...outline.filter(({ tagName }) => tagName < node.tagName), node], []]
     if (node.tagName === 'table') {
       lead = asTitle(lead)
-      found.push({ element: node, heading, lead: lead.trim(), around: [section, lines], ...own })
+      found.push({ element: node, outline, lead: lead.trim(), around: [section, lines], ...own })
     }
     for (const child of node.childNodes) visit(child, depth + 1, own)
     if (breaksLine) endLine()
@@ -78,8 +80,11 @@ export function readPage(text: string): { title: string; tables: PageTable[] } {
 
   const budget = { cells: MAX_CELLS }
   let columns = 0
-  const headings = new Map([...new Set(found.map((each) => each.heading))].map((each) => [each, each && visibleText(each)]))
-  const tables = found.map(({ element, heading, ...place }): PageTable => {
+  const headings = new Map(
+    [...new Set(found.flatMap((each) => each.outline))].map((each) => [each, visibleText(each).slice(0, MAX_TITLE_LENGTH)]),
+  )
+  const tables = found.map(({ element, ...place }): PageTable => {
+    const outline = place.outline.map((heading) => headings.get(heading) ?? '')
     const groups = [/^thead$/, /^tbody$/, /^tfoot$/].flatMap((name) => childrenOf(element, name))
     const rows = groups.flatMap((group) => readGroup(group, budget)).filter((row) => row.some((cell) => cell?.text))
     const top = Math.max(
@@ -91,12 +96,13 @@ export function readPage(text: string): { title: string; tables: PageTable[] } {
         .slice(0, 1)
         .map(visibleText),
       ...rows.slice(0, top).map(([cell]) => cell?.text),
-      headings.get(heading),
+      outline.at(-1),
     ]
     columns += rows.reduce((most, row) => Math.max(most, row.length), 0)
     if (columns > MAX_COLUMNS) throw textTooLarge(`${MAX_COLUMNS} columns in all its tables`)
     return {
       ...place,
+      outline,
       titles: titles.flatMap((each) => each?.slice(0, MAX_TITLE_LENGTH) || []),
       rows: rows.slice(top),
       isCutOff: unclosed.includes(element),

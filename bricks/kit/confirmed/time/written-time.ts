@@ -26,7 +26,7 @@ export type WrittenTime = Timestamp & { offsetsMs?: number[] }
 
 const ZONE_AFTER_CLOCK = /^(.*\d:\d\d(?:\.\d+)?(?: ?[AaPp]\.?[Mm]\.?)?) \(?([A-Z/]{2,8}|(?:UTC|GMT)?[+-]?[\d:]+)\)?( \d{4})?$/
 
-const COMPACT = /^((?:19|20)\d\d)(0[1-9]|1[0-2])([0-3]\d)[T _-]?([0-2]\d)([0-5]\d)([0-5]\d)?(?=$|[Z +-])/
+const COMPACT = /^((?:19|20)\d\d)(0[1-9]|1[0-2])([0-3]\d)(?:[T_]| (?=\d{4})|-(?=\d{4}))?([0-2]\d)([0-5]\d)?([0-5]\d)?(?=$|[Z +-])/
 
 /** Rewrites notations such as 2026M11D20, 202611201430, “14:30 20.11.2026” and “As of 20 Nov 2026 - 14:30” as a date and then a time. */
 export const inUsualOrder = (text: string): string =>
@@ -35,13 +35,18 @@ export const inUsualOrder = (text: string): string =>
     : text
         .replace(/^(?:(?:last )?updated?(?: on| at)?|as (?:of|at|on)|stand):? /i, '')
         .replace(/^(\d{4})[M:](\d\d)[D:](\d\d)/, '$1-$2-$3')
-        .replace(COMPACT, (_, year, month, day, hour, minute, second = '00') => `${year}-${month}-${day}T${hour}:${minute}:${second}`)
+        .replace(
+          COMPACT,
+          (_, year, month, day, hour, minute = '00', second = '00') => `${year}-${month}-${day}T${hour}:${minute}:${second}`,
+        )
         .replace(/^(\d\d?:\d\d(?::\d\d)?(?: ?[AaPp][Mm])?(?: [A-Z]{1,3}T| UTC)?),? (?:on |- )?([^:]*\d{4}[^:]*)$/, '$2 $1')
         .replace(/^([^:]{7,}?\d)(?: [-–|/@] |[_:])(?=\d\d?:\d\d)(?<![ T]\d\d?:)/i, '$1 ')
 
 /** Reads what `readTimestamp` reads, and also a time that a zone follows, a date with an offset, and the `/Date(…)/` of .NET. */
 export function readWrittenTime(written: string, format: TimestampFormat = 'date', order?: DateOrder): WrittenTime | undefined {
-  if (written.length > 100 || (format !== 'date' && format !== 'auto')) return readTimestamp(written, format, order)
+  // Ten digits are a date with its hour only where a date was confirmed.
+  const isUnix = format === 'auto' && /^\d{10}$/.test(written)
+  if (isUnix || written.length > 100 || (format !== 'date' && format !== 'auto')) return readTimestamp(written, format, order)
   const [, unixMs] = /^\/Date\((\d{1,13})(?:[+-]\d{4})?\)\/$/.exec(written) ?? []
   if (unixMs) return { timeMs: Number(unixMs), kind: 'instant' }
   const text = inUsualOrder(written)

@@ -54,6 +54,7 @@ export function proposeHtml({ table, headerRows, all, dateLine }: Page, confirme
     // An id with digits is usually generated from a position.
     () => (/^\D{1,200}$/.test(table.id) ? { id: table.id } : {}),
     () => withTitles(patternsOf([table.lead])),
+    ...patternsOf(table.outline).map((heading) => () => ({ sections: [...(html.sections ?? []), heading] })),
   ]
   let count = countFitting(html)
   for (const feature of features) {

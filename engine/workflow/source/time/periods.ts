@@ -5,6 +5,7 @@ import { monthsIn, splitNumbered } from '../../../../bricks/kit/confirmed/time/n
 import { inUsualOrder } from '../../../../bricks/kit/confirmed/time/written-time'
 import { isDate } from '../../../../bricks/kit/tables/row-times'
 import { isClock } from '../../../../bricks/kit/time/calendar-text'
+import type { OptionalQuestion } from '../choices'
 import { type Field, nameOf } from '../fields'
 
 const HOUR_NAME = /\b(?:hour|hr|he|hora|heure|ora|stunde|uur|godzina|hodina|saat)\b/
@@ -29,6 +30,19 @@ export function proposeNumbered(source: Source, fields: readonly Step[][], rows:
   const named = /quarter/.test(name) ? 4 : /half|(?:settlement|trading) period/.test(name) ? 2 : HOUR_NAME.test(name) ? 1 : 0
   const perHour = highest <= 25 * named ? named : [1, 2, 4, 12].find((count) => Math.abs(highest - 24 * count) <= count)
   return perHour ? { from: numbers.includes(0) ? 0 : 1, lengthMs: 3_600_000 / perHour } : undefined
+}
+
+/** Asks how numbered local hours go on when the clocks go back, which no ordinary day shows. */
+export function askForExtraHour(time: ConfirmedTime | undefined): OptionalQuestion[] {
+  if (time?.numbered?.lengthMs !== 3_600_000 || (time.timeZone ?? 'UTC') === 'UTC') return []
+  const options: OptionalQuestion['options'] = [
+    { label: 'The last hour of the day', choices: { extraHour: 'last' } },
+    { label: 'The repeated hour', choices: { extraHour: 'repeated' } },
+    { label: 'Unknown: refuse the hours that depend on it', choices: { extraHour: 'unknown' } },
+  ]
+  const selected = options.findIndex(({ choices }) => choices.extraHour === (time.extraHour ?? 'unknown'))
+  const text = `If the clocks go back, which hour has the number ${24 + time.numbered.from}?`
+  return [{ choice: 'extraHour', text, options, selected, isAssumed: !time.extraHour }]
 }
 
 /** In a list that mixes years, quarters and months, proposes the length of the picked row’s period, or without one the shortest. */
