@@ -95,14 +95,14 @@ export function casesOf(target: Target): Case[] {
   return cases
 }
 
-/** The corruption that keeps a number plausible, so that only another source can contradict it. */
-export const PLAUSIBLE: Corruption = '× 1.5'
+/** A wrong number that a proposed range (a factor of 5) allows, and that even a wide comparison (a factor of 2) refuses. */
+export const PLAUSIBLE: Corruption = '× 3'
 
 /** Returns the cases in which a source gives a wrong number that its range is likely to allow. */
 export const plausibleCasesOf = (target: Target): Case[] =>
   target.replies.flatMap((reply) =>
     readNumbers(reply).map((field) => {
-      const edits = changeNumbers([field], (value) => multiply(value, readDecimal('1.5')))
+      const edits = changeNumbers([field], (value) => multiply(value, readDecimal('3')))
       return { target, corruption: PLAUSIBLE, field: field.path, bodies: () => new Map([[reply.key, applyEdits(reply.body, edits)]]) }
     }),
   )

@@ -93,7 +93,7 @@ describe('with the proposed guards', () => {
     const { reached } = await stressSources([ticker, untimed, nested], { isWired: true })
     expect(reached.map(({ guard }) => guard?.fix.kind)).toEqual(Array(6).fill('use-sources'))
     expect(reached).toContainEqual(
-      expect.objectContaining({ source: 's2.example', corruption: '× 1.5', down: 's1.example', value: '3751' }),
+      expect.objectContaining({ source: 's2.example', corruption: '× 3', down: 's1.example', value: '6001.75' }),
     )
   })
 

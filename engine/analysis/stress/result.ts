@@ -8,7 +8,7 @@ export type Corruption =
   | 'item dropped'
   | 'zero'
   | 'negative'
-  | '× 1.5'
+  | '× 3'
   | '× 1000'
   | '÷ 1000'
   | 'weeks old'
