@@ -6,8 +6,6 @@ export const GRACE_MS = 120_000
 const GRACE_BLOCKS = 10
 /** A run may wait this long for workers or in the queue, and a chain trigger may lag this long. */
 export const MAX_WAIT_MS = 300_000
-/** A source that waits for longer than this is taken to be frozen. A weekend with holidays is shorter. */
-export const MAX_SOURCE_WAIT_MS = 7 * 86_400_000
 const DEADLINE_BLOCKS = 3
 /** A shorter interval counts as this one, because fetching, agreeing and signing take some seconds on any schedule. */
 const MIN_INTERVAL_MS = 15_000

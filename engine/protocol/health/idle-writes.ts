@@ -5,7 +5,7 @@ import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import { intermittentOutputsOf } from '../evaluate/availability'
 import { writeSkipsOf } from '../schedule/write-skip'
-import { MAX_SOURCE_WAIT_MS } from './deadlines'
+import { MAX_SOURCE_WAIT_MS } from './sources/max-wait'
 
 /** How many openings are searched for one that a scheduled run falls into. */
 const MAX_OPENINGS = 14

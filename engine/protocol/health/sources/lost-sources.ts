@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { MAX_SOURCE_WAIT_MS } from '../deadlines'
+import { MAX_SOURCE_WAIT_MS } from './max-wait'
 import type { PlannedSource } from './source-plan'
 import { countLeft, type SourceResult } from './source-results'
 
