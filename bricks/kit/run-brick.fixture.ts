@@ -53,10 +53,9 @@ export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
     explain: (reason: string) => reasons.push(reason),
     note: given.note ?? (() => {}),
   }
-  // As in a run, the context inherits its members, so a brick that spreads it loses them.
-  const outputs = await brick.execute?.(
-    Object.assign(Object.create(members), { config: members.config, inputs: members.inputs, nowMs: members.nowMs }),
-  )
+  // As in a run, the context inherits getters, so a brick that spreads it loses them.
+  const getters = Object.fromEntries(Object.entries(members).map(([name, value]) => [name, { get: () => value }]))
+  const outputs = await brick.execute?.(Object.create(Object.defineProperties({}, getters)))
   return { outputs: outputs ?? {}, reasons, remembered }
 }
 
