@@ -30,6 +30,14 @@ describe('the step that confirms a source', () => {
     expect(render(text, { guards: { maxAgeMs: 60_000 } })).not.toContain('How often')
   })
 
+  it('asks about the extra hour even if the source keeps its max age, and marks the answer', () => {
+    const text = JSON.stringify(Array.from({ length: 24 }, (_, at) => ({ date: '2020-11-20', hour: at + 1, price: at + 0.5 })))
+    const answered = (extraHour?: 'repeated') =>
+      render(text, { choices: { value: '$[23].price', timeZone: 'Europe/Rome', extraHour }, guards: { maxAgeMs: 60_000 } })
+    expect(answered()).toMatch(/aria-pressed="true"(?:(?!<button).)*Unknown: refuse/)
+    expect(answered('repeated')).toMatch(/aria-pressed="true"(?:(?!<button).)*The repeated hour/)
+  })
+
   it('highlights the text of an XML element that has attributes', () => {
     expect(marked(render('<r><price unit="USD">12.5</price></r>'), 'value')).toEqual(['#text: 12.5'])
   })

@@ -51,6 +51,8 @@ export function timeReader(
   const kindOf = (time: WrittenTime | undefined) => (time?.offsetsMs?.length && !timeZone ? 'instant' : time?.kind)
   const notationIn = (text: string) => notationOf(isFirstVersion ? text : inUsualOrder(text))
   const [notation, kind] = [notationIn(example), kindOf(parse(example, format, dateOrder))]
+  // A quote may give only its date after the close. The start of that day never makes it look newer, but could not order rows.
+  const mayLackClock = !isFirstVersion && kind === 'local' && !fields.some((steps) => steps.includes(ROW))
   const cache = new Map<Row['key'] | undefined, ReturnType<typeof readNumbered>>()
   let periods: ReturnType<typeof splitNumbered>[] | undefined
   let resolved: Map<Row['key'] | undefined, number | undefined> | undefined
@@ -62,8 +64,10 @@ export function timeReader(
 
   /** Reads a time with the instants that it can mean. `fitsZone` is false if its abbreviation contradicts the confirmed zone. */
   function readText({ text, place }: ReturnType<typeof written>, asEnd: boolean) {
-    const time = parse(text, format, dateOrder)
-    if (!time || (!isUnix && (kindOf(time) !== kind || notationIn(text) !== notation))) {
+    const parsed = parse(text, format, dateOrder)
+    const lacksClock = mayLackClock && parsed?.kind === 'day' && notationIn(text) === notation.replace(/[ ,]+$|(?<=9)a$/, '')
+    const time: WrittenTime | undefined = lacksClock ? { timeMs: parsed.timeMs, kind: 'local' } : parsed
+    if (!time || (!isUnix && !lacksClock && (kindOf(time) !== kind || notationIn(text) !== notation))) {
       const expected = isUnix ? `a Unix time in ${UNIT_NAMES[format]}` : `a date like “${example}”`
       throw sourceChanged(`${place()} is ${text === '' ? 'empty' : `“${text.slice(0, 64)}”`}, but was ${expected}.`)
     }

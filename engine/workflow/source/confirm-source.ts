@@ -79,7 +79,7 @@ export function proposeSource(
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
     const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs, omitsZoneField }, clicked, choices, proposal)
     proposal.rows = rows
-    proposal.optionalQuestions.push(...askForExtraHour(proposed.time))
+    proposal.optionalQuestions.push(...askForExtraHour(proposed.time, choices))
     proposal.confirmed = validate(proposed, response)
     const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed) : response.source
     const { confirmed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)

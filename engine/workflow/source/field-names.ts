@@ -9,7 +9,7 @@ export const ID_NAME = /\b(?:id|code|no|nr|number|type|key|index|position)\b/
 
 /** A name whose text changes in the ordinary course of things, so that it is no check, and a label only as a last resort. */
 export const CHANGING_NAME =
-  /\b(?:statu[st]|quality|qualifier|revision|(?:market|trading|order|game|match) state|phase|session|hours|trend|direction|sentiment|signal|side|rank|pos|leader|winner|category|condition|weather|sky|precip\w*|wind dir\w*|summary|description|icon|comment|note|remark|url|link|hash|signature|cap|flag|source name|(?:quote|market) id)\b/
+  /\b(?:statu[st]|quality|qualifier|revision|(?:market|trading|order|game|match) state|phase|session|hours|trend|direction|(?:delta|change|move\w*|tick|up ?down) (?:indicator|symbol|code)|sentiment|signal|side|rank|pos|leader|winner|category|condition|weather|sky|precip\w*|wind dir\w*|summary|description|icon|comment|note|remark|url|link|hash|signature|cap|flag|source name|(?:quote|market) id)\b/
 
 /** A name of an amount, which is no label even if it is a whole number. */
 export const QUANTITY_NAME = /size|qty|quantity|amount|volume|count\b|price|value|balance|weight|^$/

@@ -13,7 +13,7 @@ import { proposeHtml } from './page/propose-html'
 import { mayGradeValue, proposeChecks, readChecks } from './propose-checks'
 import { proposeCsv } from './propose-csv'
 import { proposeNumber } from './propose-number'
-import { proposePath } from './propose-path'
+import { lengthsAround, proposePath } from './propose-path'
 import { countNotes, proposeTake } from './propose-rows'
 import { type ProposedRow, proposeTable } from './propose-table'
 import { isTimeText, proposeTime, proposeTimeFields, reachesAhead, timeTextOf, withZoneField } from './propose-time'
@@ -31,7 +31,7 @@ export function proposeConfirmed(
   findings: Findings,
 ): { confirmed: Confirmed; rows: ProposedRow[] } {
   const { source } = response
-  const { steps, list, lengths } = proposePath(source, clicked, choices, findings)
+  const { steps, list, lengths: ofValue } = proposePath(source, clicked, choices, findings)
   const fieldAt = (field: string) => readField(field, source, steps, list?.row)
   const textsAt = (texts: Record<string, string>) =>
     Object.fromEntries(Object.entries(texts).map(([field, text]) => [formatPath(fieldAt(field)), text]))
@@ -77,7 +77,9 @@ export function proposeConfirmed(
   const isDated = (each: Row) => series.length === 0 || isTimeText(timeTextOf(source, series, each))
   const data = table ? table.rows.filter(({ role }) => role === 'include').map((each) => each.row) : matching.filter(isDated)
   const ownTime =
-    timeFields.length > 0 ? proposeTime(source, timeFields, list ? [...data, ...list.rows] : [undefined], choices, findings) : undefined
+    timeFields.length > 0
+      ? proposeTime(source, timeFields, list ? [...data, ...list.rows] : [undefined], { ...choices, nowMs }, findings)
+      : undefined
   const current =
     list && ownTime && !table ? proposeCurrent(source, { list, steps, data, time: ownTime, isColumn, nowMs }, choices, findings) : undefined
   const time = current?.time ?? ownTime
@@ -101,6 +103,7 @@ export function proposeConfirmed(
   const others = 'take' in picked && picksByTime(picked.take) ? [] : data
   const checks = readChecks(source, open, { read: table ? data : [readRow], others: choices.checks ? undefined : others }, findings)
   const attributes = [...new Set((list ? data : [undefined]).flatMap((each) => attributesAt(source, steps, each)))].slice(0, 50)
+  const lengths = { ...lengthsAround(source, timeFields), ...ofValue }
   const confirmed: Confirmed = {
     value: { ...value, ...(skipMissing && list && { skipMissing }), ...(attributes.length > 0 && { attributes }) },
     ...(time && { time: { ...time, ...(isAll && series.length > 0 && { ofNewestRow: true }) } }),
@@ -109,7 +112,7 @@ export function proposeConfirmed(
     ...(Object.keys(lengths).length > 0 && { lengths }),
     ...when,
   }
-  findings.doubts.push(...describeTimeDoubts(confirmed, choices, { rowCount: list?.rows.length ?? 0, nowMs }))
+  findings.doubts.push(...describeTimeDoubts(confirmed, choices, { source, row: readRow, rowCount: list?.rows.length ?? 0, nowMs }))
   const unchecked = describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)
   return { confirmed: { ...proposeOpening(response, text, confirmed, readRow), ...confirmed }, rows: table?.rows ?? [] }

@@ -103,6 +103,17 @@ export function proposePath(source: Source, clicked: readonly Step[], choices: S
   return { steps, list: analyzeList(source, steps.with(rowAt, key), rowAt, choices), lengths }
 }
 
+/** Returns the lengths of the lists outside the rows in which fields have a later position than the first. If one grows, they are outdated. */
+export function lengthsAround(source: Source, fields: readonly Step[][]): Record<string, number> {
+  const lists = fields.flatMap((steps) => steps.flatMap((step, at) => (typeof step === 'number' && step > 0 ? [steps.slice(0, at)] : [])))
+  return Object.fromEntries(
+    lists.flatMap((steps) => {
+      const list = steps.includes(ROW) || source.checkRow ? undefined : find(source, steps).value
+      return Array.isArray(list) ? [[formatPath(steps), list.length]] : []
+    }),
+  )
+}
+
 const isNumbered = (keys: readonly string[]): boolean => keys.length > 1 && keys.every((key) => /^\d+$/.test(key))
 
 /** Returns the first row that has a number at a path with `[*]`, or the last if only that has a time, as below rows of metadata. */

@@ -29,6 +29,7 @@ const PART_NAMES = [
   /^(?:hh|hr|hour)$/,
   /^(?:mm|mn|min|minute)\b/,
 ]
+const WEEK_MS = 7 * 86_400_000
 const UNIX_UNITS = ['s', 'ms', 'us', 'ns'] as const
 
 /** 2026112014 is a date with its hour, although it would also be a Unix time in 2034. */
@@ -102,9 +103,16 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
   const times = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
   const [best] = times.filter((field) => field !== parts[0] || times.length === 1).sort((a, b) => scoreOf(b) - scoreOf(a))
   if (!best || best === parts[0]) {
-    const next = following[1]
-    const hasPeriod = parts.length === 1 && next && /\p{L}/u.test(next.text) && readTimestamp(`${parts[0]?.text} ${next.text}`)
-    return (hasPeriod ? following.slice(0, 2) : parts).map(({ steps }) => steps)
+    const beside = parts.length === 1 ? [fields[start + 1], fields[start - 1]] : []
+    // A label before the year, such as the country MAR, may look like a month.
+    const period = beside.find(
+      (field, isBefore) =>
+        field &&
+        (!isBefore || /month|monat|quart|period/.test(field.name)) &&
+        /\p{L}/u.test(field.text) &&
+        readTimestamp(`${parts[0]?.text} ${field.text}`),
+    )
+    return (period ? [...parts, period] : parts).map(({ steps }) => steps)
   }
   // “trade_timestamp” is the exact form of “trade_date”.
   const exact = times.find(
@@ -116,7 +124,11 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
   const next = [fields[fields.indexOf(best) + 1], ...named].find(
     (field) => field && isClock(field.text.replace(/ ?[-–] ?\d\d?:\d\d$| [A-Z]{2,4}$/, '')),
   )
-  return next && !best.text.includes(':') ? [best.steps, next.steps] : [best.steps]
+  if (best.text.includes(':')) return [best.steps]
+  if (next) return [best.steps, next.steps]
+  // A row that states its own interval is dated by that, rather than by the day to which it belongs.
+  const interval = use && times.find(({ name, text }) => /interval|period/.test(name) && /start|begin/.test(name) && text.includes(':'))
+  return [(interval ?? best).steps]
 }
 
 /** Adds the field with a row’s part of the day to its date. If the row has no date, that of the whole list is used. */
@@ -190,7 +202,7 @@ export function proposeTime(
   source: Source,
   fields: readonly Step[][],
   rows: readonly (Row | undefined)[],
-  { dateOrder, timeZone, extraHour }: SourceChoices,
+  { dateOrder, timeZone, extraHour, nowMs = Infinity }: SourceChoices & { nowMs?: number },
   { questions, doubts }: Findings,
 ): ConfirmedTime {
   const paths = fields.map(formatPath)
@@ -217,8 +229,15 @@ export function proposeTime(
   const orders = possibleOrders(texts.filter((text) => notationOf(text) === notationOf(example) && isDate(text)))
   const plain = inUsualOrder(example)
   const needsOrder = notationOf(plain).match(/9/g)?.length !== 1 && !notationOf(plain).startsWith('Y')
-  // Dates with dots start with the day wherever they are used.
-  const usual = /^\d\d?\.\d\d?\.\d{4}/.test(plain) && orders.includes('dmy') ? 'dmy' : orders.length === 1 ? orders[0] : undefined
+  if (splitNumbered(example) && possibleOrders([example]).length === 0)
+    throw sourceChanged(
+      `The response does not show which part of the day the last number of “${example}” means. The date alone can be the time.`,
+    )
+  // Dates with dots nearly always start with the day, so the user is asked only if the other order alone makes them recent.
+  const isRecent = (order: 'dmy' | 'mdy') =>
+    orders.includes(order) && texts.some((text) => Math.abs((readWrittenTime(text, 'date', order)?.timeMs ?? 0) - nowMs) < WEEK_MS)
+  const startsWithDay = /^\d\d?\.\d\d?\.\d{4}/.test(plain) && orders.includes('dmy') && (!isRecent('mdy') || isRecent('dmy'))
+  const usual = startsWithDay ? 'dmy' : orders.length === 1 ? orders[0] : undefined
   const order = needsOrder && !/\p{L}{3}/u.test(plain.replace(/\d:.*/, '')) ? (dateOrder ?? usual ?? null) : undefined
   if (order === null)
     questions.push({

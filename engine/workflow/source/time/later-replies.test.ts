@@ -96,3 +96,51 @@ describe('a later response', () => {
     expect(guarded(FRIDAY, { temperature: { data: [{ place: 'Park', value: 30 }] } })('-2', null)).toBe('ok')
   })
 })
+
+describe('the time of a value', () => {
+  it('is the start of the day if a quote gives only its date after the close', () => {
+    const quote = (time: string, deltaIndicator = 'down') => ({ price: 17.5, deltaIndicator, time })
+    const { reading, read } = confirmAt(FRIDAY, quote('Nov 20, 2026 7:10 AM ET', 'up'), { timeZone: 'America/New_York' })
+    expect(reading(quote('Nov 20, 2026')).time).toBe('2026-11-20T05:00:00Z')
+    expect(read(quote('2026-11-20'))).toContain('but was a date like')
+  })
+
+  it('does not stay on an old column when a new one is added', () => {
+    const table = (days: number[]) => ({
+      columns: days.map((day) => ({ title: `2026-11-${day}` })),
+      rates: Object.fromEntries(days.map((day, at) => [`s${at}`, day + 0.5])),
+    })
+    const { read, doubts } = confirmAt(FRIDAY, table([17, 18, 19, 20]), { value: '$.rates.s3', time: ['$.columns[3].title'] })
+    expect(doubts.join()).toContain('always reads “s3”')
+    expect(read(table([18, 19, 20, 21]))).toBe('21.5')
+    expect(read(table([17, 18, 19, 20, 21]))).toContain('was a list of 4')
+  })
+
+  it('may have its month before its year', () => {
+    const text = 'Month,Year,Index\nSeptember,2026,80.1\nOctober,2026,80.2\n'
+    expect(confirmAt(FRIDAY, text, { value: 'Index' }).read(`${text}November,2026,80.3\n`)).toBe('80.3')
+  })
+
+  it('is the start of its interval rather than its day', () => {
+    const rows = [11, 12, 13].map((hour) => ({ date: '2026-11-20', interval_start: `2026-11-20T${hour}:00:00Z`, load: hour + 0.5 }))
+    expect(confirmAt(FRIDAY, rows, { value: '$[1].load' }).read(rows, '2026-11-20T13:10:00Z')).toBe('13.5')
+  })
+
+  it('needs an answer if a date with dots is recent only with the month first', () => {
+    const ask = (date: string) => confirmAt('2026-11-02T12:00:00Z', { date, rate: 1.5 }).questions
+    expect(ask('11.02.2026')).toMatchObject([{ choice: 'dateOrder' }])
+    expect(ask('02.11.2026')).toEqual([])
+  })
+
+  it('cannot end in a number of unknown meaning', () => {
+    const { fault } = confirmAt(FRIDAY, { date: '20.11.2026', n: 12, rate: 1.5 }, { value: '$.rate', time: ['$.date', '$.n'] })
+    expect(fault?.message).toContain('The date alone')
+  })
+
+  it.each([undefined, 'last', 'repeated', 'unknown'] as const)('shows the answer %s about the extra hour', (extraHour) => {
+    const rows = Array.from({ length: 24 }, (_, at) => ({ date: '2026-11-20', hour: at + 1, price: at + 0.5 }))
+    const [question] = confirmAt(FRIDAY, rows, { value: '$[13].price', timeZone: 'Europe/Rome', extraHour }).optionalQuestions
+    expect(question?.options[question.selected]?.choices).toEqual({ extraHour: extraHour ?? 'unknown' })
+    expect(question?.isAssumed).toBe(!extraHour)
+  })
+})

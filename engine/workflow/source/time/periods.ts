@@ -5,7 +5,7 @@ import { monthsIn, splitNumbered } from '../../../../bricks/kit/confirmed/time/n
 import { inUsualOrder } from '../../../../bricks/kit/confirmed/time/written-time'
 import { isDate } from '../../../../bricks/kit/tables/row-times'
 import { isClock } from '../../../../bricks/kit/time/calendar-text'
-import type { OptionalQuestion } from '../choices'
+import type { OptionalQuestion, SourceChoices } from '../choices'
 import { type Field, nameOf } from '../fields'
 
 const HOUR_NAME = /\b(?:hour|hr|he|hora|heure|ora|stunde|uur|godzina|hodina|saat)\b/
@@ -33,7 +33,7 @@ export function proposeNumbered(source: Source, fields: readonly Step[][], rows:
 }
 
 /** Asks how numbered local hours go on when the clocks go back, which no ordinary day shows. */
-export function askForExtraHour(time: ConfirmedTime | undefined): OptionalQuestion[] {
+export function askForExtraHour(time: ConfirmedTime | undefined, { extraHour }: SourceChoices): OptionalQuestion[] {
   if (time?.numbered?.lengthMs !== 3_600_000 || (time.timeZone ?? 'UTC') === 'UTC') return []
   const options: OptionalQuestion['options'] = [
     { label: 'The last hour of the day', choices: { extraHour: 'last' } },
@@ -42,7 +42,7 @@ export function askForExtraHour(time: ConfirmedTime | undefined): OptionalQuesti
   ]
   const selected = options.findIndex(({ choices }) => choices.extraHour === (time.extraHour ?? 'unknown'))
   const text = `If the clocks go back, which hour has the number ${24 + time.numbered.from}?`
-  return [{ choice: 'extraHour', text, options, selected, isAssumed: !time.extraHour }]
+  return [{ choice: 'extraHour', text, options, selected, isAssumed: !extraHour }]
 }
 
 /** In a list that mixes years, quarters and months, proposes the length of the picked row’s period, or without one the shortest. */

@@ -1,6 +1,8 @@
 import { columnsOf } from '../../../../bricks/kit/confirmed/describe'
 import { stepsOf } from '../../../../bricks/kit/confirmed/path'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
+import { find, type Row, type Source } from '../../../../bricks/kit/confirmed/source'
+import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
 import { isFiller, monthOf } from '../../../../bricks/kit/time/calendar-names'
 import type { SourceChoices } from '../choices'
 import { nameOf } from '../fields'
@@ -29,11 +31,24 @@ function mayNameTime({ name, text }: { name: string; text: string }, nowMs: numb
   )
 }
 
+/** Finds a key that ends a run of numbered fields, as “day7” does, because the next value may get a field of its own. */
+function findLastNumbered(source: Source, path: string, row: Row | undefined): { text: string } | undefined {
+  const steps = stepsOf(path)
+  const key = steps.find((step, at) => {
+    if (typeof step !== 'string' || !/\d/.test(step) || /^\d+$/.test(step)) return false
+    const parent = find(source, steps.slice(0, at), row).value
+    const shifted = (by: number) => step.replace(/\d+(?=\D*$)/, (digits) => String(Number(digits) + by))
+    const keys = isJsonObject(parent) ? Object.keys(parent).map((each) => each.replace(/(?<!\d)0+(?=\d+\D*$)/, '')) : []
+    return [-1, -2, -3].every((by) => keys.includes(shifted(by))) && !keys.includes(shifted(1))
+  })
+  return typeof key === 'string' ? { text: key } : undefined
+}
+
 /** Says where a run may keep reading a value that is no longer current: under a key, label or position of today, or with too weak a time. */
 export function describeTimeDoubts(
   confirmed: Confirmed,
   choices: SourceChoices,
-  { rowCount, nowMs }: { rowCount: number; nowMs: number },
+  { source, row, rowCount, nowMs }: { source: Source; row: Row | undefined; rowCount: number; nowMs: number },
 ): string[] {
   const { value, rows, time, lengths = {} } = confirmed
   const filter = Object.entries(choices.where ? {} : (rows?.where ?? {})).map(([path, text]) => ({ name: nameOf(stepsOf(path)), text }))
@@ -44,6 +59,7 @@ export function describeTimeDoubts(
   const dated = [...columnsOf(confirmed), ...filter.map(({ text }) => text)].find(holdsDate)
   const label =
     [...filter, ...onPath].find((each) => mayNameTime(each, nowMs)) ??
+    (rows?.take === 'newest' || rows?.take === 'current' ? undefined : findLastNumbered(source, value.path, row)) ??
     filter.find(({ text }) => rows?.take === 'one' && PERIOD_COUNTS.includes(rowCount) && /^\D{0,8}\d{1,3}(?:\D|$)/.test(text))
   const [list] = Object.entries(lengths).find(([, length]) => PERIOD_COUNTS.includes(length)) ?? []
   const doubts: string[] = []
