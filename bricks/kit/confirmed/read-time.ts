@@ -19,6 +19,9 @@ export function joinTime(parts: readonly string[]): string {
   return `${year}-${month}${day ? `-${day}` : ''}${hour ? `T${hour}:${minute}:${second}` : ''}`
 }
 
+/** Joins the fields of a date and, in the last one, the number of a part of that day. */
+export const joinNumbered = (parts: readonly string[]): string => [joinTime(parts.slice(0, -1)), ...parts.slice(-1)].join(' ').trim()
+
 /** Reduces a date to its notation, in which 20.11.2026 equals 1.2.2027, but not 11/20/2026. */
 export const notationOf = (text: string): string =>
   normalizeTimeText(text)
@@ -59,7 +62,7 @@ export function timeReader(
 
   function written(row: Row | undefined, from = fields) {
     const parts = from.map((steps) => requireText(source, steps, row))
-    return { text: joinTime(parts.map(({ text }) => text.trim())), place: () => parts[0]?.place() }
+    return { text: (numbered ? joinNumbered : joinTime)(parts.map(({ text }) => text.trim())), place: () => parts[0]?.place() }
   }
 
   /** Reads a time with the instants that it can mean. `fitsZone` is false if its abbreviation contradicts the confirmed zone. */

@@ -1,6 +1,8 @@
 import * as z from 'zod'
+import { stepsOf } from '../../../bricks/kit/confirmed/path'
 import { type Confirmed, VALIDITIES } from '../../../bricks/kit/confirmed/schema'
 import { DATE_ORDERS } from '../../../bricks/kit/time/date-text'
+import { monthOfKey } from './field-names'
 
 const field = z.string().max(2000)
 const textsAt = z.record(field, z.string().max(1000))
@@ -99,6 +101,7 @@ export function choicesOf({ csv, html, value, time, rows, checks, when }: Confir
   const total = rows?.total && 'label' in rows.total ? [rows.total.label] : []
   return {
     value: value.path,
+    ...(monthOfKey(stepsOf(value.path).at(-1)) !== undefined && { entry: 'same' }),
     ...(csv?.headerRow === 0 && { headerRow: 0 }),
     ...(html && { headerRow: html.headerRows }),
     ...(rows?.take === 'current' && { valid: rows.valid ?? 'from-time', endTime: rows.end ?? [] }),

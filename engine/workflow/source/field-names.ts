@@ -1,3 +1,6 @@
+import type { Step } from '../../../bricks/kit/confirmed/path'
+import { monthOf } from '../../../bricks/kit/time/calendar-names'
+
 /** What the names of fields suggest. They only shape a proposal, and no run depends on them. Each is tested on lower-case words. */
 
 /** A name that says what thing a row is about. */
@@ -16,3 +19,7 @@ export const QUANTITY_NAME = /size|qty|quantity|amount|volume|count\b|price|valu
 
 /** A name of a result that is counted. */
 export const SCORE_NAME = /\b(?:scores?|goals|points|home|away|votes|seats)\b/
+
+/** Returns the month that a key such as “Aug” names. */
+export const monthOfKey = (key: Step | undefined): number | undefined =>
+  typeof key === 'string' ? monthOf(key.toLowerCase().replace(/\.$/, '')) : undefined

@@ -20,7 +20,7 @@ import { isTimeText, proposeTime, proposeTimeFields, reachesAhead, timeTextOf, w
 import { askHowToFindRow } from './row-question'
 import { proposeCurrent } from './time/current-row'
 import { proposePeriod } from './time/periods'
-import { describeTimeDoubts } from './time/time-doubts'
+import { askForFixedMonth, describeTimeDoubts } from './time/time-doubts'
 import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
@@ -112,6 +112,7 @@ export function proposeConfirmed(
     ...(Object.keys(lengths).length > 0 && { lengths }),
     ...when,
   }
+  findings.questions.push(...askForFixedMonth(source, value.path, readRow, choices))
   findings.doubts.push(...describeTimeDoubts(confirmed, choices, { source, row: readRow, rowCount: list?.rows.length ?? 0, nowMs }))
   const unchecked = describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)

@@ -202,14 +202,13 @@ export function proposeTime(
   source: Source,
   fields: readonly Step[][],
   rows: readonly (Row | undefined)[],
-  { dateOrder, timeZone, extraHour, nowMs = Infinity }: SourceChoices & { nowMs?: number },
+  { dateOrder, timeZone, extraHour, take, valid, nowMs = Infinity }: SourceChoices & { nowMs?: number },
   { questions, doubts }: Findings,
 ): ConfirmedTime {
   const paths = fields.map(formatPath)
-  const numbered = proposeNumbered(source, fields, rows)
-  const written = bothEnds(rows)
-    .map((row) => timeTextOf(source, fields, row))
-    .map((text) => (numbered && splitNumbered(text)?.date) || text)
+  // The first readers take four fields as a time of day, which is exact enough for any row but the current one.
+  const numbered = fields.length === 2 || take === 'current' || valid ? proposeNumbered(source, fields, rows) : undefined
+  const written = bothEnds(rows).map((row) => timeTextOf(source, numbered ? fields.slice(0, -1) : fields, row))
   // In “2026-11-20 04:00-05:00”, the end may be an offset, which unlike an end stays the same.
   const intervals = written.filter(splitInterval)
   const isInterval =
@@ -253,7 +252,7 @@ export function proposeTime(
   const isLocal = kind === 'local' || numbered !== undefined
   if (numbered?.from === 1)
     doubts.push(
-      `The number 1 at ${paths[1]} is read as the first ${numbered.lengthMs / 60_000} minutes of the day. If that is wrong, choose only the date as the time.`,
+      `The number 1 at ${paths.at(-1)} is read as the first ${numbered.lengthMs / 60_000} minutes of the day. If that is wrong, choose only the date as the time.`,
     )
   // A field that is named after UTC stays in UTC, even if the user gives the zone of the source.
   const zone = offsetsMs.length === 0 && fields.some((steps) => /utc\b(?! \d)/.test(nameOf(steps))) ? 'UTC' : timeZone

@@ -52,7 +52,14 @@ export function proposeCurrent(
   const times = readerFor(choices.valid ?? (namesEnd ? 'until-time' : undefined))
   const filled = data.filter((row) => !isPlaceholder(textAt(source, steps, row)?.trim() ?? ''))
   const lastMs = Math.max(...[filled[0], filled.at(-1)].map((row) => attempt(() => times.instantOf(row)) ?? 0))
-  if (!isChosen && !isInFuture({ timeMs: lastMs, kind: 'instant' }, nowMs)) return undefined
+  if (!isChosen && !isInFuture({ timeMs: lastMs, kind: 'instant' }, nowMs)) {
+    const endsMs = end ? [filled[0], filled.at(-1)].map((row) => (row && attempt(() => times.endOf(row, end))) ?? 0) : []
+    if (endsMs.some((endMs) => endMs > nowMs))
+      findings.doubts.push(
+        'The newest row has not ended yet. If the source publishes rows in advance, such as tomorrow’s price, choose the row that is valid now.',
+      )
+    return undefined
+  }
 
   const { kind, offsetsMs } = times.read(data[0])
   const instants = [...new Set(data.filter((row) => times.read(row).instants.length > 0).map(times.instantOf))].sort((a, b) => a - b)
@@ -71,7 +78,9 @@ export function proposeCurrent(
   })
   const rowFor = (valid: NonNullable<Rule['valid']>) =>
     periodsOf(data, readerFor(valid), ruleFor(valid), time.timeZone).find(({ startMs, endMs }) => startMs <= nowMs && nowMs < endMs)?.row
-  const valid = choices.valid ?? (namesEnd ? 'until-time' : skipsDays ? 'until-next' : 'from-time')
+  // Hour 1 ends at 01:00, so periods that count from 1 are already valid until their number.
+  const chosen = choices.valid === 'until-time' && time.numbered?.from === 1 ? 'from-time' : choices.valid
+  const valid = chosen ?? (namesEnd ? 'until-time' : skipsDays ? 'until-next' : 'from-time')
   if (valid === 'until-time' && statesEnd)
     throw new Fault('bad_confirmation', 'These rows state both their start and their end.', {
       remedy: 'Let each row be valid from its time.',

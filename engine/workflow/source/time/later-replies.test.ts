@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { checkGuards } from '../../../../bricks/kit/sources/check-guards'
+import { choicesOf } from '../choices'
 import { confirmAt } from './read-later.fixture'
 
 const FRIDAY = '2026-11-20T12:30:00Z'
@@ -142,5 +143,43 @@ describe('the time of a value', () => {
     const [question] = confirmAt(FRIDAY, rows, { value: '$[13].price', timeZone: 'Europe/Rome', extraHour }).optionalQuestions
     expect(question?.options[question.selected]?.choices).toEqual({ extraHour: extraHour ?? 'unknown' })
     expect(question?.isAssumed).toBe(!extraHour)
+  })
+})
+
+describe('a calendar in a table', () => {
+  it.each([
+    ['Year,Sep,Oct,Nov,Dec\n2025,1.1,1.2,1.3,1.4\n2026,1.5,1.6,1.7,\n', { value: 'Nov', where: { Year: '2026' } }],
+    ['Nr,SEP,OCT,NOV,DIC\n19,1.1,1.2,1.3,ND\n20,1.5,1.6,1.7,ND\n', { value: 'NOV', where: { Nr: '20' } }],
+  ])('is tied to one month only if the user agrees: %j', (text, choices) => {
+    expect(() => confirmAt(FRIDAY, text, choices).read()).toThrow('Each month has its own column')
+    const { confirmed, read } = confirmAt(FRIDAY, text, { ...choices, entry: 'same' })
+    expect(read()).toBe('1.7')
+    expect(confirmed && confirmAt(FRIDAY, text, choicesOf(confirmed)).questions).toEqual([])
+  })
+
+  it('is not assumed from a ticker that looks like a month', () => {
+    expect(confirmAt(FRIDAY, { MAR: 1.5, NOV: 2.5, IBM: 3.5 }, { value: '$.MAR' }).read()).toBe('1.5')
+  })
+
+  it.each([undefined, 'until-time'] as const)('may number the hours after a year, a month and a day (valid: %s)', (valid) => {
+    const day = (date: string, length: number) =>
+      `Year,Month,Day,Hour,Price\n${Array.from({ length }, (_, at) => `${date},${at + 1},${at + 1}.5\n`).join('')}`
+    const { read } = confirmAt(FRIDAY, day('2026,11,20', 24), {
+      value: 'Price',
+      take: 'current',
+      valid,
+      timeZone: 'Europe/Madrid',
+      extraHour: 'last',
+    })
+    expect(read()).toBe('14.5')
+    expect(read(day('2027,3,28', 23), '2027-03-28T12:30:00Z')).toBe('14.5')
+    expect(read(day('2027,10,31', 25), '2027-10-31T12:30:00Z')).toBe('15.5')
+  })
+
+  it('warns that a row for tomorrow may follow one that has not ended', () => {
+    const rows = [19, 20].map((day) => ({ from: `2026-11-${day}T00:00:00Z`, until: `2026-11-${day + 1}T00:00:00Z`, price: day + 0.5 }))
+    const doubtsAt = (at: string) => confirmAt(at, rows, { value: '$[1].price' }).doubts.join()
+    expect(doubtsAt(FRIDAY)).toContain('has not ended yet')
+    expect(doubtsAt('2026-11-21T06:00:00Z')).not.toContain('has not ended yet')
   })
 })

@@ -1,4 +1,5 @@
 import { formatPath, type Step } from '../../../../bricks/kit/confirmed/path'
+import { joinNumbered } from '../../../../bricks/kit/confirmed/read-time'
 import type { ConfirmedRows, ConfirmedTime } from '../../../../bricks/kit/confirmed/schema'
 import { type Row, type Source, textAt } from '../../../../bricks/kit/confirmed/source'
 import { monthsIn, splitNumbered } from '../../../../bricks/kit/confirmed/time/numbered-periods'
@@ -17,16 +18,20 @@ export const isPartOfDay = ({ name, text }: Pick<Field, 'name' | 'text'>): boole
   (/^[0-2]\dh?\s?[-–]\s?[0-2]\dh?$/.test(text) && !/score|result|\bage/.test(name)) ||
   ((HOUR_NAME.test(name) || PERIOD_NAME.test(name)) && /^(?:HE? ?)?\d{1,3}(?: ?- ?\d\d?)?$/.test(text))
 
-/** Proposes how the second of two fields numbers the periods of the date in the first, if its name or a whole day shows their length. */
+/** Proposes how the last field numbers the periods of the date before it, if its name or a whole day shows their length. */
 export function proposeNumbered(source: Source, fields: readonly Step[][], rows: readonly (Row | undefined)[]): ConfirmedTime['numbered'] {
-  if (fields.length !== 2) return undefined
+  if (fields.length !== 2 && fields.length !== 4) return undefined
   const sample = rows.length > 1200 ? [...rows.slice(0, 600), ...rows.slice(-600)] : rows
-  const periods = sample.flatMap((row) => splitNumbered(fields.map((steps) => textAt(source, steps, row)?.trim()).join(' ')) ?? [])
+  const periods = sample.flatMap(
+    (row) => splitNumbered(joinNumbered(fields.map((steps) => textAt(source, steps, row)?.trim() ?? ''))) ?? [],
+  )
   if (periods.length * 2 <= sample.length || !isDate(inUsualOrder(periods[0]?.date ?? ''))) return undefined
   const ranges = periods.filter(({ number, end }) => end !== undefined && (end - number + 24) % 24 === 1)
   if (periods[0]?.end !== undefined) return ranges.length * 2 > periods.length ? { from: 0, lengthMs: 3_600_000 } : undefined
-  const [name, numbers] = [nameOf(fields[1] ?? []), periods.map(({ number }) => number)]
+  const [name, numbers] = [nameOf(fields.at(-1) ?? []), periods.map(({ number }) => number)]
   const highest = Math.max(...numbers)
+  // After a year, a month and a day, a number that a clock can show is the time of day.
+  if (fields.length === 4 && highest < 24) return undefined
   const named = /quarter/.test(name) ? 4 : /half|(?:settlement|trading) period/.test(name) ? 2 : HOUR_NAME.test(name) ? 1 : 0
   const perHour = highest <= 25 * named ? named : [1, 2, 4, 12].find((count) => Math.abs(highest - 24 * count) <= count)
   return perHour ? { from: numbers.includes(0) ? 0 : 1, lengthMs: 3_600_000 / perHour } : undefined
