@@ -19,6 +19,8 @@ const isCode = (text: string): boolean =>
 const EXPONENT_NAME = /^(?:decimals|expo|exponent|scale|unit mult)$/
 /** Names under which a power of ten says how many units a price is for. */
 const FACTOR_NAME = /^(?:multiplier|nominal|units?|quant|amount|per)$/
+/** Names that show a record of trading, in which a quantity is what was traded, even if it happens to be 1. */
+const TRADING_NAME = /\bvol(?:ume)?\b|trades\b|^(?:trade id|tid|side)$/
 /** Names of flags with which a source says that its data is sound. */
 const HEALTH_NAME = /^(?:success|ok|ripcord|has more|(?:is )?(?:stale|paused|halted|truncated|incomplete))$/
 const SUCCESS_STATUS = /^(?:ok|success|0|1|200)$/i
@@ -70,6 +72,10 @@ export function proposeChecks(source: Source, steps: readonly Step[], row: Row |
       .filter(looksNumeric)
     return new Set(texts).size > 1 && texts.every((text) => POWER_OF_TEN.test(text ?? ''))
   }
+  const isTraded = ({ name, text }: Field) =>
+    /(?:qty|quantity|size|amount|volume)$/.test(name) &&
+    POWER_OF_TEN.test(text) &&
+    around.some((other) => other.distance === 0 && other.name !== name && TRADING_NAME.test(other.name))
   const fields = around.filter((field) => {
     const parent = field.steps.slice(0, -1)
     if (/\bunits?\b/.test(nameOf(parent)) && field.name === nameOf(steps)) return true
@@ -77,7 +83,7 @@ export function proposeChecks(source: Source, steps: readonly Step[], row: Row |
     const isNear =
       parent.every((step, at) => step === steps[at]) ||
       /\b(?:meta\w*|info|header|instrument|token|asset|currency|team|query|request|params|city|location)\b/.test(nameOf(parent))
-    return isNear && (isDescription(field) || isFactorColumn(field))
+    return isNear && !isTraded(field) && (isDescription(field) || isFactorColumn(field))
   })
   const attributes = fieldsBelow(source, steps, row, () => []).filter((field) => field.steps.length > steps.length && isDescription(field))
   return [

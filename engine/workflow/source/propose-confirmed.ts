@@ -18,9 +18,10 @@ import { countNotes, proposeTake } from './propose-rows'
 import { type ProposedRow, proposeTable } from './propose-table'
 import { isTimeText, proposeTime, proposeTimeFields, reachesAhead, timeTextOf, withZoneField } from './propose-time'
 import { askHowToFindRow } from './row-question'
+import { askAboutSeries } from './time/ask-about-series'
 import { proposeCurrent } from './time/current-row'
 import { proposePeriod } from './time/periods'
-import { askForFixedMonth, describeTimeDoubts } from './time/time-doubts'
+import { describeTimeDoubts } from './time/time-doubts'
 import { describeUncheckedTexts } from './unchecked-texts'
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
@@ -62,6 +63,7 @@ export function proposeConfirmed(
     own: valueIn(row),
     values: list ? list.rows.map(valueIn) : [valueIn(undefined)],
     around: fieldsAround(source, steps, row),
+    pickedBy: matching.length < (list?.rows.length ?? 0) ? Object.keys(where) : [],
   }
   const value = proposeNumber(response, text, column, choices, findings)
 
@@ -112,7 +114,7 @@ export function proposeConfirmed(
     ...(Object.keys(lengths).length > 0 && { lengths }),
     ...when,
   }
-  findings.questions.push(...askForFixedMonth(source, value.path, readRow, choices))
+  findings.questions.push(...askAboutSeries(confirmed, choices, { source, row: readRow, rows: list?.rows ?? [], nowMs }))
   findings.doubts.push(...describeTimeDoubts(confirmed, choices, { source, row: readRow, rowCount: list?.rows.length ?? 0, nowMs }))
   const unchecked = describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)

@@ -12,7 +12,8 @@ import type { OpenResponse } from './open-response'
 import { isMissingCell } from './table/number-cell'
 
 const SYMBOL_UNITS: Readonly<Record<string, string>> = { '€': 'EUR', '£': 'GBP', '₹': 'INR', US$: 'USD', '%': 'percent' }
-const CURRENCY = /\b(?:usd|eur|gbp|jpy|chf|cad|aud|cny|inr)\b/
+const MONEY_NAME = /price|balance|amount|amt|total|reserve|supply|available/
+const CURRENCY = /(?<!\bper )\b(?:usd|eur|gbp|jpy|chf|cad|aud|cny|inr)\b/
 
 /** The value that is read, the others of its column, and the fields around it. */
 export interface Column {
@@ -20,6 +21,8 @@ export interface Column {
   own: Json | undefined
   values: readonly (Json | undefined)[]
   around: readonly Field[]
+  /** The paths of the fields that tell its row from the others. */
+  pickedBy: readonly string[]
 }
 
 /** Whether a text stands for a missing value. */
@@ -112,19 +115,21 @@ function proposeMark(
   return likely
 }
 
-function proposeUnit(symbol: string, { steps, around }: Column): string | undefined {
+function proposeUnit(symbol: string, { steps, around, pickedBy }: Column): string | undefined {
+  const valueName = nameOf(steps)
+  const isPercentage = /%|\b(?:percent\w*|pct)\b/.test(valueName)
+  // In a list of exchange rates, the currency names the row, and is not the unit.
+  const namesRow = (own: readonly Step[]) => pickedBy.join() === formatPath(own) && !MONEY_NAME.test(valueName)
   const stated = around.find(
     ({ name, text, steps: own }) =>
       /^(?:currency|unit|ccy)$/.test(name) &&
+      (name === 'unit' || !(isPercentage || namesRow(own))) &&
       text !== '' &&
       own.length >= steps.length &&
       steps.slice(0, -1).every((step, at) => step === own[at]),
   )?.text
-  // In a list of exchange rates, the currency names the row, and is not the unit.
-  const unit =
-    SYMBOL_UNITS[symbol] ??
-    (symbol ||
-      (/rate|kurs/.test(nameOf(steps)) ? undefined : stated) ||
-      CURRENCY.exec(`${nameOf(steps)} ${/price/.test(nameOf(steps)) ? nameOf(steps.slice(0, -1)) : ''}`)?.[0].toUpperCase())
+  const words = `${valueName} ${/price/.test(valueName) ? nameOf(steps.slice(0, -1)) : ''}`
+  const named = isPercentage ? undefined : CURRENCY.exec(words)?.[0].toUpperCase()
+  const unit = SYMBOL_UNITS[symbol] ?? (symbol || (/rate|kurs/.test(valueName) ? undefined : stated) || named)
   return unit !== undefined && /^[A-Za-z][\w.-]{0,31}$/.test(unit) ? unit : undefined
 }

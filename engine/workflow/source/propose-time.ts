@@ -19,6 +19,7 @@ import { findTitleTime } from './time/title-date'
 
 const TIME_NAME = /time|date|datum|updat|modif|publish|\b(?:ts|t|dt|at|as ?of|epoch|unix|period|day|key|zeit|stand|fecha|tid|x)\b/
 const UPDATE_NAME = /updat|modif|publish|refresh|\b(?:as ?of|last|stand)\b/
+const OWN_DATE_NAME = /^(?:(?:full|value|effective|reference|observation|trade|rate) )?(?:date|datum|fecha)$/
 /** Times that do not say when the value was measured. */
 const OTHER_TIME_NAME =
   /next|expir|matur|kick|founded|listed|launch|genesis|birth|sunrise|sunset|\b(?:until|due|ath|atl|added|first|inception|ipo|dividend|earnings|prev\w*)\b/
@@ -100,7 +101,11 @@ export function findTimeAmong(fields: readonly (Field & { distance?: number })[]
     Number(/(?:utc|gmt)\b/.test(name)) / 2 -
     3 * Number(/creat|start|open|server|realtime/.test(name)) -
     3 * distance
-  const times = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
+  const all = fields.filter((field) => looksLikeTime(field) && !OTHER_TIME_NAME.test(field.name))
+  // A document can be modified without getting a new value.
+  const times = all.filter(
+    ({ name, distance = 0 }) => !/modif/.test(name) || !all.some((own) => OWN_DATE_NAME.test(own.name) && (own.distance ?? 0) <= distance),
+  )
   const [best] = times.filter((field) => field !== parts[0] || times.length === 1).sort((a, b) => scoreOf(b) - scoreOf(a))
   if (!best || best === parts[0]) {
     const beside = parts.length === 1 ? [fields[start + 1], fields[start - 1]] : []

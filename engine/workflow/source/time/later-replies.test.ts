@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { checkGuards } from '../../../../bricks/kit/sources/check-guards'
-import { choicesOf } from '../choices'
 import { confirmAt } from './read-later.fixture'
 
 const FRIDAY = '2026-11-20T12:30:00Z'
@@ -146,17 +145,32 @@ describe('the time of a value', () => {
   })
 })
 
-describe('a calendar in a table', () => {
+describe('a field beside the value', () => {
   it.each([
-    ['Year,Sep,Oct,Nov,Dec\n2025,1.1,1.2,1.3,1.4\n2026,1.5,1.6,1.7,\n', { value: 'Nov', where: { Year: '2026' } }],
-    ['Nr,SEP,OCT,NOV,DIC\n19,1.1,1.2,1.3,ND\n20,1.5,1.6,1.7,ND\n', { value: 'NOV', where: { Nr: '20' } }],
-  ])('is tied to one month only if the user agrees: %j', (text, choices) => {
-    expect(() => confirmAt(FRIDAY, text, choices).read()).toThrow('Each month has its own column')
-    const { confirmed, read } = confirmAt(FRIDAY, text, { ...choices, entry: 'same' })
-    expect(read()).toBe('1.7')
-    expect(confirmed && confirmAt(FRIDAY, text, choicesOf(confirmed)).questions).toEqual([])
+    ['Code,Rate,Qty,Trades\nUSD,1.25,1,57\nGBP,0.85,10,31\n', /^1.25$/],
+    ['Code,Rate,Qty,Change\nUSD,1.25,1,0.2\nGBP,0.85,10,0.3\n', /but was “1”/],
+  ])('is a factor unless it is a traded quantity: %j', (text, result) => {
+    expect(confirmAt(FRIDAY, text, USD).read(text.replace(',1,', ',100,'))).toMatch(result)
   })
 
+  it.each<[string, Record<string, string>, string | undefined]>([
+    ['Middle', { Currency: 'USD' }, undefined],
+    ['MWK per USD', { Currency: 'USD' }, undefined],
+    ['Weight (%)', { Ticker: 'A' }, undefined],
+    ['Middle', { Ticker: 'A' }, 'USD'],
+    ['Balance', { Currency: 'USD' }, 'USD'],
+  ])('gives %s where %j the unit %s', (value, where, unit) => {
+    const { confirmed, read } = confirmAt(FRIDAY, `Ticker,Currency,${value}\nA,USD,1.25\nB,GBP,0.85\n`, { value, where })
+    expect([read(), confirmed?.value.unit]).toEqual(['1.25', unit])
+  })
+
+  it('dates it by its own date rather than by a modification', () => {
+    const body = { value: 2.1, meta: { full_date: '2026-11-19', last_modified: '2026-11-20T09:11:05Z' } }
+    expect(confirmAt(FRIDAY, body).result?.time).toBe('2026-11-19')
+  })
+})
+
+describe('a calendar in a table', () => {
   it('is not assumed from a ticker that looks like a month', () => {
     expect(confirmAt(FRIDAY, { MAR: 1.5, NOV: 2.5, IBM: 3.5 }, { value: '$.MAR' }).read()).toBe('1.5')
   })

@@ -4,8 +4,7 @@ import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import { find, type Row, type Source } from '../../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
 import { isFiller, monthOf } from '../../../../bricks/kit/time/calendar-names'
-import type { SourceChoices, SourceQuestion } from '../choices'
-import { monthOfKey } from '../field-names'
+import type { SourceChoices } from '../choices'
 import { nameOf } from '../fields'
 import { holdsDate } from '../table/header'
 import { isPartOfDay } from './periods'
@@ -33,7 +32,7 @@ function mayNameTime({ name, text }: { name: string; text: string }, nowMs: numb
 }
 
 /** Finds a key that ends a run of numbered fields, as “day7” does, because the next value may get a field of its own. */
-function findLastNumbered(source: Source, path: string, row: Row | undefined): { text: string } | undefined {
+export function findLastNumbered(source: Source, path: string, row: Row | undefined): { text: string } | undefined {
   const steps = stepsOf(path)
   const key = steps.find((step, at) => {
     if (typeof step !== 'string' || !/\d/.test(step) || /^\d+$/.test(step)) return false
@@ -43,24 +42,6 @@ function findLastNumbered(source: Source, path: string, row: Row | undefined): {
     return [-1, -2, -3].every((by) => keys.includes(shifted(by))) && !keys.includes(shifted(1))
   })
   return typeof key === 'string' ? { text: key } : undefined
-}
-
-/** Asks before a feed is tied to one month of a calendar grid, where it would keep writing an old value that no age guard notices. */
-export function askForFixedMonth(source: Source, path: string, row: Row | undefined, { entry }: SourceChoices): SourceQuestion[] {
-  const steps = stepsOf(path)
-  const key = steps.at(-1)
-  if (entry === 'same' || typeof key !== 'string' || !monthOfKey(key)) return []
-  const parent = find(source, steps.slice(0, -1), row).value
-  const names = isJsonObject(parent) ? Object.keys(parent) : []
-  // A long list of countries or tickers has some codes that look like months.
-  if (new Set(names.flatMap((name) => monthOfKey(name) ?? [])).size < Math.max(3, names.length / 2)) return []
-  return [
-    {
-      choice: 'entry',
-      text: `Each month has its own column, and a run cannot move on to the next one. For the newest value, use a source with one row for each date. Should a run always read “${key}”?`,
-      options: [{ label: `Always read “${key}”, even when there are newer values`, choices: { entry: 'same' } }],
-    },
-  ]
 }
 
 /** Says where a run may keep reading a value that is no longer current: under a key, label or position of today, or with too weak a time. */
