@@ -13,11 +13,6 @@ it.each<[string, unknown, SourceChoices]>([
   ['a day of a grid', 'Nr,SEP,OCT,NOV,DIC\n19,1.1,1.2,1.3,ND\n20,1.5,1.6,1.7,ND\n', { value: 'NOV', where: { Nr: '20' } }],
   ['the last dated column', { columns: [17, 18, 19, 20].map((day) => ({ title: `2026-12-${day}` })), rates }, { value: '$.rates.s4' }],
   ['the last week', 'Name,Rate\nWeek 49,1.6\nWeek 50,1.7\n', { value: '$[1].Rate' }],
-  [
-    'a row whose date cannot be read',
-    'End of Period,,,Rate\n2026,Dec,16,1.5\n,,17,1.6\n,,18,1.7\n',
-    { headerRow: 1, value: 'Rate', take: 'last' },
-  ],
 ])('asks once before it reads %s', (_, body, choices) => {
   const { questions } = confirmAt(NOW, body, choices)
   expect(questions).toMatchObject([{ text: expect.stringContaining('Should a run') }])

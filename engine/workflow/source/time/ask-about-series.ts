@@ -1,10 +1,10 @@
-import { ROW, type Step, stepsOf } from '../../../../bricks/kit/confirmed/path'
+import { type Step, stepsOf } from '../../../../bricks/kit/confirmed/path'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import { find, type Row, type Source, textAt } from '../../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
 import type { SourceChoices, SourceQuestion } from '../choices'
 import { monthOfKey } from '../field-names'
-import { fieldsBelow, fieldsOfRow } from '../fields'
+import { fieldsBelow } from '../fields'
 import { looksLikeTime } from '../propose-time'
 import { findLastNumbered } from './time-doubts'
 
@@ -15,7 +15,6 @@ interface Place {
   nowMs: number
 }
 
-const PERIOD_NAME = /^(?:end of )?(?:date|day|week|month|quarter|year|period)$/
 const PERIOD_LABEL = /^(?:day|week|month|quarter|period)\W*\d+$/i
 /** A monthly figure is published within this many months. */
 const MAX_LAG_MONTHS = 3
@@ -56,7 +55,7 @@ export function askAboutSeries(
   choices: SourceChoices,
   place: Place,
 ): SourceQuestion[] {
-  const { source, row, rows } = place
+  const { row, rows } = place
   const steps = stepsOf(value.path)
   const followsDates =
     ((rule?.take === 'newest' || rule?.take === 'current') && time?.format !== 'period') ||
@@ -71,24 +70,12 @@ export function askAboutSeries(
     findNewestMonth(steps, labels, place) ??
     (isSettled ? undefined : findNewestNumbered(value.path, place)) ??
     (lacksTime && !choices.where && ends.some((end) => end.key === row?.key) ? labels.find((text) => PERIOD_LABEL.test(text)) : undefined)
-  if (key)
-    return [
-      {
-        choice: 'entry',
-        text: `“${key}” is one period of a series, and a run cannot move on to the next one. For the newest value, use a source with a date in each row. Should a run always read “${key}”?`,
-        options: [{ label: `Always read “${key}”, even when there are newer values`, choices: { entry: 'same' } }],
-      },
-    ]
-  if (!lacksTime || (rule?.take !== 'first' && rule?.take !== 'last')) return []
-  const period = ends
-    .flatMap((end) => fieldsOfRow(source, steps.slice(0, steps.indexOf(ROW) + 1), end))
-    .find(({ name, text }) => PERIOD_NAME.test(name) && /(?<!\d)20\d\d(?!\d)/.test(text))
-  if (!period) return []
+  if (!key) return []
   return [
     {
-      choice: 'time',
-      text: `No time could be read from “${period.name}”. If the source stops adding rows, a feed keeps writing the old value. To prevent that, choose the time or use another source. Should a run read the ${rule.take} row without a time?`,
-      options: [{ label: `Read the ${rule.take} row, however old it is`, choices: { time: [] } }],
+      choice: 'entry',
+      text: `“${key}” is one period of a series, and a run cannot move on to the next one. For the newest value, use a source with a date in each row. Should a run always read “${key}”?`,
+      options: [{ label: `Always read “${key}”, even when there are newer values`, choices: { entry: 'same' } }],
     },
   ]
 }
