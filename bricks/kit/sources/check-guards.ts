@@ -4,7 +4,7 @@ import { awaitsUpdate, lastInstantOf } from '../hours/await-update'
 import type { OpeningHours } from '../hours/schedule'
 import { compareDecimals, readDecimal } from '../numbers/decimal'
 import { assertFresh } from '../time/assert-fresh'
-import { readTimestamp } from '../time/timestamp'
+import { readTimestamp, type Timestamp } from '../time/timestamp'
 import type { ListedSource } from './schema'
 
 const DAY_MS = 86_400_000
@@ -27,19 +27,23 @@ export function checkGuards(
     if (hours && awaitsUpdate(timestamp, hours, maxAgeMs, nowMs)) return 'waiting'
     // West of Greenwich, a plain date is still current after it has ended in UTC.
     const isCurrent = hours && timestamp.timeMs <= nowMs && nowMs - lastInstantOf(timestamp, hours) <= (maxAgeMs ?? 0)
-    // A rate may bear the date on which it takes effect, as Friday’s rate for Monday does.
-    const isDate = () =>
-      timestamp.kind === 'day'
-        ? timestamp.endMs === undefined
-        : (maxAgeMs ?? 0) > DAY_MS && confirmed.time && isMidnight(timestamp.timeMs, confirmed.time)
     const aheadMs = timestamp.timeMs - nowMs
-    const isAnnounced = aheadMs > 0 && aheadMs <= Math.min(maxAgeMs ?? 0, MAX_AHEAD_MS) && isDate()
+    const isAnnounced = aheadMs > 0 && aheadMs <= Math.min(maxAgeMs ?? 0, MAX_AHEAD_MS) && isValueDate(timestamp, { confirmed, guards })
     if (!isCurrent && !isAnnounced)
       assertFresh(timestamp, maxAgeMs ?? Number.POSITIVE_INFINITY, nowMs, 'confirm the source with its time zone')
   }
   const fault = refuseOutOfRange(amount, guards)
   if (fault) throw fault
   return 'ok'
+}
+
+/** Whether a timestamp names a whole day. A rate may bear the day on which it takes effect, as Friday’s rate for Monday does. */
+export function isValueDate(
+  { kind, timeMs, endMs }: Timestamp,
+  { confirmed, guards }: Pick<ListedSource, 'confirmed' | 'guards'>,
+): boolean {
+  if (kind === 'day') return endMs === undefined
+  return (guards.maxAgeMs ?? 0) > DAY_MS && confirmed.time !== undefined && isMidnight(timeMs, confirmed.time)
 }
 
 /** Returns the fault for an amount outside a source’s range. */

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { stepsOf } from '../../../bricks/kit/confirmed/path'
 import { type Confirmed, VALIDITIES } from '../../../bricks/kit/confirmed/schema'
 import { DATE_ORDERS } from '../../../bricks/kit/time/date-text'
+import { readTimestamp } from '../../../bricks/kit/time/timestamp'
 import { monthOfKey } from './field-names'
 
 const field = z.string().max(2000)
@@ -99,9 +100,11 @@ export function mergeChoices(earlier: SourceChoices, change: SourceChoices): Sou
 export function choicesOf({ csv, html, value, time, rows, checks, when }: Confirmed): SourceChoices {
   const role = <Role>(labels: readonly string[] | undefined, name: Role) => (labels ?? []).map((label) => [label, name] as const)
   const total = rows?.total && 'label' in rows.total ? [rows.total.label] : []
+  const key = stepsOf(value.path).at(-1)
+  const namesPeriod = typeof key === 'string' && (monthOfKey(key) ?? readTimestamp(key, 'date')) !== undefined
   return {
     value: value.path,
-    ...(monthOfKey(stepsOf(value.path).at(-1)) !== undefined && { entry: 'same' }),
+    ...(namesPeriod && { entry: 'same' }),
     ...(csv?.headerRow === 0 && { headerRow: 0 }),
     ...(html && { headerRow: html.headerRows }),
     ...(rows?.take === 'current' && { valid: rows.valid ?? 'from-time', endTime: rows.end ?? [] }),

@@ -6,8 +6,10 @@ import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import { type Confirmed, confirmedSchema } from '../../../bricks/kit/confirmed/schema'
 import { contentOf, find, requireText, rowsAt, sourceChanged } from '../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
+import { isValueDate } from '../../../bricks/kit/sources/check-guards'
 import { type Combination, combineRows } from '../../../bricks/kit/sources/combine-rows'
 import { TOTAL } from '../../../bricks/kit/tables/total-labels'
+import { readTimestamp } from '../../../bricks/kit/time/timestamp'
 import type { Findings, OptionalQuestion, SourceChoices } from './choices'
 import { attempt, fieldsOfRow, readPath } from './fields'
 import type { AgeContext } from './history/propose-age'
@@ -106,7 +108,9 @@ export function proposeSource(
       const known = { ...context, nowMs, publishes: choices.publishes, isWaiting: value === null }
       const { guards, tested } = proposeTestedGuards({ confirmed: live, amount, time }, history, known, proposal)
       proposal.guards = guards
-      if (amount !== undefined && /^\d{4}-\d\d-\d\d$/.test(time ?? '') && confirmed.rows?.take !== 'current') notes.push(DATED_AHEAD)
+      const dated = readTimestamp(time)
+      if (amount !== undefined && dated && isValueDate(dated, { confirmed, guards }) && confirmed.rows?.take !== 'current')
+        notes.push(DATED_AHEAD)
       if (tested) notes.push(tested)
     } else if (confirmed.value.as === 'decimal')
       proposal.guards.range = typeof value === 'string' ? proposeRange(value, confirmed) : proposeAwaitedRange(confirmed)

@@ -32,7 +32,7 @@ export function openResponse(response: string, choices: SourceChoices = {}): Ope
   const isPage =
     sniffed === 'html' ||
     (sniffed === 'xml' &&
-      /<!doctype html|<html[\s>]|^\s*<table[\s>].*<t[dh][\s>]/is.test(text.slice(0, 20_000).split('<![CDATA[')[0] ?? ''))
+      /<!doctype html|<html[\s>]|^\s*<(?:table|h[2-6])[\s>].*<t[dh][\s>]/is.test(text.slice(0, 20_000).split('<![CDATA[')[0] ?? ''))
   if (choices.format === 'csv' ? isPage || (sniffed === 'xml' && /<table[\s>]/i.test(text)) : isPage && !choices.format) {
     const page = chooseTable(text, choices)
     const { table, headerRows } = page

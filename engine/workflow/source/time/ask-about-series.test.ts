@@ -12,6 +12,11 @@ it.each<[string, unknown, SourceChoices]>([
   ['this December', 'Year,Oct,Nov,Dec\n2025,1.1,1.2,1.3\n2026,1.5,1.6,1.7\n', { value: 'Dec', where: { Year: '2026' } }],
   ['a day of a grid', 'Nr,SEP,OCT,NOV,DIC\n19,1.1,1.2,1.3,ND\n20,1.5,1.6,1.7,ND\n', { value: 'NOV', where: { Nr: '20' } }],
   ['the last dated column', { columns: [17, 18, 19, 20].map((day) => ({ title: `2026-12-${day}` })), rates }, { value: '$.rates.s4' }],
+  [
+    'the column of the newest day',
+    'Currency;December 17, 2026;December 18, 2026\nEuro;1.6;1.7\nYen;9.1;9.2\n',
+    { value: 'December 18, 2026', where: { Currency: 'Euro' } },
+  ],
   ['the last week', 'Name,Rate\nWeek 49,1.6\nWeek 50,1.7\n', { value: '$[1].Rate' }],
 ])('asks once before it reads %s', (_, body, choices) => {
   const { questions } = confirmAt(NOW, body, choices)

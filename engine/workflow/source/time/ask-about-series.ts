@@ -2,6 +2,7 @@ import { type Step, stepsOf } from '../../../../bricks/kit/confirmed/path'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import { find, type Row, type Source, textAt } from '../../../../bricks/kit/confirmed/source'
 import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
+import { readTimestamp } from '../../../../bricks/kit/time/timestamp'
 import type { SourceChoices, SourceQuestion } from '../choices'
 import { monthOfKey } from '../field-names'
 import { fieldsBelow } from '../fields'
@@ -49,6 +50,16 @@ function findNewestNumbered(path: string, { source, row }: Place): string | unde
   return lasts.some((field) => field.steps.some((step) => typeof step === 'number') && looksLikeTime(field)) ? key : undefined
 }
 
+/** Returns the key of the value if it is the newest of several dated columns. Dates in the future are maturities, and no series. */
+function findNewestDated(steps: readonly Step[], { source, row, nowMs }: Place): string | undefined {
+  const [key, parent] = [steps.at(-1), find(source, steps.slice(0, -1), row).value]
+  const dateOf = (name: string) => (/\d{4}/.test(name) ? readTimestamp(name, 'date')?.timeMs : undefined)
+  const ownMs = typeof key === 'string' ? dateOf(key) : undefined
+  if (ownMs === undefined || ownMs > nowMs || !isJsonObject(parent)) return undefined
+  const all = Object.keys(parent).flatMap((name) => dateOf(name) ?? [])
+  return all.length > 1 && all.every((timeMs) => timeMs <= ownMs) ? String(key) : undefined
+}
+
 /** Asks before a feed on a growing series could write an old value for ever. A question stops scripts, so weaker signs are only doubts. */
 export function askAboutSeries(
   { value, rows: rule, time, lengths, when }: Confirmed,
@@ -68,6 +79,7 @@ export function askAboutSeries(
   const isSettled = choices.time !== undefined && (!time || lengths !== undefined)
   const key =
     findNewestMonth(steps, labels, place) ??
+    findNewestDated(steps, place) ??
     (isSettled ? undefined : findNewestNumbered(value.path, place)) ??
     (lacksTime && !choices.where && ends.some((end) => end.key === row?.key) ? labels.find((text) => PERIOD_LABEL.test(text)) : undefined)
   if (!key) return []

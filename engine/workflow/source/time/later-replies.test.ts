@@ -197,3 +197,8 @@ describe('a calendar in a table', () => {
     expect(doubtsAt('2026-11-21T06:00:00Z')).not.toContain('has not ended yet')
   })
 })
+
+it('reads the table in a part of a web page that starts with a heading', () => {
+  const part = '<h2>Rates</h2><table><tr><th>Code<th>Rate<tr><td>USD<td>1.25<tr><td>GBP<td>0.85</table>'
+  expect(confirmAt(FRIDAY, part, USD).read()).toBe('1.25')
+})

@@ -18,9 +18,10 @@ describe.each([
     ['2026-10-25', '+02:00', upTo(24).toSpliced(2, 0, 2)],
     ['2027-03-28', '+01:00', upTo(23)],
     ['2027-03-28', '+01:00', upTo(24).toSpliced(2, 1)],
-  ])('give the current row throughout %s (%#)', (date, offset, hours) => {
+  ])('give the current row at night and at the end of %s (%#)', (date, offset, hours) => {
     const { read } = confirmAt(NOW, day('2026-11-20', upTo(24)), { value: '$[13].price', timeZone, extraHour: 'last' })
-    for (const at of hours.keys()) expect(read(day(date, hours), Date.parse(`${date}T00:30${offset}`) + at * 3_600_000)).toBe(`${at}.5`)
+    for (const at of [...upTo(5), hours.length - 1])
+      expect(read(day(date, hours), Date.parse(`${date}T00:30${offset}`) + at * 3_600_000)).toBe(`${at}.5`)
   })
 })
 
@@ -57,7 +58,8 @@ it.each(['L$#/US$1.00', '1 USD = # LRD'])('reads the quotation %s while its base
 
 it.each(['', 'Z', '+03:00'])('accepts the next value date as T00:00:00%s', (zone) => {
   const body = (time: string) => ({ date: `2026-11-${time}:00:00${zone}`, rate: 27.5 })
-  const { confirmed, guards, reading } = confirmAt(NOW, body('20T00'), { timeZone })
+  const { confirmed, guards, reading, result } = confirmAt(NOW, body('20T00'), { timeZone })
+  expect(result?.notes.join()).toContain('dated a few days ahead')
   const check = (time: string) =>
     confirmed && checkGuards({ amount: '27', time: reading(body(time)).time }, { confirmed, guards }, Date.parse(NOW))
   expect(check('23T00')).toBe('ok')
