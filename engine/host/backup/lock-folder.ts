@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { withLocalServiceUrls } from '../../cli/local-parts'
-import { createPortAllocator, findLockHolder, lockDataDir } from '../supervisor/data-dir'
+import { createPortAllocator, findLockHolder, lockDataDir, savePort } from '../supervisor/data-dir'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
 import { killGroupsSync } from '../supervisor/processes'
 import { startReaper } from '../supervisor/reaper'
@@ -28,8 +28,9 @@ export async function withLockedFolder<T>(
         pid = started
         reaper.watch(pid === undefined ? [] : [[pid, 'INT']])
       }
-      const port = await createPortAllocator(home)('postgres')
-      const server = await startPostgres({ dir: path.join(home, 'postgres'), port, onPid })
+      const preferredPort = await createPortAllocator(home)('postgres')
+      const server = await startPostgres({ dir: path.join(home, 'postgres'), preferredPort, onPid })
+      if (server.port !== preferredPort) savePort(home, 'postgres', server.port)
       // A server left behind by a killed supervisor may still be serving its engine.
       if (!server.reused || task === 'restore') stop = server.stop
       return server.url

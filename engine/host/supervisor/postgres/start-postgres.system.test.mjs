@@ -104,9 +104,11 @@ test('an interrupted initialisation is begun again', async () => {
   expect(await ask((await start({ dir: fresh })).url, 'select 1 as one')).toEqual([{ one: 1 }])
 })
 
-test('a port that another program holds is said, with the log', async () => {
+test('a port that another program holds is reported with the log, unless it was only preferred', async () => {
   const { port } = await start()
-  await expect(start({ dir: newFolder(), port })).rejects.toThrow(/could not create any TCP\/IP sockets/)
+  const other = newFolder()
+  await expect(start({ dir: other, port })).rejects.toThrow(/could not create any TCP\/IP sockets/)
+  expect((await start({ dir: other, preferredPort: port })).port).not.toBe(port)
 })
 
 // Only under root does Postgres run as another user, who may be unable to enter the folder.

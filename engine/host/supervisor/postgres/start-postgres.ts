@@ -30,6 +30,8 @@ interface PostgresOptions {
   dir: string
   /** By default, any free port. */
   port?: number
+  /** Without `port`, the port to try first. Another program may take it while the cluster is being created. */
+  preferredPort?: number
   /** The database that `url` names. It is created if it does not exist. */
   database?: string
   /** Overrides of postgresql.conf parameters. */
@@ -149,6 +151,7 @@ export async function startPostgres(options: PostgresOptions): Promise<Postgres>
     return { ...server, url: connectionUrl(cluster.password, server.port, database), stop: () => stopServer(server.pid) }
   }
 
+  let { preferredPort } = options
   let recovery: Watchdog | undefined
   for (const start = Date.now(); recovery !== undefined || Date.now() - start < START_TIMEOUT_MS; await sleep(100)) {
     const running = readPidFile(cluster.data)
@@ -162,12 +165,13 @@ export async function startPostgres(options: PostgresOptions): Promise<Postgres>
       continue
     }
     recovery = undefined
-    const server = await launch(cluster, port || (await freePort()), logFile, options)
+    const server = await launch(cluster, port || preferredPort || (await freePort()), logFile, options)
     if (server !== undefined) return withDatabase(server)
     const output = tail(logFile)
     // "could not create lock file" and "could not write lock file" indicate a full disk, which a retry does not fix.
     const isOldServerExiting = /(?<!could not \w+ )lock file|pre-existing shared memory/.test(output)
     const isPortTaken = /could not create any TCP\/IP sockets/.test(output)
+    if (isPortTaken) preferredPort = undefined
     if (!isOldServerExiting && !(isPortTaken && !port)) break
   }
   throw new Error(`Postgres did not start. Its log ${logFile} ends with:\n${tail(logFile)}`)
