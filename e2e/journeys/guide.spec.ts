@@ -137,7 +137,9 @@ test('sources are added, renamed, compared, changed and removed in the inspector
   await click(dialog, 'silver: 31.2')
   await expect(dialog).toContainText('2,650.1 from Bank')
   await click(dialog, 'gold: 2651.5')
+  await expect(dialog.getByRole('status', { name: 'Result' })).toContainText('2,651.5')
   await click(dialog, 'Confirm')
+  await expect(settings.getByRole('textbox', { name: 'Name of source 2' })).toBeVisible()
   await click(guide, /^Always/)
   await click(guide, /^A price feed/)
 
