@@ -11,7 +11,7 @@ export function putSource(graph: Graph, id: string, source: ConfirmedSource, sam
   const nodes = graph.nodes.map((node) => {
     if (node.id !== id) return node
     const name = listedIn(node).find((each) => each.entry === entry)?.name
-    const host = hostOf(String(valueAt(node.config, ['sources', entry ?? 0, 'request', 'url'])))
+    const host = name && hostOf(String(valueAt(node.config, ['sources', entry ?? 0, 'request', 'url'])))
     const isOutdated = name?.replace(/ \(\d+\)$/, '') === host && host !== hostOf(String(source.request.url))
     return { ...node, config: withSource(node.config, { ...source, ...(name && !isOutdated && { name }) }, entry) }
   })
