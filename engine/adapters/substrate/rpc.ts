@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { Fault, type Hex, type Json } from '../../../bricks/kit'
 import { substrateChainId } from '../../../bricks/kit/chains/chain-id'
+import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { describeNetworkError, NotANode } from '../json-rpc/network-errors'
 import { hostOf, redactApiKeys } from '../json-rpc/node-urls'
@@ -34,7 +35,6 @@ export class RpcRefusal extends Fault {
 
 /** The timeout for one node. It is short while another node can be tried. */
 const TIMEOUT_MS = { beforeOthers: 8_000, last: 30_000 }
-const PRUNED = /state already discarded|pruned/i
 /** A node that is behind the others does not know a block yet. */
 const UNKNOWN_BLOCK = /unknown ?block|header was not found|block .*not found/i
 /** These errors are about one node or its gateway, so another node may serve the request. */
@@ -75,7 +75,7 @@ export function createSubstrateRpc(nodes: SubstrateNodes, fetch: typeof globalTh
         const response = await askNode(url, method, params, signal)
         if ('error' in response) {
           const error = { code: response.error.code, message: redact(response.error.message) }
-          if (PRUNED.test(error.message)) failures.push({ url, kind: 'pruned' })
+          if (isPrunedHistoryError(error)) failures.push({ url, kind: 'pruned' })
           else if (UNKNOWN_BLOCK.test(error.message) || Object.values(NODE_ERRORS).includes(error.code))
             failures.push({ url, kind: 'refused', error })
           else throw new RpcRefusal(name, method, error)

@@ -12,8 +12,10 @@ const PRUNED_MESSAGES = [
   /receipts? (?:are |is )?not available/i,
   // Erigon 3: “data before txNum=… is not available”. Cosmos chains: “height 5 is not available, lowest height is 9”.
   /data before .{1,40} is not available|lowest height is|earliest available/i,
-  // Old state, in geth and its forks.
-  /missing trie node|historical state|no state available|state.{0,80} not available/i,
+  // Old state, in both of geth’s storage schemes, its forks and Nethermind.
+  /missing trie node|historical state|no state (?:available|found)|state.{0,80} not available/i,
+  // Besu: “World state unavailable”. Substrate, and pallet-revive’s Ethereum RPC, which passes its node’s error on.
+  /state (?:is )?unavailable|state already discarded/i,
 ]
 /** A contract’s revert reason may contain any word, and a rate limit message may advertise an archive plan. */
 const OTHER_CAUSES = /revert|rate.?limit|too many requests/i

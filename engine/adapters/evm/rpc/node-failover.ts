@@ -5,7 +5,7 @@ import type { ChainId } from '../../../interfaces/chain'
 import type { WallClock } from '../../../interfaces/clock'
 import type { HttpRequest } from '../../../interfaces/http'
 import { hideNodeHosts } from '../../../protocol/record/hide-node-hosts'
-import { isClientRejectedStatus, isNodeSpecificLimit, isRateLimitError, readPrunedError } from '../../json-rpc/node-limits'
+import { isClientRejectedStatus, isNodeSpecificLimit, isNullIfPruned, isRateLimitError, readPrunedError } from '../../json-rpc/node-limits'
 import { redactApiKeys } from '../../json-rpc/node-urls'
 import { postRpc, tooLarge } from './post-rpc'
 import { chainIdMismatchFault } from './verify-chain-id'
@@ -84,8 +84,7 @@ export function createFailover(fetch: typeof globalThis.fetch, clock: WallClock)
       if (isRateLimitError(response.error)) return { kind: 'limited', retryAfter }
       return { kind: isNodeSpecificLimit(request.method, response.error) ? 'refused' : 'final', text: stringify(response) ?? '' }
     }
-    // Some nodes return null for a block that they have pruned.
-    const isMissing = response.result === null && request.method === 'eth_getBlockByNumber'
+    const isMissing = response.result === null && isNullIfPruned(request.method)
     return { kind: isMissing ? 'refused' : 'final', text: stringify({ result: headerOnly(request.method, response.result) }) ?? '' }
   }
 
