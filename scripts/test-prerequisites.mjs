@@ -12,7 +12,7 @@ const root = path.resolve(import.meta.dirname, '..')
 const isHeavy = process.argv.includes('--heavy')
 const TOOLS = [
   'promtool',
-  ...(isHeavy ? ['kubo', 'minio-server', 'docker-compose'] : []),
+  ...(isHeavy ? ['kubo', 'minio-server', 'docker-compose', 'geth'] : []),
   ...(isHeavy || process.env.PHAT_TEST_FULL === '1' ? ['temporalio-cli'] : []),
 ]
 

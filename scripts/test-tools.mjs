@@ -14,7 +14,8 @@ const CONDA_OPTIONS = ['--yes', '--quiet', '--override-channels', '--channel', '
 /**
  * The packages that tests use: the oldest version that works, and the programs in each. A package comes from conda-forge, in exactly that
  * version if it is pinned. One with an `apt` pattern comes from Debian or Ubuntu instead, whose release fixes its version.
- * @typedef {{ minVersion: string, programs: string[], isPinned?: boolean, apt?: string }} Package
+ * One with a `go` path is built from that Go package.
+ * @typedef {{ minVersion: string, programs: string[], isPinned?: boolean, apt?: string, go?: string }} Package
  * @type {Record<string, Package>}
  */
 const PACKAGES = {
@@ -27,6 +28,7 @@ const PACKAGES = {
   'kubernetes-helm': { minVersion: '4', programs: ['helm'] },
   'kubernetes-client': { minVersion: '1.34', programs: ['kubectl'] },
   'kubernetes-server': { minVersion: '1.34', programs: ['kube-apiserver', 'kube-controller-manager'] },
+  geth: { minVersion: '1.17.12', go: 'github.com/ethereum/go-ethereum/cmd/geth', programs: ['geth'] },
   etcd: { minVersion: '3.4', programs: ['etcd'] },
 }
 
@@ -96,8 +98,6 @@ function unpackFromApt(pattern, programs) {
     run('apt-get', ...options, 'update')
     run('apt-get', ...options, 'download', pattern)
     for (const file of readdirSync(cwd).filter((name) => name.endsWith('.deb'))) run('dpkg-deb', '--extract', file, 'files')
-    // micromamba refuses to create its prefix in a folder that exists without `conda-meta`.
-    for (const folder of ['bin', 'conda-meta']) mkdirSync(path.join(PREFIX, folder), { recursive: true })
     for (const program of programs) {
       const file = path.join(cwd, 'files/usr/bin', program)
       if (existsSync(file)) copyFileSync(file, path.join(PREFIX, 'bin', program))
@@ -115,12 +115,18 @@ function install(names) {
     return 2
   }
   const findMissing = () => wanted.filter(([, { programs }]) => !programs.every(locate))
-  installFromConda(findMissing().filter(([, { apt }]) => !apt))
-  for (const [, { apt, programs }] of findMissing()) if (apt) unpackFromApt(apt, programs)
+  installFromConda(findMissing().filter(([, { apt, go }]) => !apt && !go))
+  for (const [, { apt, go, minVersion, programs }] of findMissing().filter(([, { apt, go }]) => apt || go)) {
+    // micromamba refuses to create its prefix in a folder that exists without `conda-meta`.
+    for (const folder of ['bin', 'conda-meta']) mkdirSync(path.join(PREFIX, folder), { recursive: true })
+    if (apt) unpackFromApt(apt, programs)
+    else
+      spawnSync('go', ['install', `${go}@v${minVersion}`], { stdio: 'inherit', env: { ...process.env, GOBIN: path.join(PREFIX, 'bin') } })
+  }
 
   const missing = findMissing()
-  for (const [, { minVersion, programs, apt }] of missing) {
-    const installer = apt ? 'apt-get, on Debian or Ubuntu' : 'micromamba (https://mamba.readthedocs.io)'
+  for (const [, { minVersion, programs, apt, go }] of missing) {
+    const installer = apt ? 'apt-get, on Debian or Ubuntu' : go ? 'Go (https://go.dev/dl)' : 'micromamba (https://mamba.readthedocs.io)'
     console.error(
       `Some tests need ${programs.join(' and ')} ${minVersion} or later. Put it on PATH, or let this command install it with ${installer}.`,
     )

@@ -5,9 +5,9 @@ import fc from 'fast-check'
 import { expect, vi } from 'vitest'
 import { seedTestFile } from '../engine/runtime/testing/seed.fixture'
 
-/** These tests compare the time with a clock that cannot be shifted: that of files, MinIO, the supervisor or a recording. */
+/** These tests compare the time with a clock that cannot be shifted: that of files, MinIO, geth, the supervisor or a recording. */
 const REAL_CLOCK = [
-  /^(scripts|engine\/host\/(supervisor|backup))\//,
+  /^(scripts|e2e\/conformance|engine\/host\/(supervisor|backup))\//,
   /^(engine\/cli\/commands\/setup|e2e\/released\/(installations|packed-evidence)|e2e\/storage\/write)\./,
   /^e2e\/.*\.long\.test\./,
 ]

@@ -18,7 +18,7 @@ jobs:
   all:
     name: ${{ matrix.suites }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
@@ -38,6 +38,12 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      # It builds geth with Go.
+      - if: matrix.suites == 'heavy'
+        uses: actions/setup-go@v5
+        with:
+          go-version: stable
+          cache: false
       - run: npm ci
       - name: Choose the seed
         env:
