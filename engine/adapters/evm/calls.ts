@@ -53,6 +53,12 @@ export function createCaller(
     const request = { to, data, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     try {
       const result = await rpc.request({ method: 'eth_call', params: [request, block] })
+      // A node may return null for state that it has pruned, which must not be taken for an address without code.
+      if (at && result === null)
+        throw new Fault('chain_refused', `${settings.name} returned no result for a call at block ${at.hash}.`, {
+          remedy: 'Check that the RPC URL serves this chain with its recent history.',
+          retry: true,
+        })
       if (result !== '0x') return result
       const code = await rpc.request<GetCodeAt>({ method: 'eth_getCode', params: [to, block] })
       return code === '0x' ? null : result

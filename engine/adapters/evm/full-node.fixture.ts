@@ -1,4 +1,4 @@
-import { isHash, numberToHex } from 'viem'
+import { isHash, numberToHex, pad } from 'viem'
 import * as z from 'zod'
 
 /** A full Geth node keeps the state of its head and of this many blocks before it. */
@@ -53,3 +53,21 @@ export function asFullNode(send: SendRpc, lag: FinalityLag = FINALITY_LAG): Send
     return root ? { error: { code: -32_000, message: `state not available: historical state ${root}` } } : send(method, params)
   }
 }
+
+/** Serves a node as a `fetch`, without a server. */
+export const fetchFrom =
+  (send: SendRpc): typeof fetch =>
+  async (_url, init) => {
+    const { id, method, params = [] } = JSON.parse(String(init?.body))
+    return Response.json({ jsonrpc: '2.0', id, ...(await send(method, params)) })
+  }
+
+/** An archive node of chain 1, with one empty block a second. `results` has the result of every other method, at any block. */
+export const staticChain =
+  (head: number, results: Record<string, unknown>): SendRpc =>
+  async (method, [at]) => {
+    const known: typeof results = { eth_chainId: '0x1', eth_blockNumber: numberToHex(head), ...results }
+    if (!method.startsWith('eth_getBlockBy')) return { result: known[method] }
+    const number = numberToHex(at === 'latest' ? head : Number(at))
+    return { result: { number, timestamp: number, hash: pad(number), parentHash: pad('0x'), stateRoot: pad(number) } }
+  }

@@ -1,5 +1,5 @@
 import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
-import { writeDecimal } from '../../../bricks/kit'
+import { Fault, writeDecimal } from '../../../bricks/kit'
 import { feedAbi, phatFeedAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { Chain, ChainId, SignedDelivery, SubstrateBlock, SubstrateChain } from '../../interfaces'
@@ -8,7 +8,7 @@ import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
-import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef } from './evm-delivery'
+import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef, readAtOrAfter } from './evm-delivery'
 
 /** Reads the feeds of one chain. */
 export interface FeedReader {
@@ -20,7 +20,7 @@ export interface FeedReader {
 
 /** The read-only part of a `Destination`, which committee members use too. It reads what has been written to one chain. */
 export interface TargetReader {
-  /** Reads feeds in the latest block, or in the newest final block at or before `finalAtMs`, whose state a full node may have pruned. */
+  /** Reads feeds in the latest block, or in the newest final block at or before `finalAtMs`. If that is pruned, a later one is read. */
   feeds(finalAtMs?: number): Promise<FeedReader>
   /** Whether a report has reached its receiver as of the latest block. */
   isDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
@@ -48,10 +48,14 @@ export function targetReaderOf(
 const evmReader = (chain: Chain): TargetReader => ({
   async feeds(finalAtMs) {
     const block = finalAtMs === undefined ? undefined : await chain.finalAt(finalAtMs)
+    async function read(to: Hex, data: Hex) {
+      const callAt = (at?: Parameters<Chain['call']>[1]) => chain.call({ to, data }, at).catch(nullIfReverted)
+      return block ? (await readAtOrAfter(chain, block, callAt)).value : callAt()
+    }
     async function readRound(to: Hex) {
       const call = { abi: phatFeedAbi, functionName: 'latestRoundData' } as const
       // `latestRoundData` reverts on a feed that has no round yet.
-      const data = await chain.call({ to, data: encodeFunctionData(call) }, block).catch(nullIfReverted)
+      const data = await read(to, encodeFunctionData(call))
       if (data === null) return null
       const [, answer, startedAtS, updatedAtS] = decodeFunctionResult({ ...call, data })
       return { answer, startedAtMs: Number(startedAtS) * 1000, updatedAtMs: Number(updatedAtS) * 1000 }
@@ -65,7 +69,7 @@ const evmReader = (chain: Chain): TargetReader => ({
         // A first-generation feed shows that time only in seconds.
         if (anchor !== ANCHOR_ADDRESS) return (await readRound(receiver))?.startedAtMs ?? 0
         const data = encodeFunctionData({ abi: feedAbi, functionName: 'latestObservedAtMs' })
-        return Number(await chain.call({ to: receiver, data }, block).catch(nullIfReverted))
+        return Number(await read(receiver, data))
       },
     }
   },
@@ -89,6 +93,11 @@ function substrateReader(chain: SubstrateChain): TargetReader {
   const markAt = ({ anchor, receiver }: SignedDelivery, block: Hex) =>
     readMark(chain, { address: anchor, collection: parseReceiver(receiver).collection }, block)
 
+  function finalIfPruned(error: unknown): Promise<SubstrateBlock> {
+    if (Fault.from(error).code === 'block_pruned') return chain.final()
+    throw error
+  }
+
   async function outlivesExpiry(delivery: SignedDelivery, final: SubstrateBlock): Promise<boolean> {
     const { anchor, receiver, observedAtMs, validUntilMs } = delivery
     if (await expiresOnTime(chain, parseReceiver(receiver).collection, final.hash)) return false
@@ -99,13 +108,15 @@ function substrateReader(chain: SubstrateChain): TargetReader {
 
   return {
     async feeds(finalAtMs) {
-      const { hash } = await (finalAtMs === undefined ? chain.head() : chain.finalAt(finalAtMs))
-      const read = async ({ anchor, receiver }: ResolvedTarget) => {
+      const block = await (finalAtMs === undefined ? chain.head() : chain.finalAt(finalAtMs).catch(finalIfPruned))
+      const readAt = async ({ anchor, receiver }: ResolvedTarget, { hash }: SubstrateBlock) => {
         // The coordinator names the collection, and could name one of its own.
         if ((await readCollectionOwner(chain, parseReceiver(receiver).collection, hash)) !== anchor) return null
         const value = await readFeedValue(chain, receiver, hash)
         return value && { amount: writeDecimal({ coefficient: value.answer, scale: value.decimals }), updatedAtMs: value.observedAtMs }
       }
+      // A block that the client has cached may have been pruned since.
+      const read = (target: ResolvedTarget) => readAt(target, block).catch(async (error) => readAt(target, await finalIfPruned(error)))
       return { value: read, observedAtMs: async (target) => (await read(target))?.updatedAtMs ?? 0 }
     },
     isDelivered: async ({ run }, delivery) => (await markAt(delivery, (await chain.head()).hash))?.run === run,

@@ -1,7 +1,7 @@
 import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { feedAbi, oracleAnchorAbi } from '../../contracts/abi.gen'
-import type { Chain, Receipt, SettlementRecord } from '../../interfaces'
+import type { BlockRef, Chain, Receipt, SettlementRecord } from '../../interfaces'
 import { decodeGroupWrite } from '../../protocol/attest/group-call'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
@@ -90,7 +90,7 @@ async function isIgnoredByFeed(
   deps: RuntimeDeps,
   chain: Chain,
   settlement: SettlementRecord,
-  { logs, blockHash }: Receipt,
+  { logs, blockHash, blockNumber }: Receipt,
 ): Promise<boolean> {
   const { payload, receiver } = settlement
   if (!payload.startsWith(FEED_WRITE_SELECTOR) || logs.some(({ address }) => lowerAddress(address) === receiver)) return false
@@ -98,15 +98,20 @@ async function isIgnoredByFeed(
   if (!found) return false
   const { prepared } = found.loaded.run
   // The v2 anchor contract delivers a feed write again if someone else relayed it first. The feed then ignores a value that it already has.
-  if (await writesMovableFeed(chain, prepared, found.report)) return !(await holdsValue(chain, settlement, blockHash))
+  if (await writesMovableFeed(chain, prepared, found.report))
+    return !(await holdsValue(chain, settlement, { hash: blockHash, number: blockNumber }))
   return prepared.targets[found.report.node]?.[found.report.targetIndex]?.feed === true
 }
 
 /** Whether a settlement’s value is the latest in its v2 feed contract at the end of a block, or now if the node lacks that state. */
-async function holdsValue(chain: Chain, { receiver, payload }: SettlementRecord, hash: Receipt['blockHash']): Promise<boolean> {
+async function holdsValue(
+  chain: Chain,
+  { receiver, payload }: SettlementRecord,
+  block: Pick<BlockRef, 'hash' | 'number'>,
+): Promise<boolean> {
   async function read(functionName: 'latestAnswer' | 'latestObservedAtMs') {
     const call = { from: chain.relayer, to: receiver, data: encodeFunctionData({ abi: feedAbi, functionName }) }
-    const result = await chain.tryCall(call, { hash }).catch(() => chain.tryCall(call))
+    const { value: result } = await readAtOrAfter(chain, block, (at) => chain.tryCall(call, at))
     return result.ok ? result.data.slice(2) : ''
   }
   const words = await Promise.all([read('latestAnswer'), read('latestObservedAtMs')])
