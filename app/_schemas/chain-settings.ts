@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { chainParams } from './chain-activity'
 import { chainId, chainName, evmAddress, evmChainId, hex32, timeMs, weiText } from './ids'
+import { keptStateSchema } from './kept-state'
 import { substratePresetSchema } from './substrate-chains'
 
 /** An RPC URL. It may contain an API key, so responses only show its host. */
@@ -82,6 +83,7 @@ export const chainSurveySchema = z.object({
   tags: z.object({ safe: z.boolean(), finalized: z.boolean() }),
   /** The most blocks that one log query may span; 0 if the node serves no logs. */
   logRange: z.int(),
+  keptState: keptStateSchema,
   profile: profile.exactOptional(),
   ...probed,
   isAdded: z.boolean(),
@@ -123,7 +125,10 @@ export const chainSettingsListSchema = z.object({ chains: z.array(chainSettingsS
 /** `POST chain-settings`. */
 export const addChainSchema = z.object({ name: chainName, rpcUrls: z.array(rpcUrl).min(1).max(8) })
 export const addedChainSchema = z.object({ id: chainId })
-export const probedChainSchema = addedChainSchema.extend(probed)
+export const probedChainSchema = addedChainSchema.extend({
+  ...probed,
+  keptStates: z.array(keptStateSchema).meta({ description: 'One for each of `rpcUrls`.' }),
+})
 
 /** `PUT chain-settings/{chain}`: omitted settings keep their values. */
 export const changeChainSchema = z.object({
@@ -162,6 +167,8 @@ export const chainNodesSchema = z.object({
       problem: z.string().nullable(),
       /** False when it has another block than most others at the same height. */
       agrees: z.boolean(),
+      /** Null on a local chain. */
+      keptState: keptStateSchema.nullable(),
       /** The requests that the engine and the web app sent to the node in the last minute; null if unknown. */
       asked: z.int().nullable(),
       failed: z.int().nullable(),

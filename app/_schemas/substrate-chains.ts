@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { entryRefSchema, excerptSchema } from '@/bricks/kit/substrate/excerpt-schema'
 import { chainName, hex32, substrateChainId, timeMs, weiText } from './ids'
+import { keptStateSchema } from './kept-state'
 
 const nodeUrl = z
   .url({ protocol: /^(?:http|ws)s?$/, error: 'Enter an RPC URL that starts with https://.' })
@@ -81,6 +82,7 @@ export const substrateSurveySchema = z.object({
   blockTimeMs: z.int(),
   specVersion: z.int(),
   final: block,
+  keptState: keptStateSchema,
   canBeWritable: z.boolean(),
   whyReadOnly: z.string().nullable().meta({ description: 'What the runtime lacks for writes. Null if `canBeWritable`.' }),
   isAdded: z.boolean(),

@@ -133,6 +133,7 @@ function Facts({ survey }: { survey: ChainSurvey }) {
             value: chainTexts.facts.finalityOf(survey.finality.tag, survey.finality.confirmations),
           },
           { id: 'logs', name: facts.logs, value: survey.logRange === 0 ? facts.noLogs : facts.logsOf(formatCount(survey.logRange)) },
+          { id: 'state', name: settingTexts.keptState.title, value: settingTexts.keptState.of(survey.keptState, survey.blockTimeMs) },
           ...FEATURES.map((id) => ({ id, name: texts.features[id], value: texts.support[survey.features[id]] })),
         ]}
       />

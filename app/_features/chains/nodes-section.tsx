@@ -51,6 +51,11 @@ export function NodesSection({ chain }: { chain: ChainInfo }) {
               {node.asked !== null && texts.perMinute(formatCount(node.asked))}
               {node.failed !== null && node.failed > 0 && `, ${texts.failed(formatCount(node.failed))}`}
             </p>
+            {node.keptState && (
+              <p className="text-2xs text-ink-3">
+                {settingTexts.keptState.title}: {settingTexts.keptState.of(node.keptState, chain.blockTimeMs)}
+              </p>
+            )}
           </li>
         ))}
       </ul>

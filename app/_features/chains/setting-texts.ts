@@ -1,3 +1,6 @@
+import type { ChainSurvey } from '@/app/_schemas'
+import { formatCount, formatSpan } from '@/app/_ui/format'
+
 const SENT_AGAIN = 'sent again when needed'
 
 /** The texts for adding chains and editing their settings. */
@@ -101,6 +104,13 @@ export const settingTexts = {
       `A first-generation feed’s write needs up to ${needed} gas on ${chain}, but gets ${limit}. A fork may have raised the cost of storage.`,
     remedy: (multiplier: number) => `An admin must set “Gas multiplier” to ${multiplier}. Each feed is then written by its next run.`,
     set: (multiplier: number) => `Set to ${multiplier}`,
+  },
+  keptState: {
+    title: 'State kept',
+    of: ({ kind, blocks }: ChainSurvey['keptState'], blockTimeMs: number) =>
+      ({ recent: `${formatCount(blocks)} blocks, about ${formatSpan(blocks * blockTimeMs)}`, all: 'all blocks', unknown: 'not known yet' })[
+        kind
+      ],
   },
   nodes: {
     title: 'RPC nodes',

@@ -101,8 +101,8 @@ export const chainSettingsRoutes = {
   }),
   listChainNodes: defineRoute('GET', 'chains/{chain}/nodes', {
     tag: 'Chains',
-    summary: 'Returns the latest block of each RPC node of a chain, and compares an older block to detect forks.',
-    params: settings.chainSettingsParams,
+    summary: 'Returns the latest block and the kept state of each RPC node of a chain, and compares an older block to detect forks.',
+    params: anyChainParams,
     reply: settings.chainNodesSchema,
     problems: ['chain_unknown'],
     access: allow.viewers,

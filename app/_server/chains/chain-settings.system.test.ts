@@ -139,7 +139,9 @@ test('a further node is held to the allowed addresses too, and each node says ho
     await fork.close()
   }
   const { body } = await ask<ChainNodes>(nodes, { params: { chain } })
-  expect(body.nodes).toMatchObject([{ host: new URL(node.url).host, agrees: true, problem: null }])
+  expect(body.nodes).toMatchObject([
+    { host: new URL(node.url).host, agrees: true, problem: null, keptState: { blocks: expect.any(Number) } },
+  ])
 })
 
 test('settings that are changed count at once; the first chain stays', async () => {

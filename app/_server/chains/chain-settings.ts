@@ -150,15 +150,20 @@ const healthSchema = z.object({
 export async function listChainNodes({
   params: { chain },
 }: RouteCall<typeof routes.listChainNodes>): Promise<RouteResult<typeof routes.listChainNodes>> {
-  const [nodes, figures] = await Promise.all([installation().compareNodes(chain), readRpcCounts()])
+  const [nodes, keptStates, figures] = await Promise.all([
+    installation().compareNodes(chain),
+    installation().keptStates(chain),
+    readRpcCounts(),
+  ])
   return {
-    nodes: nodes.map(({ head, host, ...node }) => {
+    nodes: nodes.map(({ head, host, ...node }, index) => {
       const nodeCounts = figures?.filter((figure) => figure.chain === chain && figure.host === host)
       const sum = (count: 'asked' | 'failed') => nodeCounts?.reduce((total, figure) => total + figure[count], 0) ?? null
       return {
         ...node,
         host,
         head: head && { number: Number(head.number), timeMs: head.timeMs },
+        keptState: keptStates[index] ?? null,
         asked: sum('asked'),
         failed: sum('failed'),
       }

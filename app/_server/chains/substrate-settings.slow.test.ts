@@ -58,7 +58,12 @@ test('the presets have HTTPS addresses, and are apart from those of EVM chains',
 })
 
 test('a survey uses a WebSocket address over HTTP, and says what is wrong with other addresses', async () => {
-  expect((await surveyOf(node.url.replace('http', 'ws'))).body).toMatchObject({ id: chain, canBeWritable: true, isAdded: false })
+  expect((await surveyOf(node.url.replace('http', 'ws'))).body).toMatchObject({
+    id: chain,
+    canBeWritable: true,
+    isAdded: false,
+    keptState: { kind: 'unknown' },
+  })
   expect((await surveyOf(installation.anvil.url)).body).toMatchObject({ detail: expect.stringContaining('not a Substrate node') })
   expect((await surveyOf(installation.source.origin.replace('http', 'ws'))).body.remedy).toContain('HTTPS address')
   const unlisted = await startLoopback((_, response) => response.end())

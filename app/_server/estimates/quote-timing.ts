@@ -12,14 +12,23 @@ const measured = createShortCache<ChainPace>({ ttlMs: 30_000, maxSize: 100 })
 
 /** Says how soon a workflow would react and how often it could act, on its chains and with its committee’s nodes. */
 export async function quoteTiming(content: BundleContent, terms: Pick<DeploymentTerms, 'targets' | 'committee'>): Promise<Quote['timing']> {
+  const written = Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain))
+  const [nodes, paceOf] = await Promise.all([readNodeSupport(terms), readPaces([...written, ...content.permissions.chainsRead])])
+  return timingOf({ content, terms, nodes, paceOf, nowMs: Date.now() }, catalogue)
+}
+
+/** Returns the newest delivery rules that a quorum of the committee supports. */
+export async function readNodeSupport(terms: Pick<DeploymentTerms, 'committee'>): Promise<ReturnType<typeof nodeSupportOf>> {
   const named = operatorsOf(terms)
   const known = named ? await installation().listOperators() : []
   const abouts = named?.map(({ address }) => known.find((operator) => operator.address === address)?.about)
-  const nodes = abouts ? nodeSupportOf(abouts, quorumOfTerms(terms).q) : 'current'
-  const written = Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain))
-  const chains = [...new Set([...written, ...content.permissions.chainsRead])]
-  const paces = new Map(await Promise.all(chains.map(async (chain) => [chain, await readPace(chain)] as const)))
-  return timingOf({ content, terms, nodes, paceOf: (chain) => paces.get(chain) ?? assumePace(chain), nowMs: Date.now() }, catalogue)
+  return abouts ? nodeSupportOf(abouts, quorumOfTerms(terms).q) : 'current'
+}
+
+/** Measures the pace of chains, and returns its lookup. */
+export async function readPaces(chains: readonly string[]): Promise<(chain: string) => ChainPace> {
+  const paces = new Map(await Promise.all([...new Set(chains)].map(async (chain) => [chain, await readPace(chain)] as const)))
+  return (chain) => paces.get(chain) ?? assumePace(chain)
 }
 
 function readPace(chain: string): Promise<ChainPace> {

@@ -5,7 +5,6 @@ import { anchorOf, chainOverHttp, createHttp, explainSelfTrigger, hasInstantFina
 import { catalogue } from '../catalogue'
 import { installation } from '../installation'
 import { requestWarnings } from './request-warnings'
-import { pruningWarnings } from './substrate/pruning-warnings'
 
 const DAY_MS = 86_400_000
 const MINUTES_A_DAY = 1_440
@@ -15,6 +14,7 @@ export async function quoteWatch(
   content: BundleContent,
   targets: readonly DeploymentTarget[],
   terms: Pick<DeploymentTerms, 'chains'>,
+  pruning: Quote['warnings'],
 ): Promise<{ runsPerDay: number | null; watch: NonNullable<Quote['watch']> } | undefined> {
   const answered = content.settlements.find(({ answer }) => answer)
   const watch = triggerOf(content, catalogue, undefined, targets.find(({ node }) => node === answered?.node)?.address)?.watch
@@ -22,10 +22,9 @@ export async function quoteWatch(
   const { chain, finality, perMinute } = watch
   const settings = installation().chains.get(chain)?.settings
   const substrate = installation().substrateChains.get(chain)
-  const [surveyed, requestTriggerWarnings, pruning] = await Promise.all([
+  const [surveyed, requestTriggerWarnings] = await Promise.all([
     survey(watch),
     watch.kind === 'event' ? requestWarnings(watch, installation().chains.get(chain)) : [],
-    watch.kind === 'substrate-event' && substrate ? pruningWarnings(substrate, watch.backfillMs) : [],
   ])
   // `isBeyond` says that the watched value is already past its threshold.
   const { isBeyond = false, blockMs } = surveyed

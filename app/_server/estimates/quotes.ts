@@ -41,6 +41,7 @@ import { loadOf, scheduleOf } from './estimate'
 import { feeCapWarnings } from './fee-cap-warnings'
 import { feedWarnings } from './feed-warnings'
 import { quoteOperators } from './quote-operators'
+import { quotePruning } from './quote-pruning'
 import { quoteTiming } from './quote-timing'
 import { operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 import { quoteWatch } from './quote-watch'
@@ -80,7 +81,7 @@ export async function quote(
   const founders = generation === 2 && !before ? (named?.map(({ address }) => address) ?? (await engine.registrars())) : undefined
   const known = deployment ?? (owner ? deploymentIdOf({ instance, owner: owner.key, nonce: owner.nextNonce, founders }) : null)
   const evm = evmPartOf(content, terms)
-  const [views, { chains }, substrateChains, othersPha, nodes, stateVersion, chainFacts, timing] = await Promise.all([
+  const [views, { chains }, substrateChains, othersPha, nodes, stateVersion, chainFacts, timing, pruning] = await Promise.all([
     viewTargets(evm.content, evm.terms, known ?? ZERO_KEY, before ? engine.chains : skipAbsentFeeds(engine.chains, terms.targets)),
     listChains(PRICE_MS),
     // A quote without Substrate targets does not wait for any Substrate node.
@@ -90,6 +91,7 @@ export async function quote(
     generation === 2 && deployment !== undefined ? engine.newestStateVersion(deployment) : null,
     readChainFacts(terms),
     quoteTiming(content, terms),
+    quotePruning(content, terms),
   ])
   const { operators } = nodes
   const base = generation === 2 && deployment !== undefined ? await engine.upgradeBase(deployment) : null
@@ -104,7 +106,7 @@ export async function quote(
           ...compareSubstrateFeeds(versions.old, versions.next, substrateChains),
         ]
       : []
-  const watchQuote = await quoteWatch(content, views, terms)
+  const watchQuote = await quoteWatch(content, views, terms, pruning)
   const schedule = { ...scheduleOf(content, catalogue, Date.now()), ...(watchQuote && { runsPerDay: watchQuote.runsPerDay }) }
   const hosts = loadOf(content, catalogue, policy.n, schedule.runsPerDay)
   const { runsPerDay } = schedule
@@ -204,7 +206,7 @@ export async function quote(
       ...stateWarnings({ content, terms }, replaced),
       ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
-      ...(watchQuote?.watch.warnings ?? []),
+      ...(watchQuote?.watch.warnings ?? pruning),
       ...overspent.flat(),
       ...substrateCosts.flatMap(({ warnings }) => warnings),
       ...feedWarnings(feeds, views, { was: running?.terms.chains, now: terms.chains }),

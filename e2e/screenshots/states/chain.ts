@@ -19,6 +19,7 @@ async function openAddDialog(page: Page): Promise<void> {
     feeKind: 'eip1559',
     tags: { safe: true, finalized: true },
     logRange: 10_000,
+    keptState: { kind: 'recent', blocks: 128 },
     isAdded: false,
     profile: { usualBaseFeeWei: '2000000', peakBaseFeeWei: '5000000000', minTipWei: '1', feeCapWei: `${10n ** 18n}`, minChargedShare: 0 },
     features,

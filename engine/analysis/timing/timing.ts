@@ -35,9 +35,10 @@ const UNITS = [
   ['min', 60_000],
 ] as const
 
-function formatRoughly(ms: number): string {
+/** Formats a duration as a whole number of one unit. */
+export function formatRoughly(ms: number, round = Math.round): string {
   const [unit, unitMs] = UNITS.find(([, size]) => ms >= 2 * size || ms === size) ?? ['s', 1_000]
-  return `${Math.round(ms / unitMs)}\u00a0${unit}`
+  return `${round(ms / unitMs)}\u00a0${unit}`
 }
 
 function formatRate(ms: number): string {

@@ -90,7 +90,16 @@ export function AddSubstrateForm({ onAdded, onClose }: { onAdded: (id: string) =
       {found ? (
         <>
           <section aria-label={texts.found}>
-            <KeyValue facts={substrateFacts(found.survey)} />
+            <KeyValue
+              facts={[
+                ...substrateFacts(found.survey),
+                {
+                  id: 'state',
+                  name: settingTexts.keptState.title,
+                  value: settingTexts.keptState.of(found.survey.keptState, found.survey.blockTimeMs),
+                },
+              ]}
+            />
           </section>
           {found.survey.isAdded && <p className="text-warn text-xs">{texts.known}.</p>}
           {found.silent.length > 0 && <p className="text-warn text-xs">{texts.silent(found.silent.join(', '))}</p>}

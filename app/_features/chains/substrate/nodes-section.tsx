@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { RequireRole } from '@/app/_client/require-role'
 import { toastProblem, useMutation } from '@/app/_client/use-mutation'
-import { refreshQueries } from '@/app/_client/use-query'
+import { refreshQueries, useQuery } from '@/app/_client/use-query'
 import type { SubstrateChainInfo } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { FactsSection } from '@/app/_ui/layout/page-body'
@@ -14,10 +14,13 @@ import { SubstrateSettingsDialog } from './settings-dialog'
 import { substrateTexts } from './texts'
 
 const texts = settingTexts.change
+const REFRESH_MS = 15_000
 
-/** The hosts of a Substrate chain’s nodes, with the controls that change or remove the chain. */
+/** A Substrate chain’s nodes and the state that they keep, with the controls that change or remove the chain. */
 export function SubstrateNodesSection({ chain }: { chain: SubstrateChainInfo }) {
   const [isOpen, setOpen] = useState(false)
+  const query = useQuery(routes.listChainNodes, { params: { chain: chain.id } }, { refreshMs: REFRESH_MS })
+  const nodes = query.state === 'ready' ? query.data.nodes : chain.hosts.map((host) => ({ host, keptState: null }))
   const remove = useMutation(
     async () => {
       await callApi(routes.removeChain, { params: { chain: chain.id } })
@@ -29,9 +32,17 @@ export function SubstrateNodesSection({ chain }: { chain: SubstrateChainInfo }) 
   return (
     <FactsSection title={settingTexts.nodes.title}>
       <ul className="flex flex-col gap-2 text-xs">
-        {[...new Set(chain.hosts)].map((host) => (
-          <li key={host} className="figures truncate" title={host}>
-            {host}
+        {nodes.map(({ host, keptState }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two addresses of one host have nothing else to tell them apart
+          <li key={`${host} ${index}`}>
+            <p className="figures truncate" title={host}>
+              {host}
+            </p>
+            {keptState && (
+              <p className="text-2xs text-ink-3">
+                {settingTexts.keptState.title}: {settingTexts.keptState.of(keptState, chain.blockTimeMs)}
+              </p>
+            )}
           </li>
         ))}
       </ul>

@@ -75,6 +75,19 @@ export const chainCodes: CodeGroup = {
       cause: 'The Substrate chain is listed in nodes.json in the data folder.',
       remedy: 'Edit nodes.json and restart. To manage the chain in the app, remove it from the file and add it on the Chains page.',
     },
+    nodes_pruned: {
+      title: 'The nodes keep less than the backfill window',
+      cause:
+        'A read behind a chain trigger needs the state from the time of its event, and Substrate events are themselves part of that state. A full node keeps it for only about 128 blocks, or 256 on a Substrate chain. The message says how long a downtime is safe.',
+      remedy: 'Add the URL of an archive node to the chain.',
+    },
+    state_not_kept: {
+      title: 'The workflow reads state that the nodes do not keep',
+      cause:
+        'A read or a State threshold uses a block whose state the chain’s nodes prune, because of its finality, a time offset or a fixed block.',
+      remedy:
+        'Add the URL of an archive node to the chain, or change the setting that the warning names. A block that is not final can be replaced by a reorg.',
+    },
     block_pruned: {
       title: 'The block’s state is pruned',
       cause: 'None of the Substrate chain’s nodes keeps the state of that block. By default a node keeps the last 256 finalized blocks.',

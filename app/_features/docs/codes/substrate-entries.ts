@@ -47,12 +47,6 @@ export const substrateEntryCodes: CodeGroup = {
         'Balances, staking and governance of Polkadot, Kusama and Paseo are on their Asset Hubs. The relay chain still has the entries, but reading them gives 0, stale values or no events. No error tells you so.',
       remedy: 'Choose the Asset Hub as the brick’s chain, unless you really want the data that remains on the relay chain.',
     },
-    nodes_pruned: {
-      title: 'The nodes keep less than the backfill window',
-      cause:
-        'Events are part of a block’s state, which a default node keeps for 256 blocks. If an outage lasts longer than that, the trigger misses the events of the older blocks.',
-      remedy: 'Add the URL of an archive node to the chain.',
-    },
     runtime_changed: {
       title: 'A runtime upgrade changed the entry',
       cause:

@@ -2,12 +2,14 @@ import { Fault, type Json } from '../../../../bricks/kit'
 import { type ChainFeatures, type ChainSurvey, probeChain, probeFeatures, settingsFor, surveyChain } from '../../../adapters/evm'
 import type { Store } from '../../../adapters/prisma/store'
 import type { ChainSettings, SecretVault, WallClock } from '../../../interfaces'
+import type { KeptState } from '../../../protocol/chain-watch/kept-state'
 import { warn } from '../../telemetry/log'
 import { withEnteredUrls } from './chain-rows'
 import { type ChainSetup, chainSetupSchema, initialChainSetup, secondGenerationSetupOf, withSecondGenerationSetup } from './chain-setup'
 import { changeFees, type FeesChange } from './change-fees'
 import { type ComparedNode, compareNodes } from './compare-nodes'
 import type { ChainAccess } from './follow-chains'
+import { cacheKeptStates } from './measure-kept-state'
 import { spentWei } from './setup-budget'
 import { readStoredChains, type StoredChain, type StoredSettings, settingsOf, storeChain } from './stored-chains'
 
@@ -39,12 +41,12 @@ export type ChainChange = Pick<StoredSettings, 'name' | 'finality' | 'gas'> & {
 export interface ChainUseCases {
   listChainSettings(): ChainSettingsView[]
   /** Queries an RPC node for the properties of its chain. @throws {Fault} `chain_unreachable`, `chain_refused`, `http_refused_address`. */
-  surveyNode(rpcUrl: string): Promise<ChainSurvey & ChainFeatures & Pick<ChainSettings, 'finality'>>
+  surveyNode(rpcUrl: string): Promise<ChainSurvey & ChainFeatures & Pick<ChainSettings, 'finality'> & { keptState: KeptState }>
   /**
    * Stores the chain served by `rpcUrls` in the state `adding`, so that an engine sets it up, and returns its id and what will work there.
    * @throws {Fault} `chain_known`, `chain_id_mismatch`, and the faults of `surveyNode`.
    */
-  addChain(chain: { name: string; rpcUrls: string[] }): Promise<{ id: string } & ChainFeatures>
+  addChain(chain: { name: string; rpcUrls: string[] }): Promise<{ id: string; keptStates: KeptState[] } & ChainFeatures>
   /** @throws {Fault} `chain_unknown`, `chain_id_mismatch`, `finality_tag_unsupported`, `min_tip_above_cap`, and the faults of `surveyNode`. */
   changeChain(id: string, change: ChainChange): Promise<void>
   /** Restarts a setup that has stopped, with a new budget. @throws {Fault} `chain_unknown`, `setup_not_stopped`. */
@@ -60,6 +62,8 @@ export interface ChainUseCases {
   removeChain(id: string): Promise<void>
   /** @throws {Fault} `chain_unknown`. */
   compareNodes(id: string): Promise<ComparedNode[]>
+  /** Measures how much state each RPC node of a chain of either family keeps. The list is empty for a local or unknown chain. */
+  keptStates(id: string): Promise<KeptState[]>
 }
 
 interface UseCaseOptions extends ChainAccess {
@@ -80,6 +84,9 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
   }
   const save = (chain: StoredChain) => storeChain(store, vault, chain, clock.nowMs())
   const survey = (url: string) => surveyChain(url, { fetch: nodes.fetchIgnoringCooldown })
+  const keptStateOf = cacheKeptStates(nodes.fetchIgnoringCooldown, clock)
+  const measureAll = (id: string, rpcUrls: readonly string[]) => Promise.all(rpcUrls.map((url) => keptStateOf(id, url)))
+  const settingsInUse = (id: string) => [...followed.now().chains, ...followed.now().substrateChains].find((chain) => chain.id === id)
 
   async function probe(url: string, { chainId }: ChainSurvey): Promise<ChainFeatures> {
     const { features, warnings } = await probeFeatures(url, chainId, { fetch: nodes.fetchIgnoringCooldown })
@@ -130,7 +137,8 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
     },
     async surveyNode(rpcUrl) {
       const found = await survey(rpcUrl)
-      return { ...found, ...(await probe(rpcUrl, found)), finality: settingsFor(found).finality }
+      const keptState = await keptStateOf(`eip155:${found.chainId}`, rpcUrl)
+      return { ...found, keptState, ...(await probe(rpcUrl, found)), finality: settingsFor(found).finality }
     },
     async addChain({ name, rpcUrls }) {
       const [found] = await surveyAll(rpcUrls)
@@ -149,7 +157,7 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
         // A chain that was read-only keeps its nodes, so existing workflows continue to read from them.
         nodes: withEnteredUrls(existing?.state === 'reading' ? existing.nodes : [], rpcUrls),
       })
-      return { id, ...(await probe(rpcUrl, found)) }
+      return { id, ...(await probe(rpcUrl, found)), keptStates: await measureAll(id, rpcUrls) }
     },
     async changeChain(id, { keepNodes, addRpcUrls = [], fees, ...settings }) {
       await surveyAll(addRpcUrls, Number(id.replace('eip155:', '')))
@@ -195,8 +203,10 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
       const wasRead = existing.state === 'adding' && existing.nodes.some(({ isTyped }) => !isTyped)
       await store.changeChain(id, existing.state, { state: wasRead ? 'reading' : 'removed', setup: null }, clock.nowMs())
     },
+    keptStates: async (id) =>
+      settingsInUse(id)?.local ? [] : measureAll(id, followed.now().readable.find((chain) => chain.id === id)?.rpcUrls ?? []),
     async compareNodes(id) {
-      const settings = followed.now().chains.find((chain) => chain.id === id)
+      const settings = settingsInUse(id)
       if (!settings) throw unknownChainFault(id)
       return compareNodes(settings, nodes.fetchIgnoringCooldown)
     },

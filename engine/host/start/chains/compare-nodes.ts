@@ -1,12 +1,20 @@
 import { generatePrivateKey } from 'viem/accounts'
 import { Fault } from '../../../../bricks/kit'
 import { createEvmChain } from '../../../adapters/evm'
-import type { BlockRef, Chain, ChainSettings } from '../../../interfaces'
+import { createSubstrateClient } from '../../../adapters/substrate/client'
+import type { BlockRef, ChainSettings, SubstrateSettings } from '../../../interfaces'
+
+type Head = Pick<BlockRef, 'number' | 'timeMs'>
+
+interface NodeClient {
+  head(): Promise<Head>
+  block(number: bigint): Promise<{ hash: string } | null>
+}
 
 /** One RPC node’s result in a comparison of all nodes of a chain. Only the host of its URL is included, since URLs may hold API keys. */
 export interface ComparedNode {
   host: string
-  head: BlockRef | null
+  head: Head | null
   tookMs: number | null
   problem: string | null
   /** False when the nodes return different block hashes at the compared height and this node is not in the majority. */
@@ -17,11 +25,10 @@ export interface ComparedNode {
 const REORG_MARGIN_BLOCKS = 5n
 
 /** Fetches the head block from every RPC node of a chain, then compares the nodes’ hashes of an older block that all should share. */
-export async function compareNodes(settings: ChainSettings, fetch: typeof globalThis.fetch): Promise<ComparedNode[]> {
-  const relayerKey = generatePrivateKey()
+export async function compareNodes(settings: ChainSettings | SubstrateSettings, fetch: typeof globalThis.fetch): Promise<ComparedNode[]> {
   const nodes = await Promise.all(
     settings.rpcUrls.map(async (url) => {
-      const chain = createEvmChain({ settings: { ...settings, rpcUrls: [url] }, relayerKey, fetch, timeoutMs: 3_000 })
+      const chain = openNode({ ...settings, rpcUrls: [url] }, fetch)
       return { chain, host: new URL(url).host, ...(await headOf(chain)) }
     }),
   )
@@ -39,7 +46,16 @@ export async function compareNodes(settings: ChainSettings, fetch: typeof global
   })
 }
 
-async function headOf(chain: Chain): Promise<Pick<ComparedNode, 'head' | 'tookMs' | 'problem'>> {
+function openNode(settings: ChainSettings | SubstrateSettings, fetch: typeof globalThis.fetch): NodeClient {
+  if ('anchor' in settings) return createEvmChain({ settings, relayerKey: generatePrivateKey(), fetch, timeoutMs: 3_000 })
+  const client = createSubstrateClient(settings, fetch)
+  return {
+    head: () => client.head().then(({ number, timeMs }) => ({ number: BigInt(number), timeMs })),
+    block: (number) => client.block(Number(number)),
+  }
+}
+
+async function headOf(chain: NodeClient): Promise<Pick<ComparedNode, 'head' | 'tookMs' | 'problem'>> {
   const startedMs = performance.now()
   try {
     const head = await chain.head()

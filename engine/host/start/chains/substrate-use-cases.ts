@@ -3,11 +3,13 @@ import { Fault } from '../../../../bricks/kit'
 import type { Store } from '../../../adapters/prisma/store'
 import { type SubstrateSurvey, surveySubstrate, toHttpUrl } from '../../../adapters/substrate'
 import type { SecretVault, SubstrateChain, WallClock } from '../../../interfaces'
+import type { KeptState } from '../../../protocol/chain-watch/kept-state'
 import { checkWritable } from '../../../protocol/polkadot/dialect'
 import { warn } from '../../telemetry/log'
 import { saveChainRow, withEnteredUrls } from './chain-rows'
 import { unknownChainFault } from './chain-use-cases'
 import type { ChainAccess } from './follow-chains'
+import { measureKeptState } from './measure-kept-state'
 import { readStoredSubstrateChains, type StoredSubstrateChain } from './stored-substrate-chains'
 
 /** The editable settings of a Substrate chain. `keepNodes` lists the RPC nodes to keep, by index. */
@@ -21,7 +23,7 @@ interface SubstrateChange {
 /** Use cases that add, change and remove Substrate chains while the installation is running. */
 export interface SubstrateUseCases {
   /** Queries a node for the properties of its chain. @throws {Fault} `chain_unreachable`, `http_refused_address`, `metadata_undecodable`. */
-  surveySubstrateNode(rpcUrl: string): Promise<SubstrateSurvey>
+  surveySubstrateNode(rpcUrl: string): Promise<SubstrateSurvey & { keptState: KeptState }>
   /**
    * Stores the chain served by `rpcUrls`, and returns its id.
    * @throws {Fault} `chain_known`, `chain_id_mismatch`, `chain_not_writable`, and the faults of `surveySubstrateNode`.
@@ -90,7 +92,10 @@ export function createSubstrateUseCases({ store, vault, clock, followed, nodes, 
   }
 
   return {
-    surveySubstrateNode: survey,
+    async surveySubstrateNode(rpcUrl) {
+      const found = await survey(rpcUrl)
+      return { ...found, keptState: await measureKeptState(found.id, toHttpUrl(rpcUrl), nodes.fetchIgnoringCooldown) }
+    },
     async addSubstrateChain({ name, rpcUrls, isWritable }) {
       const [found] = await surveyAll(rpcUrls)
       if (!found) throw new Error('No RPC URL was given.')

@@ -3,6 +3,7 @@ import { probeChain, probeFeatures, readClientVersions } from '../../../../adapt
 import { ANCHOR_ADDRESS } from '../../../../contracts/addresses.gen'
 import type { Chain, Receipt, Signer } from '../../../../interfaces'
 import { chainNumber } from '../../../../protocol/attest/families'
+import { describeKeptState, measureKeptState } from '../measure-kept-state'
 import { TRIAL_VALUE, trialDeployment } from '../trial-deployment'
 import { type CheckAccount, openCheckAccount } from './check-account'
 import { type CheckCost, estimateCheckCost } from './check-cost'
@@ -94,6 +95,7 @@ async function planCheck({ chain, fetch, registrars, maxCostWei }: ChainCheckOpt
   const { settings } = chain
   await probeChain(settings, { fetch })
   const { warnings } = await probeFeatures(settings.rpcUrls[0] ?? '', chainNumber(settings.id), { fetch })
+  const kept = settings.local ? [] : await Promise.all(settings.rpcUrls.map((url) => measureKeptState(settings.id, url, fetch)))
   const generation = (await chain.code(ANCHOR_ADDRESS)) === '0x' ? 1 : 2
   // Each check has a new deployment, so that it also sends the largest transaction, which creates a feed.
   const trial = trialDeployment(settings, registrars, { generation, name: `phat.check/1 ${randomUUID()}` })
@@ -102,6 +104,8 @@ async function planCheck({ chain, fetch, registrars, maxCostWei }: ChainCheckOpt
     trial,
     cost: { ...estimate, limitWei: maxCostWei ?? estimate.limitWei },
     balanceWei: await chain.balanceWei(chain.relayer),
-    summary: ['The chain id, the finality tag and the contracts match the settings.', ...warnings].join(' '),
+    summary: ['The chain id, the finality tag and the contracts match the settings.', ...kept.map(describeKeptState), ...warnings].join(
+      ' ',
+    ),
   }
 }
