@@ -68,8 +68,8 @@ export interface Engine
   readonly substrateChains: ReadonlyMap<string, SubstrateChain>
   /** Loads the chains from the database and subscribes to changes. Until then `chains` holds only those in the start-up settings. */
   followChains(): Promise<void>
-  /** Wraps `http` so that bricks can also read the installation’s chains through `chain:` URLs. */
-  withChainReads<Base extends Http>(http: Base, clock: WallClock): Base
+  /** Wraps `http` so that bricks can also read the installation’s chains through `chain:` URLs. `isCurrent` refuses nodes that are behind. */
+  withChainReads<Base extends Http>(http: Base, clock: WallClock, options?: { isCurrent?: boolean }): Base
   /** Runs deployments in this process. @throws {Fault} `chain_replaced`, `instance_replaced`. */
   start(): Promise<RunningEngine>
   /** Stops the engine if it is running, and closes all connections. */

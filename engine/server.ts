@@ -101,7 +101,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const runs = createRunRateLimiter(settings.runLimits)
   const gate = createWebhookRateLimiter(runs, clock)
   const followed = followChains(settings, store, vault)
-  const nodes = createNodeFetch(settings.allow)
+  const nodes = createNodeFetch(settings.allow, { dataDir: settings.phatDir })
   const { turns, close: closeHostLimits } = shareHostLimits(store, { hasLeases: false })
   const hostLimits = { turns, hostRate: hostRateOf(settings.requestsPerHost) }
   const chains = new Map<string, Chain>()
@@ -146,7 +146,8 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     substrateChains,
     hostLimits,
     followChains: followed.follow,
-    withChainReads: (http, time) => withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: nodes.fetch }),
+    withChainReads: (http, time, { isCurrent } = {}) =>
+      withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: isCurrent ? nodes.fetchCurrent : nodes.fetch }),
     instance,
     start() {
       running ??= run ? run(settings, cases, { followed, nodes }) : Promise.reject(engineElsewhereFault())

@@ -62,7 +62,7 @@ export function hostLimits(): Engine['hostLimits'] {
  */
 export function addChainReads(http: ReturnType<typeof createHttp>, clock: { nowMs(): number }): ReturnType<typeof createHttp> {
   try {
-    return installation().withChainReads(http, clock)
+    return installation().withChainReads(http, clock, { isCurrent: true })
   } catch {
     return http
   }

@@ -1,6 +1,7 @@
 import { withChainReads } from '../adapters/evm'
 import { type ClosableHttp, createHttp } from '../adapters/http'
 import { allowedAddresses, ssrfExemptionFor } from '../host/start/allowed-addresses'
+import { createNodeFetch } from '../host/start/chains/node-fetch'
 import type { WallClock } from '../interfaces/clock'
 import type { Http } from '../interfaces/http'
 import { chainNodes } from './chain-nodes'
@@ -9,8 +10,16 @@ import { chainNodes } from './chain-nodes'
 export async function withNetworkAccess<T>(clock: WallClock, work: (http: Http) => Promise<T>): Promise<T> {
   const http: ClosableHttp = createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(allowedAddresses()) })
   try {
-    return await work(withChainReads(http, { nodes: await chainNodes(), clock }))
+    return await work(await withConfiguredChains(http, clock))
   } finally {
     await http.close()
   }
+}
+
+/** Lets `http` read the chains that are configured on this machine. As in a deployment, a node that is behind is not used. */
+export async function withConfiguredChains(http: Http, clock: WallClock): Promise<Http> {
+  const nodes = await chainNodes()
+  const { registerChains, fetchCurrent } = createNodeFetch([])
+  registerChains(nodes)
+  return withChainReads(http, { nodes, clock, fetch: fetchCurrent })
 }

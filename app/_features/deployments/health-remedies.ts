@@ -4,6 +4,7 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   chain_removed: 'An admin can add the chain again, or the owner can deploy a version that writes elsewhere.',
   chain_down: 'Check the chain’s RPC node, or add another RPC URL.',
   chain_stalled: 'If the chain’s RPC node has fallen behind, add another RPC URL.',
+  node_behind: 'Runs wait until the node catches up, or an admin adds another RPC URL.',
   relayer_unfunded: 'Fund the account shown under “Gas account” in the Settings tab.',
   account_not_open: 'The engine keeps trying. Check the relayer’s balance on that chain, and that the founders’ nodes are running.',
   budget_spent: 'Runs are skipped until 00:00 UTC, or until an admin raises the budget.',

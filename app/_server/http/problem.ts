@@ -157,6 +157,7 @@ export const statuses: Readonly<Record<string, number>> = {
   time_exceeded: 504,
   not_set_up: 503,
   chain_unreachable: 503,
+  node_behind: 503,
   chain_refused: 503,
   chain_id_mismatch: 422,
   finality_tag_unsupported: 422,

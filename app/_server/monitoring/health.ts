@@ -50,14 +50,19 @@ export async function getHealth(): Promise<Health> {
   }
 }
 
-/** A chain is down while it is stalled, or a transaction is rejected or overdue. A read-only chain is listed only while it is stalled. */
-function chainsOf({ chains, stalls, blockingNonces }: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
+/** A chain is down while it is stalled, its nodes are behind, or a transaction is stuck. A read-only chain is listed only while it is down. */
+function chainsOf({
+  chains,
+  stalls,
+  lags,
+  blockingNonces,
+}: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
   const parts = new Map(chains.map(({ id, name }) => [id, { id, name, ...UP }]))
   for (const { id, name } of chains) {
     const blocking = blockingNonces.find(({ chain }) => chain === id)
     if (blocking) parts.set(id, { id, name, ...down(blocking.message, blocking.remedy) })
   }
-  for (const { id, name, problem, remedy } of stalls) parts.set(id, { id, name, ...down(problem, remedy) })
+  for (const { id, name, problem, remedy } of [...stalls, ...lags]) parts.set(id, { id, name, ...down(problem, remedy) })
   for (const { id, name, problem } of chains)
     if (problem !== undefined) parts.set(id, { id, name, ...down(problem, 'Check the log of phat start, or the chain’s RPC URL.') })
   return [...parts.values()]

@@ -10,6 +10,7 @@ const KINDS = new Map<string, PublicIncident['kind']>([
   ['value_held', 'feed_stale'],
   ['feeds_failing', 'feed_stale'],
   ['chain_stalled', 'chain'],
+  ['node_behind', 'chain'],
   ['transaction_refused', 'chain'],
   ['not_mined_yet', 'chain'],
   ['budget_spent', 'gas_budget'],

@@ -34,7 +34,7 @@ import { type CensusStore, createCensusStore } from './stores/simulator/census-s
 import { createNetworkStore, type NetworkStore } from './stores/simulator/network-store'
 import { createWorkerFaultsStore, type WorkerFaultsStore } from './stores/simulator/worker-faults-store'
 import { createWorkerRecordStore, type WorkerRecordStore } from './stores/simulator/worker-record-store'
-import { createStallStore, type StallStore } from './stores/stall-store'
+import { createNodeLagStore, createStallStore, type NodeLagStore, type StallStore } from './stores/stall-store'
 import { createSubstrateStore, type SubstrateStore } from './stores/substrate-store'
 import { createUsageStore, type UsageStore } from './stores/usage-store'
 
@@ -95,6 +95,7 @@ export interface Store
     ChainStore,
     RejectionStore,
     StallStore,
+    NodeLagStore,
     SubstrateStore,
     OperatorStore,
     BudgetStore {
@@ -170,6 +171,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createChainStore(db),
     ...createRejectionStore(db),
     ...createStallStore(db),
+    ...createNodeLagStore(db),
     ...createSubstrateStore(db),
     ...createOperatorStore(db, sql),
     ...createBudgetStore(db, sql),

@@ -4,6 +4,7 @@ import { substrateChainId } from '../../../bricks/kit/chains/chain-id'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { describeNetworkError, NotANode } from '../json-rpc/network-errors'
+import { nodeBehindFault } from '../json-rpc/node-behind'
 import { hostOf, redactApiKeys } from '../json-rpc/node-urls'
 import { postRequest, type RpcError, type RpcResponse } from './post-request'
 import { hashSchema } from './results'
@@ -119,7 +120,9 @@ function faultOf(nodes: SubstrateNodes, method: string, failures: readonly Failu
       retry: silent.length > 0,
     })
   const refused = failures.findLast((failure) => failure.kind === 'refused')
-  return refused ? new RpcRefusal(name, method, refused.error) : unreachableFault(nodes, silent)
+  if (refused) return new RpcRefusal(name, method, refused.error)
+  const causes = silent.map(({ cause }) => cause)
+  return nodeBehindFault(name, causes) ?? unreachableFault(nodes, silent)
 }
 
 /** Builds the fault for a request to which no node responded. */

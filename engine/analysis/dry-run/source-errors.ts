@@ -39,6 +39,7 @@ const CAUSES_BY_CODE: Readonly<Record<string, string>> = {
   http_timeout: 'Timed out',
   http_refused_address: 'Private address not allowed',
   chain_unreachable: 'RPC node unreachable',
+  node_behind: 'RPC node behind',
   chain_unknown: 'No RPC node configured',
   secret_missing: 'Secret missing',
 }

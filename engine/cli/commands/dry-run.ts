@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
-import { withChainReads } from '../../adapters/evm'
 import { createHttp } from '../../adapters/http'
 import { dryCommittee } from '../../analysis/dry-run/dry-committee'
 import { type DryOptions, SOURCE_FAULTS, type SourceFaults } from '../../analysis/dry-run/dry-options'
@@ -26,11 +25,11 @@ import type { Catalogue } from '../../workflow/compile/resolve'
 import { describeFileIssue } from '../../workflow/graph/describe-file-issue'
 import type { Graph } from '../../workflow/graph/graph'
 import { findReader } from '../../workflow/source/find-reader'
-import { chainNodes } from '../chain-nodes'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { compileGraph } from '../compile-graph'
 import { loadWorkflow } from '../deploying/load-workflow'
 import { secretsFromEnv } from '../env-secrets'
+import { withConfiguredChains } from '../network-access'
 import { agreementLines, type CompiledDryRun, outcomeLines, stepLines } from '../outcome/dry-run-lines'
 import { readPlain } from '../read-graph'
 import { quoteWord } from '../terminal/quote-word'
@@ -154,10 +153,7 @@ async function executeDryRun(graph: Graph, request: DryRunRequest): Promise<DryR
   const clock = { nowMs: () => recording?.nowMs ?? Date.now() }
   const live: Http | undefined = recording
     ? undefined
-    : withChainReads(createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(input.allowedHosts) }), {
-        nodes: await chainNodes(),
-        clock,
-      })
+    : await withConfiguredChains(createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(input.allowedHosts) }), clock)
   const secrets = bundle ? secretsFromEnv(bundle.content, catalogue) : []
   const httpOf = () => (live ? withSecrets(live, secrets, clock.nowMs) : replayExchanges(recording?.exchanges ?? []))
   return dryRun({

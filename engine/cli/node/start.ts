@@ -43,7 +43,7 @@ export async function start(args: string[]): Promise<number> {
     const at = requireInstallation(settings)
     const { owners } = readPolicy(folder.paths.policy)
     readSecrets(folder.paths.secrets)
-    const chains = openNodeChains(settings.rpc)
+    const chains = openNodeChains(settings.rpc, { dataDir: folder.paths.dir })
     if (values.rpc) await chains.checkChainIds()
     // Opening the activity file clears the previous process’s connection, for which this one would count as ready while it starts.
     openActivity(folder.paths.activity)

@@ -62,9 +62,12 @@ function surveyOnce<Surveyed>(rpc: NodeSettings['rpc'], surveyUrl: (id: ChainId,
  * Opens the operator’s chains without sending a request, so that an RPC node that is down cannot stop the start. Finality is never
  * guessed: a chain’s `final` and `finalAt` wait for its survey, and fail with it. `payerKey` is only needed to send transactions.
  */
-export function openNodeChains(rpc: NodeSettings['rpc'], payerKey: Hex = generatePrivateKey()) {
+export function openNodeChains(
+  rpc: NodeSettings['rpc'],
+  { payerKey = generatePrivateKey(), dataDir }: { payerKey?: Hex; dataDir?: string } = {},
+) {
   const readable = Object.entries(rpc).map(([id, rpcUrls]) => ({ id, rpcUrls }))
-  const { fetch, fetchIgnoringCooldown, registerChains } = createNodeFetch([])
+  const { fetch, fetchCurrent, fetchIgnoringCooldown, registerChains } = createNodeFetch([], { dataDir })
   registerChains(readable)
   const chains = new Map<ChainId, Chain>()
   const substrateChains = new Map<ChainId, SubstrateChain>()
@@ -112,7 +115,7 @@ export function openNodeChains(rpc: NodeSettings['rpc'], payerKey: Hex = generat
     await Promise.all(checks)
   }
 
-  return { chains, substrateChains, readable, fetch, survey, surveySubstrate, checkChainIds }
+  return { chains, substrateChains, readable, fetch, fetchCurrent, survey, surveySubstrate, checkChainIds }
 }
 
 /** An operator’s chains. */

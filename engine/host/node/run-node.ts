@@ -73,7 +73,9 @@ export async function runNode({ folder, settings, database, chains, clock, encla
   const checkpoints = await openCheckpoints({ url: database.url, signer, clock, onRollback })
   activity.update(() => ({ journalSinceMs: checkpoints.sinceMs() }))
   const baseHttp = createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(allowedHosts) })
-  const http = withRedactedChainErrors(withChainReads(baseHttp, { nodes: chains.readable, clock, fetch: chains.fetch }), redact)
+  const httpOver = (fetch: NodeChains['fetch']) =>
+    withRedactedChainErrors(withChainReads(baseHttp, { nodes: chains.readable, clock, fetch }), redact)
+  const [http, sightingHttp] = [httpOver(chains.fetchCurrent), httpOver(chains.fetch)]
   const journal = createJournal(database.url)
   const store = createStore(database.url, { connections: 1 })
   const installations = openInstallations(folder, settings)
@@ -95,7 +97,7 @@ export async function runNode({ folder, settings, database, chains, clock, encla
     decrypt: decryptWith(sealingKeyPair),
     limitRequests: createRequestLimiter(paths.requests, policy, clock),
   }
-  const deps = { http, cache: createHttpCache(clock.nowMs), chains: chains.chains, clock, journal, recover: recoverSigner }
+  const deps = { http, sightingHttp, cache: createHttpCache(clock.nowMs), chains: chains.chains, clock, journal, recover: recoverSigner }
 
   /** Each installation gets its own member, so that a running task keeps its sender when another installation answers at the URL. */
   function createMember(instance: string): Nodes {

@@ -24,11 +24,12 @@ export function openMembers(settings: MemberSettings, clock: Clock) {
     turns: settings.turns,
     hostRate: settings.hostRate,
   })
-  const { fetch, registerChains, figures } = createNodeFetch(settings.allow)
+  const { fetch, fetchCurrent, registerChains, figures } = createNodeFetch(settings.allow, { dataDir: settings.phatDir })
   const journal = createJournal(settings.workersUrl)
   const chains = new Map<string, Chain>()
   const substrateChains = new Map<string, SubstrateChain>()
   let http: Http = baseHttp
+  let sightingHttp: Http = baseHttp
 
   function setChains(known: Pick<MemberSettings, 'chains' | 'substrateChains' | 'readable'>) {
     const { chains: wanted, readable } = known
@@ -36,13 +37,15 @@ export function openMembers(settings: MemberSettings, clock: Clock) {
     // Workers only read chains. The adapter requires a relayer key, so it gets a throwaway one.
     syncChainClients(chains, wanted, (chain) => createEvmChain({ settings: chain, relayerKey: generatePrivateKey(), fetch }))
     syncSubstrateClients(substrateChains, known.substrateChains, fetch)
-    http = withChainReads(baseHttp, { nodes: readable, clock, fetch })
+    http = withChainReads(baseHttp, { nodes: readable, clock, fetch: fetchCurrent })
+    sightingHttp = withChainReads(baseHttp, { nodes: readable, clock, fetch })
   }
   setChains(settings)
 
   const members = createMembers({
     vault: openVault(settings.phatDir, { create: false }),
     http: { request: (request) => http.request(request) },
+    sightingHttp: { request: (request) => sightingHttp.request(request) },
     cache: createHttpCache(clock.nowMs),
     mail: createMail({ open: guardedSocket(ssrfExemptionFor(settings.allow)) }),
     chains,

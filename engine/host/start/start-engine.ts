@@ -12,6 +12,8 @@ import { judgeEvidence } from '../../analysis/offences/judge-evidence'
 import type { Chain, Clock, NetworkPlayer, OpenTaskQueue, RunWatcher, SubstrateChain } from '../../interfaces'
 import { startAlertLoop } from '../../runtime/alerts/alert-loop'
 import { describeTemporalProblem } from '../../runtime/dispatch/problems'
+import { listTagReads } from '../../runtime/health/assess-deployments'
+import { watchNodesBehind } from '../../runtime/health/watch-nodes-behind'
 import { startPublishLoop } from '../../runtime/publishing/publish-loop'
 import { createUploader } from '../../runtime/publishing/upload-job'
 import { type RunningEngine, runEngine } from '../../runtime/run-engine'
@@ -25,6 +27,7 @@ import type { Catalogue } from '../../workflow/compile/catalogue'
 import { warn } from '../telemetry/log'
 import { watchRuns } from '../telemetry/watch-runs'
 import { ssrfExemptionFor } from './allowed-addresses'
+import { isLocalChain } from './chains/behind/behind-rule'
 import { type ChainAccess, syncChainClients, syncSubstrateClients } from './chains/follow-chains'
 import type { NodeStats } from './chains/node-fetch'
 import { runChainSetups } from './chains/set-up-chain'
@@ -176,13 +179,18 @@ export async function startEngine(
         ),
     })
     const stalls = startStallMonitor({ store, clock, log, chains: stallSubjectsOf({ followed, nodes }, http, clock) })
+    const lags = watchNodesBehind({
+      ...{ store, clock, log, findBehind: nodes.findBehind },
+      chains: () => followed.now().readable.filter((chain) => !isLocalChain(chain)),
+      listReads: () => listTagReads({ store, clock, catalogue, chains, substrateChains }),
+    })
     const collateral = settings.collateralUrl ? [startCollateralLoop({ store, clock, log }, settings.collateralUrl)] : []
     return {
       isHostLimited: () => isHostLimited(longestWaitMs(turns)),
       dispatcherProblem: engine.dispatcherProblem,
       nodeFigures: async () => [...nodes.figures(), ...(await workers.callAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
-        await Promise.all([engine, network, alerts, publishing, chainSetups, stalls, ...collateral].map((part) => part.stop()))
+        await Promise.all([engine, network, alerts, publishing, chainSetups, stalls, lags, ...collateral].map((part) => part.stop()))
         await close()
       },
     }

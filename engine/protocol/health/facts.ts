@@ -79,6 +79,8 @@ export interface ActivityFacts {
 /** Everything that decides a deployment’s health. */
 export interface HealthFacts extends ActivityFacts {
   isEngineUp: boolean
+  /** Present while the deployment cannot read a chain, because its RPC nodes are behind. */
+  nodesBehind?: { message: string; sinceMs: number } | undefined
   targets: readonly WriteTarget[]
   /** Whether the delivery policy lets no run start until the previous one’s write is final. */
   awaitsFinality: boolean

@@ -15,6 +15,7 @@ import { describeTriggerProblem } from './trigger-problem'
 export type HealthCause =
   | 'engine_down'
   | `chain_${'removed' | 'down' | 'stalled'}`
+  | 'node_behind'
   | 'relayer_unfunded'
   | 'account_not_open'
   | 'budget_spent'
@@ -154,6 +155,7 @@ const CHAIN_FAILURES: Record<NonNullable<ChainFacts['problem']>, { cause: Health
 function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
   const { isEngineUp, chains, triggerErrorSinceMs, triggerErrorCode, failures, trigger } = facts
   if (!isEngineUp) return { cause: 'engine_down', message: 'No engine is running, so no run starts.', sinceMs: null }
+  if (facts.nodesBehind && !chains.some(({ problem }) => problem === 'down')) return { cause: 'node_behind', ...facts.nodesBehind }
   for (const { name, problem, family = 'evm' } of chains)
     if (problem)
       return { cause: CHAIN_FAILURES[problem].cause, message: CHAIN_FAILURES[problem].describe(name, FAMILY_TERMS[family]), sinceMs: null }

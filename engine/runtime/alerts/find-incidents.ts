@@ -3,7 +3,9 @@ import type { WatchedDeployment } from '../../adapters/prisma/store'
 import type { OpenIncident, RunRecord } from '../../interfaces'
 import type { Delay } from '../../protocol/health/find-delays'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
+import { NODE_BEHIND_REMEDY } from '../../protocol/health/nodes-behind'
 import { describeOpenItems, formatCapped, OPEN_ITEMS_SUBJECT } from '../../protocol/health/open-items'
+import { MIN_OUTAGE_MS } from './chain-incidents'
 import { alertedDelayOf, DELAY_TEXTS } from './delay-incident'
 
 /** The number of consecutive runs that must fail before the owner is alerted, unless the owner chooses another number. */
@@ -28,7 +30,7 @@ export function incidentOf(
   const streak = failing && failingRuns(failing)
   const problem =
     (failing && failing.runs >= (alertAfter ?? MIN_FAILING) ? streak : undefined) ??
-    (health && (spentBudget(health, nowMs) ?? lateWork(deployment, health, nowMs, run))) ??
+    (health && (spentBudget(health, nowMs) ?? nodesBehind(health, nowMs) ?? lateWork(deployment, health, nowMs, run))) ??
     retriedMessage(deployment, nowMs) ??
     // A deployment has not recovered while its last run has failed, for example because the retried message was given up.
     (hasOpenIncident ? streak : undefined)
@@ -69,6 +71,12 @@ function spentBudget({ problem }: DeploymentHealth, nowMs: number): Problem | un
     overText: 'The gas budget allows runs again.',
     sinceMs: nowMs,
   }
+}
+
+function nodesBehind({ problem }: DeploymentHealth, nowMs: number): Problem | undefined {
+  if (problem?.cause !== 'node_behind' || problem.sinceMs === null || nowMs - problem.sinceMs < MIN_OUTAGE_MS) return undefined
+  const { cause: code, message: text, sinceMs } = problem
+  return { code, text, remedy: NODE_BEHIND_REMEDY, overText: 'The chain has an RPC node that is up to date again.', sinceMs }
 }
 
 function lateWork(deployment: WatchedDeployment, health: DeploymentHealth, nowMs: number, run?: DelayedRun | null): Problem | undefined {

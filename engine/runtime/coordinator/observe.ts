@@ -7,6 +7,7 @@ import { commonCause, headFailures, type WorkerFailure } from '../../protocol/ag
 import { MAX_SKEW_MS, timesOf } from '../../protocol/agree/observation-times'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { derivedSteps } from '../../protocol/evaluate/evaluate'
+import { NODE_BEHIND_REMEDY } from '../../protocol/health/nodes-behind'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
@@ -20,6 +21,7 @@ import { observationDeadlineOf } from './deadline'
 import { addressTask } from './member-task'
 import { createProgressWriter } from './observe-progress'
 import { interruptionNote, waitingMembers, whyExpiredInOutage, whyPostponed, whyReplaced } from './outage'
+import { isSuperseded } from './postpone'
 import { EarlierObservation, observationRejectedEvent, validateObservation } from './validate-observation'
 
 /** The longest single sleep, kept short so that a change of the system clock is noticed. */
@@ -146,6 +148,11 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
       const silent = isQueued && hasOperators ? withCode(responses.refusals, 'worker_silent') : []
       const waiting = [...waitingMembers(responses.transientErrors), ...silent]
       const isBlocked = isLate && waiting.length > n - q
+      if (withCode(waiting, 'node_behind').length > n - q && isSuperseded(deps, loaded, atMs)) {
+        const reason = joinSentences([whyPostponed(waiting, committee), 'The next run is due, and replaces this one.'])
+        await endRun(deps, run, 'refused', { reason, code: 'node_behind', remedy: NODE_BEHIND_REMEDY }, progress.takeUnsaved())
+        return null
+      }
       // A chain trigger does not fire again, so its run waits for lagging nodes until the members refuse the trigger as too old.
       const isBehind = withCode(waiting, 'chain_behind').length > n - q
       // Observations expire, so a queued run waits longer only while the members that have made none are a quorum.

@@ -1,4 +1,5 @@
 import type { Fault } from '../../../bricks/kit'
+import { scheduledInput } from '../../../bricks/kit/time/scheduled-time'
 import { OLDEST_DUE_MS, triggerOf } from '../../protocol/schedule/due'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
@@ -30,6 +31,13 @@ export const noteOf = ({ run }: LoadedRun): string => run.reason.split(WAITING)[
 function lastStartMs({ catalogue }: RuntimeDeps, { run, bundle }: LoadedRun): number {
   const trigger = run.act ? null : triggerOf(bundle.content, catalogue, run.deploymentId)
   return trigger ? Math.min(run.dueMs + trigger.freshMs, trigger.next(run.dueMs) ?? Number.POSITIVE_INFINITY) : Number.POSITIVE_INFINITY
+}
+
+/** Whether a scheduled run would give a feed the value of its due time with a new timestamp, although the next run is already due. */
+export function isSuperseded(deps: RuntimeDeps, loaded: LoadedRun, nowMs: number): boolean {
+  const { run, bundle } = loaded
+  const isScheduled = run.turn === null && scheduledInput.safeParse(run.input).success
+  return isScheduled && bundle.content.settlements.some(({ feed }) => feed) && nowMs >= lastStartMs(deps, loaded)
 }
 
 /** What a run waits for. `awaited` completes the sentence “The run waits until …”. */

@@ -7,11 +7,13 @@ import { feedStreaksOf } from '../../protocol/health/failing-feeds'
 import { type DeploymentHealth, healthOf } from '../../protocol/health/health-of'
 import { heldValuesOf } from '../../protocol/health/held-values'
 import { plannedWritesOf } from '../../protocol/health/idle-writes'
+import { type BlockTag, describeNodesBehind } from '../../protocol/health/nodes-behind'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
 import { maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
+import { findBrick } from '../../workflow/compile/catalogue'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { loadChainFacts } from './chain-facts'
@@ -34,12 +36,23 @@ interface AssessOptions {
 
 type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'writes' | 'targets' | 'awaitsFinality'> & {
   watchedChain: string | undefined
+  tagReads: { chain: string; tag: BlockTag }[]
   backfillMs: number
   holders: Holder[]
   settlements: BundleContent['settlements']
 }
 
 const plans = createLruCachePerDeps<Promise<PlanFacts>>(20_000)
+
+const planOf = (deps: HealthDeps, activity: DeploymentActivity, texts: Map<string, Promise<string>>) =>
+  plans(deps.store).once(`${activity.id} ${activity.version} ${activity.bundleId}`, () => loadPlan(deps, activity, texts))
+
+/** Lists the block tags at which running deployments read chains, with repetitions. */
+export async function listTagReads(deps: HealthDeps): Promise<PlanFacts['tagReads']> {
+  const texts = new Map<string, Promise<string>>()
+  const running = await Promise.all((await deps.store.deploymentActivity()).map((activity) => planOf(deps, activity, texts)))
+  return running.flatMap(({ tagReads }) => tagReads)
+}
 
 /**
  * Gathers the facts about deployments and returns their health by id.
@@ -51,11 +64,11 @@ export async function assessDeployments(
 ): Promise<Map<string, DeploymentHealth>> {
   if (ids?.length === 0) return new Map()
   const { store, clock } = deps
-  const [activities, engines] = await Promise.all([store.deploymentActivity(ids), isEngineUp ? 1 : store.engines()])
+  const [activities, engines, lags] = await Promise.all([store.deploymentActivity(ids), isEngineUp ? 1 : store.engines(), store.nodeLags()])
   const texts = new Map<string, Promise<string>>()
   const deployments = await Promise.all(
     activities.map(async (activity) => {
-      const plan = await plans(store).once(`${activity.id} ${activity.version} ${activity.bundleId}`, () => loadPlan(deps, activity, texts))
+      const plan = await planOf(deps, activity, texts)
       const chainIds = new Set([...activity.targetChains, ...(plan.watchedChain ? [plan.watchedChain] : [])])
       return { activity, plan, chainIds: activity.status === 'running' ? [...chainIds] : [] }
     }),
@@ -74,9 +87,11 @@ export async function assessDeployments(
       const idleRuns = idle.get(activity.id)
       const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {})
       const feedStreaks = activity.blockedFeeds ? feedStreaksOf(plan.settlements, activity.blockedFeeds) : []
+      const lag = lags.find(({ chain, tag }) => plan.tagReads.some((read) => read.chain === chain && read.tag === tag))
+      const nodesBehind = lag && { message: describeNodesBehind(lag.name, lag.nodes), sinceMs: lag.sinceMs }
       return [
         activity.id,
-        healthOf({ ...activity, ...plan, chains, queue, heldValues, idleRuns, feedStreaks, isEngineUp: engines > 0 }, nowMs),
+        healthOf({ ...activity, ...plan, chains, nodesBehind, queue, heldValues, idleRuns, feedStreaks, isEngineUp: engines > 0 }, nowMs),
       ]
     }),
   )
@@ -111,10 +126,24 @@ async function loadPlan(
     writes: plannedWritesOf(content, catalogue),
     ...deliveryFactsOf(content, terms, catalogue),
     watchedChain: trigger?.watch?.chain,
+    tagReads: tagReadsOf(content, catalogue, trigger?.watch),
     backfillMs: trigger?.watch?.backfillMs ?? 0,
     holders: holdersOf(content.plan.steps, catalogue),
     settlements: content.settlements,
   }
+}
+
+/** A trigger that counts confirmations is left out: it only needs new blocks, and a lack of those is a stall. */
+function tagReadsOf(
+  { plan }: BundleContent,
+  catalogue: HealthDeps['catalogue'],
+  watch: Trigger['watch'] | undefined,
+): PlanFacts['tagReads'] {
+  const reads = plan.steps.flatMap(({ brick, version, config }) => {
+    const read = findBrick(catalogue, brick, version)?.source?.blockRead?.(config)
+    return !read || (read.followsTrigger && read.chain === watch?.chain) ? [] : { chain: read.chain, tag: read.tag }
+  })
+  return watch && typeof watch.finality === 'string' ? [...reads, { chain: watch.chain, tag: watch.finality }] : reads
 }
 
 function kindOf(trigger: Trigger | null): HealthFacts['trigger'] {

@@ -42,12 +42,21 @@ export function createFinalityCheck({ store, clock, log }: StallDeps) {
 /** A development node or an on-demand parachain builds a block only for an extrinsic, so its silence is no stall. */
 async function isFinalityDue(chain: StallSubject, final: SubstrateBlock): Promise<boolean> {
   if ((await chain.head()).number > final.number) return true
-  if (final.number <= STEADY.blocks) return false
-  const earlier = await chain.block(final.number - STEADY.blocks).catch((error: unknown) => {
-    if (error instanceof Fault && error.code === 'block_pruned') return null
-    throw error
-  })
   // Compared with its own recent pace, a chain that builds blocks on demand would always be steady.
-  const blockTimeMs = chain.storedBlockTimeMs ?? chain.settings.blockTimeMs
-  return earlier !== null && final.timeMs - earlier.timeMs <= STEADY.blocks * STEADY.slack * blockTimeMs
+  return isSteady(final, chain.storedBlockTimeMs ?? chain.settings.blockTimeMs, (number) =>
+    chain.block(number).catch((error: unknown) => {
+      if (error instanceof Fault && error.code === 'block_pruned') return null
+      throw error
+    }),
+  )
+}
+
+/** Whether the blocks up to `newest` were built on a schedule. */
+export async function isSteady(
+  newest: Pick<SubstrateBlock, 'number' | 'timeMs'>,
+  blockTimeMs: number,
+  read: (number: number) => Promise<Pick<SubstrateBlock, 'timeMs'> | null>,
+): Promise<boolean> {
+  const earlier = newest.number > STEADY.blocks ? await read(newest.number - STEADY.blocks) : null
+  return earlier !== null && newest.timeMs - earlier.timeMs <= STEADY.blocks * STEADY.slack * blockTimeMs
 }

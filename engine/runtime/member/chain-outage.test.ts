@@ -83,3 +83,16 @@ test.each([
   const { deps, observed } = await observeFailing(code)
   await expect(deferIfChainIsDown('one', bundle, observed, deps)).rejects.toMatchObject({ remedy })
 })
+
+test('a member signs nothing after a node was behind, and repeats that request until it is served', async () => {
+  const { deps, observed } = await observeFailing('node_behind')
+  const deferred = { code: 'node_behind', retry: true }
+  await expect(deferIfChainIsDown('one', bundle, observed, deps)).rejects.toMatchObject(deferred)
+  await expect(checkAwaitedChain('one', deps)).rejects.toMatchObject(deferred)
+  expect(deps.http.request.mock.calls).toMatchObject([[{ body: observed.exchanges[0]?.request.body }]])
+
+  deps.http.request.mockResolvedValue(BLOCK_NUMBER)
+  await deps.clock.advance(1_000)
+  await expect(checkAwaitedChain('one', deps)).resolves.toBeUndefined()
+  await expect(deferIfChainIsDown('one', bundle, observed, deps)).rejects.toMatchObject(deferred)
+})

@@ -32,7 +32,7 @@ export async function checkSighting(task: MemberTask, watch: PlannedWatch, deps:
   // by the local clock, because a development chain’s clock may be ahead.
   if (run.dueMs < Math.min(timeMs, deps.clock.nowMs() - SLACK_MS) - SKEW_MS)
     throw refuse(`The run was due before block ${number} was made.`)
-  const discrepancy = await refetch(readerOf(chainOverHttp(deps.http), watch.chain), watch, sighting).catch(
+  const discrepancy = await refetch(readerOf(chainOverHttp(deps.sightingHttp ?? deps.http), watch.chain), watch, sighting).catch(
     (error: unknown): SightingMismatch => {
       // Waiting for the node to catch up does not help if it has pruned the block.
       return { kind: error instanceof HistoryPruned ? 'absent' : 'early', reason: Fault.from(error).message }

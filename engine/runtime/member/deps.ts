@@ -24,6 +24,8 @@ import type { Catalogue } from '../../workflow/compile/resolve'
 
 interface SharedDeps {
   http: Http
+  /** Replaces `http` for verifying a trigger’s block. That block has its own time, so a node that is behind may confirm it. */
+  sightingHttp?: Http
   /** Caches the HTTP responses that bricks mark as reusable. Without it, every request is sent. */
   cache?: HttpCache
   chains: ReadonlyMap<ChainId, Chain>

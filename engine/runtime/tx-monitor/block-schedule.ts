@@ -40,7 +40,7 @@ export const MIN_STALL_MS = STALL_AFTER.minMs.withEmptyBlocks
  */
 export async function stallTimeoutMs(
   ask: SendRpcRequest,
-  head: BlockFacts,
+  head: Pick<BlockFacts, 'number' | 'timeMs'>,
   settings: Pick<ChainSettings, 'finality'> | undefined,
 ): Promise<number> {
   const never = Number.POSITIVE_INFINITY

@@ -32,7 +32,7 @@ export const EXEMPTIONS: Readonly<Record<string, readonly string[]>> = {
     ...domains('effect/1 greeting/1 notice/1 notices/1'),
     ...tables('alert_setting auto_publish chain effect publication'),
   ],
-  'Its rows last only while an overload, a stall or a rate limit does.': tables('chain_stall fair_turn host_limit'),
+  'Its rows last only while an overload, a stall or a rate limit does.': tables('chain_stall node_lag fair_turn host_limit'),
   'It needs a change of epoch or of operators, and a recording has one of each.': tables('replaced_epoch workers.set_vouch'),
   'The recorder fills it, but did not yet when the existing installations were recorded.': tables('offence published_template'),
 }

@@ -204,6 +204,11 @@ export const chainCodes: CodeGroup = {
       cause: 'The RPC node does not support the block tag that the chain’s settings use for finality.',
       remedy: 'Set the finality tag to latest, and require a number of confirmations.',
     },
+    node_behind: {
+      title: 'The RPC node is behind',
+      cause: 'The node’s block is older than one that was already used, or much older than usual, and the chain has no better node.',
+      remedy: 'Let the node catch up, restart it, or add another RPC URL. If you have restored a development chain, mine new blocks on it.',
+    },
     chain_stalled: {
       title: 'The chain has stalled',
       cause: 'The chain is not producing or finalising blocks, or its RPC node is lagging. Elapsed time alone never makes a block final.',

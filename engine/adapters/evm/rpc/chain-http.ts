@@ -41,7 +41,7 @@ const rpcRequestSchema = z.strictObject({ method: z.string(), params: z.array(z.
  * from the installation’s settings, so they may be private addresses that a workflow could never request directly. Blocks are returned
  * without their transaction, withdrawal and uncle lists, because bricks only read the header and every worker records the response.
  * @throws {Fault} `chain_unknown`, `chain_method_refused`, `chain_id_mismatch`, `chain_unreachable`, `http_timeout`, `http_too_large`,
- * and on a Substrate chain `block_pruned`, `metadata_undecodable`.
+ * `node_behind`, and on a Substrate chain `block_pruned`, `metadata_undecodable`.
  */
 export function withChainReads<Base extends Http>(
   http: Base,

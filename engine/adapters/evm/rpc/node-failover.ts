@@ -5,6 +5,7 @@ import type { ChainId } from '../../../interfaces/chain'
 import type { WallClock } from '../../../interfaces/clock'
 import type { HttpRequest } from '../../../interfaces/http'
 import { hideNodeHosts } from '../../../protocol/record/hide-node-hosts'
+import { nodeBehindFault } from '../../json-rpc/node-behind'
 import { isClientRejectedStatus, isNodeSpecificLimit, isNullIfPruned, isRateLimitError, readPrunedError } from '../../json-rpc/node-limits'
 import { redactApiKeys } from '../../json-rpc/node-urls'
 import { postRpc, tooLarge } from './post-rpc'
@@ -116,7 +117,8 @@ export function createFailover(fetch: typeof globalThis.fetch, clock: WallClock)
     const failed = tried.filter(({ kind }) => kind === 'limited' || kind === 'silent')
     const isWaiting = response?.kind === 'pruned' && failed.filter(({ url }) => isWithinGrace(url)).length > 0
     if (response && 'text' in response && !isWaiting) return response.text
-    throw unreachable(id, request.method, tried)
+    const errors = tried.map((one) => one.kind === 'silent' && one.error)
+    throw nodeBehindFault(id, errors) ?? unreachable(id, request.method, tried)
   }
 }
 

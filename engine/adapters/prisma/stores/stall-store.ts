@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { ChainId } from '../../../interfaces'
+import { BLOCK_TAGS } from '../../../protocol/health/nodes-behind'
 import type { Database } from '../client'
 import { hex } from '../column-schemas'
 
@@ -47,5 +48,39 @@ export const createStallStore = (db: Database): StallStore => ({
         jsonb_path_exists(v.signed_act, '$.act.terms.targets.*[*].chain ? (@ == $chain)', jsonb_build_object('chain', ${chain}::text))
         or not ${isWritten} and (exists (select 1 from chain_cursor c where c.deployment_id = d.id and c.chain = ${chain}) or b.text ~ ${readsChain}))`
     return idsSchema.parse(rows).map(({ id }) => id)
+  },
+})
+
+const nodeLagSchema = z.object({
+  chain: z.string(),
+  tag: z.enum(BLOCK_TAGS),
+  name: z.string(),
+  nodes: z.array(z.object({ position: z.int(), host: z.string(), reason: z.string() })),
+  sinceMs: z.coerce.number(),
+})
+
+/** A block tag at which a chain cannot be read, because its nodes are behind. Unlike a stall, it holds up no write. */
+export type NodeLag = z.output<typeof nodeLagSchema>
+
+/** Stores where nodes are behind. */
+export interface NodeLagStore {
+  nodeLags(): Promise<NodeLag[]>
+  saveNodeLag(lag: NodeLag): Promise<void>
+  clearNodeLag(lag: Pick<NodeLag, 'chain' | 'tag'>): Promise<void>
+}
+
+/** Implements `NodeLagStore` in Postgres. */
+export const createNodeLagStore = (db: Database): NodeLagStore => ({
+  nodeLags: async () =>
+    z
+      .array(nodeLagSchema)
+      .parse(await db.$queryRaw`select chain, tag, name, nodes, since_ms as "sinceMs" from node_lag order by chain, tag`),
+  async saveNodeLag({ chain, tag, name, nodes, sinceMs }) {
+    await db.$executeRaw`insert into node_lag (chain, tag, name, nodes, since_ms)
+      values (${chain}, ${tag}, ${name}, ${JSON.stringify(nodes)}::jsonb, ${sinceMs})
+      on conflict (chain, tag) do update set name = excluded.name, nodes = excluded.nodes`
+  },
+  async clearNodeLag({ chain, tag }) {
+    await db.$executeRaw`delete from node_lag where chain = ${chain} and tag = ${tag}`
   },
 })

@@ -28,7 +28,7 @@ export interface PoolAccount {
 
 /** Connects to a pool’s chain over the operator’s own RPC URLs. @throws {Fault} `chain_unknown`, `chain_unreachable`, `chain_id_mismatch`. */
 export async function openPoolAccount(folder: NodeFolder, { rpc }: NodeSettings, pool: PoolLocation): Promise<PoolAccount> {
-  const chain = await openNodeChains(rpc, folder.privateKey).survey(pool.chain)
+  const chain = await openNodeChains(rpc, { payerKey: folder.privateKey }).survey(pool.chain)
   const { address } = folder.signer
   const call = (request: ChainCall) =>
     chain.call(request).then(

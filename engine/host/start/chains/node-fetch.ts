@@ -3,10 +3,15 @@ import { type ChainFamily, familyOf } from '../../../../bricks/kit/chains/chain-
 import { type PostJson, postWithFetch } from '../../../adapters/evm/rpc/batch-transport'
 import { isLoopbackUrl, postLoopback } from '../../../adapters/evm/rpc/post-loopback'
 import { guardedFetch } from '../../../adapters/http'
+import { NotANode } from '../../../adapters/json-rpc/network-errors'
+import { NodeBehind } from '../../../adapters/json-rpc/node-behind'
 import { isClientRejectedStatus, isPrunedResponse, isRateLimitError } from '../../../adapters/json-rpc/node-limits'
+import type { BlockTag, LaggingNode } from '../../../protocol/health/nodes-behind'
 import { ssrfExemptionFor } from '../allowed-addresses'
 import type { ReadableChain } from '../settings'
-import { type CheckedNode, createStaleCheck } from './stale-nodes'
+import { createBehindRule, isLocalChain, type JudgedNode } from './behind/behind-rule'
+import { type JudgedChain, tagOfRequest } from './behind/node-blocks'
+import { readResult } from './behind/node-results'
 
 /** Request statistics of one RPC node, as seen by this process. */
 export interface NodeStats {
@@ -22,17 +27,30 @@ export interface NodeStats {
 
 /** The `fetch` that all chain clients of a process share for RPC requests. */
 export interface NodeFetch {
+  /** Uses a node that is behind only if its chain has no better one. An old final block merely delays what the engine confirms with it. */
   fetch: typeof fetch
+  /** For workflows’ reads, which take a tag’s block for the present. It never returns the block of a node that is behind. */
+  fetchCurrent: typeof fetch
   /** Like `fetch`, but also calls a node that is being skipped after a failure. Used to show a node’s current status. */
   fetchIgnoringCooldown: typeof fetch
   /** Posts a batch of EVM requests. It is much cheaper than `fetch` if the chain’s only node is on this machine. */
   post: PostJson
   /** Registers which RPC URLs belong to which chain, and which of them were entered in the app (`typedUrls`). */
-  registerChains(chains: readonly ReadableChain[]): void
+  registerChains(chains: readonly (ReadableChain & JudgedChain)[]): void
+  /** Asks a chain’s nodes in turn. Returns those that are behind at a tag, none if one is good, and undefined if none responds. */
+  findBehind(chain: string, tag: BlockTag): Promise<LaggingNode[] | undefined>
   figures(): NodeStats[]
 }
 
+/** Options of `createNodeFetch`. Without a `dataDir`, the blocks that were used are remembered only in memory. */
+interface NodeFetchOptions {
+  dataDir?: string | undefined
+  monotonicMs?: () => number
+  wallMs?: () => number
+}
+
 const MINUTE_MS = 60_000
+const CHECK_TIMEOUT_MS = 8_000
 /**
  * How long a failed node is skipped while its chain has another node available. The long cooldown is for nodes that timed out, because
  * retrying those costs a wait.
@@ -44,7 +62,8 @@ const COOLDOWN_MS = { short: 10_000, long: 5 * MINUTE_MS }
  */
 const SERIALIZE_FOR_MS = 10 * MINUTE_MS
 
-interface Node extends CheckedNode {
+interface Node extends JudgedNode {
+  chain: string
   host: string
   isTyped: boolean
   isOnlyNode: boolean
@@ -59,10 +78,11 @@ interface Node extends CheckedNode {
 
 /**
  * Creates the `fetch` for RPC nodes. It counts requests and failures per node, and skips a recently failed node while its chain has another
- * (a circuit breaker), or a node that has fallen behind the others. URLs entered in the app may reach only the public internet and the
+ * (a circuit breaker), or a node that is behind. URLs entered in the app may reach only the public internet and the
  * addresses in `allow` (SSRF protection).
  */
-export function createNodeFetch(allow: readonly string[], nowMs: () => number = () => performance.now()): NodeFetch {
+export function createNodeFetch(allow: readonly string[], options: NodeFetchOptions = {}): NodeFetch {
+  const { dataDir, monotonicMs: nowMs = () => performance.now(), wallMs = () => Date.now() } = options
   const guarded = guardedFetch(ssrfExemptionFor(allow))
   let nodes = new Map<string, Node>()
   const recent = (times: number[]): number[] => times.filter((atMs) => nowMs() - atMs < MINUTE_MS)
@@ -75,9 +95,9 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
   const isCoolingDown = ({ cooldownUntilMs }: Node) => nowMs() < cooldownUntilMs
   const othersOf = (node: Node) => [...nodes.values()].filter((other) => other !== node && other.chain === node.chain)
   const shouldSkip = (node: Node) => isCoolingDown(node) && othersOf(node).some((other) => !isCoolingDown(other))
-  const isStale = createStaleCheck(nowMs)
+  const rule = createBehindRule({ dataDir, monotonicMs: nowMs, wallMs, othersOf })
 
-  /** Ends the cooldown of the other nodes, at most once a minute, because they may have the history that `node` has pruned. */
+  /** Ends the cooldown of the other nodes, at most once a minute, because they may have the blocks that `node` lacks. */
   function endOtherCooldowns(node: Node) {
     for (const other of othersOf(node))
       if (isCoolingDown(other) && nowMs() - other.cooldownResetAtMs >= MINUTE_MS)
@@ -96,38 +116,66 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
     Object.assign(node, { problem, cooldownUntilMs: nowMs() + forMs })
   }
 
+  function markBehind(node: Node) {
+    node.problem = 'behind'
+    endOtherCooldowns(node)
+  }
+
+  /** Makes the client fail over from a node that is behind, if another one is up to date at all of `tags`. */
+  async function preferOthers(node: Node, ...tags: BlockTag[]): Promise<void> {
+    const available = othersOf(node).filter((other) => !isCoolingDown(other))
+    const verdicts = await Promise.all(available.map((other) => Promise.all(tags.map((tag) => rule.recentVerdict(other, tag)))))
+    if (verdicts.some((ofNode) => ofNode.every((verdict) => verdict === null))) throw new NotANode('is behind')
+  }
+
   const createFetch =
-    (maySkip: boolean): typeof fetch =>
+    (use: 'any' | 'best' | 'current'): typeof fetch =>
     async (input, init) => {
       const { url, headers } = extractBasicAuth(input instanceof Request ? input.url : String(input), init?.headers)
       const node = nodes.get(keyOf(familyOfRequest(init?.body), url))
       // The URL belongs to no configured chain, so treat it as untrusted and apply the SSRF guard.
       if (!node) return guarded(url, { ...init, headers })
-      if (maySkip && shouldSkip(node)) throw new Error(`${node.host} has just failed, so another node is used.`)
-      if (maySkip && !node.isOnlyNode && (await isStale(node, othersOf(node)))) {
-        Object.assign(node, { problem: 'behind the other nodes', cooldownUntilMs: nowMs() + COOLDOWN_MS.short })
-        throw new Error(`${node.host} is behind the other nodes, so another node is used.`)
+      if (use === 'any') return send(node, url, { ...init, headers })
+      if (shouldSkip(node)) throw new Error(`${node.host} has just failed, so another node is used.`)
+      const isJudged = !node.isOnlyNode || (use === 'current' && !isLocalChain(node.settings))
+      const tag = isJudged ? tagOfRequest(init?.body) : undefined
+      // A node whose head is behind answers every request with old data, whatever block the request names.
+      if (!node.isOnlyNode && (await rule.recentVerdict(node, 'latest'))) {
+        markBehind(node)
+        await preferOthers(node, 'latest', tag ?? 'latest')
       }
-      recordNow(node.asked)
-      try {
-        const reply = await sendThrottled(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
-        if (reply.status === 429) node.queue.untilMs = nowMs() + SERIALIZE_FOR_MS
-        const diagnosis = node.isOnlyNode || !isBasicRequest(init?.body) ? undefined : await diagnoseResponse(reply.clone(), node.chain)
-        const mayBePruned = !reply.ok || othersOf(node).some(isCoolingDown)
-        const isPruned = mayBePruned && (await isPrunedResponse(reply))
-        if (isPruned) endOtherCooldowns(node)
-        if (!isPruned && (isClientRejectedStatus(reply.status) || reply.status >= 500)) fail(node, `HTTP status ${reply.status}`)
-        else if (diagnosis) fail(node, diagnosis)
-        else Object.assign(node, { problem: null, cooldownUntilMs: 0 })
-        return reply
-      } catch (error) {
-        if (init?.signal?.aborted) fail(node, 'timed out', COOLDOWN_MS.long)
-        else fail(node, 'no response')
-        throw error
-      }
+      if (!tag) return send(node, url, { ...init, headers })
+      const judge = rule.expectBlock(node, tag)
+      const { result, copy } = await readResult(await send(node, url, { ...init, headers }), node.chain)
+      const verdict = result ? await judge(result) : null
+      if (!verdict) return copy
+      markBehind(node)
+      if (use === 'current') throw new NodeBehind(verdict)
+      await preferOthers(node, tag)
+      return copy
     }
 
-  const postWithFailover = postWithFetch(createFetch(true))
+  async function send(node: Node, url: string, init: RequestInit): Promise<Response> {
+    recordNow(node.asked)
+    try {
+      const reply = await sendThrottled(node, () => (node.isTyped ? guarded : fetch)(url, init))
+      if (reply.status === 429) node.queue.untilMs = nowMs() + SERIALIZE_FOR_MS
+      const diagnosis = node.isOnlyNode || !isBasicRequest(init.body) ? undefined : await diagnoseResponse(reply.clone(), node.chain)
+      const mayBePruned = !reply.ok || othersOf(node).some(isCoolingDown)
+      const isPruned = mayBePruned && (await isPrunedResponse(reply))
+      if (isPruned) endOtherCooldowns(node)
+      if (!isPruned && (isClientRejectedStatus(reply.status) || reply.status >= 500)) fail(node, `HTTP status ${reply.status}`)
+      else if (diagnosis) fail(node, diagnosis)
+      else Object.assign(node, { problem: null, cooldownUntilMs: 0 })
+      return reply
+    } catch (error) {
+      if (init.signal?.aborted) fail(node, 'timed out', COOLDOWN_MS.long)
+      else fail(node, 'no response')
+      throw error
+    }
+  }
+
+  const postWithFailover = postWithFetch(createFetch('best'))
   const post: PostJson = async (url, body, timeoutMs) => {
     const node = isLoopbackUrl(url) ? nodes.get(keyOf('evm', url)) : undefined
     // A URL that was entered in the app needs the SSRF guard, and one of several nodes needs the circuit breaker.
@@ -151,7 +199,7 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
     registerChains(chains) {
       const before = nodes
       nodes = new Map(
-        chains.flatMap(({ id, rpcUrls, typedUrls = [] }) =>
+        chains.flatMap(({ id, rpcUrls, typedUrls = [], ...settings }) =>
           rpcUrls.map((url): [string, Node] => {
             const key = keyOf(familyOf(id), url)
             const known = before.get(key) ?? {
@@ -163,13 +211,19 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
               queue: { untilMs: 0, last: Promise.resolve() },
             }
             const config = { chain: id, host: new URL(url).host, isTyped: typedUrls.includes(url), isOnlyNode: rpcUrls.length === 1 }
-            // The check for a stale node bypasses the circuit breaker, so that its short timeout cannot put a slow node into cooldown.
-            const post = (body: string, signal: AbortSignal) => {
-              const { url: address, headers } = extractBasicAuth(url, { 'content-type': 'application/json' })
-              recordNow(known.asked)
-              return (config.isTyped ? guarded : fetch)(address, { method: 'POST', headers, body, signal, redirect: 'error' })
-            }
-            return [key, { ...known, ...config, post }]
+            // The rule’s own requests bypass the circuit breaker, so that their short timeout cannot put a slow node into cooldown.
+            const connect: Node['connect'] =
+              (timeoutMs = CHECK_TIMEOUT_MS) =>
+              async (method, ...params) => {
+                const { url: address, headers } = extractBasicAuth(url, { 'content-type': 'application/json' })
+                const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
+                const init: RequestInit = { method: 'POST', headers, body, signal: AbortSignal.timeout(timeoutMs), redirect: 'error' }
+                recordNow(known.asked)
+                const { result } = await readResult(await (config.isTyped ? guarded : fetch)(address, init), id)
+                if (result === undefined) throw new Error(`The node gave no result for ${method}.`)
+                return result
+              }
+            return [key, { ...known, ...config, settings: { id, ...settings }, connect }]
           }),
         ),
       )
@@ -180,8 +234,18 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
         asked: recent(asked).length,
         failed: recent(failed).length,
       })),
-    fetch: createFetch(true),
-    fetchIgnoringCooldown: createFetch(false),
+    fetch: createFetch('best'),
+    fetchCurrent: createFetch('current'),
+    fetchIgnoringCooldown: createFetch('any'),
+    async findBehind(chain, tag) {
+      const behind: LaggingNode[] = []
+      for (const [index, node] of [...nodes.values()].filter((one) => one.chain === chain).entries()) {
+        const reason = await rule.check(node, tag)
+        if (reason === null) return []
+        if (reason) behind.push({ position: index + 1, host: node.host, reason })
+      }
+      return behind.length > 0 ? behind : undefined
+    },
   }
 }
 

@@ -23,7 +23,7 @@ async function start(...options: Parameters<typeof startPublicNode>) {
 function chainOn(...on: PublicNode[]) {
   const first = firstChain('', { chainId: 7_331, anchor: zeroAddress, feedFactory: zeroAddress, local: false })
   const settings = { ...first, blockTimeMs: 60_000, rpcUrls: on.map(({ url }) => url) }
-  const nodes = createNodeFetch([], () => 0)
+  const nodes = createNodeFetch([], { monotonicMs: () => 0 })
   nodes.registerChains([settings])
   return createEvmChain({ settings, relayerKey: generatePrivateKey(), fetch: nodes.fetch })
 }
@@ -81,7 +81,7 @@ test('a node that has pruned a block is not passed over, and a node that has jus
   const recent = await startLoopback((_, response) => response.writeHead(403).end(JSON.stringify(pruned)))
   const archive = await startLoopback(({ method }, response) => response.writeHead((method === 'GET' && statuses.shift()) || 200).end('{}'))
   onTestFinished(async () => void (await Promise.all([recent.close(), archive.close()])))
-  const nodes = createNodeFetch([], () => 0)
+  const nodes = createNodeFetch([], { monotonicMs: () => 0 })
   nodes.registerChains([{ id: 'eip155:7331', rpcUrls: [recent.origin, archive.origin] }])
   const ask = async ({ origin }: typeof recent) => (await nodes.fetch(origin)).status
   expect([await ask(archive), await ask(recent), await ask(archive), await ask(recent)]).toEqual([503, 403, 200, 403])

@@ -1,5 +1,6 @@
 import { Fault } from '../../../../bricks/kit'
 import type { DatabaseProblem } from '../../../adapters/prisma/store'
+import { describeNodesBehind, NODE_BEHIND_REMEDY } from '../../../protocol/health/nodes-behind'
 import { describeStall } from '../../alerts/describe-stall'
 import { type DispatcherProblem, findDispatcherProblem } from '../../dispatch/problems'
 import { type BlockingNonce, findBlockingNonces } from '../../relayer/blocking-nonces'
@@ -20,6 +21,8 @@ export interface HealthView {
   chains: { id: string; name: string; local: boolean; head: number | null; problem?: string }[]
   /** The chains whose nodes answer but show no new block, including read-only chains. */
   stalls: { id: string; name: string; problem: string; remedy: string }[]
+  /** The chains that deployments cannot read, because their nodes are behind. */
+  lags: HealthView['stalls']
   /** The rejected or overdue transaction of each chain that has one. */
   blockingNonces: BlockingNonce[]
 }
@@ -34,12 +37,13 @@ export async function viewHealth({
   substrateChains,
 }: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 'substrateChains'>): Promise<HealthView> {
   const writable = [...chains.values(), ...[...substrateChains.values()].filter(({ settings }) => settings.isWritable)]
-  const [databaseProblem, engines, dispatchers, instance, stalls, blockingNonces, heads] = await Promise.all([
+  const [databaseProblem, engines, dispatchers, instance, stalls, lags, blockingNonces, heads] = await Promise.all([
     store.checkHealth(),
     withTimeout('The database', store.engines()).catch(() => null),
     withTimeout('The database', store.dispatchers()).catch(() => null),
     withTimeout('The database', store.instance()).catch(() => null),
     withTimeout('The database', store.chainStalls()).catch(() => []),
+    withTimeout('The database', store.nodeLags()).catch(() => []),
     withTimeout('The database', findBlockingNonces(store, clock.nowMs())).catch(() => []),
     Promise.all(
       writable.map(async (chain) => {
@@ -60,6 +64,10 @@ export async function viewHealth({
     instance: instance?.id ?? null,
     chains: heads,
     stalls: stalls.map((stall) => ({ id: stall.chain, name: stall.name, ...describeStall(stall) })),
+    lags: lags.map(({ chain, name, nodes }) => {
+      const hosts = nodes.map(({ host }) => host)
+      return { id: chain, name, problem: describeNodesBehind(name, nodes, hosts), remedy: NODE_BEHIND_REMEDY }
+    }),
     blockingNonces,
   }
 }
