@@ -20,6 +20,7 @@ export const chainSchema = z.object({
     .int()
     .meta({ description: 'The value for `terms.chains[id].deliveryMultiplier` of a second-generation deployment.' }),
   isGroupCostly: z.boolean().optional().meta({ description: 'Whether a feed group can cost more gas here than separate writes.' }),
+  isGroupUnsafe: z.boolean().optional().meta({ description: 'Whether anyone can deliver a group’s report here without its last feed.' }),
   /** Contracts to try reads and writes with, on a local chain; `abi` holds signatures as Solidity writes them. */
   samples: z.array(z.object({ name: z.string(), address: evmAddress, abi: z.array(z.string()) })),
   /** Where a browser may read this chain, without credentials; null when it is not public. */

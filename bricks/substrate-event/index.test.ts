@@ -3,7 +3,9 @@ import { type Hex, outputTypes, parseType, readSighting, refuseValue, type Sight
 import { encodeSs58 } from '../kit/chains/ss58'
 import { runBrick } from '../kit/run-brick.fixture'
 import { assetHub, assetHubEntry } from '../kit/substrate/asset-hub.fixture'
-import { listEntries } from '../kit/substrate/excerpt'
+import { excerptOf, listEntries } from '../kit/substrate/excerpt'
+import { decodeMetadata } from '../kit/substrate/metadata'
+import { readPublishedMetadata } from '../kit/substrate/published-metadata/read.fixture'
 import brick from '.'
 import { ALICE, BOB, TRANSFERS, transferEvent } from './transfer.fixture'
 
@@ -25,6 +27,20 @@ it('outputs an event’s fields and its place', async () => {
     ...{ run: true, from: ALICE, to: BOB, amount: '2.5000000001' },
     ...{ event: 'Transfer', eventIndex: '4', block: '7', time: block.timeMs, hash: block.hash },
   })
+})
+
+it('reads and filters a contract’s event on pallet-revive', async () => {
+  const [contract, data, topic] = ['c0'.repeat(20), '07'.padStart(64, '0'), 'e1'.repeat(32)]
+  const entry = excerptOf(decodeMetadata(readPublishedMetadata('asset-hub-kusama')), {
+    kind: 'event',
+    pallet: 'Revive',
+    name: 'ContractEmitted',
+  })
+  const change = { entry, amounts: {}, arguments: { contract: `0x${contract.toUpperCase()}` } }
+  const emittedBy = (address: string) => ({ ...sampleOf(change), data: `0x${address}80${data}04${topic}` })
+  expect(errorsOf(change)).toEqual([])
+  expect(await run(emittedBy(contract), change)).toMatchObject({ contract: `0x${contract}`, data: `0x${data}`, topics: [`0x${topic}`] })
+  expect([contract, 'c1'.repeat(20)].map((address) => watchOf(change).passes(emittedBy(address)))).toEqual([true, false])
 })
 
 it('displays accounts with the chain’s prefix, and amounts with their unit', () => {

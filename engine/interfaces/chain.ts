@@ -31,8 +31,8 @@ export type SimulationResult = { ok: true; gas: bigint } | { ok: false; reason: 
 /** The state on which a call runs. `pending` is the next block as the node would build it, with the current time. */
 export type CallBlock = 'latest' | 'pending' | Pick<BlockRef, 'hash'>
 
-/** A call for `Chain.tryCall`. Without `to`, `data` is run as a contract’s init code. */
-export type TriedCall = Omit<ChainCall, 'to'> & { from: Address; to?: Address }
+/** A call for `Chain.tryCall`. Without `to`, `data` is run as a contract’s init code. `codes` overrides the code at some addresses. */
+export type TriedCall = Omit<ChainCall, 'to'> & { from: Address; to?: Address; codes?: Readonly<Record<Address, Hex>> }
 
 /** The result of `Chain.tryCall`: what the call returned, or why it failed. */
 export type CallResult = { ok: true; data: Hex } | { ok: false; revert: Revert }
@@ -103,6 +103,8 @@ export interface Chain {
   readonly settings: ChainSettings
   /** The account that pays for gas on this chain. */
   readonly relayer: Address
+  /** Whether pallet-revive runs the chain’s contracts, as on Polkadot Hub. The node is asked once. */
+  isRevive(): Promise<boolean>
   genesis(): Promise<Hex>
   head(): Promise<BlockRef>
   /** Returns the newest block that is final under the finality policy. Pass the `head` block, if known, to save a request. */

@@ -1,7 +1,7 @@
 import { zeroAddress } from 'viem'
 import { expect, it } from 'vitest'
 import type { DeploymentTerms } from '@/engine/core'
-import { type ChainDraft, readChains } from './chain-terms'
+import { type ChainDraft, hasGroupOn, readChains } from './chain-terms'
 import { addressOfByte, formOf, LOCAL, localChain, runningTerms } from './sheet.fixture'
 
 const own = [{ chain: LOCAL, contract: 'feed' }]
@@ -36,6 +36,11 @@ it('follows the owner’s choice, unless the chain has no feed', () => {
 it('preselects no group on a chain where it can cost more', () => {
   const read = readChains({ a: own, b: own }, formOf(), { chains: [{ ...localChain, isGroupCostly: true }] })
   expect(read.chains[LOCAL]).not.toHaveProperty('group')
+})
+
+it('preselects no group where an outsider can cut its report short, but keeps a running one', () => {
+  const hasGroup = (running) => hasGroupOn({ id: LOCAL, isGroupUnsafe: true }, { targets: { a: own, b: own }, chains: {} }, running)
+  expect([hasGroup(undefined), hasGroup(grouped)]).toEqual([false, true])
 })
 
 it('gives a group of existing feeds the controller that was entered', () => {

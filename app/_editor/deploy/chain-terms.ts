@@ -7,7 +7,7 @@ import { readSubstrateTerms, type SubstrateForm } from './substrate/substrate-te
 
 /** A chain of this installation, as far as the terms depend on it. The optional fields exist in one family only. */
 export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
-  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'isGroupCostly' | 'samples' | 'local'>> &
+  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'isGroupCostly' | 'isGroupUnsafe' | 'samples' | 'local'>> &
   Partial<Pick<SubstrateChainInfo, 'ss58Prefix' | 'isWritable'>>
 
 /** The feed settings of one chain, as they are typed. An empty controller means nobody. */
@@ -54,16 +54,16 @@ export function countFeedsOn(chain: string, targets: Targets): Record<'own' | 'a
 }
 
 /**
- * Whether a group writes the feeds of an EVM chain. It is preselected where it saves gas, but never in an upgrade, because it is part of
- * the feeds’ addresses.
+ * Whether a group writes the feeds of an EVM chain. It is preselected where it is safe and saves gas, but never in an upgrade, because it is
+ * part of the feeds’ addresses.
  */
 export function hasGroupOn(
-  { id: chain, isGroupCostly }: Pick<OfferedChain, 'id' | 'isGroupCostly'>,
+  { id: chain, isGroupCostly, isGroupUnsafe }: Pick<OfferedChain, 'id' | 'isGroupCostly' | 'isGroupUnsafe'>,
   { targets, chains }: { targets: Targets; chains: Readonly<Record<string, ChainDraft>> },
   running: DeploymentTerms | undefined,
 ): boolean {
   const { own, all } = countFeedsOn(chain, targets)
-  const preset = running ? running.chains?.[chain]?.group === true : own >= MIN_FEEDS_TO_GROUP && !isGroupCostly
+  const preset = running ? running.chains?.[chain]?.group === true : own >= MIN_FEEDS_TO_GROUP && !isGroupCostly && !isGroupUnsafe
   return all > 0 ? (chains[chain]?.group ?? preset) : preset
 }
 

@@ -72,10 +72,11 @@ async function viewChain(
 ): Promise<ChainInfo> {
   const { id, name, local, blockTimeMs, finality, anchor, feedFactory, rpcUrls, gas } = chain.settings
   const symbol = symbolOf(id, local)
-  const [state, coinUsd, isSecondGeneration] = await Promise.all([
+  const [state, coinUsd, isSecondGeneration, isRevive] = await Promise.all([
     stateOf(chain),
     coinPriceOf(chain.settings, priceMs),
     hasAnchorV2(chain).catch(() => false),
+    chain.isRevive().catch(() => false),
   ])
   const gasPriceWei = state.state === 'up' ? await chain.gasPriceWei().catch(() => null) : null
   return {
@@ -91,6 +92,7 @@ async function viewChain(
     deliveryMultiplier: gas.deliveryMultiplier ?? 1,
     ...(isGroupCostly(id, gas.deliveryMultiplier) && { isGroupCostly: true }),
     samples: samplesOf(chain.settings),
+    ...(isRevive && { isGroupUnsafe: true }),
     // Other chains’ URLs may hold an access key.
     publicRpcUrl: local ? (rpcUrls[0] ?? null) : null,
     ...state,

@@ -164,7 +164,11 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
   const listWarnings = async () =>
     'terms' in act
       ? [
-          ...termsWarnings({ content: bundle.content, terms: act.terms }, running, await readChainFacts(act.terms)),
+          ...termsWarnings(
+            { content: bundle.content, terms: act.terms },
+            running,
+            await readChainFacts({ content: bundle.content, terms: act.terms }),
+          ),
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
           ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
           ...(await recoveryWarnings(act.terms)),

@@ -95,10 +95,29 @@ test('the first generation is warned of with its cause, unless it creates no fee
 })
 
 test('a target on Polkadot Hub is called untested in both generations', () => {
-  const hub = { ...base, id: 'eip155:420420419', name: 'Polkadot Hub' }
+  const hub = { ...base, id: 'eip155:420420419', name: 'Polkadot Hub', isRevive: true }
   expect(codesOf(versionOn(hub.id), undefined, [hub])).toEqual(['untested_chain'])
   expect(codesOf(versionOn(hub.id, { settings: null }), undefined, [hub])).toEqual(['untested_chain', 'first_generation'])
   expect(codesOf(versionOn(BASE), undefined, [base, hub])).toEqual([])
+})
+
+test('a group on pallet-revive is warned about in every version', () => {
+  const grouped = versionOn(BASE, { settings: { controller: ACCOUNT, keepsAll: true, group: true } })
+  for (const running of [undefined, grouped])
+    expect(codesOf(grouped, running, [{ ...base, isRevive: true }])).toEqual(['untested_chain', 'group_partial_writes'])
+  expect(codesOf(grouped)).toEqual([])
+})
+
+test.each([
+  ['chain-event', 2, { contract: ACCOUNT, event: 'Ordered(uint256 id)' }],
+  ['request', 1, { consumers: [ACCOUNT] }],
+])('the trigger %s on pallet-revive is pointed to the Substrate event, wherever the workflow writes', (brick, version, config) => {
+  const next = versionOn(LOCAL, { source: [brick, version, { ...config, chain: BASE }] })
+  Object.assign(next.content.plan.steps[0], { part: 'trigger' })
+  expect(termsWarnings(next, undefined, [local, { ...base, isRevive: true }])).toMatchObject([
+    { code: 'native_events_missed', remedy: expect.stringContaining('Revive.ContractEmitted') },
+  ])
+  expect(codesOf(next)).toEqual([])
 })
 
 test('a group of existing feeds is warned that nobody can freeze it', () => {

@@ -2,8 +2,9 @@ import { zeroAddress } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
-import { CREATE2_PROXY, isDemoUrl, isReviveChain, REVIVE_WARNING } from '@/engine/server'
+import { CREATE2_PROXY, isDemoUrl } from '@/engine/server'
 import { catalogue } from '../catalogue'
+import { reviveWarnings } from './revive-warnings'
 
 /** A version of a deployment, signed or not. */
 export interface Version {
@@ -19,6 +20,8 @@ export interface ChainFacts {
   id: string
   name: string
   local: boolean
+  /** Whether pallet-revive runs its contracts. It is set only for a target, and for a chain whose logs the trigger searches. */
+  isRevive?: boolean
   secondAnchor?: 'present' | 'missing' | 'unknown'
 }
 
@@ -40,7 +43,11 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
     own.some((one) => one.chain === chain && one.contract === 'feed' && existing.has(one.key))
   const created = own.filter((one) => !existing.has(one.key) && !joinsGroup(one))
   const createsOn = (id: string, kind: string) => created.some(({ chain, contract }) => chain === id && contract === kind)
-  const general = [...demoWarnings(next, targetChains, chains), ...untestedChainWarnings(targetChains), ...approverWarnings(next)]
+  const general = [
+    ...demoWarnings(next, targetChains, chains),
+    ...chains.flatMap((chain) => (chain.isRevive ? reviveWarnings(next.content, next.terms, chain) : [])),
+    ...approverWarnings(next),
+  ]
   if (!next.terms.chains) return [...general, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
   return [...general, ...targetChains.flatMap((chain) => settingWarnings(chain, next.terms, (kind) => createsOn(chain.id, kind)))]
 }
@@ -115,11 +122,6 @@ function approverWarnings({ content, terms }: Version): DeploymentWarning[] {
       remedy: 'Have the sender sign its messages with a private key, which every worker can check.',
     })
   return warnings
-}
-
-function untestedChainWarnings(targetChains: readonly ChainFacts[]): DeploymentWarning[] {
-  const names = namesOf(targetChains.filter(({ id }) => isReviveChain(id)))
-  return names ? [{ code: 'untested_chain', ...REVIVE_WARNING, message: `The workflow writes to ${names}. ${REVIVE_WARNING.message}` }] : []
 }
 
 function settingWarnings(

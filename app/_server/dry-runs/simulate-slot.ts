@@ -190,7 +190,7 @@ const chainTermsOf = oncePerRequest(async (chain, context): Promise<ChainTerms |
   const { id, gas } = chain.settings
   if (!(terms ? terms.chains : await hasAnchorV2(chain))) return undefined
   const group = !terms && countFeedsOn(id, context) >= MIN_FEEDS_TO_GROUP && !isGroupCostly(id, gas.deliveryMultiplier)
-  const preselected = { controller: ZERO_ADDRESS, keepsAll: true, ...(group && { group }) } as const
+  const preselected = { controller: ZERO_ADDRESS, keepsAll: true, ...(group && !(await chain.isRevive()) && { group }) } as const
   return terms?.chains?.[id] ?? { ...preselected, deliveryMultiplier: gas.deliveryMultiplier ?? 1 }
 })
 

@@ -89,7 +89,7 @@ export async function quote(
     stakeOfOthers(deployment),
     generation === 2 ? quoteOperators({ content, owner: owner?.key, deployment }, terms) : { operators: [], warnings: [] },
     generation === 2 && deployment !== undefined ? engine.newestStateVersion(deployment) : null,
-    readChainFacts(terms),
+    readChainFacts({ content, terms }),
     quoteTiming(content, terms),
     quotePruning(content, terms),
   ])

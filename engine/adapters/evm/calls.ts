@@ -5,7 +5,8 @@ import { isContractSenderError } from '../../protocol/settle/contract-sender'
 import { decodeRevert } from '../../protocol/settle/revert'
 import { redactApiKeys } from '../json-rpc/node-urls'
 import { isRevert, revertFault } from './reverts'
-import { isReviveChain } from './revive'
+import { createReviveCheck } from './revive'
+import { createReadLimiter } from './rpc/limit-reads'
 import { type RpcSettings, readRpcError, toChainFault } from './rpc/rpc'
 
 /** The type of `eth_getCode` with a block hash as its parameter (EIP-1898), which viem’s own type does not allow. */
@@ -16,6 +17,9 @@ interface GetCodeAt {
 }
 
 type Overrides = Record<string, { code?: Hex; balance?: Hex }>
+
+const codeOverrides = (codes: TriedCall['codes']): Overrides | undefined =>
+  codes && Object.fromEntries(Object.entries(codes).map(([address, code]) => [address, { code }]))
 
 /** pallet-revive rejects a simulation with a gas limit unless its sender could pay for that gas, and a forwarder has no funds. */
 const isUnfundedSender = (error: unknown): boolean => /^insufficient funds for gas/i.test(readRpcError(error)?.message ?? '')
@@ -46,7 +50,10 @@ export function createCaller(
   settings: RpcSettings,
   rpc: PublicClient,
   relayer: Address,
-): Pick<Chain, 'call' | 'code' | 'tryCall' | 'simulate' | 'balanceWei'> {
+): Pick<Chain, 'call' | 'code' | 'tryCall' | 'simulate' | 'balanceWei' | 'isRevive'> {
+  const isRevive = createReviveCheck(settings, rpc)
+  const limited = createReadLimiter(isRevive)
+
   /** Runs `eth_call`. The block is identified by hash, so after a reorg the node returns an error instead of another block’s state. */
   async function call({ to, data, gas }: ChainCall, at?: BlockRef): Promise<Hex | null> {
     const block = at ? { blockHash: at.hash } : 'latest'
@@ -76,13 +83,17 @@ export function createCaller(
     }
   }
 
-  async function tryCall({ from, to, data, gas }: TriedCall, at: CallBlock = 'latest'): Promise<CallResult> {
+  async function tryCall({ from, to, data, gas, codes }: TriedCall, at: CallBlock = 'latest'): Promise<CallResult> {
     const block = typeof at === 'string' ? at : { blockHash: at.hash }
     const request = { from, ...(to ? { to } : {}), data, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     try {
       const result = await allowingAnySender(
         from,
-        (overrides) => rpc.request({ method: 'eth_call', params: overrides ? [request, block, overrides] : [request, block] }),
+        (overrides) =>
+          rpc.request({
+            method: 'eth_call',
+            params: overrides || codes ? [request, block, { ...codeOverrides(codes), ...overrides }] : [request, block],
+          }),
         true,
       )
       const hasCode = result !== '0x' || !to || (await rpc.request<GetCodeAt>({ method: 'eth_getCode', params: [to, block] })) !== '0x'
@@ -100,13 +111,13 @@ export function createCaller(
     codes?: Readonly<Record<Address, Hex>>,
   ): Promise<SimulationResult> {
     // pallet-revive’s node ignores an estimate’s overrides, so it would report success and the gas of a call to an empty account.
-    if (codes && isReviveChain(settings.id))
+    if (codes && (await isRevive()))
       throw new Fault('chain_refused', `${settings.name} cannot estimate a call to an undeployed contract.`, {
         remedy: 'Deploy the contract first.',
       })
     const value = valueWei ? { value: numberToHex(valueWei) } : {}
     const request = { from, to, data, ...value, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
-    const overrides = codes && Object.fromEntries(Object.entries(codes).map(([address, code]) => [address, { code }]))
+    const overrides = codeOverrides(codes)
     try {
       const used = await allowingAnySender(from, (senderOverrides) =>
         rpc.request({
@@ -135,5 +146,5 @@ export function createCaller(
     }
   }
 
-  return { call, code, tryCall, simulate, balanceWei }
+  return { call: limited(call), code: limited(code), tryCall: limited(tryCall), simulate, balanceWei, isRevive }
 }

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit/fault'
 import { CREATE2_PROXY } from '../../contracts/create2-proxy'
 import { isRateLimitError } from '../json-rpc/node-limits'
 import { redactApiKeys } from '../json-rpc/node-urls'
-import { isReviveChain, REVIVE_PROXY_REMEDY, REVIVE_WARNING } from './revive'
+import { detectRevive, REVIVE_PROXY_REMEDY, REVIVE_WARNING } from './revive'
 import { createRpc, type RpcOptions, readRpcError } from './rpc/rpc'
 
 /** `unknown` means that the node gave no usable answer, so the chain may or may not support the feature. */
@@ -83,7 +83,7 @@ async function probeFinalState(rpc: PublicClient): Promise<string | undefined> {
 const allOf = (...needs: Support[]): Support => (['unsupported', 'unknown'] as const).find((one) => needs.includes(one)) ?? 'supported'
 
 /**
- * Detects which features a chain supports, with five requests that cost no gas. `obstacle` is set if the chain is unusable. It never
+ * Detects which features a chain supports, with a few requests that cost no gas. `obstacle` is set if the chain is unusable. It never
  * rejects.
  * @example (await probeFeatures(rpcUrl, 8453)).features.randomness // 'supported'
  */
@@ -112,7 +112,7 @@ export async function probeFeatures(
     .map(([name]) => name)
   // A node that refuses calls at the latest block too has a different problem.
   const finalStateError = point === undefined ? undefined : await probeFinalState(rpc)
-  const isRevive = isReviveChain(`eip155:${chainId}`)
+  const isRevive = await detectRevive(`eip155:${chainId}`, rpc).catch(() => false)
   const warnings = [
     isRevive && `${REVIVE_WARNING.message} ${REVIVE_WARNING.remedy}`,
     proxy === 'unsupported' &&

@@ -8,7 +8,7 @@ import { createAnchorCall } from '../../protocol/settle/second-generation'
 import { redactApiKeys } from '../json-rpc/node-urls'
 import { createDeployClient, type DeployerOptions, type FeeMeter, sendCreation, withChainFaults } from './deploy'
 import { isRevert } from './reverts'
-import { isReviveChain, REVIVE_PROXY_REMEDY } from './revive'
+import { detectRevive, REVIVE_PROXY_REMEDY } from './revive'
 import { readRpcError } from './rpc/rpc'
 
 /** A contract that is created through the deterministic deployment proxy, and so has the same address on every chain. */
@@ -51,7 +51,7 @@ export function estimateProxied(options: DeployerOptions, contract: ProxiedContr
     if (!(await hasCode(client, CREATE2_PROXY)))
       return {
         problem: `This chain lacks the deterministic deployment proxy at ${CREATE2_PROXY}, which creates ${contract.name}.`,
-        remedy: isReviveChain(`eip155:${await client.getChainId()}`)
+        remedy: (await detectRevive(`eip155:${await client.getChainId()}`, client))
           ? REVIVE_PROXY_REMEDY
           : 'Deploy the proxy as github.com/Arachnid/deterministic-deployment-proxy describes, then try again.',
       }

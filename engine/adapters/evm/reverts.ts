@@ -2,7 +2,8 @@ import { Fault } from '../../../bricks/kit/fault'
 import { decodeRevert, OUT_OF_GAS } from '../../protocol/settle/revert'
 import type { RpcErrorResponse } from './rpc/rpc'
 
-const EVM_FAILURE = /revert|invalid ?(fe)?opcode|invalid ?jump|stack ?underflow|ContractTrapped|InvalidInstruction/i
+const EVM_FAILURE =
+  /revert|invalid ?(fe)?opcode|invalid ?jump|stack ?underflow|ContractTrapped|InvalidInstruction|"(?:StackOverflow|OutOfTransientStorage)"/i
 
 /** Whether a JSON-RPC error means that the call failed in the EVM, as opposed to the node rejecting the request. */
 export function isRevert({ code, message, data }: RpcErrorResponse): boolean {

@@ -16,8 +16,9 @@ export interface Revert {
   otherSenderReason?: string | undefined
 }
 
-/** How nodes report too little gas. The last two wordings are pallet-revive’s, where gas also pays for storage deposits. */
-export const OUT_OF_GAS = /out ?of ?gas|gas required exceeds|not enough gas supplied|StorageDepositLimitExhausted/i
+/** How nodes report too little gas. The last four wordings are pallet-revive’s, where gas also pays for storage deposits. */
+export const OUT_OF_GAS =
+  /out ?of ?gas|gas required exceeds|not enough gas supplied|StorageDepositLimitExhausted|Invalid call: Payment|more than the allowed weight/i
 
 export const MAX_REASON_LENGTH = 300
 const MAX_DATA_BYTES = 1_024

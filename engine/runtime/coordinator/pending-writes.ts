@@ -5,14 +5,20 @@ import { writesOf } from '../../protocol/attest/group-writes'
 import type { Committee } from '../../protocol/committee/committee'
 import { MAX_PENDING_WRITES, type PendingWrite } from '../../protocol/delivery/pending-writes'
 import { ownEntryOf } from '../../workflow/graph/of-node'
+import { waitAtMost } from '../async/wait-at-most'
 import type { RuntimeDeps } from '../deps'
+import { deliveryOf } from '../runs/delivered'
+import { isDeliveredOnEvm } from '../runs/evm-delivery'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { isMined } from '../runs/release'
 import { loadSlotResults, type SlotResult } from '../runs/slot-results'
+import { findUnwrittenFeeds } from '../tx-monitor/read-group-writes'
 
 /** A mined write still counts as pending for this long, because a member’s RPC node may be behind. */
 const MAX_NODE_LAG_MS = 60_000
+/** A run waits this long for a chain to show what became of a group’s report. */
+const SLOW_CHAIN_MS = 3_000
 
 /**
  * Returns the newest report on its way to each feed that the workflow compares with. A write that has failed or expired is left out, so
@@ -29,7 +35,7 @@ export async function findPendingWrites(
   const nowMs = Math.max(deps.clock.nowMs(), run.dueMs)
   // A local chain has one node, which shows every write that is final.
   const mayLag = guarded.some(({ chain }) => !deps.chains.get(chain)?.settings.local)
-  const found: PendingWrite[] = []
+  const found: Promise<PendingWrite[]>[] = []
   for (const id of await deps.store.runsWithRecentWrites(run.deploymentId, nowMs - MAX_NODE_LAG_MS, MAX_PENDING_WRITES, mayLag)) {
     const earlier = await loadRun(deps, id, ['settling', 'settled', 'partly_settled'])
     if (!earlier || !isPrepared(earlier)) continue
@@ -39,11 +45,27 @@ export async function findPendingWrites(
       if (!isNewest) continue
       const write = await withSignatures(deps, slot, committee)
       // Members cannot verify a previous committee’s write, so they read it from the chain once it is mined.
-      if (write.signatures.length === committee.q || !isMined(slot)) found.push(write)
+      if (write.signatures.length !== committee.q && isMined(slot)) continue
+      found.push(isCutShort(deps, earlier, slot).then((isCut) => (isCut ? [] : [write])))
     }
     if (missing.size === 0) break
   }
-  return found.slice(0, MAX_PENDING_WRITES)
+  return (await Promise.all(found)).flat().slice(0, MAX_PENDING_WRITES)
+}
+
+/**
+ * Whether someone else has delivered a group’s report without some of its feeds, which pallet-revive allows. Such a delivery has no receipt,
+ * so it is only recorded once it is final or the relayer’s own transaction is mined. If the chain does not answer, a later run finds it.
+ */
+async function isCutShort({ chains, clock }: RuntimeDeps, { run, terms }: PreparedRun, slot: SlotResult): Promise<boolean> {
+  const { report } = slot
+  const chain = chains.get(report.chain)
+  if (!chain || !report.feeds || isMined(slot)) return false
+  const read = async () =>
+    (await chain.isRevive()) &&
+    (await isDeliveredOnEvm(chain, report.report, deliveryOf(report, run.prepared))) &&
+    (await findUnwrittenFeeds(chain, terms, report, null)).some(({ failure }) => failure)
+  return (await waitAtMost(clock, SLOW_CHAIN_MS, read()).catch(() => false)) === true
 }
 
 const feedIdOf = ({ chain, receiver }: { chain: string; receiver: string }): string => `${chain}/${receiver}`

@@ -16,8 +16,8 @@ export const OPERATORS = testOperators('North', 'East', 'South', 'West')
 export const MINUTE_MS = 60_000
 
 /** Opens a coordinator with four nodes, and returns it with the functions that tests of queues share. */
-export async function openQueueSuite(change?: Parameters<typeof openCoordinator>[0]) {
-  const coordinator = await openCoordinator(change)
+export async function openQueueSuite(...options: Parameters<typeof openCoordinator>) {
+  const coordinator = await openCoordinator(...options)
   await openAccount(coordinator.deps, chainOf(coordinator.deps, CHAIN))
   for (const operator of OPERATORS) coordinator.startNode(operator)
 

@@ -7,11 +7,12 @@ import { encodeRedeliver, encodeSettle } from '../../protocol/settle/encode'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { answerProtocolOf, checkAnswer } from '../relayer/check-answer'
 import { checkDelivery, DeliveryReverts, isKeptOnChain, wouldFail } from '../relayer/check-delivery'
+import { checkExhaustion, mayBeExhausted } from '../relayer/check-exhaustion'
 import { checkFeedWrite } from '../relayer/check-feed-write'
 import { describeExpiredSet, describeGasAboveCap } from '../relayer/delivery-failure'
 import { findDelivery } from '../relayer/find-delivery'
 import { writesMovableFeed } from '../relayer/movable-feed'
-import { relay } from '../relayer/relay'
+import { relay, TIMED_OUT } from '../relayer/relay'
 import { send } from '../relayer/send'
 import { findWriteBeforeRestore } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
@@ -212,9 +213,12 @@ async function relayReport(
     async preflight(gas, revertReason) {
       if (revertReason === 'UnderGassed()') throw new DeliveryReverts(describeGasAboveCap(chain, slotReport, isMovableFeed))
       if (revertReason === 'SetExpired()' && anchor === ANCHOR_ADDRESS) throw new DeliveryReverts(describeExpiredSet(chain, slotReport))
-      // A failing receiver makes `redeliver` revert, but not `settle`, whose revert is the anchor’s own.
-      if (isMovableFeed || (gas === undefined && !isRedelivery)) return
-      const checked = checkDelivery(deps, chain, loaded, slotReport, { ...call, ...(gas === undefined ? {} : { gas }) })
+      if (isMovableFeed) return
+      const isExhausted = await mayBeExhausted(chain, loaded, slotReport, revertReason)
+      // Any other failing receiver makes `redeliver` revert, but not `settle`, whose revert is the anchor’s own.
+      if (gas === undefined && !isExhausted && (!isRedelivery || revertReason === TIMED_OUT)) return
+      const check = isExhausted ? checkExhaustion : checkDelivery
+      const checked = check(deps, chain, loaded, slotReport, { ...call, ...(gas === undefined ? {} : { gas }) })
       await (answerProtocolOf(loaded, slotReport) ? checkAnswer(deps, chain, loaded, slotReport, { checked, isRedelivery }) : checked)
     },
     settlement: { run: run.id, slot, anchor, receiver, payload, report, validUntilMs: Number(report.validUntil) },

@@ -73,7 +73,8 @@ export async function checkDelivery(deps: RuntimeDeps, chain: Chain, loaded: Pre
 }
 
 /**
- * Decides on a delivery that fails in the latest block, and returns only if `failsInNextBlock` finds that it would succeed there.
+ * Decides on a delivery that fails in the latest block, and returns only if `failsInNextBlock` finds that it would succeed there. That
+ * function may return the failure itself, which saves the simulations that look for its reason.
  * @throws {DeliveryReverts}
  * @throws {Fault} `delivery_waiting`.
  */
@@ -82,18 +83,20 @@ export async function confirmRevert(
   chain: Chain,
   loaded: PreparedRun,
   report: SlotReport,
-  failsInNextBlock: () => Promise<boolean | null>,
+  failsInNextBlock: () => Promise<FailedDelivery | boolean | null>,
 ): Promise<void> {
   // The reason to wait is read first, so that the deciding simulation sees everything that was mined until then.
   const waitReason = await findWaitReason(deps, chain, loaded, report)
   // Simulate in the next block, because keeper contracts often compare timestamps, and the latest block can be hours old on a chain without
   // empty blocks.
-  if (!(await failsInNextBlock())) return
+  const failure = await failsInNextBlock()
+  if (!failure) return
   if (waitReason)
     throw new Fault('delivery_waiting', `The call to ${report.receiver} on ${chain.settings.name} would revert now.`, {
       remedy: `It is simulated again after ${waitReason}.`,
       retry: true,
     })
+  if (failure !== true) throw new DeliveryReverts(failure)
   throw new DeliveryReverts(await describeFailedDelivery(chain, loaded, report, { sent: false, blocks: ['pending', 'latest'] }))
 }
 

@@ -1,5 +1,5 @@
-import { type Address, decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
-import { feedGroupAbi } from '../../contracts/abi.gen'
+import { type Address, decodeFunctionResult, encodeFunctionData, isAddressEqual, pad } from 'viem'
+import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import type { Chain } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
@@ -50,6 +50,9 @@ export async function explainRejection(
   { node, targetIndex, receiver }: GroupedFeed,
 ): Promise<Explanation | null> {
   const chainName = chain.settings.name
+  // An overtaken report asks this of every feed, so the usual case takes one read instead of four.
+  const writer = await chain.call({ to: receiver, data: encodeFunctionData({ abi: feedAbi, functionName: 'writer' }) })
+  if (writer === pad(group).toLowerCase()) return null
   const feed = await readFeedWriter(chain, receiver)
   if (!feed)
     return {

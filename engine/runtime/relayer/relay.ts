@@ -1,12 +1,16 @@
 import { formatEther } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall, NoncePurpose, Reservation, TxRecord } from '../../interfaces'
+import { isChainTimeout } from '../../protocol/settle/chain-timeout'
 import { gasLimitFor } from '../../protocol/settle/gas'
 import type { RuntimeDeps } from '../deps'
 import { crashAfter } from '../runs/crash-point'
 import { admitCall } from './blockers'
 import { checkFeeCap } from './fee-cap'
 import { getGasPrice, invalidateGasPrice } from './gas-price'
+
+/** The reason that `preflight` gets if the estimate timed out. */
+export const TIMED_OUT = 'timed out'
 
 /** A contract call that the relayer must make exactly once. */
 export interface RelayRequest extends Pick<Reservation, 'deployment' | 'settlement' | 'events' | 'change'> {
@@ -19,7 +23,7 @@ export interface RelayRequest extends Pick<Reservation, 'deployment' | 'settleme
    * gas, because gas units differ between chains.
    */
   followedBy?: number
-  /** Runs before a nonce is reserved, and throws to cancel the call. `gas` is the call’s gas limit, or undefined if its estimate reverted. */
+  /** Runs before a nonce is reserved, and throws to cancel the call. `gas` is the call’s gas limit, or undefined if its estimate failed. */
   preflight?(gas: bigint | undefined, revertReason?: string): Promise<void>
   /** Turns the call’s estimate into its gas limit, and may throw to cancel the call. The default applies the chain’s `estimateMultiplier`. */
   limitGas?(estimate: bigint): Promise<bigint>
@@ -38,7 +42,14 @@ export async function relay(
 ): Promise<TxRecord | null> {
   const { settings, relayer } = chain
   if (deployment) await admitCall(deps, chain, deployment, ref.includes('#'))
-  const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain, deps.clock)])
+  const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([
+    chain.simulate(call).catch((error: unknown) => (isChainTimeout(error) ? error : Promise.reject(error))),
+    getGasPrice(chain, deps.clock),
+  ])
+  if (simulated instanceof Fault) {
+    await preflight?.(undefined, TIMED_OUT)
+    throw simulated
+  }
   if (!simulated.ok) {
     await preflight?.(undefined, simulated.reason)
     // A reorg may have dropped a setup transaction that this call needs. The monitor, which may run in another process, checks for that.

@@ -39,9 +39,12 @@ export async function findUnwrittenFeeds(
   return (await Promise.all(found)).flat()
 }
 
-/** The feed may have been created or moved after the report was delivered. After a restore, the run’s slot may have had another report. */
+/**
+ * The feed may have been created or moved after the report was delivered. After a restore, the run’s slot may have had another report. On
+ * pallet-revive, whoever submitted the report may have given it too little weight for this feed.
+ */
 const missedValue = ({ settings: { name } }: Chain, feed: string) => ({
   code: 'feed_not_written',
   message: `The feed ${feed} on ${name} does not hold this run’s value, although the run’s report was delivered.`,
-  remedy: 'The feed accepts its group’s writes by now, so the next run can write it.',
+  remedy: 'The feed accepts its group’s writes, so the next run can write it.',
 })

@@ -227,8 +227,19 @@ export const ownerCodes: CodeGroup = {
     },
     untested_chain: {
       title: 'The contracts have not been run on this chain',
-      cause: 'Polkadot Hub’s pallet-revive differs from Ethereum in gas and RPC nodes. Support for it was checked only against its source.',
+      cause: 'Polkadot Hub’s pallet-revive differs from Ethereum in gas and RPC nodes. It was tested only on a development chain.',
       remedy: 'Try the workflow on Polkadot Hub TestNet first. The Polkadot page of the manual lists what cannot work.',
+    },
+    group_partial_writes: {
+      title: 'An outsider can leave a feed out of a group’s report',
+      cause:
+        'On pallet-revive, a Polkadot account can submit a report with too little weight for its last feed. It still counts as delivered.',
+      remedy: 'Write the feeds separately, or have consumers check each feed’s updatedAt.',
+    },
+    native_events_missed: {
+      title: 'Events from Polkadot accounts start no run',
+      cause: 'The Ethereum RPC of pallet-revive shows only the events and requests of Ethereum transactions.',
+      remedy: 'Watch Revive.ContractEmitted with the Substrate event trigger, or call the contract only from Ethereum accounts.',
     },
     first_generation: {
       title: 'The deployment uses the first generation of contracts',

@@ -73,6 +73,9 @@ export function readRpcError(error: unknown): RpcErrorResponse | null {
   return { code: inner.code, message: inner.details, data: readData(inner.data) }
 }
 
+/** pallet-revive’s node is a proxy, and returns this error if the Substrate node behind it does not respond. That is no refusal. */
+const BACKEND_TIMEOUT = /client error: Request timeout$/
+
 /**
  * Converts a failed RPC request to a Fault: `chain_refused` if a node returned a JSON-RPC error, and `chain_unreachable` if no node
  * responded. An error that already is or wraps a Fault yields that Fault.
@@ -81,7 +84,7 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
   const wrappedFault = error instanceof BaseError ? error.walk((cause) => cause instanceof Fault) : error
   if (wrappedFault instanceof Fault) return wrappedFault
   const refusal = readRpcError(error)
-  if (refusal)
+  if (refusal && !BACKEND_TIMEOUT.test(refusal.message))
     return new Fault('chain_refused', `${name} refused a request: ${redactApiKeys(refusal.message, rpcUrls)}`, {
       remedy: isRateLimitError(refusal)
         ? 'Add the URL of another node, or choose a plan that allows more requests.'
@@ -90,7 +93,7 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
       cause: error,
     })
   const tried = rpcUrls.map(hostOf)
-  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${redactApiKeys(describeNetworkError(error), rpcUrls)}`
+  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${refusal ? 'timed out' : redactApiKeys(describeNetworkError(error), rpcUrls)}`
   return new Fault('chain_unreachable', `${name} cannot be reached at ${tried.join(', ')}: ${why}.`, {
     remedy: 'Check that the chain runs and that its RPC URL is right, or add another URL.',
     retry: true,

@@ -47,6 +47,7 @@ export function withReadCache(chain: Chain, timeoutMs = 3_000): Chain {
   return {
     ...chain,
     head: cached(chain.head),
+    isRevive: cached(chain.isRevive),
     call: cached(chain.call),
     code: cached(chain.code),
     tryCall: cached(chain.tryCall),
