@@ -105,6 +105,8 @@ export {
   groupWorksOf,
   isGroupCostly,
   type Metering,
+  minFeedsToGroup,
+  uploadWork,
   repeatWork,
   shareOfWork,
   sumWork,
@@ -119,6 +121,8 @@ export { OWN_RUNTIME } from './runtime/own-runtime'
 export { readGroup } from './runtime/relayer/feed-group'
 export { measureFeedWrite } from './runtime/relayer/measure-feed-write'
 export { type Delivery, type DeliverySimulation, intrinsicGas, simulateDelivery } from './runtime/relayer/simulate-delivery'
+export { lastMeteringOf, meteringOf } from './runtime/relayer/metering-of'
+export { creationResources } from './protocol/settle/resources'
 export { surchargesOf } from './runtime/relayer/surcharges-of'
 export { anchorOf, feedKeyOf, type GroupedFeed, groupedFeedsOf, resolveTargets } from './runtime/runs/targets'
 export { hasInstantFinality } from './runtime/tx-monitor/watch-pace'

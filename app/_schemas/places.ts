@@ -21,6 +21,9 @@ export const chainSchema = z.object({
     .meta({ description: 'The value for `terms.chains[id].deliveryMultiplier` of a second-generation deployment.' }),
   isGroupCostly: z.boolean().optional().meta({ description: 'Whether a feed group can cost more gas here than separate writes.' }),
   isGroupUnsafe: z.boolean().optional().meta({ description: 'Whether anyone can deliver a group’s report here without its last feed.' }),
+  minFeedsToGroup: z.array(z.int().nullable()).optional().meta({
+    description: 'The number of feeds from which a group saves gas, for each committee size from 1. Null means never. The default is 2.',
+  }),
   /** Contracts to try reads and writes with, on a local chain; `abi` holds signatures as Solidity writes them. */
   samples: z.array(z.object({ name: z.string(), address: evmAddress, abi: z.array(z.string()) })),
   /** Where a browser may read this chain, without credentials; null when it is not public. */

@@ -125,7 +125,7 @@ export interface Chain {
    * Estimates a call’s gas without sending it. `codes` is a state override that replaces the code at the given addresses. A node that does
    * not support overrides causes `chain_refused`.
    */
-  simulate(call: ChainCall, from?: Address, codes?: Readonly<Record<Address, Hex>>): Promise<SimulationResult>
+  simulate(call: Omit<TriedCall, 'from'>, from?: Address, codes?: Readonly<Record<Address, Hex>>): Promise<SimulationResult>
   balanceWei(account: Address): Promise<bigint>
   /** Returns the transaction count of `account`: mined transactions for `latest`, mined and pending ones for `pending`. */
   nonce(account: Address, tag: 'latest' | 'pending'): Promise<number>

@@ -9,7 +9,6 @@ import { openVault } from '@/engine/adapters/vault'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
-import { gasRatios } from './chains'
 
 const {
   listChainPresets: presets,
@@ -116,8 +115,6 @@ test('a chain that is added names whom to fund, goes on once they are, and a fee
   }, 90_000)
   expect(ready?.setup).toMatchObject({ step: 'done', problem: null, trial: expect.stringMatching(/^0x[0-9a-f]{64}$/) })
   expect(JSON.stringify(await settings())).not.toContain('a-secret')
-
-  expect(gasRatios().get(chain)).toBe(1)
 
   const targets = { write: [{ chain, contract: 'feed' as const }] }
   deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4, { targets })

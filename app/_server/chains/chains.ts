@@ -1,6 +1,8 @@
+import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import type { ChainInfo } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { ANCHOR_ADDRESS, type Chain, hasAnchorV2, isGroupCostly } from '@/engine/server'
+import { ANCHOR_ADDRESS, type Chain, hasAnchorV2, isGroupCostly, lastMeteringOf, type Metering, minFeedsToGroup, worksOf } from '@/engine/server'
+import { readMetering } from './read-metering'
 import { database } from '../database'
 import { installation } from '../installation'
 import { coinPriceOf } from './coin-prices'
@@ -25,19 +27,14 @@ const SYMBOLS: Record<string, string> = {
 
 /** A relayer’s balance counts as low if it pays for fewer writes than this. */
 const LOW_AT_WRITES = 50
-/** The gas of an expensive write, used to estimate how many writes a balance pays for. */
-const EXPENSIVE_WRITE_GAS = 400_000
+/** The write that a balance is compared with: an update with the deploy sheet’s defaults. */
+const USUAL_WRITE = { n: 7, generation: 2, isFeed: true, keepsAll: true, deliveryGas: 0 } as const
+/** Pages poll the list of chains, so it checks a chain’s gas schedule less often than a quote does. */
+const SCHEDULE_MAX_AGE_MS = 60_000
+const COMMITTEE_SIZES = Array.from({ length: 31 }, (_, at) => at + 1)
 
 /** Returns the symbol of a chain’s native coin. */
 export const symbolOf = (id: string, local: boolean): string => (local ? 'test ETH' : (SYMBOLS[id] ?? 'ETH'))
-
-/** Returns each chain’s gas units per unit of Ethereum gas, as measured by the trial report during its setup. */
-export const gasRatios = (): Map<string, number> =>
-  new Map(
-    installation()
-      .listChainSettings()
-      .map(({ id, setup }) => [id, setup?.gasRatio ?? 1]),
-  )
 
 /** Lists the target chains with their relayers. It waits up to `priceMs` for a coin price that is not cached yet. */
 export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> {
@@ -78,7 +75,12 @@ async function viewChain(
     hasAnchorV2(chain).catch(() => false),
     chain.isRevive().catch(() => false),
   ])
-  const gasPriceWei = state.state === 'up' ? await chain.gasPriceWei().catch(() => null) : null
+  const isUp = state.state === 'up'
+  const [gasPriceWei, metering] = await Promise.all([
+    isUp ? chain.gasPriceWei().catch(() => null) : null,
+    isUp ? readMetering(chain, SCHEDULE_MAX_AGE_MS) : lastMeteringOf(chain),
+  ])
+  const groupSizes = COMMITTEE_SIZES.map((n) => minFeedsToGroup(metering, n, gas.deliveryMultiplier))
   return {
     id,
     name,
@@ -91,6 +93,7 @@ async function viewChain(
     secondAnchor: isSecondGeneration ? ANCHOR_ADDRESS : null,
     deliveryMultiplier: gas.deliveryMultiplier ?? 1,
     ...(isGroupCostly(id, gas.deliveryMultiplier) && { isGroupCostly: true }),
+    ...(groupSizes.some((feeds) => feeds !== MIN_FEEDS_TO_GROUP) && { minFeedsToGroup: groupSizes }),
     samples: samplesOf(chain.settings),
     ...(isRevive && { isGroupUnsafe: true }),
     // Other chains’ URLs may hold an access key.
@@ -102,7 +105,7 @@ async function viewChain(
       ? {
           address: account.address,
           balanceWei: account.balanceWei === null ? null : account.balanceWei.toString(),
-          low: isLow(account.balanceWei, gasPriceWei, gasRatios().get(id)),
+          low: isLow(account.balanceWei, gasPriceWei, metering),
           howToFund: local ? 'phat start tops this account up with test funds.' : `Send ${symbol} to it on ${name}.`,
         }
       : null,
@@ -118,7 +121,7 @@ async function stateOf(chain: Chain): Promise<Pick<ChainInfo, 'state' | 'problem
   }
 }
 
-const isLow = (balanceWei: bigint | null, gasPriceWei: bigint | null, gasRatio = 1): boolean =>
+const isLow = (balanceWei: bigint | null, gasPriceWei: bigint | null, metering: Metering): boolean =>
   balanceWei !== null &&
   (balanceWei === 0n ||
-    (gasPriceWei !== null && balanceWei < gasPriceWei * BigInt(Math.ceil(gasRatio * EXPENSIVE_WRITE_GAS * LOW_AT_WRITES))))
+    (gasPriceWei !== null && balanceWei < gasPriceWei * BigInt(worksOf(metering, USUAL_WRITE).value.gas * LOW_AT_WRITES)))

@@ -1,8 +1,9 @@
+import { readMetering } from '../chains/read-metering'
 import type { z } from 'zod'
 import type { SimulatedSlot, simulationRequestSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { RequestProtocol } from '@/bricks/kit/requests/protocol'
-import { type BundleContent, type DeploymentTerms, type Graph, MIN_FEEDS_TO_GROUP } from '@/engine/core'
+import { type BundleContent, type DeploymentTerms, type Graph } from '@/engine/core'
 import {
   anchorOf,
   type Chain,
@@ -14,6 +15,7 @@ import {
   hasAnchorV2,
   intrinsicGas,
   isGroupCostly,
+  minFeedsToGroup,
   NO_SURCHARGES,
   phatFeedDeployed,
   readGroup,
@@ -42,8 +44,6 @@ export interface SimulationContext {
   /** The deployment’s newest terms. Without them a write is judged as a new deployment’s, in the newest generation that its chain has. */
   terms?: Pick<DeploymentTerms, 'chains' | 'targets'> | undefined
   committee: number
-  /** Each chain’s gas units per unit of Ethereum gas. The default is 1. */
-  gasRatios?: ReadonlyMap<string, number>
 }
 
 type ChainTerms = NonNullable<DeploymentTerms['chains']>[string]
@@ -97,14 +97,12 @@ function oncePerRequest<T>(read: (chain: Chain, context: SimulationContext) => P
   }
 }
 
-const readPrices = oncePerRequest((chain) => Promise.all([chain.gasPriceWei(), surchargesOf(chain)]))
+const readPrices = oncePerRequest((chain) => Promise.all([chain.gasPriceWei(), surchargesOf(chain), readMetering(chain)]))
 
 /** Reads a chain’s prices, and returns a function that prices a write as a quote does. */
 async function readWritePricer(chain: Chain, context: SimulationContext) {
-  const { committee: n, gasRatios } = context
-  const { id } = chain.settings
-  const metering = { id, gasRatio: gasRatios?.get(id) }
-  const [gasPriceWei, surcharges] = await readPrices(chain, context)
+  const n = context.committee
+  const [gasPriceWei, surcharges, metering] = await readPrices(chain, context)
   return (write: Omit<Write, 'n'>, group?: ChainTerms & { feeds: number }) => {
     const value = group
       ? shareOfWork(group.feeds, groupWorksOf(metering, { ...group, n }).values)
@@ -131,7 +129,7 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   const key = { deployment: deployment ?? NO_DEPLOYMENT }
   const from = group ? groupAddress({ ...key, ...group }) : forwarderAddress({ ...key, anchor: anchorOf(terms, chain.settings) })
   const priceOf = await readWritePricer(chain, context)
-  const baseFields = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to), ...(group && { groupFeeds: group.feeds }) }
+  const baseFields = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to), ...(group && !(await chain.isRevive()) && { groupFeeds: group.feeds }) }
   const data = slot.payload
   const baseGas = intrinsicGas(data)
   const deliveryGas = slot.deliveryGas * ((signed ?? chain.settings.gas).deliveryMultiplier ?? 1)
@@ -189,7 +187,9 @@ const chainTermsOf = oncePerRequest(async (chain, context): Promise<ChainTerms |
   const { terms } = context
   const { id, gas } = chain.settings
   if (!(terms ? terms.chains : await hasAnchorV2(chain))) return undefined
-  const group = !terms && countFeedsOn(id, context) >= MIN_FEEDS_TO_GROUP && !isGroupCostly(id, gas.deliveryMultiplier)
+  const [, , metering] = await readPrices(chain, context)
+  const minFeeds = minFeedsToGroup(metering, context.committee, gas.deliveryMultiplier)
+  const group = !terms && minFeeds !== null && countFeedsOn(id, context) >= minFeeds && !isGroupCostly(id, gas.deliveryMultiplier)
   const preselected = { controller: ZERO_ADDRESS, keepsAll: true, ...(group && !(await chain.isRevive()) && { group }) } as const
   return terms?.chains?.[id] ?? { ...preselected, deliveryMultiplier: gas.deliveryMultiplier ?? 1 }
 })

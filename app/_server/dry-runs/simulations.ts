@@ -3,7 +3,6 @@ import { type Hex, hexSchema } from '@/bricks/kit'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { compile, expandGraph, fittingTargets, makeBundle } from '@/engine/core'
 import { catalogue } from '../catalogue'
-import { gasRatios } from '../chains/chains'
 import { database } from '../database'
 import { Refusal } from '../http/problem'
 import { installation } from '../installation'
@@ -37,7 +36,6 @@ export async function simulate({
     deployment: deployment ?? null,
     terms,
     committee,
-    gasRatios: gasRatios(),
   }
   return { slots: await Promise.all(slots.map((slot) => SIMULATORS[familyOf(slot.chain)](slot, context))) }
 }

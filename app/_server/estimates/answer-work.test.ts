@@ -13,6 +13,6 @@ test.each([
   const cells = rows.find((row) => row.startsWith(start))?.split(' | ') ?? []
   const [answer = 0, firstAnswer = 0] = cells.slice(2).map((cell) => Number(cell.replaceAll(',', '')))
   const work = ANSWER_WORK[protocol]
-  expect(Math.abs((settleGas(4, kind) + work.gas) / answer - 1)).toBeLessThan(0.02)
-  expect(Math.abs((firstGas(4, kind).settlement + work.firstGas) / firstAnswer - 1)).toBeLessThan(0.02)
+  expect(Math.abs((settleGas(4, kind) + work.later.gas) / answer - 1)).toBeLessThan(0.02)
+  expect(Math.abs((firstGas(4, kind).settlement + work.first.gas) / firstAnswer - 1)).toBeLessThan(0.02)
 })

@@ -1,19 +1,22 @@
+import { creationResources, type Write } from '@/engine/server'
 import type { RequestProtocol } from '@/bricks/kit/requests/protocol'
 
-const FUNCTIONS_WORK = { gas: 24_700, firstGas: 61_600, bytes: 130 }
+const FUNCTIONS_WORK = {
+later: { gas: 24_700, calldataBytes: 160, reads: 3, writes: 2 }, first: { gas: 61_600, calldataBytes: 160, reads: 3, writes: 2, newSlots: 2 }, bytes: 130 }
+const VRF_ANSWER = { gas: 204_100, calldataBytes: 160, reads: 4, writes: 2, newSlots: 2 }
 
 /**
- * The gas and calldata that an answer needs beyond a write to a feed with its full history, and `firstGas` beyond a feed’s first write. They
+ * The resources that an answer needs beyond a write to a feed with its full history, and `first` beyond a feed’s first write. They
  * follow from the benchmark in docs/figures.md. Any API has no benchmark, and is assumed to cost the same as Functions.
  */
-export const ANSWER_WORK: Record<RequestProtocol, { gas: number; firstGas: number; bytes: number }> = {
+export const ANSWER_WORK: Record<RequestProtocol, NonNullable<Write['answer']>> = {
   functions: FUNCTIONS_WORK,
   'any-api': FUNCTIONS_WORK,
-  vrf: { gas: 204_100, firstGas: 204_000, bytes: 160 },
+  vrf: { later: VRF_ANSWER, first: { ...VRF_ANSWER, gas: 204_000 }, bytes: 160 },
 }
 
-/** The gas and calldata of the transaction that creates a deployment’s router, or a chain’s `Randomness`. */
+/** The resources of the transaction that creates a deployment’s router, or a chain’s `Randomness`. */
 export const CREATION_WORK = {
-  requests: { gas: 777_000, bytes: 3_550 },
-  randomness: { gas: 1_310_000, bytes: 8_100 },
+  requests: { ...creationResources({ gas: 777_000, calldataBytes: 3_506, codeBytes: 3_227, codeUploads: 1, slots: 2 }), bytes: 3_550 },
+  randomness: { ...creationResources({ gas: 1_310_000, calldataBytes: 8_100, codeBytes: 5_149, codeUploads: 1, slots: 0 }), bytes: 8_100 },
 }

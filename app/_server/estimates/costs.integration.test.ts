@@ -1,3 +1,4 @@
+import { mapSchedule, PRAGUE_SCHEDULE } from '@/engine/protocol/settle/gas-schedule'
 import { expect, test } from 'vitest'
 import type { ChainInfo, DeploymentTarget } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
@@ -79,8 +80,8 @@ test('an amount has the data fee of its bytes, and the operator fee of its gas a
 })
 
 test('a chain with a unit of gas of its own is priced in that unit', () => {
-  const gasRatios = new Map([['eip155:1', 4]])
-  const [cost] = costsOf({ ...writing, gasRatios, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '2')])
+  const meterings = new Map([['eip155:1', { id: 'eip155:1', schedule: mapSchedule(PRAGUE_SCHEDULE, (price) => 4 * price) }]])
+  const [cost] = costsOf({ ...writing, meterings, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '2')])
   expect(cost).toMatchObject({ gasPerWrite: 500_000, weiPerWrite: '1000000', gasPerFirstWrite: 4 * 898_000 })
 })
 

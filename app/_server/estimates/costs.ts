@@ -10,6 +10,7 @@ import {
   type Surcharges,
   shareOfWork,
   sumWork,
+  uploadWork,
   type Work,
   type Write,
   workOf,
@@ -44,8 +45,8 @@ export interface CostInputs {
   hasRequestContract?: boolean | undefined
   /** What each chain charges besides gas. Null if the chain did not respond. */
   surcharges: ReadonlyMap<string, Surcharges | null>
-  /** Each chain’s gas units per unit of Ethereum gas. The default is 1. */
-  gasRatios?: ReadonlyMap<string, number>
+  /** How each chain counts gas. A chain without an entry is assumed to have its usual prices. */
+  meterings?: ReadonlyMap<string, Metering>
   /** The gas that each of the deployment’s groups reserves for a feed. */
   groupGas?: readonly { chain: string; gasPerFeed: number }[]
 }
@@ -64,7 +65,7 @@ type PricedChain = Pick<ChainInfo, 'id' | 'name' | 'symbol' | 'local' | 'gasPric
 export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const { id, name, symbol, local, gasPriceWei, coinUsd, relayer } = chain
   const { targets, n, runsPerDay, mostRunsPerDay = runsPerDay } = inputs
-  const metering = { id, gasRatio: inputs.gasRatios?.get(id) }
+  const metering = inputs.meterings?.get(id) ?? { id }
   const surcharges = inputs.surcharges.get(id)
   const weiOf = (work: Work) => (gasPriceWei === null || !surcharges ? null : String(costWei(work, BigInt(gasPriceWei), surcharges)))
   const priceOf = (work: Work) => ({ gasPerWrite: work.gas, weiPerWrite: weiOf(work) })
@@ -91,6 +92,8 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     ...works.flatMap(({ target, ...ofTarget }) => firstWrite(target, ofTarget, metering, inputs)),
     repeatWork(newFeeds, feedWorks(keepsAll).feed),
     ...firstGroupWrite(grouped, groupWorks(grouped.length), inputs),
+    ...(terms && feeds.some((target) => isNewFeed(target, inputs)) ? [uploadWork(metering, 'feed')] : []),
+    ...(grouped.length > 0 ? [uploadWork(metering, 'group')] : []),
   ])
   // A write behind Only once is paid for once, however many runs there are.
   const once = writeTrackersOf(inputs.content.plan.steps, catalogue).flatMap(({ writesOnce, outputs }) => (writesOnce ? outputs : []))

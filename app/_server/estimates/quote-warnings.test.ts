@@ -14,8 +14,8 @@ test('a quote warns of the installation’s limits that are lower than the webho
   expect(webhookLimitWarnings(6_000, limits)[0]?.remedy).toContain('PHAT_DEPLOYMENT_RUNS and PHAT_OWNER_RUNS')
 })
 
-test('a group’s first run needs a balance that covers its gas limits at the max fee', () => {
-  const codesOf = (balanceWei: string, group?: object) =>
-    resourceWarnings([], [{ group, weiPerFirstWrite: '100', relayer: { low: false, balanceWei } }]).map(({ code }) => code)
-  expect([codesOf('299', {}), codesOf('300', {}), codesOf('299')]).toEqual([['relayer_low'], [], []])
+test('a first run needs a balance that covers its gas limits at the max fee', () => {
+  const codesOf = (balanceWei: string) =>
+    resourceWarnings([], [{ weiPerFirstWrite: '100', relayer: { low: false, balanceWei } }]).map(({ code }) => code)
+  expect([codesOf('299'), codesOf('300')]).toEqual([['relayer_low'], []])
 })

@@ -3,10 +3,10 @@ import { quorumOf } from '@/engine/core'
 
 type Warning = Quote['warnings'][number]
 
-/** The relayer starts a group’s first run only if it can pay all gas limits at the max fee, which is about this many times the cost. */
+/** The relayer starts a first run only if it can pay all gas limits at the max fee, which is about this many times the cost. */
 const FIRST_RUN_RESERVE = 3n
 
-/** Warns about rate limits that would be exceeded, and about gas accounts that are nearly empty or cannot pay for a group’s first run. */
+/** Warns about rate limits that would be exceeded, and about gas accounts that are nearly empty or cannot pay for a first run. */
 export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly ChainCost[]): Warning[] => [
   ...hosts.flatMap(({ host, limit, over }) =>
     over && limit
@@ -17,9 +17,9 @@ export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly Cha
         }
       : [],
   ),
-  ...costs.flatMap(({ name, relayer, group, weiPerFirstWrite }) => {
+  ...costs.flatMap(({ name, relayer, weiPerFirstWrite }) => {
     if (!relayer) return []
-    const isShort = group && relayer.balanceWei !== null && BigInt(relayer.balanceWei) < FIRST_RUN_RESERVE * BigInt(weiPerFirstWrite ?? 0)
+    const isShort = relayer.balanceWei !== null && BigInt(relayer.balanceWei) < FIRST_RUN_RESERVE * BigInt(weiPerFirstWrite ?? 0)
     const state = relayer.low
       ? 'is nearly empty'
       : isShort && `has less than the first run must reserve, which is about ${FIRST_RUN_RESERVE} times its cost`

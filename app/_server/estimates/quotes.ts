@@ -1,3 +1,4 @@
+import { assumedCostWarnings, readChainPrices } from './chain-prices'
 import type { DeploymentTarget, Quote, RouteCall, routes, TargetCheck } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
@@ -12,14 +13,14 @@ import {
   readBundle,
   secretNeeds,
 } from '@/engine/core'
-import { deliveryGasOf, type Surcharges, surchargesOf } from '@/engine/server'
+import { deliveryGasOf } from '@/engine/server'
 import { findSignedInOwner } from '../access/owner-session'
 import { compareBundles } from '../bundles/compare-bundles'
 import { compareFeeds } from '../bundles/compare-feeds'
 import { bundleToDeploy } from '../bundles/compile'
 import { describeEffects } from '../bundles/describe-effects'
 import { catalogue } from '../catalogue'
-import { gasRatios, listChains } from '../chains/chains'
+import { listChains } from '../chains/chains'
 import { listSubstrateChains } from '../chains/substrate-status'
 import { database } from '../database'
 import { readChainFacts } from '../deployments/chain-facts'
@@ -114,9 +115,9 @@ export async function quote(
   const mostRunsPerDay = watchQuote?.watch.mostRunsPerDay
   const answered = content.settlements.find(({ answer }) => answer)
   const answerTarget = views.find(({ node }) => node === answered?.node)
-  const [substrate, surcharges, checked, hasRequestContract, groupGas] = await Promise.all([
+  const [substrate, prices, checked, hasRequestContract, groupGas] = await Promise.all([
     quoteSubstrate({ content, terms, deployment, calls, runsPerDay, mostRunsPerDay, validityMs }, substrateChains),
-    readSurcharges(views.map(({ chain }) => chain)),
+    readChainPrices(views.map(({ chain }) => chain)),
     Promise.all(
       views.map(
         async (view): Promise<CheckedTarget> =>
@@ -138,8 +139,7 @@ export async function quote(
       mostRunsPerDay,
       isUpgrade: before !== null,
       hasRequestContract,
-      surcharges,
-      gasRatios: gasRatios(),
+      ...prices,
       groupGas,
     },
     chains,
@@ -210,6 +210,7 @@ export async function quote(
       ...overspent.flat(),
       ...substrateCosts.flatMap(({ warnings }) => warnings),
       ...feedWarnings(feeds, views, { was: running?.terms.chains, now: terms.chains }),
+      ...assumedCostWarnings(costs, prices.meterings),
       ...resourceWarnings(hosts, costs),
       ...feeCapWarnings(costs, { n: policy.n, chains: terms.chains, groupGas }),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
@@ -252,16 +253,6 @@ async function checkContract(
 async function hasCode({ chain, address }: DeploymentTarget): Promise<boolean | undefined> {
   const code = await installation().chains.get(chain)?.code(address).catch(Fault.from)
   return typeof code === 'string' ? code !== '0x' : undefined
-}
-
-/** Reads what each chain charges besides gas. */
-async function readSurcharges(ids: readonly string[]): Promise<Map<string, Surcharges | null>> {
-  const { chains } = installation()
-  const read = async (id: string) => {
-    const chain = chains.get(id)
-    return [id, chain ? await surchargesOf(chain) : null] as const
-  }
-  return new Map(await Promise.all([...new Set(ids)].map(read)))
 }
 
 /** Returns a warning if a gas budget on the chain would cause the deployment’s runs to be skipped today. */

@@ -1,9 +1,11 @@
-import { type Address, type Hex, hexToBigInt, type PublicClient, size } from 'viem'
+import { type Address, type Hex, hexToBigInt, numberToHex, type PublicClient, size } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { Fault } from '../../../bricks/kit/fault'
-import { FEED_DELIVERY_GAS } from '../../protocol/settle/gas'
+import { creationResources } from '../../protocol/settle/resources'
+import { measureSchedule, scaledSchedule } from '../../protocol/settle/schedule-probe'
+import { checkWork, FEE_LIMIT_FACTOR, relayerWork } from '../../protocol/settle/setup-work'
 import { readSurcharges, type Work } from '../../protocol/settle/surcharges'
-import { costWei, repeatWork, sumWork, worksOf } from '../../protocol/settle/write-cost'
+import { costWei } from '../../protocol/settle/write-cost'
 import { isRateLimitError } from '../json-rpc/node-limits'
 import { redactApiKeys } from '../json-rpc/node-urls'
 import {
@@ -25,7 +27,7 @@ import { readRpcError } from './rpc/rpc'
 
 /** An account that pays for gas on a chain, with the balance it needs before the chain can be used. */
 export interface AccountToFund {
-  /** The deployer creates the contracts once. The relayer submits the reports that workers agree on. */
+  /** The deployer creates the contracts once, and pays for `phat check-chain`. The relayer submits the reports that workers agree on. */
   role: 'deployer' | 'relayer'
   address: Address
   balanceWei: bigint
@@ -33,13 +35,9 @@ export interface AccountToFund {
   neededWei: bigint
 }
 
-/** The number of feed updates, after the first value, that the relayer’s suggested balance pays for. */
-export const fundedUpdates = 20
-const ASSUMED_COMMITTEE_SIZE = 7
-/**
- * Gas used to deploy the anchor on Ethereum. Comparing a chain’s own estimate with this figure converts gas amounts to that chain’s unit.
- */
-const ANCHOR_DEPLOY_GAS = 2_221_000
+const ANCHOR_CREATION = creationResources({ gas: 2_221_000, calldataBytes: 11_100, codeBytes: 9_677, codeUploads: 1, slots: 2 })
+/** The most gas that Geth gives a simulation by default. */
+const MAX_SIMULATED_GAS = 50_000_000n
 const SAFETY_MARGIN = 1.25
 /** How nodes report an opcode that the chain lacks: Geth and Besu, revm, Nethermind, and Frontier. */
 const INVALID_OPCODE = /invalid ?opcode|NotActivated|OpcodeNotFound|bad ?instruction|InvalidCode/i
@@ -57,25 +55,26 @@ export async function accountsToFund(options: DeployOptions & WithChain & { rela
   const estimate = (data: Hex) => estimateCreation(client, options, { from: deployer, data })
   await checkOpcodes(client)
   return withChainFaults(options, async () => {
-    const [found, deployerWei, relayerWei, costOf, anchorGas, factoryGas] = await Promise.all([
+    const [found, deployerWei, relayerWei, costOf, anchorGas] = await Promise.all([
       findContracts(options),
       client.getBalance({ address: deployer }),
       client.getBalance({ address: relayer }),
       readPrices(options, client),
       estimate(anchorData(options)),
-      estimate(factoryData(relayer)),
     ])
+    // The anchor is larger, so its error comes first.
+    const factoryGas = await estimate(factoryData(relayer))
     const anchorV2Wei = await anchorV2Cost(options, costOf)
     const anchorWei = found.anchor ? 0n : costOf(creationWork(anchorGas, anchorData(options)))
     const factoryWei = found.feedFactory ? 0n : costOf(creationWork(factoryGas, factoryData(relayer)))
-    const { feed, signerSet, firstValue, value } = worksOf(
-      { id: options.chain.id, gasRatio: Number(anchorGas) / ANCHOR_DEPLOY_GAS },
-      { n: ASSUMED_COMMITTEE_SIZE, generation: 1, isFeed: true, deliveryGas: FEED_DELIVERY_GAS },
-    )
-    const writes = sumWork([feed, signerSet, firstValue, repeatWork(fundedUpdates, value)])
+    const { id } = options.chain
+    const measured = await measureSchedule((call) => estimateOrNull(client, { ...call, from: deployer }))
+    const metering = { id, schedule: measured ?? scaledSchedule(id, ANCHOR_CREATION, anchorGas) }
+    // A check starts only if the deployer has its whole fee limit.
+    const checkWei = found.anchor && found.feedFactory ? 0n : FEE_LIMIT_FACTOR * costOf(checkWork(metering, options.registrars.length, 2).reserved)
     return [
-      { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei + anchorV2Wei },
-      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(writes) },
+      { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei + anchorV2Wei + checkWei },
+      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(relayerWork(metering, options.registrars.length)) },
     ]
   })
 }
@@ -88,15 +87,41 @@ async function estimateCreation(
 ): Promise<bigint> {
   const unsupported = (why: string) =>
     new Fault('chain_unsupported', `The contracts cannot be deployed: ${why}. Do not send funds.`, {
-      remedy: `Check that the chain has the Cancun upgrade, allows transactions of about 3 million gas, and lets ${request.from} create contracts. Then try again.`,
+      remedy: `Check that the chain has the Cancun upgrade, allows transactions of 3 million gas (16 million under Glamsterdam), and lets ${request.from} create contracts. Then try again.`,
     })
-  const gas = await client.request({ method: 'eth_estimateGas', params: [request] }).catch((error: unknown) => {
+  const gas = await client.request({ method: 'eth_estimateGas', params: [request] }).catch(async (error: unknown) => {
     const refusal = readRpcError(error)
     if (!refusal || isRateLimitError(refusal)) throw error
     if (!isRevert(refusal) && !TOO_LARGE.test(refusal.message) && !INVALID_OPCODE.test(refusal.message)) throw error
+    await checkBlockGasLimit(client, request)
     throw unsupported(`a simulation of their creation failed with “${redactApiKeys(refusal.message, [rpcUrl])}”`)
   })
   return hexToBigInt(gas)
+}
+
+/** Runs `eth_estimateGas`, and returns null if the node refuses the call. */
+async function estimateOrNull(client: PublicClient, request: { from: Address; to?: Address; data: Hex; gas?: Hex }): Promise<number | null> {
+  try {
+    return Number(await client.request({ method: 'eth_estimateGas', params: [request] }))
+  } catch (error) {
+    const refusal = readRpcError(error)
+    if (!refusal || isRateLimitError(refusal)) throw error
+    return null
+  }
+}
+
+/**
+ * Checks whether a creation has failed only because an estimate ends at the block’s gas limit, unless the request has a higher one.
+ * @throws {Fault} `chain_unsupported` if so.
+ */
+async function checkBlockGasLimit(client: PublicClient, request: { from: Address; data: Hex }): Promise<void> {
+  const gas = await estimateOrNull(client, { ...request, gas: numberToHex(MAX_SIMULATED_GAS) })
+  const limit = (await client.request({ method: 'eth_getBlockByNumber', params: ['latest', false] }))?.gasLimit
+  if (gas === null || !limit || gas <= Number(limit)) return
+  const amounts = `creating one needs ${gas.toLocaleString('en-US')} gas, and a block holds ${Number(limit).toLocaleString('en-US')}`
+  throw new Fault('chain_unsupported', `The contracts cannot be deployed: ${amounts}. Do not send funds.`, {
+    remedy: 'Raise the chain’s block gas limit, then try again. For geth --dev, start a new chain with --dev.gaslimit 60000000.',
+  })
 }
 
 /**

@@ -106,7 +106,7 @@ export function createCaller(
   }
 
   async function simulate(
-    { to, data, gas, valueWei }: ChainCall,
+    { to, data, gas, valueWei }: Omit<TriedCall, 'from'>,
     from: Address = relayer,
     codes?: Readonly<Record<Address, Hex>>,
   ): Promise<SimulationResult> {
@@ -116,8 +116,8 @@ export function createCaller(
         remedy: 'Deploy the contract first.',
       })
     const value = valueWei ? { value: numberToHex(valueWei) } : {}
-    const request = { from, to, data, ...value, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     const overrides = codeOverrides(codes)
+    const request = { from, ...(to && { to }), data, ...value, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     try {
       const used = await allowingAnySender(from, (senderOverrides) =>
         rpc.request({
@@ -128,7 +128,7 @@ export function createCaller(
       return { ok: true, gas: hexToBigInt(used) }
     } catch (error) {
       if (gas !== undefined && !valueWei && isUnfundedSender(error)) {
-        const unlimited = await simulate({ to, data }, from, codes)
+        const unlimited = await simulate({ ...(to && { to }), data }, from, codes)
         return unlimited.ok && unlimited.gas > gas ? { ok: false, reason: 'out of gas', data: '0x' } : unlimited
       }
       const refusal = readRpcError(error)

@@ -1,4 +1,4 @@
-export { type AccountToFund, accountsToFund, fundedUpdates } from './accounts-to-fund'
+export { type AccountToFund, accountsToFund } from './accounts-to-fund'
 export { type Anvil, type AnvilOptions, startAnvil } from './anvil'
 export { createEvmChain, type EvmChainOptions } from './create-evm-chain'
 export { type DeployedContracts, type DeployOptions, deployContracts, type FeeMeter, fundLocal } from './deploy'

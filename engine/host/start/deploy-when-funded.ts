@@ -1,3 +1,4 @@
+import { FUNDED_UPDATES } from '../../protocol/settle/setup-work'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { formatEther } from 'viem'
 import { Fault } from '../../../bricks/kit'
@@ -9,7 +10,6 @@ import {
   type DeployOptions,
   deployContracts,
   deployProxied,
-  fundedUpdates,
   type SurveyedSettings,
   secondAnchor,
   settingsFor,
@@ -118,8 +118,8 @@ async function untilFunded(deployOptions: Parameters<typeof accountsToFund>[0]):
 const isUnderfunded = ({ balanceWei, neededWei }: AccountToFund): boolean => balanceWei < neededWei
 
 const ROLE_PURPOSES: Record<AccountToFund['role'], string> = {
-  deployer: 'deploys the contracts, once',
-  relayer: `writes what workers agree on; enough for a first value and ${fundedUpdates} updates`,
+  deployer: 'deploys the contracts, once, and pays for phat check-chain',
+  relayer: `writes what workers agree on; enough for a first value and ${FUNDED_UPDATES} updates`,
 }
 
 /** Formats one line of the funding request. The amount is rounded up to four significant digits, so that it is easy to type. */

@@ -1,38 +1,9 @@
-import { concatHex, encodeDeployData, type Hex, numberToHex, size, zeroAddress } from 'viem'
+import { assemble, type Instruction } from './assemble'
+import { concatHex, encodeDeployData, type Hex, size, zeroAddress } from 'viem'
 import { phatFeedAbi } from '../../contracts/abi.gen'
 import { phatFeedBytecode } from '../../contracts/bytecode.gen'
 import { GAS_PER_FEED } from '../attest/group-call'
 import { encodeFeedWrite } from './encode'
-
-const OPCODES = {
-  MUL: '0x02',
-  SUB: '0x03',
-  ISZERO: '0x15',
-  ADDRESS: '0x30',
-  CODESIZE: '0x38',
-  CODECOPY: '0x39',
-  EXTCODESIZE: '0x3b',
-  POP: '0x50',
-  MSTORE: '0x52',
-  SLOAD: '0x54',
-  SSTORE: '0x55',
-  GAS: '0x5a',
-  PUSH4: '0x63',
-  DUP1: '0x80',
-  DUP7: '0x86',
-  SWAP1: '0x90',
-  CREATE: '0xf0',
-  CALL: '0xf1',
-  RETURN: '0xf3',
-} as const
-
-/** An opcode, or a number to push. */
-type Instruction = keyof typeof OPCODES | number
-
-const assemble = (program: readonly Instruction[]): Hex =>
-  concatHex(
-    program.flatMap((step): Hex[] => (typeof step === 'number' ? [OPCODES.PUSH4, numberToHex(step, { size: 4 })] : [OPCODES[step]])),
-  )
 
 /**
  * Encodes a deployless call: init code for an `eth_call` without `to`. It creates a feed whose forwarder is itself, and makes the feed’s

@@ -30,7 +30,7 @@ export const GROUP = {
   feedBytes: 28,
 }
 
-/** A group uses less gas than separate writes from this many feeds on. */
+/** Under Prague’s rules, a group uses less gas than separate writes from this many feeds on. */
 export const MIN_FEEDS_TO_GROUP = 2
 
 /** Gas of one settlement that updates a feed, with a committee of n. A feed of 16 rounds costs this from its 17th round on. */

@@ -1,9 +1,11 @@
+import { mapSchedule, PRAGUE_SCHEDULE } from './gas-schedule'
 import { decodeFunctionData, numberToHex, parseAbi } from 'viem'
 import { expect, test } from 'vitest'
 import { NO_SURCHARGES, readSurcharges } from './surcharges'
 import { costWei, repeatWork, sumWork, worksOf } from './write-cost'
 
 const [ETHEREUM, AVALANCHE] = ['eip155:1', 'eip155:43114']
+const doubled = mapSchedule(PRAGUE_SCHEDULE, (price) => 2 * price)
 const write = { n: 7, generation: 2, isFeed: true, deliveryGas: 1_000_000 }
 
 test.each([
@@ -22,8 +24,8 @@ test.each([
   expect(worksOf({ id }, { ...write, ...change }).value).toEqual({ gas, bytes: 825, transactions: 1 })
 })
 
-test('an answer adds its gas and bytes, and a chain’s gas ratio scales all gas', () => {
-  expect(worksOf({ id: ETHEREUM, gasRatio: 2 }, { ...write, isFeed: false, answer: { gas: 1_000, firstGas: 3_000, bytes: 75 } })).toEqual({
+test('an answer adds its gas and bytes, and a chain’s prices apply to all gas', () => {
+  expect(worksOf({ id: ETHEREUM, schedule: doubled }, { ...write, isFeed: false, answer: { later: { gas: 1_000 }, first: { gas: 3_000 }, bytes: 75 } })).toEqual({
     feed: { gas: 1_720_000, bytes: 2_630, transactions: 1 },
     signerSet: { gas: 253_500, bytes: 695, transactions: 1 },
     firstValue: { gas: 528_100, bytes: 900, transactions: 1 },
@@ -31,8 +33,8 @@ test('an answer adds its gas and bytes, and a chain’s gas ratio scales all gas
   })
 })
 
-test('a chain’s gas ratio scales the anchor’s gas, but not that of a call which was simulated there', () => {
-  expect(worksOf({ id: ETHEREUM, gasRatio: 2 }, { ...write, isFeed: false, callGas: 500_000 }).value.gas).toBe(691_300)
+test('a chain’s prices apply to the anchor’s gas, but not that of a call which was simulated there', () => {
+  expect(worksOf({ id: ETHEREUM, schedule: doubled }, { ...write, isFeed: false, callGas: 500_000 }).value.gas).toBe(691_300)
 })
 
 test('where unused gas is charged, the first call pays for its higher limit', () => {

@@ -6,31 +6,31 @@ import {
   defaultFeeCapOf,
   type FeedKind,
   firstBytes,
-  firstGas,
   GROUP,
   LEAST_GAS_MARGIN,
   MIN_FEEDS_TO_GROUP,
   minChargedShareOf,
-  settleGas,
 } from './gas'
+import { addResources, assumedScheduleOf, type GasSchedule, gasOf, type Resources } from './gas-schedule'
+import { GROUP_CREATION, groupReportResources, resourcesOf } from './resources'
 import { type Surcharges, surchargeWei, type Work } from './surcharges'
 
-/**
- * The gas of a settlement with an empty call minus that of a feed update, by generation. In the second generation only a call needs a
- * storage write for replay protection.
- */
-const CALL_OVERHEAD_GAS = { 1: -31_000, 2: 11_600 }
 /** The anchor and the forwarder each keep back 1/64 of the gas that is left when they make a call (EIP-150). */
 const RESERVE_FACTOR = (64 / 63) ** 2
 /** A feed’s entry in a group’s report has 42 bytes. */
 const ENTRY_CALLDATA_GAS = 42 * 16
 
+/** The second-generation contracts whose code is the same for every deployment. */
+export type SharedCode = 'feed' | 'group'
+
 /** How a chain counts gas. */
 export interface Metering {
   /** The chain’s id, which selects its profile. */
   id: string | undefined
-  /** The chain’s gas units per unit of Ethereum gas. The default is 1. */
-  gasRatio?: number | undefined
+  /** The chain’s measured prices. Without them, its usual ones are assumed. */
+  schedule?: GasSchedule | undefined
+  /** The code that the chain is known to store already. */
+  storedCode?: readonly SharedCode[] | undefined
 }
 
 /** A write to a feed, or a call to a contract. */
@@ -42,15 +42,25 @@ export interface Write extends FeedKind {
   deliveryGas: number
   /** The gas that the contract used in a simulation on this chain. The contract is assumed to store at least one value. */
   callGas?: number | null | undefined
-  /** The gas and calldata that an answer to a request needs beyond those of a call. */
-  answer?: { gas: number; firstGas: number; bytes: number } | undefined
+  /** The resources and compressed bytes that an answer to a request needs beyond those of a call. */
+  answer?: { later: Resources; first: Resources; bytes: number } | undefined
 }
 
-/** Returns the work of one transaction that uses `gas` on Ethereum, and needs no more as its limit. */
-export const workOf = ({ gasRatio = 1 }: Metering, { gas, bytes }: Omit<Work, 'transactions'>): Work => ({
-  ...{ gas: Math.ceil(gas * gasRatio), bytes },
-  transactions: 1,
+const gasOn = ({ id, schedule = assumedScheduleOf(id) }: Metering, used: Resources): number => gasOf(schedule, used)
+
+/** Returns the work of a transaction that needs no more as its gas limit than it uses. `bytes` is its size after compression. */
+export const workOf = (metering: Metering, { bytes, ...used }: Resources & { bytes: number }): Work => ({
+  ...{ gas: Math.ceil(gasOn(metering, used)), bytes },
+  transactions: used.transactions ?? 0,
 })
+
+/** Returns what a chain’s first feed or group pays for storing its code. The first feed also brings the forwarder’s. */
+export const uploadWork = (metering: Metering, code: SharedCode): Work =>
+  workOf(metering, { gas: 0, bytes: 0, codeUploads: metering.storedCode?.includes(code) ? 0 : { feed: 2, group: 1 }[code] })
+
+/** Returns the gas that a chain charges for a transaction that uses `usedGas`, and fails with a limit below `leastLimit`. */
+const chargedGas = ({ id }: Metering, usedGas: number, leastLimit: number): number =>
+  Math.ceil(Math.max(usedGas, leastLimit * CHARGED_GAS_MULTIPLIER * minChargedShareOf(id)))
 
 /**
  * Returns what a chain charges for each transaction of a write: creating its feed, registering a committee, its first value and each later
@@ -58,24 +68,23 @@ export const workOf = ({ gasRatio = 1 }: Metering, { gas, bytes }: Omit<Work, 't
  */
 export function worksOf(metering: Metering, write: Write): Record<'feed' | 'signerSet' | 'firstValue' | 'value', Work> {
   const { n, generation, isFeed, deliveryGas, callGas, answer } = write
-  const { id, gasRatio = 1 } = metering
   // A call fills a new storage slot for replay protection, which costs as much as a round of a feed with full history.
   const kind = { generation, keepsAll: generation === 2 && (!isFeed || write.keepsAll) }
-  const [gas, bytes] = [firstGas(n, kind), firstBytes(n, kind)]
-  const anchorGas = (settleGas(n, { generation }) + CALL_OVERHEAD_GAS[generation]) * gasRatio
-  const assumedGas = (settleGas(n, kind) + (answer?.gas ?? 0)) * gasRatio
+  const [used, bytes] = [resourcesOf(n, kind), firstBytes(n, kind)]
+  const anchorGas = gasOn(metering, used.emptyCall)
+  const assumedGas = gasOn(metering, addResources(used.value, answer?.later ?? { gas: 0 }))
   const usedGas = !isFeed && typeof callGas === 'number' ? Math.max(anchorGas + callGas, assumedGas) : assumedGas
   // A second-generation feed needs less than twice the gas that it uses, so its unused gas is free.
   const leastLimit = isFeed && generation === 2 ? usedGas : anchorGas + deliveryGas * RESERVE_FACTOR
   const settlement = (extraGas: number): Work => ({
-    gas: Math.ceil(Math.max(usedGas + extraGas, (leastLimit + extraGas) * CHARGED_GAS_MULTIPLIER * minChargedShareOf(id))),
+    gas: chargedGas(metering, usedGas + extraGas, leastLimit + extraGas),
     bytes: bytes.settlement + (answer?.bytes ?? 0),
     transactions: 1,
   })
   return {
-    feed: workOf(metering, { gas: gas.feed, bytes: bytes.feed }),
-    signerSet: workOf(metering, { gas: gas.signerSet, bytes: bytes.signerSet }),
-    firstValue: settlement((gas.settlement + (answer?.firstGas ?? 0)) * gasRatio - assumedGas),
+    feed: workOf(metering, { ...used.feed, bytes: bytes.feed }),
+    signerSet: workOf(metering, { ...used.signerSet, bytes: bytes.signerSet }),
+    firstValue: settlement(gasOn(metering, addResources(used.firstValue, answer?.first ?? { gas: 0 })) - assumedGas),
     value: settlement(0),
   }
 }
@@ -99,7 +108,7 @@ export function groupMaxGasPriceWei(
   { n, feeds, deliveryMultiplier, gasPerFeed = GAS_PER_FEED.min }: GroupWrite,
 ): bigint | null {
   const count = Math.min(feeds, feedsPerReport(deliveryMultiplier))
-  const anchorGas = settleGas(n, { generation: 2 }) + CALL_OVERHEAD_GAS[2] + count * ENTRY_CALLDATA_GAS
+  const anchorGas = resourcesOf(n, { generation: 2 }).emptyCall.gas + count * ENTRY_CALLDATA_GAS
   const limit = (anchorGas + groupDeliveryGas(count, deliveryMultiplier, gasPerFeed) * RESERVE_FACTOR) * LEAST_GAS_MARGIN
   const capWei = defaultFeeCapOf(chain)
   return capWei === null ? null : capWei / BigInt(Math.ceil(limit))
@@ -115,22 +124,24 @@ export function groupWorksOf(
 ): Record<'group' | 'firstValues' | 'values', Work> {
   const size = feedsPerReport(deliveryMultiplier)
   const counts = Array.from({ length: Math.ceil(feeds / size) }, (_, at) => Math.min(size, feeds - at * size))
-  const reportOf = (count: number, roundGas: number) =>
-    worksOf(metering, {
-      ...{ n, generation: 2, isFeed: false, deliveryGas: groupDeliveryGas(count, deliveryMultiplier, gasPerFeed) },
-      callGas: (GROUP.report + count * roundGas) * (metering.gasRatio ?? 1),
-      answer: { gas: 0, firstGas: 0, bytes: count * GROUP.feedBytes },
-    })
+  const { emptyCall, firstValue, value } = resourcesOf(n, { generation: 2, keepsAll: true })
+  const reportOf = (count: number, fillsSlots: boolean): Work => {
+    const leastLimit = gasOn(metering, emptyCall) + groupDeliveryGas(count, deliveryMultiplier, gasPerFeed) * RESERVE_FACTOR
+    return {
+      gas: chargedGas(metering, gasOn(metering, groupReportResources(n, count, fillsSlots)), leastLimit),
+      bytes: firstBytes(n).settlement + count * GROUP.feedBytes,
+      transactions: 1,
+    }
+  }
   // Only the first report of all creates the forwarder.
-  const forwarderGas =
-    (firstGas(n, { generation: 2 }).settlement - settleGas(n, { generation: 2, keepsAll: true })) * (metering.gasRatio ?? 1)
+  const forwarderGas = gasOn(metering, firstValue) - gasOn(metering, value)
   return {
-    group: workOf(metering, { gas: GROUP.creation, bytes: GROUP.creationBytes }),
+    group: workOf(metering, { ...GROUP_CREATION, bytes: GROUP.creationBytes }),
     firstValues: sumWork([
-      ...counts.map((count) => reportOf(count, GROUP.newRound).value),
+      ...counts.map((count) => reportOf(count, true)),
       { gas: Math.ceil(forwarderGas), bytes: 0, transactions: 0 },
     ]),
-    values: sumWork(counts.map((count) => reportOf(count, keepsAll ? GROUP.newRound : GROUP.round).value)),
+    values: sumWork(counts.map((count) => reportOf(count, keepsAll === true))),
   }
 }
 
@@ -140,6 +151,22 @@ export function groupWorksOf(
  */
 export const isGroupCostly = (chain: string, deliveryMultiplier?: number): boolean =>
   minChargedShareOf(chain) > 0 || feedsPerReport(deliveryMultiplier) < MIN_FEEDS_TO_GROUP
+
+/** Groups are compared up to this size. One that saves nothing by then is taken to save nothing at all. */
+const MAX_COMPARED_FEEDS = 16
+
+/**
+ * Returns the number of feeds from which a group costs less than separate writes by a committee of `n`, or null if there is none. The
+ * history does not matter, because it adds the same to a feed either way.
+ */
+export function minFeedsToGroup(metering: Metering, n: number, deliveryMultiplier?: number): number | null {
+  const separateGas = worksOf(metering, { n, generation: 2, isFeed: true, deliveryGas: 0 }).value.gas
+  const saves = (feeds: number) => groupWorksOf(metering, { n, feeds, deliveryMultiplier }).values.gas < feeds * separateGas
+  for (let feeds = MIN_FEEDS_TO_GROUP; feeds <= MAX_COMPARED_FEEDS; feeds++)
+    // The worst larger group is the one whose second report has a single feed.
+    if (saves(feeds)) return saves(feedsPerReport(deliveryMultiplier) + 1) ? feeds : null
+  return null
+}
 
 /** Adds up the work of several transactions. */
 export const sumWork = (works: readonly Work[]): Work =>

@@ -76,6 +76,11 @@ export const settlementCodes: CodeGroup = {
         'The call would revert now, but might succeed in a later block. Either an earlier transaction of the deployment is still pending, or the newest block is older than the report.',
       remedy: 'No action is needed. The call is simulated again, and is then sent or fails with its reason.',
     },
+    costs_assumed: {
+      title: 'The chain’s prices could not be measured',
+      cause: 'The RPC node was slow, or refused to estimate the gas of creating a contract. The estimate assumes the usual prices instead.',
+      remedy: 'Try again in a minute. If the warning stays, add another RPC node, or check the fees of the first runs.',
+    },
     relayer_low: {
       title: 'Low relayer balance',
       cause: 'The relayer, which pays for gas, is almost out of funds.',

@@ -26,8 +26,6 @@ export const chainSetupSchema = z.object({
   remedy: z.string().nullable(),
   /** The hash of the transaction that settled the test report. */
   trial: hex.nullable(),
-  /** The test transaction’s gas divided by the gas it would use on Ethereum. Some chains measure gas in a different unit. */
-  gasRatio: z.number().positive().exactOptional(),
   /** Absent until the accounts are funded. */
   budget: budgetSchema.exactOptional(),
   /** True once the setup has given up. No engine works on it until an admin retries it. */

@@ -174,9 +174,9 @@ async function addChain(
   const finality = survey.isOnDemand || settings.finality.tag === 'latest' ? found : settings.finality
   await progress.save({ step: 'try' })
   const chain = createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch })
-  const { hash: trial, deliveryMultiplier, gasRatio } = await smokeTestChain(chain, registrars, progress)
+  const { hash: trial, deliveryMultiplier } = await smokeTestChain(chain, registrars, progress)
   const gas = { ...settings.gas, ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }) }
-  const done: ChainSetup = { ...progress.now(), step: 'done', problem: null, remedy: null, trial, gasRatio }
+  const done: ChainSetup = { ...progress.now(), step: 'done', problem: null, remedy: null, trial }
   const ready = settingsToJson({ ...stored.settings, ...contracts, gas, blockTimeMs, finality })
   const setup = withSecondGenerationSetup(done, obstacle ? stoppedBy(obstacle) : undefined)
   await store.changeChain(settings.id, 'adding', { state: 'ready', settings: ready, setup }, clock.nowMs())

@@ -1,11 +1,10 @@
+import { FEE_LIMIT_FACTOR } from '../../../protocol/settle/setup-work'
 import { formatEther } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { ChainSetup, SetupBudget, SetupPayment } from './chain-setup'
 
 /** How often a setup may pay for the same transaction. */
 export const MAX_PAID_ATTEMPTS = 3
-/** The fee limit is this multiple of the funds that the setup requested, which leaves room for a rising gas price. */
-export const FEE_LIMIT_FACTOR = 2n
 
 const ACTIONS: Record<SetupPayment['purpose'], string> = {
   anchor: 'deploy the anchor',

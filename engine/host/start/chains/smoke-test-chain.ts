@@ -3,19 +3,17 @@ import { Fault } from '../../../../bricks/kit'
 import { oracleAnchorAbi, phatFeedAbi } from '../../../contracts/abi.gen'
 import type { Chain, ChainCall, Receipt, Signer } from '../../../interfaces'
 import { encodeFeedWrite } from '../../../protocol/settle/encode'
-import { DELIVERY_MULTIPLIERS, FEED_DELIVERY_GAS, firstGas, gasLimitFor, settleGas } from '../../../protocol/settle/gas'
+import { DELIVERY_MULTIPLIERS, FEED_DELIVERY_GAS, gasLimitFor } from '../../../protocol/settle/gas'
 import { measureDeliveryMultiplier } from '../../../runtime/relayer/measure-feed-write'
 import { sendSetupTransaction, smokeTestFault } from './send-setup-transaction'
 import type { SetupProgress } from './setup-progress'
-import { awaitTrialValue, readFeed, TRIAL_VALUE, trialDeployment } from './trial-deployment'
+import { awaitTrialValue, TRIAL_VALUE, trialDeployment } from './trial-deployment'
 
 /** The result of the test settlement on a new chain. */
 export interface SmokeTestResult {
   hash: Hex
   /** The factor by which a delivery’s gas limit must exceed its limit on Ethereum. */
   deliveryMultiplier: number
-  /** The gas that the settlement used, divided by the gas it would use on Ethereum. */
-  gasRatio: number
 }
 
 /**
@@ -53,7 +51,6 @@ export async function smokeTestChain(
       deliveryGas: FEED_DELIVERY_GAS * multiplier,
       observedAtMs: timeMs,
     })
-  const usualGas = (await readFeed(chain, receiver)) === null ? firstGas(trial.committeeSize).settlement : settleGas(trial.committeeSize)
   const measured = await measureDeliveryMultiplier(chain)
   // The measurement gives the first multiplier to try. Higher ones are for chains where it fails, or where the node’s simulation is wrong.
   for (const deliveryMultiplier of DELIVERY_MULTIPLIERS.filter((multiplier) => multiplier >= measured)) {
@@ -62,7 +59,7 @@ export async function smokeTestChain(
     const receipt = await sendSetupTransaction(chain, call, meterFor('report'))
     if (isDelivered(receipt, receiver)) {
       await awaitTrialValue(chain, receiver)
-      return { hash: receipt.hash, deliveryMultiplier, gasRatio: ratioOf(receipt.gasUsed, usualGas) }
+      return { hash: receipt.hash, deliveryMultiplier }
     }
     const gas = (FEED_DELIVERY_GAS * deliveryMultiplier).toLocaleString('en-US')
     await noteError(`The feed’s write failed with ${gas} gas in transaction ${receipt.hash}, although the node’s simulation succeeded.`)
@@ -71,12 +68,6 @@ export async function smokeTestChain(
   throw new Fault('setup_stopped', `The setup stopped: ${name} cannot deliver a report to a feed with any gas limit.`, {
     remedy: 'Check that the chain has the Cancun upgrade, then retry the setup.',
   })
-}
-
-/** Returns `gasUsed / usualGas`. A ratio within 25 % of 1 is within the error of the estimate, and is treated as exactly 1. */
-function ratioOf(gasUsed: bigint, usualGas: number): number {
-  const ratio = Number(gasUsed) / usualGas
-  return ratio === 0 || (ratio > 0.75 && ratio < 1.25) ? 1 : Number(ratio.toPrecision(3))
 }
 
 /**

@@ -91,7 +91,7 @@ export async function awaitTrialValue(chain: Chain, feed: Address): Promise<void
 }
 
 /** Returns a feed’s latest value, or null if it has none. */
-export async function readFeed(chain: Chain, feed: Address): Promise<bigint | null> {
+async function readFeed(chain: Chain, feed: Address): Promise<bigint | null> {
   const data = await chain
     .call({ to: feed, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' }) })
     .catch(nullFor('call_reverted'))

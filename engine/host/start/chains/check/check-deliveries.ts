@@ -8,7 +8,8 @@ import { isStoredForRedelivery } from '../../../../runtime/relayer/check-deliver
 import { simulateDelivery } from '../../../../runtime/relayer/simulate-delivery'
 import { awaitTrialValue, readWithRetries, TRIAL_VALUE, type TrialDeployment, type TrialReport } from '../trial-deployment'
 import type { CheckAccount } from './check-account'
-import { CALL_DELIVERY_GAS, scaleDeliveryGas } from './check-cost'
+import { CALL_DELIVERY_GAS } from '../../../../protocol/settle/setup-work'
+import { scaleDeliveryGas } from './check-cost'
 import { checkFault } from './check-fault'
 
 /** What the steps of a check work with. Each step returns a sentence on what it has seen, or throws. */
