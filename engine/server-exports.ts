@@ -97,6 +97,7 @@ export { FEED_DELIVERY_GAS } from './protocol/settle/gas'
 export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { type AnswerPoint, answerOf, requestContractOf } from './protocol/settle/request-contract'
+export { creationResources } from './protocol/settle/resources'
 export { groupAddress } from './protocol/settle/second-generation'
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
 export {
@@ -106,10 +107,10 @@ export {
   isGroupCostly,
   type Metering,
   minFeedsToGroup,
-  uploadWork,
   repeatWork,
   shareOfWork,
   sumWork,
+  uploadWork,
   type Write,
   workOf,
   worksOf,
@@ -120,9 +121,8 @@ export { MAX_SAMPLE_GAP_MS } from './runtime/health/sample-uptime'
 export { OWN_RUNTIME } from './runtime/own-runtime'
 export { readGroup } from './runtime/relayer/feed-group'
 export { measureFeedWrite } from './runtime/relayer/measure-feed-write'
-export { type Delivery, type DeliverySimulation, intrinsicGas, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { lastMeteringOf, meteringOf } from './runtime/relayer/metering-of'
-export { creationResources } from './protocol/settle/resources'
+export { type Delivery, type DeliverySimulation, intrinsicGas, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { surchargesOf } from './runtime/relayer/surcharges-of'
 export { anchorOf, feedKeyOf, type GroupedFeed, groupedFeedsOf, resolveTargets } from './runtime/runs/targets'
 export { hasInstantFinality } from './runtime/tx-monitor/watch-pace'

@@ -77,7 +77,7 @@ export const settingTexts = {
     states: { done: 'done', now: 'now', stopped: 'stopped', later: 'later' },
     waiting: 'The engine is checking the chain.',
     roles: {
-      deployer: { title: 'Deployer', text: 'Pays once to deploy the contracts.' },
+      deployer: { title: 'Deployer', text: 'Pays to deploy the contracts and to check the chain.' },
       relayer: { title: 'Relayer', text: 'Pays the gas for workflows’ writes.' },
     },
     send: 'Send at least',

@@ -1,11 +1,20 @@
-import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import type { ChainInfo } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { ANCHOR_ADDRESS, type Chain, hasAnchorV2, isGroupCostly, lastMeteringOf, type Metering, minFeedsToGroup, worksOf } from '@/engine/server'
-import { readMetering } from './read-metering'
+import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
+import {
+  ANCHOR_ADDRESS,
+  type Chain,
+  hasAnchorV2,
+  isGroupCostly,
+  lastMeteringOf,
+  type Metering,
+  minFeedsToGroup,
+  worksOf,
+} from '@/engine/server'
 import { database } from '../database'
 import { installation } from '../installation'
 import { coinPriceOf } from './coin-prices'
+import { readMetering } from './read-metering'
 import { samplesOf } from './sample-contracts'
 
 /** Names of the coins that pay gas, where they are not called ETH. */

@@ -1,9 +1,8 @@
-import { readMetering } from '../chains/read-metering'
 import type { z } from 'zod'
 import type { SimulatedSlot, simulationRequestSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { RequestProtocol } from '@/bricks/kit/requests/protocol'
-import { type BundleContent, type DeploymentTerms, type Graph } from '@/engine/core'
+import type { BundleContent, DeploymentTerms, Graph } from '@/engine/core'
 import {
   anchorOf,
   type Chain,
@@ -27,6 +26,7 @@ import {
   worksOf,
 } from '@/engine/server'
 import { symbolOf } from '../chains/chains'
+import { readMetering } from '../chains/read-metering'
 import { ANSWER_WORK } from '../estimates/answer-work'
 
 type Hex = `0x${string}`

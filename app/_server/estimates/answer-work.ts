@@ -1,8 +1,11 @@
-import { creationResources, type Write } from '@/engine/server'
 import type { RequestProtocol } from '@/bricks/kit/requests/protocol'
+import { creationResources, type Write } from '@/engine/server'
 
 const FUNCTIONS_WORK = {
-later: { gas: 24_700, calldataBytes: 160, reads: 3, writes: 2 }, first: { gas: 61_600, calldataBytes: 160, reads: 3, writes: 2, newSlots: 2 }, bytes: 130 }
+  later: { gas: 24_700, calldataBytes: 160, reads: 3, writes: 2 },
+  first: { gas: 61_600, calldataBytes: 160, reads: 3, writes: 2, newSlots: 2 },
+  bytes: 130,
+}
 const VRF_ANSWER = { gas: 204_100, calldataBytes: 160, reads: 4, writes: 2, newSlots: 2 }
 
 /**

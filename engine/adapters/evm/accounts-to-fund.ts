@@ -71,7 +71,8 @@ export async function accountsToFund(options: DeployOptions & WithChain & { rela
     const measured = await measureSchedule((call) => estimateOrNull(client, { ...call, from: deployer }))
     const metering = { id, schedule: measured ?? scaledSchedule(id, ANCHOR_CREATION, anchorGas) }
     // A check starts only if the deployer has its whole fee limit.
-    const checkWei = found.anchor && found.feedFactory ? 0n : FEE_LIMIT_FACTOR * costOf(checkWork(metering, options.registrars.length, 2).reserved)
+    const checkWei =
+      found.anchor && found.feedFactory ? 0n : FEE_LIMIT_FACTOR * costOf(checkWork(metering, options.registrars.length, 2).reserved)
     return [
       { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei + anchorV2Wei + checkWei },
       { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(relayerWork(metering, options.registrars.length)) },
@@ -100,7 +101,10 @@ async function estimateCreation(
 }
 
 /** Runs `eth_estimateGas`, and returns null if the node refuses the call. */
-async function estimateOrNull(client: PublicClient, request: { from: Address; to?: Address; data: Hex; gas?: Hex }): Promise<number | null> {
+async function estimateOrNull(
+  client: PublicClient,
+  request: { from: Address; to?: Address; data: Hex; gas?: Hex },
+): Promise<number | null> {
   try {
     return Number(await client.request({ method: 'eth_estimateGas', params: [request] }))
   } catch (error) {

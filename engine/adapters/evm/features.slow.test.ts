@@ -84,3 +84,19 @@ test('if the opcodes are unknown, the simulation of the contracts decides', asyn
   failure = ['header not found']
   await expect(estimateFunds()).rejects.toMatchObject({ code: 'chain_refused', retry: true })
 })
+
+test('if a block is too small for the anchor, the error has both amounts and Geth’s flag', async () => {
+  // These are the replies of `geth --dev`, whose estimate ends at the block’s limit unless the request has its own.
+  node = await startPublicNode(
+    {},
+    {
+      eth_estimateGas: ([call]) => (Object(call).gas ? '0xecaf53' : refuse('contract creation code storage out of gas')()),
+      eth_getBlockByNumber: async (params, pass) => Object.assign({}, await pass(params), { gasLimit: '0xaf79e0' }),
+    },
+  )
+  await expect(estimateFunds()).rejects.toMatchObject({
+    code: 'chain_unsupported',
+    message: expect.stringContaining('needs 15,511,379 gas, and a block holds 11,500,000'),
+    remedy: expect.stringContaining('--dev.gaslimit 60000000'),
+  })
+})

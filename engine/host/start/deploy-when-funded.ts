@@ -1,4 +1,3 @@
-import { FUNDED_UPDATES } from '../../protocol/settle/setup-work'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { formatEther } from 'viem'
 import { Fault } from '../../../bricks/kit'
@@ -20,6 +19,7 @@ import { readBalances } from '../../adapters/evm/accounts-to-fund'
 import { createCaller } from '../../adapters/evm/calls'
 import { findContracts } from '../../adapters/evm/deploy'
 import { createRpc } from '../../adapters/evm/rpc/rpc'
+import { FUNDED_UPDATES } from '../../protocol/settle/setup-work'
 import { measureDeliveryMultiplier } from '../../runtime/relayer/measure-feed-write'
 
 const RPC_TIMEOUT_MS = 15_000

@@ -38,4 +38,3 @@ export const assemble = (program: readonly Instruction[]): Hex =>
   concatHex(
     program.flatMap((step): Hex[] => (typeof step === 'number' ? [OPCODES.PUSH4, numberToHex(step, { size: 4 })] : [OPCODES[step]])),
   )
-

@@ -1,8 +1,8 @@
-import { assemble, type Instruction } from './assemble'
 import { concatHex, encodeDeployData, type Hex, size, zeroAddress } from 'viem'
 import { phatFeedAbi } from '../../contracts/abi.gen'
 import { phatFeedBytecode } from '../../contracts/bytecode.gen'
 import { GAS_PER_FEED } from '../attest/group-call'
+import { assemble, type Instruction } from './assemble'
 import { encodeFeedWrite } from './encode'
 
 /**

@@ -20,7 +20,17 @@ export interface GasSchedule {
   floorPerByte: number
 }
 
-const COUNTED = ['transactions', 'calldataBytes', 'signatures', 'reads', 'writes', 'newSlots', 'newContracts', 'codeBytes', 'codeUploads'] as const
+const COUNTED = [
+  'transactions',
+  'calldataBytes',
+  'signatures',
+  'reads',
+  'writes',
+  'newSlots',
+  'newContracts',
+  'codeBytes',
+  'codeUploads',
+] as const
 
 /** What a transaction, or a part of one, uses. `gas` is its total under Prague’s rules, and whatever the counts leave of it is computation. */
 export type Resources = { gas: number } & Partial<Record<(typeof COUNTED)[number], number>>

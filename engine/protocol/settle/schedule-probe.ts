@@ -2,7 +2,15 @@
 
 import { type Address, concatHex, type Hex, keccak256, numberToHex, size, zeroAddress, zeroHash } from 'viem'
 import { assemble, type Instruction } from './assemble'
-import { assumedScheduleOf, type GasSchedule, GLAMSTERDAM_SCHEDULE, gasOf, mapSchedule, PRAGUE_SCHEDULE, type Resources } from './gas-schedule'
+import {
+  assumedScheduleOf,
+  type GasSchedule,
+  GLAMSTERDAM_SCHEDULE,
+  gasOf,
+  mapSchedule,
+  PRAGUE_SCHEDULE,
+  type Resources,
+} from './gas-schedule'
 import { GROUP_CREATION, resourcesOf } from './resources'
 import { createGroupCall, createMovableFeedCall } from './second-generation'
 import type { SharedCode } from './write-cost'
@@ -59,8 +67,7 @@ function encodeLoops(rounds: Partial<Record<Loop, number>>): Hex {
 const noise = (bytes: number): Hex => concatHex(Array.from({ length: bytes / 32 }, (_, at) => keccak256(numberToHex(at, { size: 2 }))))
 
 /** Encodes init code that uses a mix of resources, so that one estimate shows whether a chain’s prices have changed. */
-export const encodeRepricingProbe = (): Hex =>
-  concatHex([encodeLoops({ recover: 10, read: 20, hash: 20 }), noise(2_048)])
+export const encodeRepricingProbe = (): Hex => concatHex([encodeLoops({ recover: 10, read: 20, hash: 20 }), noise(2_048)])
 
 /**
  * Measures a chain’s prices with twelve estimates. They are sequential, because some public nodes reject concurrent requests. Returns null

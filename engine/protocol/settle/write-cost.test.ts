@@ -1,6 +1,6 @@
-import { mapSchedule, PRAGUE_SCHEDULE } from './gas-schedule'
 import { decodeFunctionData, numberToHex, parseAbi } from 'viem'
 import { expect, test } from 'vitest'
+import { mapSchedule, PRAGUE_SCHEDULE } from './gas-schedule'
 import { NO_SURCHARGES, readSurcharges } from './surcharges'
 import { costWei, repeatWork, sumWork, worksOf } from './write-cost'
 
@@ -25,7 +25,12 @@ test.each([
 })
 
 test('an answer adds its gas and bytes, and a chain’s prices apply to all gas', () => {
-  expect(worksOf({ id: ETHEREUM, schedule: doubled }, { ...write, isFeed: false, answer: { later: { gas: 1_000 }, first: { gas: 3_000 }, bytes: 75 } })).toEqual({
+  expect(
+    worksOf(
+      { id: ETHEREUM, schedule: doubled },
+      { ...write, isFeed: false, answer: { later: { gas: 1_000 }, first: { gas: 3_000 }, bytes: 75 } },
+    ),
+  ).toEqual({
     feed: { gas: 1_720_000, bytes: 2_630, transactions: 1 },
     signerSet: { gas: 253_500, bytes: 695, transactions: 1 },
     firstValue: { gas: 528_100, bytes: 900, transactions: 1 },

@@ -137,10 +137,7 @@ export function groupWorksOf(
   const forwarderGas = gasOn(metering, firstValue) - gasOn(metering, value)
   return {
     group: workOf(metering, { ...GROUP_CREATION, bytes: GROUP.creationBytes }),
-    firstValues: sumWork([
-      ...counts.map((count) => reportOf(count, true)),
-      { gas: Math.ceil(forwarderGas), bytes: 0, transactions: 0 },
-    ]),
+    firstValues: sumWork([...counts.map((count) => reportOf(count, true)), { gas: Math.ceil(forwarderGas), bytes: 0, transactions: 0 }]),
     values: sumWork(counts.map((count) => reportOf(count, keepsAll === true))),
   }
 }

@@ -35,7 +35,12 @@ export function lastMeteringOf(chain: MeteredChain): Metering {
  */
 export async function meteringOf(chain: MeteredChain, maxAgeMs = 0, nowMs = () => performance.now()): Promise<Metering> {
   if (chain.settings.local) return lastMeteringOf(chain)
-  const known: Measurement = measurements.get(chain) ?? { metering: lastMeteringOf(chain), probeGas: 0, expiresMs: 0, checkedAtMs: Number.NEGATIVE_INFINITY }
+  const known: Measurement = measurements.get(chain) ?? {
+    metering: lastMeteringOf(chain),
+    probeGas: 0,
+    expiresMs: 0,
+    checkedAtMs: Number.NEGATIVE_INFINITY,
+  }
   measurements.set(chain, known)
   if (nowMs() - known.checkedAtMs >= maxAgeMs) {
     known.checkedAtMs = Number.POSITIVE_INFINITY

@@ -1,6 +1,6 @@
-import { FEE_LIMIT_FACTOR } from '../../../protocol/settle/setup-work'
 import { formatEther } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import { FEE_LIMIT_FACTOR } from '../../../protocol/settle/setup-work'
 import type { ChainSetup, SetupBudget, SetupPayment } from './chain-setup'
 
 /** How often a setup may pay for the same transaction. */

@@ -24,7 +24,7 @@ export interface SmokeTestResult {
 export async function smokeTestChain(
   chain: Chain,
   registrars: readonly Signer[],
-  { meterFor, noteError }: SetupProgress,
+  { meterFor, noteError }: Pick<SetupProgress, 'meterFor' | 'noteError'>,
 ): Promise<SmokeTestResult> {
   const { anchor, name } = chain.settings
   const trial = trialDeployment(chain.settings, registrars, { generation: 1, name: `phat.trial/1 ${anchor.toLowerCase()}` })
