@@ -48,3 +48,9 @@ it('gives a group of existing feeds the controller that was entered', () => {
   expect(termsOf({ a: takenOver }, runningTerms, { controller, group: true })).toMatchObject({ controller, group: true })
   expect(termsOf({ a: takenOver }, runningTerms, { controller })).toEqual({ controller: zeroAddress })
 })
+
+it('preselects a group only from the number of feeds at which it saves gas for the committee', () => {
+  const chains = [{ ...localChain, minFeedsToGroup: [null, 3, 2] }]
+  const groupOf = (n: number) => readChains({ a: own, b: own }, formOf({ n }), { chains }).chains[LOCAL].group
+  expect([1, 2, 3].map(groupOf)).toEqual([undefined, undefined, true])
+})

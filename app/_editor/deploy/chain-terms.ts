@@ -5,9 +5,11 @@ import { type ChainTerms, type DeploymentTerms, MIN_FEEDS_TO_GROUP } from '@/eng
 import { feedTexts } from './feed-texts'
 import { readSubstrateTerms, type SubstrateForm } from './substrate/substrate-terms'
 
+type GroupFact = 'isGroupCostly' | 'isGroupUnsafe' | 'minFeedsToGroup'
+
 /** A chain of this installation, as far as the terms depend on it. The optional fields exist in one family only. */
 export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
-  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'isGroupCostly' | 'isGroupUnsafe' | 'samples' | 'local'>> &
+  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | GroupFact | 'samples' | 'local'>> &
   Partial<Pick<SubstrateChainInfo, 'ss58Prefix' | 'isWritable'>>
 
 /** The feed settings of one chain, as they are typed. An empty controller means nobody. */
@@ -16,6 +18,14 @@ export interface ChainDraft {
   keepsAll: boolean
   /** Absent until the owner chooses. {@link hasGroupOn} has the default. */
   group?: boolean
+}
+
+/** The form’s feed settings, and the committee whose size decides whether a group saves gas. */
+interface ChainsForm {
+  chains: Readonly<Record<string, ChainDraft>>
+  runBy: string
+  n: number
+  operators: readonly unknown[]
 }
 
 /** The settings of a chain that the owner has not touched. */
@@ -58,12 +68,14 @@ export function countFeedsOn(chain: string, targets: Targets): Record<'own' | 'a
  * part of the feeds’ addresses.
  */
 export function hasGroupOn(
-  { id: chain, isGroupCostly, isGroupUnsafe }: Pick<OfferedChain, 'id' | 'isGroupCostly' | 'isGroupUnsafe'>,
-  { targets, chains }: { targets: Targets; chains: Readonly<Record<string, ChainDraft>> },
+  { id: chain, isGroupCostly, isGroupUnsafe, minFeedsToGroup }: Pick<OfferedChain, 'id' | GroupFact>,
+  { targets, chains, runBy, n, operators }: ChainsForm & { targets: Targets },
   running: DeploymentTerms | undefined,
 ): boolean {
   const { own, all } = countFeedsOn(chain, targets)
-  const preset = running ? running.chains?.[chain]?.group === true : own >= MIN_FEEDS_TO_GROUP && !isGroupCostly && !isGroupUnsafe
+  const members = (runBy !== 'workers' && operators.length) || n
+  const minFeeds = minFeedsToGroup ? (minFeedsToGroup[members - 1] ?? Number.POSITIVE_INFINITY) : MIN_FEEDS_TO_GROUP
+  const preset = running ? running.chains?.[chain]?.group === true : own >= minFeeds && !isGroupCostly && !isGroupUnsafe
   return all > 0 ? (chains[chain]?.group ?? preset) : preset
 }
 
@@ -74,7 +86,7 @@ export const hasRouterOn = (chain: string, targets: Targets = {}): boolean =>
 /** Builds the terms that the second anchor generation needs for each target chain, or says what is wrong with the form. */
 export function readChains(
   targets: DeploymentTerms['targets'],
-  form: SubstrateForm & { chains: Readonly<Record<string, ChainDraft>> },
+  form: SubstrateForm & ChainsForm,
   { chains: offered, running }: { chains: readonly OfferedChain[]; running?: DeploymentTerms | undefined },
 ): { ok: true; chains: Record<string, ChainTerms> } | { ok: false; missing: string } {
   const allTargets = Object.values(targets).flat()
@@ -88,7 +100,7 @@ export function readChains(
       chains[id] = substrateTerms.terms
       continue
     }
-    const group = hasGroupOn(chain ?? { id }, { targets, chains: form.chains }, running)
+    const group = hasGroupOn(chain ?? { id }, { ...form, targets }, running)
     // The controller is shown only for a chain on which a contract is created, so any other chain keeps the one that was signed.
     const isShown =
       (group && countFeedsOn(id, targets).all > 0) || chainTargets.some(({ contract }) => contract === 'feed' || contract === 'requests')

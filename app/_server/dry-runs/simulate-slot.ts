@@ -129,7 +129,13 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   const key = { deployment: deployment ?? NO_DEPLOYMENT }
   const from = group ? groupAddress({ ...key, ...group }) : forwarderAddress({ ...key, anchor: anchorOf(terms, chain.settings) })
   const priceOf = await readWritePricer(chain, context)
-  const baseFields = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to), ...(group && !(await chain.isRevive()) && { groupFeeds: group.feeds }) }
+  const baseFields = {
+    slot: slot.slot,
+    nativeSymbol,
+    from: lower(from),
+    to: lower(to),
+    ...(group && !(await chain.isRevive()) && { groupFeeds: group.feeds }),
+  }
   const data = slot.payload
   const baseGas = intrinsicGas(data)
   const deliveryGas = slot.deliveryGas * ((signed ?? chain.settings.gas).deliveryMultiplier ?? 1)

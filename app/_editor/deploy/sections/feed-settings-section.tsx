@@ -21,11 +21,11 @@ const KINDS = ['last16', 'full'] as const
 export function FeedSettingsSection({ form, change, quote, context: { chains, running } }: PolicyProps & { context: FormContext }) {
   const shown = chains
     .filter(({ id }) => traitsOf(id).hasContracts)
-    .map(({ id, name, isGroupCostly, isGroupUnsafe }) => ({
+    .map(({ id, name, ...facts }) => ({
       id,
       name,
       feeds: countFeedsOn(id, form.targets),
-      hasGroup: hasGroupOn({ id, isGroupCostly, isGroupUnsafe }, form, running),
+      hasGroup: hasGroupOn({ id, ...facts }, form, running),
       hasRouter: hasRouterOn(id, form.targets),
     }))
     .filter(({ feeds, hasRouter }) => feeds.all > 0 || hasRouter)
