@@ -30,6 +30,8 @@ const MINUTE_MS = 60_000
 /** Only a chain with fewer blocks than this is suspected of being a development chain and checked for on-demand mining. */
 const MAX_DEV_CHAIN_BLOCKS = 1_000
 const ON_DEMAND_SAMPLES = 6
+/** The chain id of `geth --dev`, which is a development chain at any height. */
+export const GETH_DEV_CHAIN_ID = 1337
 
 /**
  * Chain ids of rollups that have no profile. Their blocks are `finalized` only once the parent chain has finalized them, about 15 minutes
@@ -47,7 +49,7 @@ export async function surveyChain(url: string, { fetch, timeoutMs = 8_000, isPat
     const head = await readHead(rpc)
     const number = hexToNumber(head.number)
     // The requests are sequential, because some public nodes reject concurrent ones.
-    const isOnDemand = number < MAX_DEV_CHAIN_BLOCKS && (await minesOnDemand(rpc, head, isPatient))
+    const isOnDemand = await minesOnDemand(rpc, head, { isPatient, isGethDev: chainId === GETH_DEV_CHAIN_ID })
     return {
       chainId,
       blockTimeMs: isOnDemand ? 1_000 : await blockTimeOf(rpc, head),
@@ -144,23 +146,35 @@ async function blockTimeOf(rpc: PublicClient, head: Header): Promise<number> {
 /**
  * Detects on-demand mining: each recent block contains a transaction, and blocks do not arrive at a steady rate. A long gap alone is not
  * enough, because a halted chain or a lagging node shows one too.
+ *
+ * `geth --dev` also mines empty blocks when two transactions arrive close together, so one block with a transaction suffices there. A block
+ * that arrives during the wait may be for somebody else’s transaction, so the wait starts again, up to `retries` times.
  */
-async function minesOnDemand(rpc: PublicClient, head: Header, isPatient: boolean): Promise<boolean> {
+async function minesOnDemand(
+  rpc: PublicClient,
+  head: Header,
+  options: { isPatient: boolean; isGethDev: boolean },
+  retries = 3,
+): Promise<boolean> {
+  const { isPatient, isGethDev } = options
   const number = hexToNumber(head.number)
+  if (number >= MAX_DEV_CHAIN_BLOCKS && !isGethDev) return false
   // Arbitrum chains also mine only for transactions, but their blocks are finalized by the parent chain.
   if (number < 2 || 'l1BlockNumber' in head) return false
   const blocks: Header[] = []
   for (let at = number; at > Math.max(number - ON_DEMAND_SAMPLES, 0); at--) {
     const block = at === number ? head : await readHeader(rpc, numberToHex(at))
-    if (!block?.transactions.length) return false
+    if (!block || (block.transactions.length === 0 && !isGethDev)) return false
     blocks.push(block)
   }
+  if (blocks.every(({ transactions }) => transactions.length === 0)) return false
   const gaps = blocks.slice(1).map((block, index) => secondsBetween(block, blocks[index] ?? head))
   const overdueS = Math.min(3 * Math.min(...gaps) + 5, 90)
   if (!isPatient) return Math.max(...gaps, Date.now() / 1_000 - hexToNumber(head.timestamp)) > overdueS
   for (let polls = 0; polls < ON_DEMAND_SAMPLES; polls++) {
     await sleep((overdueS * 1_000) / ON_DEMAND_SAMPLES)
-    if ((await readHead(rpc)).number !== head.number) return false
+    const newest = await readHead(rpc)
+    if (newest.number !== head.number) return isGethDev && retries > 0 && minesOnDemand(rpc, newest, options, retries - 1)
   }
   return true
 }
