@@ -1,5 +1,6 @@
 import type { Json, PortValues, SightedEvent, Value, WireType } from '../kit'
 import { encodeSs58 } from '../kit/chains/ss58'
+import { withBigIntegersOf } from '../kit/substrate/big-integers'
 import { excerptSchema } from '../kit/substrate/excerpt-schema'
 import { checkCompatible, claimName, decodeResults, type Field, resultsOf } from '../kit/substrate/fields'
 import { BLOCK_PORTS } from '../kit/watch/block'
@@ -16,7 +17,8 @@ export function fieldPorts({ entry, amounts }: SubstrateEventConfig): (Field & {
 
 /** Parses a runtime’s excerpt of a watched event, and checks that it has every field of the chosen one. @throws {Fault} `runtime_changed`. */
 export function compatibleExcerpt(chosen: EventExcerpt, name: string, excerpt: Json) {
-  const current = excerptSchema.safeParse(excerpt).data ?? null
+  const served = excerptSchema.safeParse(excerpt).data
+  const current = served ? withBigIntegersOf(chosen, served) : null
   checkCompatible({ ...chosen, name }, current)
   return current
 }

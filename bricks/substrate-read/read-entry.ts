@@ -1,6 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
 import * as z from 'zod'
 import { type ExecuteContext, Fault, type Hex, hexLike, type PinnedBlock, type PortValues } from '../kit'
+import { withBigIntegersOf } from '../kit/substrate/big-integers'
 import { type Excerpt, entryName, excerptSchema } from '../kit/substrate/excerpt-schema'
 import { checkCompatible, decodeResults, encodeArguments } from '../kit/substrate/fields'
 import { argumentValues } from '../kit/substrate/settings'
@@ -23,10 +24,11 @@ export async function readEntry(
   block: PinnedBlock,
 ): Promise<PortValues> {
   const { kind, pallet, name } = stored
-  const { excerpt, constant } = await requestParsed(host.chain, config, excerptResult, 'phat_getExcerpt', [
+  const { excerpt: served, constant } = await requestParsed(host.chain, config, excerptResult, 'phat_getExcerpt', [
     { kind, pallet, name },
     block.hash,
   ])
+  const excerpt = served && withBigIntegersOf(stored, served)
   const ports = resultPorts(config)
   checkCompatible(
     stored,

@@ -32,5 +32,5 @@ export async function readSubstrateEntry({
 }: RouteCall<typeof routes.readSubstrateEntry>): Promise<RouteResult<typeof routes.readSubstrateEntry>> {
   const { metadata } = await currentRuntime(chain)
   const entry = listEntries(metadata).find(({ kind, pallet, name }) => kind === ref.kind && pallet === ref.pallet && name === ref.name)
-  return { excerpt: excerptOf(metadata, ref), docs: shorten(entry?.docs.trim() ?? '', MAX_DOCS_LENGTH.alone) }
+  return { excerpt: excerptOf(metadata, ref, { joinsWords: true }), docs: shorten(entry?.docs.trim() ?? '', MAX_DOCS_LENGTH.alone) }
 }

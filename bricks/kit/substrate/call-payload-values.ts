@@ -2,6 +2,8 @@ import { blake2b } from '@noble/hashes/blake2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { Hex } from '../chains/hex'
 import { decimalLiteral, type Json } from '../json/json'
+import { readDecimal } from '../numbers/decimal'
+import { isBigInteger } from './big-integers'
 import { ScaleReader } from './decode'
 import { type ScaleType, typeAt } from './excerpt-schema'
 import { memberAt } from './wire-form'
@@ -48,7 +50,7 @@ export function readCallValues({ types, fields }: CallTypes, bytes: Uint8Array):
       case 'uint':
       case 'int':
       case 'compact':
-        return `${decimalLiteral(value)}${type.fixed ?? ''}`
+        return isBigInteger(type) ? formatWords(value, type.bits) : `${decimalLiteral(value)}${type.fixed ?? ''}`
       case 'text':
         return JSON.stringify(value)
       case 'option':
@@ -71,4 +73,10 @@ export function readCallValues({ types, fields }: CallTypes, bytes: Uint8Array):
   }
 
   return { meaning: hashMeaning(formatFields(fields, values)), choices, values }
+}
+
+/** Formats a big integer as its 64-bit words, because signers compute the `meaning` from the runtime’s types. */
+function formatWords(value: Json, bits: number): string {
+  const integer = readDecimal(String(decimalLiteral(value))).coefficient
+  return `[${Array.from({ length: bits / 64 }, (_, at) => BigInt.asUintN(64, integer >> BigInt(64 * at)))}]`
 }

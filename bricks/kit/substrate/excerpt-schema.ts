@@ -27,10 +27,10 @@ const namedTypes = z
 
 const scaleTypeSchema = z.discriminatedUnion('is', [
   z.object({ is: z.enum(['void', 'bool', 'text', 'account', 'account20']) }),
-  // `fixed` names a fixed-point wrapper, such as Perbill, which gives the integer its meaning.
+  // `fixed` names a wrapper that gives the integer its meaning: a fixed-point type such as Perbill, or a big integer such as U256.
   z.object({
     is: z.enum(['uint', 'int', 'compact']),
-    bits: z.literal([8, 16, 32, 64, 128, 256]),
+    bits: z.literal([8, 16, 32, 64, 128, 256, 512]),
     fixed: identifier.optional(),
   }),
   z.object({ is: z.literal('bytes'), size }),

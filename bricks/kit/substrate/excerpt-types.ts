@@ -1,4 +1,5 @@
 import type { V14Lookup } from '@polkadot-api/substrate-bindings'
+import { BIG_INTEGER_BITS, isBigInteger } from './big-integers'
 import { MAX_TYPES, type ScaleType } from './excerpt-schema'
 import type { Metadata } from './metadata'
 
@@ -14,10 +15,11 @@ export class TypeCollector {
   private readonly ids = new Map<string, number>()
   private readonly pending: (() => void)[] = []
 
-  /** `refuse` is called with the reason why the entry cannot be used. */
+  /** `refuse` is called with the reason why the entry cannot be used. With `joinsWords`, a U256 is one number. */
   constructor(
     private readonly metadata: Metadata,
     private readonly refuse: (reason: string) => never,
+    private readonly joinsWords = false,
   ) {}
 
   /** Adds a type of the metadata, and returns its number in the excerpt. */
@@ -63,12 +65,15 @@ export class TypeCollector {
     return this.refuse('one of its types contains only itself')
   }
 
-  /** Recognises the wrapper types that must not be unwrapped: accounts and fixed-point numbers. */
+  /** Recognises the wrapper types that must not be unwrapped: accounts, big integers and fixed-point numbers. */
   private leafOf({ path, def }: Definition): ScaleType | undefined {
     const name = path.at(-1) ?? ''
     const soleField = def.tag === 'composite' && def.value.length === 1 ? def.value[0] : undefined
     const inner = soleField && this.metadata.decoded.lookup[soleField.type]?.def
-    if (inner?.tag === 'array' && this.metadata.decoded.lookup[inner.value.type]?.def.tag === 'primitive') {
+    const item = inner?.tag === 'array' ? this.metadata.decoded.lookup[inner.value.type]?.def : undefined
+    if (inner?.tag === 'array' && item?.tag === 'primitive') {
+      const bits = BIG_INTEGER_BITS.find((one) => name === `U${one}` && inner.value.len === one / 64)
+      if (this.joinsWords && bits && path[0] === 'primitive_types' && item.value.tag === 'u64') return { is: 'uint', bits, fixed: name }
       if (name === 'AccountId32' && inner.value.len === 32) return { is: 'account' }
       if (name === 'AccountId20' && inner.value.len === 20) return { is: 'account20' }
     }
@@ -111,7 +116,9 @@ export class TypeCollector {
   private compact(inner: Definition): ScaleType {
     if (isEmpty(inner)) return { is: 'void' }
     const number = inner.def.tag === 'primitive' ? this.primitive(inner.def.value.tag) : this.leafOf(inner)
-    return number?.is === 'uint' ? { ...number, is: 'compact' } : this.refuse('it has a compact type that is no unsigned integer')
+    return number?.is === 'uint' && !isBigInteger(number)
+      ? { ...number, is: 'compact' }
+      : this.refuse('it has a compact type that is no unsigned integer')
   }
 
   private isByte(id: number): boolean {

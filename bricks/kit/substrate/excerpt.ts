@@ -31,19 +31,20 @@ export function listEntries(metadata: Metadata): (EntryRef & { docs: string })[]
 }
 
 /**
- * Extracts the hashers and types that one entry needs from a runtime’s metadata.
+ * Extracts the hashers and types that one entry needs from a runtime’s metadata. Set `joinsWords` for an excerpt that settings will store:
+ * a U256 is then one number. See `withBigIntegersOf`.
  * @throws {Fault} `entry_missing` if the runtime has no such entry, `entry_unsupported` if bricks cannot use it.
  *
  * @example
  * excerptOf(metadata, { kind: 'storage', pallet: 'Timestamp', name: 'Now' }).types // => [{ is: 'uint', bits: 64 }]
  */
-export function excerptOf(metadata: Metadata, ref: EntryRef): Excerpt {
+export function excerptOf(metadata: Metadata, ref: EntryRef, { joinsWords = false } = {}): Excerpt {
   const refuse = (reason: string): never => {
     throw new Fault('entry_unsupported', `The ${KIND_NAMES[ref.kind]} ${entryName(ref)} cannot be used: ${reason}.`, {
       remedy: 'Choose another entry.',
     })
   }
-  const collector = new TypeCollector(metadata, refuse)
+  const collector = new TypeCollector(metadata, refuse, joinsWords)
   const details = detailsOf(metadata, ref, collector, refuse)
   if (!details)
     throw new Fault('entry_missing', `The chain’s runtime has no ${KIND_NAMES[ref.kind]} ${entryName(ref)}.`, {

@@ -1,7 +1,7 @@
 import { membersOf, type ScaleType, typeAt } from './excerpt-schema'
 
 /** Types whose comparison needs more pairs than this count as different. */
-const MAX_PAIRS = 20_000
+export const MAX_PAIRS = 20_000
 
 /**
  * Whether a value means the same under two types of different excerpts. The encoding may differ: the order of a struct’s fields, the index

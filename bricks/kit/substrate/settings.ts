@@ -5,6 +5,7 @@ import type { InputPort } from '../definition/ports'
 import { Fault } from '../fault'
 import { unitSetting } from '../numbers/number-settings'
 import type { PortValues } from '../types/values'
+import { bitsOfWords, hasBigInteger, isBigInteger } from './big-integers'
 import { memberOf } from './encode'
 import { type EntryKind, type Excerpt, entryName, excerptSchema } from './excerpt-schema'
 import { argumentsOf, encodeField, type Field, readArgument, resultsOf } from './fields'
@@ -101,6 +102,7 @@ export function checkEntrySettings(config: EntrySettings, usedResults?: readonly
     ...warnUnknownNames('amounts', paths, 'integer'),
     ...(balances.length > 0 ? [unscaledWarning(balances.map(({ path }) => `“${path}”`))] : []),
     ...unscaled.flatMap((integer) => checkRatio(integer, amounts)),
+    ...checkBigIntegers(entry, unscaled),
   ]
 }
 
@@ -111,6 +113,19 @@ const unscaledWarning = (names: string[]): ConfigIssue => ({
   path: 'amounts',
   message: `No decimals are set for ${names.join(', ')}. A balance is counted in its smallest unit, so 1 DOT is 10000000000. Set the decimals under “Amounts”, or 0 to keep the integer.`,
 })
+
+/** Warns about big integers without decimals, and about an earlier excerpt that may have one as a list of words. */
+function checkBigIntegers(entry: Excerpt, unscaled: readonly IntegerPart[]): ConfigIssue[] {
+  const names = unscaled.filter(isBigInteger).map(({ path }) => `“${path}”`)
+  if (names.length > 0) {
+    const message = `No decimals are set for ${names.join(', ')}. An Ethereum-style balance has 18, even if the chain’s token has fewer. Set the decimals under “Amounts”, or 0 to keep the integer.`
+    return [{ ...unscaledWarning(names), message }]
+  }
+  const bits = hasBigInteger(entry) ? undefined : entry.types.map((type) => bitsOfWords(entry.types, type)).find(Boolean)
+  if (!bits) return []
+  const message = `${entryName(entry)} has a list of ${bits / 64} integers that may be the 64-bit words of one U${bits}. Neither a word nor their sum is that number. Choose “Update types”, or the entry again, to get it as one integer.`
+  return [{ code: 'integer_as_words', severity: 'warning', path: 'entry', message }]
+}
 
 /** The decimals of Substrate’s fixed-point types. */
 const RATIO_DECIMALS = { Percent: 2, Permill: 6, Perbill: 9, Perquintill: 18, FixedI64: 9, FixedU64: 9, FixedI128: 18, FixedU128: 18 }

@@ -9,7 +9,7 @@ import { membersOf, type ScaleType, typeAt } from './excerpt-schema'
 /** The decimals and unit of integers, by path: a field’s name, followed by `.member` for an integer inside a record. */
 export type Scaling = Readonly<Record<string, { decimals: number; unit: string }>>
 
-/** An integer that can be scaled. `fixed` names its fixed-point type, such as Perbill. */
+/** An integer that can be scaled. `fixed` names its wrapper, such as Perbill or U256. */
 export interface IntegerPart {
   path: string
   bits: number

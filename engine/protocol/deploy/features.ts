@@ -1,4 +1,9 @@
+import * as z from 'zod'
 import type { DeploymentTerms } from './act'
+
+type Steps = readonly { config: Readonly<Record<string, unknown>> }[]
+
+const entryTypesSchema = z.object({ types: z.array(z.object({ fixed: z.string().optional() })) })
 
 /** What decides which features a run needs, apart from its terms. */
 interface RunFacts {
@@ -14,6 +19,8 @@ export interface Feature {
   inTerms?(terms: Partial<DeploymentTerms>): boolean
   /** Whether a run uses it, although its terms do not say so. */
   inRun?(run: RunFacts): boolean
+  /** Whether a brick’s settings use it, although the brick’s version is older. */
+  inConfig?(config: Steps[number]['config']): boolean
   /** The evidence format that implies it. Only features from before `phat.evidence/8` have one, and evidence lists all others. */
   format?: 6 | 7
 }
@@ -33,6 +40,12 @@ export const FEATURES: readonly Feature[] = [
   { name: 'enclaves', title: 'enclave policies', inTerms: ({ enclave }) => enclave !== undefined, format: 7 },
   { name: 'sealed-secrets', title: 'sealed secrets', inTerms: ({ sealed }) => sealed !== undefined, format: 7 },
   {
+    name: 'big-integers',
+    title: 'Substrate entries with a U256',
+    inConfig: ({ entry }) =>
+      entry !== undefined && entryTypesSchema.safeParse(entry).data?.types.some(({ fixed = '' }) => /^U\d+$/.test(fixed)) === true,
+  },
+  {
     name: 'group-gas',
     title: 'feed groups that reserve less gas',
     inRun: ({ targets }) => Object.values(targets).some((list) => list.some(({ gasPerFeed }) => gasPerFeed)),
@@ -42,12 +55,20 @@ export const FEATURES: readonly Feature[] = [
 /** Returns the features that terms use. */
 export const featuresOfTerms = (terms: Partial<DeploymentTerms>): Feature[] => FEATURES.filter(({ inTerms }) => inTerms?.(terms))
 
+/** Returns the features that a plan’s settings use. */
+export const featuresOfSteps = (steps: Steps): Feature[] =>
+  FEATURES.filter(({ inConfig }) => inConfig && steps.some(({ config }) => inConfig(config)))
+
 /**
  * Returns the lowest evidence format that has the features of a run and of all terms in its file, or 0 if any will do, and the features
  * that the file must list.
  */
-export function evidenceNeedsOf(terms: readonly Partial<DeploymentTerms>[], run: RunFacts): { format: number; features: string[] } {
-  const used = FEATURES.filter(({ inTerms, inRun }) => inRun?.(run) || (inTerms && terms.some(inTerms)))
+export function evidenceNeedsOf(
+  terms: readonly Partial<DeploymentTerms>[],
+  run: RunFacts,
+  steps: Steps = [],
+): { format: number; features: string[] } {
+  const used = FEATURES.filter(({ inTerms, inRun }) => inRun?.(run) || (inTerms && terms.some(inTerms))).concat(featuresOfSteps(steps))
   return {
     format: Math.max(0, ...used.map(({ format = 8 }) => format)),
     features: used.flatMap(({ name, format }) => (format ? [] : name)),

@@ -7,7 +7,7 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-import { FEED_GROUPS, type Feature, featuresOfTerms } from './features'
+import { FEED_GROUPS, type Feature, featuresOfSteps, featuresOfTerms } from './features'
 import { CALL_ONLY_CHAINS_FEATURE, IN_ENCLAVE_FEATURE } from './node-features'
 
 /** What a node must have to serve a deployment. */
@@ -51,7 +51,9 @@ export function operatorNeeds(
   const hasOptionalValue = content.plan.steps.some(({ brick, version, config }) =>
     findBrick(catalogue, brick, version)?.flow?.isOptional?.(config),
   )
-  const features = [...new Set([...(hasOptionalValue ? [FEED_GROUPS] : []), ...featuresOfTerms(terms)])]
+  const features = [
+    ...new Set([...(hasOptionalValue ? [FEED_GROUPS] : []), ...featuresOfTerms(terms), ...featuresOfSteps(content.plan.steps)]),
+  ]
   return {
     owner,
     bricks: [...bricks.values()],

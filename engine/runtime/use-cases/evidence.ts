@@ -151,7 +151,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
   const earlierTerms = (keys.keyChanges ?? []).flatMap((change) => ('terms' in change.act ? change.act.terms : []))
-  const needs = evidenceNeedsOf([act.terms, ...earlierTerms], prepared)
+  const needs = evidenceNeedsOf([act.terms, ...earlierTerms], prepared, bundle.content.plan.steps)
   const features = needs.features.length > 0 && { features: needs.features }
   const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}

@@ -30,10 +30,16 @@ export const substrateEntryCodes: CodeGroup = {
         'An argument’s value is missing or invalid. For example, a number is out of range or has too many decimals, or an address has a wrong checksum.',
       remedy: 'Correct the value that the message names, under “Arguments” or at its input.',
     },
+    integer_as_words: {
+      title: 'A large integer is read as a list',
+      cause:
+        'An entry that was chosen before 0.4.0 has each U128, U256 or U512 as a list of 64-bit words. Their sum is wrong from 2⁶⁴ on, which is about 18.4 tokens with 18 decimals.',
+      remedy: 'Choose the entry again, and set its decimals under “Amounts”. If it is still a list, it is a real array.',
+    },
     balance_unscaled: {
       title: 'A balance has no decimals',
       cause:
-        'A 128-bit integer is usually a balance in the token’s smallest unit, so 1 DOT is 10000000000. The chain’s metadata does not say which integers are balances, so the brick cannot scale them automatically.',
+        'An integer of 128 bits or more is usually a balance in the token’s smallest unit, so 1 DOT is 10000000000. The chain’s metadata does not say which integers are balances, so the brick cannot scale them automatically.',
       remedy: 'Set the token’s decimals under “Amounts”, or 0 to keep the integer.',
     },
     ratio_unscaled: {

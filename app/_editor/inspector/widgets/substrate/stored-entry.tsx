@@ -1,6 +1,7 @@
 'use client'
 import { Button } from '@/app/_ui/controls/button'
 import { Fault } from '@/bricks/kit'
+import { withBigIntegersOf } from '@/bricks/kit/substrate/big-integers'
 import { type Excerpt, entryName, excerptSchema } from '@/bricks/kit/substrate/excerpt-schema'
 import { checkCompatible } from '@/bricks/kit/substrate/fields'
 import { routes } from '../../../../_client/api'
@@ -52,7 +53,8 @@ export function StoredEntry({
 
 function whyIncompatible(stored: Excerpt, current: Excerpt, results: readonly string[]): string | undefined {
   try {
-    checkCompatible(stored, current, results.length > 0 ? results : undefined)
+    // An entry that was stored with a U256 as a list of words still runs.
+    checkCompatible(withBigIntegersOf(current, stored), current, results.length > 0 ? results : undefined)
     return undefined
   } catch (error) {
     return Fault.from(error).message
