@@ -31,7 +31,7 @@ it('lets only released versions use an example', () => {
   const lenient = all.filter((brick) => !brick.refusesExamples && fieldsOf(brick).some(({ exampleDefault }) => exampleDefault))
   // Never add to this list: a new brick or version sets `refusesExamples`.
   expect(lenient.map(({ id, version }) => `${id}@${version}`)).toEqual([
-    ...['chain-event@2', 'chain-threshold@2', 'constant@1', 'convert@1', 'decode@2', 'encode@2', 'evm-read@3'],
+    ...['constant@1', 'convert@1', 'decode@2', 'encode@2'],
     ...['hysteresis@1', 'substrate-read@1'],
   ])
 })

@@ -8,6 +8,7 @@ export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/re
 export { unknownRun } from './adapters/prisma/retention/unknown-run'
 export type { AlertRecord, SecretRecord } from './adapters/prisma/store'
 export { zonesIn } from './analysis/dry-run/verify/time-zones'
+export { finalityWarnings } from './analysis/timing/finality-warnings'
 export { assumePace, measurePace } from './analysis/timing/measure-pace'
 export { pruningWarnings } from './analysis/timing/pruning-warnings'
 export { stateNeedsOf } from './analysis/timing/state-needs'

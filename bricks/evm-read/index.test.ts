@@ -2,6 +2,7 @@ import { encodeAbiParameters, encodeFunctionData, parseAbi, parseAbiParameters }
 import { expect, it } from 'vitest'
 import contractWrite from '../contract-write'
 import { type Host, inputPorts, outputTypes, type PortValues, parseType } from '../kit'
+import { chainDefaultOf, FINALITY_METHOD } from '../kit/chains/chain-finality'
 import { runBrick } from '../kit/run-brick.fixture'
 import { eventAt } from '../kit/sighting.fixture'
 import evmRead from '.'
@@ -15,7 +16,8 @@ const codesOf = (config: Record<string, unknown>) => evmRead.check?.({ config: p
 
 /** A chain of one block, on which every call returns the same. */
 const chainOf = (returned: string): Host['chain'] => ({
-  request: async ({ method }) => (method === 'eth_call' ? returned : { number: '0x64', hash, timestamp: '0x1' }),
+  request: async ({ method }) =>
+    method === 'eth_call' ? returned : method === FINALITY_METHOD ? chainDefaultOf() : { number: '0x64', hash, timestamp: '0x1' },
 })
 const read = async (config: Record<string, unknown>, types: string, values: readonly unknown[]) =>
   (
@@ -70,7 +72,7 @@ it('reads what version 1 read once it is taken from there', () => {
     { mode: 'call', contract },
     { mode: 'call', contract, function: SLOT0 },
   ])
-    expect(kept(settings)).toEqual(version1.config.parse(settings))
+    expect(kept(settings)).toEqual({ ...version1.config.parse(settings), finality: 'usual' })
 })
 
 it('searches for events as far as free plans of nodes do', () => {
@@ -105,7 +107,8 @@ it('warns if whole tokens are passed as base units', () => {
 
 /** A chain whose block n has the time n seconds, and whose finalized block is 1000. */
 const timedChain: Host['chain'] = {
-  async request({ params: [id] }) {
+  async request({ method, params: [id] }) {
+    if (method === FINALITY_METHOD) return chainDefaultOf()
     const number = id === 'finalized' ? '0x3e8' : String(id)
     return { number, hash, timestamp: number }
   },

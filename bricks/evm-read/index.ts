@@ -1,4 +1,4 @@
-import { defineBrick } from '../kit'
+import { chainDefaultSetting, defineBrick, requireExamples } from '../kit'
 import { amountScales } from '../kit/abi/amount-fields'
 import { decodeReturn } from '../kit/abi/decode-return'
 import { pinTriggerBlock, readsAtTrigger, triggerBlockRead } from '../kit/chains/trigger-block'
@@ -11,7 +11,7 @@ import v2 from './v2'
 
 const shared = withResultPorts(evmReadAt(3, { pinBlock: pinTriggerBlock, decodeReturn, scalesOf: amountScales }))
 
-export default defineBrick({
+const v3 = defineBrick({
   ...shared,
   earlier: [v1, v2],
   check: (context) => [...(shared.check?.(context) ?? []), ...checkArgumentScale(context.config, context.inputs)],
@@ -30,3 +30,6 @@ export default defineBrick({
     },
   },
 })
+
+/** Version 4 follows the chain’s finality by default. */
+export default defineBrick({ ...requireExamples(v3), config: v3.config.extend(chainDefaultSetting()) })

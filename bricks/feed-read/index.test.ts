@@ -1,6 +1,7 @@
 import { encodeAbiParameters, stringToHex, toFunctionSelector } from 'viem'
 import { describe, expect, it } from 'vitest'
 import { chainOverHttp } from '../../engine/protocol/observe/chain-reads'
+import { chainDefaultOf, FINALITY_METHOD } from '../kit/chains/chain-finality'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import feedRead from '.'
 import v1 from './v1'
@@ -26,6 +27,7 @@ function read(own: Contract, behind: Contract = {}, config: Record<string, unkno
   const { http } = fakeHttp(({ body }) => {
     const { method, params } = JSON.parse(body ?? '')
     const block = { result: { number: '0x64', hash: `0x${'0b'.repeat(32)}`, timestamp: `0x${nowS.toString(16)}` } }
+    if (method === FINALITY_METHOD) return { body: JSON.stringify({ result: chainDefaultOf() }) }
     if (method !== 'eth_call') return { body: JSON.stringify(block) }
     const functions = Object.entries(params[0].to === proxy ? feed : behind)
     return { body: JSON.stringify(functions.find(([name]) => toFunctionSelector(`${name}()`) === params[0].data)?.[1] ?? revert) }

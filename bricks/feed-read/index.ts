@@ -1,4 +1,4 @@
-import { chainLimits, defineBrick, type Limits, requireExamples } from '../kit'
+import { chainDefaultSetting, chainLimits, defineBrick, type Limits, requireExamples } from '../kit'
 import { pinTriggerBlock, readsAtTrigger, triggerBlockRead } from '../kit/chains/trigger-block'
 import { MAX_LIMIT_CALLS, MAX_PROXY_DEPTH } from './answer-limits'
 import { type LimitCheckingConfig, limitCheckingConfig } from './config'
@@ -30,7 +30,10 @@ const v2 = defineBrick({
   execute: (context) => readFeed(context, pinTriggerBlock, (callContext) => readAggregator(callContext, context.config, context.explain)),
 })
 
-export default requireExamples(v2)
+const v3 = requireExamples(v2)
+
+/** Version 4 follows the chain’s finality by default. */
+export default defineBrick({ ...requireExamples(v3), config: v3.config.extend(chainDefaultSetting()) })
 
 function limitsOf(config: LimitCheckingConfig): Limits {
   const sequencerCalls = config.sequencer === '' ? 0 : 1

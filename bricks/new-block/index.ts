@@ -1,11 +1,12 @@
 import * as z from 'zod'
 import { defineBrick, formatCount, readSighting } from '../kit'
 import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { followChainFinality } from '../kit/watch/follow-chain-finality'
 import { backfillSetting, baseWatchOf, everyBlocksSetting, paceSettings, watchedChainSetting, watchRows } from '../kit/watch/settings'
 
 const blocks = (count: number) => (count === 1 ? 'block' : `${formatCount(count)} blocks`)
 
-export default defineBrick({
+const v1 = defineBrick({
   id: 'new-block',
   version: 1,
   kind: 'trigger',
@@ -42,3 +43,5 @@ export default defineBrick({
     return { run: true, ...blockValues(block) }
   },
 })
+
+export default followChainFinality(v1, 'always')

@@ -19,6 +19,7 @@ import {
 } from '../kit/requests/settings'
 import { writeRequest } from '../kit/requests/wire'
 import { CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { followChainFinality } from '../kit/watch/follow-chain-finality'
 import { watchedChainSetting } from '../kit/watch/settings'
 
 const SAMPLE_CALLBACK_GAS = 100_000
@@ -37,7 +38,7 @@ function sampleRequest(beacon: Beacon, consumer: Hex, nowMs: number): Sighting<'
 
 const beaconLabel = (chain: string): string => (beaconOfChain(chain).isSimulated ? 'Demo (simulated)' : 'drand quicknet')
 
-export default defineBrick({
+const v1 = defineBrick({
   id: 'random-request',
   version: 1,
   kind: 'trigger',
@@ -114,6 +115,8 @@ export default defineBrick({
     }
   },
 })
+
+export default followChainFinality(v1, 'confirmations')
 
 /** Returns the words that `Randomness.answer` passes to the consumer. `signature` is in its on-chain form of 128 bytes. */
 function wordsOf(signature: Hex, requestId: Hex, count: number): bigint[] {

@@ -4,6 +4,7 @@ import { chainName } from '../kit/chains/chain-names'
 import { readRequestLog, requestTopic } from '../kit/requests/read-log'
 import { checkRequestSettings, consumersText, lowerAddress, requestRows, requestWatchOf } from '../kit/requests/settings'
 import { CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { followChainFinality } from '../kit/watch/follow-chain-finality'
 import { codes } from './codes'
 import { type RequestConfig, requestConfig } from './config'
 import { jobIdTopics } from './job-id'
@@ -14,7 +15,7 @@ import { checkSource, sourceText } from './source'
 const FUNCTIONS = { protocol: ['functions'] }
 const ANY_API = { protocol: ['any-api'] }
 
-export default defineBrick({
+const v1 = defineBrick({
   id: 'request',
   version: 1,
   kind: 'trigger',
@@ -69,6 +70,8 @@ export default defineBrick({
     return config.protocol === 'functions' ? functionsOutputs(config, sighting, explain) : anyApiOutputs(sighting)
   },
 })
+
+export default followChainFinality(v1, 'confirmations')
 
 function watchOf(config: RequestConfig): EventWatch {
   const { protocol, router, operator } = config

@@ -118,6 +118,11 @@ test('a bare brick id has the ports, settings and defaults that it had in ea3962
   const promised = readReleased<BrickDescription[]>(path.join(import.meta.dirname, 'ea396256'), 'bricks.json')
   const newest = (id: string) => plain<BrickDescription>(describeBrick(findBrickToRun(catalogue, id, 'brick_unknown', {})))
   expect(promised.flatMap((old) => changesOf(old, newest(old.id)).map((what) => `${old.id} ${what}`))).toEqual([
+    // These two are examples. A call that relies on one runs version 3, which still has them.
+    'evm-read has another default for function',
+    'evm-read has another default for event',
+    // The default is now the chain’s finality, which is still `finalized` unless the chain’s settings say otherwise.
+    'evm-read has another default for finality',
     // That default was ipfs.io, which no longer serves programs, so no working call relies on it. The released versions keep it.
     'storage-read has another default for gateway',
   ])

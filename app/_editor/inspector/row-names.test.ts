@@ -20,7 +20,7 @@ it('offers an event’s fields by the names that its filter takes', () => {
 })
 
 it('offers numbers for decimals, parameters for arguments, and nothing of half a signature', () => {
-  expect(namesOf('chain-event', {}, 'decimalsOf')).toEqual(['value'])
-  expect(namesOf('chain-threshold', {}, 'args')).toEqual(['owner'])
+  expect(namesOf('chain-event', { event: 'Paid(address to, uint256 value)' }, 'decimalsOf')).toEqual(['value'])
+  expect(namesOf('chain-threshold', { function: 'balanceOf(address owner) returns (uint256)' }, 'args')).toEqual(['owner'])
   expect(namesOf('chain-event', { event: 'Sold(uin' }, 'where')).toEqual([])
 })

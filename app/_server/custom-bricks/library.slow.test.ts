@@ -246,7 +246,7 @@ describe('a workflow of custom bricks', () => {
   test('ERC-20 balance reads the sample token', async () => {
     const { chains } = await vic.does('listChains')
     const token = chains[0].samples.find(({ name }: { name: string }) => name === 'Sample token').address
-    const nodes = [node('start', 'manual'), node('read', 'custom:erc-20-balance', { token }), node('out', 'custom:median-feed')]
+    const nodes = [node('start', 'manual'), node('read', 'custom:erc-20-balance@2', { token }), node('out', 'custom:median-feed')]
     const graph = graphOf(nodes, ['start.run>read.run', 'read.value>out.value'], shipped)
     await minerOf(team.anvil.url).mine({ blocks: 70, interval: 0 })
     const result = await ada.does('dryRun', { body: { graph } })

@@ -19,6 +19,7 @@ import { installation } from '../installation'
 import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
+import { readFinalityWarnings } from './finality-warnings'
 import { recoveryWarnings, runtimeWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
 import { stateWarnings } from './state-warnings'
@@ -172,6 +173,7 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
           ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
           ...(await recoveryWarnings(act.terms)),
+          ...(await readFinalityWarnings(bundle.content, act.terms)),
           ...(await runtimeWarnings(bundle.content, act.terms)),
           ...unprotectedSealWarnings(act.terms, running?.terms),
           ...(await storedSealWarnings(act.owner, act.terms)),

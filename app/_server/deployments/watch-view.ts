@@ -1,8 +1,10 @@
 import * as z from 'zod'
 import { evmAddress, type Watch, watchSchema } from '@/app/_schemas'
 import type { ChainWatch } from '@/bricks/kit'
+import { chainDefaultOf, resolveFinality, shortFinality } from '@/bricks/kit/chains/chain-finality'
 import { type ChainPlace, chainPlaceSchema } from '@/engine/server'
 import type { Database } from '../database'
+import { installation } from '../installation'
 import { triggerKindOf } from '../queries/run-sightings'
 import { findChainTrigger } from '../queries/version-trigger'
 
@@ -20,7 +22,8 @@ export async function viewWatch(
   const trigger = await findChainTrigger(db, { deploymentId: id, n: version, bundleCid: bundleId })
   if (!trigger) return undefined
   const { brick, config, watch } = trigger
-  const { finality, perMinute } = watch
+  const { chain, followsChain, perMinute } = watch
+  const finality = shortFinality(resolveFinality(watch, followsChain && chainDefaultOf(installation().chains.get(chain)?.settings)))
   const [cursor] = cursorsSchema.parse(
     await db.$queryRaw`select c.place, c.problem, (select count(*)::int from sighting where deployment_id = d.id and input is not null) as waiting
       from chain_cursor c join deployment d on d.id = c.deployment_id where d.id = ${id} and d.status = 'running'`,

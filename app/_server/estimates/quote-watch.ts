@@ -1,5 +1,6 @@
 import type { DeploymentTarget, Quote } from '@/app/_schemas'
 import type { ChainWatch } from '@/bricks/kit'
+import { chainDefaultOf, resolveFinality, shortFinality } from '@/bricks/kit/chains/chain-finality'
 import type { BundleContent, DeploymentTerms } from '@/engine/core'
 import { anchorOf, chainOverHttp, createHttp, explainSelfTrigger, hasInstantFinality, surveyWatch, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -19,7 +20,7 @@ export async function quoteWatch(
   const answered = content.settlements.find(({ answer }) => answer)
   const watch = triggerOf(content, catalogue, undefined, targets.find(({ node }) => node === answered?.node)?.address)?.watch
   if (!watch) return undefined
-  const { chain, finality, perMinute } = watch
+  const { chain, perMinute } = watch
   const settings = installation().chains.get(chain)?.settings
   const substrate = installation().substrateChains.get(chain)
   const [surveyed, requestTriggerWarnings] = await Promise.all([
@@ -53,7 +54,7 @@ export async function quoteWatch(
     watch: {
       chain,
       chainName: (settings ?? substrate?.settings)?.name ?? chain,
-      finality,
+      finality: shortFinality(resolveFinality(watch, chainDefaultOf(settings))),
       mostRunsPerDay,
       isBeyond,
       warnings,

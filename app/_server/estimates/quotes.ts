@@ -25,6 +25,7 @@ import { database } from '../database'
 import { readChainFacts } from '../deployments/chain-facts'
 import { deliveryOf, findDeployment, newestVersionOf } from '../deployments/deployments'
 import { evmPartOf } from '../deployments/evm-part'
+import { readFinalityWarnings } from '../deployments/finality-warnings'
 import { policyViewOf } from '../deployments/policy-view'
 import { stateWarnings } from '../deployments/state-warnings'
 import { viewTargets } from '../deployments/target-views'
@@ -203,6 +204,7 @@ export async function quote(
       },
     warnings: [
       ...termsWarnings({ content, terms }, replaced, chainFacts),
+      ...(await readFinalityWarnings(content, terms)),
       ...stateWarnings({ content, terms }, replaced),
       ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),

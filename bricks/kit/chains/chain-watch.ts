@@ -13,6 +13,11 @@ interface BaseWatch {
   /** The chain’s CAIP-2 id. */
   chain: string
   finality: Finality
+  /**
+   * When the chain’s own finality replaces `finality`: always, or only if it is a number of confirmations. Requests use the latter, because
+   * an Any API consumer may cancel after five minutes, which is before Ethereum finalizes. Use `resolveFinality` to apply it.
+   */
+  followsChain?: 'always' | 'confirmations'
   /** How far back to catch up after downtime, in ms of block time. */
   backfillMs: number
   /** The maximum number of runs started per minute. Further runs wait. */

@@ -19,8 +19,10 @@ export function finalityLagOf({
   block,
   finality,
 }: Pick<BlockSettings, 'block' | 'finality'> & { chain: string }): FinalityLag | undefined {
-  const tag = block === 'final-at-time' ? finality : block
   const id = Number(chain.slice('eip155:'.length))
+  const chosen = block === 'final-at-time' ? finality : block
+  // The compiler does not know a chain’s settings, so it assumes the default of a chain that has none.
+  const tag = chosen === 'usual' ? 'finalized' : chosen
   if (tag !== 'finalized' && tag !== 'safe') return undefined
   // A rollup’s block is safe once its batch is posted, which can take as little as a minute.
   const lagMs = ETHEREUM.includes(id) ? ETHEREUM_LAG_MS[tag] : ROLLUPS.includes(id) ? { ...ETHEREUM_LAG_MS, safe: 60_000 }[tag] : undefined

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { Fault } from '../fault'
 import type { ChainRequest, Host } from '../host'
 import type { ChainRequestOptions } from './chain'
+import { FINALITY_METHOD } from './chain-finality'
 import { blockReads, blockSettings, chainLimits, checkBlock, pinBlock } from './pinned-block'
 
 const ask: ChainRequestOptions = { chain: 'eip155:1', timeoutMs: 1000, retries: 1, backoffMs: 100, maxBytes: 10_000 }
@@ -128,3 +129,24 @@ it('declares every question it may ask, with its retries', () => {
   const limits = chainLimits({ ...settings({ block: 'latest' }), timeoutMs: 1000, retries: 1, backoffMs: 100, maxBytes: 10_000 }, 2)
   expect(limits).toEqual({ requests: 6, bytes: 2 * (32_768 + 20_000), timeMs: 4200, shared: { requests: 2, bytes: 2 * 32_768 } })
 })
+
+it.each([
+  ['latest', 0, 900, 900n],
+  ['latest', 12, 900, 888n],
+  ['latest', 12, 500, 500n],
+  ['latest', 2000, 900, 0n],
+  ['finalized', 0, 900, 750n],
+  ['finalized', 12, 900, 750n],
+  ['finalized', 200, 900, 700n],
+])(
+  '“Chain default” of %s and %s confirmations gives workers with different heads one block for the time of block %s',
+  async (tag, confirmations, at, expected) => {
+    const timeOf = (block: number) => (1_000_000 + 2 * block) * 1000
+    for (const head of [900, 901, 930]) {
+      const { chain } = chainOf(every(2, head + 1), head - 750)
+      const request = async (one: ChainRequest) => (one.method === FINALITY_METHOD ? { tag, confirmations } : chain.request(one))
+      const times = { atMs: timeOf(at), runMs: timeOf(900), nowMs: timeOf(head) }
+      expect((await pinBlock({ request }, ask, { ...settings(), finality: 'usual' }, times)).number).toBe(expected)
+    }
+  },
+)

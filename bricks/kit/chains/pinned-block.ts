@@ -6,12 +6,15 @@ import { Fault } from '../fault'
 import type { Host } from '../host'
 import { durationSetting } from '../settings'
 import { type ChainRequestOptions, requestChain } from './chain'
+import { requestFinality } from './chain-finality'
 
 /** The ways in which a brick can choose the single block at which it makes all its reads. */
 export const BLOCK_CHOICES = ['final-at-time', 'finalized', 'safe', 'latest', 'given'] as const
 
 /** The default step to which a worker’s clock is rounded down. */
 export const DEFAULT_GRID_MS = 60_000
+
+const FINALITY_TAGS: readonly BlockSettings['finality'][] = ['finalized', 'safe', 'latest']
 
 /** The settings that make all honest workers read at the same block. Spread them into the config of a brick that reads a chain. */
 export const blockSettings = () => ({
@@ -26,7 +29,7 @@ export const blockSettings = () => ({
     .regex(/^(?:\d{1,18}|0x[0-9a-f]{64})?$/, 'Enter a block number or hash.')
     .default('')
     .meta({ title: 'Block number or hash', widget: 'text' }),
-  finality: z.enum(['finalized', 'safe', 'latest']).default('finalized').meta({
+  finality: z.enum(FINALITY_TAGS).default('finalized').meta({
     title: 'Finality',
     widget: 'select',
     description: 'The block tag that counts as final. “latest” is fresher, but a reorg can replace its block.',
@@ -48,6 +51,20 @@ export const blockSettings = () => ({
   }),
 })
 
+/** Replaces the setting “Finality” of {@link blockSettings} with one whose default follows the chain’s finality. */
+export const chainDefaultSetting = () => ({
+  finality: z
+    .enum(['usual', ...FINALITY_TAGS])
+    .default('usual')
+    .meta({
+      title: 'Finality',
+      widget: 'select',
+      names: { usual: 'Chain default' },
+      description: '“Chain default” is the finality on the chain’s page. “latest” is fresher, but a reorg can replace its block.',
+      advanced: true,
+    }),
+})
+
 const AT_TIME = { block: ['final-at-time'] }
 
 /** The `settingConditions` for {@link blockSettings}. */
@@ -57,7 +74,7 @@ export const blockConditions = { blockId: { block: ['given'] }, finality: AT_TIM
 export interface BlockSettings {
   block: (typeof BLOCK_CHOICES)[number]
   blockId: string
-  finality: 'finalized' | 'safe' | 'latest'
+  finality: 'usual' | 'finalized' | 'safe' | 'latest'
   behindMs: number
   gridMs: number
 }
@@ -71,9 +88,12 @@ export interface PinnedBlock {
 
 /** The maximum number of blocks fetched when searching for a block by time. */
 const MAX_READS = 30
+/** The further requests that “Chain default” may make: for the finality, and for the block that has its confirmations. */
+const FINALITY_READS = 10
 
 /** The maximum number of RPC requests that {@link pinBlock} makes, not counting retries. */
-export const blockReads = ({ block }: BlockSettings): number => (block === 'final-at-time' ? MAX_READS : 1)
+export const blockReads = ({ block, finality }: BlockSettings): number =>
+  block === 'final-at-time' ? MAX_READS + (finality === 'usual' ? FINALITY_READS : 0) : 1
 
 /** The response size limit for a block header, which excludes lists such as the block’s transactions. */
 const HEADER_BYTES = 32_768
@@ -114,14 +134,14 @@ export function checkBlock({ block, blockId }: BlockSettings): ConfigIssue[] {
 }
 
 /**
- * Resolves the block settings to one block. `atMs` is the time wired to the brick, if any, in Unix ms.
+ * Resolves the block settings to one block. `atMs` is the time wired to the brick, if any, and `runMs` is the trigger’s, in Unix ms.
  * @throws {Fault} `block_missing`, `block_search`, and the faults of `host.chain`.
  */
 export async function pinBlock(
   chain: Host['chain'],
   requestOptions: ChainRequestOptions,
   settings: BlockSettings,
-  { atMs, nowMs }: { atMs: number | undefined; nowMs: number },
+  { atMs, nowMs, runMs }: { atMs: number | undefined; nowMs: number; runMs?: number | undefined },
 ): Promise<PinnedBlock> {
   const read = async (id: string | bigint): Promise<PinnedBlock> => {
     const byHash = typeof id === 'string' && id.length === 66
@@ -138,8 +158,17 @@ export async function pinBlock(
   }
   if (settings.block === 'given') return read(/^\d+$/.test(settings.blockId) ? BigInt(settings.blockId) : settings.blockId)
   if (settings.block !== 'final-at-time') return read(settings.block)
-  const timeMs = (atMs ?? Math.floor(nowMs / settings.gridMs) * settings.gridMs) - settings.behindMs
-  return findBlockAtTime(timeMs, await read(settings.finality), read, requestOptions.chain)
+  const clockMs = Math.floor(nowMs / settings.gridMs) * settings.gridMs
+  const timeMs = (atMs ?? clockMs) - settings.behindMs
+  const search = (untilMs: number, newest: PinnedBlock) => findBlockAtTime(untilMs, newest, read, requestOptions.chain)
+  if (settings.finality !== 'usual') return search(timeMs, await read(settings.finality))
+  const { tag, confirmations } = await requestFinality(chain, { ...requestOptions, maxBytes: HEADER_BYTES })
+  const tagged = await read(tag)
+  if (confirmations === 0) return search(timeMs, tagged)
+  // Confirmations are counted as of the run’s time, because each worker may see another head.
+  const top = await search(Math.max(timeMs, runMs ?? clockMs), tag === 'latest' ? tagged : await read('latest'))
+  const confirmed = top.number > confirmations ? top.number - BigInt(confirmations) : 0n
+  return search(timeMs, confirmed < tagged.number ? await read(confirmed) : tagged)
 }
 
 const quantity = z.string().regex(/^0x[0-9a-f]{1,16}$/i)

@@ -43,7 +43,7 @@ export async function pinTriggerBlock({ config, inputs, host, nowMs, trigger, tr
   const block = triggerChain === config.chain && config.block === 'final-at-time' ? triggerBlockOf(trigger) : undefined
   if (block && block.timeMs === atMs && config.behindMs === 0 && !SAMPLE_HASH.test(block.hash))
     return { ...block, number: BigInt(block.number) }
-  return pinBlock(host.chain, config, config, { atMs, nowMs })
+  return pinBlock(host.chain, config, config, { atMs, nowMs, runMs: triggerTimeMs(trigger) })
 }
 
 /**

@@ -10,7 +10,8 @@ export interface FinalityLag extends Pick<ConfigIssue, 'fix'> {
 /** The block that a brick reads: the newest one that `tag` has reached, and that is older than the run by an offset. */
 export interface BlockRead {
   chain: string
-  tag: 'finalized' | 'safe' | 'latest'
+  /** `usual` is the chain’s own finality. */
+  tag: 'usual' | 'finalized' | 'safe' | 'latest'
   /** The largest offset, which includes any rounding of the time. */
   offsetMs: number
   /** Whether it reads the trigger’s own block instead, behind a trigger on the same chain. */

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto'
 import type { Hex } from 'viem'
 import * as z from 'zod'
+import { chainFinalitySchema } from '../../../bricks/kit/chains/chain-finality'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { NodeAbout } from '../../interfaces'
 import { ownerKeySchema, signedActSchema } from '../../protocol/deploy/act'
@@ -83,6 +84,10 @@ const aboutSchema: z.ZodType<NodeAbout> = z.object({
   chains: z.array(printable(80)).max(200),
   secrets: z.array(z.object({ owner: ownerKeySchema, name: printable(100), hosts: hostsSchema })).max(1_000),
   owners: z.union([z.literal('any'), z.array(ownerKeySchema).max(1_000)]),
+  finality: z
+    .record(printable(80), chainFinalitySchema)
+    .refine((chains) => Object.keys(chains).length <= 200, 'List at most 200 chains.')
+    .exactOptional(),
   families: z.array(printable(40)).max(20).exactOptional(),
   features: z.array(printable(40)).max(100).exactOptional(),
   refusedCalls: z.array(printable(130)).max(1_000).exactOptional(),

@@ -29,7 +29,10 @@ const THOUSAND = readDecimal('1000')
 
 /** The replies of a source that carry data. Block headers only select the block at which a chain is read. */
 export const dataReplies = ({ requests, isChain }: StressSource): RecordedRequest[] =>
-  requests.filter((recorded) => isAnswered(recorded) && !(isChain && /"(?:eth_getBlockBy|phat_getBlock)/.test(recorded.request.body ?? '')))
+  requests.filter(
+    (recorded) =>
+      isAnswered(recorded) && !(isChain && /"(?:eth_getBlockBy|phat_getBlock|phat_getFinality)/.test(recorded.request.body ?? '')),
+  )
 
 /**
  * Finds by experiment which fields and lists of a reply matter: those whose corruption changes anything in the run. Fields are tested in

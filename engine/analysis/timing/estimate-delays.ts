@@ -4,7 +4,7 @@ import { deliveryPolicyOf, type PolicyInput, type WritePolicy } from '../../prot
 import { triggerOf } from '../../protocol/schedule/due'
 import { sampleIntervals } from '../../protocol/schedule/write-gap'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
-import { chainFinalityMs, finalityMs, longest, minedAfterMs, oldestRead, type PaceOf, RUN_MS } from './waits'
+import { awaitedFinality, chainFinalityMs, finalityMs, longest, minedAfterMs, oldestRead, type PaceOf, RUN_MS } from './waits'
 
 /** A workflow as it would be deployed, and the pace of its chains. */
 export interface TimingInput extends Pick<PolicyInput, 'content' | 'terms' | 'nodes'> {
@@ -24,7 +24,8 @@ export function estimateDelays({ paceOf, nowMs, ...deployed }: TimingInput, cata
   const isPolled = intervals.length > 0 || watch?.kind === 'block'
   // The engine looks at a watched chain once per block.
   const pollMs = watch ? paceOf(watch.chain).blockMs * ('everyBlocks' in watch ? watch.everyBlocks : 1) : Math.max(0, ...intervals)
-  const triggerMs = watch ? finalityMs(paceOf(watch.chain), watch.finality) : 0
+  const awaited = watch ? awaitedFinality(paceOf(watch.chain), watch) : 0
+  const triggerMs = watch ? finalityMs(paceOf(watch.chain), awaited) : 0
   const proofMs = Math.max(0, ...steps.map(({ brick, version }) => findBrick(catalogue, brick, version)?.source?.proofDelayMs ?? 0))
   const read = oldestRead(steps, catalogue, watch, paceOf)
   // A message or an event does not wait for an old block to catch up. Its run only sees old data.
@@ -43,7 +44,7 @@ export function estimateDelays({ paceOf, nowMs, ...deployed }: TimingInput, cata
   // Perform once spends one run on noting the time, and then needs a check of a block from after that time.
   const recheckMs = policy.state === 'guard' ? toNextRun(Math.max(triggerMs, read ? read.ms + read.blockMs : 0, 1)) : 0
   const repeatMs = Math.max(triggerGapMs, toNextRun(wait?.ms ?? 0) + recheckMs)
-  return { trigger, isPolled, triggerMs, read, chains, reactions, repeatMs, wait: repeatMs <= triggerGapMs ? undefined : wait }
+  return { trigger, isPolled, awaited, triggerMs, read, chains, reactions, repeatMs, wait: repeatMs <= triggerGapMs ? undefined : wait }
 }
 
 /** Returns what the next write waits for after this one, and how long that takes from the start of its run. */

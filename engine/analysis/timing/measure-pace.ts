@@ -6,10 +6,10 @@ import type { ChainPace } from './waits'
 const MEASURED_BLOCKS = 100
 
 /** What the installation has stored about a chain. It has nothing about one that it only reads. */
-type KnownChain = { name?: string; blockTimeMs?: number; finality?: ChainPace['finality'] }
+type KnownChain = { name?: string; blockTimeMs?: number; finality?: ChainPace['finality']; local?: boolean }
 
 /** Returns a chain’s pace according to its settings and its profile, without a request. */
-export function assumePace(chain: string, { name, blockTimeMs, finality }: KnownChain = {}): ChainPace {
+export function assumePace(chain: string, { name, blockTimeMs, finality, local }: KnownChain = {}): ChainPace {
   const profile = profileOf(chain)
   const usual = profile?.finality.value
   return {
@@ -17,6 +17,7 @@ export function assumePace(chain: string, { name, blockTimeMs, finality }: Known
     blockMs: blockTimeMs ?? profile?.blockTimeMs.value ?? Number.NaN,
     lagMs: { safe: Number.NaN, finalized: Number.NaN, ...(usual && { [usual.tag]: usual.afterMs }) },
     finality: finality ?? { tag: 'finalized', confirmations: 0 },
+    ...(local && { local }),
   }
 }
 

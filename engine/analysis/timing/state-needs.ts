@@ -1,4 +1,5 @@
 import type { ChainWatch } from '../../../bricks/kit'
+import { choiceOfRead, type FinalityChoice } from '../../../bricks/kit/chains/chain-finality'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import { readsAtTrigger } from '../../../bricks/kit/chains/trigger-block'
 import { minConfirmationsOn } from '../../../bricks/kit/watch/settings'
@@ -7,7 +8,7 @@ import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { TimingInput } from './estimate-delays'
-import { chainFinalityMs, finalityMs, type PaceOf } from './waits'
+import { awaitedFinality, chainFinalityMs, finalityMs, type PaceOf } from './waits'
 
 /** One reason why a block is old when it is read, and the change that removes that reason. */
 interface Age {
@@ -43,8 +44,11 @@ export function stateNeedsOf(input: StateNeedsInput, catalogue: Catalogue): Stat
 /** A Substrate node counts the blocks that it keeps from the finalized one, so the wait for finality uses none of them. */
 const lagOn = (chain: string, lagMs: number): number => (familyOf(chain) === 'evm' ? lagMs || 0 : 0)
 
-const ageOfTrigger = ({ chain, finality }: ChainWatch, paceOf: PaceOf): Age => ({
-  ms: lagOn(chain, finalityMs(paceOf(chain), finality)),
+const waitOn = (chain: string, choice: FinalityChoice, paceOf: PaceOf): number =>
+  lagOn(chain, finalityMs(paceOf(chain), awaitedFinality(paceOf(chain), choice)))
+
+const ageOfTrigger = ({ chain, ...choice }: ChainWatch, paceOf: PaceOf): Age => ({
+  ms: waitOn(chain, choice, paceOf),
   fix: `set the trigger’s “Finality” to ${minConfirmationsOn(chain)} confirmations`,
 })
 
@@ -61,7 +65,7 @@ function needsOfStep(step: BundleStep, watch: ChainWatch | null, { content, pace
   const reader = brick.title
   const read = brick.source.blockRead(config)
   if (!read) return [{ chain: String(config.chain), reader, ages: [], anyAge: 'a fixed block' }]
-  const { chain, tag, offsetMs, followsTrigger } = read
+  const { chain, offsetMs, followsTrigger } = read
   const isAtTime = readsAtTrigger({ block: String(config.block) })
   const timeSource = isAtTime ? content.plan.steps.find(({ id }) => id === inputs.at?.node) : undefined
   const followed = (timeSource ? timeSource.part === 'trigger' : brick.source.readsAtTrigger?.(config)) ? watch : null
@@ -69,7 +73,7 @@ function needsOfStep(step: BundleStep, watch: ChainWatch | null, { content, pace
   const isOwnBlock = followsTrigger && followed?.chain === chain
   const timeAgeMs = (trigger[0]?.ms ?? 0) + (isOwnBlock ? 0 : offsetMs)
   const final = {
-    ms: lagOn(chain, finalityMs(paceOf(chain), tag)),
+    ms: waitOn(chain, choiceOfRead(read), paceOf),
     fix: `set its ${isAtTime ? '' : '“At block” to “Final at time” and its '}“Finality” to “latest”`,
   }
   const offset = { ms: timeAgeMs, fix: `lower its “Time offset”${familyOf(chain) === 'evm' ? ' and “Round time to”' : ''}` }

@@ -116,3 +116,9 @@ test('measures a chain without a profile, and leaves a tag that it lacks unknown
   const pace = await measurePace({ chain: 'eip155:777', header }, assumePace('eip155:777'))
   expect(pace).toMatchObject({ blockMs: 2_000, lagMs: { safe: Number.NaN, finalized: 4_800_000 } })
 })
+
+test('“Chain default” is stated with the chain’s own finality', () => {
+  const paceOf = (chain: string) => assumePace(chain, { finality: { tag: 'latest', confirmations: 3 } })
+  expect(timing(event, { paceOf }).text).toContain('within about 62 s. The trigger waits until its block on Ethereum has 3 confirmations.')
+  expect(timing(feedOf(['interval', { everyMs: 30_000 }]), { paceOf }).text).toContain('reads a block that is about 36 s old')
+})

@@ -49,7 +49,7 @@ function formatRate(ms: number): string {
 const describeState = (until: string | number): string =>
   typeof until === 'number' ? `has ${countOf(until, 'confirmation')}` : `is ${until}`
 
-function describeReaction({ trigger, isPolled, triggerMs, read, reactions }: Delays, paceOf: PaceOf): string {
+function describeReaction({ trigger, isPolled, awaited, triggerMs, read, reactions }: Delays, paceOf: PaceOf): string {
   const watch = trigger?.watch
   const cause = isPolled || watch?.kind === 'state' ? 'A change' : watch ? 'An event' : trigger?.delivery ? 'A message' : 'A run'
   const times = reactions.map(({ chain, ms }, at) => {
@@ -59,8 +59,8 @@ function describeReaction({ trigger, isPolled, triggerMs, read, reactions }: Del
   const sentences = reactions.some(({ ms }) => Number.isNaN(ms))
     ? ['How soon it reacts is unknown, because a chain’s pace could not be measured.']
     : [`${cause} ${times.join(', and ')}.`]
-  if (watch && watch.finality !== 0 && isNotable(triggerMs))
-    sentences.push(`The trigger waits until its block on ${paceOf(watch.chain).name} ${describeState(watch.finality)}.`)
+  if (watch && awaited !== 0 && isNotable(triggerMs))
+    sentences.push(`The trigger waits until its block on ${paceOf(watch.chain).name} ${describeState(awaited)}.`)
   if (read && isNotable(read.ms)) {
     const age = Number.isNaN(read.ms) ? '' : ` that is about ${formatRoughly(read.ms)} old`
     sentences.push(`${read.title} reads a ${read.tag ? `${read.tag} ` : ''}block${age}.`)
@@ -80,7 +80,7 @@ function choicesOf({ content, paceOf }: TimingInput, delays: Delays, catalogue: 
     const watch = brick?.trigger?.watch?.(config)
     const chains = (watch ? [watch.chain] : brick?.state?.confirmations ? delays.chains : []).filter((chain) => familyOf(chain) === 'evm')
     if (!brick || chains.length === 0) return []
-    const setting = watch ? watch.finality : brick.state?.confirmations?.(config)
+    const setting = watch ? delays.awaited : brick.state?.confirmations?.(config)
     const confirmations = typeof setting === 'number' ? setting : null
     const minConfirmations = Math.max(...chains.map(minConfirmationsOn))
     const isWorthIt = chains.map(paceOf).some((pace) => {

@@ -1,4 +1,11 @@
 import type { ChainWatch, Finality } from '../../../bricks/kit'
+import {
+  type ChainFinality,
+  chainDefaultOf,
+  choiceOfRead,
+  type FinalityChoice,
+  resolveFinality,
+} from '../../../bricks/kit/chains/chain-finality'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
@@ -10,7 +17,8 @@ export interface ChainPace {
   /** How far each tag is behind the head. */
   lagMs: Record<'safe' | 'finalized', number>
   /** When the installation counts a write as final. */
-  finality: { tag: 'latest' | 'safe' | 'finalized'; confirmations: number }
+  finality: ChainFinality
+  local?: boolean
 }
 
 export type PaceOf = (chain: string) => ChainPace
@@ -30,6 +38,12 @@ export function finalityMs({ blockMs, lagMs }: ChainPace, finality: Finality | '
 export const chainFinalityMs = (pace: ChainPace): number =>
   Math.max(finalityMs(pace, pace.finality.tag), finalityMs(pace, pace.finality.confirmations))
 
+/** Returns what a trigger or a read waits for on a chain. Of a tag and confirmations, it is the one that takes longer. */
+export function awaitedFinality(pace: ChainPace, choice: FinalityChoice): Finality {
+  const { tag, confirmations } = resolveFinality(choice, chainDefaultOf(pace))
+  return tag === 'latest' || finalityMs(pace, confirmations) > finalityMs(pace, tag) ? confirmations : tag
+}
+
 /** Returns the time from the start of a run to the block with its write. */
 export const minedAfterMs = (chain: string, paceOf: PaceOf): number => RUN_MS + BLOCKS_TO_MINE[familyOf(chain)] * paceOf(chain).blockMs
 
@@ -45,8 +59,9 @@ export function oldestRead(steps: readonly BundleStep[], catalogue: Catalogue, w
       const read = brick?.source?.blockRead?.(config)
       if (!brick || !read || (read.followsTrigger && read.chain === watch?.chain)) return []
       const pace = paceOf(read.chain)
-      const lagMs = finalityMs(pace, read.tag)
-      const tag = read.tag === 'latest' || lagMs < read.offsetMs ? null : read.tag
+      const awaited = awaitedFinality(pace, choiceOfRead(read))
+      const lagMs = awaited === 0 ? 0 : finalityMs(pace, awaited)
+      const tag = typeof awaited === 'number' || lagMs < read.offsetMs ? null : awaited
       return { title: brick.title, tag, blockMs: pace.blockMs, ms: Math.max(lagMs, read.offsetMs) }
     }),
   )

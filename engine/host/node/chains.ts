@@ -1,9 +1,11 @@
 import { type Hex, zeroAddress } from 'viem'
 import { generatePrivateKey } from 'viem/accounts'
 import { Fault } from '../../../bricks/kit'
+import { type ChainFinality, chainDefaultOf } from '../../../bricks/kit/chains/chain-finality'
 import { type ChainFamily, familyOf, splitByFamily, substrateChainId } from '../../../bricks/kit/chains/chain-id'
 import { chainIdAt, createEvmChain, settingsFor, surveyChain } from '../../adapters/evm'
 import { chainIdMismatchFault } from '../../adapters/evm/rpc/verify-chain-id'
+import { GETH_DEV_CHAIN_ID } from '../../adapters/evm/survey'
 import { genesisAt } from '../../adapters/substrate/rpc'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { Chain, ChainId, ChainSettings, SubstrateChain } from '../../interfaces'
@@ -70,11 +72,12 @@ export function openNodeChains(
   const { fetch, fetchCurrent, fetchIgnoringCooldown, registerChains } = createNodeFetch([], { dataDir })
   registerChains(readable)
   const chains = new Map<ChainId, Chain>()
+  const finality = new Map<ChainId, ChainFinality>()
   const substrateChains = new Map<ChainId, SubstrateChain>()
   const open = (settings: ChainSettings) => createEvmChain({ settings, relayerKey: payerKey, fetch })
 
   async function surveyUrl(id: ChainId, url: string): Promise<Chain> {
-    const found = await surveyChain(url, { fetch: fetchIgnoringCooldown })
+    const found = await surveyChain(url, { fetch: fetchIgnoringCooldown, isPatient: id === `eip155:${GETH_DEV_CHAIN_ID}` })
     if (`eip155:${found.chainId}` !== id) throw chainIdMismatchFault(id, url, found.chainId, id)
     const defaults = defaultSettings(id, rpc[id] ?? [])
     // The local chain keeps the default finality: a development node reports `finalized` 64 blocks late, although its blocks never change.
@@ -85,6 +88,7 @@ export function openNodeChains(
   const survey = surveyOnce(rpc, async (id, url) => {
     const chain = await surveyUrl(id, url)
     chains.set(id, chain)
+    finality.set(id, chainDefaultOf(chain.settings))
     return chain
   })
 
@@ -115,7 +119,9 @@ export function openNodeChains(
     await Promise.all(checks)
   }
 
-  return { chains, substrateChains, readable, fetch, fetchCurrent, survey, surveySubstrate, checkChainIds }
+  const settingsOf = async (id: ChainId) => (await survey(id)).settings
+
+  return { chains, substrateChains, readable, settingsOf, finality, fetch, fetchCurrent, survey, surveySubstrate, checkChainIds }
 }
 
 /** An operator’s chains. */

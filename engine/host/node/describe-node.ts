@@ -26,6 +26,7 @@ interface Offer {
   allowedHosts: readonly string[]
   sealingKey: NonNullable<NodeAbout['sealingKey']>
   enclave?: NodeAbout['enclave']
+  finality?: NodeAbout['finality']
 }
 
 const isReportable = (host: string): boolean => host.length > 0 && host.length <= MAX_HOST_LENGTH
@@ -55,6 +56,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
   return {
     ...basics,
     sealingKey: offer.sealingKey,
+    ...(offer.finality && { finality: offer.finality }),
     ...(offer.enclave && { enclave: offer.enclave, features: [...basics.features, IN_ENCLAVE_FEATURE] }),
     secrets: offer.secrets.slice(0, MAX_ENTRIES).map(({ owner, name, hosts }) => ({ owner, name, hosts })),
     owners: owners === 'any' || owners.length > MAX_ENTRIES ? 'any' : owners,

@@ -74,7 +74,7 @@ export async function runNode({ folder, settings, database, chains, clock, encla
   activity.update(() => ({ journalSinceMs: checkpoints.sinceMs() }))
   const baseHttp = createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(allowedHosts) })
   const httpOver = (fetch: NodeChains['fetch']) =>
-    withRedactedChainErrors(withChainReads(baseHttp, { nodes: chains.readable, clock, fetch }), redact)
+    withRedactedChainErrors(withChainReads(baseHttp, { nodes: chains.readable, settingsOf: chains.settingsOf, clock, fetch }), redact)
   const [http, sightingHttp] = [httpOver(chains.fetchCurrent), httpOver(chains.fetch)]
   const journal = createJournal(database.url)
   const store = createStore(database.url, { connections: 1 })
@@ -163,6 +163,7 @@ export async function runNode({ folder, settings, database, chains, clock, encla
       secrets,
       allowedHosts,
       sealingKey,
+      finality: Object.fromEntries(chains.finality),
       enclave,
     })
   }

@@ -17,8 +17,8 @@ import { allowedAddresses } from './allowed-addresses'
 import { type PoolSetting, parsePool } from './pool-setting'
 import { readNodesFile, readSettingsFile } from './settings-files'
 
-/** A chain that bricks may read: its CAIP-2 id and its RPC URLs. */
-export type ReadableChain = Pick<ChainSettings, 'id' | 'rpcUrls' | 'typedUrls'>
+/** A chain that bricks may read: its CAIP-2 id, its RPC URLs and, if it has settings, its finality. */
+export type ReadableChain = Pick<ChainSettings, 'id' | 'rpcUrls' | 'typedUrls'> & Partial<Pick<ChainSettings, 'finality' | 'local'>>
 
 /** The defaults of the numeric environment variables. */
 export const ENGINE_DEFAULTS = { hostRate: 100, deploymentRuns: 600, ownerRuns: 1_200, maxBacklog: 10_000, runsAtOnce: 500, threads: 2 }

@@ -1,6 +1,7 @@
 import { encodeAbiParameters, parseAbiParameters, toFunctionSelector } from 'viem'
 import { describe, expect, it } from 'vitest'
 import type { HttpRequest } from '../../../bricks/kit'
+import { chainDefaultOf, FINALITY_METHOD } from '../../../bricks/kit/chains/chain-finality'
 import { tried } from '../job/try-job.fixture'
 import { ADDRESS, draft } from './sentence.fixture'
 
@@ -14,6 +15,7 @@ const words = (...numbers: (number | bigint)[]) => `0x${numbers.map((word) => wo
 const node = (results: Record<string, string>) => ({
   '': ({ body = '' }: HttpRequest) => {
     const { id, method, params } = JSON.parse(body)
+    if (method === FINALITY_METHOD) return { result: chainDefaultOf() }
     const block = { number: '0x1', hash: `0x${'ab'.repeat(32)}`, timestamp: `0x${NOW_S.toString(16)}` }
     const called = () => Object.entries(results).find(([name]) => params[0].data.startsWith(toFunctionSelector(name)))?.[1]
     const result = method === 'eth_call' ? called() : method === 'eth_getBalance' ? `0x${(25n * 10n ** 17n).toString(16)}` : block

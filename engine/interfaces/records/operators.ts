@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import type { ChainFinality } from '../../../bricks/kit/chains/chain-finality'
 import type { EnclaveClaim } from '../../protocol/enclave/claim'
 
 /** The version and capabilities that a node reports. It names secrets but never holds their values, and nothing verifies it. */
@@ -11,6 +12,8 @@ export interface NodeAbout {
   bricks: Record<string, number[]>
   /** The chains for which it has an RPC URL. */
   chains: string[]
+  /** What “Chain default” means on this node, for each EVM chain that it has surveyed. */
+  finality?: Record<string, ChainFinality>
   secrets: { owner: Hex; name: string; hosts: string[] }[]
   /** The owners that its policy admits. */
   owners: Hex[] | 'any'

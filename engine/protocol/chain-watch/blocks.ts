@@ -1,4 +1,5 @@
-import { Fault, type Finality, type SightedBlock } from '../../../bricks/kit'
+import { Fault, type SightedBlock } from '../../../bricks/kit'
+import { type FinalityChoice, resolveFinality } from '../../../bricks/kit/chains/chain-finality'
 import { nullIfPruned } from './pruned-history'
 import type { BlockName, ChainReader } from './reader'
 
@@ -18,11 +19,14 @@ export async function requireBlock(blocks: Blocks, name: BlockName): Promise<Sig
   })
 }
 
-/** Returns the newest block that meets the given finality. */
-export async function finalBlock(blocks: Blocks, finality: Finality): Promise<SightedBlock> {
-  if (typeof finality === 'string') return requireBlock(blocks, finality)
-  const head = await requireBlock(blocks, 'latest')
-  return finality === 0 ? head : requireBlock(blocks, Math.max(0, head.number - finality))
+/** Returns the newest block that meets a trigger’s finality. */
+export async function finalBlock(blocks: Blocks & Pick<ChainReader, 'finality'>, watch: FinalityChoice): Promise<SightedBlock> {
+  const { tag, confirmations } = resolveFinality(watch, watch.followsChain && (await blocks.finality()))
+  const tagged = await requireBlock(blocks, tag)
+  if (confirmations === 0) return tagged
+  const head = tag === 'latest' ? tagged : await requireBlock(blocks, 'latest')
+  const confirmed = Math.max(0, head.number - confirmations)
+  return confirmed < tagged.number ? requireBlock(blocks, confirmed) : tagged
 }
 
 /** Every node keeps this many of the newest blocks. A node that lacks one of them is lagging, and has not pruned it. */

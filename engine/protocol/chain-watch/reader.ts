@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { Fault, type Hex, type Host, hexSchema, type Json, type SightedBlock, type StateWatch } from '../../../bricks/kit'
+import { type ChainFinality, chainFinalitySchema, FINALITY_METHOD } from '../../../bricks/kit/chains/chain-finality'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import { HistoryPruned, rethrowAsPruned } from './pruned-history'
 import { type SubstrateReads, substrateBlocks, substrateReads } from './substrate-reader'
@@ -22,6 +23,8 @@ export type BlockName = number | 'latest' | 'safe' | 'finalized'
 export interface ChainReader extends SubstrateReads {
   readonly chain: string
   height(): Promise<number>
+  /** The finality of an EVM chain, according to this process’s settings. */
+  finality(): Promise<ChainFinality>
   /** Null when the node does not have it. */
   header(name: BlockName): Promise<Header | null>
   /** Returns the logs in chain order, without duplicates. */
@@ -109,6 +112,7 @@ export function readerOf(host: Host['chain'], chain: string): ChainReader {
     chain,
     ...{ evm: evmBlocks, substrate: substrateBlocks(host, chain) }[familyOf(chain)],
     ...substrateReads(host, chain),
+    finality: () => rpcRequest(chainFinalitySchema, FINALITY_METHOD),
     logs: ({ address, topics }, within) =>
       rpcRequest(logsSchema, 'eth_getLogs', {
         address: [...address],

@@ -19,7 +19,7 @@ export async function refetch(reader: ChainReader, watch: ChainWatch, sighting: 
   const { block } = sighting
   const blockLabel = `Block ${block.number} of ${watch.chain}`
   // Finality is read first, because a block that is read before it is final may be replaced between the two requests.
-  const final = await finalBlock(reader, watch.finality)
+  const final = await finalBlock(reader, watch)
   if (final.number < block.number) return { kind: 'early', reason: `${blockLabel} does not have enough confirmations yet.` }
   const canonicalHeader = final.number === block.number ? final : await reader.header(block.number)
   if (canonicalHeader && canonicalHeader.hash !== block.hash)

@@ -1,5 +1,5 @@
 import { type ChainWatch, Fault, type Host } from '../../../bricks/kit'
-import { requireBlock } from './blocks'
+import { finalBlock, requireBlock } from './blocks'
 import { readerOf } from './reader'
 import { findRuntimeChange } from './substrate-events'
 import { diagnoseSilentWatch } from './why-silent'
@@ -20,10 +20,10 @@ export interface WatchSurvey {
 
 /** Checks a watch against its chain, by making each request that the engine would poll once. */
 export async function surveyWatch(host: Host['chain'], watch: ChainWatch): Promise<WatchSurvey> {
-  const { chain, finality } = watch
+  const { chain } = watch
   const reader = readerOf({ request: (request) => host.request({ ...request, timeoutMs: REQUEST_LIMITS.timeoutMs }) }, chain)
   try {
-    const [head] = await Promise.all([requireBlock(reader, 'latest'), typeof finality === 'string' && requireBlock(reader, finality)])
+    const [head] = await Promise.all([requireBlock(reader, 'latest'), typeof watch.finality === 'string' && finalBlock(reader, watch)])
     if (watch.kind === 'substrate-event') {
       const problem = await findRuntimeChange(reader, watch, head.hash)
       return problem ? { problem } : {}

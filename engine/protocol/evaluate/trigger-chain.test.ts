@@ -18,7 +18,7 @@ it.each([
   ['eip155:1', '5'],
 ])('behind block 9 of the local chain, a read of %s is at block %s', async (readChain, block) => {
   const sketch = createSketch(catalogue)
-  sketch.add('evm-read', { chain: readChain }, { run: sketch.add('new-block').port('run') })
+  sketch.add('evm-read', { chain: readChain, finality: 'finalized' }, { run: sketch.add('new-block').port('run') })
   const { compiled } = compile(sketch.finish('Read'), catalogue)
   if (!compiled) throw new Error('The graph does not compile.')
   const program = headProgram(makeBundle(compiled).content, catalogue)

@@ -2,6 +2,7 @@ import { Fault, formatDuration, type SightedBlock } from '../../../bricks/kit'
 import type { ChainCursor } from '../../adapters/prisma/store'
 import { type Blocks, blockBefore, blockUnlessPruned, finalBlock, requireBlock } from '../../protocol/chain-watch/blocks'
 import { nullIfPruned } from '../../protocol/chain-watch/pruned-history'
+import type { ChainReader } from '../../protocol/chain-watch/reader'
 import type { PlannedWatch } from '../../protocol/chain-watch/sighting'
 import { type ChainTriggerDeps, type GapCause, pollSettingsOf, type Step, watchOf } from './deps'
 import { PRUNED_GAP, skipTo } from './gap'
@@ -22,10 +23,10 @@ const DOWNTIME_REMEDY =
  * Determines where a deployment’s next poll starts. That is normally its stored cursor, but it is the first block for a new trigger, an
  * earlier block after a reorg, and after long downtime the start of the trigger’s backfill window or the oldest block that the nodes keep.
  */
-export async function beginStep(deps: ChainTriggerDeps, blocks: Blocks, cursor: ChainCursor): Promise<Step> {
+export async function beginStep(deps: ChainTriggerDeps, blocks: ChainReader, cursor: ChainCursor): Promise<Step> {
   const nowMs = deps.clock.nowMs()
   const watch = await watchOf(deps, cursor)
-  const final = await finalBlock(blocks, watch.finality)
+  const final = await finalBlock(blocks, watch)
   const start = cursor.place?.digest === watch.digest ? { place: cursor.place } : await initialCursor(blocks, cursor, watch, nowMs)
   const step = { cursor, watch, final, ...start }
   const { place } = step

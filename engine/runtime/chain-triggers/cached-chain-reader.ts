@@ -25,6 +25,7 @@ export function createCachedChainReader(reader: ChainReader): CachedChainReader 
   const requests = createLruCache<{ header: Promise<Header | null> }>(10_000)
   const readings = createLruCache<{ reading: Promise<Hex> }>(10_000)
   const tips = new Map<BlockName, Header>()
+  let finality: ReturnType<ChainReader['finality']> | undefined
   let intervalsMs = [0, 0, 0, 0]
 
   async function isSameBranch(tip: Header, last: Header): Promise<boolean> {
@@ -56,7 +57,12 @@ export function createCachedChainReader(reader: ChainReader): CachedChainReader 
     ...reader,
     header: async (name) => headers.get(String(name)) ?? requests.once(String(name), () => ({ header: fetchHeader(name) })).header,
     read: (watch, at) => readings.once(JSON.stringify([watch.read, at.hash]), () => ({ reading: reader.read(watch, at) })).reading,
+    finality() {
+      finality ??= reader.finality()
+      return finality
+    },
     renew() {
+      finality = undefined
       requests.clear()
       readings.clear()
     },

@@ -36,7 +36,7 @@ export function createLogRescanner(deps: ChainTriggerDeps, reader: ChainReader):
     const { place } = cursor
     const watch = await watchOf(deps, cursor)
     if (watch.kind !== 'event' || place?.digest !== watch.digest || Math.max(done, place.from - 1) >= upTo) return null
-    const final = await finalBlock(cachedReader, watch.finality)
+    const final = await finalBlock(cachedReader, watch)
     const oldestMs = final.timeMs - watch.backfillMs - EXTRA_LOOKBACK_MS
     const last = await cachedReader.header(Math.max(done, place.from - 1)).catch(nullIfPruned)
     const block =

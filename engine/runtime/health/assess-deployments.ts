@@ -1,3 +1,4 @@
+import { chainDefaultOf, choiceOfRead, type FinalityChoice, resolveFinality } from '../../../bricks/kit/chains/chain-finality'
 import type { DeploymentActivity } from '../../adapters/prisma/store'
 import { type Holder, holdersOf } from '../../protocol/attest/holders'
 import { MAX_QUEUE_WAIT_MS } from '../../protocol/chain-watch/sighting'
@@ -34,9 +35,11 @@ interface AssessOptions {
   isEngineUp?: true
 }
 
+type TagRead = { chain: string; tag: BlockTag }
+
 type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'writes' | 'targets' | 'awaitsFinality'> & {
   watchedChain: string | undefined
-  tagReads: { chain: string; tag: BlockTag }[]
+  finalityChoices: (FinalityChoice & { chain: string; isTrigger?: true })[]
   backfillMs: number
   holders: Holder[]
   settlements: BundleContent['settlements']
@@ -48,10 +51,10 @@ const planOf = (deps: HealthDeps, activity: DeploymentActivity, texts: Map<strin
   plans(deps.store).once(`${activity.id} ${activity.version} ${activity.bundleId}`, () => loadPlan(deps, activity, texts))
 
 /** Lists the block tags at which running deployments read chains, with repetitions. */
-export async function listTagReads(deps: HealthDeps): Promise<PlanFacts['tagReads']> {
+export async function listTagReads(deps: HealthDeps): Promise<TagRead[]> {
   const texts = new Map<string, Promise<string>>()
   const running = await Promise.all((await deps.store.deploymentActivity()).map((activity) => planOf(deps, activity, texts)))
-  return running.flatMap(({ tagReads }) => tagReads)
+  return running.flatMap((plan) => tagReadsOf(deps, plan))
 }
 
 /**
@@ -87,7 +90,7 @@ export async function assessDeployments(
       const idleRuns = idle.get(activity.id)
       const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {})
       const feedStreaks = activity.blockedFeeds ? feedStreaksOf(plan.settlements, activity.blockedFeeds) : []
-      const lag = lags.find(({ chain, tag }) => plan.tagReads.some((read) => read.chain === chain && read.tag === tag))
+      const lag = lags.find(({ chain, tag }) => tagReadsOf(deps, plan).some((read) => read.chain === chain && read.tag === tag))
       const nodesBehind = lag && { message: describeNodesBehind(lag.name, lag.nodes), sinceMs: lag.sinceMs }
       return [
         activity.id,
@@ -126,7 +129,7 @@ async function loadPlan(
     writes: plannedWritesOf(content, catalogue),
     ...deliveryFactsOf(content, terms, catalogue),
     watchedChain: trigger?.watch?.chain,
-    tagReads: tagReadsOf(content, catalogue, trigger?.watch),
+    finalityChoices: finalityChoicesOf(content, catalogue, trigger?.watch),
     backfillMs: trigger?.watch?.backfillMs ?? 0,
     holders: holdersOf(content.plan.steps, catalogue),
     settlements: content.settlements,
@@ -134,16 +137,22 @@ async function loadPlan(
 }
 
 /** A trigger that counts confirmations is left out: it only needs new blocks, and a lack of those is a stall. */
-function tagReadsOf(
+const tagReadsOf = ({ chains }: HealthDeps, { finalityChoices }: PlanFacts): TagRead[] =>
+  finalityChoices.flatMap((choice) => {
+    const { tag } = resolveFinality(choice, chainDefaultOf(chains.get(choice.chain)?.settings))
+    return choice.isTrigger && tag === 'latest' ? [] : { chain: choice.chain, tag }
+  })
+
+function finalityChoicesOf(
   { plan }: BundleContent,
   catalogue: HealthDeps['catalogue'],
   watch: Trigger['watch'] | undefined,
-): PlanFacts['tagReads'] {
+): PlanFacts['finalityChoices'] {
   const reads = plan.steps.flatMap(({ brick, version, config }) => {
     const read = findBrick(catalogue, brick, version)?.source?.blockRead?.(config)
-    return !read || (read.followsTrigger && read.chain === watch?.chain) ? [] : { chain: read.chain, tag: read.tag }
+    return !read || (read.followsTrigger && read.chain === watch?.chain) ? [] : { chain: read.chain, ...choiceOfRead(read) }
   })
-  return watch && typeof watch.finality === 'string' ? [...reads, { chain: watch.chain, tag: watch.finality }] : reads
+  return watch ? [...reads, { ...watch, isTrigger: true }] : reads
 }
 
 function kindOf(trigger: Trigger | null): HealthFacts['trigger'] {

@@ -8,7 +8,7 @@ const OTHER = '0x2222222222222222222222222222222222222222'
 function calling(signature: string, settings = {}) {
   const flow = workflow('Read')
   const { run } = flow.add('trigger', bricks.manual.v1())
-  const { value } = flow.add('read', bricks.evmRead.v3({ mode: 'call', contract: TOKEN, function: signature, ...settings }, { run }))
+  const { value } = flow.add('read', bricks.evmRead.v4({ mode: 'call', contract: TOKEN, function: signature, ...settings }, { run }))
   flow.add('agree', bricks.identical.v1({}, { value }))
   return flow
 }
@@ -37,7 +37,7 @@ test('a mock for one chain comes first, an Error reverts, and the recording repe
 test('Feed read needs only a round and the decimals, and checks the limits that are mocked', async () => {
   const flow = workflow('Mirror')
   const trigger = flow.add('trigger', bricks.manual.v1())
-  const { value } = flow.add('read', bricks.feedRead.v3({ chain: 'eip155:1', contract: TOKEN, pair: 'ETH/USD' }, { run: trigger.run }))
+  const { value } = flow.add('read', bricks.feedRead.v4({ chain: 'eip155:1', contract: TOKEN, pair: 'ETH/USD' }, { run: trigger.run }))
   const agree = flow.add('agree', bricks.median.v1({}, { value }))
   flow.add('feed', bricks.feedWrite.v1({}, { value: agree.value }))
   const feed = { decimals: 2, latestRoundData: [1, 300_050, nowMs / 1000, nowMs / 1000, 1] }

@@ -67,7 +67,7 @@ test.each([[{ ...priced('300'), faults: { crash: 2 } }], [priced('0')]])('a fail
 test('Perform once stores the state of a skipped run, and passes again for a later block', async () => {
   const flow = workflow('Keeper')
   const call = { mode: 'call', contract: CONTRACT, function: 'isDue() returns (bool)' }
-  const check = flow.add('check', bricks.evmRead.v3(call, { run: flow.add('trigger', bricks.manual.v1()).run }))
+  const check = flow.add('check', bricks.evmRead.v4(call, { run: flow.add('trigger', bricks.manual.v1()).run }))
   const [due, time] = ['value', 'time'].map((port) => flow.add(port, bricks.identical.v1({}, { value: check[port] })).value)
   const { pass } = flow.add('once', bricks.performOnce.v1({}, { due, time }))
   flow.add('send', bricks.httpSend.v1({ url: 'https://hooks.example.com/' }, { run: pass, body: due }))

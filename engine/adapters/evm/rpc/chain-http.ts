@@ -1,7 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import * as z from 'zod'
 import { Fault, type Json } from '../../../../bricks/kit'
+import { chainDefaultOf, FINALITY_METHOD } from '../../../../bricks/kit/chains/chain-finality'
 import { type ChainFamily, familyOf } from '../../../../bricks/kit/chains/chain-id'
+import type { ChainSettings } from '../../../interfaces/chain'
 import type { WallClock } from '../../../interfaces/clock'
 import type { Http, HttpReply, HttpRequest } from '../../../interfaces/http'
 import { chainOfUrl } from '../../../protocol/observe/chain-reads'
@@ -9,9 +11,13 @@ import { SUBSTRATE_METHODS, serveSubstrateRead } from '../../substrate/brick-rea
 import { type ChainNode, createFailover, MAX_TIMEOUT_MS, NodesRateLimited } from './node-failover'
 import { tooLarge } from './post-rpc'
 
+type FinalitySettings = Partial<Pick<ChainSettings, 'finality' | 'local'>>
+
 /** Options of `withChainReads`: the chains that bricks may read, and how to reach their nodes. */
 export interface ChainReadOptions {
-  nodes: readonly ChainNode[]
+  nodes: readonly (ChainNode & FinalitySettings)[]
+  /** Supplies the settings of an EVM chain whose finality is not known at the start. */
+  settingsOf?: (chain: string) => Promise<FinalitySettings>
   clock: WallClock
   /** Replaces the global `fetch`. */
   fetch?: typeof globalThis.fetch
@@ -45,7 +51,7 @@ const rpcRequestSchema = z.strictObject({ method: z.string(), params: z.array(z.
  */
 export function withChainReads<Base extends Http>(
   http: Base,
-  { nodes, clock, fetch = globalThis.fetch, moreMethods = [] }: ChainReadOptions,
+  { nodes, settingsOf, clock, fetch = globalThis.fetch, moreMethods = [] }: ChainReadOptions,
 ): Base {
   const byId = new Map(nodes.map((node) => [node.id, node]))
   const requestWithFailover = createFailover(fetch, clock)
@@ -60,15 +66,18 @@ export function withChainReads<Base extends Http>(
       if (chain === undefined) return http.request(request)
       if (request.delayMs) await wait(Math.min(request.delayMs, MAX_TIMEOUT_MS))
       const { method, params } = rpcRequestSchema.parse(JSON.parse(request.body ?? ''))
-      checkMethod(method, ALLOWED_METHODS[familyOf(chain)], moreMethods)
+      const isFinality = method === FINALITY_METHOD && familyOf(chain) === 'evm'
+      if (!isFinality) checkMethod(method, ALLOWED_METHODS[familyOf(chain)], moreMethods)
       const node = byId.get(chain)
       if (!node) throw unknownChain(chain)
+      const ok = (body: string) => ({ status: 200, headers: { 'content-type': 'application/json' }, body, receivedAtMs: clock.nowMs() })
+      if (isFinality) return ok(JSON.stringify({ result: chainDefaultOf((await settingsOf?.(chain)) ?? node) }))
       let rateLimited: NodesRateLimited | undefined
       // A node’s rate limit is reported to the per-host request queue as status 429, so that workers are throttled as for any other host.
       const send = async (): Promise<HttpReply> => {
         try {
           const body = await readers[familyOf(chain)](node, method, params, request)
-          return { status: 200, headers: { 'content-type': 'application/json' }, body, receivedAtMs: clock.nowMs() }
+          return ok(body)
         } catch (error) {
           if (!(error instanceof NodesRateLimited)) throw error
           rateLimited = error

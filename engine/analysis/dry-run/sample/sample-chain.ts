@@ -12,6 +12,7 @@ import {
 } from 'viem'
 import * as z from 'zod'
 import type { Json } from '../../../../bricks/kit'
+import { chainDefaultOf, FINALITY_METHOD } from '../../../../bricks/kit/chains/chain-finality'
 import { SAMPLE_CONSUMERS } from '../../../contracts/sample-addresses'
 import { SAMPLE_NOW_MS } from './responses'
 
@@ -49,6 +50,7 @@ function sampleCallResult(request: unknown): Json | undefined {
  */
 export function sampleChainResult(body: string | undefined): Json | undefined {
   const { method, params } = rpcSchema.parse(JSON.parse(body ?? ''))
+  if (method === FINALITY_METHOD) return chainDefaultOf()
   if (method === 'eth_getBalance') return toHex(parseEther('10000'))
   if (method === 'eth_call') return sampleCallResult(params[0])
   if (method !== 'eth_getBlockByNumber') return undefined

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { HttpRequest } from '../../../../bricks/kit'
+import { chainDefaultOf, FINALITY_METHOD } from '../../../../bricks/kit/chains/chain-finality'
 import { graphSchema } from '../../../workflow/graph/graph'
 import { bricksOf, configOf, drafted, tried } from '../try-job.fixture'
 
@@ -31,6 +32,7 @@ const ids = ({ questions }: ReturnType<typeof drafted>) => questions.map(({ id }
 const chain = (...words: number[]) => ({
   '': ({ body = '' }: HttpRequest) => {
     const { id, method } = JSON.parse(body)
+    if (method === FINALITY_METHOD) return { result: chainDefaultOf() }
     const block = { number: '0x1', hash: `0x${'ab'.repeat(32)}`, timestamp: `0x${(1_795_357_860).toString(16)}` }
     return {
       jsonrpc: '2.0',

@@ -1,0 +1,37 @@
+import { type Brick, type ChainWatch, requireExamples } from '..'
+import { LOCAL_CHAIN } from '../chains/chain-id'
+import { paceSettings } from './settings'
+
+const DESCRIPTIONS = {
+  always: '“Chain default” waits for the finality on the chain’s page: about 15 minutes on Ethereum. The local chain has no wait.',
+  confirmations:
+    '“Chain default” waits for the confirmations on the chain’s page. Where the chain waits for a safe or finalized block, a request waits for only 3 confirmations (32 on Polygon).',
+}
+
+const isDefault = ({ chain, finality }: Record<string, unknown>): boolean => finality === 'usual' && chain !== LOCAL_CHAIN
+
+/**
+ * Adds a version to a released EVM trigger, in which “Chain default” follows the chain’s finality. The compiler does not know that
+ * finality, so the warning about an earlier version comes at deployment.
+ */
+export function followChainFinality<Released extends Brick>(
+  released: Released,
+  followsChain: NonNullable<ChainWatch['followsChain']>,
+): Released {
+  const { trigger, editor, config: schema }: Brick = released
+  const watch = trigger?.watch
+  if (!watch) throw new TypeError(`${released.id} watches no chain.`)
+  const { finality } = paceSettings()
+  return {
+    ...requireExamples(released),
+    config: schema.extend({ finality: finality.meta({ ...finality.meta(), description: DESCRIPTIONS[followsChain] }) }),
+    trigger: { ...trigger, watch: (config: Record<string, unknown>) => ({ ...watch(config), ...(isDefault(config) && { followsChain }) }) },
+    editor: {
+      ...editor,
+      rows: (config: Record<string, unknown>) =>
+        (editor?.rows?.(config) ?? []).map((row) =>
+          row.label === 'Finality' && isDefault(config) ? { ...row, value: 'chain default' } : row,
+        ),
+    },
+  }
+}
