@@ -48,7 +48,8 @@ test('under Sepolia’s rules, the requested funds pay for the setup, a check an
   const trial = trialDeployment(settings, registrars, { generation: 2, name: 'feed' })
   expect(await chain.balanceWei(signerOf(deployerKey).address)).toBeGreaterThan((await estimateCheckCost(chain, trial)).limitWei)
 
-  const quote = worksOf(await meteringOf(chain), { n: 3, generation: 2, isFeed: true, deliveryGas: 0 })
+  // All three registrars sign, which is the quorum of four members.
+  const quote = worksOf(await meteringOf(chain), { n: 4, generation: 2, isFeed: true, deliveryGas: 0 })
   const send = async (call: ChainCall) => Number((await sendSetupTransaction(chain, call, meter)).gasUsed)
   const { timeMs } = await chain.head()
   function write(round: number, gas: bigint) {
