@@ -57,7 +57,7 @@ describe.each([EVM, SUBSTRATE])('on %s', (id) => {
 
   test('stuck finality is behind after twice the usual delay plus two minutes, each time, and the head can still be read', async () => {
     const { chain, views, mine, read, findBehind } = await openMeasured(id)
-    for (let times = 0; times < 3; times++) {
+    for (let times = 0; times < 2; times++) {
       const finalized = chain.head - 4
       views[0] = { finalized }
       mine(4 + blocksIn(2))
@@ -71,6 +71,9 @@ describe.each([EVM, SUBSTRATE])('on %s', (id) => {
       mine(1)
       expect(await findBehind('finalized')).toEqual([])
     }
+    views[0] = { finalized: chain.head - 4 }
+    mine(blocksIn(3))
+    expect(await read()).toBe('node_behind')
   })
 
   test('finality that crawls does not become the usual delay', async () => {

@@ -4,10 +4,8 @@ import type { BlockTag } from '../../../../protocol/health/nodes-behind'
 import type { SendRpcRequest } from '../../../../runtime/tx-monitor/block-schedule'
 import { type BlockMark, type BlockPosition, openBlockMarks } from './block-marks'
 import { createDialects, type JudgedChain } from './node-blocks'
-import { advanceMark, usualDelayOf } from './usual-delay'
+import { advanceMark, MARGIN_MS, maxAgeMsOf, usualDelayOf } from './usual-delay'
 
-/** A block may be this much older than twice the usual delay. A block that is this far in the future proves nothing about other blocks. */
-const MARGIN_MS = 120_000
 /** The rule repeats a request of its own at most this often, and only while requests are sent to the chain. */
 const REUSE_MS = 15_000
 /** A block is compared with those of the other nodes once it is this old. It is behind one that is `LEAD_MS` newer. */
@@ -136,7 +134,7 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
       const mark = advanceMark(markOf(node, tag), block, head ? head.timeMs - block.timeMs : ageMs, wallMs())
       if (mark) marks.set(settings.id, tag, mark)
     }
-    const maxAgeMs = 2 * usual.ms + MARGIN_MS
+    const maxAgeMs = maxAgeMsOf(usual.ms)
     if (ageMs <= maxAgeMs || (head && (await isIdle(node, block, head, maxAgeMs)))) return null
     return `${its} is more than ${formatDuration(maxAgeMs - (maxAgeMs % 60_000))} old`
   }

@@ -15,6 +15,12 @@ const SAMPLES = { min: 3, max: 5 }
 /** The usual delay changes by at most these shares of the time that passes, so it cannot keep up with a node that falls behind. */
 const MAX_CHANGE = { up: 0.1, down: 0.01 }
 
+/** The allowance for irregular blocks and for clocks that differ. */
+export const MARGIN_MS = 2 * MINUTE_MS
+
+/** Returns the age above which a block shows that its node is behind. */
+export const maxAgeMsOf = (usualMs: number): number => 2 * usualMs + MARGIN_MS
+
 /** Returns how old the block at a tag usually is, and whether that is only assumed. */
 export function usualDelayOf(chain: JudgedChain, tag: BlockTag, mark: BlockMark | undefined): { ms: number; isAssumed: boolean } {
   const { id, blockTimeMs = ASSUMED_BLOCK_MS, finality } = chain
@@ -43,6 +49,8 @@ export function advanceMark(mark: BlockMark | undefined, block: BlockPosition, d
   const [, measuredMs = 0] = earlierDelaysMs.toSorted((a, b) => b - a)
   const { usualMs: beforeMs = measuredMs } = mark
   const passedMs = Math.max(nowMs - mark.usedMs, 0)
-  const usualMs = Math.min(Math.max(measuredMs, beforeMs - MAX_CHANGE.down * passedMs), beforeMs + MAX_CHANGE.up * passedMs)
+  // The time that a node spent behind does not count, or repeated outages would become usual.
+  const mostMs = beforeMs + MAX_CHANGE.up * Math.min(passedMs, maxAgeMsOf(beforeMs))
+  const usualMs = Math.min(Math.max(measuredMs, beforeMs - MAX_CHANGE.down * passedMs), mostMs)
   return { ...next, earlierDelaysMs, usualMs }
 }
