@@ -252,6 +252,18 @@ AS $function$
   FROM "deployment_version" WHERE "deployment_id" = deployment ORDER BY "n" DESC LIMIT 1
 $function$;
 
+-- Defined in 20270101000001_charge_transactions
+CREATE OR REPLACE FUNCTION public.copy_settlement_fee()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  -- advance_run stores a receipt with the settlement, and then marks its nonce.
+  NEW."fee_wei" := (SELECT "gas_used" * "gas_price_wei"::numeric FROM "settlement"
+    WHERE ("chain", "account", "nonce", "tx_hash") = (NEW."chain", NEW."address", NEW."nonce", NEW."tx_hash"));
+  RETURN NEW;
+END $function$;
+
 -- Defined in 20261227020000_admission, 20261229200000_queues
 CREATE OR REPLACE FUNCTION public.count_backlog(up_to bigint, deployment text DEFAULT NULL::text)
  RETURNS integer
@@ -269,17 +281,18 @@ BEGIN
   RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "deployment_id" = deployment AND "status" = 'due' LIMIT up_to) AS waiting);
 END $function$;
 
--- Defined in 20261221060000_gas_budgets
+-- Defined in 20261221060000_gas_budgets, 20270101000001_charge_transactions
 CREATE OR REPLACE FUNCTION public.count_day(chain_id text, at_ms bigint, deployment text, more numeric)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  -- Settlements of runs that are not there any more belong to nobody.
-  IF deployment IS NOT NULL THEN
-    INSERT INTO "spent_day" AS kept ("chain", "day", "deployment_id", "wei") VALUES (chain_id, at_ms / 86400000, deployment, more)
-      ON CONFLICT ("chain", "day", "deployment_id") DO UPDATE SET "wei" = kept."wei" + EXCLUDED."wei";
-  END IF;
+  -- The chain's row is locked first, so that the days of several deployments are never locked in two orders.
+  INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "wei_ever") VALUES (chain_id, 0, 0, 0, GREATEST(more, 0))
+    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
+  INSERT INTO "spent_day" AS kept ("chain", "day", "deployment_id", "wei")
+    VALUES (chain_id, at_ms / 86400000, COALESCE(deployment, 'installation'), more)
+    ON CONFLICT ("chain", "day", "deployment_id") DO UPDATE SET "wei" = kept."wei" + EXCLUDED."wei";
 END $function$;
 
 -- Defined in 20261225061500_counters
@@ -309,29 +322,13 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Defined in 20261221060000_gas_budgets, 20261225061600_spending_counters, 20261226170000_requests
+-- Defined in 20261221060000_gas_budgets, 20261225061600_spending_counters, 20261226170000_requests, 20270101000001_charge_transactions
 CREATE OR REPLACE FUNCTION public.count_fee()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-DECLARE
-  more NUMERIC := COALESCE(NEW."fee_wei", 0) - COALESCE(OLD."fee_wei", 0);
 BEGIN
-  -- The chain's row first, as everywhere: days of several deployments are then never locked in two orders.
-  INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "wei_ever") VALUES (NEW."chain", 0, 0, 0, GREATEST(more, 0))
-    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
-  PERFORM count_day(
-    NEW."chain",
-    NEW."created_ms",
-    CASE NEW."purpose"
-      -- The first argument of createFeed.
-      WHEN 'feed' THEN '0x' || substr(NEW."data", 11, 64)
-      WHEN 'signer_set' THEN split_part(NEW."ref", '/', 1)
-      WHEN 'request_contract' THEN split_part(NEW."ref", '/', 1)
-      ELSE (SELECT "deployment_id" FROM "run" WHERE "id" = split_part(NEW."ref", '/', 1))
-    END,
-    more
-  );
+  PERFORM count_day(NEW."chain", NEW."created_ms", NEW."deployment_id", COALESCE(NEW."fee_wei", 0) - COALESCE(OLD."fee_wei", 0));
   RETURN NULL;
 END $function$;
 
@@ -467,7 +464,7 @@ BEGIN
     WHERE c."next_ms" IS NOT NULL AND r."status" IN ('due', 'observing', 'attesting'));
 END $function$;
 
--- Defined in 20261218011500_lists_over_history, 20261221060000_gas_budgets, 20261225061600_spending_counters
+-- Defined in 20261218011500_lists_over_history, 20261221060000_gas_budgets, 20261225061600_spending_counters, 20270101000001_charge_transactions
 CREATE OR REPLACE FUNCTION public.count_spending()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -484,13 +481,11 @@ BEGIN
   mined := (NEW."gas_used" IS NOT NULL)::int - (before."gas_used" IS NOT NULL)::int;
   more_gas := COALESCE(NEW."gas_used", 0) - COALESCE(before."gas_used", 0);
   more := COALESCE(NEW."gas_used" * NEW."gas_price_wei"::numeric, 0) - COALESCE(before."gas_used" * before."gas_price_wei"::numeric, 0);
-  INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "settlements_ever", "gas_ever", "wei_ever")
-    VALUES (NEW."chain", mined, more_gas, more, GREATEST(mined, 0), GREATEST(more_gas, 0), GREATEST(more, 0))
+  INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "settlements_ever", "gas_ever")
+    VALUES (NEW."chain", mined, more_gas, more, GREATEST(mined, 0), GREATEST(more_gas, 0))
     ON CONFLICT ("chain") DO UPDATE SET
       "settlements" = kept."settlements" + EXCLUDED."settlements", "gas" = kept."gas" + EXCLUDED."gas", "wei" = kept."wei" + EXCLUDED."wei",
-      "settlements_ever" = kept."settlements_ever" + EXCLUDED."settlements_ever", "gas_ever" = kept."gas_ever" + EXCLUDED."gas_ever",
-      "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
-  PERFORM count_day(NEW."chain", NEW."created_ms", (SELECT "deployment_id" FROM "run" WHERE "id" = NEW."run_id"), more);
+      "settlements_ever" = kept."settlements_ever" + EXCLUDED."settlements_ever", "gas_ever" = kept."gas_ever" + EXCLUDED."gas_ever";
   RETURN NULL;
 END $function$;
 
@@ -1628,8 +1623,11 @@ CREATE TRIGGER event_end_count AFTER INSERT ON public.event FOR EACH ROW WHEN ((
 -- Defined in 20261220183000_failing
 CREATE TRIGGER event_failing AFTER INSERT ON public.event FOR EACH ROW WHEN ((new.type = 'run.ended'::text)) EXECUTE FUNCTION count_failing();
 
--- Defined in 20261221060000_gas_budgets
+-- Defined in 20261221060000_gas_budgets, 20270101000001_charge_transactions
 CREATE TRIGGER nonce_fee_update AFTER UPDATE ON public.nonce FOR EACH ROW WHEN ((old.fee_wei IS DISTINCT FROM new.fee_wei)) EXECUTE FUNCTION count_fee();
+
+-- Defined in 20270101000001_charge_transactions
+CREATE TRIGGER nonce_settled BEFORE UPDATE ON public.nonce FOR EACH ROW WHEN (((new.fee_wei IS NULL) AND (old.tx_hash IS NULL) AND (new.tx_hash IS NOT NULL))) EXECUTE FUNCTION copy_settlement_fee();
 
 -- Defined in 20261231040000_proposals
 CREATE TRIGGER owner_act_reserved_nonce BEFORE INSERT ON public.owner_act FOR EACH ROW EXECUTE FUNCTION skip_reserved_nonce();

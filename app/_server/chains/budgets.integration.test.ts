@@ -3,6 +3,7 @@ import type { Budgets, Problem, Quote } from '@/app/_schemas'
 import { handlers } from '@/app/_server/api/handlers'
 import { addressOf } from '@/engine/core'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
@@ -23,10 +24,10 @@ const runOnce = async (deployment: `0x${string}`) => (await untilEnded(installat
 test('a run that would write while its budget is spent is skipped before any worker is asked, and others go on', async () => {
   const { source, owner, engine } = installation
   const [relayer] = await engine.relayers()
-  const deployment = await deployGraph(installation, feedGraph(source.origin), 4)
+  const deployment = await deployGraph(installation, feedGraph(source.origin), 4, secondGeneration([], { group: true }))
   expect((await runOnce(deployment)).status).toBe('settled')
 
-  // Everything the relayer paid is somebody’s: the feed, its committee and the value.
+  // Everything the relayer paid is somebody’s: the feed, its group, its committee and the value.
   const paidWei = (relayer?.balanceWei ?? 0n) - ((await engine.relayers())[0]?.balanceWei ?? 0n)
   await expect
     .poll(async () => (await ask<Budgets>(view, { params })).body, { timeout: 20_000 })
@@ -56,11 +57,17 @@ test('a run that would write while its budget is spent is skipped before any wor
     graph,
     targets: { write: [{ chain, contract: 'feed' }] },
     committee: { n: 4, minConfidence: 5 },
+    chains: secondGeneration([], { group: true }).chains,
     owner: owner.key,
     deployment,
   }
   expect((await ask<Quote>(quote, { method: 'POST', body })).body.warnings).toMatchObject([{ code: 'budget_spent' }])
+  await put({ kind: 'deployment', weiPerDay: '1' })
+  expect((await ask<Quote>(quote, { method: 'POST', body: { ...body, deployment: undefined } })).body.warnings).toContainEqual(
+    expect.objectContaining({ code: 'budget_spent', message: expect.stringContaining('The first write') }),
+  )
 
+  await ask(remove, { method: 'DELETE', params, query: '?kind=deployment' })
   await ask(remove, { method: 'DELETE', params, query: `?kind=deployment&of=${deployment}` })
   expect((await runOnce(deployment)).status).toBe('settled')
 })

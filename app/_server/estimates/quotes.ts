@@ -1,4 +1,4 @@
-import type { DeploymentTarget, Quote, RouteCall, routes, TargetCheck } from '@/app/_schemas'
+import type { ChainCost, DeploymentTarget, Quote, RouteCall, routes, TargetCheck } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
 import {
@@ -34,6 +34,7 @@ import { installation } from '../installation'
 import { readOwner } from '../owners/owners'
 import { quoteSeals, unprotectedSealWarnings } from '../owners/seals'
 import { countEligible } from '../simulator/network'
+import { budgetWarnings } from './budget-warnings'
 import { assumedCostWarnings, readChainPrices } from './chain-prices'
 import { checkAnswerTarget } from './check-answer-target'
 import { checkQuotedAnswer, checkQuotedTerms } from './check-quoted-terms'
@@ -145,9 +146,10 @@ export async function quote(
     },
     chains,
   )
-  const overspentOn = (chain: string) => budgetWarnings(chain, owner?.key ?? ZERO_KEY, known ?? ZERO_KEY)
+  const overspentOn = (chain: string, first?: ChainCost) =>
+    budgetWarnings({ chain, owner: owner?.key ?? ZERO_KEY, deployment: known ?? ZERO_KEY }, first)
   const [overspent, substrateCosts] = await Promise.all([
-    Promise.all(costs.map(({ chain }) => overspentOn(chain))),
+    Promise.all(costs.map((cost) => overspentOn(cost.chain, cost))),
     Promise.all(
       substrate.substrateCosts.map(async (cost) => ({ ...cost, warnings: [...cost.warnings, ...(await overspentOn(cost.chain))] })),
     ),
@@ -255,12 +257,6 @@ async function checkContract(
 async function hasCode({ chain, address }: DeploymentTarget): Promise<boolean | undefined> {
   const code = await installation().chains.get(chain)?.code(address).catch(Fault.from)
   return typeof code === 'string' ? code !== '0x' : undefined
-}
-
-/** Returns a warning if a gas budget on the chain would cause the deployment’s runs to be skipped today. */
-async function budgetWarnings(chain: string, owner: OwnerKey, deployment: OwnerKey): Promise<Quote['warnings']> {
-  const why = await installation().whyNoBudget({ chain, owner, deployment })
-  return why ? [{ code: why.code, message: why.reason, remedy: why.remedy }] : []
 }
 
 /** Returns the total stake of the other running deployments. */

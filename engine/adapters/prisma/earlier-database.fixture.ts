@@ -10,6 +10,7 @@ const all = path.resolve(import.meta.dirname, '../../../prisma/migrations')
 
 /** A test database with the schema as it was before a given migration. */
 export interface EarlierDatabase {
+  url: string
   client: Client
   /** Opens an additional connection to the database. */
   connect(): Promise<Client>
@@ -33,6 +34,7 @@ export async function openDatabaseBefore(migration: string): Promise<EarlierData
   await shiftDatabaseClock(url)
   const client = await connect(url)
   return {
+    url,
     client,
     connect: () => connect(url),
     async fill(work) {

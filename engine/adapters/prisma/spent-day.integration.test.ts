@@ -4,7 +4,6 @@ import { type EarlierDatabase, openDatabaseBefore } from './earlier-database.fix
 let database: EarlierDatabase
 
 const dayMs = 86_400_000
-const feedOwner = `0x${'d'.repeat(64)}`
 
 /** A settlement that its run, of the deployment named, has signed on a day. */
 async function settled(run: string, deployment: string, day: number, gas: number | null, price: string | null) {
@@ -33,7 +32,7 @@ beforeAll(async () => {
     await settled('4', 'a', 8, null, null)
     const nonces = [
       ['signer_set', 'a/2', '0x'],
-      ['feed', '0xfeed', `0x12345678${feedOwner.slice(2)}${'0'.repeat(64)}`],
+      ['withdrawal', 'w', '0x'],
       ['settlement', '4/0', '0x'],
     ]
     for (const [at, [purpose, ref, data]] of nonces.entries())
@@ -58,11 +57,10 @@ test('days of a released installation are there after its migration, and follow 
       JSON.stringify(marks.map((one) => ({ chain: 'eip155:1', address: '0x', ...one }))),
     ])
   await mark([0, 1, 2].map((nonce) => ({ nonce, status: 'mined', feeWei: String(10 ** nonce) })))
-  expect(await spent()).toEqual([...before, { day: 8, of: feedOwner, wei: 10 }, { day: 8, of: 'a', wei: 101 }])
+  expect(await spent()).toEqual([...before, { day: 8, of: 'a', wei: 101 }, { day: 8, of: 'installation', wei: 10 }])
 
   // It fell out of the chain, and was mined again at another price.
   await mark([{ nonce: 0, status: 'open' }])
   await mark([{ nonce: 0, status: 'mined', feeWei: '4' }])
-  await database.client.query(`update settlement set gas_used = 10, gas_price_wei = '5' where run_id = '4'`)
-  expect(await spent()).toEqual([...before, { day: 8, of: feedOwner, wei: 10 }, { day: 8, of: 'a', wei: 154 }])
+  expect(await spent()).toEqual([...before, { day: 8, of: 'a', wei: 104 }, { day: 8, of: 'installation', wei: 10 }])
 })

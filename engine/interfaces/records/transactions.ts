@@ -57,8 +57,8 @@ export interface Reservation {
   address: Hex
   purpose: NoncePurpose
   ref: string
-  /** The deployment that the call is made for, if any. */
-  deployment?: Hex | undefined
+  /** The deployment that is charged for whichever transaction uses the nonce. Null charges the installation. */
+  deployment: Hex | null
   to: Hex
   data: Hex
   atMs: number

@@ -37,9 +37,9 @@ export function budgetsOf(budgets: readonly GasBudget[], { chain, owner, deploym
   })
 }
 
-/** Returns an exhausted budget, if there is one. A budget of zero takes precedence. */
-export function spentBudget(budgets: readonly GasBudget[], spent: Spent): GasBudget | undefined {
-  return budgets.find(({ weiPerDay }) => weiPerDay === 0n) ?? budgets.find(({ kind, weiPerDay }) => spent[kind] >= weiPerDay)
+/** Returns a budget that is exhausted, or will be after `plannedWei`. A budget of zero takes precedence. */
+export function spentBudget(budgets: readonly GasBudget[], spent: Spent, plannedWei = 0n): GasBudget | undefined {
+  return budgets.find(({ weiPerDay }) => weiPerDay === 0n) ?? budgets.find(({ kind, weiPerDay }) => spent[kind] + plannedWei >= weiPerDay)
 }
 
 const describeBudgetOwner = (kind: BudgetKind, subject: string): string =>

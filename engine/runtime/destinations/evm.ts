@@ -101,7 +101,8 @@ export const evmDestination: Destination = {
     const idlePeriods = (deps.clock.nowMs() - validUntilMs) / Math.max(3 * chain.settings.blockTimeMs, MIN_IDLE_MS)
     if (head.timeMs > validUntilMs || idlePeriods <= 1) return false
     const ref = `${run}/${Math.floor(Math.log2(idlePeriods))}`
-    const tx = await relay(deps, chain, { purpose: 'expiry', ref, call: { to: chain.relayer, data: '0x' } })
+    const deployment = (await deps.store.run(run))?.deploymentId ?? null
+    const tx = await relay(deps, chain, { purpose: 'expiry', deployment, ref, call: { to: chain.relayer, data: '0x' } })
     if (tx) await send(deps, chain, tx)
     return false
   },

@@ -75,8 +75,8 @@ const canPay = ({ balanceWei, gasPriceWei }: Extract<ChainProbe, { isUp: true }>
 
 function sumSpending(rows: readonly DaySpending[]): Map<string, bigint> {
   const sums = new Map<string, bigint>()
-  for (const { chain, deployment, owner, wei } of rows)
+  for (const { chain, deployment, owner, wei, backfilledWei } of rows)
     for (const subject of ['all', `owner ${owner}`, `deployment ${deployment}`])
-      sums.set(`${chain} ${subject}`, (sums.get(`${chain} ${subject}`) ?? 0n) + wei)
+      sums.set(`${chain} ${subject}`, (sums.get(`${chain} ${subject}`) ?? 0n) + (subject === 'all' ? wei : wei - backfilledWei))
   return sums
 }

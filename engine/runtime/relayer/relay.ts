@@ -41,7 +41,8 @@ export async function relay(
   { purpose, ref, deployment, call, followedBy = 0, preflight, limitGas, ...rest }: RelayRequest,
 ): Promise<TxRecord | null> {
   const { settings, relayer } = chain
-  if (deployment) await admitCall(deps, chain, deployment, ref.includes('#'))
+  // An empty transfer that only forces a block must not use up a blocker’s next attempt.
+  if (deployment && purpose !== 'expiry') await admitCall(deps, chain, deployment, ref.includes('#'))
   const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([
     chain.simulate(call).catch((error: unknown) => (isChainTimeout(error) ? error : Promise.reject(error))),
     getGasPrice(chain, deps.clock),

@@ -106,7 +106,15 @@ async function reserveWithdrawal(deps: WithdrawDeps, chain: Chain, withdrawal: W
   }
   try {
     const at = { chain: chain.settings.id, address: lowerAddress(chain.relayer), atMs: deps.clock.nowMs(), signedAtBlock }
-    const stored = await deps.store.reserve({ ...at, purpose: 'withdrawal', ref: randomUUID(), to: withdrawal.to, data: '0x', sign })
+    const stored = await deps.store.reserve({
+      ...at,
+      purpose: 'withdrawal',
+      deployment: null,
+      ref: randomUUID(),
+      to: withdrawal.to,
+      data: '0x',
+      sign,
+    })
     if (stored) return stored
   } catch (cause) {
     if (!signedTx) throw cause

@@ -30,10 +30,11 @@ export async function checkSpenderBudget(
   { store, clock, chains, substrateChains }: BudgetDeps,
   budgets: readonly GasBudget[],
   spender: Spender,
+  plannedWei = 0n,
 ): Promise<(EndReason & { code: string; remedy: string }) | undefined> {
   const applicable = budgetsOf(budgets, spender)
   if (applicable.length === 0) return undefined
-  const budget = spentBudget(applicable, await store.spentOn(dayOf(clock.nowMs()), spender))
+  const budget = spentBudget(applicable, await store.spentOn(dayOf(clock.nowMs()), spender), plannedWei)
   const substrate = substrateChains.get(spender.chain)?.settings
   return budget && describeSpentBudget(budget, (substrate ?? chains.get(spender.chain)?.settings)?.name ?? spender.chain, substrate?.token)
 }

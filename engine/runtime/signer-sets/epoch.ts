@@ -102,7 +102,7 @@ async function forceBlock(deps: RuntimeDeps, n: number): Promise<void> {
   const { finality, blockTimeMs } = chain.settings
   const idleMs = Math.min(finality.timeoutMs, Math.max(3 * blockTimeMs, MIN_IDLE_MS))
   if (nowMs < n * epochMs || timeMs >= n * epochMs || nowMs - timeMs <= idleMs) return
-  const tx = await relay(deps, chain, { purpose: 'epoch', ref: String(n), call: { to: chain.relayer, data: '0x' } })
+  const tx = await relay(deps, chain, { purpose: 'epoch', deployment: null, ref: String(n), call: { to: chain.relayer, data: '0x' } })
   if (tx) await send(deps, chain, tx)
 }
 

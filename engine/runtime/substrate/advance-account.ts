@@ -152,8 +152,7 @@ async function recordExecution(
   if (pure) await save({ pure, committee: { members, version: 0, epoch: 0 }, ...withoutCollection })
   if (intent.kind === 'create_collection' && collection !== undefined) await save({ collection })
   if (next && !error) await save({ status: 'open', committee: withoutDraw(next), version: next.version })
-  // A delivery’s fees are counted with its settlements.
-  await deps.store.updateProposal(proposal, 'ended', intent.kind === 'deliver' ? 0n : fee, deps.clock.nowMs())
+  await deps.store.updateProposal(proposal, 'ended', fee, deps.clock.nowMs())
   if (error && intent.kind !== 'deliver') throw failedFault(view, error)
   memory.backoff.delete(record.deploymentId)
   deps.kick(record.chain)

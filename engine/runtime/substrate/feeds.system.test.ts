@@ -47,7 +47,7 @@ describe('a feed on an Asset Hub runtime', { timeout: 240_000 }, () => {
     const fee = settlements[0]?.gasPriceWei ?? 0n
     expect(fee).toBeGreaterThan(costs.updateFee / 3n)
     expect(fee).toBeLessThanOrEqual(costs.updateFee)
-    expect(await spent()).toBeGreaterThanOrEqual(opening + fee)
+    await expect.poll(spent).toBeGreaterThanOrEqual(opening + fee)
     expect(await spent()).toBeLessThanOrEqual(costs.openingFee + costs.openingDeposit + costs.updateFee)
   })
 

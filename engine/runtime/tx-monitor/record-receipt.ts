@@ -27,17 +27,8 @@ export async function recordReceipt(
   // After a cancellation, a failure that the anchor stores is that of an earlier attempt.
   const delivery = wasCancelled && !found?.delivered ? null : found
   if (settlement && (await recordSettlementReceipt(deps, chain, settlement, receipt, delivery))) return
-  // The fee of a successful settlement is stored with the settlement. All other fees, including that of a transfer that replaced a
-  // settlement, are stored with the nonce.
-  const isFeeOnSettlement = record.purpose === 'settlement' && (settlement ? delivery !== null : await isFeeStored(deps, record, txHash))
-  const feeWei = isFeeOnSettlement ? null : gasUsed * effectiveGasPriceWei
+  const feeWei = gasUsed * effectiveGasPriceWei
   await deps.store.markNonce({ ...record, status: wasCancelled ? 'abandoned' : statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
-}
-
-/** Whether a settlement that is no longer open has recorded this transaction. It has not if it was cancelled, and a reorg then mined it. */
-async function isFeeStored({ store }: RuntimeDeps, { chain, address, nonce }: PendingNonce['record'], hash: Receipt['hash']) {
-  const ended = await store.settlementByNonce(chain, address, nonce)
-  return ended?.txHash === hash && ended.gasUsed !== null
 }
 
 const statusOf = ({ status }: Receipt) => (status === 'success' ? 'mined' : 'reverted')

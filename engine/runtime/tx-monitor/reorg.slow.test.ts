@@ -77,7 +77,8 @@ describe.each([
     const coordinator = await openOnDemand()
     const { deps } = coordinator
     const home = chainOf(deps, deps.homeChain)
-    const submit = (ref: string, call: ChainCall = { to: home.relayer, data: '0x' }) => relay(deps, home, { purpose: 'feed', ref, call })
+    const submit = (ref: string, call: ChainCall = { to: home.relayer, data: '0x' }) =>
+      relay(deps, home, { purpose: 'feed', deployment: null, ref, call })
     const dropped = await dropUnseenBlock(coordinator, change, () => submit('dropped'))
     expect(await dropped.minedCount()).toBe(0)
     return { ...dropped, deps, home, submit }

@@ -16,8 +16,8 @@ export interface BudgetCases {
   viewBudgets(chain: string): Promise<BudgetsView>
   saveBudget(budget: GasBudget): Promise<void>
   deleteBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
-  /** Returns the reason why a spender’s runs would be skipped today, or undefined if they would not be. */
-  whyNoBudget(spender: Spender): ReturnType<typeof checkSpenderBudget>
+  /** Returns the reason why a spender’s runs would be skipped today, or undefined if they would not be, after spending `plannedWei`. */
+  whyNoBudget(spender: Spender, plannedWei?: bigint): ReturnType<typeof checkSpenderBudget>
 }
 
 const MAX_SPENDERS = 10
@@ -37,6 +37,6 @@ export function budgetCases(deps: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 
     },
     saveBudget: (budget) => store.saveGasBudget(budget, clock.nowMs()),
     deleteBudget: (budget) => store.deleteGasBudget(budget),
-    whyNoBudget: async (spender) => checkSpenderBudget(deps, await store.gasBudgets(), spender),
+    whyNoBudget: async (spender, plannedWei) => checkSpenderBudget(deps, await store.gasBudgets(), spender, plannedWei),
   }
 }

@@ -19,8 +19,10 @@ export interface BudgetStore {
   /** Creates or replaces a budget, and notifies all processes. */
   saveGasBudget(budget: GasBudget, atMs: number): Promise<void>
   deleteGasBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
-  /** Returns three totals of gas spending for one day and chain: the deployment’s, its owner’s and the whole installation’s. */
+  /** Returns what counts against the budgets of a deployment, of its owner and of the whole chain on one day. */
   spentOn(day: number, spender: Spender): Promise<Spent>
+  /** Charges the installation for transactions of the relayer that have no stored nonce. */
+  chargeInstallation(chain: string, wei: bigint, atMs: number): Promise<void>
   /** Returns the deployments that spent the most on a chain on a day, highest first. */
   spendersOn(day: number, chain: string, limit: number): Promise<SpentRecord[]>
 }
@@ -57,12 +59,15 @@ export function createBudgetStore(db: Database, sql: Sql): BudgetStore {
     async spentOn(day, { chain, owner, deployment }) {
       const [row] = await sql.ask<{ deployment: string; owner: string; all: string }>(
         'spent_on',
-        `select coalesce(sum(s.wei) filter (where s.deployment_id = $3), 0)::text as deployment,
-           coalesce(sum(s.wei) filter (where d.owner_key = $4), 0)::text as owner, coalesce(sum(s.wei), 0)::text as all
+        `select coalesce(sum(s.wei - s.backfilled_wei) filter (where s.deployment_id = $3), 0)::text as deployment,
+           coalesce(sum(s.wei - s.backfilled_wei) filter (where d.owner_key = $4), 0)::text as owner, coalesce(sum(s.wei), 0)::text as all
          from spent_day s left join deployment d on d.id = s.deployment_id where s.chain = $1 and s.day = $2`,
         [chain, day, deployment, owner],
       )
       return { deployment: BigInt(row?.deployment ?? 0), owner: BigInt(row?.owner ?? 0), all: BigInt(row?.all ?? 0) }
+    },
+    async chargeInstallation(chain, wei, atMs) {
+      await db.$queryRaw`select count_day(${chain}, ${atMs}::bigint, null, ${String(wei)}::numeric)::text`
     },
     async spendersOn(day, chain, limit) {
       const rows = await sql.ask<{ id: string; name: string; owner: string; wei: string }>(

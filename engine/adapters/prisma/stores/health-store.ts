@@ -38,9 +38,12 @@ export interface DeploymentActivity extends ActivityFacts {
 /** What a deployment has spent on a chain on one day. */
 export interface DaySpending {
   chain: string
-  deployment: Hex
+  /** Null for the installation’s own transactions. */
+  deployment: Hex | null
   owner: Hex | null
   wei: bigint
+  /** The part that an upgrade attributed afterwards, which only counts against the chain’s total. */
+  backfilledWei: bigint
 }
 
 /** Stores deployments’ uptime, and reads the data from which their health is assessed. */
@@ -123,7 +126,15 @@ const activitySchema = z.array(
 
 const statesSchema = z.array(z.object({ id: hex, values: z.record(z.string(), z.unknown()) }))
 
-const spendingSchema = z.array(z.object({ chain: z.string(), deployment: hex, owner: hex.nullable(), wei: z.coerce.bigint() }))
+const spendingSchema = z.array(
+  z.object({
+    chain: z.string(),
+    deployment: hex.nullable(),
+    owner: hex.nullable(),
+    wei: z.coerce.bigint(),
+    backfilledWei: z.coerce.bigint(),
+  }),
+)
 
 /**
  * The newest run of deployment `d` with a delivered write. Retention keeps settlements and their events. An engine that was down records a
@@ -222,7 +233,7 @@ export function createHealthStore(db: Database): HealthStore {
     },
     async spendingOn(day) {
       return spendingSchema.parse(
-        await db.$queryRaw`select s.chain, s.deployment_id as deployment, d.owner_key as owner, s.wei::text
+        await db.$queryRaw`select s.chain, d.id as deployment, d.owner_key as owner, s.wei::text, s.backfilled_wei::text as "backfilledWei"
           from spent_day s left join deployment d on d.id = s.deployment_id
           where s.chain = any(array(select chain from spending)) and s.day = ${day}`,
       )

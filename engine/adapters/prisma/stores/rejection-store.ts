@@ -81,7 +81,7 @@ export const createRejectionStore = (db: Database): RejectionStore => ({
     const rows =
       await db.$queryRaw`select deployment_id as deployment, cancellations, cancelled_ms as "cancelledMs", cancel_reason as reason,
         exists (select from nonce n where (n.chain, n.address, n.deployment_id, n.status) = (b.chain, b.address, b.deployment_id, 'mined')
-          and n.nonce > b.nonce and n.cancelled_ms is null) as "hasRecovered"
+          and n.nonce > b.nonce and n.cancelled_ms is null and n.purpose <> 'expiry') as "hasRecovered"
       from (select distinct on (deployment_id) chain, address, nonce, deployment_id, cancelled_ms, cancel_reason,
           (count(*) over (partition by deployment_id))::int as cancellations
         from nonce where cancelled_ms > ${afterMs} and was_blocking and chain = ${chain} and deployment_id is not null

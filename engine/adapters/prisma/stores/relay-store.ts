@@ -34,9 +34,9 @@ export interface NonceRecord {
   cancelledMs: number | null
 }
 
-/** An update to a nonce’s status. `feeWei` is the transaction’s cost, for nonces that have no settlement to record it. */
+/** An update to a nonce’s status. `feeWei` is the cost of its mined transaction, which is charged to its deployment. */
 export type NonceUpdate = Pick<NonceRecord, 'chain' | 'address' | 'nonce' | 'status' | 'txHash' | 'blockNumber' | 'blockHash'> & {
-  feeWei?: bigint | null
+  feeWei?: bigint
 }
 
 /** Stores the relayer’s accounts, nonces, transactions and settlements. */

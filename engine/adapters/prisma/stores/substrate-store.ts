@@ -56,11 +56,9 @@ const sumSchema = z.tuple([z.object({ sum: z.string() })]).transform(([{ sum }])
 const idsSchema = z.array(z.object({ id: z.string() }))
 const workersSchema = z.array(z.object({ worker: z.int(), account: hex, deploymentId: hex }))
 
-/** Adds spending that no settlement row records. The chain’s row is locked first, as in `count_fee`. */
+/** Charges a fee or a deposit to a deployment. */
 async function countSpending(tx: Transaction, { chain, deploymentId }: AccountKey, planck: bigint, atMs: number) {
   if (planck === 0n) return
-  await tx.$executeRaw`insert into spending as kept (chain, settlements, gas, wei, wei_ever) values (${chain}, 0, 0, 0, ${String(planck)}::numeric)
-    on conflict (chain) do update set wei_ever = kept.wei_ever + excluded.wei_ever`
   await tx.$queryRaw`select count_day(${chain}, ${atMs}::bigint, ${deploymentId}, ${String(planck)}::numeric)::text`
 }
 

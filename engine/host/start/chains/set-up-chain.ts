@@ -25,7 +25,7 @@ import { type StoredChain, settingsOf, settingsToJson } from './stored-chains'
 
 /** The dependencies needed to set up a chain. */
 export interface SetUpDeps {
-  store: Pick<Store, 'chainRecords' | 'changeChain' | 'tryLead'>
+  store: Pick<Store, 'chainRecords' | 'changeChain' | 'tryLead' | 'chargeInstallation'>
   clock: Clock
   keys: { deployer: Hex; pauser: Hex }
   relayerOn: RelayerOn

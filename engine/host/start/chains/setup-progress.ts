@@ -12,6 +12,8 @@ import {
 } from './chain-setup'
 import { fundedBudget, reservePayment, withPayment } from './setup-budget'
 
+const PAID_BY_DEPLOYER: readonly SetupPayment['purpose'][] = ['anchor', 'factory', 'second_anchor']
+
 /** The stored progress of one chain’s setup. Only the engine that holds the chain’s setup lock may use it. */
 export interface SetupProgress {
   now(): ChainSetup
@@ -34,7 +36,7 @@ export function readSetup({ state, setup }: { state: ChainState; setup: Json }):
  * payments of another engine.
  */
 export async function loadSetupProgress(
-  { store, clock }: { store: Pick<Store, 'chainRecords' | 'changeChain'>; clock: WallClock },
+  { store, clock }: { store: Pick<Store, 'chainRecords' | 'changeChain' | 'chargeInstallation'>; clock: WallClock },
   { id, state }: { id: string; state: ChainState },
 ): Promise<SetupProgress | undefined> {
   const readRecord = async () => (await store.chainRecords()).find((chain) => chain.id === id && chain.state === state && readSetup(chain))
@@ -59,7 +61,10 @@ export async function loadSetupProgress(
     save,
     meterFor: (purpose) => ({
       reserve: async (nonce, feeWei) => save({ budget: reservePayment(budget(), { purpose, nonce, feeWei: String(feeWei) }) }),
-      record: (nonce, feeWei) => save({ budget: withPayment(budget(), { purpose, nonce, feeWei: String(feeWei) }) }),
+      async record(nonce, feeWei) {
+        await save({ budget: withPayment(budget(), { purpose, nonce, feeWei: String(feeWei) }) })
+        if (!PAID_BY_DEPLOYER.includes(purpose)) await store.chargeInstallation(id, feeWei, clock.nowMs())
+      },
     }),
     async noteError(lastError) {
       if (setup.budget) await save({ budget: { ...setup.budget, lastError } })

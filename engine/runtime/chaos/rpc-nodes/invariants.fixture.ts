@@ -91,7 +91,19 @@ function checkSpending(stage: Stage, sequence: Sequence, minutes: number): strin
   return faults
 }
 
+/** Checks that what left the relayer equals what deployments and the installation were charged. */
+async function checkCharges({ world: { chain }, startBlock, chargedWei }: Stage): Promise<string[]> {
+  const paid = (chain.blockAt(startBlock)?.balanceWei ?? 0n) - chain.head().balanceWei
+  const charged = await chargedWei()
+  return paid === charged ? [] : [`The relayer paid ${formatEther(paid)}, but ${formatEther(charged)} was charged.`]
+}
+
 /** Returns what is wrong at the end of a sequence that took `minutes`. */
 export async function findViolations(stage: Stage, sequence: Sequence, minutes: number): Promise<string[]> {
-  return [...(await checkRuns(stage)), ...(await checkReceivers(stage)), ...checkSpending(stage, sequence, minutes)]
+  return [
+    ...(await checkRuns(stage)),
+    ...(await checkReceivers(stage)),
+    ...checkSpending(stage, sequence, minutes),
+    ...(await checkCharges(stage)),
+  ]
 }

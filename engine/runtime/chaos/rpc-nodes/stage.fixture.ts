@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
+import { dayOf } from '../../../protocol/settle/budget'
 import { lowerAddress } from '../../relayer/relay'
 import { count, type Tally, type WebhookSubject } from '../model/ledger.fixture'
 import { createEngineProcess, type EngineProcess } from './engine-process.fixture'
@@ -30,6 +31,11 @@ export function createStage(world: World, sequence: Pick<Sequence, 'rules' | 'mi
   )
   const messages: { subject: WebhookSubject; run: Hex }[] = []
   const openNonces = () => store.openNonces(settings.id, lowerAddress(world.relayer))
+  async function sumCharges() {
+    const days = await Promise.all([-1, 0, 1].map((offset) => store.spendingOn(dayOf(startMs) + offset)))
+    return days.flat().reduce((sum, { chain: id, wei }) => (id === settings.id ? sum + wei : sum), 0n)
+  }
+  const chargedBefore = sumCharges()
   let running: EngineProcess | undefined
   let downMs = 0
   let restartAtMs = 0
@@ -65,6 +71,8 @@ export function createStage(world: World, sequence: Pick<Sequence, 'rules' | 'mi
   return {
     ...{ world, network, tally, lines, log, messages, work, nextBlock, openNonces },
     startBlock: Number(chain.head().header.number),
+    /** Returns what deployments and the installation have been charged during this sequence. */
+    chargedWei: async () => (await sumCharges()) - (await chargedBefore),
     /** Sends a message to a deployment’s webhook, and returns its run. */
     async send(subject: WebhookSubject): Promise<Hex> {
       vi.advanceTimersByTime(1)
