@@ -24,6 +24,10 @@ export const chainSchema = z.object({
   minFeedsToGroup: z.array(z.int().nullable()).optional().meta({
     description: 'The number of feeds from which a group saves gas, for each committee size from 1. Null means never. The default is 2.',
   }),
+  forkGas: z.object({ callMultiplier: z.int(), groupMultiplier: z.int(), maxDeliveryGas: z.int() }).optional().meta({
+    description:
+      'The `deliveryMultiplier` that also covers Glamsterdam: for terms with calls or answers, and for a group alone. Lower it until each gas limit times it is within `maxDeliveryGas`.',
+  }),
   /** Contracts to try reads and writes with, on a local chain; `abi` holds signatures as Solidity writes them. */
   samples: z.array(z.object({ name: z.string(), address: evmAddress, abi: z.array(z.string()) })),
   /** Where a browser may read this chain, without credentials; null when it is not public. */

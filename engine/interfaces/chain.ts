@@ -149,6 +149,8 @@ export interface Chain {
   logs(filter: Parameters<Chain['callThatLogged']>[0]): Promise<{ topics: Hex[]; data: Hex; hash: Hex }[]>
   /** Returns the calldata of the first transaction that emitted a matching event in blocks `from` to `to`, or null if there is none. */
   callThatLogged(event: { address: Address; topics: (Hex | Hex[] | null)[]; from: bigint; to: bigint }): Promise<Hex | null>
+  /** Returns the block gas limit, and the time of Glamsterdam if a node names one (EIP-7910). It may be a few minutes old. */
+  gasRules(): Promise<{ blockGasLimit: number | null; glamsterdamMs: number | null }>
   /** Returns the fee that `sign` would offer now. @throws {Fault} `fee_above_cap`. */
   offer(): Promise<GasOffer>
   /** Returns the expected price per unit of gas (base fee plus tip), for cost estimates. */

@@ -1,7 +1,7 @@
 import { getAddress, isAddress, zeroAddress } from 'viem'
 import type { ChainInfo, SubstrateChainInfo } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
-import { type ChainTerms, type DeploymentTerms, MIN_FEEDS_TO_GROUP } from '@/engine/core'
+import { type ChainTerms, chooseDeliveryMultiplier, type DeploymentTerms, MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import { feedTexts } from './feed-texts'
 import { readSubstrateTerms, type SubstrateForm } from './substrate/substrate-terms'
 
@@ -9,7 +9,7 @@ type GroupFact = 'isGroupCostly' | 'isGroupUnsafe' | 'minFeedsToGroup'
 
 /** A chain of this installation, as far as the terms depend on it. The optional fields exist in one family only. */
 export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
-  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | GroupFact | 'samples' | 'local'>> &
+  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'forkGas' | GroupFact | 'samples' | 'local'>> &
   Partial<Pick<SubstrateChainInfo, 'ss58Prefix' | 'isWritable'>>
 
 /** The feed settings of one chain, as they are typed. An empty controller means nobody. */
@@ -86,7 +86,7 @@ export const hasRouterOn = (chain: string, targets: Targets = {}): boolean =>
 /** Builds the terms that the second anchor generation needs for each target chain, or says what is wrong with the form. */
 export function readChains(
   targets: DeploymentTerms['targets'],
-  form: SubstrateForm & ChainsForm,
+  form: SubstrateForm & ChainsForm & { callGas?: Record<string, number> | undefined },
   { chains: offered, running }: { chains: readonly OfferedChain[]; running?: DeploymentTerms | undefined },
 ): { ok: true; chains: Record<string, ChainTerms> } | { ok: false; missing: string } {
   const allTargets = Object.values(targets).flat()
@@ -107,8 +107,8 @@ export function readChains(
     const draft = (isShown ? form.chains : initialChains(running))[id] ?? DEFAULT_CHAIN
     const controller = readAccount(draft.controller)
     if (!controller) return { ok: false, missing: feedTexts.badController(chain?.name ?? id) }
-    const hasCalls = group || chainTargets.some(({ contract, feed }) => contract !== 'feed' && !feed)
-    const deliveryMultiplier = Math.max(running?.chains?.[id]?.deliveryMultiplier ?? 1, hasCalls ? (chain?.deliveryMultiplier ?? 1) : 1)
+    const signed = running?.chains?.[id]?.deliveryMultiplier
+    const deliveryMultiplier = chooseDeliveryMultiplier(chain ?? { id }, { targets, group, callGas: form.callGas, signed })
     const keepsAll = hasFeedOn(id, targets) ? draft.keepsAll : running?.chains?.[id]?.keepsAll
     chains[id] = {
       controller,

@@ -39,6 +39,8 @@ export interface DeployForm extends SubstrateForm, ApproversForm {
   targets: Record<string, TargetDraft[]>
   /** The Answer brick, if the workflow has one. Its target follows from the trigger, and cannot be edited. */
   answerNode?: string | undefined
+  /** The most gas that each settle brick gives its receiver. It follows from the workflow. */
+  callGas?: Record<string, number> | undefined
   /** Operators from the pool are signed as named operators: only the way in which they are chosen differs. */
   runBy: 'workers' | 'operators' | 'pool'
   /** The number of simulated workers. */

@@ -99,7 +99,13 @@ export function FormSheet(props: FormSheetProps) {
   // The field stays after the deployment has renamed the workflow.
   const [asksName] = useState(!keepsTerms && isUntitled(graph))
   // An upgrade that keeps the terms must not adopt a multiplier that the chain has been given since.
-  const offered = keepsTerms ? chains.map((chain) => ({ ...chain, deliveryMultiplier: 1 })) : chains
+  const offered = keepsTerms
+    ? chains.map((chain) => ({
+        ...chain,
+        deliveryMultiplier: 1,
+        forkGas: chain.forkGas && { ...chain.forkGas, callMultiplier: 1, groupMultiplier: 1 },
+      }))
+    : chains
   const context = { chains: offered, running: upgrade?.terms }
   const onDeployed = () => {
     if (name !== graph.name) props.onRename?.(name)

@@ -9,7 +9,7 @@ import type { Proposal } from '@/app/_schemas'
 import { toast } from '@/app/_ui/overlays/toast'
 import { bricks } from '@/bricks'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
-import { catalogueOf, compile, deployedName, findBrick, type Graph } from '@/engine/core'
+import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf } from '@/engine/core'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
 import { typedAddresses } from './approvers/read-approvers'
@@ -75,7 +75,8 @@ export function useDeploy(
   const { account, isGone } = useWallet()
   const compiled = useMemo(() => compile(graph, catalogue, { deploying: true }).compiled, [graph])
   const [initial] = useState(() => initialForm(graph, compiled?.settlements ?? [], chains, upgrade?.terms, runningGraph))
-  const form: DeployForm = { ...(typed ?? initial), signer: account ? (upgrade?.owner ?? account.owner) : undefined }
+  const callGas = useMemo(() => (compiled ? maxCallGasOf(compiled, catalogue) : undefined), [compiled])
+  const form: DeployForm = { ...(typed ?? initial), callGas, signer: account ? (upgrade?.owner ?? account.owner) : undefined }
   const [stage, setStage] = useState<DeployPhase>({ phase: 'editing' })
   const [renewedMs, setRenewedMs] = useState(0)
   const walletRequest = useWalletRequest()

@@ -4,11 +4,13 @@ import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import {
   ANCHOR_ADDRESS,
   type Chain,
+  forkGasOf,
   hasAnchorV2,
   isGroupCostly,
   lastMeteringOf,
   type Metering,
   minFeedsToGroup,
+  readForkRules,
   worksOf,
 } from '@/engine/server'
 import { database } from '../database'
@@ -85,11 +87,13 @@ async function viewChain(
     chain.isRevive().catch(() => false),
   ])
   const isUp = state.state === 'up'
-  const [gasPriceWei, metering] = await Promise.all([
+  const [gasPriceWei, metering, forkRules] = await Promise.all([
     isUp ? chain.gasPriceWei().catch(() => null) : null,
     isUp ? readMetering(chain, SCHEDULE_MAX_AGE_MS) : lastMeteringOf(chain),
+    isUp ? readForkRules(chain).catch(() => null) : null,
   ])
-  const groupSizes = COMMITTEE_SIZES.map((n) => minFeedsToGroup(metering, n, gas.deliveryMultiplier))
+  const forkGas = forkRules && forkGasOf(chain.settings, forkRules, gasPriceWei)
+  const groupSizes = COMMITTEE_SIZES.map((n) => minFeedsToGroup(metering, n, forkGas?.groupMultiplier ?? gas.deliveryMultiplier))
   return {
     id,
     name,
@@ -103,6 +107,7 @@ async function viewChain(
     deliveryMultiplier: gas.deliveryMultiplier ?? 1,
     ...(isGroupCostly(id, gas.deliveryMultiplier) && { isGroupCostly: true }),
     ...(groupSizes.some((feeds) => feeds !== MIN_FEEDS_TO_GROUP) && { minFeedsToGroup: groupSizes }),
+    ...(forkGas && { forkGas }),
     samples: samplesOf(chain.settings),
     ...(isRevive && { isGroupUnsafe: true }),
     // Other chains’ URLs may hold an access key.

@@ -8,6 +8,7 @@ import {
   type Chain,
   costWei,
   feedDeployed,
+  firstGenerationMultiplier,
   forwarderAddress,
   groupAddress,
   groupWorksOf,
@@ -138,7 +139,7 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   }
   const data = slot.payload
   const baseGas = intrinsicGas(data)
-  const deliveryGas = slot.deliveryGas * ((signed ?? chain.settings.gas).deliveryMultiplier ?? 1)
+  const deliveryGas = slot.deliveryGas * (signed ? (signed.deliveryMultiplier ?? 1) : firstGenerationMultiplier(chain.settings, isFeed))
   const isDeployed = await hasCode(chain, to)
   // The second-generation anchor does not limit the gas of a write to a feed, whether the target is `feed` or the feed’s address.
   const isSecondGenerationFeed = signed !== undefined && (isFeed || (isDeployed && (await chain.code(to)) === feedDeployed.code))

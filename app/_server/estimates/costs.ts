@@ -59,7 +59,10 @@ export function costsOf(inputs: CostInputs, chains: readonly ChainInfo[]): Chain
   })
 }
 
-type PricedChain = Pick<ChainInfo, 'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer' | 'deliveryMultiplier'>
+type PricedChain = Pick<
+  ChainInfo,
+  'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer' | 'deliveryMultiplier' | 'forkGas'
+>
 
 /** Estimates the costs on one chain. All the given targets must be on that chain. */
 export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
@@ -75,7 +78,7 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const separate = terms?.group ? targets.filter(({ feed }) => !feed) : targets
   const keepsAll = feeds.some((target) => keepsAllOf(target, terms))
   // A group that is only compared would be signed with the chain’s multiplier.
-  const { deliveryMultiplier } = terms?.group ? terms : chain
+  const deliveryMultiplier = terms?.group ? terms.deliveryMultiplier : (chain.forkGas?.groupMultiplier ?? chain.deliveryMultiplier)
   const gasPerFeed = inputs.groupGas?.find((one) => one.chain === id)?.gasPerFeed
   const groupWorks = (count: number, hasFullHistory = keepsAll) =>
     groupWorksOf(metering, { n, feeds: count, keepsAll: hasFullHistory, deliveryMultiplier, gasPerFeed })

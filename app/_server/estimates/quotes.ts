@@ -43,6 +43,7 @@ import { costsOf } from './costs'
 import { loadOf, scheduleOf } from './estimate'
 import { feeCapWarnings } from './fee-cap-warnings'
 import { feedWarnings } from './feed-warnings'
+import { forkWarnings } from './fork-warnings'
 import { quoteOperators } from './quote-operators'
 import { quotePruning } from './quote-pruning'
 import { quoteTiming } from './quote-timing'
@@ -212,6 +213,7 @@ export async function quote(
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
       ...(watchQuote?.watch.warnings ?? pruning),
       ...overspent.flat(),
+      ...(await forkWarnings(content, terms)),
       ...substrateCosts.flatMap(({ warnings }) => warnings),
       ...feedWarnings(feeds, views, { was: running?.terms.chains, now: terms.chains }),
       ...assumedCostWarnings(costs, prices.meterings),

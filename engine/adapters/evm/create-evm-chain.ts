@@ -2,6 +2,7 @@ import { type Hex, numberToHex, type PublicClient } from 'viem'
 import type { Chain, ChainSettings } from '../../interfaces/chain'
 import { createBlockReader } from './blocks'
 import { createCaller } from './calls'
+import { createGasRulesReader } from './gas-rules'
 import { type Payer, payerOf } from './payer'
 import { createRpc, type RpcOptions, toChainFault } from './rpc/rpc'
 import { createSender } from './transactions'
@@ -42,6 +43,7 @@ export function createEvmChain({ settings, ...options }: EvmChainOptions): Chain
     relayer: account.address,
     ...createBlockReader(settings, rpc),
     ...createLogReader(settings, rpc),
+    gasRules: createGasRulesReader(settings, rpc),
     ...createCaller(settings, rpc, account.address),
     ...createSender(settings, rpc, account, nodes),
   }

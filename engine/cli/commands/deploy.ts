@@ -89,6 +89,7 @@ These options set the deployment’s terms, which are the settings that the owne
   --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers to contracts’ requests)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
                                  (default: none on an EVM chain, the owner on a Substrate chain)
+  --gas-multiplier CHAIN=N       multiplies the gas limits of calls and answers (default: what the chain and Glamsterdam need)
   --history CHAIN=full|last16    whether feeds store all their values or the last 16 (default: last16, with a warning)
   --group CHAIN=on|off           whether one transaction writes all of a chain’s feeds; the controller can freeze it (default: off)
   --enclave FILE|off             experimental: require that every operator’s node runs in Intel TDX and meets the policy in FILE

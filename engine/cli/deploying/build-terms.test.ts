@@ -164,3 +164,15 @@ test.each([
   [['--approver', 'none', '--approvals', '1'], 'cannot be combined'],
   [['--approver', owner, '--approvals', '1'], 'takes a Polkadot address'],
 ])('the approvers %j are refused', (args, message) => expect(() => termsFor(args)).toThrow(message))
+
+test('new and changed calls get gas for Glamsterdam, and an unchanged workflow only if the owner asks', () => {
+  const target = ['--target', `${node}=${LOCAL}/${ADDRESS}`]
+  const earlier = { ...local, deliveryMultiplier: 1 }
+  const chains = [{ ...earlier, forkGas: { callMultiplier: 5, groupMultiplier: 1, maxDeliveryGas: 15e6 } }]
+  const multiplier = (running?: DeploymentTerms, ...args: string[]) =>
+    termsFor([...target, ...args], { chains, running, callGas: { [node]: 200_000 } }).chains?.[LOCAL]?.deliveryMultiplier
+  const running = termsFor(target, { chains: [earlier] })
+  expect([multiplier(), multiplier({ ...running, bundleId: 'other' }), multiplier(running)]).toEqual([5, 5, undefined])
+  expect(multiplier(running, '--gas-multiplier', `${LOCAL}=4`)).toBe(4)
+  expect(() => multiplier(running, '--gas-multiplier', 'eip155:5=4')).toThrow('not a target chain')
+})

@@ -5,6 +5,7 @@ import type { ChainTerms, CommitteeTerms, DeploymentTerms } from '../../protocol
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { findSiblingFeed, newFeedsOn } from '../../protocol/deploy/sibling-feed'
 import { generationOf } from '../../protocol/deploy/terms'
+import { chooseDeliveryMultiplier } from '../../protocol/settle/glamsterdam/multiplier'
 import type { ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { expandGraph, outermostId } from '../../workflow/graph/custom/expand'
@@ -24,7 +25,9 @@ export interface TermsInput {
   /** The verified terms of the deployment that is upgraded. */
   running: DeploymentTerms | undefined
   /** The installation’s EVM chains. They decide only the generation and the gas multiplier, never a target. */
-  chains: ReadonlyArray<Pick<ReplyOf<'listChains'>['chains'][number], 'id' | 'state' | 'secondAnchor' | 'deliveryMultiplier'>>
+  chains: ReadonlyArray<Pick<ReplyOf<'listChains'>['chains'][number], 'id' | 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'forkGas'>>
+  /** The most gas that each settle brick gives its receiver. Without it, no gas is added for Glamsterdam. */
+  callGas?: Record<string, number> | undefined
 }
 
 /** The deploy sheet’s defaults. */
@@ -53,6 +56,8 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
   const chainIds = [...new Set(all.map(({ chain }) => chain))]
   const unused = [...choices.controllers.keys(), ...choices.keepsAll.keys()].find((chain) => !chainIds.includes(chain))
   if (unused !== undefined) throw new UsageError(`--controller or --history names ${unused}, which is not a target chain.`)
+  for (const chain of choices.gasMultipliers.keys())
+    if (!chainIds.includes(chain)) throw new UsageError(`--gas-multiplier names ${chain}, which is not a target chain.`)
   for (const [chain, isOn] of choices.group)
     if (!all.some((target) => target.chain === chain && (!isOn || target.contract === 'feed' || target.feed)))
       throw new UsageError(`--group names ${chain}, on which the workflow writes no feed.`)
@@ -62,7 +67,7 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
     hasAnswer ||
     approvers !== undefined ||
     choices.operators !== undefined ||
-    choices.controllers.size + choices.keepsAll.size > 0 ||
+    choices.controllers.size + choices.keepsAll.size + choices.gasMultipliers.size > 0 ||
     [...choices.group.values()].includes(true) ||
     all.some(({ feed }) => feed) ||
     hasSubstrateTarget(targets)
@@ -75,7 +80,7 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
     validityMs: choices.validityMs ?? running?.validityMs ?? (hasAnswer ? DEFAULTS.answerValidityMs : DEFAULTS.validityMs),
     ...(enclave !== 'off' && { enclave }),
     ...(usesSecondGeneration(chainIds, needsSecondGeneration, input) && {
-      chains: Object.fromEntries(chainIds.map((chain) => [chain, chainTermsOf(chain, all, input)])),
+      chains: Object.fromEntries(chainIds.map((chain) => [chain, chainTermsOf(chain, targets, input)])),
     }),
     ...(approvers && { approvers }),
   }
@@ -131,7 +136,7 @@ function committeeOf({ operators, n, minConfidence, regions }: TermsOverrides, r
  */
 function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { running, chains }: TermsInput): boolean {
   const needs =
-    'Operators, approvers, answers, controllers, full history, feed groups, existing feeds and Substrate targets need the second generation of contracts'
+    'Operators, approvers, answers, controllers, full history, feed groups, gas multipliers, existing feeds and Substrate targets need the second generation of contracts'
   if (running) {
     if (generationOf(running) === 2 || !isNeeded) return generationOf(running) === 2
     throw new Fault('act_unfit', `${needs}. This deployment uses the first, which an upgrade cannot change.`, {
@@ -153,7 +158,11 @@ function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { 
   return chainsWithoutSecondAnchor.length === 0
 }
 
-function chainTermsOf(chain: string, targets: readonly TermsTarget[], { bundle, owner, choices, running, chains }: TermsInput): ChainTerms {
+function chainTermsOf(
+  chain: string,
+  targets: DeploymentTerms['targets'],
+  { bundle, owner, choices, running, chains, callGas }: TermsInput,
+): ChainTerms {
   const current = running?.chains?.[chain]
   const controller = choices.controllers.get(chain) ?? current?.controller
   if (familyOf(chain) === 'substrate') {
@@ -165,9 +174,11 @@ function chainTermsOf(chain: string, targets: readonly TermsTarget[], { bundle, 
     return { controller: controller ?? owner, ...(calls.length > 0 && { calls }) }
   }
   const group = choices.group.get(chain) ?? current?.group
-  const hasCalls = group || targets.some((target) => target.chain === chain && target.contract !== 'feed' && !target.feed)
-  const needed = (hasCalls && chains.find(({ id }) => id === chain)?.deliveryMultiplier) || 1
-  const deliveryMultiplier = Math.max(current?.deliveryMultiplier ?? 1, needed)
+  // The fork alone must not turn the deployment of an unchanged workflow into a new version, which approvers would have to sign.
+  const isUnchanged = current !== undefined && running?.bundleId === bundle.id
+  const writes = { targets, group, callGas, signed: current?.deliveryMultiplier, skipsFork: isUnchanged }
+  const deliveryMultiplier =
+    choices.gasMultipliers.get(chain) ?? chooseDeliveryMultiplier(chains.find(({ id }) => id === chain) ?? { id: chain }, writes)
   return {
     controller: controller ?? zeroAddress,
     ...((choices.keepsAll.get(chain) ?? current?.keepsAll) && { keepsAll: true }),

@@ -24,6 +24,7 @@ export const TERMS_OPTIONS = {
   controller: repeatedOption,
   history: repeatedOption,
   group: repeatedOption,
+  'gas-multiplier': repeatedOption,
   'state-from': stringOption,
 } as const
 
@@ -47,6 +48,8 @@ export interface TermsOverrides extends EnclaveChoices {
   keepsAll: Map<string, boolean>
   /** By chain. */
   group: Map<string, boolean>
+  /** By chain. */
+  gasMultipliers: Map<string, number>
   /** The version that the workflow’s state may go back to. `stored` is the installation’s newest one, which the quote names. */
   stateFrom: number | 'stored' | undefined
 }
@@ -73,6 +76,9 @@ export function readTermsOverrides(values: Values): TermsOverrides {
     ),
     group: byChain(values.group, '--group CHAIN=on or CHAIN=off', (text, chain) =>
       traitsOf(chain).hasContracts && ['on', 'off'].includes(text) ? text === 'on' : undefined,
+    ),
+    gasMultipliers: byChain(values['gas-multiplier'], '--gas-multiplier CHAIN=N', (text, chain) =>
+      traitsOf(chain).hasContracts ? wholeNumber(text, '--gas-multiplier', 1, 30_000) : undefined,
     ),
     stateFrom: readStateFrom(values['state-from']),
   }

@@ -13,6 +13,7 @@ import { type BrickRename, checkCarriedState } from '../../workflow/upgrade/carr
 import { checkEnclaves } from '../enclave/enclave-options'
 import type { EnclaveCheck } from '../enclave/verify-operators'
 import { buildTerms } from './build-terms'
+import { loadCallGas } from './call-gas'
 import { type Deployment, findDeployment, runningVersion } from './find-deployment'
 import { type Change, listChanges } from './list-changes'
 import type { TermsOverrides } from './options'
@@ -69,7 +70,12 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   ])
   const running = deployment && (await runningVersion(deployment))
   if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
-  const built = await withSeals(buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains }), running?.terms, request)
+  const callGas = await loadCallGas({ bundle, chains })
+  const built = await withSeals(
+    buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains, callGas }),
+    running?.terms,
+    request,
+  )
   const changes = listChanges(running, { name, bundle, terms: built })
   const plan = {
     deployment,

@@ -4,6 +4,7 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Graph } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { buildTerms } from '../deploying/build-terms'
+import { loadCallGas } from '../deploying/call-gas'
 import { runningVersion } from '../deploying/find-deployment'
 import { readTermsOverrides } from '../deploying/options'
 import type { Warning } from '../deploying/plan-deployment'
@@ -34,7 +35,8 @@ export async function deploymentWarnings(
       const signed = running && !call && !answer && ownEntryOf(running.targets, node)
       if (signed) choices.targets.set(node, signed)
     }
-    const { bundleId: _, stakePha: _stake, ...terms } = buildTerms({ graph, bundle, owner: PLACEHOLDER_OWNER, choices, running, chains })
+    const input = { graph, bundle, owner: PLACEHOLDER_OWNER, choices, running, chains }
+    const { bundleId: _, stakePha: _stake, ...terms } = buildTerms({ ...input, callGas: await loadCallGas(input) })
     const { warnings } = await client.quote({ body: { graph, ...terms, ...(deployment && { deployment }) } })
     if (!running?.approvers) return warnings
     const message = `The deployment ${deployment} has approvers, so the owner’s signature only proposes a new version.`

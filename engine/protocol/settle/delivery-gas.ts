@@ -2,7 +2,7 @@ import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 
 /** Returns the gas that a brick gives its receiver, before the chain’s `deliveryMultiplier`. It is undefined unless the brick writes. */
-export function deliveryGasOf({ plan }: BundleContent, catalogue: Catalogue, node: string): number | undefined {
+export function deliveryGasOf({ plan }: Pick<BundleContent, 'plan'>, catalogue: Catalogue, node: string): number | undefined {
   const step = plan.steps.find(({ id }) => id === node)
   return step && findBrick(catalogue, step.brick, step.version)?.settle?.deliveryGas(step.config)
 }

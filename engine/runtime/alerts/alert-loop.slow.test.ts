@@ -1,6 +1,7 @@
+import { json } from 'node:stream/consumers'
 import type { Client } from 'pg'
-import { numberToHex } from 'viem'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { numberToHex, zeroAddress } from 'viem'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import cron from '../../../bricks/cron'
 import deviation from '../../../bricks/deviation'
 import feedWrite from '../../../bricks/feed-write'
@@ -10,6 +11,7 @@ import median from '../../../bricks/median'
 import newBlock from '../../../bricks/new-block'
 import notify from '../../../bricks/notify'
 import { systemClock } from '../../adapters/clock/system-clock'
+import { createEvmChain } from '../../adapters/evm/create-evm-chain'
 import { type ClosableHttp, createHttp } from '../../adapters/http'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
 import { connect } from '../../adapters/prisma/connect'
@@ -25,7 +27,7 @@ import { toQueuedSighting } from '../chain-triggers/deps'
 import { assessDeployments } from '../health/assess-deployments'
 import { createHeartbeat } from '../health/sample-uptime'
 import { skippedRun } from '../runs/new-run'
-import { bundleOf, feedGraph } from '../testing/installation.fixture'
+import { bundleOf, feedGraph, termsOf } from '../testing/installation.fixture'
 import { alertCases } from '../use-cases/alerts'
 import { secretCases } from '../use-cases/secrets'
 import { type AlertDeps, createAlertScanner } from './alert-loop'
@@ -501,4 +503,59 @@ test('an event that cannot be read stays a trouble until another one can', async
   await end('settled')
   await look()
   expect(messages().slice(1)).toEqual([expect.stringContaining('No more events')])
+})
+
+test('an owner whose calls may fail after an announced Glamsterdam is warned once, and no other owner', async () => {
+  const chain = 'eip155:1337'
+  let next: object = { activationTime: 1_800_000_000, systemContracts: {} }
+  let isDown = false
+  const rpc = await startLoopback(async (request, response) => {
+    const { id, method } = await json(request)
+    const results = { eth_chainId: '0x539', eth_getBlockByNumber: { gasLimit: '0x3938700' }, eth_config: { current: {}, next, last: next } }
+    response
+      .writeHead(isDown ? 503 : 200, { 'content-type': 'application/json' })
+      .end(isDown ? '' : JSON.stringify({ id, result: results[method] }))
+  })
+  onTestFinished(() => rpc.close())
+  async function warnings(contract = zeroAddress, more = {}) {
+    const terms = {
+      ...termsOf(makeBundle(compiled), 4),
+      targets: { 'feed-write': [{ chain, contract }] },
+      chains: { [chain]: { controller: zeroAddress, ...more } },
+    }
+    await client.query('update deployment_version set signed_act = $1', [{ act: { terms } }])
+    const settings = {
+      id: chain,
+      name: 'Geth',
+      rpcUrls: [rpc.origin],
+      local: false,
+      blockTimeMs: 1_000,
+      gas: {},
+      fees: {},
+      finality: { timeoutMs: 0 },
+    }
+    const opened = { ...createEvmChain({ settings, relayerKey: owner }), isRevive: async () => false }
+    await opened.gasRules().catch(() => {})
+    deps.chains = new Map([[chain, opened]])
+    await look()
+    return told.map(({ message }) => message).filter((message) => message.includes('Glamsterdam'))
+  }
+  const deliver = async (gas: number) =>
+    client.query(
+      `insert into settlement (run_id, slot, chain, account, nonce, anchor, receiver, payload, report, data, status, delivered, gas_used,
+         valid_until_ms, created_ms, updated_ms) values ($1, 0, $2, '0x', $3, '0x', '0x', '0x', '{}', '0x', 'final', true, $4, $5, $5, $5)`,
+      [await end('settled'), chain, endedRuns, gas, nowMs],
+    )
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin }, '')
+  expect(await warnings(), 'another fork').toEqual([])
+  next = { activationTime: 1_800_000_000, systemContracts: { BUILDER_DEPOSIT_CONTRACT_ADDRESS: zeroAddress } }
+  expect(await warnings('feed'), 'a feed').toEqual([])
+  for (const gas of [280_000, 95_000]) await deliver(gas)
+  expect(await warnings(), 'a cheap call').toEqual([])
+
+  await deliver(130_000)
+  expect(await warnings()).toEqual([expect.stringMatching(/2027-01-15 08:00 UTC.*“feed-write”.*--gas-multiplier eip155:1337=5/)])
+  for (isDown of [true, false]) expect(await warnings()).toHaveLength(1)
+  expect(await warnings(zeroAddress, { deliveryMultiplier: 5 })).toEqual([expect.anything(), expect.stringMatching(/^Recovered/)])
+  expect((await client.query(`select from incident where kind = 'fork_gas_low'`)).rows).toEqual([])
 })

@@ -14,6 +14,7 @@ import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { feedIncidentsOf } from './feed-incidents'
 import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
+import { findForkWarnings } from './fork-warnings'
 import { holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
 import { isRecoveryUnproven } from './unproven-recovery'
@@ -203,7 +204,8 @@ export function createAlertScanner(deps: AlertDeps) {
       ]
       const unique = [...new Map(open.map((incident) => [keyOf(incident), incident])).values()]
       await store.recordIncidents(unique, nowMs)
-      await updateAlerts([...watched, ...stopped], alerts, [...unique.map(withoutStreak), ...stopped.flatMap(incidentsOfStop)])
+      const warnings = await findForkWarnings(deps, alerts)
+      await updateAlerts([...watched, ...stopped], alerts, [...unique.map(withoutStreak), ...warnings, ...stopped.flatMap(incidentsOfStop)])
     },
   }
 }

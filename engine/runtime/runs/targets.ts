@@ -9,6 +9,7 @@ import { generationOf } from '../../protocol/deploy/terms'
 import { feedAttributeKey, receiverOf } from '../../protocol/polkadot/feed-value'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import { type FeedKey, feedAddress } from '../../protocol/settle/encode'
+import { firstGenerationMultiplier } from '../../protocol/settle/glamsterdam/chains'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import { groupAddress, movableFeedAddress } from '../../protocol/settle/second-generation'
 import type { BundleContent } from '../../workflow/bundle/bundle'
@@ -112,7 +113,11 @@ const resolveEvmTarget: Resolver = ({ chain, contract, feed: isInherited }, { po
   const isFeed = contract === 'feed' || isInherited === true
   const group = isFeed && chainTerms?.group && cachedAddress(groupAddress, { deployment, controller: chainTerms.controller })
   // The v2 anchor contract gives a feed as much gas as it needs, so a multiplier applies only to other calls, which include a group’s.
-  const { deliveryMultiplier = 1 } = chainTerms ? (isFeed && !group ? {} : chainTerms) : settings.gas
+  const { deliveryMultiplier = 1 } = chainTerms
+    ? isFeed && !group
+      ? {}
+      : chainTerms
+    : { deliveryMultiplier: firstGenerationMultiplier(settings, isFeed) }
   const at = {
     ...{ chain, anchor: anchorOf(terms, settings), setVersion },
     ...(group && { group }),

@@ -41,6 +41,12 @@ export const runCodes: CodeGroup = {
       remedy:
         'Check the source. If the value is right, choose Accept value on the deployment’s page. Writes also resume as soon as a run gets a value within the limit.',
     },
+    fork_gas_low: {
+      title: 'A gas limit may be too low for Glamsterdam',
+      cause: 'The Glamsterdam fork makes new storage five times as expensive, and the deployment has writes with a fixed gas limit.',
+      remedy:
+        'Deploy a new version from the editor, or with the --gas-multiplier that the warning names. For first-generation contracts, ask an admin to set the chain’s Gas multiplier to 4.',
+    },
     committee_degraded: {
       title: 'The committee has no member to spare',
       cause:

@@ -10,6 +10,7 @@ import { type AdminStop, operatorStopSchema } from '../../../protocol/record/sta
 import { type Database, Prisma } from '../client'
 import { feedStreaksSchema, hex, recipientProgressSchema } from '../column-schemas'
 import { type CommitteeMember, readCommitteeMembers } from '../queries/committee-members'
+import { createForkGasStore, type ForkGasStore } from '../queries/fork-gas'
 import { loadRunDigest } from '../queries/observation-digests'
 import { recordIncidents } from '../queries/record-incidents'
 import { createSourceCheckStore, type SourceCheckStore } from '../queries/source-checks'
@@ -86,7 +87,7 @@ export interface SkippedTrigger {
 }
 
 /** Stores alerts to owners, and reads the facts from which incidents are detected. */
-export interface AlertStore extends SourceCheckStore {
+export interface AlertStore extends SourceCheckStore, ForkGasStore {
   /** Returns all running deployments, or those among `ids`. */
   watched(ids?: readonly Hex[]): Promise<WatchedDeployment[]>
   /** Returns the running deployments whose failure streak has reached its alert threshold, or has ended, since their incident was recorded. */
@@ -230,6 +231,7 @@ export function createAlertStore(db: Database): AlertStore {
       )
     },
     ...createSourceCheckStore(db),
+    ...createForkGasStore(db),
     runDigest: (run, steps) => loadRunDigest(db, run, steps),
     async alerts(deployment) {
       const rows = await db.notice.findMany({
