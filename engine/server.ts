@@ -25,7 +25,8 @@ import { createSubstrateUseCases } from './host/start/chains/substrate-use-cases
 import { logOnce } from './host/start/log-once'
 import type { EngineSettings } from './host/start/settings'
 import { warn } from './host/telemetry/log'
-import type { Chain, Clock, InstanceRecord, SubstrateChain } from './interfaces'
+import type { Chain, Clock, Http, InstanceRecord, SubstrateChain } from './interfaces'
+import { chainOverHttp } from './protocol/observe/chain-reads'
 import { MIN_FAILING } from './runtime/alerts/find-incidents'
 import { assessDeployments } from './runtime/health/assess-deployments'
 import { createChainProbe } from './runtime/health/chain-probes'
@@ -133,10 +134,14 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const operators = operatorCases(cases, pool)
   const nodeEndpoint = createNodeEndpoint({ ...cases, pool })
   const operatorNodes = createNodes({ store, clock, recover: recoverSigner, log: warn })
-  const deployDeps = { ...cases, ...operators, known, runs, isHostAllowed }
-  const recovery = createRecoveryCases({ ...cases, known, runs, nodes: operatorNodes })
+  const addChainReads: Engine['withChainReads'] = (http, time, { isCurrent } = {}) =>
+    withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: isCurrent ? nodes.fetchCurrent : nodes.fetch })
+  const onlyChains: Http = { request: ({ url }) => Promise.reject(new Error(`${url} is not a chain.`)) }
+  const chainReads = chainOverHttp({ request: (request) => addChainReads(onlyChains, clock).request(request) })
+  const deployDeps = { ...cases, ...operators, known, runs, chainReads, isHostAllowed }
+  const recovery = createRecoveryCases({ ...cases, known, runs, chainReads, nodes: operatorNodes })
   const actAndAnnounce: Engine['act'] = async (signed) => {
-    const result = await act({ ...cases, known, runs }, signed)
+    const result = await act({ ...cases, known, runs, chainReads }, signed)
     if (!result.run) afterCommit(() => void announceStatus({ ...cases, nodes: operatorNodes }, result.deployment))
     return result
   }
@@ -146,8 +151,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     substrateChains,
     hostLimits,
     followChains: followed.follow,
-    withChainReads: (http, time, { isCurrent } = {}) =>
-      withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: isCurrent ? nodes.fetchCurrent : nodes.fetch }),
+    withChainReads: addChainReads,
     instance,
     start() {
       running ??= run ? run(settings, cases, { followed, nodes }) : Promise.reject(engineElsewhereFault())

@@ -242,6 +242,17 @@ CREATE OR REPLACE FUNCTION public.clock_ms()
  LANGUAGE sql
 AS $function$ SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint $function$;
 
+-- Defined in 20270101000007_pruned_events
+CREATE OR REPLACE FUNCTION public.close_parked_event()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM end_parked_run(NEW."run_id", CASE NEW."closed_as" WHEN 'retried' THEN 'Its owner has retried it in a new run.'
+    WHEN 'dismissed' THEN 'Its owner has dismissed it.' ELSE 'A later run has replaced it.' END, NEW."closed_ms");
+  RETURN NULL;
+END $function$;
+
 -- Defined in 20261225045000_first_runs_by_size, 20261226100000_second_generation
 CREATE OR REPLACE FUNCTION public.committee_size(deployment text)
  RETURNS integer
@@ -622,6 +633,19 @@ BEGIN
     UPDATE "queued_deployment" SET "tag" = NULL, "since_ms" = CASE WHEN next_ms > now_ms AND next_ms <= absurd_ms THEN next_ms ELSE recheck_ms END
       WHERE "deployment_id" = target;
   END IF;
+END $function$;
+
+-- Defined in 20270101000007_pruned_events
+CREATE OR REPLACE FUNCTION public.end_parked_run(target text, why text, at_ms bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  RETURN (SELECT advance_run(jsonb_build_object('run', target, 'from', jsonb_build_array('observing'), 'to', 'cancelled',
+      'reason', "reason" || ' ' || why, 'endedMs', at_ms, 'atMs', at_ms,
+      'events', jsonb_build_array(jsonb_build_object('type', 'run.ended',
+        'data', jsonb_build_object('end', 'cancelled', 'reason', "reason" || ' ' || why)))))
+    FROM "run" WHERE "id" = target AND "status" = 'observing' AND "released");
 END $function$;
 
 -- Defined in 20261229200000_queues
@@ -1628,6 +1652,9 @@ CREATE TRIGGER nonce_fee_update AFTER UPDATE ON public.nonce FOR EACH ROW WHEN (
 
 -- Defined in 20270101000001_charge_transactions
 CREATE TRIGGER nonce_settled BEFORE UPDATE ON public.nonce FOR EACH ROW WHEN (((new.fee_wei IS NULL) AND (old.tx_hash IS NULL) AND (new.tx_hash IS NOT NULL))) EXECUTE FUNCTION copy_settlement_fee();
+
+-- Defined in 20270101000007_pruned_events
+CREATE TRIGGER open_item_close_parked AFTER UPDATE ON public.open_item FOR EACH ROW WHEN (((old.closed_ms IS NULL) AND (new.closed_ms IS NOT NULL) AND (new.slot = '-1'::integer) AND new.can_retry)) EXECUTE FUNCTION close_parked_event();
 
 -- Defined in 20261231040000_proposals
 CREATE TRIGGER owner_act_reserved_nonce BEFORE INSERT ON public.owner_act FOR EACH ROW EXECUTE FUNCTION skip_reserved_nonce();

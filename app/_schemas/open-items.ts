@@ -15,7 +15,11 @@ const openItemSchema = z.object({
     .meta({ description: 'A message or event that was not handled, or an undelivered call or feed write.' }),
   target: z.object({ chain: chainId, receiver: z.string() }).nullable(),
   validUntilMs: timeMs.nullable().meta({ description: 'Until this time, anyone can still deliver the signed report.' }),
-  canRetry: z.boolean().meta({ description: 'Whether the owner may have the call signed again, once its report has expired.' }),
+  canRetry: z
+    .boolean()
+    .meta({ description: 'Whether the owner may have the call signed again, once its report has expired, or retry the event.' }),
+  retryAfterMs: timeMs.optional().meta({ description: 'A call can be signed again once a block after this time is final.' }),
+  call: z.string().optional().meta({ description: 'The pallet and the name of a call on a Substrate chain.' }),
   reason: z.string(),
   remedy: z.string(),
   openedMs: timeMs,

@@ -44,6 +44,7 @@ export default defineBrick({
   }),
   outputs: ({ config, inputs }) => ({ value: config.count === 'sum' ? computedType(inputs.value) : 'decimal', reached: 'signal' }),
   stateful: true,
+  state: { acceptsLateRuns: (inputs) => !inputs.includes('reset') },
   summaryPhrase: ({ count, startOverAt }) =>
     `${count === 'runs' ? 'count the runs' : 'sum the values'}${startOverAt === '0' ? '' : `, resetting at ${startOverAt}`}`,
   editor: {

@@ -54,6 +54,7 @@ export const dedupeAt = (version: 1 | 2) =>
     stateful: true,
     flow: { withheldOutputs: ['value'] },
     state: {
+      acceptsLateRuns: () => true,
       storedKeys: ({ path, keep }) => ({ input: 'value', format: path, capacity: keep }),
       accumulatingOutputs: [],
     },

@@ -66,6 +66,8 @@ export interface SubstrateChain {
   callApi(method: string, args: Hex, block: Hex): Promise<Hex>
   /** Returns a block’s extrinsics, each with its length prefix. */
   extrinsics(block: Hex): Promise<Hex[]>
+  /** Returns a storage proof with which a block’s events can be verified after its state is pruned. */
+  eventProof(block: Hex): Promise<Hex[]>
   /**
    * Submits a signed extrinsic. It is idempotent: an extrinsic that the node’s pool already has is not an error. Returns the node’s reason
    * if it rejects the extrinsic as invalid, else undefined.

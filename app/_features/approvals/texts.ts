@@ -31,6 +31,7 @@ export function explainAct(act: OwnerAct): string {
     case 'run':
       return 'The deployment runs once, outside its schedule. It is a real run, with its writes, calls and messages.'
     case 'retry':
+      if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
       return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`
     case 'transfer':
       return `The deployment moves to the installation ${act.instance}, where it is ${act.status}. No other installation can run it afterwards.`

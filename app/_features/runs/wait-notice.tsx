@@ -5,7 +5,7 @@ import { runTexts } from './texts'
 
 /** What a run waits for: before it starts, such as its turn or its operators’ registration, or while it settles, such as funds, an RPC node or an upload. */
 export function WaitNotice({ run }: { run: Pick<Run, 'status' | 'reason' | 'queued' | 'bundle' | 'effects' | 'retryingSinceMs'> }) {
-  const { status } = run
+  const status = run.queued ? 'due' : run.status
   const reason = run.reason || (run.queued ? runTexts.queued : '')
   if ((status !== 'settling' && status !== 'due') || reason === '') return null
   const { waits, waitsForUpload } = runTexts.settlement

@@ -20,7 +20,9 @@ const describeSigner = ({ body }: { body: { signed: { act: OwnerAct } } }) => ({
 function describeRunAct(call: Parameters<typeof describeSigner>[0]) {
   const { act } = call.body.signed
   const { detail } = describeSigner(call)
-  return act.action === 'retry' ? { title: 'Sign a call again', detail: `slot ${act.slot} of run ${act.run}, ${detail}` } : { detail }
+  return act.action === 'retry'
+    ? { title: act.slot < 0 ? 'Retry an event' : 'Sign a call again', detail: `slot ${act.slot} of run ${act.run}, ${detail}` }
+    : { detail }
 }
 
 /** Deployments and what their owner signs. */

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { openItemListSchema } from '@/app/_schemas'
+import { deliverableUntilMs } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { database } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
@@ -17,6 +18,35 @@ function olderThan(cursor: string) {
   return { runNumber: { lte: runNumber }, OR: [{ runNumber: { lt: runNumber } }, { slot: { lt: Number(id) - 1 } }] }
 }
 
+const callsSchema = z.array(
+  z.object({
+    key: z.string(),
+    chain: z.string(),
+    observedAtMs: z.number(),
+    validUntilMs: z.number(),
+    bundleText: z.string().nullable(),
+    slot: z.int(),
+  }),
+)
+const callNamesSchema = z.object({ settlements: z.array(z.object({ slot: z.int(), call: z.object({ name: z.string() }).optional() })) })
+
+/** Returns when each open call of these runs can be signed again, and its name on a Substrate chain, by `<run>/<slot>`. */
+async function describeCalls(runIds: readonly string[]) {
+  const rows = await database()
+    .$queryRaw`select o.run_id || '/' || o.slot as key, o.slot, o.chain, o.valid_until_ms::float8 as "validUntilMs",
+      coalesce(r.report_ms, o.valid_until_ms - (v.signed_act #>> '{act,terms,validityMs}')::bigint)::float8 as "observedAtMs",
+      case when starts_with(o.chain, 'polkadot:') then (select text from bundle where cid = v.bundle_cid) end as "bundleText"
+    from open_item o join run r on r.id = o.run_id join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
+    where o.run_id = any(${runIds}::text[]) and o.kind = 'call' and o.chain is not null and o.valid_until_ms is not null`
+  return new Map(
+    callsSchema.parse(rows).map(({ key, slot, bundleText, ...report }) => {
+      const settlements = bundleText === null ? [] : callNamesSchema.parse(JSON.parse(bundleText)).settlements
+      const call = settlements.find((step) => step.slot === Math.floor(slot / 256))?.call?.name
+      return [key, { retryAfterMs: deliverableUntilMs(report), ...(call && { call }) }]
+    }),
+  )
+}
+
 /** Lists a deployment’s open items, newest run first. @throws {Fault} `deployment_unknown`. */
 export async function listOpenItems({ params: { id }, query: { limit, before } }: Call<'listOpenItems'>): Reply<'listOpenItems'> {
   const db = database()
@@ -31,8 +61,10 @@ export async function listOpenItems({ params: { id }, query: { limit, before } }
   })
   const positioned = rows.map((row) => ({ ...row, id: String(row.slot + 1) }))
   const { page, cursor } = pageOf(positioned, limit, ({ runNumber }) => runNumber)
+  const calls = await describeCalls(page.map(({ runId }) => runId))
   const items = page.map(({ chain, receiver, validUntilMs, openedMs, ...item }) => ({
     ...item,
+    ...calls.get(`${item.runId}/${item.slot}`),
     target: chain === null || receiver === null ? null : { chain, receiver },
     validUntilMs: validUntilMs === null ? null : Number(validUntilMs),
     openedMs: Number(openedMs),

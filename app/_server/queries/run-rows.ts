@@ -21,6 +21,7 @@ export const summaryColumns = {
   endedMs: true,
   retryingSinceMs: true,
   turn: true,
+  released: true,
   triggerKey: true,
   lastSeq: true,
   deployment: { select: { name: true } },
@@ -44,7 +45,7 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
     endedMs: row.endedMs === null ? null : Number(row.endedMs),
     // A waiting run has no reason until an attempt has failed.
     ...(row.retryingSinceMs === null || row.reason === '' ? {} : { retryingSinceMs: Number(row.retryingSinceMs) }),
-    ...(row.turn === 'waiting' && row.status === 'due' ? { queued: true } : {}),
+    ...((row.turn === 'waiting' && row.status === 'due') || (row.status === 'observing' && row.released) ? { queued: true } : {}),
     ...(row.status === 'settled' && row.settlements.length === 0 ? { offChain: true } : {}),
     lastSeq: row.lastSeq,
   }

@@ -9,6 +9,8 @@ export interface StateTraits<Config> {
    * write that is dated `timeMs`.
    */
   afterWrite?(state: Value, timeMs: number): Value
+  /** Whether, with these inputs wired, a run only adds to the brick’s state. An event can then be retried after later ones have run. */
+  acceptsLateRuns?(inputs: readonly string[]): boolean
   /** Set if the brick averages its input over time. A sample then counts whether or not its run’s feed write is delivered. */
   averages?: true
   /** Set if what follows the brick is written at most once. */

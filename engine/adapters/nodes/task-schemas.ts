@@ -100,6 +100,7 @@ const memberTask = z.object({
   state: z.object({ version: count, values: z.record(z.string(), jsonValue), run: hash.nullable(), proof: stateWitness.nullable() }),
   secrets: z.array(z.never()),
   ciphertexts,
+  eventProof: z.array(hexSchema()).exactOptional(),
   faults: z.null(),
   worker,
 }) satisfies z.ZodType<MemberTask>

@@ -2,11 +2,15 @@ import { text } from 'node:stream/consumers'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { Json } from '../../../bricks/kit'
 import { startTestSubstrate } from '../../host/supervisor/substrate/test-node.fixture'
+import { readerOf } from '../../protocol/chain-watch/reader'
+import { refetch } from '../../protocol/chain-watch/refetch'
+import { eventSighting } from '../../protocol/chain-watch/substrate-events'
 import { chainOverHttp } from '../../protocol/observe/chain-reads'
 import { withChainReads } from '../evm'
 import { type Loopback, startLoopback } from '../http/loopback.fixture'
 import { createSubstrateChain, surveySubstrate } from '.'
 import { EVENTS_KEY, splitEvents } from './split-events'
+import { buildStateTrie } from './state-trie.fixture'
 
 const recipient = `0x${'ab'.repeat(32)}` as const
 let node: Awaited<ReturnType<typeof startTestSubstrate>>
@@ -183,4 +187,40 @@ test('a survey takes the token from the node, and counts in planck if the node n
   expect(await surveySubstrate(node.url)).toMatchObject({ id, name, genesis, token, ss58Prefix })
   const { url } = await proxyOf((method) => (method === 'system_properties' ? { result: { tokenSymbol: ['<b>'] } } : undefined))
   expect((await surveySubstrate(url)).token).toEqual({ symbol: 'planck', decimals: 0 })
+})
+
+test('verifies an event from its proof after its state is pruned, unless the proof is forged or the runtime has changed', async () => {
+  const chain = chainAt(node.url)
+  await node.transfer(recipient, 10n ** 12n)
+  await node.build()
+  const block = await chain.head()
+  await node.build(2)
+  const { build } = (await chain.runtimeAt(block.hash)).metadata
+  const keys = ['System.Events', 'Timestamp.Now', 'System.LastRuntimeUpgrade'].map((name) =>
+    build.buildStorage(...name.split('.')).keys.enc(),
+  )
+  const state = Object.fromEntries(await Promise.all(keys.map(async (key) => [key, await chain.storage(key, block.hash)])))
+  const trie = buildStateTrie(state)
+  const header = { ...(await chain.request('chain_getHeader', [block.hash])), stateRoot: trie.stateRoot }
+  const prover = await proxyOf((method, params) =>
+    method === 'state_getReadProof' && `${params}` === `${keys},${block.hash}` ? { result: trie } : undefined,
+  )
+  const proof = await chainAt(prover.url).eventProof(block.hash)
+  let isUpgraded = false
+  const pruned = await proxyOf((method, params) => {
+    if (method.startsWith('state_') && (params.includes(block.hash) || params.includes(block.parentHash))) return discarded
+    if (isUpgraded && params[0] === keys[2]) return { result: '0x0400' }
+    return method === 'chain_getHeader' && params[0] === block.hash ? { result: header } : undefined
+  })
+  const readerAt = (url: string) => readerOf({ request: ({ method, params }) => readsAt(url)(method, ...params) }, node.settings.id)
+  const [event] = (await readerAt(node.url).events(block.number, [{ pallet: 'Balances', name: 'Transfer' }])).events
+  const watch = { kind: 'substrate-event', chain: node.settings.id, finality: 'finalized', backfillMs: 3_600_000 }
+  const verify = (given, change = {}) => refetch(readerAt(pruned.url), watch, eventSighting(block, { ...event, ...change }), given)
+
+  await expect(verify(undefined)).rejects.toMatchObject({ code: 'block_pruned' })
+  expect(await verify(proof)).toBeUndefined()
+  expect(await verify(proof, { data: `${event.data.slice(0, -2)}01` })).toMatchObject({ kind: 'untrue' })
+  await expect(verify(buildStateTrie({ ...state, [EVENTS_KEY]: '0x00' }).proof)).rejects.toThrow('does not match its header')
+  isUpgraded = true
+  await expect(verify(proof)).rejects.toThrow('has been replaced')
 })

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { SubstrateChain, SubstrateSettings } from '../../interfaces'
 import { trackBlockTime } from './block-time'
 import { createBlockReader } from './blocks'
+import { fetchEventProof } from './event-proof'
 import { bytesSchema } from './results'
 import { anyResult, createSubstrateRpc, RpcRefusal, type SubstrateNodes } from './rpc'
 import { createRuntimeReader } from './runtimes'
@@ -26,6 +27,7 @@ export function createSubstrateClient(nodes: SubstrateNodes, fetch = globalThis.
     storage: (key, block) => rpc(bytesSchema.nullable(), 'state_getStorage', [key, block]),
     storageKeys: (prefix, limit, block) => rpc(z.array(bytesSchema), 'state_getKeysPaged', [prefix, limit, prefix, block]),
     callApi: (method, args, block) => rpc(bytesSchema, 'state_call', [method, args, block]),
+    eventProof: (block) => fetchEventProof(rpc, block),
     async extrinsics(hash) {
       const { block } = await rpc(z.object({ block: z.object({ extrinsics: z.array(bytesSchema) }) }), 'chain_getBlock', [hash])
       return block.extrinsics

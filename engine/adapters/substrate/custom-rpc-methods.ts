@@ -2,6 +2,7 @@
  * The custom `phat_*` RPC methods, which the adapter answers itself. Metadata and a block’s events are too large for evidence, so bricks
  * get excerpts of them.
  */
+
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import { Fault, type Json } from '../../../bricks/kit'
@@ -9,14 +10,19 @@ import { type EntryRef, type Excerpt, excerptOf } from '../../../bricks/kit/subs
 import { entryRefSchema } from '../../../bricks/kit/substrate/excerpt-schema'
 import type { Metadata } from '../../../bricks/kit/substrate/metadata'
 import type { SubstrateClient } from './client'
+import { readEventProof } from './event-proof'
 import { createPromiseCache } from './promise-cache'
-import { hashSchema, headerSchema } from './results'
+import { bytesSchema, hashSchema, headerSchema } from './results'
 import { EVENTS_KEY, type RawEvent, splitEvents } from './split-events'
 
 const blockNumber = z.int().min(0)
 const getBlockParams = z.tuple([z.union([z.enum(['finalized', 'latest']), blockNumber])])
 const getExcerptParams = z.tuple([entryRefSchema, hashSchema])
-const getEventsParams = z.tuple([blockNumber, z.array(entryRefSchema.omit({ kind: true })).max(1_000)])
+const getEventsParams = z.tuple([
+  blockNumber,
+  z.array(entryRefSchema.omit({ kind: true })).max(1_000),
+  z.array(bytesSchema).max(1_000).optional(),
+])
 
 const excerpts = new WeakMap<Metadata, Map<string, Excerpt>>()
 
@@ -65,12 +71,13 @@ export function createCustomRpcMethods(chain: string, client: SubstrateClient): 
   }
 
   async function getEvents(params: readonly Json[]) {
-    const [number, names] = getEventsParams.parse(params)
-    const block = await client.block(number)
+    const [number, names, proof] = getEventsParams.parse(params)
+    const proven = proof && (await readEventProof(client, number, proof))
+    const block = proof ? proven?.block : await client.block(number)
     if (!block) return null
-    const { metadata } = await client.runtimeAt(number === 0 ? block.hash : block.parentHash)
+    const { metadata } = await client.runtimeAt(proven?.runtimeBlock ?? (number === 0 ? block.hash : block.parentHash))
     const all = await eventsByBlock(block.hash, async () => {
-      const stored = await client.storage(EVENTS_KEY, block.hash)
+      const stored = proven?.events ?? (await client.storage(EVENTS_KEY, block.hash))
       try {
         return stored === null ? [] : splitEvents(metadata, stored)
       } catch (cause) {

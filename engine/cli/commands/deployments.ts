@@ -52,7 +52,7 @@ pause, resume and close sign nothing if the deployment is already in that state.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
-retry asks the committee to sign a contract call again, after its report expired undelivered.
+retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 
 If the deployment has approvers, run, retry, resume and close only create a proposal for phat approve, and exit with 4. pause needs no approval.

@@ -66,9 +66,13 @@ async function printOpenItems(client: Client, id: string, json: boolean): Promis
   console.log(oneLine(waiting?.trim() ?? 'The queue is empty.'))
   if (items.length === 0) return console.log('No item is open.')
   for (const item of items) {
-    const { kind, target, openedMs, canRetry, validUntilMs, reason, remedy } = item
-    const place = target ? ` to ${target.receiver} on ${target.chain}` : ''
-    const retry = canRetry && validUntilMs !== null ? `It can be signed again after ${formatTime(validUntilMs)}.` : ''
+    const { kind, target, openedMs, canRetry, validUntilMs, retryAfterMs = validUntilMs, call, reason, remedy } = item
+    const place = target ? ` to ${call ?? target.receiver} on ${target.chain}` : ''
+    const retry = !canRetry
+      ? ''
+      : retryAfterMs === null
+        ? `To retry it: phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
+        : `It can be signed again after ${formatTime(retryAfterMs)}.`
     console.log(`\n${oneLine(`${nameOf(item)}: ${kind}${place}, open since ${formatTime(openedMs)}`)}`)
     for (const line of [reason, remedy, retry].filter(Boolean)) console.log(`  ${oneLine(line)}`)
   }

@@ -89,7 +89,7 @@ export interface NewOpenItem {
   chain?: string
   receiver?: Hex
   validUntilMs?: number
-  /** Whether the owner may have the call signed again. */
+  /** Whether the owner may have the call signed again, or retry the event. */
   canRetry?: boolean
   /** A later run that lists this key in `supersedes` closes the item. */
   key?: string
@@ -114,7 +114,7 @@ export interface RunRecord {
   act: SignedAct | null
   /** Null for a scheduled or manual run, which is not queued. */
   turn: Turn | null
-  /** Whether the run lets later runs start, although its writes are not final. */
+  /** Whether the run lets later runs start, although its writes are not final. A released run that is `observing` is parked. */
   isReleased: boolean
   prepared: Prepared | null
   deadlineMs: number | null

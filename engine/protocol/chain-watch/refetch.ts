@@ -1,6 +1,7 @@
-import { type ChainWatch, canonicalJson, type Sighting } from '../../../bricks/kit'
+import { type ChainWatch, canonicalJson, type Hex, type Sighting } from '../../../bricks/kit'
 import { finalBlock, requireBlock } from './blocks'
 import { eventsOf, joinFilters } from './events'
+import { HistoryPruned } from './pruned-history'
 import type { ChainReader } from './reader'
 import { SLACK_MS } from './sighting'
 
@@ -14,8 +15,28 @@ export interface SightingMismatch {
   reason: string
 }
 
-/** Verifies a sighting against its chain. Returns undefined if the chain confirms it. @throws {Fault} those of the reader. */
-export async function refetch(reader: ChainReader, watch: ChainWatch, sighting: Sighting): Promise<SightingMismatch | undefined> {
+/**
+ * Verifies a sighting against its chain. Returns undefined if the chain confirms it. If the nodes have pruned the state of a Substrate event,
+ * it is read from the storage `proof`, which is checked against their header of its block. @throws {Fault} those of the reader.
+ */
+export async function refetch(
+  reader: ChainReader,
+  watch: ChainWatch,
+  sighting: Sighting,
+  proof?: readonly Hex[],
+): Promise<SightingMismatch | undefined> {
+  try {
+    return await compareWithChain(reader, watch, sighting)
+  } catch (error) {
+    if (!(error instanceof HistoryPruned) || !proof || sighting.kind !== 'substrate-event') throw error
+    const events: ChainReader['events'] = (number, names) => reader.events(number, names, proof)
+    const header: ChainReader['header'] = async (name) =>
+      name === sighting.block.number ? (await events(name, [])).block : reader.header(name)
+    return compareWithChain({ ...reader, events, header }, watch, sighting)
+  }
+}
+
+async function compareWithChain(reader: ChainReader, watch: ChainWatch, sighting: Sighting): Promise<SightingMismatch | undefined> {
   const { block } = sighting
   const blockLabel = `Block ${block.number} of ${watch.chain}`
   // Finality is read first, because a block that is read before it is final may be replaced between the two requests.

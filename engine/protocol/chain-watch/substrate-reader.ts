@@ -22,8 +22,8 @@ export interface BlockEvents {
 
 /** The part of a `ChainReader` that only Substrate chains serve. */
 export interface SubstrateReads {
-  /** Returns the events of a block that have one of these names. @throws {Fault} `block_missing`. */
-  events(block: number, names: readonly EventName[]): Promise<BlockEvents>
+  /** Returns the events of a block that have one of these names, from its state or from a storage `proof`. @throws {Fault} `block_missing`. */
+  events(block: number, names: readonly EventName[], proof?: readonly Hex[]): Promise<BlockEvents>
   /** Returns an event’s types in the runtime that is in a block’s state, or null if that runtime has no such event. */
   eventExcerpt(event: EventName, block: Hex): Promise<Json>
 }
@@ -53,8 +53,8 @@ export function substrateBlocks(host: Host['chain'], chain: string) {
 
 /** Reads a Substrate chain’s events and their types. */
 export const substrateReads = (host: Host['chain'], chain: string): SubstrateReads => ({
-  async events(block, names) {
-    const found = await request(host, chain, eventsSchema, 'phat_getEvents', block, [...names])
+  async events(block, names, proof) {
+    const found = await request(host, chain, eventsSchema, 'phat_getEvents', block, [...names], ...(proof ? [[...proof]] : []))
     if (found?.block.number === block) return found
     throw new Fault('block_missing', `The node of ${chain} has no block ${block}.`, {
       remedy: 'The block is read again automatically. If this persists, use another node.',

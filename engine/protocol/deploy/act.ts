@@ -164,14 +164,17 @@ export const transferActSchema = z.strictObject({
   status: z.enum(['running', 'paused']),
 })
 
-/** Asks the committee to sign the call in `slot` of `run` again, after it has expired undelivered. Like `run`, it starts a run. */
+/**
+ * Asks the committee to sign the call in `slot` of `run` again, after it has expired undelivered. With the slot -1, it retries the chain
+ * event of `run`, whose state was pruned. Like `run`, it starts a run.
+ */
 export const retryActSchema = z.strictObject({
   action: z.literal('retry'),
   ...common,
   text: actTextSchema,
   deployment: deploymentIdSchema,
   run: hexSchema(32),
-  slot: z.int().min(0).max(1_000_000),
+  slot: z.int().min(-1).max(1_000_000),
 })
 
 /** Every act except `retry`. Evidence before format 5 holds only these. */

@@ -7,6 +7,7 @@ const entryTypesSchema = z.object({ types: z.array(z.object({ fixed: z.string().
 
 /** What decides which features a run needs, apart from its terms. */
 interface RunFacts {
+  isEventRetry?: boolean
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
 }
 
@@ -33,6 +34,13 @@ export const FEED_GROUPS: Feature = {
   format: 6,
 }
 
+/** The owner’s `retry` act for a chain event whose state was pruned. */
+export const EVENT_RETRIES: Feature = {
+  name: 'event-retries',
+  title: 'retried chain events',
+  inRun: ({ isEventRetry = false }) => isEventRetry,
+}
+
 /** With an entry here, nodes report a feature, deploying checks that they have it, and evidence names it. */
 export const FEATURES: readonly Feature[] = [
   FEED_GROUPS,
@@ -50,6 +58,7 @@ export const FEATURES: readonly Feature[] = [
     title: 'feed groups that reserve less gas',
     inRun: ({ targets }) => Object.values(targets).some((list) => list.some(({ gasPerFeed }) => gasPerFeed)),
   },
+  EVENT_RETRIES,
 ]
 
 /** Returns the features that terms use. */

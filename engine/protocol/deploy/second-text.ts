@@ -31,8 +31,9 @@ const MAX_PLACES = 2
 export function secondText(act: OwnerAct, { name, address }: ActText): string {
   const terms = 'terms' in act ? act.terms : undefined
   const { short, exact } = asciiName(name)
+  const isEventRetry = act.action === 'retry' && act.slot < 0
   return [
-    `Phat Bricks: ${ACTION_TITLES[act.action]}`,
+    `Phat Bricks: ${isEventRetry ? 'retry a chain event' : ACTION_TITLES[act.action]}`,
     exact.length === 0 ? `Workflow: ${short}` : `Workflow, roughly: ${short}`,
     ...(terms ? places(terms.targets) : []),
     ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
@@ -44,7 +45,9 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...('deployment' in act ? ['Deployment:', act.deployment.slice(0, 34), act.deployment.slice(34)] : []),
     ...(terms ? termLines(terms) : []),
     ...(act.action === 'transfer' ? transferLines(act) : []),
-    ...(act.action === 'retry' ? [`The call in slot ${act.slot} of run:`, act.run.slice(0, 34), act.run.slice(34)] : []),
+    ...(act.action === 'retry'
+      ? [isEventRetry ? 'The event of run:' : `The call in slot ${act.slot} of run:`, act.run.slice(0, 34), act.run.slice(34)]
+      : []),
     `Act number: ${act.nonce}`,
     `Installation: ${oneLine('Installation', act.instance)}`,
   ].join('\n')

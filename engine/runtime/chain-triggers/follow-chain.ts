@@ -11,11 +11,14 @@ import { createProofFetcher } from './fetch-proofs'
 import { createChainPoller } from './poll-chain'
 import { startContractCreator } from './request-contracts'
 import { createLogRescanner } from './rescan-logs'
+import { searchPrunedGaps } from './search-gaps'
 import { createRunStarter } from './start-runs'
+import { createEventProofKeeper } from './store-event-proofs'
 
 /** How often an engine that is not the leader tries to take the leader lock. */
 const LEADER_RETRY_MS = 700
 const RESCAN_INTERVAL_MS = 120_000
+const GAP_INTERVAL_MS = 60_000
 /** A chain is polled once per block, but within these bounds. */
 const POLL_MS = { min: 1_000, max: 15_000 }
 /** The local chain mines on demand and its requests are free, so its block height is polled this often. */
@@ -59,7 +62,7 @@ export function followChain(deps: RuntimeDeps, http: Http, chain: string): PollL
   return { kick: () => leader?.kick(), stop: async () => void (await Promise.all([election.stop(), rescans.stop()])) }
 }
 
-/** Starts the leader’s loops: one polls the chain and queues sightings, one starts their runs, and one creates the contracts for requests. */
+/** Starts the leader’s loops, which queue sightings, store their proofs, start their runs, search gaps, and create request contracts. */
 function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: PollOptions): PollLoop {
   const { clock } = deps
   const readerOn = (id: string) => readerOf(chainOverHttp(http), id)
@@ -81,6 +84,10 @@ function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: Poll
     return started.isWaiting ? queueDelayMs : QUEUE_POLL_MS.idle
   })
 
+  const keepEventProofs = createEventProofKeeper(deps, chain)
+  const proofLoop = startPollLoop(options, ({ signal }) => keepEventProofs(signal).then(() => QUEUE_POLL_MS.idle))
+  const gapLoop = startPollLoop(options, ({ signal }) => searchPrunedGaps(deps, readerOn, chain, signal).then(() => GAP_INTERVAL_MS))
+
   const chainLoop = startPollLoop(options, async () => {
     const atMs = clock.monotonicMs()
     const settings = pollSettingsOf(deps, chain)
@@ -94,7 +101,7 @@ function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: Poll
     if (isDue || last.isBehind) {
       const { hasFound, isBehind } = await poller.pollOnce(fullQueues, new Map([...proofProblems, ...creator.problems]))
       last.isBehind = isBehind
-      if (hasFound) queueLoop.kick()
+      if (hasFound) for (const loop of [queueLoop, proofLoop]) loop.kick()
     }
     if (last.isBehind) return 0
     return settings?.local ? LOCAL_POLL_MS : Math.max(1, last.atMs + everyMs - clock.monotonicMs())
@@ -106,6 +113,6 @@ function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: Poll
       queueLoop.kick()
       creator.kick()
     },
-    stop: async () => void (await Promise.all([queueLoop.stop(), chainLoop.stop(), creator.stop()])),
+    stop: async () => void (await Promise.all([queueLoop.stop(), chainLoop.stop(), proofLoop.stop(), gapLoop.stop(), creator.stop()])),
   }
 }

@@ -1,4 +1,5 @@
 import type { Http } from '../../interfaces'
+import { MAX_EVENT_RETRY_AGE_MS } from '../../protocol/chain-watch/event-retry'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeDeps } from '../deps'
@@ -25,6 +26,7 @@ export function startChainTriggers(deps: RuntimeDeps, http: Http): PollLoop {
     if (clock.monotonicMs() - prunedMs > PRUNE_INTERVAL_MS) {
       prunedMs = clock.monotonicMs()
       await store.pruneSightings(clock.nowMs() - OLDEST_DUE_MS)
+      await store.expireParkedEvents(clock.nowMs() - MAX_EVENT_RETRY_AGE_MS, clock.nowMs())
     }
     await sleep(DEBOUNCE_MS)
     return FALLBACK_POLL_MS

@@ -162,10 +162,12 @@ describe('after an outage, a node that has pruned its logs', () => {
     expect([gaps(), blocks()]).toEqual([[], [10_150]])
   })
 
-  it('does not hold up the queue with an event that was pruned while it waited', async () => {
-    const { deps, reader, clock, events, pollAfter, skipped } = await follow([keepsLogs(100)])
-    events.push(10_001)
-    await pollAfter(1)
+  it('does not hold up the queue with a block that was pruned while it waited', async () => {
+    const { deps, reader, clock, pollAfter, skipped } = await follow(
+      [({ block, head }) => (head - block > 100 ? [403, PUBLICNODE] : undefined)],
+      'block',
+    )
+    await pollAfter(10)
     await clock.advance(200_000)
     await createRunStarter(deps, () => reader, CHAIN)()
     expect(JSON.stringify(skipped)).toContain('pruned the block before workers could verify it')

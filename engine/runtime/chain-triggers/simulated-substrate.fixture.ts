@@ -30,11 +30,12 @@ export function simulateSubstrate(clock: WallClock) {
   }
   /** Changing `genesisS` starts another history. The block’s number is in the last four bytes. */
   const hashOf = (number: number) => numberToHex((BigInt(chain.genesisS) << 32n) | BigInt(number), { size: 32 })
-  const request: Host['chain']['request'] = async ({ method, params: [first, second] }): Promise<Json> => {
+  const request: Host['chain']['request'] = async ({ method, params: [first, second, proof] }): Promise<Json> => {
     const name = z.union([z.string(), z.number()]).parse(method === 'phat_getExcerpt' ? second : first)
     const number = name === 'latest' ? chain.head() : name === 'finalized' ? chain.head() - 2 : Number(BigInt.asUintN(32, BigInt(name)))
     const fault = chain.refuse(method, number)
-    if (fault) throw fault
+    // The proof of a block’s events is the block’s hash here.
+    if (fault && String(proof) !== hashOf(number)) throw fault
     if (number > chain.head()) return null
     if (method === 'phat_getExcerpt') return { specVersion: 1, excerpt: chain.excerptAt(number) }
     const block = { number, hash: hashOf(number), parentHash: hashOf(Math.max(0, number - 1)), timeMs: (chain.genesisS + number) * 1000 }
@@ -42,7 +43,7 @@ export function simulateSubstrate(clock: WallClock) {
     chain.scanned.push(number)
     return { block, events: chain.events.get(number) ?? [] }
   }
-  return { chain, reader: readerOf({ request }, SUBSTRATE_CHAIN) }
+  return { chain, request, reader: readerOf({ request }, SUBSTRATE_CHAIN) }
 }
 
 /** Returns the adapter’s fault for a block whose state is gone. With `retry`, another node did not respond. */

@@ -1,7 +1,6 @@
 import type { Hex } from 'viem'
-import { Fault, type SightedBlock, type Sighting } from '../../../bricks/kit'
+import { Fault, type Sighting } from '../../../bricks/kit'
 import type { NextSighting, ScanProblem } from '../../adapters/prisma/store'
-import { joinFilters } from '../../protocol/chain-watch/events'
 import { HistoryPruned, nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { ChainReader } from '../../protocol/chain-watch/reader'
 import { explainWatchMismatch, isKeyOf, type PlannedWatch } from '../../protocol/chain-watch/sighting'
@@ -55,8 +54,8 @@ export function createRunStarter(
     let why = whySkipped(watch, next, clock.nowMs())
     const input = why || !proofs ? sighting : proofs.inputOf(next, watch)
     if (!input) return false
-    if (!why && !isLocal && clock.nowMs() - sighting.block.timeMs > MIN_PRUNABLE_AGE_MS)
-      why = await whyPruned(readerOn(chain), watch, sighting)
+    if (!why && !isLocal && watch.kind === 'block' && clock.nowMs() - sighting.block.timeMs > MIN_PRUNABLE_AGE_MS)
+      why = await whyPruned(readerOn(chain), sighting)
     // Substrate blocks are not rescanned, so a node that lags on a fork must not cause a finalized event to be dropped below.
     if (!why && sighting.kind === 'substrate-event' && (await readerOn(chain).height()) < sighting.block.number) return false
     const canonical = why ? null : await readerOn(chain).header(sighting.block.number).catch(nullIfPruned)
@@ -123,29 +122,12 @@ function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSightin
   }
 }
 
-/**
- * Skips a sighting whose block was pruned while it was queued. Members could not verify it, and its run would hold up the queue until the
- * later sightings are pruned too.
- */
-async function whyPruned(reader: ChainReader, watch: PlannedWatch, { block }: Sighting): Promise<Skip | undefined> {
+/** Skips a pruned block, which the next one replaces. An event always gets its run, because its members may have other nodes, or a proof. */
+async function whyPruned(reader: ChainReader, { block }: Sighting): Promise<Skip | undefined> {
   // Any other failure is left to the members, which retry it.
-  if (!((await readAsMember(reader, watch, block).catch((error: unknown) => error)) instanceof HistoryPruned)) return undefined
-  const reason = `What happened in block ${block.number} of ${watch.chain} started no run: the chain’s nodes pruned the block before workers could verify it.`
+  if (!((await reader.header(block.number).catch((error: unknown) => error)) instanceof HistoryPruned)) return undefined
+  const reason = `Block ${block.number} of ${reader.chain} started no run: the chain’s nodes pruned the block before workers could verify it.`
   return { code: 'blocks_left_out', reason, remedy: PRUNED_GAP.remedy }
-}
-
-/** Makes the request with which members verify a sighting in this block. */
-function readAsMember(reader: ChainReader, watch: PlannedWatch, block: SightedBlock): Promise<unknown> {
-  switch (watch.kind) {
-    case 'event':
-      return reader.logs(joinFilters([watch]), { blockHash: block.hash })
-    case 'state':
-      return reader.read(watch, block)
-    case 'block':
-      return reader.header(block.number)
-    case 'substrate-event':
-      return reader.events(block.number, [])
-  }
 }
 
 const ownWriteSkip = ({ run }: OwnWrite): Skip => ({

@@ -134,14 +134,14 @@ describe('a node that has pruned old state', () => {
     expect([gaps(), cursor.problem?.code, cursor.place?.block.number]).toEqual([[], 'block_pruned', 999])
   })
 
-  it('turns a queued event into a skipped run', async () => {
+  it('still starts the run of a queued event', async () => {
     const { chain, reader, deps, clock, pollAfter, runs } = await follow({})
     chain.transfer(1_001, 1)
     await pollAfter(3)
     await clock.advance(60_000)
-    chain.refuse = (method) => (method === 'phat_getEvents' ? prunedFault() : undefined)
+    chain.refuse = (_, block) => (block <= 1_001 ? prunedFault() : undefined)
     await createRunStarter(deps, () => reader, SUBSTRATE_CHAIN)()
-    expect(JSON.stringify(runs)).toContain('blocks_left_out')
+    expect(runs).toMatchObject([{ status: 'due' }])
   })
 })
 

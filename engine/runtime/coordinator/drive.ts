@@ -12,6 +12,7 @@ import { ATTESTED_STATUSES, performEffects, performSingleEffect } from './effect
 import { followReports } from './follow-reports'
 import { memberTask } from './member-task'
 import { observe } from './observe'
+import { isParked } from './park-event'
 import { recheckDeployment } from './postpone'
 import { prepare } from './prepare'
 import { admitQueuedRun } from './queue-head'
@@ -23,6 +24,7 @@ import { uploadBeforeSettling } from './store-first'
  * completes, so a run that another process left resumes from its stored status. The transaction monitor tracks the signed settlements.
  */
 export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void> {
+  if (isParked(run)) return void (await advanceRun(deps, { run: run.id, from: ['observing'], wakeMs: null }))
   const attestedRun = await runUntilAttested(deps, await withVersion(deps, run))
   if (!attestedRun || (await performSingleEffect(deps, attestedRun))) return
   const hasReportsToSend = attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null

@@ -1,3 +1,4 @@
+import { sightingSchema } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
 import { isOperator } from '../../protocol/committee/committee'
 import type { RuntimeDeps } from '../deps'
@@ -12,7 +13,7 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
   const { run, deployment, version, bundle, terms } = loaded
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
-  const [carried, draw, newestAct, state, secrets, faults, ciphertexts] = await Promise.all([
+  const [carried, draw, newestAct, state, secrets, faults, ciphertexts, eventProof] = await Promise.all([
     deploymentOfTask(deps, loaded),
     earlier ? earlier.draw : drawOf(deps, { deployment, terms }, epoch, prepared),
     deps.store.newestAct(deployment.id),
@@ -20,6 +21,7 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
     names ? deps.store.secrets(deployment.owner, names) : [],
     deps.store.workerFaults(),
     ciphertextsOfTask(deps, loaded),
+    earlier ? null : loadEventProof(deps, loaded),
   ])
   return {
     run: earlier?.run ?? { id, triggerKey, input, dueMs, epoch, act },
@@ -33,7 +35,13 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
     secrets,
     faults,
     ...ciphertexts,
+    ...(eventProof && { eventProof }),
   }
+}
+
+function loadEventProof({ store }: RuntimeDeps, { run }: PreparedRun) {
+  const sighting = run.turn === 'active' ? sightingSchema.safeParse(run.input).data : undefined
+  return sighting?.kind === 'substrate-event' ? store.eventProof(sighting.block.hash) : null
 }
 
 /**

@@ -21,6 +21,7 @@ import { observationDeadlineOf } from './deadline'
 import { addressTask } from './member-task'
 import { createProgressWriter } from './observe-progress'
 import { interruptionNote, waitingMembers, whyExpiredInOutage, whyPostponed, whyReplaced } from './outage'
+import { parkingOf } from './park-event'
 import { isSuperseded } from './postpone'
 import { EarlierObservation, observationRejectedEvent, validateObservation } from './validate-observation'
 
@@ -75,6 +76,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   const setInput = { bundle, catalogue: deps.catalogue, run: run.id, policy: { n, f, q }, basis, ...times }
 
   const { steps } = bundle.content.plan
+  const parking = parkingOf(deps, loaded)
 
   async function listRecords() {
     const earlier = stored.length > 0 ? await deps.store.observationRecords(run.id) : []
@@ -131,6 +133,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   let isAwaitingValues = false
   try {
     for (;;) {
+      const records = parking && stored.length > 0 ? await listRecords() : responses.answers.map(({ answer }) => answer)
       const observations = [...stored, ...responses.answers.map(({ answer: { body, signature } }) => ({ body, signature }))]
       const atMs = nowMs()
       const isLate = atMs >= deadlineMs
@@ -144,6 +147,8 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
         await skipHandledRun(deps, loaded, Math.min(...earlierTimes), progress.takeUnsaved())
         return null
       }
+      const pruned = parking?.prunedMembers(records, [...responses.refusals, ...(isLate ? responses.transientErrors : [])]) ?? []
+      if (parking && pruned.length > n - q) return await parking.park(pruned, progress.takeUnsaved())
       // A queued run also waits for nodes that are offline, because no later run would do its work.
       const silent = isQueued && hasOperators ? withCode(responses.refusals, 'worker_silent') : []
       const waiting = [...waitingMembers(responses.transientErrors), ...silent]
@@ -177,6 +182,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
         } else if (isFinished) {
           const canRecover = mayPostpone && waiting.length > 0 && result.shortfall.got + waiting.length >= q
           if (canRecover) return await progress.postpone(whyPostponed(waiting, committee))
+          if (parking && pruned.length > 0) return await parking.park(pruned, progress.takeUnsaved())
           return await endWithoutAgreement(result.shortfall, choice, atMs)
         }
       }

@@ -3,6 +3,7 @@ import type { RunChange } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
 import { latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry } from '../../protocol/attest/retry'
+import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { QueuedStart } from '../../protocol/schedule/queue'
@@ -67,7 +68,9 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   // After a reorg, a higher block may be older than the one that it follows in the queue. It is not late for that.
   const block = feedOrder && trigger.watch && !isRetry(run) ? readSighting(trigger.watch.kind, run.input).block : null
   const newestBlock = block && (await store.newestSentBlock(run.deploymentId))
-  const blocksAhead = block && newestBlock !== null ? block.number - newestBlock : null
+  // A retried event can also be late within its own block.
+  const isOvertaken = block?.number === newestBlock && retriesEvent(run.act?.act) && (await store.hasLaterEvent(run))
+  const blocksAhead = isOvertaken ? -1 : block && newestBlock !== null ? block.number - newestBlock : null
   const order = blocksAhead !== null && blocksAhead >= 0 ? 'arrival' : feedOrder
   // On a fast chain, an earlier block may have the same timestamp.
   const tieBreakMs = blocksAhead !== null && blocksAhead < 0 ? 1 : 0

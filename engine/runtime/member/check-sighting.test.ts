@@ -55,7 +55,7 @@ describe('a sighting that the member looks up', () => {
 
   test.each([
     ['is behind', { result: { ...header, number: '0x9' } }, 'chain_behind', true],
-    ['has pruned the block', { error: { message: 'pruned history unavailable' } }, 'not_on_chain', true],
+    ['has pruned the block', { error: { message: 'pruned history unavailable' } }, 'event_pruned', false],
     ['has another block', { result: { ...header, hash: word('other') } }, 'block_replaced', false],
     ['has another time for the block', { result: { ...header, timestamp: '0x1' } }, 'task_refused', false],
   ])('is not observed if its chain %s', async (_, answer, code, retry) => {

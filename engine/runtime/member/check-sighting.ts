@@ -1,5 +1,6 @@
 import { Fault, readSighting } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
+import { ARCHIVE_REMEDY, MAX_EVENT_RETRY_AGE_MS, retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { HistoryPruned } from '../../protocol/chain-watch/pruned-history'
 import { readerOf } from '../../protocol/chain-watch/reader'
 import { refetch, type SightingMismatch } from '../../protocol/chain-watch/refetch'
@@ -15,7 +16,7 @@ const SKEW_MS = 60_000
 
 /**
  * Verifies the sighting that triggered a run by fetching it from the chain independently.
- * @throws {Fault} `task_refused`, `block_replaced`, `chain_behind`, `not_on_chain`.
+ * @throws {Fault} `task_refused`, `block_replaced`, `chain_behind`, `not_on_chain`, `event_pruned`.
  */
 export async function checkSighting(task: MemberTask, watch: PlannedWatch, deps: MemberDeps): Promise<void> {
   const { run, signedAct } = task
@@ -24,23 +25,26 @@ export async function checkSighting(task: MemberTask, watch: PlannedWatch, deps:
   const { act } = since
   const sighting = readSighting(watch.kind, run.input)
   const { number, timeMs } = sighting.block
+  // The owner’s retry names this very event, so it may be older than a resume, and than the backfill window.
+  const retry = run.act && retriesEvent(run.act.act) ? run.act.act : undefined
   // The block may not predate the owner’s signature, with two exceptions: a threshold’s value persists from earlier blocks, and an upgraded
   // version continues from the previous version’s cursor.
-  if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - maxLifeMs(since) - SKEW_MS)
+  if (!retry && act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - maxLifeMs(since) - SKEW_MS)
     throw refuse(`Block ${number} is older than the owner’s signature.`)
   // Reject a backdated due time: it determines the epoch, so a coordinator could use it to choose the committee. The block’s time is capped
   // by the local clock, because a development chain’s clock may be ahead.
   if (run.dueMs < Math.min(timeMs, deps.clock.nowMs() - SLACK_MS) - SKEW_MS)
     throw refuse(`The run was due before block ${number} was made.`)
-  const discrepancy = await refetch(readerOf(chainOverHttp(deps.sightingHttp ?? deps.http), watch.chain), watch, sighting).catch(
-    (error: unknown): SightingMismatch => {
-      // Waiting for the node to catch up does not help if it has pruned the block.
-      return { kind: error instanceof HistoryPruned ? 'absent' : 'early', reason: Fault.from(error).message }
-    },
-  )
+  const reader = readerOf(chainOverHttp(deps.sightingHttp ?? deps.http), watch.chain)
+  const accepted = retry ? { ...watch, backfillMs: MAX_EVENT_RETRY_AGE_MS } : watch
+  const discrepancy = await refetch(reader, accepted, sighting, task.eventProof).catch((error: unknown): SightingMismatch => {
+    // Waiting for the node to catch up does not help if it has pruned the block.
+    if (error instanceof HistoryPruned) throw new Fault('event_pruned', error.message, { remedy: ARCHIVE_REMEDY })
+    return { kind: 'early', reason: Fault.from(error).message }
+  })
   if (discrepancy) throw faults[discrepancy.kind](discrepancy.reason)
-  // Allow one run per sighting. Otherwise a coordinator could start run after run until it prefers the members’ observations.
-  await bindToRun(task, `${sightingKey(watch, sighting)}/${signedAct.act.nonce}`, 'observed', deps)
+  // Allow one run per sighting and act. Otherwise a coordinator could start run after run until it prefers the members’ observations.
+  await bindToRun(task, `${sightingKey(watch, sighting)}/${(retry ?? signedAct.act).nonce}`, 'observed', deps)
 }
 
 const faults: Record<SightingMismatch['kind'], (reason: string) => Fault> = {

@@ -1,7 +1,9 @@
 import { canonicalJson, formatDuration } from '../../../bricks/kit'
 import type { MemberTask, StateProof } from '../../interfaces'
+import { explainInvalidEventRetry } from '../../protocol/attest/check-event-retry'
 import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import { bundleOfRun } from '../../protocol/attest/retry'
+import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { type DeploymentTerms, startsRun } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
@@ -140,7 +142,11 @@ async function verifyTrigger(
   if (trigger.witness === 'gateway' && !bundle.content.permissions.gatewayTrust)
     throw refuse('The owner did not sign to trust the gateway.')
   const retryAct = run.act?.act.action === 'retry' ? run.act.act : undefined
-  const reason = retryAct ? undefined : explainInvalidTrigger(trigger, run)
+  const reason = retriesEvent(retryAct)
+    ? explainInvalidEventRetry(trigger, retryAct, run)
+    : retryAct
+      ? undefined
+      : explainInvalidTrigger(trigger, run)
   if (reason) throw refuse(reason)
   if (run.act === null) return trigger
   const { act } = run.act
@@ -148,7 +154,7 @@ async function verifyTrigger(
   if (!startsRun(act)) throw refuse('The signed action did not request this run.')
   if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The signed action was not valid at the run’s time.')
   await verifyOwner(act, run.act, deployment, deps, isPast)
-  if (!retryAct) return trigger
+  if (!retryAct || retriesEvent(retryAct)) return trigger
   await verifyRetry(task, retryAct, terms, deps)
   // The owner starts a retry, whatever the workflow’s trigger is.
   return { ...trigger, delivery: null, watch: null }

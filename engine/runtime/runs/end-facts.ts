@@ -5,6 +5,7 @@ import { writesOf } from '../../protocol/attest/group-writes'
 import { sentMsOf } from '../../protocol/attest/report-time'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { writeTrackersOf } from '../../protocol/attest/write-trackers'
+import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { triggerOf } from '../../protocol/schedule/due'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
@@ -36,11 +37,14 @@ export async function loadEndFacts(
   const trigger = run.turn === null ? null : triggerOf(content, catalogue)
   const hasEffectSteps = content.plan.steps.some(({ kind }) => kind === 'effect')
   const mayHaveLostEffect = hasEffectSteps && (end === 'failed' || end === 'partly_settled')
+  const isEventRetry = retriesEvent(run.act?.act)
+  // A retried event must not supersede the item of a later event in its block.
+  const tieBreakMs = isEventRetry && signed ? 1 : 0
   return {
     ...{ run, end, why, policy, hasEffectSteps },
     watch: trigger?.watch?.kind,
     effects: mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : [],
-    sentMs: trigger && !run.act && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) : undefined,
+    sentMs: trigger && (!run.act || isEventRetry) && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) - tieBreakMs : undefined,
     isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
     signed: signed && (await loadSignedFacts(deps, signed, change)),
   }

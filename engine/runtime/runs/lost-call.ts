@@ -1,7 +1,11 @@
 import { Fault } from '../../../bricks/kit'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { RetryInput } from '../../protocol/attest/retry'
+import { deliverableUntilMs } from '../../protocol/delivery/deliverable-until'
+import { ERA_BLOCKS } from '../../protocol/polkadot/extrinsic'
 import type { TargetReader } from './target-reader'
+
+const LATE_CALLS = ` This chain does not end a call on time, so also wait for ${ERA_BLOCKS} more blocks, and until its approvals are cancelled.`
 
 /**
  * Whether a call has expired undelivered in a final block. A Substrate chain records only its last run, so there a call also counts as lost
@@ -19,9 +23,9 @@ export async function isLost(
   if (wasDelivered === undefined)
     throw new Fault(
       'retry_too_early',
-      `Anyone can still deliver the old report, which is valid until ${new Date(validUntilMs).toISOString()}.`,
+      `Anyone can still deliver the old report, which is valid until ${new Date(deliverableUntilMs(delivery)).toISOString()}.`,
       {
-        remedy: 'Try again once a block after that time is final.',
+        remedy: `Try again once a block after that time is final.${(await reader.outlivesExpiry(delivery)) ? LATE_CALLS : ''}`,
         retry: true,
       },
     )

@@ -4,10 +4,12 @@ import type { EffectChange, NewOpenItem, RunChange, RunRecord } from '../../inte
 import type { SlotReport } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
+import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { DeliveryPolicy } from '../../protocol/delivery/policy'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
 import type { RunEnd } from '../../protocol/record/statuses'
+import type { RuntimeDeps } from '../deps'
 import { ruleOf, writePoliciesOf } from './policy'
 import { failureOf, type SlotResult, writeResultsOf } from './slot-results'
 
@@ -57,6 +59,10 @@ const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds
 const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
 const LAST_WRITE_REMEDY = 'The workflow writes only once, so no later run makes up for this.'
 
+/** Adds a warning to the remedy of an event from before a restore. Its retry has a new run id, so the chain would not detect a repeat. */
+export const withRestoreWarning = ({ gaps }: Pick<RuntimeDeps, 'gaps'>, block: { timeMs: number }, remedy: string): string =>
+  gaps?.some(({ toMs }) => block.timeMs <= toMs) ? `${RESTORED_REMEDY} ${remedy}` : remedy
+
 const feedKey = (node: string): string => `feed/${node}`
 const callKey = ({ node, chain, receiver }: SlotReport): string => `call/${node}/${chain}/${receiver}`
 /** An upgrade queues the event of a run in progress again, under the same key with the new version’s suffix. */
@@ -104,10 +110,14 @@ function itemOfUnsignedRun({ run, end, why, policy, watch, hasEffectSteps, isFro
   const [write] = policy.writes
   const isForgotten = (policy.state === 'none' || policy.state === 'last_write') && !hasEffectSteps
   const onlyWritesFeed = write && isForgotten && policy.writes.every(({ node, isFeed }) => isFeed && node === write.node)
-  const key = run.act ? undefined : onlyWritesFeed ? feedKey(write.node) : watch && eventKey(run)
-  const remedy = isFromBackup ? RESTORED_REMEDY : (why.remedy ?? '')
+  const isEventRetry = retriesEvent(run.act?.act)
+  // Without an agreement no member has signed, so a retry cannot repeat anything.
+  const canRetry =
+    (why.code === 'event_pruned' || isEventRetry) && (run.status === 'due' || run.status === 'observing') && why.code !== 'retry_refused'
+  const key = run.act && !isEventRetry ? undefined : onlyWritesFeed ? feedKey(write.node) : watch && eventKey(run)
+  const remedy = isFromBackup && why.code !== 'event_pruned' ? RESTORED_REMEDY : (why.remedy ?? '')
   const reason = isRetry(run) ? `${describeRetried(run)} ${why.reason}` : why.reason
-  return { ...triggerItem({ reason, remedy }), ...(key && { key }) }
+  return { ...triggerItem({ reason, remedy }), ...(key && { key }), ...(canRetry && { canRetry }) }
 }
 
 function describeRetried({ input }: EndFacts['run']): string {

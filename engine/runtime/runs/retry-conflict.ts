@@ -1,8 +1,10 @@
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
+import type { RunRecord } from '../../interfaces'
 import type { RetryInput } from '../../protocol/attest/retry'
+import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { originOfCall } from './call-origin'
-import { loadVersion } from './load'
+import { type LoadedVersion, loadVersion } from './load'
 import { policyOfVersion } from './policy'
 
 /** Why a call must not be signed again. A superseded call leaves no open item. */
@@ -30,4 +32,18 @@ export async function findRetryConflict(
   const undelivered = await store.lastUndeliveredRun(old.deploymentId, writer)
   if (!undelivered || undelivered === writer) return undefined
   return { reason: 'The workflow must first complete a run, because its last call was not delivered.', isSuperseded: false }
+}
+
+/** Returns why an event must not run after the later events that have run, or undefined if it may. A feed ignores a late value by itself. */
+export async function findEventConflict(
+  { store, catalogue }: Pick<RuntimeDeps, 'store' | 'catalogue'>,
+  { bundle }: LoadedVersion,
+  run: RunRecord,
+): Promise<string | undefined> {
+  const [ordered] = bundle.content.plan.steps.flatMap(({ brick, version, inputs }) => {
+    const found = findBrick(catalogue, brick, version)
+    return found?.stateful && !found.state?.acceptsLateRuns?.(Object.keys(inputs)) ? found.title : []
+  })
+  if (ordered === undefined || !(await store.hasLaterEvent(run))) return undefined
+  return `A later event has already run, and this one would overwrite the newer state of the brick “${ordered}”.`
 }

@@ -4,6 +4,7 @@ import { feedAbi, phatFeedAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { Chain, ChainId, SignedDelivery, SubstrateBlock, SubstrateChain } from '../../interfaces'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
+import { deliverableUntilMs, LAST_BLOCK_MARGIN_MS } from '../../protocol/delivery/deliverable-until'
 import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
@@ -83,12 +84,6 @@ const evmReader = (chain: Chain): TargetReader => ({
   },
 })
 
-/** A call on a Substrate chain expires by block number, so it may outlive its report by this long, plus a tenth of its validity. */
-const LAST_BLOCK_MARGIN_MS = 600_000
-
-const lastBlockTimeMs = ({ observedAtMs, validUntilMs }: SignedDelivery): number =>
-  validUntilMs + LAST_BLOCK_MARGIN_MS + (validUntilMs - observedAtMs) / 10
-
 function substrateReader(chain: SubstrateChain): TargetReader {
   const markAt = ({ anchor, receiver }: SignedDelivery, block: Hex) =>
     readMark(chain, { address: anchor, collection: parseReceiver(receiver).collection }, block)
@@ -123,13 +118,13 @@ function substrateReader(chain: SubstrateChain): TargetReader {
     isDeliveryFinal: async ({ run }, delivery) => (await markAt(delivery, (await chain.final()).hash))?.run === run,
     async hasExpired(delivery) {
       const final = await chain.final()
-      return final.timeMs > lastBlockTimeMs(delivery) && !(await outlivesExpiry(delivery, final))
+      return final.timeMs > deliverableUntilMs(delivery) && !(await outlivesExpiry(delivery, final))
     },
     outlivesExpiry: async (delivery) => outlivesExpiry(delivery, await chain.final()),
     async wasDelivered({ run }, delivery) {
       const { observedAtMs } = delivery
       const final = await chain.final()
-      if (final.timeMs <= lastBlockTimeMs(delivery)) return undefined
+      if (final.timeMs <= deliverableUntilMs(delivery)) return undefined
       // The chain stores only its last delivered run (the mark), so a later mark may hide this run, and counts as its delivery. Otherwise a
       // coordinator could deliver a payout, then a run that changes no state, and then start again from the state before the payout.
       if (!isAfterMark({ observedAtMs, run }, await markAt(delivery, final.hash))) return true

@@ -52,7 +52,7 @@ export async function sendNextRound(view: ChainView, proposal: ProposalRecord, c
   const step: ExtrinsicStep = opens
     ? { kind: 'open', intent }
     : { kind: 'approve', intent, timepoint: operation?.when ?? null, maxWeight: weight }
-  await sendFromAny(view, funded, needed, (member) => sendStep(view, proposal, member, step, call))
+  await sendFromAny(view, funded, needed, (member) => sendStep(view, proposal, member, step, call, { deposit, fee }))
 }
 
 /** Remembers the members whose extrinsic stalled or failed, or whose opening is gone. They are asked last, so that one cannot block an account. */
@@ -65,19 +65,27 @@ function markFailedSigners({ deps, memory }: ChainView, members: readonly Signat
 }
 
 /** Requests members’ extrinsics one after another until `needed` are sent. */
-async function sendFromAny({ deps, memory }: ChainView, members: Signatory[], needed: number, send: (member: Signatory) => Promise<void>) {
+async function sendFromAny(
+  { deps, memory }: ChainView,
+  members: Signatory[],
+  needed: number,
+  send: (member: Signatory) => Promise<boolean>,
+) {
   const errors = new Set<string>()
   let count = 0
+  let busy = 0
   for (const member of members) {
     try {
-      await send(member)
-      if (++count === needed) return
+      if (!(await send(member))) busy++
+      else if (++count === needed) return
     } catch (error) {
       memory.failedAtMs.set(member.address, deps.clock.nowMs())
       const { message } = Fault.from(error)
       errors.add(member.operator === undefined ? message : `${member.operator}: ${message}`)
     }
   }
+  // A member whose funds are held by pending extrinsics is topped up, or can pay, once they are included.
+  if (count + busy >= needed) return
   throw new Fault('approval_shortfall', `${count} of ${needed} missing approvals were signed. ${[...errors].join(' ')}`.trim(), {
     remedy: 'The request is retried. If it persists, check the members’ nodes.',
     retry: true,

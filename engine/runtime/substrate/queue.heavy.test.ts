@@ -1,14 +1,29 @@
 import { afterAll, expect, test, vi } from 'vitest'
+import { EVENTS_KEY, splitEvents } from '../../adapters/substrate/split-events'
 import { dedupe, feedWrite, rowGraph } from '../coordinator/queue.fixture'
-import { bundleOf } from '../testing/installation.fixture'
+import { bundleOf, deployGraph, feedGraph } from '../testing/installation.fixture'
 import { testKey } from '../testing/saved-chain.fixture'
 import { signedMessage, started } from '../testing/webhook.fixture'
-import { openSubstrateLab, payingGraph, TOKEN } from './substrate.fixture'
+import { openSubstrateLab, payingGraph, substrateTerms, TOKEN } from './substrate.fixture'
 
 const EXPIRY_MS = 30 * 60_000
 
 const lab = await openSubstrateLab()
 afterAll(() => lab.close())
+
+test('deployments that share their founders send no extrinsic that fails', { timeout: 480_000 }, async () => {
+  const { engine, source } = lab.installation
+  await engine.start()
+  const { number: first } = await lab.chain.head()
+  const graph = feedGraph(source.origin)
+  const ids = []
+  for (const _ of [1, 2, 3]) ids.push(await deployGraph(lab.installation, graph, 4, substrateTerms(graph)))
+  for (const id of ids) await lab.account(id)
+  for (let block = await lab.chain.head(); block.number > first; block = await lab.chain.block(block.number - 1)) {
+    const events = splitEvents(await lab.metadata(), await lab.chain.storage(EVENTS_KEY, block.hash))
+    expect(events.filter(({ name }) => name === 'ExtrinsicFailed')).toEqual([])
+  }
+})
 
 test('orders are paid once, and one that fails holds up no other and can be signed again', { timeout: 240_000 }, async () => {
   const { engine, owner, clock } = lab.installation

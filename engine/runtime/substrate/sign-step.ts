@@ -10,7 +10,7 @@ import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, loadVersion } from '../runs/load'
 import { drawForEpoch, loadSeal } from '../signer-sets/draw'
 import { keysOf } from './committees'
-import { sendExtrinsic } from './send-extrinsic'
+import { type Outgoing, sendExtrinsic } from './send-extrinsic'
 import type { ChainView } from './view'
 
 /** How long a member gets to sign. The chain’s other deployments wait meanwhile. */
@@ -30,7 +30,8 @@ export async function sendStep(
   member: Signatory,
   step: ExtrinsicStep,
   call: Uint8Array = new Uint8Array(),
-) {
+  cost?: Outgoing['cost'],
+): Promise<boolean> {
   const { deps, chain, final, runtime } = view
   const { deploymentId, plan } = origin
   const keys = keysOf(plan)
@@ -44,7 +45,7 @@ export async function sendStep(
     return withinTimeout(deps, (member.operator === undefined ? deps.workers : deps.nodes).signExtrinsic(task))
   }
   const signed = callOfStep(runtime.metadata, step, multisigOf(keys, deploymentId), accountOfKey(member.key), call)
-  await sendExtrinsic(view, { key: member.key, call: signed, sign, purpose: step.kind, deploymentId, proposalId: origin.id })
+  return sendExtrinsic(view, { key: member.key, cost, call: signed, sign, purpose: step.kind, deploymentId, proposalId: origin.id })
 }
 
 /** Members refuse terms from before a key change. Only a handover depends on its plan’s terms, so other steps go on under the newest. */

@@ -1,4 +1,4 @@
-import { Fault } from '../../../bricks/kit'
+import { Fault, type Host } from '../../../bricks/kit'
 import type { ActChange, DeploymentRecord } from '../../interfaces'
 import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { authorize } from '../../protocol/deploy/approvers/authorize'
@@ -10,7 +10,7 @@ import type { CaseDeps } from './deps'
 import type { RunRateLimiter } from './limits/run-rate-limit'
 
 /** The dependencies of the use cases that execute owners’ acts. */
-export type ActDeps = CaseDeps & { known: DeploymentCache; runs: RunRateLimiter }
+export type ActDeps = CaseDeps & { known: DeploymentCache; runs: RunRateLimiter; chainReads: Host['chain'] }
 
 /** Verifies that an act is signed by its owner, is meant for this installation and has not expired. `commitAct` detects a reused nonce. */
 export async function admitAct(deps: CaseDeps, signed: SignedAct, life: Pick<ActContext, 'lifeMs'> = {}): Promise<SignedAct> {

@@ -1,9 +1,10 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { DeploymentRecord } from '../../interfaces'
+import type { DeploymentRecord, RunRecord } from '../../interfaces'
 import { explainUntrustedSigners, signersOfReport } from '../../protocol/attest/check-retry'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
+import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
@@ -20,9 +21,11 @@ import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
 import { type ActDeps, actReplayedFault, checkName, notRunning, requireAuthorized } from './admit-act'
+import { planEventRetry } from './checks/plan-event-retry'
 
 /**
- * Starts the run that signs an expired call again, for its target alone. The act, the run and the closing of the open item are stored together.
+ * Starts the run that signs an expired call again, for its target alone, or that retries an event. The act, the run and the closing
+ * of the open item are stored together.
  * @throws {Fault} `retry_refused`, `retry_too_early`, `not_running`, `operator_stopped`, `act_replayed`, `too_many_runs`, `backlog_full`,
  * `queue_full`, `chain_unknown`, `chain_unreachable`.
  */
@@ -31,10 +34,10 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   const deployment = await requireAuthorized(await store.deployment(act.deployment), signed, act)
   const { id, name, version } = deployment
   checkName(act, name)
-  const input = await planRetry(deps, deployment, act)
+  const planned = await planRetry(deps, deployment, act)
 
   const atMs = clock.nowMs()
-  const start = { deployment: id, version, triggerKey: retryKey(act), input: anyJson.parse(input), dueMs: atMs, atMs }
+  const start = { deployment: id, version, ...planned, dueMs: atMs, atMs }
   const run = { ...newRun({ ...start, queue: 'ordered' }), act: signed, retries: { run: act.run, slot: act.slot } }
   const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
   if (outcome === 'created') return { deployment: id, run: run.run }
@@ -43,14 +46,15 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   throw notOpen()
 }
 
-/** Checks that a call could be signed again now, and returns the input of the run that would do so. */
+/** Checks that an item could be retried now, and returns the key and the input of the run that would do so. */
 export async function planRetry(
   deps: ActDeps,
   { id, status, operatorStop, version }: DeploymentRecord,
   act: RetryAct,
-): Promise<RetryInput> {
+): Promise<Pick<RunRecord, 'triggerKey' | 'input'>> {
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (status !== 'running') throw notRunning('The deployment is paused.')
+  if (retriesEvent(act)) return planEventRetry(deps, await loadVersion(deps, id, version), act)
   const old = await loadOpenCall(deps, act)
   const input = await retryInputOf(deps, old, act.slot)
   await checkVersion(deps, await loadVersion(deps, id, version), old, input)
@@ -59,7 +63,7 @@ export async function planRetry(
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw unknownChainFault(input.chain)
   if (!(await isLost(reader, input))) throw refused('The call has been delivered.', 'Check its receiver, and dismiss the item.')
-  return input
+  return { triggerKey: retryKey(act), input: anyJson.parse(input) }
 }
 
 async function loadOpenCall(deps: ActDeps, { deployment, run, slot }: RetryAct): Promise<PreparedRun> {
@@ -102,4 +106,4 @@ async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: Loaded
 
 const BY_HAND = 'Have the work done another way, such as with a new message, and dismiss the item.'
 const refused = (message: string, remedy: string): Fault => new Fault('retry_refused', message, { remedy })
-const notOpen = (): Fault => refused('The run has no open call in that slot.', 'Reload the deployment’s open items.')
+const notOpen = (): Fault => refused('The run has no open item in that slot.', 'Reload the deployment’s open items.')

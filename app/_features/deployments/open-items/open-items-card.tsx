@@ -84,7 +84,7 @@ function Item({ item, isRemedyShown, deployment, chains }: Props & { item: OpenI
           <TimeAgo atMs={openedMs} className="text-ink-3" />
           {target && (
             <span className="text-ink-3">
-              <MonoId id={target.receiver} /> {texts.target(withChainNames(target.chain, chains))}
+              {item.call ?? <MonoId id={target.receiver} />} {texts.target(withChainNames(target.chain, chains))}
             </span>
           )}
         </div>

@@ -16,15 +16,14 @@ import { toast } from '@/app/_ui/overlays/toast'
 import { useNow } from '@/app/_ui/use-now'
 import { openItemTexts } from './texts'
 
-const texts = openItemTexts.retry
-
-/** Asks the owner’s wallet to sign the act `retry`, which starts a run that signs an expired call again. */
-export function SignAgainButton({ deployment, item: { runId: run, slot, validUntilMs } }: { deployment: Deployment; item: OpenItem }) {
+/** Asks the owner’s wallet to sign the act `retry`, which starts a run that signs an expired call again, or retries an event. */
+export function SignAgainButton({ deployment, item: { runId: run, slot, retryAfterMs } }: { deployment: Deployment; item: OpenItem }) {
+  const texts = { ...openItemTexts.retry, ...(slot < 0 && openItemTexts.retryEvent) }
   const { id, name, owner, instance, status, approvers } = deployment
   const { account, isGone } = useWallet()
   const walletRequest = useWalletRequest()
   const [isSigning, setSigning] = useState(false)
-  const isValid = (useNow() ?? 0) <= (validUntilMs ?? 0)
+  const isValid = (useNow() ?? 0) <= (retryAfterMs ?? -1)
   const mutation = useMutation(
     async (address: string) => {
       const signal = walletRequest.start()
@@ -40,7 +39,7 @@ export function SignAgainButton({ deployment, item: { runId: run, slot, validUnt
     },
     { onError: toastProblem(texts.failed), onSettled: () => Promise.all([refreshQueries('deployments'), refreshQueries('runs')]) },
   )
-  const reason = status !== 'running' ? texts.notRunning : isValid ? texts.tooEarly(formatUtc(validUntilMs ?? 0)) : undefined
+  const reason = status !== 'running' ? texts.notRunning : isValid ? texts.tooEarly(formatUtc(retryAfterMs ?? 0)) : undefined
   return (
     <div className="flex flex-col items-start gap-2 sm:items-end">
       <Button

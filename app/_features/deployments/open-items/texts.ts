@@ -31,4 +31,10 @@ export const openItemTexts = {
     open: 'Open the run',
     failed: 'The call is not signed again',
   },
+  retryEvent: {
+    label: 'Retry',
+    notRunning: 'Resume the deployment first.',
+    done: 'A new run retries the event',
+    failed: 'The event is not retried',
+  },
 } as const

@@ -30,7 +30,7 @@ export const chainTriggerCodes: CodeGroup = {
     },
     not_on_chain: {
       title: 'Workers cannot find the event on the chain',
-      cause: 'The workers’ RPC node reports no such event in the block, or has pruned the block or its state.',
+      cause: 'The workers’ RPC node reports no such event in the block, or does not have the block.',
       remedy: 'Check the block in an explorer, and compare the chain’s RPC nodes.',
     },
     block_replaced: {

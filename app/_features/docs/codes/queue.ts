@@ -46,6 +46,13 @@ export const queueCodes: CodeGroup = {
       cause: 'The deployment has no open item of that name. It may have been superseded, dismissed or signed again.',
       remedy: 'List the open items with “phat deployments items”.',
     },
+    event_pruned: {
+      title: 'The event’s state is pruned',
+      cause:
+        'The workers’ RPC nodes no longer keep the state that an event, a request or a threshold crossing needs. It is an open item, and later events go on.',
+      remedy:
+        'Add an archive node, or have the deployment’s operators add one. Then choose Retry beside the open item, within 7 days of the event.',
+    },
     retry_too_early: {
       title: 'The old report can still be delivered',
       cause:
@@ -53,9 +60,9 @@ export const queueCodes: CodeGroup = {
       remedy: 'Try again when a block from after the report’s expiry is final. On Ethereum that takes about 15 minutes.',
     },
     retry_refused: {
-      title: 'The call cannot be signed again',
+      title: 'The item cannot be retried',
       cause:
-        'The item is not an undelivered contract call, or signing it again could execute the call twice. The message gives the reason.',
+        'The item is neither an undelivered call nor a pruned event, the event’s state is still missing, or a retry could repeat a call or overwrite newer state. The message gives the reason.',
       remedy:
         'Follow the advice in the error message. If the call is no longer needed, or you have made it in another way, dismiss the item.',
     },

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { hex32 } from '@/app/_schemas'
 import { type Hex, hexSchema, sightedBlockSchema } from '@/bricks/kit'
-import { createLruCache, isKeyOf } from '@/engine/server'
+import { createLruCache, firstAttemptKey, isKeyOf } from '@/engine/server'
 import { Prisma } from '@/prisma/client/client'
 import type { Database } from '../../database'
 import { headLength, type RequestWithLocation, readFields, withoutCbor } from './request-log'
@@ -69,7 +69,7 @@ export async function findStoredRequests(
     if (!prefix || !fields) return []
     const { block, transaction, nth, topics, proof } = prefix
     const log = { transaction, nth, topics, data: withoutCbor(protocol, prefix.data) }
-    if (!watches.some((watch) => isKeyOf(watch, { kind: 'event', block, log }, key))) return []
+    if (!watches.some((watch) => isKeyOf(watch, { kind: 'event', block, log }, firstAttemptKey(key)))) return []
     return [{ fields, transaction, block, runId: runId ?? undefined, proof: proof ?? undefined }]
   })
   const oldest = runs.length === MAX_ROWS ? requests.findLast(({ runId }) => runId) : undefined

@@ -1,7 +1,8 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import { type Sighting, sightingSchema } from '../../../../bricks/kit'
-import type { ChainId, NewRun } from '../../../interfaces'
+import type { ChainId, NewRun, RunRecord } from '../../../interfaces'
+import { firstAttemptKey, prunedGapKey } from '../../../protocol/chain-watch/event-retry'
 import { type WatchCursor, watchCursorSchema } from '../../../protocol/chain-watch/watch-cursor'
 import { toStorableJson } from '../../../protocol/observe/storable'
 import { MAX_QUEUE_LENGTH } from '../../../protocol/schedule/queue'
@@ -70,6 +71,9 @@ export interface NextSighting extends WatchSession, Omit<QueuedSighting, 'positi
   isFull: boolean
 }
 
+/** Blocks that a trigger has left out because they were pruned. `run` has their open item. */
+type PrunedGap = z.output<typeof gapSchema>
+
 /** Stores the state of chain triggers: each deployment’s cursor in its chain, and its queue of sightings that wait for a run. */
 export interface ChainTriggerStore {
   followedChains(): Promise<ChainId[]>
@@ -86,6 +90,18 @@ export interface ChainTriggerStore {
   deleteSighting(next: NextSighting): Promise<void>
   /** Prunes dequeued sightings whose `untilMs` is before `atMs`. Until then they are kept to detect duplicates. */
   pruneSightings(atMs: number): Promise<void>
+  /** Withdraws the retry of events whose item opened before `beforeMs` or whose deployment is closed. Their runs end, and their items stay. */
+  expireParkedEvents(beforeMs: number, atMs: number): Promise<void>
+  /** Whether workers have agreed on an event that follows the event of this run. */
+  hasLaterEvent(run: Pick<RunRecord, 'deploymentId' | 'triggerKey' | 'input'>): Promise<boolean>
+  /** Returns the pruned block ranges of a chain’s running deployments, whose items opened since `sinceMs` and are still open. */
+  prunedGaps(chain: ChainId, sinceMs: number): Promise<PrunedGap[]>
+  /** Records that a gap has been searched up to block `searched`, and closes its item if that is its last block. */
+  narrowGap(gap: PrunedGap, searched: number, atMs: number): Promise<void>
+  /** Deletes the proofs that no waiting event needs, and returns the hashes of the blocks that lack one, oldest first. */
+  reconcileEventProofs(chain: ChainId): Promise<Hex[]>
+  saveEventProof(chain: ChainId, block: Hex, proof: readonly Hex[]): Promise<void>
+  eventProof(block: Hex): Promise<Hex[] | null>
 }
 
 const ms = z.bigint().transform(Number)
@@ -108,7 +124,10 @@ const nextSchema = z.array(
 )
 const chainsSchema = z.array(z.object({ chain: z.string() }))
 const appliedSchema = z.array(z.object({ deployment: hex }))
-const dequeuedSchema = z.tuple([z.object({ out: z.boolean() })])
+const gapSchema = z.object({ run: hex, deployment: hex, version: z.int(), first: ms, last: ms })
+const blocksSchema = z.array(z.object({ block: hex }))
+const proofsSchema = z.array(z.object({ nodes: z.array(hex) }))
+const booleanSchema = z.tuple([z.object({ out: z.boolean() })])
 
 /** Implements `ChainTriggerStore` in Postgres. A row of `sighting` is queued while its `input` is not null. */
 export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
@@ -140,12 +159,61 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
     ),
   async dequeueSighting({ sighting: _, ...seen }, run) {
     const rows = await db.$queryRaw`select run_sighted(${JSON.stringify(seen)}::jsonb, ${run && toStorableJson(run)}::jsonb) as out`
-    return dequeuedSchema.parse(rows)[0].out
+    return booleanSchema.parse(rows)[0].out
   },
   async deleteSighting({ deployment, key }) {
     await db.$executeRaw`delete from sighting where deployment_id = ${deployment} and key = ${key} and input is not null`
   },
   async pruneSightings(atMs) {
     await db.$executeRaw`delete from sighting where until_ms < ${atMs} and input is null`
+    await db.$executeRaw`delete from event_proof where chain not in (
+      select c.chain from chain_cursor c join deployment d on d.id = c.deployment_id where d.status <> 'closed')`
   },
+  async expireParkedEvents(beforeMs, atMs) {
+    await db.$executeRaw`with expired as (
+        update open_item o set can_retry = false, remedy = 'It can no longer be retried. Do its work another way, and dismiss the item.'
+        where closed_ms is null and slot = -1 and can_retry
+          and (opened_ms < ${beforeMs} or (select status from deployment where id = o.deployment_id) = 'closed') returning run_id)
+      select end_parked_run(run_id, 'It was not retried.', ${atMs}::bigint) from expired`
+  },
+  async hasLaterEvent({ deploymentId, triggerKey, input }) {
+    const { block } = sightingSchema.parse(input)
+    // Within a block, events are in the order of their first runs. A run whose input retention has removed counts as later.
+    const rows = await db.$queryRaw`select exists (select from run own
+      join run other on other.deployment_id = own.deployment_id and other.created_ms >= least(own.created_ms, ${block.timeMs}::bigint)
+      join run origin on origin.deployment_id = own.deployment_id and origin.trigger_key = regexp_replace(other.trigger_key, ':retry[0-9]+$', '')
+      where own.deployment_id = ${deploymentId} and own.trigger_key = ${firstAttemptKey(triggerKey)}
+        and not starts_with(other.trigger_key, 'retry/') and exists (select from agreement where run_id = other.id)
+        and ((other.input #> '{block,number}', origin.number) > (to_jsonb(${block.number}::bigint), own.number)) is not false) as out`
+    return booleanSchema.parse(rows)[0].out
+  },
+  prunedGaps: async (chain, sinceMs) =>
+    z.array(gapSchema).parse(
+      await db.$queryRaw`select o.run_id as run, d.id as deployment, r.version,
+          split_part(o.key, '/', 2)::bigint as first, split_part(o.key, '/', 3)::bigint as last
+        from chain_cursor c join deployment d on d.id = c.deployment_id join open_item o on o.deployment_id = d.id join run r on r.id = o.run_id
+        where c.chain = ${chain} and d.status = 'running' and o.closed_ms is null and starts_with(o.key, 'pruned/') and o.opened_ms >= ${sinceMs}
+        order by o.run_number`,
+    ),
+  async narrowGap({ run, last }, searched, atMs) {
+    const data = searched < last ? { key: prunedGapKey(searched + 1, last) } : { closedMs: atMs, closedAs: 'superseded' }
+    await db.openItem.updateMany({ where: { runId: run, closedMs: null }, data })
+  },
+  async reconcileEventProofs(chain) {
+    const rows = await db.$queryRaw`with needed as (
+          select distinct w.input #>> '{block,hash}' as block, w.input #> '{block,number}' as number from chain_cursor c cross join lateral (
+            select input from sighting where deployment_id = c.deployment_id and input is not null
+            union all select input from run where deployment_id = c.deployment_id and status in ('due', 'observing')
+            union all select r.input from open_item o join run r on r.id = o.run_id
+              where o.deployment_id = c.deployment_id and o.closed_ms is null and o.slot = -1 and o.can_retry) w
+          where c.chain = ${chain} and w.input->>'kind' = 'substrate-event'),
+        deleted as (delete from event_proof p where chain = ${chain} and not exists (select from needed where block = p.block))
+      select block from needed n where not exists (select from event_proof where block = n.block) order by number`
+    return blocksSchema.parse(rows).map(({ block }) => block)
+  },
+  async saveEventProof(chain, block, proof) {
+    await db.$executeRaw`insert into event_proof (block, chain, nodes) values (${block}, ${chain}, ${proof}::text[]) on conflict do nothing`
+  },
+  eventProof: async (block) =>
+    proofsSchema.parse(await db.$queryRaw`select nodes from event_proof where block = ${block}`)[0]?.nodes ?? null,
 })

@@ -108,7 +108,7 @@ export const createSubstrateStore = (db: Database): SubstrateStore => ({
   },
   async hasUnqueuedRun({ chain, deploymentId }, run, observedAtMs) {
     const rows = await db.$queryRaw`select r.id from run r where r.deployment_id = ${deploymentId} and r.ended_ms is null and r.id <> ${run}
-      and r.created_ms <= ${observedAtMs}::bigint and (r.status in ('observing', 'attesting')
+      and r.created_ms <= ${observedAtMs}::bigint and ((r.status in ('observing', 'attesting') and not r.released)
         or (r.status = 'due' and r.number < (select number from run where id = ${run}))
         or (r.status = 'settling' and r.retrying_since_ms is null and r.wake_ms is not null
           and not exists (select from settlement s where s.run_id = r.id and s.chain = ${chain}))) limit 1`

@@ -1,8 +1,10 @@
 import { readSighting } from '../../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../../bricks/kit/chains/chain-id'
 import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
+import { explainInvalidEventRetry } from '../../../protocol/attest/check-event-retry'
 import { explainInvalidRetry, signersOfReport } from '../../../protocol/attest/check-retry'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../../protocol/attest/retry'
+import { retriesEvent } from '../../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../../protocol/committee/committee'
 import type { RetryAct, SignedAct } from '../../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
@@ -56,6 +58,12 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   if (!trigger) return throwDifference('The bundle has no trigger.')
   const isTimed = !isQueuedTrigger(trigger)
   replay.isQueued = 'base' in evidence && (!isTimed || isRetry(run))
+  if (run.act && retriesEvent(run.act.act)) {
+    const mismatch = explainInvalidEventRetry(trigger, run.act.act, run)
+    if (mismatch) throwDifference(mismatch)
+    await checkRunAct(replay, run.act)
+    return `the event of run ${run.act.act.run}, retried by the owner and attested by the members`
+  }
   if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
   if (isTimed) assertEqual('run.input', run.input, trigger.input(run.dueMs))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)

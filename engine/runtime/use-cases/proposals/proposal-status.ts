@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { ActProposalRecord } from '../../../adapters/prisma/store'
 import { retryKey } from '../../../protocol/attest/retry'
+import { nextAttemptKey, retriesEvent } from '../../../protocol/chain-watch/event-retry'
 import type { OwnerAct } from '../../../protocol/deploy/act'
 import { actHash } from '../../../protocol/deploy/transfer'
 import { runIdOf } from '../../../protocol/observe/witness'
@@ -50,7 +51,14 @@ export async function viewProposal({ store, clock }: Pick<CaseDeps, 'store' | 'c
   const { act } = record.signed
   const status = statusOf(record, clock.nowMs())
   const isUnapplied = status === 'approved' && act.action !== 'transfer'
-  const triggerKey = act.action === 'run' ? actKey(act.nonce) : act.action === 'retry' ? retryKey(act) : undefined
+  const retried = retriesEvent(act) ? await store.run(act.run) : null
+  const triggerKey = retried
+    ? nextAttemptKey(retried.triggerKey)
+    : act.action === 'run'
+      ? actKey(act.nonce)
+      : act.action === 'retry'
+        ? retryKey(act)
+        : undefined
   return {
     ...{ id, deployment, name, workflowId, approvers, proposer, createdMs, baseVersion, status },
     signed: { ...record.signed, ...(approvals.length > 0 && { approvals }) },

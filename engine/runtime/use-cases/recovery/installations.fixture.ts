@@ -93,7 +93,8 @@ export async function openHome(
     gaps: backup && [{ fromMs: backup.atMs, toMs: clock.nowMs(), terms: {}, isOpen: false }],
   }
   const known = createDeploymentCache({ ...deps, openSecrets: async () => [] })
-  const caseDeps = { ...deps, known, runs: createRunRateLimiter(undefined), instance: async () => record }
+  const chainReads = { request: () => Promise.reject(new Error('A recovery retries no event.')) }
+  const caseDeps = { ...deps, known, chainReads, runs: createRunRateLimiter(undefined), instance: async () => record }
   const cases = createRecoveryCases(caseDeps)
 
   const here = () => ({ instance, owner: owner.key, expiryMs: clock.nowMs() + 600_000 })

@@ -1,0 +1,223 @@
+import pg from 'pg'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { TRANSFERS } from '../../../bricks/substrate-event/transfer.fixture'
+import { withChainReads } from '../../adapters/evm'
+import { refuse } from '../../adapters/evm/public-node.fixture'
+import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { phatFeedAbi, sampleReceiverAbi } from '../../contracts/abi.gen'
+import { readerOf } from '../../protocol/chain-watch/reader'
+import { chainOverHttp } from '../../protocol/observe/chain-reads'
+import { driveRun } from '../coordinator/drive'
+import { isParked } from '../coordinator/park-event'
+import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
+import { receiverOf } from '../member/counter.fixture'
+import { settleRun } from '../member/drive.fixture'
+import { bundleOf, termsOf } from '../testing/installation.fixture'
+import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
+import { createCachedChainReader } from './cached-chain-reader'
+import { createChainPoller } from './poll-chain'
+import { searchPrunedGaps } from './search-gaps'
+import { prunedFault, SUBSTRATE_CHAIN, simulateSubstrate } from './simulated-substrate.fixture'
+import { createRunStarter } from './start-runs'
+import { createEventProofKeeper } from './store-event-proofs'
+import { openEmitter, PRICE_SET, wokenGraph } from './watched.fixture'
+
+const operators = testOperators('North', 'East', 'South', 'West')
+const SLOW = { timeout: 180_000 }
+let at: TestCoordinator
+let database: pg.Pool
+let substrate: ReturnType<typeof simulateSubstrate>
+beforeAll(async () => {
+  const request = async ({ body }) => ({ status: 200, body: JSON.stringify({ result: await substrate.request(JSON.parse(body)) }) })
+  at = await openCoordinator({}, { finalityLag: 2, sources: { request } })
+  database = new pg.Pool({ connectionString: at.installation.settings.databaseUrl })
+  for (const operator of operators) at.startNode(operator)
+}, 180_000)
+afterAll(() => database.end().then(at.close))
+
+async function pass(ms: number) {
+  await at.pass(ms)
+  at.installation.clock.shiftWallClock(ms)
+  await at.installation.node.finalize()
+}
+
+const brick = (id, name, version, config = {}) => ({ id, brick: name, version, config, position: { x: 0, y: 0 } })
+const wire = (from, port, to, input = 'value') => ({ from: { node: from, port }, to: { node: to, port: input } })
+
+async function deploy(graph, reader, committee = [], contract = 'feed') {
+  const { deps, clock } = at
+  const { engine, owner } = at.installation
+  const bundle = bundleOf(graph)
+  const sign = ({ act }, more = {}) => owner.sign({ ...act, expiryMs: clock.nowMs() + 600_000, ...more })
+  const terms = { ...termsOf(bundle, 4), ...secondGeneration(committee), targets: { write: [{ chain: deps.homeChain, contract }] } }
+  const { deployment: id } = await engine.deploy({
+    signed: sign(owner.deploy(terms, graph.name)),
+    bundleText: bundle.text,
+    name: graph.name,
+  })
+  const text = { version: 2, name: graph.name, address: owner.key }
+  const act = (action, more = {}) => engine.act(sign(owner.act('run', id), { action, text, ...more }))
+  onTestFinished(() => act('close'))
+  async function poll() {
+    const poller = createChainPoller(deps, createCachedChainReader(reader))
+    while ((await poller.pollOnce(new Set())).isBehind);
+  }
+  async function next() {
+    await poll()
+    await createRunStarter(deps, () => reader, reader.chain)()
+    return (await database.query(`select id from run where deployment_id = $1 and status = 'due'`, [id])).rows[0]?.id
+  }
+  await pass(5_000)
+  await poll()
+  return {
+    ...{ id, act, poll, next },
+    async parkNext() {
+      const run = await next()
+      await vi.waitFor(async () => {
+        await driveRun(deps, await deps.store.run(run))
+        const stored = await deps.store.run(run)
+        await at.installation.node.finalize()
+        expect(isParked(stored), stored.reason).toBe(true)
+      }, 30_000)
+      return run
+    },
+    retry: async (run) => (await act('retry', { run, slot: -1 })).run,
+    items: async () =>
+      (await database.query('select * from open_item where deployment_id = $1 and closed_ms is null order by run_number', [id])).rows,
+  }
+}
+
+/** Deploys a workflow that reads the price in each event’s block, and writes it. */
+async function deployReader({ committee = [], to = 'contract', through = [], trigger = null } = {}) {
+  const { anvil, settings, node } = at.installation
+  const chain = settings.homeChain
+  const [{ emit, miner, receiver }, target] = [await openEmitter(anvil.url), await openEmitter(anvil.url)]
+  const read = { chain, mode: 'call', contract: receiver, function: 'price() returns (uint256)' }
+  const graph = trigger
+    ? wokenGraph('chain-threshold', { ...read, ...trigger }, to)
+    : wokenGraph('chain-event', { chain, contract: receiver, event: PRICE_SET }, to)
+  if (!trigger) {
+    graph.nodes.push(brick('read', 'evm-read', 3, read), brick('agree', 'median', 1), ...through)
+    const row = ['read', 'agree', ...through.map(({ id }) => id), 'write']
+    graph.wires = [wire('start', 'run', 'read', 'run'), ...row.slice(1).map((id, index) => wire(row[index], 'value', id))]
+  }
+  const reader = readerOf(chainOverHttp(withChainReads({}, { nodes: settings.chains, clock: at.clock })), chain)
+  const deployment = await deploy(graph, reader, committee, to === 'feed' ? to : target.receiver)
+  async function emitEach(...prices) {
+    for (const price of prices) await emit(price).then(() => pass(2_000))
+  }
+  return {
+    ...{ ...deployment, emit: emitEach },
+    async prune() {
+      await deployment.poll()
+      const oldest = await miner.getBlockNumber()
+      const pruned = refuse('state not available: historical state 0x01')
+      node.answers.eth_call = ([call, block], forward) =>
+        call.to.toLowerCase() === receiver.toLowerCase() && block.blockHash
+          ? miner.getBlock({ blockHash: block.blockHash }).then(({ number }) => (number < oldest ? pruned() : forward([call, block])))
+          : undefined
+    },
+    addArchive: () => delete node.answers.eth_call,
+    async written() {
+      const source =
+        to === 'feed'
+          ? { address: await receiverOf(at, deployment.id), abi: phatFeedAbi, eventName: 'AnswerUpdated' }
+          : { address: target.receiver, abi: sampleReceiverAbi, eventName: 'PriceSet' }
+      return (await miner.getContractEvents({ ...source, fromBlock: 0n })).map(({ args }) => Number(args.current ?? args.price))
+    },
+  }
+}
+
+test.each([
+  ['simulated workers', []],
+  ['operators', operators],
+])('with %s, a pruned event blocks no other, and its retry makes its call once', SLOW, async (_, committee) => {
+  const { engine } = at.installation
+  const orders = await deployReader({ committee })
+  await orders.emit(1)
+  await orders.prune()
+  const first = await orders.parkNext()
+  await orders.emit(2)
+  await settleRun(at, await orders.next())
+  if (committee.length === 0) await expect(orders.retry(first)).rejects.toThrow('still lack the state')
+  else
+    expect(await settleRun(at, await orders.retry(first))).toMatchObject({
+      status: 'refused',
+      reason: expect.stringContaining('archive node'),
+    })
+
+  await orders.act('pause')
+  await pass(8 * 3_600_000)
+  await orders.act('resume', { catchUp: true })
+  const items = await orders.items()
+  expect(items).toMatchObject([{ can_retry: true, remedy: expect.stringContaining('archive node') }])
+  orders.addArchive()
+  const retry = await orders.retry(items[0].run_id)
+  expect(await settleRun(at, retry)).toMatchObject({ status: 'settled' })
+  await expect(orders.retry(items[0].run_id)).rejects.toMatchObject({ code: 'retry_refused' })
+  expect([await orders.written(), await orders.items(), (await at.deps.store.run(first)).status]).toEqual([[2, 1], [], 'cancelled'])
+  const { checks } = await verifyEvidence(JSON.parse(JSON.stringify(await engine.getEvidence(retry))), at.deps.catalogue)
+  expect(checks.filter(({ ok }) => !ok)).toEqual([])
+})
+
+test('an old event sets no feed back, and overwrites no state', SLOW, async () => {
+  const feed = await deployReader({ to: 'feed', through: [brick('new', 'dedupe', 2)] })
+  await feed.emit(1, 2)
+  await feed.prune()
+  const parked = [await feed.parkNext(), await feed.parkNext()]
+  feed.addArchive()
+  for (const run of parked.toReversed()) await settleRun(at, await feed.retry(run))
+  expect(await feed.written()).toEqual([2])
+
+  const delayed = await deployReader({ through: [brick('before', 'previous', 1)] })
+  await delayed.emit(1, 2, 3)
+  await delayed.prune()
+  const [first, second, third] = [await delayed.parkNext(), await delayed.parkNext(), await delayed.parkNext()]
+  delayed.addArchive()
+  for (const run of [second, third]) await settleRun(at, await delayed.retry(run))
+  await expect(delayed.retry(first)).rejects.toThrow('would overwrite the newer state')
+  await at.deps.store.expireParkedEvents(at.clock.nowMs() + 1, at.clock.nowMs())
+  expect([await delayed.items(), await at.deps.store.run(first)]).toMatchObject([[{ can_retry: false }], { status: 'cancelled' }])
+})
+
+test('a threshold crossing that members cannot verify is retried too', SLOW, async () => {
+  const alarm = await deployReader({ trigger: { decimals: 0, when: 'above', line: '10', rearm: '5', everyBlocks: 1 } })
+  await alarm.emit(20)
+  await alarm.prune()
+  const run = await alarm.parkNext()
+  await expect(alarm.retry(run)).rejects.toThrow('still lack the state')
+  alarm.addArchive()
+  await settleRun(at, await alarm.retry(run))
+  expect(await alarm.written()).toEqual([20])
+})
+
+test('queued Substrate events outlast their state, and those of a pruned gap are found with an archive node', SLOW, async () => {
+  substrate = simulateSubstrate(at.clock)
+  const { chain, reader } = substrate
+  const base = wokenGraph('new-block', {})
+  const start = brick('start', 'substrate-event', 1, { chain: SUBSTRATE_CHAIN, ...TRANSFERS })
+  const payouts = await deploy({ ...base, nodes: [start, base.nodes[1]], wires: [wire('start', 'amount', 'write')] }, reader)
+  const client = { settings: {}, eventProof: async (block) => [block] }
+  const keepProofs = createEventProofKeeper({ ...at.deps, substrateChains: new Map([[SUBSTRATE_CHAIN, client]]) }, SUBSTRATE_CHAIN)
+  chain.refuse = (_, block) => (block < chain.head() - 256 ? prunedFault() : undefined)
+  chain.transfer(chain.head() + 1, 1, 2)
+  await pass(5_000)
+  await payouts.poll()
+  await keepProofs()
+  chain.transfer(chain.head() + 100, 3)
+  await pass(2_400_000)
+  for (const _ of [1, 2]) {
+    const run = await payouts.next()
+    await keepProofs()
+    expect(await settleRun(at, run)).toMatchObject({ status: 'settled' })
+  }
+  await keepProofs()
+  expect((await database.query('select from event_proof')).rowCount).toBe(0)
+
+  const search = () => searchPrunedGaps(at.deps, () => reader, SUBSTRATE_CHAIN).then(payouts.items)
+  expect(await search()).toMatchObject([{ can_retry: false, remedy: expect.stringContaining('archive node') }])
+  chain.refuse = () => undefined
+  const items = await search()
+  expect(items).toMatchObject([{ can_retry: true }])
+  expect(await settleRun(at, await payouts.retry(items[0].run_id))).toMatchObject({ status: 'settled' })
+})
