@@ -1,5 +1,6 @@
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
+import type { Compiled } from '../../../workflow/compile/plan'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { feedsPerReport, groupDeliveryGas } from '../../attest/group-call'
 import type { DeploymentTerms } from '../../deploy/act'
@@ -20,7 +21,7 @@ export interface ForkGas {
 }
 
 /** Returns the most gas that each settle brick can give its receiver, before any multiplier. */
-export const maxCallGasOf = (content: Pick<BundleContent, 'plan' | 'settlements'>, catalogue: Catalogue): Record<string, number> =>
+export const maxCallGasOf = (content: BundleContent | Compiled, catalogue: Catalogue): Record<string, number> =>
   Object.fromEntries(
     content.settlements.map(({ node, answer }) => [
       node,
