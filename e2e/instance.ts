@@ -32,15 +32,13 @@ interface StartOptions {
   env?: Record<string, string>
   /** The executable to start. The default is `PHAT`. */
   phat?: string
-  /** Receives each line of its output. */
-  onLine?: (line: string) => void
 }
 
 /**
  * Starts the product on free ports and waits for its address.
  * @throws with the last lines of its output, if it exits or times out first
  */
-export async function startInstance({ home, log, env = {}, phat = PHAT, onLine }: StartOptions): Promise<Instance> {
+export async function startInstance({ home, log, env = {}, phat = PHAT }: StartOptions): Promise<Instance> {
   const own = home === undefined ? mkdtempSync(path.join(os.tmpdir(), 'phat-e2e-')) : undefined
   const folder = home ?? own ?? ''
   // Under root, Postgres runs as another user, who must be able to traverse this directory. Secret files have their own modes.
@@ -66,7 +64,6 @@ export async function startInstance({ home, log, env = {}, phat = PHAT, onLine }
       readline.createInterface({ input: stream }).on('line', (line) => {
         sink.write(`${line}\n`)
         output.push(line)
-        onLine?.(line)
         const address = /^Open (\S+)/.exec(line)?.[1]
         if (address === undefined) return
         clearTimeout(timer)

@@ -4,10 +4,10 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import path from 'node:path'
-import { type Hex, parseEther } from 'viem'
+import type { Hex } from 'viem'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { assert, expect } from 'vitest'
-import { LOCAL_CHAIN } from '../../engine/host/node/chains'
+import { startAnvil } from '../../engine/adapters/evm'
 import { createTestNode, type TestNode } from '../../engine/host/node/node-process.fixture'
 import { freePort } from '../../engine/host/supervisor/ports'
 import { createClient, type ReplyOf } from '../../engine/sdk/client'
@@ -32,17 +32,11 @@ async function startSource() {
 /** Starts an installation, which the scenarios use only through its command line and its API. */
 export async function startProduct(chain: TestChain) {
   const source = await startSource()
-  // A chain with the local chain’s id cannot be added beside it, so it replaces it.
-  const isFirst = chain.id === LOCAL_CHAIN
-  const env = { PHAT_ALLOW_HOSTS: `${source.host},${new URL(chain.url).host}`, ...(isFirst && { CHAIN_RPC_URL: chain.url }) }
-  const instance = await startInstance({
-    env,
-    log: path.resolve(import.meta.dirname, `../../test-results/conformance-${new URL(chain.url).port}.log`),
-    onLine(line) {
-      const [, amount, address] = /([\d.]+) to 0x(\w{40}) \(the (?:deployer|relayer)/.exec(line) ?? []
-      if (amount) void chain.send({ to: `0x${address}`, value: parseEther(amount) })
-    },
-  })
+  // The installation’s own chain has another id than usual, so that the chain under test may have 31337.
+  const home = await startAnvil({ chainId: 31_338, blockTimeSeconds: 5, mixedMining: true })
+  const env = { CHAIN_RPC_URL: home.url, PHAT_ALLOW_HOSTS: `${source.host},${new URL(chain.url).host}` }
+  const log = path.resolve(import.meta.dirname, `../../test-results/conformance-${new URL(chain.url).port}.log`)
+  const instance = await startInstance({ env, log })
   const api = createClient({ url: instance.url })
   const nodes: TestNode[] = []
 
@@ -65,12 +59,10 @@ export async function startProduct(chain: TestChain) {
     ...{ api, source, phat, save },
     /** Sets the chain up with exactly the funds that the setup asks for, and returns the relayer’s address. */
     async setUpChain(): Promise<Hex> {
-      if (!isFirst) {
-        await api.addChain({ body: { name: 'Conformance', rpcUrls: [chain.url] } })
-        await eventually(async () => expect((await settings())?.setup?.accounts).toHaveLength(2))
-        for (const { address, neededWei } of (await settings())?.setup?.accounts ?? [])
-          await chain.send({ to: address, value: BigInt(neededWei) })
-      }
+      await api.addChain({ body: { name: 'Conformance', rpcUrls: [chain.url] } })
+      await eventually(async () => expect((await settings())?.setup?.accounts).toHaveLength(2))
+      for (const { address, neededWei } of (await settings())?.setup?.accounts ?? [])
+        await chain.send({ to: address, value: BigInt(neededWei) })
       return eventually(async () => {
         expect(await settings()).toMatchObject({ state: 'ready', secondGenerationSetup: null })
         const relayer = (await api.listChains()).chains.find(({ id }) => id === chain.id)?.relayer
@@ -109,6 +101,7 @@ export async function startProduct(chain: TestChain) {
     },
     async stop() {
       await Promise.all([instance.stop(), ...nodes.map((node) => node.close())])
+      await home.stop()
       source.server.close()
     },
   }
