@@ -36,7 +36,7 @@ export const nodeOperatorSchema = z.object({
       secrets: z.array(z.object({ owner: hexBytes, name: z.string(), hosts: z.array(z.string()) })),
       owners: z.union([z.literal('any'), z.array(hexBytes)]),
       finality: z
-        .record(z.string(), z.object({ tag: z.string(), confirmations: z.int() }))
+        .record(z.string(), z.object({ tag: z.enum(['latest', 'safe', 'finalized']), confirmations: z.int() }))
         .exactOptional()
         .meta({ description: 'The finality that it has detected for each EVM chain. Absent before 0.4.0.' }),
       families: z.array(z.string()).exactOptional().meta({ description: 'The chain families that it supports. Only `evm` if absent.' }),
