@@ -1,4 +1,4 @@
-import { type Account, createWalletClient, type Hex, http, parseAbiItem, parseEther, publicActions } from 'viem'
+import { type Account, createPublicClient, type Hex, http, parseAbiItem, parseEther, walletActions } from 'viem'
 import { generatePrivateKey, mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'
 import { assert, vi } from 'vitest'
 import { bytecodeOf, type ContractName } from './contracts.fixture'
@@ -17,7 +17,7 @@ type Transaction = { to?: Hex; data?: Hex; value?: bigint }
 
 /** Connects to a development chain with a new account, so that other users of the chain cannot take its nonces. */
 export async function connectChain(url: string) {
-  const client = createWalletClient({ transport: http(url, { timeout: 60_000 }), cacheTime: 0 }).extend(publicActions)
+  const client = createPublicClient({ transport: http(url, { timeout: 60_000 }), cacheTime: 0 }).extend(walletActions)
   const [chainId, version] = await Promise.all([client.getChainId(), client.request({ method: 'web3_clientVersion' })])
   const fromBlock = await client.getBlockNumber()
   const receiptOf = (hash: Hex) => eventually(() => client.getTransactionReceipt({ hash }))

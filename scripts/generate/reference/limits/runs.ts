@@ -26,6 +26,7 @@ import * as revert from '@/engine/protocol/settle/revert'
 import * as effectRetry from '@/engine/runtime/coordinator/effect-retry'
 import * as funding from '@/engine/runtime/substrate/funding'
 import * as sandboxLimits from '@/engine/workflow/sandbox/limits'
+import { FEE_LIMIT_FACTOR } from '../../../../engine/protocol/settle/setup-work'
 import { bytes, count, duration, type LimitTables } from '../values'
 
 /** The limits of a run. */
@@ -99,7 +100,7 @@ export const runLimits: LimitTables = {
       count(setupBudget.MAX_PAID_ATTEMPTS),
       'the setup stops',
     ],
-    ['total fees of a chain setup', count(setupBudget.FEE_LIMIT_FACTOR, 'times the funds that the setup asked for'), 'the setup stops'],
+    ['total fees of a chain setup', count(FEE_LIMIT_FACTOR, 'times the funds that the setup asked for'), 'the setup stops'],
     [
       'updates of a deployment on a [Substrate chain](polkadot.md#how-the-chain-enforces-the-quorum)',
       'one per finalized block',
