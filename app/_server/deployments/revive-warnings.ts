@@ -23,7 +23,7 @@ export function reviveWarnings(
     warnings.push({
       code: 'group_partial_writes',
       chain: id,
-      message: `On ${name}, anyone can submit a group’s report so that its last feed is left out. The next run writes that feed, but its report can be cut short in the same way.`,
+      message: `On ${name}, anyone can submit a group’s report so that its last feed is left out. The next run writes that feed, but its report can be cut short too. Behind a brick such as Rate limit, or a Deviation with a Direction, the feed is an open item until a value passes again.`,
       remedy: `Write the feeds separately: turn the group off in the deploy sheet or in terms.chains, or pass --group ${id}=off. That changes the addresses of running feeds. With a group, consumers must check each feed’s updatedAt.`,
     })
   const watch = logWatchOf(content)

@@ -94,3 +94,15 @@ test('waiting reads fail with the first timeout, and later reads work', async ()
   expect(await Promise.all([...readAll(RECEIVER), ...readAll(ANCHOR)])).toEqual(Array(40).fill('chain_unreachable'))
   expect(await Promise.all(readAll(ANCHOR))).toEqual(Array(20).fill(pad('0x01')))
 })
+
+test('one receiver’s timeout fails no other read while the node responds', async () => {
+  const inner = nodeWith((_, params) => (params?.[0]?.to === RECEIVER ? { error: REVIVE_ERRORS.timeout } : undefined))
+  const slow = async (url, init) => {
+    if (init.body.includes(RECEIVER)) await Promise.race(others)
+    return inner(url, init)
+  }
+  const chain = chainOn(asReviveNode(slow).fetch)
+  await chain.isRevive()
+  const [looping, ...others] = [RECEIVER, ...Array(100).fill(ANCHOR)].map((to) => chain.call({ to, data: '0x' }).catch(({ code }) => code))
+  expect(await Promise.all([looping, ...others])).toEqual(['chain_unreachable', ...Array(100).fill(pad('0x01'))])
+})

@@ -125,8 +125,8 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   const { retries } = destinationOf(report.chain)
   const failure = failureOf(slot)
   if (!retries || !failure || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
-  // A redelivery can get more gas than the owner signed for, so the owner must ask for it.
-  if (failure.revert?.kind === 'out_of_gas') return 'never'
+  // A redelivery can get more gas than the owner signed for, so the owner must ask for it. A first delivery cannot.
+  if (failure.revert?.kind === 'out_of_gas' && (failure.sent || (await retries.isKept(deps, report)))) return 'never'
   if ((await loadStateUse(deps, loaded, await outcomeOf(deps, loaded))) !== 'reserved')
     if (!(await retries.isKept(deps, report)) || (await isSuperseded(deps, loaded, report.slot))) return 'never'
   const [deployment, events] = await Promise.all([deps.store.deployment(loaded.deployment.id), deps.store.events(loaded.run.id, 0)])

@@ -79,6 +79,9 @@ export async function readLostSet(deps: RuntimeDeps, chain: Chain, setKey: Signe
   )
 }
 
+const NATIVE_REMEDY =
+  'No node shows a registration that a Polkadot account submitted. In that case, restore a newer backup or deploy the workflow again.'
+
 /** Reads a set’s addresses from the calldata of the transaction that registered it. @throws {Fault} `set_unvouched`. */
 export async function readSetAddresses(chain: Chain, setKey: SignerSetKey): Promise<Hex[]> {
   const { anchor, deploymentId, version } = setKey
@@ -91,7 +94,7 @@ export async function readSetAddresses(chain: Chain, setKey: SignerSetKey): Prom
   const data = await chain.callThatLogged({ address: anchor, topics, from, to: after })
   if (data === null)
     throw new Fault('set_unvouched', `${chain.settings.name} does not show who is in the committee that was registered after the backup.`, {
-      remedy: `Use an RPC URL of a node that keeps the logs and transactions of block ${from}.`,
+      remedy: `Use an RPC URL of a node that keeps the logs and transactions of block ${from}.${(await chain.isRevive()) ? ` ${NATIVE_REMEDY}` : ''}`,
       retry: true,
     })
   return signersIn(data, signersHash)

@@ -10,6 +10,7 @@ const MAX_OPEN_READS = 12
 export function createReadLimiter(isLimited: () => Promise<boolean>) {
   const waiting: { resolve(): void; reject(error: unknown): void }[] = []
   let open = 0
+  let responses = 0
   const unlimitedUnlessTimeout = (error: unknown) => (isChainTimeout(error) ? Promise.reject(error) : false)
 
   return <Args extends unknown[], Result>(read: (...args: Args) => Promise<Result>) =>
@@ -17,11 +18,15 @@ export function createReadLimiter(isLimited: () => Promise<boolean>) {
       const mayWait = open >= MAX_OPEN_READS && (await isLimited().catch(unlimitedUnlessTimeout))
       if (mayWait && open >= MAX_OPEN_READS) await new Promise<void>((resolve, reject) => waiting.push({ resolve, reject }))
       else open++
+      const responsesAtStart = responses
       try {
-        return await read(...args)
+        const result = await read(...args)
+        responses++
+        return result
       } catch (error) {
-        // Waiting reads share a timeout, or the queue would grow without bound while the node hangs.
-        if (isChainTimeout(error)) for (const { reject } of waiting.splice(0)) reject(error)
+        // Waiting reads share a timeout, or the queue would grow without bound while the node hangs. If the node has answered other reads
+        // meanwhile, only this one was slow, as a receiver with an endless loop is.
+        if (isChainTimeout(error) && responses === responsesAtStart) for (const { reject } of waiting.splice(0)) reject(error)
         throw error
       } finally {
         const next = waiting.shift()
