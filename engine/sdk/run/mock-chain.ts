@@ -40,7 +40,7 @@ export function mockChain(contracts: NonNullable<RunOptions['contracts']>, compi
     async offline(request: HttpRequest, nowMs: number): Promise<Reply | undefined> {
       const rpc = readRpc(request)
       if (rpc?.call) return asReply(mocks.answerUnmocked(rpc.call))
-      if (rpc?.method === FINALITY_METHOD) return asReply(chainDefaultOf())
+      if (rpc?.method === FINALITY_METHOD) return asReply({ result: chainDefaultOf() })
       return rpc?.method.startsWith('eth_getBlockBy') ? asReply(blockAt(String(rpc.params[0]), nowMs)) : undefined
     },
   }
