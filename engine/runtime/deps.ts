@@ -13,6 +13,7 @@ import type {
   SubstrateChain,
   Workers,
 } from '../interfaces'
+import type { BlockTag, LaggingNode } from '../protocol/health/nodes-behind'
 import type { Catalogue } from '../workflow/compile/resolve'
 
 /** The coordinator’s timeouts and retry delays. */
@@ -73,6 +74,8 @@ export interface RuntimeDeps {
   /** Makes this process’s transaction monitor poll a chain immediately. */
   kick(chain: ChainId): void
   /** Writes one line to the engine’s log. */
+  /** Returns a chain’s RPC nodes that are behind at a tag, none if it has a good node, and undefined if no node responds. */
+  findBehind?(chain: string, tag: BlockTag): Promise<LaggingNode[] | undefined>
   log(message: string, about?: { run?: string; deployment?: string; chain?: string }): void
   watcher?: RunWatcher
 }

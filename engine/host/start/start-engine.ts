@@ -127,6 +127,7 @@ export async function startEngine(
         substrateRelayer: signerOf(vault.relayerKey()),
         registrars: vault.registrars(),
         gaps: vault.gaps,
+        findBehind: nodes.findBehind,
         recover: recoverSigner,
         roster: { seed: vault.rosterSeed, size: vault.rosterSize },
         log,

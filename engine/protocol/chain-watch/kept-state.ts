@@ -14,6 +14,8 @@ export interface StateProbe {
   newest: number
   /** The most blocks that this client keeps unless it is an archive node. */
   maxFullNodeBlocks: number
+  /** How far back the node’s answers can be trusted. */
+  maxDepth?: number
   hasState(block: number): Promise<boolean>
 }
 
@@ -29,13 +31,17 @@ export const assumeKeptState = (chain: string): KeptState => ({ kind: 'unknown',
  * Finds how far back a node serves state, to within 1 %. The search starts near the head and leaves out block 0, because a full node may
  * also keep its genesis and a few old checkpoints.
  */
-export async function searchKeptState(chain: string, { newest, maxFullNodeBlocks, hasState }: StateProbe): Promise<KeptState> {
+export async function searchKeptState(
+  chain: string,
+  { newest, maxDepth = newest, maxFullNodeBlocks, hasState }: StateProbe,
+): Promise<KeptState> {
   const usual = assumeKeptState(chain).blocks
+  const deepest = Math.min(maxDepth, newest - 1)
   let kept = 0
   let pruned = Number.POSITIVE_INFINITY
-  while (kept < newest - 1 && pruned - kept > Math.max(1, kept / 256)) {
+  while (kept < deepest && pruned - kept > Math.max(1, kept / 256)) {
     const further = kept === 0 ? usual : kept === usual ? usual + 1 : kept * 16
-    const depth = Number.isFinite(pruned) ? Math.floor((kept + pruned) / 2) : Math.min(further, newest - 1)
+    const depth = Number.isFinite(pruned) ? Math.floor((kept + pruned) / 2) : Math.min(further, deepest)
     if (await hasState(newest - depth)) kept = depth
     else pruned = depth
   }

@@ -9,6 +9,9 @@ export interface LaggingNode {
   reason: string
 }
 
+/** The allowance for irregular blocks and for clocks that differ. */
+export const MARGIN_MS = 120_000
+
 export const NODE_BEHIND_REMEDY =
   'Let the node catch up, restart it, or add another RPC URL. If you have restored a development chain, mine new blocks on it.'
 

@@ -4,6 +4,7 @@ import { type Blocks, blockBefore, blockUnlessPruned, finalBlock, requireBlock }
 import { nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { ChainReader } from '../../protocol/chain-watch/reader'
 import type { PlannedWatch } from '../../protocol/chain-watch/sighting'
+import { type BlockTag, describeNodesBehind, MARGIN_MS, NODE_BEHIND_REMEDY } from '../../protocol/health/nodes-behind'
 import { type ChainTriggerDeps, type GapCause, pollSettingsOf, type Step, watchOf } from './deps'
 import { PRUNED_GAP, skipTo } from './gap'
 
@@ -27,7 +28,7 @@ export async function beginStep(deps: ChainTriggerDeps, blocks: ChainReader, cur
   const nowMs = deps.clock.nowMs()
   const watch = await watchOf(deps, cursor)
   const final = await finalBlock(blocks, watch)
-  const start = cursor.place?.digest === watch.digest ? { place: cursor.place } : await initialCursor(blocks, cursor, watch, nowMs)
+  const start = cursor.place?.digest === watch.digest ? { place: cursor.place } : await initialCursor(deps, blocks, cursor, watch, nowMs)
   const step = { cursor, watch, final, ...start }
   const { place } = step
   // A lagging node has a lower and older finalized block than the cursor’s. A lower and newer one belongs to another history.
@@ -54,6 +55,12 @@ export async function beginStep(deps: ChainTriggerDeps, blocks: ChainReader, cur
   return { ...step, place: { ...place, block: rewound ?? (await blockBefore(blocks, current, 0)) } }
 }
 
+/** Checks a block that a trigger is about to take for the present. @throws {Fault} `node_behind`. */
+export async function requireCurrent(deps: ChainTriggerDeps, chain: string, tag: BlockTag, block: SightedBlock): Promise<void> {
+  const nodes = deps.clock.nowMs() - block.timeMs > MARGIN_MS ? await deps.findBehind?.(chain, tag) : undefined
+  if (nodes?.length) throw new Fault('node_behind', describeNodesBehind(chain, nodes), { remedy: NODE_BEHIND_REMEDY, retry: true })
+}
+
 const chainReset = ({ watch, place }: Step): Fault =>
   new Fault('chain_reset', `${watch.chain} was reset: it no longer has the block ${place.block.number} that the trigger had reached.`, {
     remedy: 'Pause the deployment, and resume it without catching up, to continue from the chain’s newest block.',
@@ -68,12 +75,15 @@ const skipToOldest = async (blocks: Blocks, step: Step, cause: GapCause): Promis
  * starts at the time of the change, or at the previous version’s cursor if that is earlier.
  */
 async function initialCursor(
+  deps: ChainTriggerDeps,
   blocks: Blocks,
   { place, sinceMs, changedMs }: ChainCursor,
   { digest, kind }: PlannedWatch,
   nowMs: number,
 ): Promise<Pick<Step, 'place' | 'gap'>> {
   const head = await requireBlock(blocks, 'latest')
+  // An old head would make the trigger run events from before its start.
+  await requireCurrent(deps, blocks.chain, 'latest', head)
   // The clock of a development chain may have been set ahead of real time.
   const aheadMs = head.timeMs - nowMs > MIN_DOWNTIME_MS ? head.timeMs - nowMs : 0
   const before = await blockBefore(blocks, head, Math.floor(((place ? changedMs : sinceMs) + aheadMs) / 1000) * 1000)

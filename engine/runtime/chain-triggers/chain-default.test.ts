@@ -17,9 +17,9 @@ const graph = graphOf(
 )
 const bundle = makeBundle(compile(graph, catalogue).compiled)
 
-async function follow() {
+async function follow(node = { behindMs: 0 }) {
   const clock = createManualClock(1_800_000_000_000)
-  const chain = simulateChain(clock, [() => undefined])
+  const chain = simulateChain({ nowMs: () => clock.nowMs() - node.behindMs }, [() => undefined])
   const cursor: ChainCursor = { deployment: '0xd1', version: 1, sinceMs: clock.nowMs(), changedMs: 0, place: null, problem: null }
   const saved: CursorChange[] = []
   const store: Store = Object.assign(Object.create(null), {
@@ -28,7 +28,11 @@ async function follow() {
     enqueueSightings: async (changes: CursorChange[]) => changes.map((change) => saved.push(change) && change.deployment),
   })
   const reader = createCachedChainReader(chain.reader)
-  const poller = createChainPoller({ store, clock, catalogue, chains: new Map(), substrateChains: new Map(), log: () => {} }, reader)
+  const findBehind = async () => (node.behindMs > 0 ? [{ position: 1, host: '', reason: 'its block is old' }] : [])
+  const poller = createChainPoller(
+    { store, clock, catalogue, chains: new Map(), substrateChains: new Map(), log: () => {}, findBehind },
+    reader,
+  )
   /** Returns all sightings so far. Like the database, it keeps one for each name. */
   async function pollAfter(seconds: number) {
     await clock.advance(seconds * 1000)
@@ -65,4 +69,12 @@ test('a member applies its own finality, whatever the coordinator waited for', a
   expect(await refetch(reader, watch, sighting)).toBeUndefined()
   finality.tag = 'finalized'
   expect(await refetch(reader, watch, sighting)).toMatchObject({ kind: 'early' })
+})
+
+test('a trigger that starts while its node is behind runs no event from before its start', async () => {
+  const node = { behindMs: 600_000 }
+  const { events, head, pollAfter } = await follow(node)
+  events.push(head() + 10, head() + 610)
+  node.behindMs = 0
+  expect((await pollAfter(200)).map(({ block }) => block.number)).toEqual(events.slice(1))
 })

@@ -7,7 +7,10 @@ import { requireTrigger } from '../runs/bundle-start'
 import { versionStart } from '../use-cases/version-start'
 
 /** The dependencies of the code that polls chains for triggers. */
-export type ChainTriggerDeps = Pick<RuntimeDeps, 'store' | 'clock' | 'catalogue' | 'log' | 'chains' | 'substrateChains' | 'gaps'>
+export type ChainTriggerDeps = Pick<
+  RuntimeDeps,
+  'store' | 'clock' | 'catalogue' | 'log' | 'chains' | 'substrateChains' | 'gaps' | 'findBehind'
+>
 
 /** Returns what the pollers need of a chain’s settings. Undefined for an EVM chain that the installation only reads. */
 export const pollSettingsOf = (

@@ -170,10 +170,21 @@ test('100 idle deployments cost one head a block, and one search', async () => {
     return chain.node.asked.get('eth_getLogs') ?? 0
   }
   await expect.poll(searchesAfterNextBlock, { ...soon, interval: 1 }).toBeGreaterThanOrEqual(6)
-  const { head = 0, eth_getBlockByNumber = 0, eth_getLogs, eth_call, eth_blockNumber = 0, ...others } = Object.fromEntries(chain.node.asked)
+  const {
+    head = 0,
+    eth_getBlockByNumber = 0,
+    eth_getLogs,
+    eth_call,
+    eth_blockNumber = 0,
+    eth_chainId = 0,
+    ...others
+  } = Object.fromEntries(chain.node.asked)
   // The clock also runs in real time, so a busy machine polls more often than the test mines.
   const blocks = Math.max(Number((await chain.miner.getBlockNumber()) - from), Math.ceil((clock.monotonicMs() - fromMs) / 1000))
-  for (const count of [head, eth_getLogs, eth_call]) expect(count).toBeLessThanOrEqual(blocks + 1)
+  for (const count of [eth_getLogs, eth_call]) expect(count).toBeLessThanOrEqual(blocks + 1)
+  // The check for nodes that are behind verifies the chain once, and reads its head every 15 seconds.
+  expect(eth_chainId).toBeLessThanOrEqual(1)
+  expect(head).toBeLessThanOrEqual(blocks + 1 + Math.ceil(blocks / 15))
   // Only where two came between two looks.
   expect(eth_getBlockByNumber).toBeLessThanOrEqual(blocks / 2 + 2)
   // The stall check runs once a minute.

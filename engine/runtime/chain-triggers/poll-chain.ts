@@ -1,10 +1,11 @@
 import type { Hex } from 'viem'
-import { Fault } from '../../../bricks/kit'
+import { Fault, type StateWatch } from '../../../bricks/kit'
+import { resolveFinality } from '../../../bricks/kit/chains/chain-finality'
 import type { ChainCursor, CursorChange, ScanProblem } from '../../adapters/prisma/store'
 import { createLogSearch, FilterRefused } from '../../protocol/chain-watch/search-logs'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
-import { beginStep } from './begin-step'
+import { beginStep, requireCurrent } from './begin-step'
 import type { CachedChainReader } from './cached-chain-reader'
 import { type ChainTriggerDeps, pollSettingsOf, type Step, type StepResult } from './deps'
 import { gapRun } from './gap'
@@ -64,6 +65,16 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
     return { ...cursorKey(cursor), sighted: [], moved: { place: cursor.place, problem: { code, message, remedy, sinceMs } } }
   }
 
+  /** A threshold reports the present value, so a crossing counts only on a node that is up to date. */
+  async function stepThreshold(step: Step<StateWatch>, nowMs: number): Promise<StepResult> {
+    const { watch, final } = step
+    const stepped = await stepState(cachedReader, step, nowMs)
+    if (stepped.sighted.length === 0 && stepped.place.side === step.place.side) return stepped
+    const { tag } = resolveFinality(watch, watch.followsChain && (await cachedReader.finality()))
+    await requireCurrent(deps, watch.chain, tag, final)
+    return stepped
+  }
+
   async function stepAll(due: readonly ChainCursor[], nowMs: number) {
     const steps: Step[] = []
     const stepped: StepResult[] = []
@@ -87,7 +98,7 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
     for (const step of events) if (step.place.block.number >= step.final.number) stepped.push({ step, place: step.place, sighted: [] })
     for (const some of groupLogSearches(events, search)) await attempt(some, stepEvents(cachedReader, some))
     await mapConcurrent(stepsOfKind('block', steps), (step) => attempt([step], stepBlocks(cachedReader, step, nowMs)))
-    await mapConcurrent(stepsOfKind('state', steps), (step) => attempt([step], stepState(cachedReader, step, nowMs)))
+    await mapConcurrent(stepsOfKind('state', steps), (step) => attempt([step], stepThreshold(step, nowMs)))
     const substrateSteps = stepsOfKind('substrate-event', steps)
     const stepSubstrate = createSubstrateStepper(
       cachedReader,

@@ -7,7 +7,6 @@ import { commonCause, headFailures, type WorkerFailure } from '../../protocol/ag
 import { MAX_SKEW_MS, timesOf } from '../../protocol/agree/observation-times'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { derivedSteps } from '../../protocol/evaluate/evaluate'
-import { NODE_BEHIND_REMEDY } from '../../protocol/health/nodes-behind'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
@@ -20,7 +19,7 @@ import { askMembers, countPendingMembers, type MemberRefusal, type MemberRespons
 import { observationDeadlineOf } from './deadline'
 import { addressTask } from './member-task'
 import { createProgressWriter } from './observe-progress'
-import { interruptionNote, waitingMembers, whyExpiredInOutage, whyPostponed, whyReplaced } from './outage'
+import { interruptionNote, maxReadWaitMs, waitingMembers, whyExpiredInOutage, whyPostponed, whyReadOutdated, whyReplaced } from './outage'
 import { parkingOf } from './park-event'
 import { isSuperseded } from './postpone'
 import { EarlierObservation, observationRejectedEvent, validateObservation } from './validate-observation'
@@ -153,9 +152,10 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
       const silent = isQueued && hasOperators ? withCode(responses.refusals, 'worker_silent') : []
       const waiting = [...waitingMembers(responses.transientErrors), ...silent]
       const isBlocked = isLate && waiting.length > n - q
-      if (withCode(waiting, 'node_behind').length > n - q && isSuperseded(deps, loaded, atMs)) {
-        const reason = joinSentences([whyPostponed(waiting, committee), 'The next run is due, and replaces this one.'])
-        await endRun(deps, run, 'refused', { reason, code: 'node_behind', remedy: NODE_BEHIND_REMEDY }, progress.takeUnsaved())
+      const unread = [...withCode(waiting, 'node_behind'), ...withCode(waiting, 'chain_unreachable')]
+      const isOutdated = !isQueued && unread.length > n - q && atMs - run.dueMs > maxReadWaitMs(bundle.content, deps.catalogue)
+      if (isOutdated || (withCode(waiting, 'node_behind').length > n - q && isSuperseded(deps, loaded, atMs))) {
+        await endRun(deps, run, 'refused', whyReadOutdated(unread, committee), progress.takeUnsaved())
         return null
       }
       // A chain trigger does not fire again, so its run waits for lagging nodes until the members refuse the trigger as too old.

@@ -1,5 +1,10 @@
 import { formatDuration, type QuorumPolicy } from '../../../bricks/kit'
+import { finalityLagOf } from '../../../bricks/kit/chains/finality-lag'
+import { readsAtTrigger } from '../../../bricks/kit/chains/trigger-block'
 import { commonCause } from '../../protocol/agree/common-cause'
+import { MARGIN_MS } from '../../protocol/health/nodes-behind'
+import type { BundleContent } from '../../workflow/bundle/bundle'
+import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import type { EndReason } from '../runs/finish'
 import type { MemberRefusal } from './ask-members'
 
@@ -57,3 +62,30 @@ function formatRoughly(ms: number): string {
   const unitMs = ms < 300_000 ? 1_000 : 60_000
   return formatDuration(Math.round(ms / unitMs) * unitMs)
 }
+
+/**
+ * Returns how long after its due time a run may still wait for a chain. A feed gets the time of the observation, so a value that is read
+ * as of the trigger’s time would seem newer by the wait. Until that time’s block is final, waiting adds nothing to the value’s age.
+ */
+export function maxReadWaitMs({ plan, settlements }: BundleContent, catalogue: Catalogue): number {
+  if (!settlements.some(({ feed }) => feed)) return Number.POSITIVE_INFINITY
+  const trigger = plan.steps.find(({ part }) => part === 'trigger')
+  const waits = plan.steps.flatMap(({ brick, version, config, inputs }) => {
+    const source = findBrick(catalogue, brick, version)?.source
+    const read = source?.blockRead?.(config)
+    const isAtTrigger = inputs.at
+      ? inputs.at.node === trigger?.id && readsAtTrigger({ block: String(config.block) })
+      : source?.readsAtTrigger?.(config)
+    return read && isAtTrigger
+      ? MARGIN_MS + (finalityLagOf({ chain: read.chain, block: 'final-at-time', finality: read.tag })?.lagMs ?? 0)
+      : []
+  })
+  return Math.min(...waits)
+}
+
+/** Explains why a run stopped waiting for its chain. */
+export const whyReadOutdated = (waiting: readonly MemberRefusal[], policy: QuorumPolicy): EndReason => ({
+  code: waiting.some(({ fault }) => fault.code === 'node_behind') ? 'node_behind' : 'chain_unreachable',
+  reason: `${whyPostponed(waiting, policy)} The run stopped waiting, because its value would be too old for a feed.`,
+  remedy: `Check the chain’s RPC node, or add another RPC URL. ${NEW_RUN}`,
+})

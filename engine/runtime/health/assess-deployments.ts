@@ -39,7 +39,7 @@ type TagRead = { chain: string; tag: BlockTag }
 
 type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'writes' | 'targets' | 'awaitsFinality'> & {
   watchedChain: string | undefined
-  finalityChoices: (FinalityChoice & { chain: string; isTrigger?: true })[]
+  finalityChoices: (FinalityChoice & { chain: string })[]
   backfillMs: number
   holders: Holder[]
   settlements: BundleContent['settlements']
@@ -136,11 +136,10 @@ async function loadPlan(
   }
 }
 
-/** A trigger that counts confirmations is left out: it only needs new blocks, and a lack of those is a stall. */
 const tagReadsOf = ({ chains }: HealthDeps, { finalityChoices }: PlanFacts): TagRead[] =>
-  finalityChoices.flatMap((choice) => {
+  finalityChoices.map((choice) => {
     const { tag } = resolveFinality(choice, chainDefaultOf(chains.get(choice.chain)?.settings))
-    return choice.isTrigger && tag === 'latest' ? [] : { chain: choice.chain, tag }
+    return { chain: choice.chain, tag }
   })
 
 function finalityChoicesOf(
@@ -152,7 +151,7 @@ function finalityChoicesOf(
     const read = findBrick(catalogue, brick, version)?.source?.blockRead?.(config)
     return !read || (read.followsTrigger && read.chain === watch?.chain) ? [] : { chain: read.chain, ...choiceOfRead(read) }
   })
-  return watch ? [...reads, { ...watch, isTrigger: true }] : reads
+  return watch ? [...reads, watch] : reads
 }
 
 function kindOf(trigger: Trigger | null): HealthFacts['trigger'] {

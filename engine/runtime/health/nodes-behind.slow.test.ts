@@ -9,9 +9,9 @@ import { untilFinal } from '../testing/until-final.fixture'
 import { assessDeployments } from './assess-deployments'
 
 /** A feed of a balance in the finalized block. */
-function readingGraph(trigger?: Parameters<typeof feedGraph>[1]): Graph {
+function readingGraph(block: string, trigger?: Parameters<typeof feedGraph>[1]): Graph {
   const graph = feedGraph('', trigger)
-  const config = { chain: 'eip155:31337', mode: 'balance', account: zeroAddress, retries: 0 }
+  const config = { chain: 'eip155:31337', mode: 'balance', account: zeroAddress, retries: 0, block }
   const read = { id: 'select', brick: 'evm-read', version: 3, config, position: { x: 0, y: 0 } }
   return {
     ...graph,
@@ -28,7 +28,7 @@ test('while the only node’s final block has gone back, readers wait and are no
   onTestFinished(() => store.close().then(installation.close))
   if (!node) throw new Error('The installation has no node.')
   await engine.start()
-  const reader = await deployGraph(installation, readingGraph(), 4, { validityMs: 600_000 })
+  const reader = await deployGraph(installation, readingGraph('finalized'), 4, { validityMs: 600_000 })
   const writer = await deployGraph(installation, guardedGraph(source.origin), 4)
   const soon = <Value>(read: () => Promise<Value>) => expect.poll(() => clock.advance(3_000).then(read), { timeout: 60_000 })
   const healthOf = async (id: string) => (await assessDeployments({ ...engine, store, clock, catalogue: catalogueOf(bricks) })).get(id)
@@ -44,8 +44,8 @@ test('while the only node’s final block has gone back, readers wait and are no
   expect((await engine.health()).lags).toMatchObject([{ problem: expect.stringContaining(new URL(node.url).host) }])
   expect(await healthOf(writer)).toMatchObject({ state: 'healthy' })
 
-  // A scheduled run would later write the value of its due time, so it gives way to the next one.
-  const scheduled = await deployGraph(installation, readingGraph({ brick: 'interval', config: { everyMs: 10_000 } }), 4)
+  // This run would later write the value of its due time, so it stops waiting.
+  const scheduled = await deployGraph(installation, readingGraph('final-at-time', { brick: 'interval', config: { everyMs: 10_000 } }), 4)
   await soon(() => healthOf(scheduled)).toMatchObject({ lastOutcome: 'failed', lastWriteMs: null })
 
   delete node.answers.eth_getBlockByNumber

@@ -40,7 +40,7 @@ export async function deferIfChainIsDown(
   const behind = observed.exchanges.findLast(({ fault }) => fault?.code === 'node_behind')
   // No probe decides this, because the next request may reach another backend of the same URL.
   if (behind?.fault && failures.some(({ fault }) => fault.code === 'node_behind')) {
-    awaitedReads(deps).set(key, behind.request)
+    awaitedReads(deps).set(key, { url: behind.request.url, body: behind.request.body ?? '' })
     throw new Fault('node_behind', behind.fault.message, { remedy: NODE_BEHIND_REMEDY, retry: true })
   }
   if (!failures.some(({ fault }) => NO_RESPONSE_CODES.includes(fault.code))) return

@@ -208,7 +208,12 @@ export function createChainUseCases({ first, store, vault, clock, followed, node
     async compareNodes(id) {
       const settings = settingsInUse(id)
       if (!settings) throw unknownChainFault(id)
-      return compareNodes(settings, nodes.fetchIgnoringCooldown)
+      const [compared, lags] = await Promise.all([compareNodes(settings, nodes.fetchIgnoringCooldown), store.nodeLags()])
+      const behind = lags.flatMap((lag) => (lag.chain === id ? lag.nodes : []))
+      return compared.map((node, index) => {
+        const lag = behind.find(({ position, host }) => position === index + 1 && host === node.host)
+        return lag && node.head ? { ...node, problem: `The node is behind: ${lag.reason}.` } : node
+      })
     },
   }
 }

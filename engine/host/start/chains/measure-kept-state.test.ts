@@ -18,6 +18,7 @@ test.each([
   ['a full node of a young chain', asFullNode(archive(60)), 'unknown', 128],
   ['an archive node', archive(300), 'all', 299],
   ['a client that prunes later', archive(300, 'reth/v1.9.0'), 'unknown', 299],
+  ['a client that hides its pruning', archive(20_000_000, 'erigon/2.60.1/linux-amd64'), 'unknown', 90_000],
   ['a node that returns null', failingWith({ result: null }), 'recent', 128],
   ['a node that limits its rate', failingWith({ error: { code: -32_005, message: 'slow down' } }), 'unknown', 128],
 ])('%s is measured', async (_name, node, kind, blocks) => {

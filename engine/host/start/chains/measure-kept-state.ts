@@ -23,6 +23,8 @@ const CLIENT_BLOCKS = [
 ] as const
 /** Besu keeps 512 blocks, and pallet-revive’s node 256 finalized ones. */
 const OTHER_CLIENT_BLOCKS = 512
+/** Before 3.1, Erigon can answer for pruned state with a wrong value (its issues 5274 and 16100), so only its default is relied on. */
+const EARLY_ERIGON = { name: /^erigon\/v?(?:2|3\.0\.)/i, blocks: 90_000 }
 const LIMITS = { timeoutMs: 5_000, maxBytes: 4_096 }
 const CACHE_MS: Record<KeptState['kind'], number> = { recent: 600_000, all: 600_000, unknown: 30_000 }
 /** A caller waits this long for a node. A slower measurement still serves the next caller. */
@@ -61,7 +63,8 @@ export function cacheKeptStates(fetch: typeof globalThis.fetch, clock: WallClock
 
 /** Describes the measurement of the node at `index` in a sentence. */
 export function describeKeptState({ kind, blocks }: KeptState, index: number): string {
-  if (kind === 'unknown') return `How much state node ${index + 1} keeps is unknown: it did not respond, or the chain is too young to tell.`
+  if (kind === 'unknown')
+    return `How much state node ${index + 1} keeps is unknown: it gave no reliable answer, or the chain is too young to tell.`
   return `Node ${index + 1} keeps the state of ${kind === 'all' ? 'all' : `the last ${blocks.toLocaleString('en-US')}`} blocks.`
 }
 
@@ -78,7 +81,8 @@ async function openEvmProbe(id: string, url: string, fetch: typeof globalThis.fe
   const client = (await request('web3_clientVersion').catch(() => undefined)) ?? ''
   const maxFullNodeBlocks = CLIENT_BLOCKS.find(([name]) => name.test(client))?.[1] ?? OTHER_CLIENT_BLOCKS
   const newest = Number(await request('eth_blockNumber'))
-  return Number.isSafeInteger(newest) ? { newest, maxFullNodeBlocks, hasState: (block) => hasStateAt(numberToHex(block)) } : null
+  const maxDepth = EARLY_ERIGON.name.test(client) ? EARLY_ERIGON.blocks : newest - 1
+  return Number.isSafeInteger(newest) ? { newest, maxDepth, maxFullNodeBlocks, hasState: (block) => hasStateAt(numberToHex(block)) } : null
 }
 
 async function openSubstrateProbe(id: string, url: string, fetch: typeof globalThis.fetch): Promise<StateProbe> {

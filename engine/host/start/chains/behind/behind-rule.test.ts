@@ -76,6 +76,14 @@ describe.each([EVM, SUBSTRATE])('on %s', (id) => {
     expect(await read()).toBe('node_behind')
   })
 
+  test('finality that gets stuck after the first read is behind within five minutes', async () => {
+    const { chain, views, mine, read } = openLaggingNodes(id)
+    views[0] = { finalized: chain.head - 4 }
+    expect(await read()).toBe(chain.head - 4)
+    mine(blocksIn(4))
+    expect(await read()).toBe('node_behind')
+  })
+
   test('finality that crawls does not become the usual delay', async () => {
     const { chain, mine, read } = await openMeasured(id)
     for (let minutes = 0; minutes < 8; minutes++) {
@@ -137,4 +145,15 @@ test('a node that is days behind is refused at first sight, and while it catches
     views[0] = { latest: chain.head - blocksIn(60 * hours) }
     expect(await read()).toBe('node_behind')
   }
+})
+
+test.each([
+  ['dev_newBlock', 5_000],
+  ['engine_createBlock', 5_000],
+  ['system_health', 'node_behind'],
+])('a Substrate node with %s that pauses after steady blocks gives %s', async (method, expected) => {
+  const { chain, read, idle } = openLaggingNodes(SUBSTRATE, { lag: 0 })
+  chain.methods.push(method)
+  idle(86_400_000)
+  expect(await read()).toBe(expected)
 })

@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../../../bricks/kit'
 import { familyOf, LOCAL_SUBSTRATE_CHAIN } from '../../../../../bricks/kit/chains/chain-id'
-import type { BlockTag } from '../../../../protocol/health/nodes-behind'
+import { type BlockTag, MARGIN_MS } from '../../../../protocol/health/nodes-behind'
 import type { SendRpcRequest } from '../../../../runtime/tx-monitor/block-schedule'
 import { type BlockMark, type BlockPosition, openBlockMarks } from './block-marks'
 import { createDialects, type JudgedChain } from './node-blocks'
-import { advanceMark, MARGIN_MS, maxAgeMsOf, usualDelayOf } from './usual-delay'
+import { advanceMark, maxAgeMsOf, usualDelayOf } from './usual-delay'
 
 /** The rule repeats a request of its own at most this often, and only while requests are sent to the chain. */
 const REUSE_MS = 15_000

@@ -22,7 +22,7 @@ export type NodeView = Partial<Record<BlockTag, number>>
 export function openLaggingNodes(id: string, { count = 1, lag = 4, head = 5_000, isOnDemand = false } = {}) {
   const dataDir = mkdtempSync(path.join(os.tmpdir(), 'phat-marks-'))
   onTestFinished(() => rmSync(dataDir, { recursive: true }))
-  const chain = { head, lag, genesisMs: 1_800_000_000_000 }
+  const chain = { head, lag, genesisMs: 1_800_000_000_000, methods: ['chain_getHeader'] }
   const timeOf = (number: number) => (number === 0 ? 0 : chain.genesisMs + number * (isOnDemand ? 10 : 1) * BLOCK_MS)
   let nowMs = timeOf(head)
   const views = Array.from({ length: count }, (): NodeView => ({}))
@@ -34,6 +34,7 @@ export function openLaggingNodes(id: string, { count = 1, lag = 4, head = 5_000,
     if (method === 'eth_chainId') return numberToHex(Number(id.split(':')[1]))
     if (method === 'eth_getBlockByNumber')
       return { number: numberToHex(number), timestamp: numberToHex(timeOf(number) / 1_000), gasUsed: isOnDemand ? '0x5208' : '0x0' }
+    if (method === 'rpc_methods') return { methods: chain.methods }
     if (method === 'chain_getBlockHash') return hashOf(number)
     if (method === 'chain_getFinalizedHead') return hashOf(finalized)
     if (method === 'chain_getHeader') return { number, parentHash: hashOf(0) }

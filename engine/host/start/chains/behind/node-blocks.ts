@@ -9,6 +9,7 @@ import type { ChainSettings } from '../../../../interfaces'
 import { BLOCK_TAGS, type BlockTag } from '../../../../protocol/health/nodes-behind'
 import { isSteady } from '../../../../runtime/health/substrate-stalls'
 import { readBlock, type SendRpcRequest, stallTimeoutMs } from '../../../../runtime/tx-monitor/block-schedule'
+import { hasInstantFinality } from '../../../../runtime/tx-monitor/watch-pace'
 import type { BlockPosition } from './block-marks'
 
 /** What is known of a chain. A read-only chain, and a chain of an operator’s node, have only an id. */
@@ -41,6 +42,12 @@ async function isGethOnDemand(ask: SendRpcRequest, head: BlockPosition): Promise
   return false
 }
 
+/** Manual sealing and Chopsticks have a method that makes a block. Their past blocks look steady after a burst, or in a fork. */
+async function sealsOnDemand(ask: SendRpcRequest): Promise<boolean> {
+  const { methods } = z.object({ methods: z.array(z.string()) }).parse(await ask('rpc_methods'))
+  return methods.includes('engine_createBlock') || methods.includes('dev_newBlock')
+}
+
 /** Creates the dialect of each chain family. */
 export function createDialects(): Record<ChainFamily, Dialect> {
   const blocks = createPromiseCache<BlockPosition>(64)
@@ -55,7 +62,9 @@ export function createDialects(): Record<ChainFamily, Dialect> {
       requestFor: (tag) => ['eth_getBlockByNumber', tag, false],
       blockOf: async (result) => evmBlockSchema.parse(result),
       async maxPauseMs(ask, head, { id, finality }) {
-        if (id === GETH_DEV_CHAIN && (await isGethOnDemand(ask, head))) return Number.POSITIVE_INFINITY
+        // With `--dev.period`, geth mines on a schedule, and its chain is not given instant finality.
+        const mayBeOnDemand = id === GETH_DEV_CHAIN && (!finality || hasInstantFinality({ finality }))
+        if (mayBeOnDemand && (await isGethOnDemand(ask, head))) return Number.POSITIVE_INFINITY
         return stallTimeoutMs(ask, head, finality && { finality })
       },
       idleUnfinalized: 64,
@@ -66,7 +75,7 @@ export function createDialects(): Record<ChainFamily, Dialect> {
       blockOf: async (result, ask) => byHash(hashSchema.parse(result), ask),
       async maxPauseMs(ask, head, { blockTimeMs = SUBSTRATE_BLOCK_MS }) {
         const read = async (number: number) => byHash(hashSchema.parse(await ask('chain_getBlockHash', number)), ask)
-        return (await isSteady(head, blockTimeMs, read)) ? 0 : Number.POSITIVE_INFINITY
+        return (await isSteady(head, blockTimeMs, read)) && !(await sealsOnDemand(ask)) ? 0 : Number.POSITIVE_INFINITY
       },
       idleUnfinalized: 0,
     },

@@ -1,6 +1,6 @@
 import { familyOf } from '../../../../../bricks/kit/chains/chain-id'
 import { finalityLagOf } from '../../../../../bricks/kit/chains/finality-lag'
-import type { BlockTag } from '../../../../protocol/health/nodes-behind'
+import { type BlockTag, MARGIN_MS } from '../../../../protocol/health/nodes-behind'
 import { profileOf } from '../../../../protocol/settle/profiles/table'
 import { type BlockMark, type BlockPosition, isNewer } from './block-marks'
 import type { JudgedChain } from './node-blocks'
@@ -14,9 +14,6 @@ const PROVEN_ROLLUPS = { ids: ['eip155:324', 'eip155:59144', 'eip155:534352'], a
 const SAMPLES = { min: 3, max: 5 }
 /** The usual delay changes by at most these shares of the time that passes, so it cannot keep up with a node that falls behind. */
 const MAX_CHANGE = { up: 0.1, down: 0.01 }
-
-/** The allowance for irregular blocks and for clocks that differ. */
-export const MARGIN_MS = 2 * MINUTE_MS
 
 /** Returns the age above which a block shows that its node is behind. */
 export const maxAgeMsOf = (usualMs: number): number => 2 * usualMs + MARGIN_MS
@@ -32,7 +29,9 @@ export function usualDelayOf(chain: JudgedChain, tag: BlockTag, mark: BlockMark 
   if (known?.tag === 'finalized') return { ms: Math.max(ethereumMs ?? known.afterMs, statedMs), isAssumed: false }
   // A rollup waits for its batch and then for Ethereum. Batches can be rarer than its profile says, so its delay is also measured.
   const leastMs = (known?.afterMs ?? 0) + (ethereumMs ?? 0)
-  const assumedMs = PROVEN_ROLLUPS.ids.includes(id) ? PROVEN_ROLLUPS.assumedMs : ASSUMED_MS[familyOf(id)]
+  // One young final block already shows that finality is quick, so a node that gets stuck right after it is noticed soon.
+  const seenMs = mark && leastMs === 0 ? Math.max(MINUTE_MS, mark.usedMs - mark.timeMs, ...mark.earlierDelaysMs) : Number.POSITIVE_INFINITY
+  const assumedMs = PROVEN_ROLLUPS.ids.includes(id) ? PROVEN_ROLLUPS.assumedMs : Math.min(ASSUMED_MS[familyOf(id)], seenMs)
   return { ms: Math.max(mark?.usualMs ?? assumedMs, leastMs, statedMs), isAssumed: mark?.usualMs === undefined && !known }
 }
 
