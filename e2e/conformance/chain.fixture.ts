@@ -25,6 +25,8 @@ export async function connectChain(url: string) {
   async function sendFrom(account: Account | Hex, transaction: Transaction) {
     const receipt = await receiptOf(await client.sendTransaction({ account, chain: null, ...transaction }))
     assert.equal(receipt.status, 'success')
+    // pallet-revive’s node can serve a receipt before its latest block has the transaction.
+    await eventually(async () => assert((await client.getBlockNumber()) >= receipt.blockNumber))
     return receipt
   }
 
