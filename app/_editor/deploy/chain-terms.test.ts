@@ -39,7 +39,7 @@ it('preselects no group on a chain where it can cost more', () => {
 })
 
 it('preselects no group where an outsider can cut its report short, but keeps a running one', () => {
-  const hasGroup = (running) => hasGroupOn({ id: LOCAL, isGroupUnsafe: true }, { targets: { a: own, b: own }, chains: {} }, running)
+  const hasGroup = (running) => hasGroupOn({ id: LOCAL, isGroupUnsafe: true }, { ...formOf(), targets: { a: own, b: own } }, running)
   expect([hasGroup(undefined), hasGroup(grouped)]).toEqual([false, true])
 })
 
