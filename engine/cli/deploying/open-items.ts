@@ -35,7 +35,7 @@ export function readItemChoice(action: string, { item, until }: { item?: string;
     if (!(untilMs >= 0)) throw new UsageError('--until takes a time in UTC, such as 2026-01-31T12:00:00.000Z.')
     return { untilMs }
   }
-  if (action === 'retry') throw new UsageError('Specify the call with --item. “phat deployments items” lists them.')
+  if (action === 'retry') throw new UsageError('Specify the call or event with --item. “phat deployments items” lists them.')
   if (action === 'dismiss') throw new UsageError('Specify --item or --until. “phat deployments items” prints both.')
   return undefined
 }

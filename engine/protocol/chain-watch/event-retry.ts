@@ -21,8 +21,10 @@ export const retriesEvent = (act: OwnerAct | undefined): act is RetryAct & { slo
 /** Returns the trigger key of an event’s first run. */
 export const firstAttemptKey = (key: string): string => key.replace(SUFFIX, '')
 
+const attemptOf = (key: string): number => Number(SUFFIX.exec(key)?.[1] ?? 0)
+
 function shiftAttempt(key: string, by: number): string {
-  const attempt = Number(SUFFIX.exec(key)?.[1] ?? 0) + by
+  const attempt = attemptOf(key) + by
   return attempt === 0 ? firstAttemptKey(key) : `${firstAttemptKey(key)}:retry${attempt}`
 }
 
@@ -31,6 +33,10 @@ export const nextAttemptKey = (key: string): string => shiftAttempt(key, 1)
 
 /** Returns the trigger key of the run that the run with `key` retries, or undefined if it retries none. */
 export const previousAttemptKey = (key: string): string | undefined => (SUFFIX.test(key) ? shiftAttempt(key, -1) : undefined)
+
+/** Returns the trigger keys of an event’s runs, from its first one to `ahead` retries after the run with `key`. */
+export const attemptKeys = (key: string, ahead: number): string[] =>
+  Array.from({ length: attemptOf(key) + ahead + 1 }, (_, attempt) => shiftAttempt(firstAttemptKey(key), attempt))
 
 /** Returns the key of the open item for pruned blocks that are still to be searched. */
 export const prunedGapKey = (first: number, last: number): string => `pruned/${first}/${last}`

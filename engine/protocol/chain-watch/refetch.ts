@@ -1,7 +1,6 @@
-import { type ChainWatch, canonicalJson, type Hex, type Sighting } from '../../../bricks/kit'
+import { type ChainWatch, canonicalJson, Fault, type Hex, type Sighting } from '../../../bricks/kit'
 import { finalBlock, requireBlock } from './blocks'
 import { eventsOf, joinFilters } from './events'
-import { HistoryPruned } from './pruned-history'
 import type { ChainReader } from './reader'
 import { SLACK_MS } from './sighting'
 
@@ -28,7 +27,8 @@ export async function refetch(
   try {
     return await compareWithChain(reader, watch, sighting)
   } catch (error) {
-    if (!(error instanceof HistoryPruned) || !proof || sighting.kind !== 'substrate-event') throw error
+    // With a proof, there is no need to wait for a silent node that may keep the state.
+    if (Fault.from(error).code !== 'block_pruned' || !proof || sighting.kind !== 'substrate-event') throw error
     const events: ChainReader['events'] = (number, names) => reader.events(number, names, proof)
     const header: ChainReader['header'] = async (name) =>
       name === sighting.block.number ? (await events(name, [])).block : reader.header(name)

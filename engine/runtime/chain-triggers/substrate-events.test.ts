@@ -134,6 +134,16 @@ describe('a node that has pruned old state', () => {
     expect([gaps(), cursor.problem?.code, cursor.place?.block.number]).toEqual([[], 'block_pruned', 999])
   })
 
+  it('is not waited for if an event has a proof, although another node is silent', async () => {
+    const { chain, reader, pollAfter } = await follow({})
+    chain.transfer(1_001, 1)
+    await pollAfter(9)
+    const { block, events } = await reader.events(1_001, [])
+    chain.refuse = (_, number) => (number <= 1_001 ? prunedFault(true) : undefined)
+    const watch = { kind: 'substrate-event', chain: SUBSTRATE_CHAIN, finality: 'finalized', backfillMs: 0 }
+    expect(await refetch(reader, watch, { kind: watch.kind, block, event: events[0] }, [block.hash])).toBeUndefined()
+  })
+
   it('still starts the run of a queued event', async () => {
     const { chain, reader, deps, clock, pollAfter, runs } = await follow({})
     chain.transfer(1_001, 1)

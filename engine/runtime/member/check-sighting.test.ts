@@ -1,7 +1,7 @@
 import { numberToHex } from 'viem'
 import { describe, expect, test } from 'vitest'
-import { checkSighting } from './check-sighting'
-import { ACCEPTED, CHAIN, NOW_MS, nodeDeps, verdictOf, word } from './fake-deps.fixture'
+import { bindSighting, checkSighting } from './check-sighting'
+import { ACCEPTED, CHAIN, NOW_MS, nodeDeps, STRANGER, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
 import { checkJournalAge } from './journal-age'
 import { actOf, taskOf, upgradeOf, withRun } from './task.fixture'
 
@@ -73,6 +73,19 @@ describe('a sighting that the member looks up', () => {
     expect(await lookUp({ ...second, worker: named.prepared.committee.members[1] })).toBe(ACCEPTED)
     expect(await lookUp({ ...second, deployment: taskOf('drawn').deployment })).toBe(ACCEPTED)
   })
+})
+
+test('a retry is signed only if no committee has signed its event', async () => {
+  const first = sighted(NOW_MS)
+  const retry = withRun(first, { triggerKey: 'again', act: { act: { action: 'retry', slot: -1 } } })
+  async function verdictAfter(...workers) {
+    const deps = simulatedDeps()
+    for (const worker of workers) await bindSighting({ ...first, worker }, watch, deps)
+    return verdictOf(bindSighting(retry, watch, deps))
+  }
+  expect(await verdictAfter()).toBe(ACCEPTED)
+  expect(await verdictAfter(first.worker)).toMatch(/^This worker has already signed/)
+  expect(await verdictAfter({ address: STRANGER })).toMatch(/^Another committee/)
 })
 
 test('a node that has lost a journal judges a chain trigger by its block’s time, not by the due time', () => {

@@ -58,8 +58,16 @@ const faults: Record<SightingMismatch['kind'], (reason: string) => Fault> = {
 }
 
 /** Binds a worker to attesting only one run per event, even if a reorg moves the event to another block. @throws {Fault} `task_refused`. */
-export const bindSighting = (task: MemberTask, watch: PlannedWatch, deps: MemberDeps): Promise<void> =>
-  bindToRun(task, nameOf(watch, readSighting(watch.kind, task.run.input)), 'signed', deps)
+export async function bindSighting(task: MemberTask, watch: PlannedWatch, deps: MemberDeps): Promise<void> {
+  const { run, deployment, prepared } = task
+  const name = nameOf(watch, readSighting(watch.kind, run.input))
+  await bindToRun(task, name, 'signed', deps)
+  if ('node' in deps || !retriesEvent(run.act?.act)) return
+  // A retry on a later day has other simulated workers, which their own bindings would not stop.
+  const members = prepared.committee.members.map(({ address }) => address)
+  if (await deps.journal.isSignedByOthers(runIdOf(deployment.id, name), members))
+    throw refuse('Another committee has already signed the same event.')
+}
 
 async function bindToRun({ run, deployment, worker }: MemberTask, name: string, verb: string, { journal, clock }: MemberDeps) {
   const { bound } = await journal.sign(runIdOf(deployment.id, name), worker.address, run.id, [], clock.nowMs())

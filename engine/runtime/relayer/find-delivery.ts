@@ -17,7 +17,7 @@ export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, { rep
     const validUntilMs = await lostRetryExpiryMs(deps, loaded, report)
     if (validUntilMs === null) return null
     const isFinal = (retry: RunRef) => isDeliveredBy(chain, retry, { ...delivery, validUntilMs }, final)
-    return (await isRetryDelivered(loaded, report, isFinal)) ? '' : null
+    return (await isRetryDelivered(runRef, report, isFinal)) ? '' : null
   }
   // A feed’s state shows only its latest write, so an earlier write can only be found by its event.
   return (await findDeliveryHash(chain, runRef, delivery, final)) ?? (isDelivered ? '' : null)

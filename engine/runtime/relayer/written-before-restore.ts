@@ -8,6 +8,7 @@ import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { sentMsOf } from '../../protocol/attest/report-time'
 import { retryKey } from '../../protocol/attest/retry'
+import { attemptKeys } from '../../protocol/chain-watch/event-retry'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { runIdOf } from '../../protocol/observe/witness'
 import { triggerOf } from '../../protocol/schedule/due'
@@ -38,14 +39,20 @@ export function unrecordedSinceMs({ input, dueMs }: Pick<RunRecord, 'input' | 'd
   return starts.length === 0 ? null : Math.max(triggerMs, Math.min(...starts)) - RESTORE_SKEW_MS
 }
 
-/** A call is rarely signed again more than once, so the search for its retries ends after this many. */
+/** A call or an event is rarely retried more than once, so the search for its retries ends after this many. */
 const MAX_RETRY_DEPTH = 3
 
+/** Returns the ids under which a run’s work may have been done before a restore: its own, and those of the other attempts at its event. */
+function possibleRunIds({ gaps }: RuntimeDeps, run: RunRecord): Hex[] {
+  if (!sightingSchema.safeParse(run.input).success || unrecordedSinceMs(run, gaps) === null) return [run.id]
+  return attemptKeys(run.triggerKey, MAX_RETRY_DEPTH).map((key) => runIdOf(run.deploymentId, key))
+}
+
 /** Whether `isDelivered` holds for a retry of a run’s call. A retry’s id follows from its call. */
-export async function isRetryDelivered({ run }: PreparedRun, report: SlotReport, isDelivered: (retry: RunRef) => Promise<boolean>) {
-  for (let [id, depth] = [run.id, 0]; depth < MAX_RETRY_DEPTH; depth++) {
-    id = runIdOf(run.deploymentId, retryKey({ run: id, slot: report.slot }))
-    if (await isDelivered({ deployment: run.deploymentId, run: id })) return true
+export async function isRetryDelivered({ deployment, run }: RunRef, report: SlotReport, isDelivered: (retry: RunRef) => Promise<boolean>) {
+  for (let [id, depth] = [run, 0]; depth < MAX_RETRY_DEPTH; depth++) {
+    id = runIdOf(deployment, retryKey({ run: id, slot: report.slot }))
+    if (await isDelivered({ deployment, run: id })) return true
   }
   return false
 }
@@ -66,8 +73,8 @@ export async function lostRetryExpiryMs(deps: RuntimeDeps, { run, terms }: Prepa
 }
 
 /**
- * Finds a delivery that a restore has lost the record of, and that the anchor would not recognise: this run’s write to a v2 feed, or a retry
- * of its call.
+ * Finds a delivery that a restore has lost the record of, and that the anchor would not recognise: this run’s write to a v2 feed, a retry
+ * of its call, or the write of another attempt at its event.
  */
 export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport) {
   const { run } = loaded
@@ -79,7 +86,12 @@ export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: Prepared
   // A message or a retry can come again at any time after the restore, under the same id.
   if (!deps.gaps?.length || (run.turn === null && unrecordedSinceMs(run, deps.gaps) === null)) return null
   const isDelivered = (retry: RunRef) => isDeliveredOnEvm(chainOf(deps, report.chain), retry, delivery)
-  return (await isRetryDelivered(loaded, report, isDelivered)) ? { hash: '', isRelayed: true as const } : null
+  for (const id of possibleRunIds(deps, run)) {
+    const attempt = { deployment: run.deploymentId, run: id }
+    if ((id !== run.id && (await isDelivered(attempt))) || (await isRetryDelivered(attempt, report, isDelivered)))
+      return { hash: '', isRelayed: true as const }
+  }
+  return null
 }
 
 /**
@@ -98,7 +110,7 @@ async function findFeedWrite(deps: RuntimeDeps, { run, bundle }: PreparedRun, re
   const { number: head } = await chain.head()
   const first = await firstBlockSince(chain, sinceMs, head)
   if (first === null) throw cannotSearch(chain, report, sinceMs)
-  const topics = [DELIVERY_SELECTORS, report.report.deployment, run.id]
+  const topics = [DELIVERY_SELECTORS, report.report.deployment, possibleRunIds(deps, run)]
   for (let [from, range] = [first, FIRST_RANGE]; from <= head; ) {
     const to = from + range - 1n < head ? from + range - 1n : head
     try {

@@ -59,7 +59,7 @@ const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds
 const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
 const LAST_WRITE_REMEDY = 'The workflow writes only once, so no later run makes up for this.'
 
-/** Adds a warning to the remedy of an event from before a restore. Its retry has a new run id, so the chain would not detect a repeat. */
+/** Adds a warning to the remedy of an event from before a restore. The chain shows its writes, but not its messages. */
 export const withRestoreWarning = ({ gaps }: Pick<RuntimeDeps, 'gaps'>, block: { timeMs: number }, remedy: string): string =>
   gaps?.some(({ toMs }) => block.timeMs <= toMs) ? `${RESTORED_REMEDY} ${remedy}` : remedy
 

@@ -252,7 +252,7 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       return (await db.run.findFirst({ where, select: { number: true } })) !== null
     },
     async hasNewerRunInProgress({ deploymentId, number }) {
-      const where = { deploymentId, number: { gt: number }, status: { in: ['due', 'observing', 'attesting'] } }
+      const where = { deploymentId, number: { gt: number }, released: false, status: { in: ['due', 'observing', 'attesting'] } }
       return (await db.run.findFirst({ where, select: { number: true } })) !== null
     },
     async state(deployment, version) {
