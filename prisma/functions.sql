@@ -300,7 +300,8 @@ AS $function$
 BEGIN
   -- The chain's row is locked first, so that the days of several deployments are never locked in two orders.
   INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "wei_ever") VALUES (chain_id, 0, 0, 0, GREATEST(more, 0))
-    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
+    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + GREATEST(more - kept."wei_returned", 0),
+      "wei_returned" = GREATEST(kept."wei_returned" - more, 0);
   INSERT INTO "spent_day" AS kept ("chain", "day", "deployment_id", "wei")
     VALUES (chain_id, at_ms / 86400000, COALESCE(deployment, 'installation'), more)
     ON CONFLICT ("chain", "day", "deployment_id") DO UPDATE SET "wei" = kept."wei" + EXCLUDED."wei";

@@ -1,3 +1,4 @@
+import * as z from 'zod'
 import type { ChainInfo } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
@@ -8,12 +9,11 @@ import {
   hasAnchorV2,
   isGroupCostly,
   lastMeteringOf,
-  type Metering,
   minFeedsToGroup,
   readForkRules,
-  worksOf,
 } from '@/engine/server'
 import { database } from '../database'
+import { isBalanceLow } from '../estimates/low-balance'
 import { installation } from '../installation'
 import { coinPriceOf } from './coin-prices'
 import { readMetering } from './read-metering'
@@ -36,10 +36,6 @@ const SYMBOLS: Record<string, string> = {
   'eip155:420420419': 'DOT',
 }
 
-/** A relayer’s balance counts as low if it pays for fewer writes than this. */
-const LOW_AT_WRITES = 50
-/** The write that a balance is compared with: an update with the deploy sheet’s defaults. */
-const USUAL_WRITE = { n: 7, generation: 2, isFeed: true, keepsAll: true, deliveryGas: 0 } as const
 /** Pages poll the list of chains, so it checks a chain’s gas schedule less often than a quote does. */
 const SCHEDULE_MAX_AGE_MS = 60_000
 const COMMITTEE_SIZES = Array.from({ length: 31 }, (_, at) => at + 1)
@@ -87,10 +83,11 @@ async function viewChain(
     chain.isRevive().catch(() => false),
   ])
   const isUp = state.state === 'up'
-  const [gasPriceWei, metering, forkRules] = await Promise.all([
+  const [gasPriceWei, metering, forkRules, deliveryGas] = await Promise.all([
     isUp ? chain.gasPriceWei().catch(() => null) : null,
     isUp ? readMetering(chain, SCHEDULE_MAX_AGE_MS) : lastMeteringOf(chain),
     isUp ? readForkRules(chain).catch(() => null) : null,
+    account && !local ? readRecentDeliveryGas(id, account.address) : 0,
   ])
   const forkGas = forkRules && forkGasOf(chain.settings, forkRules, gasPriceWei)
   const groupSizes = COMMITTEE_SIZES.map((n) => minFeedsToGroup(metering, n, forkGas?.groupMultiplier ?? gas.deliveryMultiplier))
@@ -119,7 +116,7 @@ async function viewChain(
       ? {
           address: account.address,
           balanceWei: account.balanceWei === null ? null : account.balanceWei.toString(),
-          low: isLow(account.balanceWei, gasPriceWei, metering),
+          low: isBalanceLow(account.balanceWei, gasPriceWei, metering, deliveryGas),
           howToFund: local ? 'phat start tops this account up with test funds.' : `Send ${symbol} to it on ${name}.`,
         }
       : null,
@@ -135,7 +132,9 @@ async function stateOf(chain: Chain): Promise<Pick<ChainInfo, 'state' | 'problem
   }
 }
 
-const isLow = (balanceWei: bigint | null, gasPriceWei: bigint | null, metering: Metering): boolean =>
-  balanceWei !== null &&
-  (balanceWei === 0n ||
-    (gasPriceWei !== null && balanceWei < gasPriceWei * BigInt(worksOf(metering, USUAL_WRITE).value.gas * LOW_AT_WRITES)))
+/** Returns the most gas that one of a relayer’s last 100 reports has given its receiver. */
+async function readRecentDeliveryGas(chain: string, relayer: string): Promise<number> {
+  const rows = await database().$queryRaw`select coalesce(max((report->>'deliveryGas')::float8), 0) as gas
+    from (select report from settlement where chain = ${chain} and account = ${relayer.toLowerCase()} order by nonce desc limit 100) recent`
+  return z.tuple([z.object({ gas: z.number() })]).parse(rows)[0].gas
+}

@@ -86,7 +86,7 @@ async function runWithMultiplier({ id }: TestChain, deployment: Hex, deliveryMul
   await ask(change, { method: 'PUT', params: { chain: id }, body: { gas: { estimateMultiplier: 1.25, deliveryMultiplier } } })
   return vi.waitFor(async () => {
     const ended = await runOnce(deployment)
-    expect(ended.run.prepared?.targets.write?.map((target) => target.deliveryMultiplier ?? 1)).toEqual([deliveryMultiplier])
+    expect(ended.run.prepared?.targets.write).toMatchObject([{ deliveryMultiplier }])
     return ended
   }, 120_000)
 }
@@ -107,16 +107,14 @@ describe('a chain where new storage costs five times as much', () => {
   })
 })
 
-test('a feed survives a fork; with too low a multiplier, the run and the chain name the right one, and nothing is paid', async () => {
+test('after a fork, the run and the chain name the multiplier, nothing is paid, and setting it makes the feed work again', async () => {
   const { node } = forking
   await untilReady(forking)
   const deployment = await deployFeed(forking)
   expect(await runOnce(deployment)).toMatchObject(delivered)
-  expect(await checkGas(forking)).toEqual({ gasLimit: 480_000, shortfall: null })
+  expect(await checkGas(forking)).toEqual({ gasLimit: 120_000, shortfall: null })
 
   await node.fork('amsterdam')
-  expect(await runOnce(deployment)).toMatchObject(delivered)
-  await runWithMultiplier(forking, deployment, 1)
   const paid = node.mined.length
   const { run, events } = await runOnce(deployment)
   expect(run).toMatchObject({ status: 'failed', reason: expect.stringContaining('out of gas') })

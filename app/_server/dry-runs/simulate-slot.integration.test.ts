@@ -94,6 +94,15 @@ describe('a write as its chain would take it', () => {
     expect(slot.callGas).toBeGreaterThan(20_000)
     expect(BigInt(slot.feeWei ?? 0)).toBe((await chain.gasPriceWei()) * 125_000n)
   })
+  it('gets the gas that a new deployment would sign for Glamsterdam', async () => {
+    const stateOn = async (id: string) => {
+      const graph = { ...feed, meta: { ...feed.meta, targets: { write: [{ chain: id, contract: receiver }] } } }
+      const chains = new Map([[id, { ...chain, settings: { ...settings, id, local: false } }]])
+      const context = contextOf(graph, { chains, terms: { targets: {}, chains: {} } })
+      return (await simulateSlot(slotOf(setValue('five'), { chain: id, deliveryGas: 30_000 }), context)).state
+    }
+    expect([await stateOn('eip155:1'), await stateOn('eip155:43114')]).toEqual(['accepted', 'reverted'])
+  })
   it('is accepted by the feed that a deployment has', async () => {
     const deployment = idOf('deployment with a feed')
     const context = contextOf(feed, { deployment })

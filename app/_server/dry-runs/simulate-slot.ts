@@ -2,13 +2,14 @@ import type { z } from 'zod'
 import type { SimulatedSlot, simulationRequestSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { RequestProtocol } from '@/bricks/kit/requests/protocol'
-import type { BundleContent, DeploymentTerms, Graph } from '@/engine/core'
+import { type BundleContent, chooseDeliveryMultiplier, type DeploymentTerms, type Graph, maxCallGasOf } from '@/engine/core'
 import {
   anchorOf,
   type Chain,
   costWei,
   feedDeployed,
   firstGenerationMultiplier,
+  forkGasOf,
   forwarderAddress,
   groupAddress,
   groupWorksOf,
@@ -18,6 +19,7 @@ import {
   minFeedsToGroup,
   NO_SURCHARGES,
   phatFeedDeployed,
+  readForkRules,
   readGroup,
   requestContractOf,
   resolveTargets,
@@ -26,6 +28,7 @@ import {
   type Write,
   worksOf,
 } from '@/engine/server'
+import { catalogue } from '../catalogue'
 import { symbolOf } from '../chains/chains'
 import { readMetering } from '../chains/read-metering'
 import { ANSWER_WORK } from '../estimates/answer-work'
@@ -135,7 +138,7 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
     nativeSymbol,
     from: lower(from),
     to: lower(to),
-    ...(group && !(await chain.isRevive()) && { groupFeeds: group.feeds }),
+    ...(group && { groupFeeds: group.feeds }),
   }
   const data = slot.payload
   const baseGas = intrinsicGas(data)
@@ -194,23 +197,30 @@ const chainTermsOf = oncePerRequest(async (chain, context): Promise<ChainTerms |
   const { terms } = context
   const { id, gas } = chain.settings
   if (!(terms ? terms.chains : await hasAnchorV2(chain))) return undefined
-  const [, , metering] = await readPrices(chain, context)
-  const minFeeds = minFeedsToGroup(metering, context.committee, gas.deliveryMultiplier)
-  const group = !terms && minFeeds !== null && countFeedsOn(id, context) >= minFeeds && !isGroupCostly(id, gas.deliveryMultiplier)
-  const preselected = { controller: ZERO_ADDRESS, keepsAll: true, ...(group && !(await chain.isRevive()) && { group }) } as const
-  return terms?.chains?.[id] ?? { ...preselected, deliveryMultiplier: gas.deliveryMultiplier ?? 1 }
+  if (terms?.chains?.[id]) return terms.chains[id]
+  const [[gasPriceWei, , metering], rules] = await Promise.all([readPrices(chain, context), readForkRules(chain)])
+  const forkGas = rules ? forkGasOf(chain.settings, rules, gasPriceWei) : undefined
+  const minFeeds = minFeedsToGroup(metering, context.committee, forkGas?.groupMultiplier ?? gas.deliveryMultiplier)
+  const saves = minFeeds !== null && countFeedsOn(id, context) >= minFeeds && !isGroupCostly(id, gas.deliveryMultiplier)
+  const group = !terms && saves && !(await chain.isRevive())
+  const writes = { targets: assumedTargets(id, context), group, callGas: maxCallGasOf(context.content, catalogue), signed: undefined }
+  const deliveryMultiplier = chooseDeliveryMultiplier({ id, ...gas, forkGas }, writes)
+  return { controller: ZERO_ADDRESS, keepsAll: true, ...(group && { group }), deliveryMultiplier }
 })
 
-/** Counts the workflow’s feeds on a chain. A feed write without a target is on the chain that the dry run has assumed. */
-function countFeedsOn(chain: string, { graph, content, terms }: SimulationContext): number {
-  const isOnChain = (node: string) => {
-    const targets: DeploymentTerms['targets'][string] | undefined = [terms?.targets ?? {}, graph.meta.targets].find((all) =>
-      Object.hasOwn(all, node),
-    )?.[node]
-    return targets?.some((target) => target.chain === chain && (target.contract === 'feed' || target.feed)) ?? true
-  }
-  return content.settlements.filter(({ node, feed }) => feed && isOnChain(node)).length
+/** Returns each write’s targets. A write without one goes to `chain`, which the dry run has assumed. */
+function assumedTargets(chain: string, { graph, content, terms }: SimulationContext): DeploymentTerms['targets'] {
+  const targetsOf = ({ node, feed }: BundleContent['settlements'][number]): DeploymentTerms['targets'][string] =>
+    [terms?.targets ?? {}, graph.meta.targets].find((all) => Object.hasOwn(all, node))?.[node] ?? [
+      { chain, contract: feed ? 'feed' : ZERO_ADDRESS },
+    ]
+  return Object.fromEntries(content.settlements.map((point) => [point.node, targetsOf(point)]))
 }
+
+const countFeedsOn = (chain: string, context: SimulationContext): number =>
+  Object.values(assumedTargets(chain, context)).filter((targets) =>
+    targets.some((target) => target.chain === chain && (target.contract === 'feed' || target.feed)),
+  ).length
 
 /** Returns the address that a slot is written to. A feed’s address is derived from the deployment, and any other comes from the graph. */
 function receiverOf(

@@ -59,6 +59,14 @@ export function costsOf(inputs: CostInputs, chains: readonly ChainInfo[]): Chain
   })
 }
 
+/** Lists the gas that each call or answer gives its receiver, which the relayer’s balance must cover. */
+export const callLimitsOf = (inputs: Pick<CostInputs, 'content' | 'targets' | 'chains'>, chains: readonly ChainInfo[]) =>
+  chains.flatMap((chain) =>
+    inputs.targets
+      .filter((target) => target.chain === chain.id && !target.feed)
+      .map(({ node }) => ({ chain: chain.id, deliveryGas: multipliedGasOf(node, chain, inputs) })),
+  )
+
 type PricedChain = Pick<
   ChainInfo,
   'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer' | 'deliveryMultiplier' | 'forkGas'
@@ -152,15 +160,18 @@ const answerAt = ({ node }: Target, { content }: CostInputs) => content.settleme
 
 const keepsAllOf = ({ feed }: Target, terms: ChainTerms | undefined) => (feed?.isInherited ? feed.control?.keepsAll : terms?.keepsAll)
 
+const multipliedGasOf = (node: string, chain: PricedChain, { content, chains }: Pick<CostInputs, 'content' | 'chains'>): number =>
+  (deliveryGasOf(content, catalogue, node) ?? 0) * (chains ? (chains[chain.id]?.deliveryMultiplier ?? 1) : chain.deliveryMultiplier)
+
 function writeOf(target: Target, chain: PricedChain, inputs: CostInputs): Write {
   const { node, feed, callGas } = target
-  const { n, chains, content } = inputs
+  const { n, chains } = inputs
   const terms = chains?.[chain.id]
   const answer = answerAt(target, inputs)
   return {
     ...{ n, callGas, isFeed: Boolean(feed), generation: chains ? 2 : 1 },
     keepsAll: keepsAllOf(target, terms),
-    deliveryGas: (deliveryGasOf(content, catalogue, node) ?? 0) * (chains ? (terms?.deliveryMultiplier ?? 1) : chain.deliveryMultiplier),
+    deliveryGas: multipliedGasOf(node, chain, inputs),
     answer: answer && ANSWER_WORK[answer.protocol],
   }
 }

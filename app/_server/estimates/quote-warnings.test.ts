@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { isBalanceLow } from './low-balance'
 import { resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 
 test('a quote warns of the installation’s limits that are lower than the webhook’s, and names them', () => {
@@ -18,4 +19,15 @@ test('a first run needs a balance that covers its gas limits at the max fee', ()
   const codesOf = (balanceWei: string) =>
     resourceWarnings([], [{ weiPerFirstWrite: '100', relayer: { low: false, balanceWei } }]).map(({ code }) => code)
   expect([codesOf('299'), codesOf('300')]).toEqual([['relayer_low'], []])
+})
+
+test('a balance that pays for many updates is low if it cannot cover the gas limit of a call', () => {
+  const [chain, balanceWei] = ['eip155:1', 6_000_000n]
+  const cost = { chain, gasPriceWei: '1', weiPerFirstWrite: '600000', relayer: { low: false, balanceWei: String(balanceWei) } }
+  const judge = (deliveryGas: number) => [
+    isBalanceLow(balanceWei, 1n, { id: chain }, deliveryGas),
+    resourceWarnings([], [cost], [{ chain, deliveryGas }]).length > 0,
+  ]
+  expect(judge(200_000)).toEqual([false, false])
+  expect(judge(5 * 557_000)).toEqual([true, true])
 })

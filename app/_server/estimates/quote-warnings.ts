@@ -1,13 +1,16 @@
+import { formatEther } from 'viem'
 import type { ChainCost, HostLoad, Quote } from '@/app/_schemas'
 import { quorumOf } from '@/engine/core'
+import { RESERVE_FACTOR } from './low-balance'
 
 type Warning = Quote['warnings'][number]
 
-/** The relayer starts a first run only if it can pay all gas limits at the max fee, which is about this many times the cost. */
-const FIRST_RUN_RESERVE = 3n
-
 /** Warns about rate limits that would be exceeded, and about gas accounts that are nearly empty or cannot pay for a first run. */
-export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly ChainCost[]): Warning[] => [
+export const resourceWarnings = (
+  hosts: readonly HostLoad[],
+  costs: readonly ChainCost[],
+  calls: readonly { chain: string; deliveryGas: number }[] = [],
+): Warning[] => [
   ...hosts.flatMap(({ host, limit, over }) =>
     over && limit
       ? {
@@ -17,12 +20,15 @@ export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly Cha
         }
       : [],
   ),
-  ...costs.flatMap(({ name, relayer, weiPerFirstWrite }) => {
+  ...costs.flatMap(({ chain, name, symbol, relayer, gasPriceWei, weiPerFirstWrite }) => {
     if (!relayer) return []
-    const isShort = relayer.balanceWei !== null && BigInt(relayer.balanceWei) < FIRST_RUN_RESERVE * BigInt(weiPerFirstWrite ?? 0)
+    const callGas = Math.max(0, ...calls.filter((call) => call.chain === chain).map(({ deliveryGas }) => deliveryGas))
+    const reservedWei = RESERVE_FACTOR * (BigInt(weiPerFirstWrite ?? 0) + BigInt(callGas) * BigInt(gasPriceWei ?? 0))
+    const amount = Number(formatEther(reservedWei)).toLocaleString('en-US', { maximumSignificantDigits: 3 })
+    const isShort = relayer.balanceWei !== null && BigInt(relayer.balanceWei) < reservedWei
     const state = relayer.low
       ? 'is nearly empty'
-      : isShort && `has less than the first run must reserve, which is about ${FIRST_RUN_RESERVE} times its cost`
+      : isShort && `has less than the first run must reserve for its gas limits, which is about ${amount} ${symbol}`
     return state ? { code: 'relayer_low', message: `The gas account on ${name} ${state}.`, remedy: relayer.howToFund } : []
   }),
 ]

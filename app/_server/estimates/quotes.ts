@@ -39,7 +39,7 @@ import { assumedCostWarnings, readChainPrices } from './chain-prices'
 import { checkAnswerTarget } from './check-answer-target'
 import { checkQuotedAnswer, checkQuotedTerms } from './check-quoted-terms'
 import { checkTarget, measureCallGas } from './check-target'
-import { costsOf } from './costs'
+import { callLimitsOf, costsOf } from './costs'
 import { loadOf, scheduleOf } from './estimate'
 import { feeCapWarnings } from './fee-cap-warnings'
 import { feedWarnings } from './feed-warnings'
@@ -217,7 +217,7 @@ export async function quote(
       ...substrateCosts.flatMap(({ warnings }) => warnings),
       ...feedWarnings(feeds, views, { was: running?.terms.chains, now: terms.chains }),
       ...assumedCostWarnings(costs, prices.meterings),
-      ...resourceWarnings(hosts, costs),
+      ...resourceWarnings(hosts, costs, callLimitsOf({ content, targets: views, chains: terms.chains }, chains)),
       ...feeCapWarnings(costs, { n: policy.n, chains: terms.chains, groupGas }),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
       ...nodes.warnings,

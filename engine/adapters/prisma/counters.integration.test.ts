@@ -30,8 +30,8 @@ test('transactions that end runs alike wait for none, lose no count, and take no
   expect(rows).toEqual([{ status: 'skipped', code: 'why', sum: '12', count: '2' }])
 })
 
-test('what a chain takes back lowers no counter', async () => {
-  await database.client.query(`select count_day('c', 0, 'd', 350), count_day('c', 0, 'd', -350)`)
+test('what a chain takes back lowers no counter, and is not counted twice', async () => {
+  for (const wei of [300, -300, 100, 250, -250]) await database.client.query(`select count_day('c', 0, 'd', $1)`, [wei])
   for (const change of [`gas_used = 70, gas_price_wei = '5'`, `gas_price_wei = '3'`, 'gas_used = null']) {
     await database.client.query(`update settlement set ${change}`)
     const { rows } = await database.client.query('select settlements_ever, gas_ever, wei_ever from spending')

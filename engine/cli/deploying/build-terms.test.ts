@@ -176,3 +176,11 @@ test('new and changed calls get gas for Glamsterdam, and an unchanged workflow o
   expect(multiplier(running, '--gas-multiplier', `${LOCAL}=4`)).toBe(4)
   expect(() => multiplier(running, '--gas-multiplier', 'eip155:5=4')).toThrow('not a target chain')
 })
+
+test('an unchanged group keeps its terms while its chain is down', () => {
+  const forked = { ...local, deliveryMultiplier: 4 }
+  const chains = [{ ...forked, forkGas: { callMultiplier: 5, groupMultiplier: 1, maxDeliveryGas: 15e6 } }]
+  const args = ['--target', `${node}=${LOCAL}`, '--group', `${LOCAL}=on`]
+  const running = termsFor(args, { chains })
+  expect(termsFor(args, { running, chains: [{ ...forked, state: 'down' }] })).toEqual(running)
+})

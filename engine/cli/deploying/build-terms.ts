@@ -177,8 +177,9 @@ function chainTermsOf(
   // The fork alone must not turn the deployment of an unchanged workflow into a new version, which approvers would have to sign.
   const isUnchanged = current !== undefined && running?.bundleId === bundle.id
   const writes = { targets, group, callGas, signed: current?.deliveryMultiplier, skipsFork: isUnchanged }
-  const deliveryMultiplier =
-    choices.gasMultipliers.get(chain) ?? chooseDeliveryMultiplier(chains.find(({ id }) => id === chain) ?? { id: chain }, writes)
+  // Neither must an outage, during which a chain has no `forkGas`.
+  const offered = chains.find(({ id, state }) => id === chain && !(isUnchanged && state === 'down'))
+  const deliveryMultiplier = choices.gasMultipliers.get(chain) ?? chooseDeliveryMultiplier(offered ?? { id: chain }, writes)
   return {
     controller: controller ?? zeroAddress,
     ...((choices.keepsAll.get(chain) ?? current?.keepsAll) && { keepsAll: true }),

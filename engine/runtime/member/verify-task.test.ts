@@ -127,6 +127,18 @@ test('on the v1 anchor, only a step that ignores gas accepts another multiplier,
   )
 })
 
+test('a first-generation run on Ethereum may have been prepared without the gas for Glamsterdam, unless an admin has set it', async () => {
+  const chain = 'eip155:1'
+  const signedAct = upgradeOf(v1, 2, { targets: { write: [{ chain, contract: 'feed' }] } })
+  async function accepts(prepared, gas = {}) {
+    const deps = simulatedDeps()
+    deps.chains.set(chain, { settings: { ...deps.chain.settings, id: chain, local: false, gas } })
+    return (await verify(withTarget({ ...v1, signedAct, newestAct: signedAct }, { chain, ...prepared }), deps)) === ACCEPTED
+  }
+  expect([await accepts({}), await accepts({ deliveryMultiplier: 4 })]).toEqual([true, true])
+  expect([await accepts({ deliveryMultiplier: 2 }), await accepts({}, { deliveryMultiplier: 4 })]).toEqual([false, false])
+})
+
 test('the verified state has only the signatures that count', async () => {
   const { state } = await verifyTask(withState(named, 1, [...OPERATORS, STRANGER]), nodeDeps())
   expect(state.proof.attestations.map(({ worker }) => worker)).toEqual(OPERATORS)

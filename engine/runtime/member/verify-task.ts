@@ -116,11 +116,24 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const targets = withGasPerFeed(signed, Object.values(prepared.targets).flat())
   if (!Object.values(prepared.accounts ?? {}).every((account) => isFoundedBy(account, deployment)))
     throw refuse('The deployment’s account was not created by its founders.')
-  const hasOtherGas = canonicalJson(targets) !== canonicalJson(prepared.targets)
+  const differs = (expected: typeof targets) => canonicalJson(expected) !== canonicalJson(prepared.targets)
+  const hasOtherGas = differs(targets) && (generationOf(terms) === 2 || differs(withoutForkGas(targets, deps)))
   if (hasOtherGas && (generationOf(terms) === 2 || serializeWithoutMultiplier(targets) !== serializeWithoutMultiplier(prepared.targets)))
     throw refuse('The targets are not those that the owner signed.')
   return { bundle: bundleOfRun(bundle, run), catalogue, terms, trigger, maxAgeMs, hasOtherGas, state: await checkState(task, deps) }
 }
+
+/** Returns first-generation targets as releases before 0.4.0 prepared them, so that a run in progress survives the upgrade. */
+const withoutForkGas = (targets: ReturnType<typeof resolveTargets>, { chains }: MemberDeps): typeof targets =>
+  Object.fromEntries(
+    Object.entries(targets).map(([node, list]) => [
+      node,
+      list.map((target) => {
+        const { deliveryMultiplier: _, ...plain } = target
+        return chains.get(target.chain)?.settings.gas.deliveryMultiplier === undefined ? plain : target
+      }),
+    ]),
+  )
 
 /** Serializes targets without `deliveryMultiplier`, the only field that an admin can change while a run on the v1 anchor is in progress. */
 const serializeWithoutMultiplier = (targets: ReturnType<typeof resolveTargets>): string =>

@@ -98,7 +98,6 @@ async function recordSettlementReceipt(
   if (isEnded) return true
   // Wake the run after a failed call: the anchor has stored it, and the coordinator redelivers it at once if it can.
   const wake = failure ? { wakeMs: deps.clock.nowMs() } : {}
-  if (isEnded) return true
   const isStored = await advanceRun(deps, {
     run,
     from: ['settling'],

@@ -2,6 +2,7 @@
 -- A fee is charged from the transaction's own row, which names its deployment. A settlement's row is reused when it is sent again.
 
 DROP TRIGGER "nonce_fee_update" ON "nonce";
+ALTER TABLE "spending" ADD COLUMN "wei_returned" DECIMAL(78,0) NOT NULL DEFAULT 0;
 ALTER TABLE "spent_day" ADD COLUMN "backfilled_wei" DECIMAL(78,0) NOT NULL DEFAULT 0;
 
 -- These fees have been charged through their settlements. The nonces that a reorg can still reach get them, so that it can take them back.
@@ -51,7 +52,8 @@ CREATE OR REPLACE FUNCTION count_day(chain_id TEXT, at_ms BIGINT, deployment TEX
 BEGIN
   -- The chain's row is locked first, so that the days of several deployments are never locked in two orders.
   INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "wei_ever") VALUES (chain_id, 0, 0, 0, GREATEST(more, 0))
-    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
+    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + GREATEST(more - kept."wei_returned", 0),
+      "wei_returned" = GREATEST(kept."wei_returned" - more, 0);
   INSERT INTO "spent_day" AS kept ("chain", "day", "deployment_id", "wei")
     VALUES (chain_id, at_ms / 86400000, COALESCE(deployment, 'installation'), more)
     ON CONFLICT ("chain", "day", "deployment_id") DO UPDATE SET "wei" = kept."wei" + EXCLUDED."wei";

@@ -14,8 +14,8 @@ export const GLAMSTERDAM_MS: ReadonlyMap<string, number> = new Map([
 export const GLAMSTERDAM_MULTIPLIER = 4
 /** What a settlement needs besides its receiver’s gas, with a margin. */
 const SETTLEMENT_OVERHEAD = { gas: 400_000, factor: 1.1 }
-/** The ids of pallet-revive’s public and development chains. */
-const REVIVE_ID = /^eip155:4204204\d\d$/
+/** Chains without a profile that charge for unused gas: Monad, its testnet, and Sonic. */
+const CHARGING_UNUSED_GAS = ['eip155:143', 'eip155:10143', 'eip155:146']
 
 /** The settings that decide what a chain needs for the fork. */
 export interface ForkSettings {
@@ -26,15 +26,15 @@ export interface ForkSettings {
 
 /** Whether a chain may get Glamsterdam and does not charge for unused gas, as far as its settings tell. */
 export const mayReserveForFork = ({ id, local }: ForkSettings): boolean =>
-  !local && id !== LOCAL_CHAIN && minChargedShareOf(id) === 0 && !REVIVE_ID.test(id)
+  !local && id !== LOCAL_CHAIN && minChargedShareOf(id) === 0 && !CHARGING_UNUSED_GAS.includes(id)
 
 /**
  * Returns the multiplier of a first-generation write, which no owner signs. Unless the chain has one in its settings, a feed gets enough
- * for Glamsterdam on Ethereum and on unknown chains.
+ * for Glamsterdam on Ethereum and its testnets. Another chain may charge for unused gas, so its admin decides.
  */
 export function firstGenerationMultiplier(settings: ForkSettings, isFeed: boolean): number {
   const { id, gas } = settings
-  const isRaised = isFeed && mayReserveForFork(settings) && (GLAMSTERDAM_MS.has(id) || !profileOf(id))
+  const isRaised = isFeed && mayReserveForFork(settings) && GLAMSTERDAM_MS.has(id)
   return gas.deliveryMultiplier ?? (isRaised ? GLAMSTERDAM_MULTIPLIER : 1)
 }
 

@@ -22,15 +22,15 @@ test.each([
   ['a call in small blocks', 3, { gas: 2e6, blockGasLimit: 8e6 }],
   ['a call under Polygon’s fee cap', 2, { chainId: 137 }],
   ['a call where the limit is charged', 1, { chainId: 43_114 }],
-  ['a call on Polkadot Hub', 1, { chainId: 420_420_419 }],
+  ['a call on Monad, which has no profile', 1, { chainId: 143 }],
   ['a call on a chain with another gas unit', 64, { chainId: 1337, gas: 5e6, deliveryMultiplier: 64 }],
   ['a group before the fork', 1, { gas: 0, feeds: 100 }],
   ['a group after the fork', 1, { gas: 0, feeds: 100, deliveryMultiplier: 4 }],
   ['a group on a chain that is expensive for another reason', 4, { chainId: 1337, gas: 0, feeds: 100, deliveryMultiplier: 4 }],
 ])('%s signs a multiplier of %i', (_, multiplier, input) => expect(choose(input)).toBe(multiplier))
 
-test('first-generation feeds get gas for the fork on Ethereum and unknown chains, unless the settings have a multiplier', () => {
-  const chains = [1, 1337, 137, 43_114, 420_420_418, 31_337]
+test('first-generation feeds get gas for the fork only on Ethereum and its testnets, unless the settings have a multiplier', () => {
+  const chains = [1, 11_155_111, 1337, 43_114, 420_420_418, 31_337]
   expect(chains.map((id) => firstGenerationMultiplier(settingsOf(id), true))).toEqual([4, 4, 1, 1, 1, 1])
   expect(firstGenerationMultiplier(settingsOf(1, { deliveryMultiplier: 1 }), true)).toBe(1)
 })
