@@ -17,8 +17,8 @@ const CLIENTS = url
   ? [{ name: new URL(url).host, start: async () => ({ url, stop: async () => {} }) }]
   : [
       { name: 'anvil', start: () => startAnvil({ blockTimeSeconds: 1, blocksPerEpoch: 4 }) },
-      { name: 'geth before Glamsterdam', start: () => startGeth({ chainId: 7_331, hasGlamsterdam: false }) },
-      { name: 'geth with Glamsterdam', start: () => startGeth({ chainId: 31_337, hasGlamsterdam: true }) },
+      { name: 'geth before Glamsterdam', start: () => startGeth({ chainId: 31_337, hasGlamsterdam: false }) },
+      { name: 'geth with Glamsterdam', start: () => startGeth({ chainId: 7_331, hasGlamsterdam: true }) },
     ]
 
 describe.each(CLIENTS)('$name', { timeout: TIMEOUT_MS }, ({ name, start }) => {
