@@ -21,7 +21,7 @@ export interface AdminOrderResult extends State {
  * merely stops starting runs, which it can always do. Workers still see the owner’s newest act.
  * @throws {Fault} `deployment_unknown`, `not_running`.
  */
-export async function applyAdminOrder(deps: Omit<ActDeps, 'runs'>, id: Hex, order: AdminOrder): Promise<AdminOrderResult> {
+export async function applyAdminOrder(deps: Omit<ActDeps, 'runs' | 'chainReads'>, id: Hex, order: AdminOrder): Promise<AdminOrderResult> {
   const seen = await deps.store.deployment(id)
   if (!seen) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the list of deployments.' })
   const atMs = deps.clock.nowMs()
