@@ -121,7 +121,7 @@ test('a bare brick id has the ports, settings and defaults that it had in ea3962
     // These two are examples. A call that relies on one runs version 3, which still has them.
     'evm-read has another default for function',
     'evm-read has another default for event',
-    // The default is now the chain’s finality, which is still `finalized` unless the chain’s settings say otherwise.
+    // This corrects a wrong result: on a chain that mines on demand, `finalized` stays at an old block. docs/upgrading.md announces it.
     'evm-read has another default for finality',
     // That default was ipfs.io, which no longer serves programs, so no working call relies on it. The released versions keep it.
     'storage-read has another default for gateway',

@@ -1,5 +1,6 @@
 import { runEndSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { chainDefaultOf } from '@/bricks/kit/chains/chain-finality'
 import { hexSchema } from '@/bricks/kit/chains/hex'
 import { generationOf, MAX_RECORDING_BYTES, REHEARSED_RUNS, type Rehearsal, readBundle, rehearsalSchema, rehearse } from '@/engine/core'
 import { resolveTargets } from '@/engine/server'
@@ -36,6 +37,7 @@ export async function performRehearsal({ deployment, body: { graph, ...given } }
     runs: await listFinishedRuns(deployment),
     load: async ({ id }) => ((await hasRecordingOver(db, id, MAX_RECORDING_BYTES)) ? 'too_large' : engine.getRecordedRun(id)),
     targetsFor: ({ accounts }) => resolveTargets(bundle.content, terms, deployment, engine.chains, {}, accounts),
+    finalityOf: (chain) => chainDefaultOf(engine.chains.get(chain)?.settings),
     tick: () => performance.now(),
   })
   return rehearsalSchema.parse(rehearsal)

@@ -41,7 +41,8 @@ export type FinalityChoice = Pick<ChainWatch, 'followsChain'> & { finality: Fina
 /** Returns the finality that applies to a trigger or a read, given that of its chain. */
 export function resolveFinality({ finality, followsChain }: FinalityChoice, ofChain = chainDefaultOf()): ChainFinality {
   if (followsChain === 'always' || (followsChain === 'confirmations' && ofChain.tag === 'latest')) return ofChain
-  return typeof finality === 'number' ? { tag: 'latest', confirmations: finality } : { tag: finality, confirmations: 0 }
+  if (typeof finality === 'string') return { tag: finality, confirmations: 0 }
+  return { tag: 'latest', confirmations: Math.max(finality, followsChain ? ofChain.confirmations : 0) }
 }
 
 /** Shortens a finality for display: to its tag, or to its confirmations if it waits for no tag. */

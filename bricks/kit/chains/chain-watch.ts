@@ -14,8 +14,9 @@ interface BaseWatch {
   chain: string
   finality: Finality
   /**
-   * When the chain’s own finality replaces `finality`: always, or only if it is a number of confirmations. Requests use the latter, because
-   * an Any API consumer may cancel after five minutes, which is before Ethereum finalizes. Use `resolveFinality` to apply it.
+   * Whether the chain’s own finality replaces `finality`, or only its confirmations do. In the latter case, `finality` is the minimum on a
+   * chain that waits for a tag. Requests use that, because an Any API consumer may cancel after five minutes, which is before Ethereum
+   * finalizes. Use `resolveFinality` to apply it.
    */
   followsChain?: 'always' | 'confirmations'
   /** How far back to catch up after downtime, in ms of block time. */

@@ -2,10 +2,16 @@ import { type Brick, type ChainWatch, requireExamples } from '..'
 import { LOCAL_CHAIN } from '../chains/chain-id'
 import { paceSettings } from './settings'
 
-const DESCRIPTIONS = {
-  always: '“Chain default” waits for the finality on the chain’s page: about 15 minutes on Ethereum. The local chain has no wait.',
-  confirmations:
-    '“Chain default” waits for the confirmations on the chain’s page. Where the chain waits for a safe or finalized block, a request waits for only 3 confirmations (32 on Polygon).',
+const DEFAULTS = {
+  always: {
+    name: 'Chain default',
+    description: '“Chain default” waits for the finality on the chain’s page: about 15 minutes on Ethereum. The local chain has no wait.',
+  },
+  confirmations: {
+    name: 'Request default',
+    description:
+      '“Request default” waits for the confirmations on the chain’s page. Instead of a safe or finalized block, it waits for at least 3 confirmations (32 on Polygon).',
+  },
 }
 
 const isDefault = ({ chain, finality }: Record<string, unknown>): boolean => finality === 'usual' && chain !== LOCAL_CHAIN
@@ -22,15 +28,17 @@ export function followChainFinality<Released extends Brick>(
   const watch = trigger?.watch
   if (!watch) throw new TypeError(`${released.id} watches no chain.`)
   const { finality } = paceSettings()
+  const { name, description } = DEFAULTS[followsChain]
+  const meta = finality.meta()
   return {
     ...requireExamples(released),
-    config: schema.extend({ finality: finality.meta({ ...finality.meta(), description: DESCRIPTIONS[followsChain] }) }),
+    config: schema.extend({ finality: finality.meta({ ...meta, names: { ...meta?.names, usual: name }, description }) }),
     trigger: { ...trigger, watch: (config: Record<string, unknown>) => ({ ...watch(config), ...(isDefault(config) && { followsChain }) }) },
     editor: {
       ...editor,
       rows: (config: Record<string, unknown>) =>
         (editor?.rows?.(config) ?? []).map((row) =>
-          row.label === 'Finality' && isDefault(config) ? { ...row, value: 'chain default' } : row,
+          row.label === 'Finality' && isDefault(config) ? { ...row, value: name.toLowerCase() } : row,
         ),
     },
   }

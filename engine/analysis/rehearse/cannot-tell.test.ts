@@ -140,3 +140,14 @@ test('a refusal that a late member might have prevented', async () => {
   const recording = await record(feedGraph, { respond: (member) => ({ price: 100, bid: member === 0 ? 50 : 99 }), absent: 1 })
   expect(await verdictOn(recording, configure(feedGraph, 'pick', { path: '$.bid' }))).toMatchObject(because('members_unknown'))
 })
+
+test('a read that starts to follow the chain’s finality is unknown only if that is another block', async () => {
+  const next = graphOf(
+    { start: ['manual'], read: ['evm-read'], agree: ['identical'], write: ['feed-write'] },
+    'start.run>read.run read.block>agree.value agree.value>write.value',
+  )
+  const old = await record(atVersion(next, 'read', 3))
+  expect(await verdictOn(old, next)).toMatchObject({ verdict: 'same' })
+  const { runs } = await rehearseOver([old], next, { finalityOf: () => ({ tag: 'safe', confirmations: 0 }) })
+  expect(runs).toMatchObject([because('not_recorded')])
+})

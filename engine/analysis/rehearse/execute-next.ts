@@ -12,7 +12,7 @@ import { checkStateAvailable, matchFeeds, remapFeedValues } from './carry-over'
 import { hasSameHead, type StepMatches } from './match-steps'
 import type { RecordedRun, Targets } from './recorded-run'
 import { agreeAs, type Execution, isEqual, observeAs, type ReplayedMember, type Reproduction } from './reproduce'
-import { replayServed } from './responses'
+import { type FinalityOf, replayServed } from './responses'
 import { CannotTell } from './result'
 
 type Values = ObservationBody['values']
@@ -22,6 +22,7 @@ export interface NextVersion {
   bundle: Bundle
   targets: Targets
   matches: StepMatches
+  finalityOf: FinalityOf
 }
 
 /** Runs the new version over a run’s recorded responses, with the same members, times and state. @throws {CannotTell} */
@@ -37,7 +38,7 @@ export async function executeNext(run: RecordedRun, before: Reproduction, next: 
   const unpredictableMembers = new Set<ReplayedMember>()
   for (const member of before.members) {
     const { body, signature } = member.observation
-    const { http, misses } = replayServed(member.served, body.observedAtMs)
+    const { http, misses } = replayServed(member.served, body.observedAtMs, next.finalityOf)
     const observed = await observeAs(run, body, bundle, catalogue, http)
     if (misses[0]) throw notRecorded(misses[0])
     const values = member.isFaulty ? faultyValues(member, observed.body.values, next) : observed.body.values

@@ -161,6 +161,7 @@ export function rehearseOver(
     runs: recordings.map((_, index) => ({ id: hashOf('test', index), number: index + 1, version: 1, dueMs: 0, status: 'settled' })),
     load: async ({ number }) => recordings[number - 1] ?? 'pruned',
     targetsFor: () => targetsOf(bundle),
+    finalityOf: () => ({ tag: 'finalized', confirmations: 0 }),
     tick: () => 0,
     ...input,
   })

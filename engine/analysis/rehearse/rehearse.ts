@@ -10,6 +10,7 @@ import { matchSteps } from './match-steps'
 import { type Caveat, caveatsOf, listNotes } from './notes'
 import type { RecordedRun, Targets, Version } from './recorded-run'
 import { type Reproduction, reproduce } from './reproduce'
+import type { FinalityOf } from './responses'
 import { CannotTell, type FinishedRun, type Rehearsal, type RehearsedRun } from './result'
 
 /** How many of a deployment’s newest finished runs are rehearsed. */
@@ -39,6 +40,7 @@ export interface RehearsalInput {
   load(run: FinishedRun): Promise<LoadedRecording>
   /** Resolves the new version’s targets. On a Substrate chain they depend on the run’s accounts. */
   targetsFor(run: RecordedRun): Targets
+  finalityOf: FinalityOf
   /** A monotonic clock, in ms. */
   tick(): number
 }
@@ -76,14 +78,14 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
 async function compareRun(
   finished: FinishedRun,
   run: RecordedRun,
-  { next: { bundle }, catalogue, targetsFor }: RehearsalInput,
+  { next: { bundle }, catalogue, targetsFor, finalityOf }: RehearsalInput,
 ): Promise<{ run: RehearsedRun; caveats: Caveat[] }> {
   const ignored = whyNotStarted(run, bundle, catalogue)
   const before = await reproduceOrExplain(run, catalogue)
   const old = await endingOf(run, before, catalogue)
   const matches = matchSteps(run.bundle, bundle)
   const targets = targetsFor(run)
-  const after = ignored === undefined ? await executeNext(run, before, { bundle, targets, matches }, catalogue) : undefined
+  const after = ignored === undefined ? await executeNext(run, before, { bundle, targets, matches, finalityOf }, catalogue) : undefined
   const notStarted: Ending = { outcome: 'not_started', hasFailure: false, reason: ignored ?? '', actions: [] }
   const difference = compareEndings(old, after ? await endingOf(run, after, catalogue) : notStarted)
   if (!difference) {

@@ -1,6 +1,8 @@
 import { canonicalJson, Fault, type Host, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import type { ChainFinality } from '../../../bricks/kit/chains/chain-finality'
 import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
 import { openRecording } from '../../protocol/observe/exchanges'
+import { chainOfFinalityRequest, finalityReply } from '../../protocol/observe/finality-request'
 import type { Exchange } from '../../protocol/observe/observation'
 
 /** A request of the old version, with all its options, and the recorded response or fault. */
@@ -27,8 +29,14 @@ export function serveRecording(exchanges: readonly Exchange[]): OfflineHttp & { 
   return { http: { request }, misses: recording.misses, served }
 }
 
-/** Serves the new version the responses that the old one received. Each is used once. `startMs` is when the member began. */
-export function replayServed(served: readonly ServedExchange[], startMs: number): OfflineHttp {
+/** Returns what “Chain default” means on a chain now. */
+export type FinalityOf = (chain: string) => ChainFinality
+
+/**
+ * Serves the new version the responses that the old one received. Each is used once. `startMs` is when the member began. A chain’s finality
+ * is a setting, so `finalityOf` supplies it if the old version did not ask for it.
+ */
+export function replayServed(served: readonly ServedExchange[], startMs: number, finalityOf?: FinalityOf): OfflineHttp {
   const waiting = new Map<string, ServedExchange[]>()
   for (const one of served) {
     const key = keyOf(one.request)
@@ -37,6 +45,8 @@ export function replayServed(served: readonly ServedExchange[], startMs: number)
   const misses: HttpRequest[] = []
   async function request(one: HttpRequest): Promise<HttpReply> {
     const found = waiting.get(keyOf(one))?.shift()
+    const chain = chainOfFinalityRequest(one)
+    if (!found && chain && finalityOf) return finalityReply(finalityOf(chain), startMs)
     const result = await found?.result
     if (
       !found ||

@@ -57,7 +57,7 @@ export function finalityWarnings(steps: readonly BundleStep[], catalogue: Catalo
     if (differing.length === 0) return []
     return {
       code: 'finality_differs',
-      message: `${subject} uses “Chain default”, and ${expected}. Operators’ nodes detect it themselves: ${differing.join(', ')}.`,
+      message: `${subject} uses its default “Finality”, and ${expected}. Operators’ nodes detect it themselves: ${differing.join(', ')}.`,
       remedy: `${setting ?? 'Choose another “Finality”.'} You sign that setting, so every node applies it.`,
     }
   })

@@ -122,3 +122,21 @@ test('“Chain default” is stated with the chain’s own finality', () => {
   expect(timing(event, { paceOf }).text).toContain('within about 62 s. The trigger waits until its block on Ethereum has 3 confirmations.')
   expect(timing(feedOf(['interval', { everyMs: 30_000 }]), { paceOf }).text).toContain('reads a block that is about 36 s old')
 })
+
+test.each([
+  [0, []],
+  [50, [{ confirmations: null }]],
+])('a chain’s own %s confirmations are not shown as the owner’s choice', (confirmations, choices) => {
+  const paceOf = (chain: string) => assumePace(chain, { finality: { tag: 'latest', confirmations } })
+  expect(timing(event, { paceOf }).choices).toMatchObject(choices)
+})
+
+test.each([
+  ['latest', 50, 50],
+  ['finalized', 50, 50],
+  ['finalized', 0, 3],
+] as const)('where a chain waits for %s and %s confirmations, a request waits for %s', (tag, confirmations, awaited) => {
+  const paceOf = (chain: string) => assumePace(chain, { finality: { tag, confirmations } })
+  const request = template('functions-request', { trigger: { chain: ETHEREUM } })
+  expect(timing(request, { paceOf }).choices).toMatchObject([{ confirmations: awaited }])
+})

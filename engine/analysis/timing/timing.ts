@@ -81,10 +81,13 @@ function choicesOf({ content, paceOf }: TimingInput, delays: Delays, catalogue: 
     const chains = (watch ? [watch.chain] : brick?.state?.confirmations ? delays.chains : []).filter((chain) => familyOf(chain) === 'evm')
     if (!brick || chains.length === 0) return []
     const setting = watch ? delays.awaited : brick.state?.confirmations?.(config)
-    const confirmations = typeof setting === 'number' ? setting : null
+    // Choosing finality restores “Chain default”, even where the chain’s finality is a number of confirmations.
+    const isChainDefault = watch?.followsChain === 'always'
+    const confirmations = typeof setting === 'number' && !isChainDefault ? setting : null
+    const final = isChainDefault || setting === 'safe' ? delays.awaited : 'finalized'
     const minConfirmations = Math.max(...chains.map(minConfirmationsOn))
     const isWorthIt = chains.map(paceOf).some((pace) => {
-      const finalMs = watch ? finalityMs(pace, setting === 'safe' ? 'safe' : 'finalized') : chainFinalityMs(pace)
+      const finalMs = watch ? finalityMs(pace, final) : chainFinalityMs(pace)
       return isNotable(finalMs - finalityMs(pace, Math.min(confirmations ?? minConfirmations, minConfirmations)))
     })
     if (!isWorthIt && !confirmations) return []

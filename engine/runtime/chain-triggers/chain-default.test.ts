@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { ChainCursor, CursorChange, Store } from '../../adapters/prisma/store'
+import { atVersion } from '../../analysis/rehearse/record.fixture'
 import { catalogue, graphOf } from '../../analysis/stress/stress.fixture'
 import { refetch } from '../../protocol/chain-watch/refetch'
 import { triggerOf } from '../../protocol/schedule/due'
@@ -16,15 +17,19 @@ const graph = graphOf(
   'trigger.id>write.value',
 )
 const bundle = makeBundle(compile(graph, catalogue).compiled)
+const earlier = makeBundle(compile(atVersion(graph, 'trigger', 2), catalogue).compiled)
 
-async function follow(node = { behindMs: 0 }) {
+/** Follows a deployment whose versions have these bundles. */
+async function follow(node = { behindMs: 0 }, bundles = [bundle]) {
   const clock = createManualClock(1_800_000_000_000)
   const chain = simulateChain({ nowMs: () => clock.nowMs() - node.behindMs }, [() => undefined])
   const cursor: ChainCursor = { deployment: '0xd1', version: 1, sinceMs: clock.nowMs(), changedMs: 0, place: null, problem: null }
   const saved: CursorChange[] = []
   const store: Store = Object.assign(Object.create(null), {
-    version: async () => ({ version: { bundleId: bundle.id, bundleText: bundle.text, signedAct: { act: {} } } }),
-    chainCursors: async () => [cursor],
+    version: async (_: string, n: number) => ({
+      version: { bundleId: bundles[n - 1].id, bundleText: bundles[n - 1].text, signedAct: { act: {} } },
+    }),
+    chainCursors: async () => [{ ...cursor }],
     enqueueSightings: async (changes: CursorChange[]) => changes.map((change) => saved.push(change) && change.deployment),
   })
   const reader = createCachedChainReader(chain.reader)
@@ -40,8 +45,12 @@ async function follow(node = { behindMs: 0 }) {
     while ((await poller.pollOnce(new Set())).isBehind);
     return [...new Map(saved.flatMap(({ sighted }) => sighted.map(({ name, sighting }) => [name, sighting]))).values()]
   }
+  function upgrade() {
+    Object.assign(cursor, { version: 2, changedMs: clock.nowMs() })
+    poller.reload()
+  }
   await pollAfter(0)
-  return { ...chain, pollAfter }
+  return { ...chain, pollAfter, upgrade }
 }
 
 test('each event is sighted once, in order, as soon as it is final, however the chain’s finality changes', async () => {
@@ -77,4 +86,13 @@ test('a trigger that starts while its node is behind runs no event from before i
   events.push(head() + 10, head() + 610)
   node.behindMs = 0
   expect((await pollAfter(200)).map(({ block }) => block.number)).toEqual(events.slice(1))
+})
+
+test('an upgrade from the fixed default takes over the events that were not finalized yet, and repeats none', async () => {
+  const { events, head, finality, pollAfter, upgrade } = await follow(undefined, [earlier, bundle])
+  finality.tag = 'latest'
+  events.push(head() + 1, head() + 100, head() + 205)
+  expect(await pollAfter(200)).toHaveLength(1)
+  upgrade()
+  expect((await pollAfter(10)).map(({ block }) => block.number)).toEqual(events)
 })

@@ -1,7 +1,6 @@
 import { type Hex, numberToHex } from 'viem'
 import * as z from 'zod'
 import type { HttpRequest } from '../../../bricks/kit'
-import { chainDefaultOf, FINALITY_METHOD } from '../../../bricks/kit/chains/chain-finality'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import type { Compiled } from '../../workflow/compile/plan'
 import type { Reply, RunOptions } from '../options'
@@ -40,7 +39,6 @@ export function mockChain(contracts: NonNullable<RunOptions['contracts']>, compi
     async offline(request: HttpRequest, nowMs: number): Promise<Reply | undefined> {
       const rpc = readRpc(request)
       if (rpc?.call) return asReply(mocks.answerUnmocked(rpc.call))
-      if (rpc?.method === FINALITY_METHOD) return asReply({ result: chainDefaultOf() })
       return rpc?.method.startsWith('eth_getBlockBy') ? asReply(blockAt(String(rpc.params[0]), nowMs)) : undefined
     },
   }

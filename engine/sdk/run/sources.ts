@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import { chainDefaultOf } from '../../../bricks/kit/chains/chain-finality'
 import type { DryRunOverrides } from '../../analysis/dry-run/dry-options'
 import { withRecordedReplies } from '../../analysis/dry-run/recording'
 import { describeRequest, sampleData } from '../../analysis/dry-run/sample/sample-data'
@@ -7,6 +8,7 @@ import { secretsFromEnv } from '../../cli/env-secrets'
 import type { WallClock } from '../../interfaces/clock'
 import type { Http } from '../../interfaces/http'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
+import { chainOfFinalityRequest, finalityReply } from '../../protocol/observe/finality-request'
 import { exchangeSchema } from '../../protocol/observe/observation'
 import { withSecrets } from '../../protocol/observe/secrets'
 import { answerDemo, DEFAULT_DEMO_SEED, isDemoUrl } from '../../simulator/market'
@@ -43,6 +45,8 @@ export async function withSources<T>(
   const thrown: unknown[] = []
   const before = (rest: Http, replyTo: (request: HttpRequest) => Promise<Reply | undefined>): Http => ({
     async request(request) {
+      // No RPC node knows this request, so a mock of one never gets it. A mocked chain may have no settings.
+      if (chainOfFinalityRequest(request)) return rest.request(request).catch((error: unknown) => defaultFinality(error, clock))
       const reply = await replyTo(request)
         .then((given) => given && toHttpReply(given, request, clock.nowMs()))
         .catch((cause: unknown) => void thrown.push(cause))
@@ -64,6 +68,11 @@ export async function withSources<T>(
   const { withNetworkAccess } = await import('../../cli/network-access')
   const secrets = secretsFromEnv(makeBundle(compiled).content, catalogue)
   return withNetworkAccess(clock, (http) => run(withSecrets(http, secrets, clock.nowMs)))
+}
+
+function defaultFinality(error: unknown, clock: WallClock): HttpReply {
+  if (!['not_recorded', 'chain_unknown'].includes(Fault.from(error).code)) throw error
+  return finalityReply(chainDefaultOf(), clock.nowMs())
 }
 
 async function inlineReply(replies: RunOptions['replies'], { method, url, headers, body }: HttpRequest): Promise<Reply | undefined> {

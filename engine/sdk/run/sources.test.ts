@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { bricks, dryRun, workflow } from '../index'
+
+function reading(version: 'v3' | 'v4') {
+  const flow = workflow('Read')
+  const { run } = flow.add('trigger', bricks.manual.v1())
+  const { block } = flow.add('read', bricks.evmRead[version]({ chain: 'eip155:1' }, { run }))
+  flow.add('agree', bricks.identical.v1({}, { value: block }))
+  return flow
+}
+
+test('the replies and the recording of an RPC node also serve a read that follows the chain’s finality', async () => {
+  const replies = { 'chain:eip155:1': { json: { result: { number: '0x7', hash: `0x${'ab'.repeat(32)}`, timestamp: '0x1' } } } }
+  const { recording } = await dryRun(reading('v3'), { replies, committee: 1 })
+  for (const sources of [{ replies }, { recording }])
+    expect((await dryRun(reading('v4'), { ...sources, committee: 1 })).steps.read.outputs).toMatchObject({ block: '7' })
+})
