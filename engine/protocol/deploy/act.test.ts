@@ -62,7 +62,7 @@ test.each([
   ['upgrade', 'terms.chains.eip155:1.deliveryMultiplier', 2, 1_000_000],
   ['transfer', 'move', 1, 2_000_000_000],
   ['transfer', 'termsAct.nonce', 0, Number.MAX_SAFE_INTEGER],
-  ['retry', 'slot', 0, 1_000_000],
+  ['retry', 'slot', -1, 1_000_000],
   ['sign-in', 'expiryMs', 0, 8_640_000_000_000_000],
   ['sign-in', 'text.version', 2, 5],
 ])('in “%s”, %s is an integer from %i to %i', (name, path, min, max) => {
