@@ -19,12 +19,12 @@ import { installation } from '../installation'
 import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
-import { readFinalityWarnings } from './finality-warnings'
 import { recoveryWarnings, runtimeWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
-import { stateWarnings } from './state-warnings'
-import { OWNER_REPLACED_WARNING, termsWarnings } from './terms-warnings'
 import { findRevisionOfBundle, findVersionGraph } from './version-graphs'
+import { readFinalityWarnings } from './warnings/finality-warnings'
+import { stateWarnings } from './warnings/state-warnings'
+import { OWNER_REPLACED_WARNING, termsWarnings } from './warnings/terms-warnings'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']
 type ActCall = RouteCall<typeof routes.pauseDeployment>

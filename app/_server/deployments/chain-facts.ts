@@ -1,8 +1,8 @@
 import { chainName } from '@/bricks/kit/chains/chain-names'
 import { chainOverHttp, createHttp, hasAnchorV2, isReviveChain } from '@/engine/server'
 import { installation } from '../installation'
-import { logWatchOf } from './revive-warnings'
-import type { ChainFacts, Version } from './terms-warnings'
+import { logWatchOf } from './warnings/revive-warnings'
+import type { ChainFacts, Version } from './warnings/terms-warnings'
 
 /** Describes the installation’s chains for `termsWarnings`. Only those that the version writes or watches are contacted, and an outage is no error. */
 export async function readChainFacts({ content, terms }: Version): Promise<ChainFacts[]> {

@@ -17,7 +17,7 @@ const call = { chain, mode: 'call', contract: `0x${'11'.repeat(20)}`, function: 
 const SOON = { finality: 'confirmations', confirmations: 3 }
 const interval: Trigger = ['interval', { everyMs: 30_000 }]
 const event = (more = {}): Trigger => ['chain-event', { chain, contract: call.contract, event: 'Changed(uint256 count)', ...more }]
-const threshold = (more = {}): Trigger => ['chain-threshold', { ...call, threshold: '5', ...more }]
+const threshold = (more = {}): Trigger => ['chain-threshold', { ...call, line: '5', ...more }]
 
 const reading = (trigger: Trigger, read = {}) =>
   graphOf(

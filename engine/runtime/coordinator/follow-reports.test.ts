@@ -1,15 +1,19 @@
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
+import * as destinations from '../destinations'
+import * as budget from '../runs/budget'
+import * as outcome from '../runs/outcome'
+import * as state from '../runs/state'
 import { checkUndelivered } from './follow-reports'
 
-vi.mock('../destinations', () => ({
-  destinationOf: () => ({
+beforeEach(() => {
+  vi.spyOn(destinations, 'destinationOf').mockReturnValue({
     findDelivery: async () => null,
     retries: { isKept: async (_, { isKept }) => isKept, wouldSucceed: async () => true },
-  }),
-}))
-vi.mock('../runs/budget', () => ({ findBudgetSkipReason: async () => null }))
-vi.mock('../runs/outcome', () => ({ outcomeOf: async () => ({}) }))
-vi.mock('../runs/state', () => ({ loadStateUse: async (_, { stateUse }) => stateUse }))
+  })
+  vi.spyOn(budget, 'findBudgetSkipReason').mockResolvedValue(null)
+  vi.spyOn(outcome, 'outcomeOf').mockResolvedValue({})
+  vi.spyOn(state, 'loadStateUse').mockImplementation(async (_, { stateUse }) => stateUse)
+})
 
 const store = { deployment: async () => ({ version: 1, status: 'running' }), events: async () => [], itemState: async () => null }
 const deps = { store, clock: { nowMs: () => 0 }, chains: new Map([['eip155:7', {}]]) }

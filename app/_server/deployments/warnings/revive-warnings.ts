@@ -1,7 +1,7 @@
 import type { DeploymentWarning } from '@/app/_schemas'
 import type { BundleContent, DeploymentTerms } from '@/engine/core'
 import { REVIVE_WARNING, triggerOf } from '@/engine/server'
-import { catalogue } from '../catalogue'
+import { catalogue } from '../../catalogue'
 
 /** Returns what a workflow’s trigger watches, if it searches an EVM chain’s logs for events or requests. */
 export function logWatchOf(content: Pick<BundleContent, 'plan'>) {

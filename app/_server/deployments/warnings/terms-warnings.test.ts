@@ -1,7 +1,7 @@
 import { zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
 import { type ChainTerms, type DeploymentTerms, findBrick } from '@/engine/core'
-import { catalogue } from '../catalogue'
+import { catalogue } from '../../catalogue'
 import { type ChainFacts, termsWarnings, type Version } from './terms-warnings'
 
 const [LOCAL, BASE, HUB] = ['eip155:31337', 'eip155:8453', `polkadot:${'68'.repeat(16)}`]

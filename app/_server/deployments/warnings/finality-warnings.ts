@@ -1,8 +1,8 @@
 import type { DeploymentWarning } from '@/app/_schemas'
 import { type BundleContent, type DeploymentTerms, operatorsOf } from '@/engine/core'
 import { finalityWarnings } from '@/engine/server'
-import { catalogue } from '../catalogue'
-import { installation } from '../installation'
+import { catalogue } from '../../catalogue'
+import { installation } from '../../installation'
 
 /** Warns if a brick’s default finality would not be the one on its chain’s page. */
 export async function readFinalityWarnings(

@@ -3,7 +3,7 @@ import type { DeploymentWarning } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
 import { CREATE2_PROXY, isDemoUrl } from '@/engine/server'
-import { catalogue } from '../catalogue'
+import { catalogue } from '../../catalogue'
 import { reviveWarnings } from './revive-warnings'
 
 /** A version of a deployment, signed or not. */

@@ -1,7 +1,7 @@
 import type { DeploymentWarning } from '@/app/_schemas'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
 import { type DiscardedState, listDiscardedState } from '@/engine/server'
-import { catalogue } from '../catalogue'
+import { catalogue } from '../../catalogue'
 
 /** A version of a deployment, signed or not. */
 interface StatefulVersion {
