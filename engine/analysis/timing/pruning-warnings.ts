@@ -55,13 +55,13 @@ function compare(
     return report('state_not_kept', effect, tooOld.map(({ fix }) => fix).join(' and '))
   })
   const afterDowntime = needs
-    .flatMap(({ reader, catchUp }) => (catchUp ? { reader, backfillMs: catchUp.backfillMs, safeMs: keptMs - catchUp.ms } : []))
+    .flatMap(({ reader, catchUp }) => (catchUp ? { reader, ...catchUp, safeMs: keptMs - catchUp.ms } : []))
     .filter(({ safeMs, backfillMs }) => safeMs >= Math.min(MARGIN_MS, keptMs) && safeMs < backfillMs)
-    .sort((a, b) => a.safeMs - b.safeMs)
-    .map(({ reader, safeMs, backfillMs }) =>
+    .sort((a, b) => a.safeMs - b.safeMs || Number(a.survivesQueue ?? false) - Number(b.survivesQueue ?? false))
+    .map(({ reader, safeMs, backfillMs, survivesQueue }) =>
       report(
         'nodes_pruned',
-        `${reader} needs the state from the time of each event, so a downtime or a queue is safe for at most ${formatDown(safeMs)}, although the backfill window is ${formatRoughly(backfillMs)}. Older events cannot run on such nodes.`,
+        `${reader} needs the state from the time of each event, so a downtime${survivesQueue ? '' : ' or a queue'} is safe for at most ${formatDown(safeMs)}, although the backfill window is ${formatRoughly(backfillMs)}. Older events cannot run on such nodes.`,
         'keep every downtime shorter than that',
       ),
     )

@@ -26,7 +26,7 @@ export interface StateNeed {
   /** Set if the block can be of any age. It names the block. */
   anyAge?: string
   /** Set if the block is as old as the run’s trigger: how old it is without a downtime, and how much the trigger catches up. */
-  catchUp?: { ms: number; backfillMs: number }
+  catchUp?: { ms: number; backfillMs: number; survivesQueue?: boolean }
 }
 
 export type StateNeedsInput = Omit<TimingInput, 'nowMs'>
@@ -54,7 +54,7 @@ const ageOfTrigger = ({ chain, ...choice }: ChainWatch, paceOf: PaceOf): Age => 
 
 function needsOfTrigger(watch: ChainWatch, paceOf: PaceOf): StateNeed[] {
   const need = { chain: watch.chain, reader: 'The trigger', ages: [ageOfTrigger(watch, paceOf)] }
-  if (watch.kind === 'substrate-event') return [{ ...need, catchUp: { ms: 0, backfillMs: watch.backfillMs } }]
+  if (watch.kind === 'substrate-event') return [{ ...need, catchUp: { ms: 0, backfillMs: watch.backfillMs, survivesQueue: true } }]
   return watch.kind === 'state' ? [need] : []
 }
 

@@ -147,7 +147,7 @@ export function createNodeFetch(allow: readonly string[], options: NodeFetchOpti
       if (!tag) return send(node, url, { ...init, headers })
       const judge = rule.expectBlock(node, tag)
       const { result, copy } = await readResult(await send(node, url, { ...init, headers }), node.chain)
-      const verdict = result ? await judge(result) : null
+      const verdict = result === undefined ? null : await judge(result)
       if (!verdict) return copy
       markBehind(node)
       if (use === 'current') throw new NodeBehind(verdict)

@@ -157,3 +157,12 @@ test.each([
   idle(86_400_000)
   expect(await read()).toBe(expected)
 })
+
+test('a Geth that has no final block after a crash is behind', async () => {
+  const { chain, views, read, findBehind } = await openMeasured(EVM, { count: 2 })
+  views[0] = { hasLostFinality: true }
+  expect([await read(), await read('finalized', 'fetch')]).toEqual([chain.head - 4, chain.head - 4])
+  views[1] = views[0]
+  expect(await read()).toBe('node_behind')
+  expect(await findBehind('finalized')).toMatchObject([{ reason: expect.stringContaining('has no finalized block') }, { position: 2 }])
+})

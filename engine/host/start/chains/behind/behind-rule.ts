@@ -37,6 +37,10 @@ interface RuleOptions<Node> {
 /** Whether a chain is an installation’s own development chain, which is reset, restored and moved in time at will. */
 export const isLocalChain = ({ id, local }: JudgedChain): boolean => local ?? LOCAL_CHAINS.includes(id)
 
+/** After a crash, Geth has no final block until its consensus client names one. Without a mark, the chain may simply lack the tag. */
+const judgeMissing = (tag: BlockTag, used: BlockMark | undefined): Verdict | undefined =>
+  used && `it has no ${tag} block, although block ${used.number} was already used`
+
 /**
  * Creates the rule for a node that answers normally, but with an old block. It is behind at a tag if its block is older than one that has
  * been used, or older than twice the usual delay plus two minutes. Each tag is judged alone, because finality can be stuck while the head
@@ -60,15 +64,21 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
       return value
     }
   }
-  const blocks = createMemo<BlockPosition | undefined>()
+  const blocks = createMemo<BlockPosition | null | undefined>()
   const verdicts = createMemo<Verdict | undefined>()
 
-  /** The chain id is verified first, because a node of another chain must not make the right one seem behind. */
-  async function requestBlock(node: Node, tag: BlockTag, timeoutMs?: number): Promise<BlockPosition | undefined> {
+  /**
+   * Returns null if the node has no block at the tag, and undefined if it gives no valid response. The chain id is verified first, because
+   * a node of another chain must not make the right one seem behind.
+   */
+  async function requestBlock(node: Node, tag: BlockTag, timeoutMs?: number): Promise<BlockPosition | null | undefined> {
     const [{ chainId, requestFor, blockOf }, ask] = [dialectOf(node), node.connect(timeoutMs)]
     try {
       if (!verified.has(node) && (await chainId(ask)) === node.settings.id) verified.add(node)
-      if (verified.has(node)) return await blockOf(await ask(...requestFor(tag)), ask)
+      if (verified.has(node)) {
+        const result = await ask(...requestFor(tag))
+        return result === null ? null : await blockOf(result, ask)
+      }
       node.problem = 'no valid response for this chain'
     } catch {
       verified.delete(node)
@@ -142,6 +152,7 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
   async function probe(node: Node, tag: BlockTag, isUsed: boolean): Promise<Verdict | undefined> {
     const used = markOf(node, tag)
     const block = await blocks(node, tag, () => requestBlock(node, tag, isUsed ? undefined : PROBE_TIMEOUT_MS), 0)
+    if (block === null) return judgeMissing(tag, used)
     return block && judge(node, tag, block, used, isUsed)
   }
 
@@ -150,6 +161,7 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
     expectBlock(node: Node, tag: BlockTag): (result: unknown) => Promise<Verdict> {
       const used = markOf(node, tag)
       return async (result) => {
+        if (result === null) return (await verdicts(node, tag, async () => judgeMissing(tag, used), 0)) ?? null
         const block = await dialectOf(node)
           .blockOf(result, node.connect())
           .catch(() => undefined)

@@ -2,7 +2,12 @@ import * as z from 'zod'
 import type { Json } from '../../../../../bricks/kit'
 import { MAX_BYTES, tooLarge } from '../../../../adapters/evm/rpc/post-rpc'
 
-const responseSchema = z.object({ result: z.json() })
+/** How Geth, and clients that follow the execution API’s specification, say that they have no block at a tag. Others return null. */
+const noBlockSchema = z.union([
+  z.object({ message: z.string().regex(/(finalized|safe) block not found/) }),
+  z.object({ code: z.literal(-39_001) }),
+])
+const responseSchema = z.union([z.object({ result: z.json() }), z.object({ error: noBlockSchema }).transform(() => ({ result: null }))])
 
 /**
  * Reads a JSON-RPC response. Returns its result, if it has one, and a copy of the response whose body can be read again.
