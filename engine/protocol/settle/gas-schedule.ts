@@ -49,8 +49,8 @@ export const GLAMSTERDAM_SCHEDULE: GasSchedule = {
 
 /** Polkadot Hub’s fees and storage deposits, at its usual gas price. */
 const HUB_SCHEDULE: GasSchedule = {
-  ...{ computation: 0.01, transactions: 1_018, calldataBytes: 6.25, floorPerByte: 6.25, signatures: 30, reads: 100, writes: 20 },
-  ...{ newSlots: 3_300, newContracts: 408_000, codeBytes: 3.75, codeUploads: 514_000 },
+  ...{ computation: 0.0001, transactions: 1_018, calldataBytes: 6.25, floorPerByte: 6.25, signatures: 23, reads: 97, writes: 0 },
+  ...{ newSlots: 3_300, newContracts: 402_000, codeBytes: 3.75, codeUploads: 514_000 },
 }
 
 const KNOWN_SCHEDULES = new Map([

@@ -2,7 +2,7 @@ import { type Hex, keccak256 } from 'viem'
 import { expect, test } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import { GLAMSTERDAM_SCHEDULE, PRAGUE_SCHEDULE } from '../../protocol/settle/gas-schedule'
-import { groupWorksOf, type Metering, minFeedsToGroup, worksOf } from '../../protocol/settle/write-cost'
+import { groupWorksOf, type Metering, minFeedsToGroup, uploadWork, worksOf } from '../../protocol/settle/write-cost'
 import { meteringOf } from './metering-of'
 import { PROBES, RECORDED } from './recorded-gas.fixture'
 
@@ -38,6 +38,7 @@ test.each([
   ['osaka', 0.01],
   ['glamsterdam', 0.03],
   ['gethDev', 0.03],
+  ['hub', 0.1],
 ] as const)('the estimates of %s give quotes within %f of its receipts', async (node, tolerance) => {
   const receipts = new Map(Object.entries(RECORDED[node].receipts))
   for (const [name, { gas }] of Object.entries(quotesOf(await meteringOf(chainWith(RECORDED[node].estimates)))))
@@ -83,4 +84,16 @@ test('under Glamsterdam, a group needs more feeds to save gas, the smaller its c
     [4, 3, 2],
   ])
   expect(minFeedsToGroup({ id }, 7, 64)).toBeNull()
+})
+
+test('on Polkadot Hub, only the chain’s first feed and first group pay for their code', async () => {
+  // These are the feed’s estimate and the receipts on a chain that had neither.
+  const chain = chainWith([...RECORDED.hub.estimates.slice(0, 13), 1_008_459])
+  const empty = await meteringOf(chain)
+  const { feed, firstValue, group } = quotesOf(empty)
+  expect((feed.gas + firstValue.gas + uploadWork(empty, 'feed').gas) / (996_178 + 924_133)).toBeCloseTo(1, 1)
+  expect((group.gas + uploadWork(empty, 'group').gas) / 969_453).toBeCloseTo(1, 1)
+  chain.estimates = RECORDED.hub.estimates
+  const used = await meteringOf(chain)
+  expect([uploadWork(used, 'feed').gas, uploadWork(used, 'group').gas]).toEqual([0, 0])
 })
