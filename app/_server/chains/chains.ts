@@ -85,7 +85,7 @@ async function viewChain(
   const isUp = state.state === 'up'
   const [gasPriceWei, metering, forkRules, deliveryGas] = await Promise.all([
     isUp ? chain.gasPriceWei().catch(() => null) : null,
-    isUp ? readMetering(chain, SCHEDULE_MAX_AGE_MS) : lastMeteringOf(chain),
+    isUp ? readMetering(chain, { maxAgeMs: SCHEDULE_MAX_AGE_MS }) : lastMeteringOf(chain),
     isUp ? readForkRules(chain).catch(() => null) : null,
     account && !local ? readRecentDeliveryGas(id, account.address) : 0,
   ])
