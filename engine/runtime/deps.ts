@@ -73,9 +73,9 @@ export interface RuntimeDeps {
   sent: Map<Hex, number>
   /** Makes this process’s transaction monitor poll a chain immediately. */
   kick(chain: ChainId): void
-  /** Writes one line to the engine’s log. */
   /** Returns a chain’s RPC nodes that are behind at a tag, none if it has a good node, and undefined if no node responds. */
   findBehind?(chain: string, tag: BlockTag): Promise<LaggingNode[] | undefined>
+  /** Writes one line to the engine’s log. */
   log(message: string, about?: { run?: string; deployment?: string; chain?: string }): void
   watcher?: RunWatcher
 }

@@ -13,8 +13,8 @@ export async function probeChain(settings: ChainSettings, options: RpcOptions = 
   const rpc = createRpc(settings, options)
   try {
     await checkNodes(settings, options)
-    await checkTag(settings, rpc)
     await checkContracts(settings, rpc)
+    await checkTag(settings, rpc)
   } catch (error) {
     throw toChainFault(settings, error)
   }
@@ -51,7 +51,15 @@ async function checkTag({ name, finality }: ChainSettings, rpc: PublicClient): P
   try {
     if (await rpc.request({ method: 'eth_getBlockByNumber', params: [finality.tag, false] })) return
   } catch (error) {
-    if (!readRpcError(error)) throw error
+    const refusal = readRpcError(error)
+    if (!refusal) throw error
+    // Geth says this after a crash, until its consensus client names a block. An engine that starts meanwhile must keep the chain.
+    if (refusal.message.includes(`${finality.tag} block not found`))
+      throw new Fault('finality_tag_unsupported', `${name} has no “${finality.tag}” block.`, {
+        remedy:
+          'Wait for the node to catch up. If the chain never has one, set the finality tag to latest, with a number of confirmations.',
+        retry: true,
+      })
   }
   throw new Fault('finality_tag_unsupported', `${name} does not know the block tag “${finality.tag}”.`, {
     remedy: 'Set the finality tag to latest, with a number of confirmations.',

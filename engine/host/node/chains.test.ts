@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../adapters/clock/system-clock'
-import { withChainReads } from '../../adapters/evm'
+import { probeChain, withChainReads } from '../../adapters/evm'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
+import { feedFactoryDeployed, oracleAnchorDeployed } from '../../contracts/deployed.gen'
 import { openNodeChains } from './chains'
 import { createRedact, redactFault, withRedactedChainErrors } from './redact'
 
@@ -48,4 +49,30 @@ test('a provider’s error is recorded without the API key and the host that it 
   const body = JSON.stringify({ method: 'eth_blockNumber', params: [] })
   const reply = await http.request({ method: 'POST', url: 'chain:eip155:1', headers: {}, body, timeoutMs: 30_000, maxBytes: 4_096 })
   expect(JSON.parse(reply.body).error.message).toBe('Project … at [hidden] is disabled')
+})
+
+test('a Geth without a final block after a crash neither lowers the finality nor fails its check for good', async () => {
+  let hasCrashed = false
+  const block = { number: '0x1000', timestamp: `0x${Math.floor(systemClock.nowMs() / 1_000).toString(16)}` }
+  const anchor = `0x${'11'.repeat(20)}` as const
+  const server = await startLoopback(async (request, response) => {
+    const { id, method, params: [first] = [] } = JSON.parse(Buffer.concat(await request.toArray()).toString())
+    const { code } = first === anchor ? oracleAnchorDeployed : feedFactoryDeployed
+    const result = new Map(Object.entries({ eth_getBlockByNumber: block, eth_getCode: code })).get(method) ?? '0x1'
+    const error = hasCrashed && ['safe', 'finalized'].includes(first) && { code: -32_000, message: `${first} block not found` }
+    response.end(JSON.stringify({ jsonrpc: '2.0', id, ...(error ? { error } : { result }) }))
+  })
+  onTestFinished(server.close)
+  const { fetchCurrent, settingsOf } = openNodeChains({ 'eip155:1': [server.origin] })
+  await fetchCurrent(server.origin, {
+    method: 'POST',
+    body: JSON.stringify({ method: 'eth_getBlockByNumber', params: ['finalized', false] }),
+  })
+  hasCrashed = true
+  await expect(settingsOf('eip155:1')).rejects.toMatchObject({ retry: true, message: expect.stringContaining('no final block') })
+  hasCrashed = false
+  const settings = await settingsOf('eip155:1')
+  expect(settings.finality.tag).toBe('finalized')
+  hasCrashed = true
+  await expect(probeChain({ ...settings, anchor })).rejects.toMatchObject({ code: 'finality_tag_unsupported', retry: true })
 })

@@ -9,6 +9,7 @@ import { GETH_DEV_CHAIN_ID } from '../../adapters/evm/survey'
 import { genesisAt } from '../../adapters/substrate/rpc'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { Chain, ChainId, ChainSettings, SubstrateChain } from '../../interfaces'
+import { NODE_BEHIND_REMEDY } from '../../protocol/health/nodes-behind'
 import { createNodeFetch } from '../start/chains/node-fetch'
 import { firstChain } from '../start/settings'
 import type { NodeSettings } from './settings'
@@ -69,7 +70,7 @@ export function openNodeChains(
   { payerKey = generatePrivateKey(), dataDir }: { payerKey?: Hex; dataDir?: string } = {},
 ) {
   const readable = Object.entries(rpc).map(([id, rpcUrls]) => ({ id, rpcUrls }))
-  const { fetch, fetchCurrent, fetchIgnoringCooldown, registerChains } = createNodeFetch([], { dataDir })
+  const { fetch, fetchCurrent, fetchIgnoringCooldown, registerChains, findBehind } = createNodeFetch([], { dataDir })
   registerChains(readable)
   const chains = new Map<ChainId, Chain>()
   const finality = new Map<ChainId, ChainFinality>()
@@ -79,6 +80,12 @@ export function openNodeChains(
   async function surveyUrl(id: ChainId, url: string): Promise<Chain> {
     const found = await surveyChain(url, { fetch: fetchIgnoringCooldown, isPatient: id === `eip155:${GETH_DEV_CHAIN_ID}` })
     if (`eip155:${found.chainId}` !== id) throw chainIdMismatchFault(id, url, found.chainId, id)
+    // Geth can lack its final blocks after a crash. The survey is kept, so it would lower the chain’s finality until the next start.
+    if (!found.tags.finalized && !found.tags.safe && ((await findBehind(id, 'finalized')) ?? (await findBehind(id, 'safe'))))
+      throw new Fault('chain_unreachable', `An RPC node of ${id} has no final block, although the chain has had one.`, {
+        remedy: NODE_BEHIND_REMEDY,
+        retry: true,
+      })
     const defaults = defaultSettings(id, rpc[id] ?? [])
     // The local chain keeps the default finality: a development node reports `finalized` 64 blocks late, although its blocks never change.
     return open({ ...defaults, ...settingsFor(found), ...(defaults.local ? { finality: defaults.finality } : {}) })
