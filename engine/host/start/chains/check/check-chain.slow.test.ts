@@ -118,6 +118,11 @@ test.concurrent('a sequencer without a pool leaves the replacement untested', as
   expect(formatCheckReport(report)).toMatch(/No step failed\. Not tested: replacement\.$/)
 })
 
+test.concurrent('pallet-revive, which mines either of two waiting transactions, leaves the replacement untested', async (context) => {
+  const { check } = await chainBehind(context, { web3_clientVersion: () => 'eth-rpc/unknown-unknown/x86_64-unknown-linux-gnu/rustc1.95.0' })
+  expect(problemsOf(await check())).toEqual({ replacement: matching(/^not_tested: On pallet-revive/) })
+})
+
 test.concurrent('any other rejection of the transaction to be replaced fails the step', async (context) => {
   const { check, chain } = await chainBehind(context, {
     eth_sendRawTransaction: async (params, pass) =>

@@ -9,9 +9,10 @@ import { checkFault, NotTested } from './check-fault'
 /**
  * Checks that the node lets a transaction be replaced by one with a higher fee. The original skips a nonce, so it waits in the pool however
  * fast blocks come. An underpriced one would wait too, but could never be removed from a node that rejects replacements.
- * @throws {NotTested} if the node does not hold a transaction behind a nonce gap.
+ * @throws {NotTested} if the node does not hold a transaction behind a nonce gap, or does not rank transactions by fee.
  */
 export async function checkReplacement({ chain, account }: StepContext): Promise<string> {
+  if (await chain.isRevive()) throw new NotTested('On pallet-revive, a higher fee does not decide which of two transactions is mined.')
   const transfer = emptyTransfer(chain)
   const nonce = (await account.awaitIdle()) + 1
   // Outbidding the last mined transaction meets any minimum fee that the node has enforced so far.
