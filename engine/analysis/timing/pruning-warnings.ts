@@ -42,16 +42,16 @@ function compare(
   // The block time is unknown only for a chain without settings that does not respond.
   if (Number.isNaN(keptMs)) return []
   const limit = `${keeps} only ${blocks.toLocaleString('en-US')} blocks, or about ${formatDown(keptMs)}.`
-  const report = (code: string, effect: string, fix: string) => ({ code, message: `${limit} ${effect}`, remedy: `${archive}, or ${fix}.` })
+  const report = (code: string, effect: string, fix: string) => ({ code, message: `${effect} ${limit}`, remedy: `${archive}, or ${fix}.` })
   const failing = needs.flatMap(({ reader, ages, anyAge }) => {
     const tooOld = ages.filter(({ ms }) => ms > 0 && ms + MARGIN_MS > keptMs)
     if (tooOld.length === 0)
       return anyAge
-        ? report('state_not_kept', `${reader} reads ${anyAge}, and fails if it is older than that.`, 'read only newer blocks')
+        ? report('state_not_kept', `${reader} reads ${anyAge}, and fails if that block is pruned.`, 'read only newer blocks')
         : []
     const ageMs = Math.max(...tooOld.map(({ ms }) => ms))
     const age = `${Math.round(ageMs / blockMs).toLocaleString('en-US')} blocks or ${formatRoughly(ageMs)}`
-    const effect = `${reader} reads state that is about ${age} old, so it fails on such nodes.`
+    const effect = `${reader} reads state that is about ${age} old, so it needs an archive node.`
     return report('state_not_kept', effect, tooOld.map(({ fix }) => fix).join(' and '))
   })
   const afterDowntime = needs
@@ -61,7 +61,7 @@ function compare(
     .map(({ reader, safeMs, backfillMs, survivesQueue }) =>
       report(
         'nodes_pruned',
-        `${reader} needs the state from the time of each event, so a downtime${survivesQueue ? '' : ' or a queue'} is safe for at most ${formatDown(safeMs)}, although the backfill window is ${formatRoughly(backfillMs)}. Older events cannot run on such nodes.`,
+        `${reader} needs the state from the time of each event, so a downtime${survivesQueue ? '' : ' or a queue'} is safe for at most ${formatDown(safeMs)}, although the backfill window is ${formatRoughly(backfillMs)}. Older events need an archive node.`,
         'keep every downtime shorter than that',
       ),
     )

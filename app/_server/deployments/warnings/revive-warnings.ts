@@ -18,7 +18,11 @@ export function reviveWarnings(
   const warnings: DeploymentWarning[] = []
   const targets = Object.values(terms.targets).flatMap((all) => all.filter(({ chain }) => chain === id))
   if (targets.length > 0)
-    warnings.push({ code: 'untested_chain', ...REVIVE_WARNING, message: `The workflow writes to ${name}. ${REVIVE_WARNING.message}` })
+    warnings.push({
+      code: 'untested_chain',
+      ...REVIVE_WARNING,
+      message: `The workflow writes to ${name}, which differs from Ethereum. ${REVIVE_WARNING.message}`,
+    })
   if (terms.chains?.[id]?.group && targets.some(({ contract, feed }) => contract === 'feed' || feed))
     warnings.push({
       code: 'group_partial_writes',
