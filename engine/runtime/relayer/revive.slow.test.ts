@@ -93,13 +93,15 @@ test('a receiver that burns its gas or loops fails its own call, which can be re
     const run = (await queue.send(value).then(queue.finish)).at(-1)
     expect(run).toMatchObject({ status: 'failed', reason: expect.stringMatching(`${address}.* gas `) })
   }
-  node.exhausting.clear()
-  const [first] = await queue.send(2).then(queue.finish)
-  expect([await queue.paid(), await openItems(queue)]).toMatchObject([[[2]], Array(2).fill({ kind: 'call', can_retry: true })])
-
+  const [first] = await queue.finish()
   await expect(queue.retry(first.id, 0)).rejects.toMatchObject({ code: 'retry_too_early' })
+  // The reports expire first, because the engine itself sends a valid one as soon as its receiver accepts it.
   await pass(5 * MINUTE_MS)
   await installation.node.finalize()
+  node.exhausting.clear()
+  await queue.send(2).then(queue.finish)
+  expect([await queue.paid(), await openItems(queue)]).toMatchObject([[[2]], Array(2).fill({ kind: 'call', can_retry: true })])
+
   await queue.retry(first.id, 0).then(queue.finish)
   expect([await queue.paid(), await openItems(queue)]).toMatchObject([[[2, 0]], [{ run: 2 }]])
 })
