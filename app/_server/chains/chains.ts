@@ -13,9 +13,9 @@ import {
   readForkRules,
 } from '@/engine/server'
 import { database } from '../database'
-import { isBalanceLow } from '../estimates/low-balance'
 import { installation } from '../installation'
 import { coinPriceOf } from './coin-prices'
+import { isBalanceLow } from './low-balance'
 import { readMetering } from './read-metering'
 import { samplesOf } from './sample-contracts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isBalanceLow } from './low-balance'
+import { isBalanceLow } from '../chains/low-balance'
 import { resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 
 test('a quote warns of the installation’s limits that are lower than the webhook’s, and names them', () => {

@@ -81,7 +81,7 @@ export async function servePublicNode(
     asked.set(kind, (asked.get(kind) ?? 0) + 1)
     const reply = { jsonrpc: '2.0', id }
     if (unknown.test(method)) return { ...reply, error: { code: -32_601, message: `the method ${method} does not exist/is not available` } }
-    if (method === 'web3_clientVersion') return { ...reply, result: 'Geth/v1.16.7-stable/linux-amd64/go1.25.1' }
+    if (method === 'web3_clientVersion' && !answers[method]) return { ...reply, result: 'Geth/v1.16.7-stable/linux-amd64/go1.25.1' }
     const ask = async (given: unknown[]) => ({ ...(await fullNode(method, given)), ...reply })
     try {
       const own = answers[method]?.(params, async (given) => (await ask(given)).result)

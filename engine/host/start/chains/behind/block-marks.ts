@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
+import { Fault } from '../../../../../bricks/kit'
 import type { BlockTag } from '../../../../protocol/health/nodes-behind'
-import { describeWriteError } from '../../../supervisor/errors'
 import { warn } from '../../../telemetry/log'
 
 const markSchema = z.object({
@@ -47,7 +47,7 @@ export function openBlockMarks(dataDir: string | undefined) {
       try {
         if (dataDir !== undefined) writeMark(file, mark)
       } catch (error) {
-        if (!hasWarned) warn(`Cannot write ${file}: ${describeWriteError(error)}. After a restart, a rewound RPC node may go unnoticed.`)
+        if (!hasWarned) warn(`Cannot write ${file}: ${Fault.from(error).message}. After a restart, a rewound RPC node may go unnoticed.`)
         hasWarned = true
       }
     },
