@@ -56,9 +56,7 @@ test.each([
   ],
   ['a fixed block', reading(interval, { block: 'given', blockId: '5' }), /a fixed block/, reading(event(), { block: 'latest' })],
 ])('%s that is pruned warns, and the remedy works', (_name, graph, warning, fixed) => {
-  expect(warn(graph)).toMatch(
-    /^state_not_kept: .* needs an archive node\. The nodes of Rollup keep the state of only 128 blocks, or about 4 min\./,
-  )
+  expect(warn(graph)).toMatch(/^state_not_kept: .* reads .*\. The nodes of Rollup keep the state of only 128 blocks, or about 4 min\./)
   expect(warn(graph)).toMatch(warning)
   expect(warn(fixed)).toBe('')
   expect(warn(graph, { kept: combineKeptStates([FULL, { kind: 'all', blocks: 200 }]) })).toBe('')
