@@ -105,7 +105,8 @@ export interface Chain {
   readonly relayer: Address
   /** Whether pallet-revive runs the chain’s contracts, as on Polkadot Hub. The node is asked once. */
   isRevive(): Promise<boolean>
-  genesis(): Promise<Hex>
+  /** Returns the hash of the chain’s first block, or null if the nodes have pruned it. */
+  genesis(): Promise<Hex | null>
   head(): Promise<BlockRef>
   /** Returns the newest block that is final under the finality policy. Pass the `head` block, if known, to save a request. */
   final(head?: BlockRef): Promise<BlockRef>

@@ -2,7 +2,11 @@ import { type Hex, numberToHex, type PublicClient } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { BlockRef, Chain, ChainSettings } from '../../interfaces/chain'
 import { toRef } from './block-ref'
+import { createReviveCheck } from './revive'
 import { readRpcError, toChainFault } from './rpc/rpc'
+
+/** pallet-revive keeps its Ethereum blocks in the chain’s state, so a full node prunes them too, even block 0. */
+const PRUNED_BLOCK = /state already discarded/i
 
 /** Creates the `Chain` methods that read blocks. Nothing is cached, because a reorg can replace the block at any height. */
 export function createBlockReader(
@@ -10,6 +14,7 @@ export function createBlockReader(
   rpc: PublicClient,
 ): Pick<Chain, 'genesis' | 'head' | 'final' | 'block' | 'finalAt'> {
   const { name, finality, blockTimeMs, local } = settings
+  const isRevive = createReviveCheck(settings, rpc)
 
   async function read(at: Hex | 'latest' | 'safe' | 'finalized' | 'earliest'): Promise<BlockRef | null> {
     try {
@@ -18,6 +23,7 @@ export function createBlockReader(
       // A node that has not reached this height may respond with an error instead of null.
       if (at.startsWith('0x') && /not found|unknown block|out ?of ?range|unfinalized data/i.test(readRpcError(error)?.message ?? ''))
         return null
+      if (at.startsWith('0x') && PRUNED_BLOCK.test(readRpcError(error)?.message ?? '')) return null
       throw toChainFault(settings, error)
     }
   }
@@ -84,7 +90,13 @@ export function createBlockReader(
   /**
    * Returns the hash that identifies the chain. Chains that became EVM-compatible later have no block 0, so their earliest block is used.
    */
-  const genesis = async () => ((await block(0n)) ?? (await readOrFault('earliest'))).hash
+  async function genesis(): Promise<Hex | null> {
+    const first = await block(0n)
+    if (first) return first.hash
+    // A pruning node’s earliest block keeps changing, so it identifies nothing.
+    if (await isRevive()) return null
+    return (await readOrFault('earliest')).hash
+  }
 
   return { genesis, head, final, block, finalAt }
 }

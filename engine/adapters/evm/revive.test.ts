@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { pad, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
 import { findReceiverFault } from '../../runtime/relayer/check-exhaustion'
+import { checkGenesis } from '../../runtime/relayer/open-account'
 import { findUnwrittenFeeds } from '../../runtime/tx-monitor/read-group-writes'
 import { createEvmChain } from './create-evm-chain'
 import { asReviveNode, REVIVE_ERRORS } from './revive-node.fixture'
@@ -105,4 +106,18 @@ test('one receiver’s timeout fails no other read while the node responds', asy
   await chain.isRevive()
   const [looping, ...others] = [RECEIVER, ...Array(100).fill(ANCHOR)].map((to) => chain.call({ to, data: '0x' }).catch(({ code }) => code))
   expect(await Promise.all([looping, ...others])).toEqual(['chain_unreachable', ...Array(100).fill(pad('0x01'))])
+})
+
+test('a full node that has pruned its old blocks can be used, and an archive node later', async () => {
+  const message = 'Cannot construct OnlineClientAtBlock: Client error: UnknownBlock: State already discarded for 0x75b3 (4003)'
+  const pruning = nodeWith((method, params) => {
+    if (method === 'web3_clientVersion') return { result: 'eth-rpc/unknown' }
+    return method === 'eth_getBlockByNumber' && params[0] !== 'latest' ? { error: { code: -32_000, message } } : undefined
+  })
+  const full = chainOn(pruning)
+  const archive = { ...full, genesis: async () => pad('0x07') }
+  const open = async (chain, genesis) =>
+    (await checkGenesis({ store: { account: async () => genesis && { genesis }, accounts: async () => [] } }, chain)).genesis
+  expect(await full.block(5n)).toBeNull()
+  expect([await open(full, null), await open(full, pad('0x07')), await open(archive, zeroHash)]).toEqual([zeroHash, pad('0x07'), zeroHash])
 })

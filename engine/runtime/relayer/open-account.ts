@@ -1,4 +1,4 @@
-import type { Hex } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { AccountRecord, Chain } from '../../interfaces'
 import type { RuntimeDeps } from '../deps'
@@ -7,6 +7,8 @@ import { lowerAddress } from './relay'
 type AccountDeps = Pick<RuntimeDeps, 'store' | 'log'>
 
 const RECENT_NONCES = 20
+/** The stored hash of a chain whose nodes had pruned its first block. Only the chain id and the contracts identify such a chain. */
+const UNKNOWN_GENESIS = zeroHash
 
 /**
  * Checks, without writing, that the chain’s genesis hash matches the stored one. A mismatch is accepted if the stored hash evidently came
@@ -17,6 +19,9 @@ export async function checkGenesis({ store }: AccountDeps, chain: Chain): Promis
   const { id, name, rpcUrls } = chain.settings
   const genesis = await chain.genesis()
   const stored = await store.account(id, lowerAddress(chain.relayer))
+  // A new relayer must get the hash of the one that it replaces, or that one’s pending transactions would no longer be followed.
+  const known = stored ?? (await store.accounts()).find((account) => account.chain === id)
+  if (genesis === null || known?.genesis === UNKNOWN_GENESIS) return { genesis: known?.genesis ?? UNKNOWN_GENESIS, mistaken: null }
   if (!stored || stored.genesis === genesis) return { genesis, mistaken: null }
   const isMistaken = (await store.isChainUnused(id)) || (await hasOurTransactions(store, chain))
   // A running engine is connected to the chain that the database records, so the stored hash is only corrected while none runs.
