@@ -30,13 +30,9 @@ export const runSummarySchema = z.object({
   createdMs: timeMs,
   endedMs: timeMs.nullable(),
   retryingSinceMs: timeMs.optional().meta({ description: 'Present while the run only waits for the retry of a message or upload.' }),
-  queued: z
-    .literal(true)
-    .optional()
-    .meta({
-      description:
-        'Present while the run is `due` and waits for earlier runs of its deployment, or waits for the retry of its pruned event.',
-    }),
+  queued: z.literal(true).optional().meta({
+    description: 'Present while the run is `due` and waits for earlier runs of its deployment, or waits for the retry of its pruned event.',
+  }),
   retryOf: z.object({ id: hex32, number: z.int().nullable(), slot: z.int() }).optional().meta({
     description: 'Present if the run signs the call in this slot of an earlier run again. `number` is null once that run is deleted.',
   }),
