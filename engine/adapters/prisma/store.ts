@@ -8,6 +8,7 @@ import { createLeaderLocks, type LeaderLock } from './leader-lock'
 import { createListener } from './listen'
 import { type Claims, ENGINE_LOCK, joinEngines } from './queries/claim-runs'
 import { toHex } from './rows'
+import { createSafeguardStore, type SafeguardStore } from './safeguards/safeguard-store'
 import { openSql } from './sql'
 import { type AlertStore, createAlertStore } from './stores/alert-store'
 import { type BudgetStore, createBudgetStore } from './stores/budget-store'
@@ -88,6 +89,7 @@ export interface Store
     HealthStore,
     HostLimitStore,
     UsageStore,
+    SafeguardStore,
     NetworkStore,
     CensusStore,
     WorkerRecordStore,
@@ -163,6 +165,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createProposalStore(db),
     ...createPublicationStore(db),
     ...createUsageStore(db),
+    ...createSafeguardStore(db),
     ...createHealthStore(db),
     ...createHostLimitStore(sql),
     ...createNetworkStore(db),
