@@ -24,6 +24,7 @@ import fallback from './fallback'
 import feedRead from './feed-read'
 import feedWrite from './feed-write'
 import forEach from './for-each'
+import form from './form'
 import formula from './formula'
 import graphql from './graphql'
 import hash from './hash'
@@ -105,6 +106,7 @@ export const bricks = [
   feedRead,
   feedWrite,
   forEach,
+  form,
   formula,
   graphql,
   hash,

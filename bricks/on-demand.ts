@@ -28,6 +28,7 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   'feed-read': () => import('./feed-read'),
   'feed-write': () => import('./feed-write'),
   'for-each': () => import('./for-each'),
+  form: () => import('./form'),
   formula: () => import('./formula'),
   graphql: () => import('./graphql'),
   hash: () => import('./hash'),

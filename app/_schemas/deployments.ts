@@ -182,6 +182,10 @@ export const deploymentSummarySchema = z.object({
   nextDueMs: timeMs.nullable(),
   /** Present only for a deployment with a chain trigger. */
   wokenBy: wokenBySchema.optional(),
+  form: z
+    .array(z.object({ name: z.string(), type: z.string() }))
+    .optional()
+    .meta({ description: 'The fields of its Form trigger, for which each `run` action has `values`.' }),
   scheduledOnly: z.literal(true).optional().meta({ description: 'Present if it draws from drand, and therefore refuses manual runs.' }),
   usesDemoData: z
     .literal(true)

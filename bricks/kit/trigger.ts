@@ -1,5 +1,6 @@
 import type { ChainWatch } from './chains/chain-watch'
 import type { Host } from './host'
+import type { FormField, TypedValue } from './types/form-field'
 import type { Value } from './types/values'
 
 /**
@@ -35,6 +36,7 @@ export interface TriggerSpec<Config> {
   punctual?(config: Config): boolean
   /** The policy for missed due times. Defaults to `last`. */
   missed?(config: Config): MissedRunPolicy
+  form?: FormSpec<Config>
   wake?: WakeSpec<Config>
   delivery?: DeliverySpec<Config>
   backtest?: TriggerBacktestSpec<Config>
@@ -43,6 +45,13 @@ export interface TriggerSpec<Config> {
    * @throws {Fault} for settings that do not compile.
    */
   watch?(config: Config): ChainWatch
+}
+
+/** For a trigger whose manual runs carry values that the owner has typed and signed. */
+interface FormSpec<Config> {
+  fields(config: Config): FormField[]
+  /** Returns the input of a run with these values. @throws {Fault} `bad_value` unless they fit the fields. */
+  input(config: Config, dueMs: number, values: readonly TypedValue[]): Value
 }
 
 /** The result of a wake check: whether to start a run, the reason, and the state to pass to the next check. */

@@ -15,6 +15,7 @@ import { ErrorState } from '@/app/_ui/layout/error-state'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { Dialog } from '@/app/_ui/overlays/dialog'
 import { toast } from '@/app/_ui/overlays/toast'
+import type { TypedValue } from '@/bricks/kit/types/form-field'
 import type { OwnerAct } from '@/engine/core'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
@@ -23,29 +24,34 @@ import { deployTexts } from './texts'
 
 type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry'>
 
+type ActFields = { catchUp?: true; values?: TypedValue[] }
+
+const ValuesDialog = lazyComponent(async () => (await import('./actions/values-dialog')).ValuesDialog, { rare: true })
 const NewOwnerHint = lazyComponent(async () => (await import('./approvers/new-owner')).NewOwnerHint, { rare: true })
-const ResumeDialog = lazyComponent(async () => (await import('./resume-dialog')).ResumeDialog, { rare: true })
+const ResumeDialog = lazyComponent(async () => (await import('./actions/resume-dialog')).ResumeDialog, { rare: true })
 
 /**
  * The owner’s actions on a deployment: run now, pause or resume, and close. Each asks the wallet for one signature. With approvers, all
  * but a pause become proposals.
  */
 export function DeploymentActions({ deployment, onDone }: { deployment: Deployment; onDone?: () => void }) {
-  const { id, name, owner, instance, status, operatorStop, stakePha, approvers } = deployment
+  const { id, name, owner, instance, status, operatorStop, stakePha, approvers, form } = deployment
   const { account, isGone } = useWallet()
-  const [confirming, setConfirming] = useState<'pause' | 'resume' | 'close'>()
+  const [confirming, setConfirming] = useState<Action>()
+  const [unsentValues, setUnsentValues] = useState<TypedValue[]>()
   const [lastAction, setLastAction] = useState<Action>()
   const [isSigning, setSigning] = useState(false)
   const walletRequest = useWalletRequest()
   const isLocal = useLocalMode()
-  const mutation = useMutation(async (action: Action, address: string, catchUp: boolean) => {
+  const mutation = useMutation(async (action: Action, address: string, fields: ActFields) => {
     const signal = walletRequest.start()
     const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
     const text = { version: 2 as const, name, address }
     const act = { action, text, instance, owner, nonce: nextNonce, expiryMs: expiryOfAct({ action }, approvers, nowMs), deployment: id }
     setSigning(true)
-    const signed = await signAct(catchUp ? { ...act, catchUp } : act, signal).finally(() => setSigning(false))
+    const signed = await signAct({ ...act, ...fields }, signal).finally(() => setSigning(false))
     const sent = await sendAct({ signed }, approvers, (body) => send(action, id, body, deployment))
+    setUnsentValues(undefined)
     if (!sent.isDone) announceProposal(sent.proposal)
     void refreshQueries('deployments')
     void refreshQueries('runs')
@@ -56,12 +62,13 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
   const { problem } = mutation
   const busy = mutation.busy ? lastAction : undefined
 
-  function perform(action: Action, catchUp = false) {
+  function perform(action: Action, fields: ActFields = {}) {
     if (!account) return
     setLastAction(action)
     // The dialog would cover the Cancel button while the wallet is open.
     setConfirming(undefined)
-    mutation.run(action, account.address, catchUp)
+    setUnsentValues(fields.values)
+    mutation.run(action, account.address, fields)
   }
 
   const button = (action: Action) => ({
@@ -74,7 +81,11 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
       {/* biome-ignore lint/a11y/useSemanticElements: buttons that belong together, not fields of a form */}
       <div role="group" aria-label={deployTexts.acts} className="flex flex-wrap gap-2">
         {!deployment.wokenBy && !deployment.scheduledOnly && (
-          <Button icon={<Zap size={14} aria-hidden="true" />} {...button('run')} onClick={() => perform('run')}>
+          <Button
+            icon={<Zap size={14} aria-hidden="true" />}
+            {...button('run')}
+            onClick={() => (form ? setConfirming('run') : perform('run'))}
+          >
             {deployTexts.run}
           </Button>
         )}
@@ -120,8 +131,21 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
         confirm={approvers ? proposalTexts.propose : deployTexts.close}
         onConfirm={() => perform('close')}
       />
+      {confirming === 'run' && form && (
+        <ValuesDialog
+          fields={form}
+          unsent={unsentValues}
+          approvers={approvers}
+          onClose={() => setConfirming(undefined)}
+          onConfirm={(values) => perform('run', { values })}
+        />
+      )}
       {confirming === 'resume' && (
-        <ResumeDialog approvers={approvers} onClose={() => setConfirming(undefined)} onConfirm={(catchUp) => perform('resume', catchUp)} />
+        <ResumeDialog
+          approvers={approvers}
+          onClose={() => setConfirming(undefined)}
+          onConfirm={(catchUp) => perform('resume', catchUp ? { catchUp } : {})}
+        />
       )}
       {approvers && (
         <Dialog

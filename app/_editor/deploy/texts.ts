@@ -225,6 +225,8 @@ export const deployTexts = {
   resume: 'Resume',
   close: 'Close',
   run: 'Run now',
+  valuesTitle: 'Enter the values of this run',
+  signAndRun: 'Sign and run',
   paused: 'Paused. No new runs start.',
   pausedWatch: 'Paused. You can catch up on missed events when you resume.',
   resumeTitle: 'Resume this deployment?',

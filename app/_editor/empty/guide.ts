@@ -61,17 +61,17 @@ export function guideStep(graph: Graph, catalogue: Catalogue, skipped: ReadonlyS
   const writes = kinds.has('settle') || kinds.has('effect')
   // A Jump limit or a When present leaves the question open, so that it can be combined with another answer.
   const isFiltered = used.some((brick) => brick?.kind === 'state' && !brick.flow?.hold) || has(graph, 'condition')
-  const hasEnough = chainTriggerOf(graph, catalogue) !== undefined && (skipped.has('look') || isFiltered || writes)
+  const hasEnough = valueTriggerOf(graph, catalogue) !== undefined && (skipped.has('look') || isFiltered || writes)
   if (!kinds.has('observe') && !hasEnough) return 'look'
   if (kinds.has('observe') && !kinds.has('agree')) return 'agree'
   if (writes) return undefined
   return isFiltered || skipped.has('onlyIf') ? 'write' : 'onlyIf'
 }
 
-/** The chain trigger of a graph, or the custom brick that contains it. Its values need no agreement. */
-export function chainTriggerOf(graph: Graph, catalogue: Catalogue): GraphNode | undefined {
+/** The chain trigger or Form of a graph, or the custom brick that contains it. Its values need no agreement. */
+export function valueTriggerOf(graph: Graph, catalogue: Catalogue): GraphNode | undefined {
   const expansion = expandGraph(graph)
-  const trigger = expansion.graph.nodes.find((node) => brickOf(node, catalogue)?.trigger?.watch)
+  const trigger = expansion.graph.nodes.find((node) => node.brick === 'form' || brickOf(node, catalogue)?.trigger?.watch)
   return trigger && graph.nodes.find(({ id }) => id === outermostId(expansion, trigger.id))
 }
 
@@ -174,9 +174,9 @@ function withTarget(graph: Graph, id: string, settings: unknown): Graph {
 
 const decides = (node: GraphNode, catalogue: Catalogue): boolean => ['flow', 'state'].includes(brickOf(node, catalogue)?.kind ?? '')
 
-/** The brick that the workflow’s data comes from: its last source, or else its chain trigger. */
+/** The brick that the workflow’s data comes from: its last source, or else its trigger. */
 const sourceOf = ({ graph, catalogue }: GraphContext): GraphNode | undefined =>
-  graph.nodes.findLast((node) => hasKind(brickOf(node, catalogue), 'observe')) ?? chainTriggerOf(graph, catalogue)
+  graph.nodes.findLast((node) => hasKind(brickOf(node, catalogue), 'observe')) ?? valueTriggerOf(graph, catalogue)
 
 function valuesOf({ views, catalogue }: GraphContext, node: GraphNode | undefined): readonly string[] {
   const brick = node && brickOf(node, catalogue)
@@ -203,7 +203,7 @@ function nextValueOf(graphContext: GraphContext): NextValue {
     kind: type === undefined ? undefined : withoutOption(typeOf(type))?.kind,
     gated: has(graph, 'condition') || has(graph, 'perform-once'),
     fields: Object.keys(views[source?.id ?? '']?.outputs ?? {}).filter((port) => valuesOf(graphContext, source).includes(port)),
-    source: EVENT_SOURCES.get(source?.brick) ?? (chainTriggerOf(graph, catalogue) ? 'chain-trigger' : 'other'),
+    source: EVENT_SOURCES.get(source?.brick) ?? (valueTriggerOf(graph, catalogue) ? 'trigger' : 'other'),
     canWait: settingOfSources(graph, 'confirmed', 'when').includes(undefined),
     canJump: !has(graph, 'jump-limit') && lowerLimits.every((min) => Number(min) > 0),
     name: findSources(graph) || graph.nodes.some(({ config }) => config.confirmed) ? valueNameOf(graph) : '',

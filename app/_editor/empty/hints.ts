@@ -2,7 +2,7 @@ import { type Diagnostic, expandGraph, type Graph, type GraphNode } from '@/engi
 import type { GraphContext } from '../edit/add-after'
 import { guideCardTexts } from '../texts/guide-card'
 import { findResultParts } from './find-sources'
-import { chainTriggerOf, type GuideStep, outputOf } from './guide'
+import { type GuideStep, outputOf, valueTriggerOf } from './guide'
 import { CHECK_UPKEEP } from './recipes'
 
 const { hints } = guideCardTexts
@@ -18,7 +18,7 @@ export function guideHint(step: GuideStep | undefined, graphContext: GraphContex
   if (step === 'agree') return sourceHint(graphContext)
   const parts = step === 'write' ? findResultParts(graph) : []
   if (parts.length > 0) return hints.twoNumbers(parts.map(({ name }) => name).join(', then '))
-  const trigger = step === 'look' ? chainTriggerOf(graph, catalogue) : undefined
+  const trigger = step === 'look' ? valueTriggerOf(graph, catalogue) : undefined
   return trigger && diagnostics.some(({ node, severity }) => node === trigger.id && severity === 'error') ? hints.trigger : undefined
 }
 

@@ -12,7 +12,7 @@ export interface NextValue {
   gated: boolean
   /** The names of the values that the source outputs. */
   fields: readonly string[]
-  source: 'event' | 'substrate-event' | 'chain-trigger' | 'other'
+  source: 'event' | 'substrate-event' | 'trigger' | 'other'
   /** Whether the value comes from a Sources brick, in which a source has no condition yet. */
   canWait: boolean
   /** Whether a Jump limit can be added. It measures in percent, which does not suit a value that may be 0 or negative. */

@@ -11,6 +11,7 @@ export const emptyTexts = {
       'price-move': 'A price moved',
       webhook: 'A request arrives',
       manual: 'I run it manually',
+      form: 'I enter a value',
       'chain-event': 'A contract emits an event',
       'chain-threshold': 'A value crosses a threshold',
       'new-block': 'Every N blocks',

@@ -17,6 +17,7 @@ import { addressOf, approvalMessage, type DeploymentTerms, formerOwnerOf, operat
 import { ApproversCard } from './approvers-card'
 import { ChangesCard } from './changes-card'
 import { explainAct, explainStatus, STATUSES, approvalTexts as texts, titleOfAct } from './texts'
+import { TypedValues } from './typed-values'
 import { useChanges } from './use-changes'
 
 const FILLS = { ok: 'bg-ok-soft', warn: 'bg-warn-soft', bad: 'bg-bad-soft', run: 'bg-accent-soft', neutral: 'bg-hover', idle: 'bg-hover' }
@@ -98,6 +99,7 @@ function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: 
   return (
     <Card title={texts.asked}>
       <p className="wrap-anywhere mb-2 text-sm">{explainAct(act)}</p>
+      {'values' in act && <TypedValues values={act.values} />}
       <KeyValue
         facts={[
           { id: 'proposer', name: texts.proposer, value: proposer },

@@ -29,7 +29,7 @@ export function explainAct(act: OwnerAct): string {
     case 'close':
       return 'The deployment stops permanently, and its feeds are no longer updated. This cannot be undone.'
     case 'run':
-      return 'The deployment runs once, outside its schedule. It is a real run, with its writes, calls and messages.'
+      return `The deployment runs once, ${act.values ? 'with the values below' : 'outside its schedule'}. It is a real run, with its writes, calls and messages.`
     case 'retry':
       if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
       return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`

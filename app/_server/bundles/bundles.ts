@@ -1,4 +1,5 @@
 import type { Brick } from '@/bricks/kit'
+import type { FormField } from '@/bricks/kit/types/form-field'
 import { type BundleContent, findBrick, readBundle, secretNeeds, usesDemoData } from '@/engine/core'
 import { type Trigger, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -25,6 +26,7 @@ export interface BundleFacts {
   chainTrigger: ChainTrigger | undefined
   /** Whether it refuses manual runs. */
   scheduledOnly: boolean
+  form: FormField[] | undefined
   usesSecrets: boolean
   usesDemoData: boolean
   /** Whether webhook messages start its runs. */
@@ -55,6 +57,7 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
       isPolling: Boolean(trigger?.wake),
       chainTrigger: brick && trigger?.watch ? { brick, config: step.config, watch: trigger.watch } : undefined,
       scheduledOnly: Boolean(trigger?.scheduledOnly),
+      form: trigger?.form?.fields,
       usesSecrets: secrets.length > 0,
       usesDemoData: usesDemoData(content, catalogue),
       takesMessages: Boolean(trigger?.delivery),

@@ -97,6 +97,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
       updatedMs: Number(row.updatedMs),
       // A polling trigger’s next tick is only a check, so it is not shown as a due run.
       nextDueMs: isDue(row) && !facts.get(bundleId)?.isPolling ? Number(row.cursor?.nextMs) : null,
+      form: facts.get(bundleId)?.form,
       wokenBy: watch && triggerKindOf(watch),
       ...(facts.get(bundleId)?.scheduledOnly && { scheduledOnly: true }),
       ...((facts.get(bundleId)?.usesDemoData || demoWrites.has(feedValues.get(row.id)?.runId ?? '')) && { usesDemoData: true }),

@@ -39,9 +39,10 @@ export function whyNotStarted(run: RecordedRun, bundle: Bundle, catalogue: Catal
   if (hasSameTrigger(run.bundle, bundle)) return undefined
   const [old, next] = [triggerOf(run.bundle.content, catalogue), triggerOf(bundle.content, catalogue, run.deployment)]
   // Cron and Interval give a run the same input, so replacing one with the other only changes the schedule.
-  if (next && !next.wake && run.input !== null && isEqual(next.input(run.dueMs), run.input)) return undefined
+  if (next && !next.wake && !next.form && run.input !== null && isEqual(next.input(run.dueMs), run.input)) return undefined
   if (!old || old.brick !== next?.brick)
     throw triggerChangedError('The run was started by another kind of trigger than the new version has.')
+  if (!isEqual(old.form?.fields, next.form?.fields)) throw triggerChangedError('The form has other fields than those that were filled in.')
   if (next.delivery) {
     if (hasSameSettings(run.bundle, bundle, catalogue, PAYLOAD_SETTINGS)) return whyRejected(next.delivery, run)
     throw triggerChangedError('The trigger’s settings changed, and the recording only shows that the old settings accepted the message.')

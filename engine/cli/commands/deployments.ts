@@ -22,6 +22,7 @@ const OPTIONS = {
   owner: { type: 'string' },
   status: { type: 'string' },
   name: { type: 'string' },
+  value: { type: 'string', multiple: true },
   item: { type: 'string' },
   until: { type: 'string' },
   from: { type: 'string' },
@@ -37,7 +38,7 @@ const ACTIONS = ['run', 'pause', 'resume', 'close', 'items', 'dismiss', 'retry',
 /** `phat deployments`: lists and controls deployments, their open items and their proposals, through the API. */
 export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
-phat deployments run ID|FILE --key-file KEY [--follow]
+phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments items ID|FILE [--key-file KEY]
@@ -69,6 +70,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --name NAME           select the deployment of this name instead of the workflow’s
+  --value NAME=VALUE    a value for a field of the workflow’s Form trigger; give one for each field
   --catch-up            run the chain events that the pause has missed, within the trigger’s backfill window; otherwise they become an open item
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
@@ -84,6 +86,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     const choice = readItemChoice(verb, values)
     if (verb !== 'replace-owner' && (values.from ?? values.keep ?? values.out) !== undefined)
       throw new UsageError('--from, --keep and --out apply only to replace-owner.')
+    if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
     if (values['catch-up'] && verb !== 'resume') throw new UsageError('--catch-up applies only to resume.')
     if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
@@ -114,7 +117,12 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     if (action === 'run' || action === 'retry') {
       const item = choice && 'item' in choice ? await findOpenItem(remote.client, id, choice.item) : undefined
       if (item && !item.canRetry) throw new Fault('retry_refused', 'This item cannot be signed again.', { remedy: item.remedy })
-      const started = await startRun(remote.client, signer, selected, item && { run: item.runId, slot: item.slot })
+      const started = await startRun(
+        remote.client,
+        signer,
+        { ...selected, values: values.value },
+        item && { run: item.runId, slot: item.slot },
+      )
       if ('proposal' in started) return printProposed(started.proposal, values.json, { id })
       const { runId } = started
       if (values.json && !values.follow) console.log(JSON.stringify({ ok: true, id, runId }))

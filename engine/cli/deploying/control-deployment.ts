@@ -10,6 +10,7 @@ import { findByName, getOwnDeployment, runningVersion } from './find-deployment'
 import { loadWorkflow } from './load-workflow'
 import { readId } from './options'
 import type { Signer } from './read-key'
+import { readRunValues } from './run-values'
 import { isTransient, nextAction, withRetries } from './signed-action'
 
 /** The status that each action leads to. */
@@ -19,6 +20,8 @@ const STATUSES = { pause: 'paused', resume: 'running', close: 'closed' } as cons
 interface Selected {
   id: `0x${string}`
   name?: string
+  /** The `--value` flags of a manual run. */
+  values?: readonly string[] | undefined
 }
 
 /**
@@ -59,14 +62,15 @@ async function prepare(
   client: Client,
   signer: Signer,
   action: 'run' | 'retry' | keyof typeof STATUSES,
-  { id, name }: Selected,
+  { id, name, values = [] }: Selected,
   fields?: Call | { catchUp: true },
 ) {
   const { owner, address } = signer
   const next = await nextAction(client, owner)
   const deployment = await getOwnDeployment(client, id, owner, { name, mayBeClosed: action === 'close' })
   const text = { version: 2, name: deployment.name, address }
-  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...fields })
+  const typed = action === 'run' && readRunValues(values, deployment.form)
+  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...fields, ...typed })
   const hasApprovers = needsApprovals(act) && deployment.keyChanges !== undefined && (await runningVersion(deployment)).terms.approvers
   return {
     deployment,

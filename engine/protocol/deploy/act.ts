@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
+import { FIELD_NAME, FORM_LIMITS } from '../../../bricks/kit/types/form-field'
 import { targetSchema } from '../../workflow/graph/graph'
 import { enclavePolicySchema } from './enclave-policy'
 
@@ -198,11 +199,17 @@ export const deploymentActSchema = z.discriminatedUnion('action', [
 const [deployActSchema, upgradeActSchema, statusActSchema] = deploymentActSchema.options
 const catchUpSchema = z.literal(true).meta({ description: 'For `resume` with a `text`: runs the chain events that the pause has missed.' })
 
+const valuesSchema = z
+  .array(z.strictObject({ name: z.string().regex(FIELD_NAME), type: z.string().max(60), value: z.string().max(FORM_LIMITS.length) }))
+  .min(1)
+  .max(FORM_LIMITS.fields)
+  .meta({ description: 'For `run` with a `text`: each field of the deployment’s `form`, with its value.' })
+
 /** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
 export const ownerActSchema = z.discriminatedUnion('action', [
   deployActSchema,
   upgradeActSchema,
-  statusActSchema.extend({ catchUp: catchUpSchema.exactOptional() }),
+  statusActSchema.extend({ catchUp: catchUpSchema.exactOptional(), values: valuesSchema.exactOptional() }),
   transferActSchema,
   retryActSchema,
 ])
@@ -220,6 +227,9 @@ export type TermsAct = Extract<OwnerAct, { terms: unknown }>
 
 /** Whether an act only starts a run. Such an act says nothing about the deployment’s terms or status. */
 export const startsRun = ({ action }: Pick<OwnerAct, 'action'>): boolean => action === 'run' || action === 'retry'
+
+/** Whether an act starts a run with values that the owner has typed. */
+export const hasValues = (act: OwnerAct | undefined): boolean => act !== undefined && 'values' in act
 
 /** An approver’s signature over an act’s `approvalMessage`. */
 export const approvalSchema = z.strictObject({ key: ownerKeySchema, signature: z.string().regex(/^0x(?:[0-9a-f]{2}){64,66}$/) })

@@ -8,6 +8,7 @@ const entryTypesSchema = z.object({ types: z.array(z.object({ fixed: z.string().
 /** What decides which features a run needs, apart from its terms. */
 interface RunFacts {
   isEventRetry?: boolean
+  hasValues?: boolean
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
 }
 
@@ -58,6 +59,7 @@ export const FEATURES: readonly Feature[] = [
     title: 'feed groups that reserve less gas',
     inRun: ({ targets }) => Object.values(targets).some((list) => list.some(({ gasPerFeed }) => gasPerFeed)),
   },
+  { name: 'run-values', title: 'manual runs with values', inRun: ({ hasValues = false }) => hasValues },
   EVENT_RETRIES,
 ]
 

@@ -1,4 +1,5 @@
 import { Fault } from '../../../bricks/kit'
+import type { TypedValue } from '../../../bricks/kit/types/form-field'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { ActText, CommitteePolicy, DeploymentTerms, OwnerAct, TransferAct } from './act'
 import { asciiName } from './ascii-name'
@@ -38,6 +39,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...(terms ? places(terms.targets) : []),
     ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
     ...('catchUp' in act ? ['Catch up: missed chain events start runs'] : []),
+    ...('values' in act ? act.values.flatMap(valueLines) : []),
     `Good until: ${formatTime(act.expiryMs)}`,
     `Account: ${ownAddress(act.owner, address)}`,
     '',
@@ -108,6 +110,14 @@ function termLines(terms: DeploymentTerms): string[] {
     validityLine(validityMs),
   ]
 }
+
+/** Quotes a text exactly. A long text has several pieces. */
+function quoted(text: string): string[] {
+  const { short, exact } = asciiName(text)
+  return exact.length > 0 ? exact : [short]
+}
+
+const valueLines = ({ name, type, value }: TypedValue): string[] => [`Field ${name}, of type ${quoted(type).join(' ')}:`, ...quoted(value)]
 
 const transferLines = ({ move, status, termsAct: { nonce, hash } }: TransferAct): string[] => [
   `Move number: ${move}`,

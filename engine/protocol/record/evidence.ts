@@ -250,6 +250,7 @@ const protectedSchema = z.discriminatedUnion('base', [groupedOnEvm.extend(protec
 const featuredShape = {
   ...protectedShape,
   format: z.literal('phat.evidence/8'),
+  run: protectedShape.run.extend({ act: signedActSchema.nullable() }),
   features: z.array(z.enum(FEATURES.map(({ name }) => name))).min(1),
 }
 const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional()
@@ -259,7 +260,7 @@ const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptio
  * a group’s targets say how much gas it reserves.
  */
 const featuredSchema = z.discriminatedUnion('base', [
-  queuedSchema.options[0].extend({ format: featuredShape.format, features: featuredShape.features }),
+  queuedSchema.options[0].extend({ format: featuredShape.format, features: featuredShape.features, run: featuredShape.run }),
   groupedOnEvm.extend({
     ...featuredShape,
     targets: z.record(z.string(), z.array(groupedOnEvm.shape.targets.valueType.element.extend({ gasPerFeed }))),

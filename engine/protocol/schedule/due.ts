@@ -14,6 +14,8 @@ import {
   type WakeCheck,
   witnessOf,
 } from '../../../bricks/kit'
+import { Fault } from '../../../bricks/kit/fault'
+import type { FormField, TypedValue } from '../../../bricks/kit/types/form-field'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { digestOf, explainWatchMismatch, isKeyOf, type PlannedWatch, SLACK_MS } from '../chain-watch/sighting'
@@ -50,6 +52,8 @@ export interface Trigger {
   missed: MissedRunPolicy
   /** True if the workflow draws from a real beacon. A manual run would let the owner choose the round, so there is none. */
   scheduledOnly?: boolean
+  /** Set if the owner types values for each run. */
+  form?: { fields: FormField[]; input(dueMs: number, values: readonly TypedValue[]): Value }
   /** Set if the engine polls a check that decides whether a run starts. */
   wake: Wake | null
   /** Set if incoming messages start runs. */
@@ -93,7 +97,7 @@ export function triggerOf(
   const spec = brick?.trigger
   if (!step || !spec) return null
   const { config } = step
-  const { wake, delivery } = spec
+  const { wake, delivery, form } = spec
   const declared = spec.watch?.(config)
   const watch = declared?.kind === 'event' && requestContract ? { ...declared, address: requestContract } : declared
   const outputs = plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect')
@@ -114,6 +118,7 @@ export function triggerOf(
     scheduledOnly: plan.steps.some(
       (one) => findBrick(catalogue, one.brick, one.version)?.randomness?.beacon?.(one.config).isSimulated === false,
     ),
+    ...(form && { form: { fields: form.fields(config), input: (dueMs, values) => form.input(config, dueMs, values) } }),
     wake: wake
       ? {
           permissions: brick.permissions?.(config) ?? {},
@@ -137,6 +142,16 @@ export function triggerOf(
   }
 }
 
+type RunAct = { nonce: number; values?: readonly TypedValue[] }
+
+/** Returns the input of a scheduled run, or of the manual run that `act` starts. @throws {Fault} `bad_value` unless its values fit. */
+export function inputOfRun({ form, input }: Trigger, dueMs: number, act: RunAct | undefined): Value {
+  if (form) return form.input(dueMs, act?.values ?? [])
+  if (act?.values)
+    throw new Fault('bad_value', 'The workflow takes no values.', { remedy: 'Run it without values, or give it a Form trigger.' })
+  return input(dueMs)
+}
+
 /**
  * Validates a run’s trigger key, due time and input, without any I/O. A manual run’s key names the owner’s act, which is verified
  * elsewhere.
@@ -145,7 +160,7 @@ export function triggerOf(
  */
 export function explainInvalidTrigger(
   trigger: Trigger,
-  { triggerKey, dueMs, input, act }: { triggerKey: string; dueMs: number; input: Value; act: { act: { nonce: number } } | null },
+  { triggerKey, dueMs, input, act }: { triggerKey: string; dueMs: number; input: Value; act: { act: RunAct } | null },
 ): string | undefined {
   if (trigger.watch) {
     if (act) return 'A chain starts these runs, and this one names an act.'
@@ -159,7 +174,8 @@ export function explainInvalidTrigger(
       ? undefined
       : 'The run is not named after its message.'
   }
-  if (canonicalJson(input) !== canonicalJson(trigger.input(dueMs))) return 'The trigger’s input is not that of its time.'
+  if (canonicalJson(input) !== canonicalJson(inputOfRun(trigger, dueMs, act?.act)))
+    return trigger.form ? 'The run’s values are not those that the owner signed.' : 'The trigger’s input is not that of its time.'
   if (act && trigger.scheduledOnly) return 'This workflow draws random numbers, so only its schedule may start a run.'
   if (act) return triggerKey === actKey(act.act.nonce) ? undefined : 'The run was not asked for by its act.'
   return triggerKey === scheduledKey(trigger.brick, dueMs) && trigger.next(dueMs - 1) === dueMs

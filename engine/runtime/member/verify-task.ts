@@ -4,7 +4,7 @@ import { explainInvalidEventRetry } from '../../protocol/attest/check-event-retr
 import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import { bundleOfRun } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
-import { type DeploymentTerms, startsRun } from '../../protocol/deploy/act'
+import { type DeploymentTerms, hasValues, startsRun } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
 import { runIdOf } from '../../protocol/observe/witness'
@@ -173,13 +173,18 @@ async function verifyTrigger(
   return { ...trigger, delivery: null, watch: null }
 }
 
-/** Refuses a run that is due in the future by this worker’s clock, or was due too long ago. `maxAgeMs` does not apply to manual runs. */
+/**
+ * Refuses a run that is due in the future by this worker’s clock, or was due too long ago. `maxAgeMs` applies to a manual run only if it
+ * has values.
+ */
 function checkTime({ run }: MemberTask, maxAgeMs: number, deps: MemberDeps) {
   const lateMs = deps.clock.nowMs() - run.dueMs
   if (lateMs < -MAX_CLOCK_SKEW_MS) throw refuse('The run is due in the future.', CHECK_CLOCKS)
   // Retention may delete the journal rows of simulated workers, after which only its age prevents the repeat of a manual run.
   if (run.act !== null && !('node' in deps) && lateMs > OLDEST_MANUAL_MS)
     throw refuse(`The run was requested more than ${formatDuration(OLDEST_MANUAL_MS)} ago.`, 'Start a new run.')
+  if (hasValues(run.act?.act) && lateMs > maxAgeMs)
+    throw refuse(`The run’s values have waited for more than ${formatDuration(maxAgeMs)}.`, 'Enter the current values again.')
   if (run.act === null && lateMs > maxAgeMs)
     throw refuse(
       `The run was due too long ago: its trigger allows a delay of ${formatDuration(maxAgeMs)}.`,

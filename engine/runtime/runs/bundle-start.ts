@@ -32,10 +32,12 @@ export function readBundleStart(bundleText: string, bundleId: string, catalogue:
   const waits = content.plan.steps.map(
     ({ brick, version, config }) => findBrick(catalogue, brick, version)?.effect?.answer?.withinMs(config) ?? 0,
   )
+  const hasForm = plan.steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.trigger?.form)
   const policy = deliveryPolicyOf({ content, isQueued: true }, catalogue)
   return {
     answerMs: Math.max(0, ...waits),
-    exclusive: policy.state !== 'none',
+    // A typed value must not overtake its correction on the way to a feed.
+    exclusive: policy.state !== 'none' || (hasForm && content.settlements.some(({ feed }) => feed)),
     queue: policy.queue === 'ordered' ? 'ordered' : 'concurrent',
     requests: bundleRequests(content, catalogue),
     triggerFor: (deployment, terms = {}) =>

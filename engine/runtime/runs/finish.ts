@@ -13,7 +13,7 @@ import { blockedFeedsAfter } from './blocked-feeds'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { loadEndFacts, type SignedRun } from './end-facts'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
-import { openItemsOf } from './open-items'
+import { hasOwnInput, openItemsOf } from './open-items'
 import { cacheSizeOf, outcomeOf } from './outcome'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
 import { failureOf, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
@@ -62,7 +62,7 @@ export async function endRun(
     reason,
     endedMs,
     // The next run replaces a scheduled one that signed nothing. Such a run must also end if its bundle cannot be read.
-    ...((signed || run.turn !== null) && openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed))),
+    ...((signed || hasOwnInput(run)) && openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed))),
     ...change,
     events: [...(change.events ?? []), { type: 'run.ended', data: { ...why, end, reason } }],
   })

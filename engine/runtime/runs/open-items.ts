@@ -6,6 +6,7 @@ import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { DeliveryPolicy } from '../../protocol/delivery/policy'
+import { hasValues } from '../../protocol/deploy/act'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
 import type { RunEnd } from '../../protocol/record/statuses'
@@ -69,6 +70,9 @@ const callKey = ({ node, chain, receiver }: SlotReport): string => `call/${node}
 const REQUEUED = /:v\d+$/
 const eventKey = ({ triggerKey }: EndFacts['run']): string => `event/${triggerKey.replace(REQUEUED, '')}`
 
+/** Whether a run has an input that no later run brings again: a message, an event or typed values. */
+export const hasOwnInput = ({ turn, act }: Pick<RunRecord, 'turn' | 'act'>): boolean => turn !== null || hasValues(act?.act)
+
 /** Returns the items that a run’s end opens, and the keys of those that it closes. */
 export function openItemsOf(facts: EndFacts): Items {
   const { run, signed, effects, sentMs } = facts
@@ -99,12 +103,12 @@ function itemOfTrigger(facts: EndFacts): NewOpenItem | undefined {
   if (!signed?.slots.length) return itemOfUnsignedRun(facts)
   const { outcome, isLastWrite } = signed
   if (outcome.code === undefined || outcome.reportsFailure) return undefined
-  return isLastWrite ? lastWriteItem(outcome) : run.turn === null ? undefined : triggerItem(outcome)
+  return isLastWrite ? lastWriteItem(outcome) : hasOwnInput(run) ? triggerItem(outcome) : undefined
 }
 
 function itemOfUnsignedRun({ run, end, why, policy, watch, hasEffectSteps, isFromBackup }: EndFacts): NewOpenItem | undefined {
   // The next scheduled run or block replaces this one.
-  if (run.turn === null || (watch === 'block' && run.act === null)) return undefined
+  if (!hasOwnInput(run) || (watch === 'block' && run.act === null)) return undefined
   const isFiltered = end === 'skipped' && run.status !== 'due' && run.status !== 'observing'
   if (end === 'settled' || end === 'cancelled' || isFiltered || why.code === 'block_replaced') return undefined
   const [write] = policy.writes
@@ -114,7 +118,8 @@ function itemOfUnsignedRun({ run, end, why, policy, watch, hasEffectSteps, isFro
   // Without an agreement no member has signed, so a retry cannot repeat anything.
   const canRetry =
     (why.code === 'event_pruned' || isEventRetry) && (run.status === 'due' || run.status === 'observing') && why.code !== 'retry_refused'
-  const key = run.act && !isEventRetry ? undefined : onlyWritesFeed ? feedKey(write.node) : watch && eventKey(run)
+  const key =
+    run.act && !isEventRetry && !hasValues(run.act.act) ? undefined : onlyWritesFeed ? feedKey(write.node) : watch && eventKey(run)
   const remedy = isFromBackup && why.code !== 'event_pruned' ? RESTORED_REMEDY : (why.remedy ?? '')
   const reason = isRetry(run) ? `${describeRetried(run)} ${why.reason}` : why.reason
   return { ...triggerItem({ reason, remedy }), ...(key && { key }), ...(canRetry && { canRetry }) }
@@ -127,7 +132,7 @@ function describeRetried({ input }: EndFacts['run']): string {
 
 /** Returns an item for each undelivered write that no later run makes good, and the keys of the earlier items that the writes replace. */
 function itemsOfWrites({ run, policy }: EndFacts, { outcome, slots, why, isReserved, latestValueSlots }: SignedFacts) {
-  const isQueued = run.turn !== null
+  const isUnique = hasOwnInput(run)
   const isGuarded = policy.state === 'guard'
   const isStoredOnceSigned = ruleOf(policy, outcome.reports).stateStoredAt === 'signed'
   const isStateStored = isStoredOnceSigned || run.isReleased || slots.some(({ state }) => state === 'delivered')
@@ -137,12 +142,12 @@ function itemsOfWrites({ run, policy }: EndFacts, { outcome, slots, why, isReser
   const workKeyOf = (report: SlotReport) =>
     isStoredOnceSigned || policy.state === 'last_write'
       ? undefined
-      : `${callKey(report)}/${hashOf('phat.work/1', [outcome.state, isQueued ? report.payload : null])}`
+      : `${callKey(report)}/${hashOf('phat.work/1', [outcome.state, isUnique ? report.payload : null])}`
 
   const writes = slots.flatMap(writeResultsOf).flatMap((result) => {
     const { report } = result
     const [{ isFeed = false, isRepeatedIfLost = false } = {}] = writePoliciesOf(policy, report)
-    if (isFeed && !isQueued && (isRepeatedIfLost || !isStateStored)) return []
+    if (isFeed && !isUnique && (isRepeatedIfLost || !isStateStored)) return []
     const latestKey = isFeed
       ? feedKey(report.node)
       : latestValueSlots.includes(report.slot)
@@ -152,14 +157,14 @@ function itemsOfWrites({ run, policy }: EndFacts, { outcome, slots, why, isReser
   })
   const undelivered = writes.filter(({ result }) => result.state !== 'delivered')
   const items = undelivered.flatMap(({ result, isFeed, latestKey, key: workKey }): NewOpenItem[] => {
-    if (isGuarded && isRepeated && !isQueued) return []
+    if (isGuarded && isRepeated && !isUnique) return []
     const { slot, chain, receiver, report } = result.report
     const failure = failureOf(result)
     const { code = '', remedy = '' } = failure ?? why
     const isLeftToLaterRuns = !isFeed && (isRepeated || isGuarded)
     const canRetry = !isFeed && !isLeftToLaterRuns && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
     const key = isRepeated ? workKey : latestKey
-    const laterRemedy = isQueued && !isGuarded ? UNRECORDED_REMEDY : REPEATED_REMEDY
+    const laterRemedy = isUnique && !isGuarded ? UNRECORDED_REMEDY : REPEATED_REMEDY
     const advice = [canRetry && !failure ? '' : remedy, isLeftToLaterRuns ? laterRemedy : canRetry ? RETRY_REMEDY : '']
     const texts = { reason: failure?.message ?? why.reason, remedy: advice.filter(Boolean).join(' ') }
     const target = { slot, chain, receiver, validUntilMs: Number(report.validUntil) }

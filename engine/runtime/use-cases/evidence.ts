@@ -7,6 +7,7 @@ import { bundleOfRun, isRetry } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { hasValues } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import { evidenceNeedsOf } from '../../protocol/deploy/features'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
@@ -152,7 +153,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
   const earlierTerms = (keys.keyChanges ?? []).flatMap((change) => ('terms' in change.act ? change.act.terms : []))
-  const runFacts = { ...prepared, isEventRetry: retriesEvent(run.act?.act) }
+  const runFacts = { ...prepared, hasValues: hasValues(run.act?.act), isEventRetry: retriesEvent(run.act?.act) }
   const needs = evidenceNeedsOf([act.terms, ...earlierTerms], runFacts, bundle.content.plan.steps)
   const features = needs.features.length > 0 && { features: needs.features }
   const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)

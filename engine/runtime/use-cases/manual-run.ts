@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
-import { actKey } from '../../protocol/schedule/due'
+import { actKey, inputOfRun } from '../../protocol/schedule/due'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { requireTrigger } from '../runs/bundle-start'
 import { newRun } from '../runs/new-run'
@@ -12,7 +12,7 @@ import type { CachedDeployment } from './deployment-cache'
 /**
  * Starts a manual run from an owner’s signed `run` act. The act and the run are stored in one SQL statement.
  * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`,
- * `run_needs_schedule`, `act_replayed`, `run_under_way`, `too_many_runs`, `backlog_full`, `operator_stopped`.
+ * `run_needs_schedule`, `bad_value`, `act_replayed`, `run_under_way`, `too_many_runs`, `backlog_full`, `operator_stopped`.
  */
 export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(deps, runAct.deployment)
@@ -21,7 +21,7 @@ export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: D
   const { trigger, exclusive } = checkManualStart(found)
   const atMs = deps.clock.nowMs()
   const triggerKey = actKey(signed.act.nonce)
-  const start = { deployment: id, version, triggerKey, input: trigger.input(atMs), dueMs: atMs, atMs }
+  const start = { deployment: id, version, triggerKey, input: inputOfRun(trigger, atMs, runAct), dueMs: atMs, atMs }
   const run = { ...newRun({ ...start, exclusive }), act: signed }
   checkRunLimit(deps, runAct, atMs)
   const outcome = await deps.runs.count(runAct, atMs, (limits) => deps.store.pressRun(run, actMessage(runAct), limits))
@@ -38,8 +38,9 @@ export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: D
 }
 
 /** Checks that a deployment could be run manually now, and starts nothing. @throws {Fault} as `startManualRun` does. */
-export async function requireManualStart(deps: ActDeps, { id }: { id: Hex }): Promise<void> {
-  checkManualStart(await find(deps, id))
+export async function requireManualStart(deps: ActDeps, runAct: DeploymentAct): Promise<void> {
+  const { trigger } = checkManualStart(await find(deps, runAct.deployment))
+  inputOfRun(trigger, deps.clock.nowMs(), runAct)
 }
 
 function checkManualStart(found: CachedDeployment | null) {

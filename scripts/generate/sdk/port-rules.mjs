@@ -63,6 +63,7 @@ export const PORT_RULES = {
   switch: { generics: ['cases'], outputs: "{ [Case in Cases[number]['name'] | 'otherwise']: Output<'signal'> }" },
   'text-template': { generics: ['inputs'], inputs: declared() },
   time: { by: ['mode', 'as'] },
+  form: { fixed: ['run', 'time'] },
   webhook: { fixed: ['run', 'time'] },
   xml: { by: ['take', 'as'], generics: ['path'], jsonWithout: 'path', fixed: ['value'] },
 }

@@ -15,7 +15,7 @@ import { MAX_ACT_LIFE_MS, verifyAct } from '../../../protocol/deploy/verify-act'
 import { exchangesHash, runIdOf, verifyObservation } from '../../../protocol/observe/witness'
 import { isSecondGeneration } from '../../../protocol/record/evidence'
 import { labelIn } from '../../../protocol/record/evidence-members'
-import { explainInvalidTrigger, scheduledKey, triggerOf } from '../../../protocol/schedule/due'
+import { explainInvalidTrigger, inputOfRun, scheduledKey, triggerOf } from '../../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../../protocol/schedule/queue'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference, tryRecoverSigner } from './replay'
 import { checkRequestContract } from './request-contract'
@@ -65,7 +65,7 @@ export async function checkTrigger(replay: Replay): Promise<string> {
     return `the event of run ${run.act.act.run}, retried by the owner and attested by the members`
   }
   if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
-  if (isTimed) assertEqual('run.input', run.input, trigger.input(run.dueMs))
+  if (isTimed) assertEqual('run.input', run.input, inputOfRun(trigger, run.dueMs, run.act?.act))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)
   if (run.act) {
     if (trigger.scheduledOnly)

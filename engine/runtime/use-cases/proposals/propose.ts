@@ -130,7 +130,7 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
   checkAgainstKeys(signed, deployment)
   checkName(act, name)
   if (act.action === 'retry') await planRetry(deps, deployment, act)
-  else if (act.action === 'run') await requireManualStart(deps, deployment)
+  else if (act.action === 'run') await requireManualStart(deps, act)
   else stateAfter(act.action, deployment)
   return checked
 }

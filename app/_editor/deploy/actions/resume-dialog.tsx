@@ -3,8 +3,8 @@ import { useState } from 'react'
 import type { Deployment } from '@/app/_schemas'
 import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Dialog } from '@/app/_ui/overlays/dialog'
-import { proposalTexts } from './approvers/proposal-texts'
-import { deployTexts } from './texts'
+import { proposalTexts } from '../approvers/proposal-texts'
+import { deployTexts } from '../texts'
 
 interface Props {
   approvers: Deployment['approvers']

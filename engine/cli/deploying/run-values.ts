@@ -1,0 +1,19 @@
+import type { FormField, TypedValue } from '../../../bricks/kit/types/form-field'
+import { checkTypedValues } from '../../../bricks/kit/types/typed-value'
+import { UsageError } from '../command'
+
+/** Turns the `--value NAME=VALUE` flags into the fields of a `run` act. @throws {UsageError} @throws {Fault} `bad_value`. */
+export function readRunValues(flags: readonly string[], fields: readonly FormField[] = []): { values?: TypedValue[] } {
+  if (fields.length === 0) {
+    if (flags.length > 0) throw new UsageError('--value applies only to a workflow with a Form trigger.')
+    return {}
+  }
+  const values = fields.map(({ name, type }) => {
+    const flag = flags.find((one) => one.startsWith(`${name}=`))
+    if (flag === undefined || flags.length !== fields.length)
+      throw new UsageError(`Give each field of the form once: ${fields.map((field) => `--value ${field.name}=VALUE`).join(' ')}`)
+    return { name, type, value: flag.slice(name.length + 1).trim() }
+  })
+  checkTypedValues(fields, values)
+  return { values }
+}
