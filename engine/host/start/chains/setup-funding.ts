@@ -1,6 +1,7 @@
 import type { AccountToFund } from '../../../adapters/evm'
 import { readBalances } from '../../../adapters/evm/accounts-to-fund'
 import type { DeployConnection } from '../../../adapters/evm/deploy'
+import { roundUp } from '../../../protocol/settle/funding'
 import type { ChainSetup } from './chain-setup'
 import { fundedBudget } from './setup-budget'
 import type { SetupProgress } from './setup-progress'
@@ -40,10 +41,4 @@ function withEstimates(estimates: readonly AccountToFund[], previous: Accounts):
     const amountWei = balanceWei >= neededWei ? neededWei : isCloseEnough ? previousWei : roundUp(neededWei)
     return { role, address, neededWei: String(amountWei), balanceWei: String(balanceWei) }
   })
-}
-
-/** Rounds up to the next number with two significant digits, so that the amount is easy to read and type. */
-export function roundUp(wei: bigint): bigint {
-  const step = 10n ** BigInt(Math.max(String(wei).length - 2, 0))
-  return (wei / step + 1n) * step
 }
