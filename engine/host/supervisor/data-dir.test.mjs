@@ -94,10 +94,11 @@ test('ports last from one start to the next, unless somebody else took them', as
   holder.close()
 })
 
-test('parts asked for at the same moment get different ports', async () => {
+test('parts asked for at the same moment get different ports, which are not ephemeral', async () => {
   const portFor = createPortAllocator(folder)
   const ports = await Promise.all(['a', 'b', 'c', 'd'].map(portFor))
   expect(new Set(ports).size).toBe(4)
+  expect(Math.max(...ports)).toBeLessThan(32_768)
 })
 
 test('what runs is known also while it cannot be written down, and written down once it can be', async () => {

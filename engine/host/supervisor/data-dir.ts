@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync, mkdirSync, statSync, writeFileSync }
 import path from 'node:path'
 import { describeWriteError, errorCode, StartupError } from './errors'
 import { openJsonFile, readJson } from './json-file'
-import { freePort, listenError } from './ports'
+import { freeServicePort, listenError } from './ports'
 import { commandOf, isAlive, startTimeOf, stopGroup } from './processes'
 
 /**
@@ -131,7 +131,7 @@ export function lockDataDir(home: string, task?: string) {
 export function createPortAllocator(home: string): (service: string) => Promise<number> {
   const file = openJsonFile(path.join(home, 'ports.json'))
   const allocated = new Map<string, Promise<number>>()
-  // Allocations are serialized, because two concurrent calls of `freePort` can return the same port.
+  // Allocations are serialized, because two concurrent calls of `freeServicePort` can return the same port.
   let queue = Promise.resolve(0)
 
   async function allocate(service: string) {
@@ -139,8 +139,8 @@ export function createPortAllocator(home: string): (service: string) => Promise<
     if (typeof saved === 'number' && Number.isInteger(saved) && (await listenError(saved)) === undefined) return saved
     // A port allocated to another service looks free until that service listens on it.
     const taken = Object.values(file.read())
-    let port = await freePort()
-    while (taken.includes(port)) port = await freePort()
+    let port = await freeServicePort()
+    while (taken.includes(port)) port = await freeServicePort()
     file.write({ ...file.read(), [service]: port })
     return port
   }

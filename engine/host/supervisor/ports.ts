@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto'
 import net from 'node:net'
 import { errorCode } from './errors'
 
@@ -20,6 +21,21 @@ export function freePort(host = '127.0.0.1'): Promise<number> {
       server.close(() => resolve(port))
     })
   })
+}
+
+/** These ports are above those that browsers block, and below the ephemeral ports of Linux, macOS and Windows. */
+const SERVICE_PORTS = { min: 12_000, max: 26_000 }
+
+/**
+ * Chooses an unused port for a service that listens on it much later, or again after a restart. An ephemeral port would not do, because the
+ * system can give it to any other server or outgoing connection in the meantime.
+ */
+export async function freeServicePort(): Promise<number> {
+  for (let attempt = 0; attempt < 20; attempt++) {
+    const port = randomInt(SERVICE_PORTS.min, SERVICE_PORTS.max)
+    if ((await listenError(port)) === undefined) return port
+  }
+  return freePort()
 }
 
 /** The TCP port that a server is listening on. */

@@ -10,7 +10,7 @@ import { errorMessage, StartupError } from './errors'
 import { planLocalServices, watchExternalEngines } from './external-engine'
 import { createOutput } from './log-format'
 import { type Env, readOptions } from './options'
-import { freePort, listenError } from './ports'
+import { freeServicePort, listenError } from './ports'
 import { killGroupsSync, stopGroup } from './processes'
 import type { ProgressPage } from './progress-page'
 import { provideWebBuild } from './provide-web-build'
@@ -28,7 +28,7 @@ const elapsed = (sinceMs: number) => `${((performance.now() - sinceMs) / 1000).t
 const timeOfDay = () => new Date().toTimeString().slice(0, 8)
 
 async function chooseWebPort(requested: number, host: string): Promise<number> {
-  if (requested === 0) return freePort()
+  if (requested === 0) return freeServicePort()
   const code = await listenError(requested, host)
   if (code === undefined) return requested
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND')
