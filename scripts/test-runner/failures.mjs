@@ -12,11 +12,20 @@ const failure = (testFile, title, why) => ({
   why: (why || 'no reason given').slice(0, MAX_MESSAGE_LENGTH),
 })
 
-/** Lists the failures in Vitest’s JSON report, including files that did not load. @param {string} file @returns {Failure[]} */
-export function vitestFailures(file) {
+/**
+ * Finds the error of a `describe` block’s hook in the lines of progress-reporter.mjs, because Vitest’s JSON report leaves it out.
+ * @param {string} output @param {string} testFile @returns {string | undefined}
+ */
+function hookErrorOf(output, testFile) {
+  const [quoted] = /^"(?:[^"\\\n]|\\.)*"/.exec(output.split(`FAILED a hook of ${testFile}: `)[1] ?? '') ?? []
+  return quoted && JSON.parse(quoted)
+}
+
+/** Lists the failures of a Vitest run, including files that did not load. @param {string} file its JSON report @returns {Failure[]} */
+export function vitestFailures(file, output = '') {
   return (readReport(file)?.testResults ?? []).flatMap((/** @type {any} */ { name, status, message, assertionResults }) => {
     const failed = assertionResults.filter((/** @type {any} */ result) => result.status === 'failed')
-    if (status === 'failed' && failed.length === 0) return [failure(name, 'the file', message)]
+    if (status === 'failed' && failed.length === 0) return [failure(name, 'the file', message || hookErrorOf(output, name))]
     return failed.map((/** @type {any} */ { fullName, failureMessages }) => failure(name, fullName, failureMessages?.[0]))
   })
 }

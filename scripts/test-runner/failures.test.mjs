@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
 import { formatFailures, playwrightFailures, vitestFailures } from './failures.mjs'
+import ProgressReporter from './progress-reporter.mjs'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-failures-'))
 const file = path.join(folder, 'report.json')
@@ -46,4 +47,14 @@ test('journeys are found however deep they stand', () => {
 test('a report that is missing names nothing', () => {
   expect(vitestFailures(path.join(folder, 'none'))).toEqual([])
   expect(playwrightFailures(path.join(folder, 'none'))).toEqual([])
+})
+
+test('the error of a describe block’s hook is the reason of its file', () => {
+  const name = path.resolve('a.test.ts')
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+  const suite = { fullName: 'a release', errors: () => [{ message: 'The "web" port\nis in use.' }] }
+  const children = { allTests: () => [], allSuites: () => [suite] }
+  new ProgressReporter().onTestModuleEnd({ moduleId: name, diagnostic: () => ({}), errors: () => [], children })
+  writeFileSync(file, JSON.stringify({ testResults: [{ name, status: 'failed', message: '', assertionResults: [] }] }))
+  expect(vitestFailures(file, log.mock.calls.join('\n'))[0].why).toBe('a release: The "web" port\nis in use.')
 })

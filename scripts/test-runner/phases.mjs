@@ -38,7 +38,11 @@ export function vitestPhase(name, kinds, workers, args) {
     args: [VITEST, 'run', ...reporters, `--outputFile.json=${report}`, ...args],
     env: { PHAT_TEST_KINDS: kinds.join(','), VITEST_MAX_WORKERS: String(workers) },
     report,
-    read: ({ code, output }) => ({ count: countVitest(report, code), failures: vitestFailures(report), times: vitestTimes(output) }),
+    read: ({ code, output }) => ({
+      count: countVitest(report, code),
+      failures: vitestFailures(report, output),
+      times: vitestTimes(output),
+    }),
   }
 }
 

@@ -21,6 +21,9 @@ export default class ProgressReporter {
     console.log(`${progress} ${Math.round(collectDuration + duration)} ms ${path.relative(process.cwd(), file.moduleId)}`)
     // Vitest itself names failures only at the end, so a run that is stopped would leave none in its log.
     for (const { message } of file.errors()) console.log(`${progress} FAILED the file: ${message}`)
+    for (const suite of file.children.allSuites())
+      for (const { message } of suite.errors())
+        console.log(`${progress} FAILED a hook of ${file.moduleId}: ${JSON.stringify(`${suite.fullName}: ${message}`)}`)
     for (const test of file.children.allTests('failed'))
       console.log(`${progress} FAILED ${test.fullName}: ${test.result().errors?.[0]?.stack}`)
   }

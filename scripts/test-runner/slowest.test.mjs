@@ -17,7 +17,7 @@ test('the slowest Vitest files come first, with their imports, up to the limit',
       moduleId: path.resolve(name),
       diagnostic: () => ({ collectDuration: 100, duration }),
       errors: () => [],
-      children: { allTests: () => [] },
+      children: { allTests: () => [], allSuites: () => [] },
     })
   expect(formatSlowest(vitestTimes(log.mock.calls.join('\n')), 2)).toBe('    12.0 s  b.test.ts\n     0.9 s  a.test.ts')
 })
