@@ -11,6 +11,7 @@ import { toHex } from './rows'
 import { createSafeguardStore, type SafeguardStore } from './safeguards/safeguard-store'
 import { openSql } from './sql'
 import { type AlertStore, createAlertStore } from './stores/alert-store'
+import { type ApproverKeyStore, createApproverKeyStore } from './stores/approver-key-store'
 import { type BudgetStore, createBudgetStore } from './stores/budget-store'
 import { type ChainStore, createChainStore } from './stores/chain-store'
 import { type ChainTriggerStore, createChainTriggerStore } from './stores/chain-trigger-store'
@@ -45,6 +46,7 @@ export type { CommitteeMember } from './queries/committee-members'
 export type { SourceCheck } from './queries/source-checks'
 export type * from './queries/start-runs'
 export type * from './stores/alert-store'
+export type { ApproverKeyRecord } from './stores/approver-key-store'
 export type * from './stores/budget-store'
 export type * from './stores/chain-store'
 export type * from './stores/chain-trigger-store'
@@ -84,6 +86,7 @@ export interface Store
     AlertStore,
     OpenItemStore,
     ProposalStore,
+    ApproverKeyStore,
     PublicationStore,
     MonitorStore,
     HealthStore,
@@ -163,6 +166,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createAlertStore(db),
     ...createOpenItemStore(db),
     ...createProposalStore(db),
+    ...createApproverKeyStore(db),
     ...createPublicationStore(db),
     ...createUsageStore(db),
     ...createSafeguardStore(db),

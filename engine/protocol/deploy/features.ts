@@ -7,6 +7,7 @@ const entryTypesSchema = z.object({ types: z.array(z.object({ fixed: z.string().
 
 /** What decides which features a run needs, apart from its terms. */
 interface RunFacts {
+  hasLedgerSignature?: boolean
   isEventRetry?: boolean
   hasValues?: boolean
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
@@ -25,6 +26,13 @@ export interface Feature {
   inConfig?(config: Steps[number]['config']): boolean
   /** The evidence format that implies it. Only features from before `phat.evidence/8` have one, and evidence lists all others. */
   format?: 6 | 7
+}
+
+/** An owner’s or approver’s signature of a text’s hash. */
+export const LEDGER_SIGNATURES: Feature = {
+  name: 'ledger-signatures',
+  title: 'Ledger’s signatures',
+  inRun: ({ hasLedgerSignature = false }) => hasLedgerSignature,
 }
 
 /** This feature also covers agree bricks whose value is optional. */
@@ -60,6 +68,7 @@ export const FEATURES: readonly Feature[] = [
     inRun: ({ targets }) => Object.values(targets).some((list) => list.some(({ gasPerFeed }) => gasPerFeed)),
   },
   { name: 'run-values', title: 'manual runs with values', inRun: ({ hasValues = false }) => hasValues },
+  LEDGER_SIGNATURES,
   EVENT_RETRIES,
 ]
 

@@ -2,7 +2,7 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { blake2b } from '@noble/hashes/blake2.js'
 import { keccak_256 } from '@noble/hashes/sha3.js'
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as sr25519 from '@scure/sr25519'
 import type { OwnerKey } from './owner-key'
 
@@ -11,19 +11,40 @@ export type KeyKind = 'sr25519' | 'ed25519' | 'ecdsa' | 'ethereum'
 
 /**
  * Returns the kind of key with which the owner signed exactly these bytes, or undefined if the signature is invalid. `signature` is 0x-hex,
- * with or without Substrate’s one-byte type prefix.
+ * with or without Substrate’s one-byte type prefix. `ledger` is an ed25519 key that signed their hash: see `isLedgerSignature`.
  */
-export function signerKind(bytes: Uint8Array, signature: string, owner: OwnerKey): KeyKind | undefined {
+export function signerKind(bytes: Uint8Array, signature: string, owner: OwnerKey): KeyKind | 'ledger' | undefined {
   const signed = hexToBytes(signature.slice(2))
   const key = hexToBytes(owner.slice(2))
-  return candidates(signed, key).find(({ kind, signature: plain }) => {
-    try {
-      return verifiers[kind](bytes, plain, key)
-    } catch {
-      // An invalid point, scalar or recovery id means that this kind of key did not make the signature.
-      return false
-    }
-  })?.kind
+  const kind = candidates(signed, key).find((candidate) => verifies(bytes, candidate, key))?.kind
+  return kind ?? (isLedgerSignature(bytes, signature, owner) ? 'ledger' : undefined)
+}
+
+const MAX_UNHASHED_BYTES = 256
+const OPENING_TAG = utf8ToBytes('<Bytes>')
+const CLOSING_TAG = utf8ToBytes('</Bytes>')
+
+/**
+ * Whether an ed25519 key signed the BLAKE2b-256 hash of a text, as Ledger’s Polkadot app does above 256 bytes. The text must be in
+ * `<Bytes>` tags, because long transactions are hashed in the same way.
+ */
+export function isLedgerSignature(bytes: Uint8Array, signature: string, owner: OwnerKey): boolean {
+  const isWrapped =
+    bytesEqual(bytes.subarray(0, OPENING_TAG.length), OPENING_TAG) && bytesEqual(bytes.subarray(-CLOSING_TAG.length), CLOSING_TAG)
+  if (!isWrapped || bytes.length <= MAX_UNHASHED_BYTES) return false
+  const key = hexToBytes(owner.slice(2))
+  return candidates(hexToBytes(signature.slice(2)), key).some(
+    (candidate) => candidate.kind === 'ed25519' && verifies(blake2b(bytes, { dkLen: 32 }), candidate, key),
+  )
+}
+
+function verifies(bytes: Uint8Array, { kind, signature }: Candidate, key: Uint8Array): boolean {
+  try {
+    return verifiers[kind](bytes, signature, key)
+  } catch {
+    // An invalid point, scalar or recovery id means that this kind of key did not make the signature.
+    return false
+  }
 }
 
 interface Candidate {

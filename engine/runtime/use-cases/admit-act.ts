@@ -5,6 +5,7 @@ import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { formerOwnerOf } from '../../protocol/deploy/approvers/key-changes'
 import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
 import { missesEvents } from './checks/check-catch-up'
+import { checkLedgerSupport } from './checks/check-ledger-support'
 import type { DeploymentCache } from './deployment-cache'
 import type { CaseDeps } from './deps'
 import type { RunRateLimiter } from './limits/run-rate-limit'
@@ -12,10 +13,14 @@ import type { RunRateLimiter } from './limits/run-rate-limit'
 /** The dependencies of the use cases that execute owners’ acts. */
 export type ActDeps = CaseDeps & { known: DeploymentCache; runs: RunRateLimiter; chainReads: Host['chain'] }
 
-/** Verifies that an act is signed by its owner, is meant for this installation and has not expired. `commitAct` detects a reused nonce. */
+/**
+ * Verifies that an act is signed by its owner in a way that its nodes accept, is meant for this installation and has not expired.
+ * `commitAct` detects a reused nonce.
+ */
 export async function admitAct(deps: CaseDeps, signed: SignedAct, life: Pick<ActContext, 'lifeMs'> = {}): Promise<SignedAct> {
   const { id } = await deps.instance()
   await verifyAct(signed, { instance: id, nowMs: deps.clock.nowMs(), recover: deps.recover, ...life })
+  await checkLedgerSupport(deps, signed)
   return signed
 }
 

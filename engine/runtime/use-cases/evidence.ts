@@ -3,12 +3,13 @@ import { Fault } from '../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, RunRecord } from '../../interfaces'
 import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
-import { bundleOfRun, isRetry } from '../../protocol/attest/retry'
+import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { hasValues } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
+import { hasLedgerSignature } from '../../protocol/deploy/approvers/ledger-signatures'
 import { evidenceNeedsOf } from '../../protocol/deploy/features'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
 import {
@@ -153,7 +154,14 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
   const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
   const earlierTerms = (keys.keyChanges ?? []).flatMap((change) => ('terms' in change.act ? change.act.terms : []))
-  const runFacts = { ...prepared, hasValues: hasValues(run.act?.act), isEventRetry: retriesEvent(run.act?.act) }
+  const retriedTerms = isRetry(run) ? retryInputSchema.safeParse(input).data?.committee.signedAct : undefined
+  const signedActs = [versionRecord.signedAct, keys.keyChanges ?? [], run.act ?? [], retriedTerms ?? []].flat()
+  const runFacts = {
+    hasLedgerSignature: await hasLedgerSignature(signedActs),
+    ...prepared,
+    hasValues: hasValues(run.act?.act),
+    isEventRetry: retriesEvent(run.act?.act),
+  }
   const needs = evidenceNeedsOf([act.terms, ...earlierTerms], runFacts, bundle.content.plan.steps)
   const features = needs.features.length > 0 && { features: needs.features }
   const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)

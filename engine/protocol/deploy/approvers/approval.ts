@@ -12,13 +12,17 @@ export const approvalMessage = (act: OwnerAct): string => `As an approver, I app
 /** Whether an act needs approvals while there are approvers. The owner alone may only pause. */
 export const needsApprovals = ({ action }: Pick<OwnerAct, 'action'>): boolean => action !== 'pause'
 
-/** Whether a key has signed an act’s approval: as a Polkadot wallet does, or with an Ethereum wallet’s `personal_sign` (EIP-191). */
-export async function isApproval(act: OwnerAct, { key, signature }: Approval): Promise<boolean> {
-  const text = approvalMessage(act)
+/** Whether a key has signed an act’s approval. */
+export const isApproval = async (act: OwnerAct, approval: Approval): Promise<boolean> =>
+  (await approverKeyKind(approvalMessage(act), approval)) !== undefined
+
+/** Returns the kind of a key if it has signed a text: as a Polkadot wallet does, or with an Ethereum wallet’s `personal_sign` (EIP-191). */
+export async function approverKeyKind(text: string, { key, signature }: Approval) {
   const { signerKind } = await import('../signature')
-  if (signerKind(textBytes(text), signature, key)) return true
+  const kind = signerKind(textBytes(text), signature, key)
+  if (kind || key.length !== 42) return kind
   // The text is ASCII, so its length is also its number of bytes.
-  return signerKind(utf8ToBytes(`\x19Ethereum Signed Message:\n${text.length}${text}`), signature, key) === 'ethereum'
+  return signerKind(utf8ToBytes(`\x19Ethereum Signed Message:\n${text.length}${text}`), signature, key)
 }
 
 /** Counts the approvers that have approved an act. Each counts once, and only its first approval is checked. */

@@ -1,5 +1,7 @@
 import type { Hex } from 'viem'
 import type { Approval } from '../../../protocol/deploy/act'
+import { approvalMessage } from '../../../protocol/deploy/approvers/approval'
+import { checkLedgerSupport } from '../checks/check-ledger-support'
 import {
   type ApplyAct,
   applyIfApproved,
@@ -10,11 +12,12 @@ import {
   verifyApproval,
   withdraw,
 } from './approve'
+import { type ApproverKeyCases, confirmIfSigned, createApproverKeyCases } from './approver-keys'
 import { listOpenProposals, type ProposalView, viewProposal } from './proposal-status'
 import { type ProposalContent, type ProposalDeps, type ProposalRequest, propose } from './propose'
 
 /** The use cases that collect approvals for an owner’s act. */
-export interface ProposalCases {
+export interface ProposalCases extends ApproverKeyCases {
   /**
    * Makes all checks of an act except for its approvals, and stores it. The same act gives the same proposal, and is refused once that is withdrawn.
    * @throws {Fault} `proposal_unnecessary`, `too_many_proposals`, `proposal_ended`, and those of the act.
@@ -28,7 +31,7 @@ export interface ProposalCases {
   /**
    * Verifies and stores an approval, and applies the act if it has enough. If the act is refused, the proposal’s `problem` says why, and
    * repeating any approval tries again.
-   * @throws {Fault} `proposal_unknown`, `proposal_ended`, `approval_invalid`.
+   * @throws {Fault} `proposal_unknown`, `proposal_ended`, `approval_invalid`, `operators_not_ready`.
    */
   approveProposal(id: string, approval: Approval, onStep?: OnProposalStep): Promise<ProposalView>
   /** @throws {Fault} `proposal_unknown`, `proposal_ended`. */
@@ -51,12 +54,17 @@ export function createProposalCases(deps: ProposalDeps, apply: ApplyAct): Propos
   }
 
   return {
+    ...createApproverKeyCases(deps),
     propose: async (request) => getProposal(await propose(deps, request)),
     getProposal,
     getProposalContent: (id) => loadContent(deps, id),
     listProposals: (deployment) => listOpenProposals(deps, deployment),
     async approveProposal(id, approval, onStep = async () => {}) {
-      await verifyApproval(await requireProposal(deps, id), approval)
+      const record = await requireProposal(deps, id)
+      await verifyApproval(record, approval)
+      await confirmIfSigned(deps, approvalMessage(record.signed.act), approval)
+      // An approval that the nodes would refuse is not stored, so that the other approvers can still reach the threshold.
+      await checkLedgerSupport(deps, { ...record.signed, approvals: [approval] }, (await loadContent(deps, id)).termsAct)
       await enqueue(id, async () => {
         await storeApproval(deps, id, approval, onStep)
         await applyIfApproved(deps, id, apply, onStep)

@@ -17,6 +17,7 @@ import { countReports } from '../../recovery/verify-recalled'
 import { stoppedByAdmin } from '../../runs/admin-stop'
 import { type ActDeps, checkName, commitAct, ownStakeIn, stakeShortFault } from '../admit-act'
 import { checkAnchors, checkSubstrateTerms } from '../checks/check-contracts'
+import { checkLedgerSupport } from '../checks/check-ledger-support'
 import { checkSecrets } from '../checks/check-secrets'
 import { checkTerms } from '../deploy'
 import type { CaseDeps } from '../deps'
@@ -69,6 +70,7 @@ export async function applyTransfer(
   const { id, name, terms, signedAct } = offer
   checkSignedTransfer(plan, signed)
   await authorize(signed, deployment)
+  await checkLedgerSupport(deps, signed, signedAct)
   await checkTransfer(deps, plan)
   const accounts = await verifyAccounts(deps, plan)
 
