@@ -2,12 +2,14 @@ import { familyOf, hasSubstrateTarget, traitsOf } from '@/bricks/kit/chains/chai
 import {
   type CommitteePolicy,
   type CommitteeTerms,
+  DEFAULT_STAKE_PHA,
   type DeploymentTerms,
   expandGraph,
   findSiblingFeed,
   type Generation,
   type Graph,
   generationOf,
+  maxStakePha,
   newFeedsOn,
   type Operator,
   operatorsOf,
@@ -64,7 +66,6 @@ export const MAX_MEMBERS = 31
 const DEFAULT_N = 7
 /** The lowest confidence level that a new deployment accepts. */
 export const DEFAULT_CONFIDENCE = 3
-const DEFAULT_STAKE = '1000'
 const DEFAULT_VALIDITY_MIN = 10
 /** An answer whose callback failed can be sent again only while its report is valid, so the owner needs time to react. */
 const ANSWER_VALIDITY_MIN = 60
@@ -135,7 +136,7 @@ export function initialForm(
     n: policy?.n ?? DEFAULT_N,
     minConfidence: policy?.minConfidence ?? DEFAULT_CONFIDENCE,
     regions: policy?.regions ?? [],
-    stake: terms ? String(terms.stakePha) : DEFAULT_STAKE,
+    stake: String(terms?.stakePha ?? DEFAULT_STAKE_PHA),
     validityMinutes: terms ? Math.max(1, Math.round(terms.validityMs / MINUTE_MS)) : defaultValidityMinutes,
     ...initialApprovers(terms),
     confirmed: [],
@@ -287,6 +288,6 @@ export const mayRewindState = (form: DeployForm, running: DeploymentTerms | unde
 /** The percentage of worker time that a stake gets under contention, given the total stake of the other running deployments. */
 export const shareOf = (stakePha: number, othersPha: number): number => (100 * stakePha) / (stakePha + othersPha)
 
-/** The most that an owner can stake: the balance, plus the current stake of the deployment that is upgraded. */
+/** The most that an owner can stake on a new deployment, or on the one that is upgraded. */
 export const availableStake = (owner: { balancePha: number }, running: DeploymentTerms | undefined): number =>
-  owner.balancePha + (running?.stakePha ?? 0)
+  maxStakePha(owner.balancePha, running?.stakePha)

@@ -5,6 +5,7 @@ import type { ChainTerms, CommitteeTerms, DeploymentTerms } from '../../protocol
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { findSiblingFeed, newFeedsOn } from '../../protocol/deploy/sibling-feed'
 import { generationOf } from '../../protocol/deploy/terms'
+import { DEFAULT_STAKE_PHA } from '../../protocol/schedule/stake'
 import { chooseDeliveryMultiplier } from '../../protocol/settle/glamsterdam/multiplier'
 import type { ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -31,7 +32,7 @@ export interface TermsInput {
 }
 
 /** The deploy sheet’s defaults. */
-const DEFAULTS = { n: 7, minConfidence: 3, stakePha: 1_000, validityMs: 600_000, answerValidityMs: 3_600_000 }
+const DEFAULTS = { n: 7, minConfidence: 3, validityMs: 600_000, answerValidityMs: 3_600_000 }
 
 /**
  * The terms to sign. Each comes from the command line, else from the file, else from the running version, else from the defaults.
@@ -76,7 +77,7 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
     bundleId: bundle.id,
     targets,
     committee: committeeOf(choices, running?.committee),
-    stakePha: choices.stakePha ?? running?.stakePha ?? DEFAULTS.stakePha,
+    stakePha: choices.stakePha ?? running?.stakePha ?? DEFAULT_STAKE_PHA,
     validityMs: choices.validityMs ?? running?.validityMs ?? (hasAnswer ? DEFAULTS.answerValidityMs : DEFAULTS.validityMs),
     ...(enclave !== 'off' && { enclave }),
     ...(usesSecondGeneration(chainIds, needsSecondGeneration, input) && {

@@ -5,6 +5,7 @@ import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
+import { maxStakePha } from '../../protocol/schedule/stake'
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Client, ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -92,10 +93,10 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
     throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {
       remedy: 'Use the same version of phat-bricks as the installation.',
     })
-  const freePha = (quote.owner?.balancePha ?? 0) + (running?.terms.stakePha ?? 0)
+  const freePha = maxStakePha(quote.owner?.balancePha ?? 0, running?.terms.stakePha)
   if (stakePha > freePha)
     throw new Fault('stake_short', `The stake needs ${stakePha} test PHA, and ${freePha} are available.`, {
-      remedy: 'Set a lower --stake, or get a stake back with “phat deployments close”.',
+      remedy: `Pass --stake ${freePha} or less, or get a stake back with “phat deployments close”.`,
     })
   const stateFrom = resolveStateFrom(choices, quote.stateVersion)
   const terms = stateFrom === undefined ? built : { ...built, stateFrom }

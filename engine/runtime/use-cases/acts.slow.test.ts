@@ -202,3 +202,14 @@ test('a committee that is larger than the network is now cannot be deployed', as
   const deployment = await deployGraph(installation, graph(), 4)
   await engine.act(owner.act('close', deployment))
 })
+
+test('an empty balance never blocks the default stake, and closing creates no PHA', async () => {
+  const { engine, owner } = installation
+  const { balancePha } = await engine.owner(owner.key)
+  const deploy = (stakePha: number) => deployGraph(installation, graph(), 4, { stakePha })
+  const ids = [await deploy(balancePha), await deploy(1_000), await deploy(1_000)]
+  expect(await engine.owner(owner.key)).toMatchObject({ balancePha: 0 })
+  await expect(deploy(1_001)).rejects.toMatchObject({ code: 'stake_short', remedy: expect.stringContaining('up to 1000') })
+  for (const action of ['pause', 'close'] as const) for (const id of ids) await engine.act(owner.act(action, id))
+  expect(await engine.owner(owner.key)).toMatchObject({ balancePha })
+})

@@ -4,6 +4,7 @@ import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { formerOwnerOf } from '../../protocol/deploy/approvers/key-changes'
 import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
+import { DEFAULT_STAKE_PHA } from '../../protocol/schedule/stake'
 import { missesEvents } from './checks/check-catch-up'
 import { checkLedgerSupport } from './checks/check-ledger-support'
 import type { DeploymentCache } from './deployment-cache'
@@ -96,7 +97,7 @@ export const ownStakeIn = (deployment: DeploymentRecord | null, owner: string): 
 /** Builds the fault for a stake that exceeds the owner’s balance. */
 export const stakeShortFault = (neededPha: number, balancePha: number): Fault =>
   new Fault('stake_short', `The stake needs ${neededPha} test PHA, and ${balancePha} are available.`, {
-    remedy: 'Stake less, or close a deployment to get its stake back.',
+    remedy: `Stake less, or close a deployment to get its stake back. A stake of up to ${DEFAULT_STAKE_PHA} is always accepted.`,
   })
 
 /** Builds the fault for an act whose nonce has already been used. */

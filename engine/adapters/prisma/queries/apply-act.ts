@@ -1,12 +1,10 @@
 import * as z from 'zod'
 import type { AccountKey, ActChange } from '../../../interfaces'
 import type { DeploymentAccount } from '../../../protocol/polkadot/request'
+import { mayOverdraw, STARTING_BALANCE_PHA } from '../../../protocol/schedule/stake'
 import { type Database, Prisma, type Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
 import { updateChainCursorForStatus, updateChainCursorForVersion } from './update-chain-cursor'
-
-/** The balance that a new owner starts with, in test PHA. */
-export const startingBalancePha = 10_000
 
 type Outcome = 'applied' | 'replayed' | 'overtaken' | 'short' | 'stale'
 
@@ -32,10 +30,11 @@ export async function applyAct(db: Database, change: ActChange): Promise<Outcome
 
 async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment, missesEvents = false }: ActChange) {
   const { act, signature, approvals } = signed
-  await tx.owner.createMany({ data: [{ key: act.owner, balancePha: startingBalancePha, createdMs: atMs }], skipDuplicates: true })
+  await tx.owner.createMany({ data: [{ key: act.owner, balancePha: STARTING_BALANCE_PHA, createdMs: atMs }], skipDuplicates: true })
+  const needsBalance = balancePha < 0 && !mayOverdraw(act.action, deployment.stakePha)
   // This update locks the owner’s row, so that two concurrent acts cannot spend the same PHA.
   const balanceUpdate = await tx.owner.updateMany({
-    where: { key: act.owner, balancePha: { gte: -balancePha } },
+    where: { key: act.owner, ...(needsBalance && { balancePha: { gte: -balancePha } }) },
     data: { balancePha: { increment: balancePha } },
   })
   const actInsert = await tx.ownerAct.createMany({

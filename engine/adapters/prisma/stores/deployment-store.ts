@@ -5,9 +5,10 @@ import type { Epoch } from '../../../../prisma/client/client'
 import type { ActChange, DeploymentRecord, EpochSeal, SignerSetRecord, StopChange, VersionRecord } from '../../../interfaces'
 import { type OwnerAct, ownerActSchema, type SignedAct, signedActSchema, signedTransferSchema } from '../../../protocol/deploy/act'
 import { setStatusSchema } from '../../../protocol/record/statuses'
+import { STARTING_BALANCE_PHA } from '../../../protocol/schedule/stake'
 import type { Database, Transaction } from '../client'
 import { hex } from '../column-schemas'
-import { applyAct, startingBalancePha } from '../queries/apply-act'
+import { applyAct } from '../queries/apply-act'
 import { applyStop } from '../queries/apply-admin-stop'
 import { createNewestActReader } from '../queries/newest-act'
 import { createRunStarts, type RunStarts } from '../queries/start-runs'
@@ -149,13 +150,13 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       while (reserved.has(nextNonce)) nextNonce++
       return {
         owner,
-        balancePha: row ? Number(row.balancePha) : startingBalancePha,
+        balancePha: row ? Math.max(0, Number(row.balancePha)) : STARTING_BALANCE_PHA,
         lockedPha: Number(locked._sum.stakePha ?? 0),
         nextNonce,
       }
     },
     async raiseNonce(key, minNonce) {
-      await db.owner.createMany({ data: [{ key, balancePha: startingBalancePha, createdMs: Date.now() }], skipDuplicates: true })
+      await db.owner.createMany({ data: [{ key, balancePha: STARTING_BALANCE_PHA, createdMs: Date.now() }], skipDuplicates: true })
       await db.owner.updateMany({ where: { key, minNonce: { lt: minNonce } }, data: { minNonce } })
     },
     applyAct: (change) => applyAct(db, change),

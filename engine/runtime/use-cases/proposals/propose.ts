@@ -8,6 +8,7 @@ import { approversOf, formerOwnerOf, type KeyChanges } from '../../../protocol/d
 import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { actHash } from '../../../protocol/deploy/transfer'
 import { maxProposalLifeMs } from '../../../protocol/deploy/verify-act'
+import { mayOverdraw } from '../../../protocol/schedule/stake'
 import { loadVersion } from '../../runs/load'
 import { stateAfter } from '../act'
 import { actOvertakenFault, actReplayedFault, admitAct, checkName, requireOwn, stakeShortFault } from '../admit-act'
@@ -124,7 +125,8 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
       throw unfitFault('The new version lacks its workflow.', 'Send the workflow as “graph”, or keep the running version’s bundle.')
     const { change } = await planDeploy(deps, { ...version, signed })
     const { balancePha } = await store.owner(act.owner)
-    if (balancePha + change.balancePha < 0) throw stakeShortFault(-change.balancePha, balancePha)
+    if (balancePha + change.balancePha < 0 && !mayOverdraw(act.action, change.deployment.stakePha))
+      throw stakeShortFault(-change.balancePha, balancePha)
     return checked
   }
   checkAgainstKeys(signed, deployment)

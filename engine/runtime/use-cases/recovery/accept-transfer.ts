@@ -11,6 +11,7 @@ import { isFoundedBy } from '../../../protocol/polkadot/accounts'
 import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
 import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { triggerOf } from '../../../protocol/schedule/due'
+import { mayOverdraw } from '../../../protocol/schedule/stake'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
 import { askOperators, describeShortfall } from '../../recovery/ask-operators'
 import { countReports } from '../../recovery/verify-recalled'
@@ -57,7 +58,7 @@ export async function checkTransfer(deps: CaseDeps, plan: TransferPlan): Promise
   await checkSecrets(deps, bundle, termsAct)
   const { balancePha } = await deps.store.owner(termsAct.owner)
   const neededPha = terms.stakePha - ownStakeIn(existing, termsAct.owner)
-  if (neededPha > balancePha) throw stakeShortFault(neededPha, balancePha)
+  if (neededPha > balancePha && !mayOverdraw('transfer', termsAct.terms.stakePha)) throw stakeShortFault(neededPha, balancePha)
 }
 
 /** Has a quorum of operators record a verified transfer, and then stores it. Returns null if the deployment has changed here meanwhile. */
