@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { approvalSchema, approversSchema, rehearsalSchema, signedActSchema } from '@/engine/core'
+import { APPROVER_LIMITS, approvalSchema, approversSchema, CONFIRMATION_ID, rehearsalSchema, signedActSchema } from '@/engine/core'
 import { hex32, timeMs } from './ids'
 import { nodeClaimSchema } from './operators'
 
@@ -11,6 +11,34 @@ export const approvalRequestSchema = z.object({
   key: z.string().max(100).meta({ description: 'The approver, as 0x-hex or an ss58 address.' }),
   signature: z.string().toLowerCase().pipe(approvalSchema.shape.signature).meta({ description: 'Over the action’s `approvalMessage`.' }),
 })
+
+/** The id in a confirmation link. */
+export const approverKeyParams = z.object({ id: z.string().regex(CONFIRMATION_ID) })
+
+/** `GET approvers`. */
+export const approverKeysQuery = z.object({
+  keys: z
+    .string()
+    .max(APPROVER_LIMITS.keys * 100)
+    .refine((text) => text.split(',').length <= APPROVER_LIMITS.keys, `List at most ${APPROVER_LIMITS.keys} keys.`)
+    .meta({ description: 'Addresses, separated by commas.' }),
+})
+
+/** `POST proposals/keys/{id}`. */
+export const confirmationRequestSchema = z.object({
+  signature: approvalRequestSchema.shape.signature.meta({ description: 'Over the key’s `text`.' }),
+})
+
+/** A key that is named as an approver. */
+export const approverKeySchema = z.object({
+  key: approvalSchema.shape.key,
+  isConfirmed: z.boolean().meta({ description: 'Whether the key has signed its confirmation or an approval.' }),
+  url: z.string().meta({ description: 'The page on which its holder confirms it.' }),
+  text: z.string().meta({ description: 'The text to sign. Check that it begins with “I confirm that I can sign”.' }),
+})
+export type ApproverKey = z.output<typeof approverKeySchema>
+
+export const approverKeyListSchema = z.object({ approvers: z.array(approverKeySchema) })
 
 /** An owner’s signed action that needs approvals. */
 export const proposalSchema = z.object({

@@ -11,18 +11,21 @@ import { test } from './test.fixture'
 
 const ethereumApprover = privateKeyToAccount(`0x${'a7'.repeat(32)}`)
 const POLKADOT = { name: 'Approve with a Polkadot wallet' }
-const ETHEREUM = { name: 'Approve with an Ethereum wallet' }
+const ETHEREUM = { name: 'Approve with Test wallet' }
+const THROWAWAY = { name: 'Approve with the throwaway key' }
+const THROWAWAY_SEED = 'b8'.repeat(32)
 
 async function addressOf(uri: string): Promise<string> {
   await cryptoWaitReady()
   return new Keyring({ type: 'sr25519' }).addFromUri(uri).address
 }
 
-/** Opens two more browsers, each with one approver’s wallet. The first wallet also has an account that is no approver. */
+/** Opens two more browsers, each with one approver’s wallet. The first also has a bystander’s account, and the second a throwaway key. */
 async function openApprovers(browser: Browser) {
   const [first, second] = [await browser.newContext(), await browser.newContext({ viewport: { width: 390, height: 844 } })]
   await installTestWallet(first, { uris: ['//Bystander', '//Approver'] })
   await installEthereumWallet(second, ethereumApprover)
+  await second.addInitScript((seed) => location.host && localStorage.setItem('phat.throwaway-seed', seed), THROWAWAY_SEED)
   return { polkadot: await first.newPage(), ethereum: await second.newPage(), close: () => Promise.all([first.close(), second.close()]) }
 }
 
@@ -36,7 +39,7 @@ test('an owner proposes in one browser, and two approvers sign in theirs', async
   const breadcrumb = page.getByRole('navigation', { name: 'Breadcrumb' })
   const proposalNotice = page.getByRole('status').filter({ hasText: 'Proposed:' })
   async function approve(link: string) {
-    for (const [approver, button] of [[polkadot, POLKADOT] as const, [ethereum, ETHEREUM] as const]) {
+    for (const [approver, button] of [[polkadot, POLKADOT] as const, [ethereum, THROWAWAY] as const]) {
       await approver.goto(link)
       await approver.getByRole('button', button).click()
       await expect(approver.getByText(/^You approved this as/)).toBeVisible()
@@ -50,10 +53,23 @@ test('an owner proposes in one browser, and two approvers sign in theirs', async
     await sheet.getByRole('button', { name: 'Connect wallet' }).click()
     await sheet.getByRole('heading', { name: 'Advanced' }).click()
     const field = sheet.getByRole('textbox', { name: /^Approvers’ addresses/ })
-    const addresses = [await addressOf('//Approver'), ethereumApprover.address, await addressOf('//Absent')]
+    const addresses = [await addressOf('//Approver'), ethereumApprover.address, await addressOf(`0x${THROWAWAY_SEED}`)]
     await field.fill([...addresses, await addressOf('//Proposer')].join('\n'))
     await expect(field).toHaveAccessibleDescription(/is the owner/)
     await field.fill(addresses.join('\n'))
+    const links = sheet.getByRole('list', { name: 'Confirmations' }).getByRole('link')
+    const wallets = [
+      [polkadot, 'a Polkadot wallet'],
+      [ethereum, 'Test wallet'],
+      [ethereum, 'the throwaway key'],
+    ] as const
+    for (const [at, [approver, wallet]] of wallets.entries()) {
+      await expect(links).toHaveCount(3 - at)
+      await expect(sheet.getByRole('button', { name: 'Sign and deploy' })).toBeDisabled()
+      await approver.goto((await links.first().getAttribute('href')) ?? '')
+      await approver.getByRole('button', { name: `Confirm with ${wallet}` }).click()
+      await expect(statusOf(approver)).toContainText('Your key is confirmed')
+    }
     await expect(sheet.getByRole('list', { name: 'What you sign' })).toContainText('2 of 3 approvers')
     await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
     return (await sheet.getByRole('link', { name: 'Open the deployment' }).getAttribute('href')) ?? ''

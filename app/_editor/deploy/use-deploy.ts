@@ -13,6 +13,8 @@ import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
 import { typedAddresses } from './approvers/read-approvers'
+import { approverTexts } from './approvers/texts'
+import { useConfirmations } from './approvers/use-confirmations'
 import type { OfferedChain } from './chain-terms'
 import {
   approversOfForm,
@@ -93,6 +95,8 @@ export function useDeploy(
   const committee = readCommittee(form)
   const read = approversOfForm(form, context)
   const approversInForce = upgrade?.terms.approvers
+  const { awaited } = useConfirmations(read, approversInForce)
+  const awaitedText = awaited.length > 0 ? approverTexts.confirmations.awaited(awaited.length) : undefined
   const directory = useOperators(form.runBy !== 'workers')
   const request =
     compiled && destinations.ok
@@ -110,7 +114,7 @@ export function useDeploy(
       : undefined
   // Once the signature is sent, a new quote would show the feed addresses of the owner’s next deployment.
   const isSent = stage.phase === 'sending' || stage.phase === 'done' || stage.phase === 'proposed'
-  const { quote, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, directory.fingerprint)
+  const { quote, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, [directory.fingerprint, ...awaited].join())
   const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
   const named = { ...graph, name }
   // A workflow that draws from a real beacon refuses manual runs, and with approvers a manual run would have to wait for them.
@@ -125,7 +129,7 @@ export function useDeploy(
     : { ok: false as const, missing: deployTexts.notCompiled }
 
   async function sign() {
-    if (!draft.ok || !account) return
+    if (!draft.ok || !account || awaitedText) return
     setStage({ phase: 'signing' })
     onSign?.()
     const signal = walletRequest.start()
@@ -214,7 +218,7 @@ export function useDeploy(
     isQuoteLoading,
     quoteProblem: problem,
     refresh,
-    missing: draft.ok ? undefined : draft.missing,
+    missing: draft.ok ? awaitedText : draft.missing,
     act: draft.ok ? draft.act : undefined,
     stage,
     sign,

@@ -1,4 +1,5 @@
 'use client'
+import { lazy, Suspense } from 'react'
 import { routes } from '@/app/_client/api'
 import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
@@ -8,22 +9,31 @@ import { FullPageState } from '@/app/_ui/layout/full-page-state'
 import { Logo } from '@/app/_ui/layout/logo'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { MAIN_ID } from '@/app/_ui/layout/skip-link'
+import { keyTexts } from './keys/texts'
 import { ProposalView } from './proposal-view'
 import { approvalTexts as texts } from './texts'
 
 const REFRESH_MS = 5000
 
-/** The page on which an approver reads and signs a proposal. It has no app navigation, and requests only the proposal’s own routes. */
-export function ApprovalPage({ id }: { id: string }) {
+const ConfirmKey = lazy(async () => ({ default: (await import('./keys/confirm-key')).ConfirmKey }))
+
+/** The page on which an approver signs a proposal or confirms a key. It has no app navigation, and requests only the link’s own routes. */
+export function ApprovalPage({ id, isConfirmation }: { id: string; isConfirmation: boolean }) {
   return (
     <div className="flex min-h-dvh flex-col" data-without-commands="">
       <header className="flex h-12 shrink-0 items-center gap-3 border-line border-b bg-panel px-4 md:px-6">
         <Logo />
-        <span className="mr-auto text-ink-3 text-sm">{texts.title}</span>
+        <span className="mr-auto text-ink-3 text-sm">{isConfirmation ? keyTexts.page : texts.title}</span>
         <ThemeToggle />
       </header>
       <main id={MAIN_ID} tabIndex={-1} className="flex flex-1 flex-col outline-none">
-        <LoadedProposal id={id} />
+        {isConfirmation ? (
+          <Suspense fallback={<PageSkeleton />}>
+            <ConfirmKey id={id} />
+          </Suspense>
+        ) : (
+          <LoadedProposal id={id} />
+        )}
       </main>
     </div>
   )

@@ -14,14 +14,14 @@ function cardOf(part: Partial<Proposal>, isReviewed = true): string {
 }
 
 it('offers only the wallets of approvers who have yet to sign, and only once the changes are shown', () => {
-  expect(cardOf({})).toContain(texts.approve.ethereum)
-  expect(cardOf({})).not.toContain(texts.approve.polkadot)
+  expect(cardOf({})).toContain('Approve with an Ethereum wallet')
+  expect(cardOf({})).not.toContain('Approve with a Polkadot wallet')
   expect(cardOf({})).not.toContain('aria-disabled=')
   expect(cardOf({}, false)).toContain(texts.notReviewed)
 })
 
 it.each(['approved', 'applied', 'failed', 'outdated', 'expired', 'withdrawn'] as const)('asks for no signature once it is %s', (status) => {
   const card = cardOf({ status, problem })
-  expect(card).not.toContain(texts.approve.ethereum)
+  expect(card).not.toContain('Approve with an Ethereum wallet')
   expect(card.includes(texts.retry)).toBe(status === 'approved')
 })

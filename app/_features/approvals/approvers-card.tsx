@@ -13,11 +13,9 @@ import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
 import { ErrorState } from '@/app/_ui/layout/error-state'
-import { type Approval, addressOf, type OwnerKey } from '@/engine/core'
-import type { WalletKind } from './sign-approval'
+import { type Approval, addressOf, approvalMessage, type OwnerKey } from '@/engine/core'
+import { type ApproverWallet, useApproverWallets } from './keys/use-approver-wallets'
 import { explainStatus, approvalTexts as texts } from './texts'
-
-const kindOf = (key: OwnerKey): WalletKind => (key.length === 42 ? 'ethereum' : 'polkadot')
 
 /** Who has approved, and the buttons with which the others can. */
 export function ApproversCard({ proposal, isReviewed }: { proposal: Proposal; isReviewed: boolean }) {
@@ -25,16 +23,17 @@ export function ApproversCard({ proposal, isReviewed }: { proposal: Proposal; is
   const approvals = signed.approvals ?? []
   const hasApproved = (key: OwnerKey) => approvals.some((approval) => approval.key === key)
   const walletRequest = useWalletRequest()
-  const [signingWith, setSigningWith] = useState<WalletKind>()
+  const [signingWith, setSigningWith] = useState<string>()
   const [ownKey, setOwnKey] = useState<OwnerKey>()
   const send = (body: Approval) => callApi(routes.approveProposal, { params: { id }, body })
   const onSettled = () => refreshQueries('proposals')
   const approve = useMutation(
-    async (kind: WalletKind) => {
+    async (wallet: ApproverWallet) => {
       const signal = walletRequest.start()
       setOwnKey(undefined)
-      setSigningWith(kind)
-      const sign = async () => (await importOnDemand(() => import('./sign-approval'))).signApproval(proposal, kind, signal)
+      setSigningWith(wallet.id)
+      const request = { text: approvalMessage(signed.act), keys: approvers.keys, approvals }
+      const sign = async () => (await importOnDemand(() => import('./sign-approval'))).signAsApprover(request, wallet, signal)
       const approval = await untilCancelled(sign, signal).finally(() => setSigningWith(undefined))
       await send(approval)
       setOwnKey(approval.key)
@@ -44,7 +43,7 @@ export function ApproversCard({ proposal, isReviewed }: { proposal: Proposal; is
   // Sending a stored approval again makes the installation retry, so no wallet is needed.
   const retry = useMutation(send, { onSettled })
   const [stored] = approvals
-  const kinds = status === 'pending' ? [...new Set(approvers.keys.filter((key) => !hasApproved(key)).map(kindOf))].sort().reverse() : []
+  const wallets = useApproverWallets(status === 'pending' ? approvers.keys.filter((key) => !hasApproved(key)) : [])
   const problem = approve.problem ?? retry.problem
   return (
     <Card title={texts.approvers} end={<span className="text-ink-2">{texts.count(approvals.length, approvers.threshold)}</span>}>
@@ -63,22 +62,22 @@ export function ApproversCard({ proposal, isReviewed }: { proposal: Proposal; is
             {texts.approved(shortenId(addressOf(ownKey), 8, 6))} {explainStatus(proposal)}
           </p>
         )}
-        {kinds.map((kind, at) => (
+        {wallets.map((wallet, at) => (
           <Button
-            key={kind}
+            key={wallet.id}
             size="lg"
             variant={at === 0 && !ownKey ? 'primary' : 'secondary'}
             icon={<PenLine size={16} aria-hidden="true" />}
-            busy={approve.busy && signingWith !== undefined ? signingWith === kind : approve.busy}
-            disabled={signingWith !== undefined && signingWith !== kind}
+            busy={approve.busy && signingWith !== undefined ? signingWith === wallet.id : approve.busy}
+            disabled={signingWith !== undefined && signingWith !== wallet.id}
             disabledReason={isReviewed ? undefined : texts.notReviewed}
-            onClick={() => approve.run(kind)}
+            onClick={() => approve.run(wallet)}
           >
-            {texts.approve[kind]}
+            {texts.approve(wallet.name)}
           </Button>
         ))}
         {signingWith && <WalletWait onCancel={walletRequest.cancel} />}
-        {kinds.length > 0 && (
+        {wallets.length > 0 && (
           <p className="text-center text-2xs text-ink-3">
             {approvals.length + 1 === approvers.threshold && !ownKey ? texts.isLast : texts.isFinal}
           </p>

@@ -2,15 +2,21 @@ import { stringToHex } from 'viem'
 import * as z from 'zod'
 import { THROWAWAY, useWallet } from '@/app/_features/wallet'
 import { signWithExtension } from '@/app/_features/wallet/extension'
-import { findEvmWallet } from '@/app/_features/wallet/find-evm-wallet'
+import type { EvmWallet } from '@/app/_features/wallet/find-evm-wallet'
+import { signWithThrowaway, throwawayAccount } from '@/app/_features/wallet/throwaway'
 import { signingFault } from '@/app/_features/wallet/wallet-fault'
-import type { Proposal } from '@/app/_schemas'
 import { shortenId } from '@/app/_ui/format'
 import { Fault } from '@/bricks/kit'
-import { type Approval, addressOf, approvalMessage, type OwnerKey, ownerKeyOf } from '@/engine/core'
+import { type Approval, addressOf, type OwnerKey, ownerKeyOf, textBytes } from '@/engine/core'
+import type { ApproverWallet } from './keys/use-approver-wallets'
 
-/** The kind of wallet that an approver signs with. */
-export type WalletKind = 'polkadot' | 'ethereum'
+/** A text for one of several keys to sign. */
+interface SignRequest {
+  text: string
+  keys: readonly OwnerKey[]
+  /** The signatures that it already has. */
+  approvals?: readonly Approval[]
+}
 
 interface Signer {
   key: OwnerKey
@@ -18,17 +24,25 @@ interface Signer {
 }
 
 /**
- * Connects a wallet, and has its first account that has yet to approve sign the approval.
+ * Connects a wallet, and signs an approval or a confirmation with its first listed account that has not signed yet.
  * @throws {Fault} `approval_invalid`, and the wallet’s faults.
  */
-export async function signApproval({ signed, approvers }: Proposal, kind: WalletKind, signal: AbortSignal): Promise<Approval> {
+export async function signAsApprover(
+  { text, keys, approvals }: SignRequest,
+  { kind, provider }: ApproverWallet,
+  signal: AbortSignal,
+): Promise<Approval> {
   try {
-    const signers = await (kind === 'polkadot' ? connectPolkadot(signal) : connectEthereum())
+    const signers = await (kind === 'polkadot'
+      ? connectPolkadot(signal)
+      : kind === 'ethereum'
+        ? connectEthereum(provider)
+        : openThrowaway())
     signal.throwIfAborted()
-    const named = signers.filter(({ key }) => approvers.keys.includes(key))
-    const signer = named.find(({ key }) => !signed.approvals?.some((approval) => approval.key === key))
+    const named = signers.filter(({ key }) => keys.includes(key))
+    const signer = named.find(({ key }) => !approvals?.some((approval) => approval.key === key))
     if (!signer) throw noApproverFault(signers, named)
-    return { key: signer.key, signature: (await signer.sign(approvalMessage(signed.act))).toLowerCase() }
+    return { key: signer.key, signature: (await signer.sign(text)).toLowerCase() }
   } catch (error) {
     // Ethereum wallets reject with plain objects.
     throw signingFault(error instanceof Error ? error : (z.object({ message: z.string() }).safeParse(error).data?.message ?? error))
@@ -44,8 +58,11 @@ async function connectPolkadot(signal: AbortSignal): Promise<Signer[]> {
     .map((account) => ({ key: account.owner, sign: (text) => signWithExtension(account, text, signal) }))
 }
 
-async function connectEthereum(): Promise<Signer[]> {
-  const wallet = findEvmWallet()
+async function openThrowaway(): Promise<Signer[]> {
+  return [{ key: (await throwawayAccount()).owner, sign: (text) => signWithThrowaway(textBytes(text)) }]
+}
+
+async function connectEthereum(wallet: EvmWallet | undefined): Promise<Signer[]> {
   if (!wallet)
     throw new Fault('wallet_missing', 'No Ethereum wallet was found in this browser.', {
       remedy: 'Install one, such as MetaMask, and reload the page. With a key file, use the command below.',
@@ -64,6 +81,6 @@ function noApproverFault(shared: readonly Signer[], named: readonly Signer[]): F
       remedy: 'Send the link to another approver.',
     })
   return new Fault('approval_invalid', `The wallet shares no approver’s account with this site. It shares: ${list(shared) || 'none'}.`, {
-    remedy: 'Select one of the approvers above in the wallet, allow this site to see it, and try again.',
+    remedy: 'In the wallet, select an account that is listed above, allow this site to see it, and try again.',
   })
 }

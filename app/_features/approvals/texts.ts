@@ -104,7 +104,7 @@ export const approvalTexts = {
   count: (given: number, threshold: number) => `${given} of ${threshold} approvals`,
   hasApproved: 'Approved',
   hasNot: 'Not approved',
-  approve: { polkadot: 'Approve with a Polkadot wallet', ethereum: 'Approve with an Ethereum wallet' },
+  approve: (wallet: string) => `Approve with ${wallet}`,
   notReviewed: 'The changes must be shown first.',
   isLast: 'Yours is the last approval that is needed. It cannot be taken back.',
   isFinal: 'An approval costs no gas, and cannot be taken back.',

@@ -1,13 +1,44 @@
-/** An EIP-1193 provider, which a browser wallet injects as `window.ethereum`. */
+import { useEffect, useState } from 'react'
+
+/** An EIP-1193 provider. */
 export interface EvmWallet {
   request(call: { method: string; params?: unknown[] }): Promise<unknown>
 }
 
-const isEvmWallet = (value: unknown): value is EvmWallet =>
-  typeof value === 'object' && value !== null && 'request' in value && typeof value.request === 'function'
+/** One of the browser’s Ethereum wallets. `name` is set only if there are several to choose from. */
+export interface FoundEvmWallet {
+  id: string
+  name?: string
+  provider: EvmWallet
+}
 
-/** Returns the browser’s EVM wallet, if it has one. */
-export function findEvmWallet(): EvmWallet | undefined {
-  const injected: unknown = Reflect.get(globalThis, 'ethereum')
-  return isEvmWallet(injected) ? injected : undefined
+const MAX_NAME_LENGTH = 30
+
+const fieldOf = (value: unknown, name: string): unknown => Reflect.get(Object(value), name)
+const isEvmWallet = (value: unknown): value is EvmWallet => typeof fieldOf(value, 'request') === 'function'
+
+/** Asks wallets to announce themselves (EIP-6963), and reports all of them after each announcement. Returns a function that stops. */
+export function watchEvmWallets(page: EventTarget, onChange: (wallets: FoundEvmWallet[]) => void): () => void {
+  const found: FoundEvmWallet[] = []
+  function add(event: Event) {
+    const detail = fieldOf(event, 'detail')
+    const provider = fieldOf(detail, 'provider')
+    const [id, name] = ['uuid', 'name'].map((field) => fieldOf(fieldOf(detail, 'info'), field))
+    if (typeof id !== 'string' || typeof name !== 'string' || !isEvmWallet(provider)) return
+    // Every request makes all wallets announce themselves again.
+    if (found.some((wallet) => wallet.id === id || wallet.provider === provider)) return
+    found.push({ id, name: name.slice(0, MAX_NAME_LENGTH), provider })
+    onChange(found.length > 1 ? [...found] : [{ id, provider }])
+  }
+  page.addEventListener('eip6963:announceProvider', add)
+  page.dispatchEvent(new Event('eip6963:requestProvider'))
+  return () => page.removeEventListener('eip6963:announceProvider', add)
+}
+
+/** Returns the wallets that have announced themselves, or else the one in `window.ethereum`. */
+export function useEvmWallets(): FoundEvmWallet[] {
+  const [announced, setAnnounced] = useState<FoundEvmWallet[]>([])
+  useEffect(() => watchEvmWallets(window, setAnnounced), [])
+  const injected = fieldOf(globalThis, 'ethereum')
+  return announced.length === 0 && isEvmWallet(injected) ? [{ id: 'injected', provider: injected }] : announced
 }

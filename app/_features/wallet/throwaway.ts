@@ -13,6 +13,10 @@ export async function throwawayAccount(): Promise<WalletAccount> {
   return { address, given: address, owner, name: 'Throwaway key', source: THROWAWAY }
 }
 
+/** Returns this browser’s throwaway key, without creating one. */
+export const findThrowawayKey = async (): Promise<WalletAccount['owner'] | undefined> =>
+  localStorage.getItem(SEED_KEY) === null ? undefined : (await throwawayAccount()).owner
+
 /** Signs bytes with the throwaway key. */
 export async function signWithThrowaway(bytes: Uint8Array): Promise<`0x${string}`> {
   const { secretFromSeed, sign } = await load()

@@ -62,7 +62,7 @@ export const proposalRoutes = {
     body: proposals.approvalRequestSchema,
     maxBodyBytes: MAX_APPROVAL_BYTES,
     reply: proposals.proposalSchema,
-    problems: ['proposal_unknown', 'proposal_busy', 'proposal_ended', 'approval_invalid', 'bad_address'],
+    problems: ['proposal_unknown', 'proposal_busy', 'proposal_ended', 'approval_invalid', 'bad_address', 'operators_not_ready'],
     access: allow.anybody,
     // The handler writes the entries, because an approver need not be a member.
     audit: null,
@@ -76,5 +76,34 @@ export const proposalRoutes = {
     problems: ['proposal_unknown', 'proposal_ended'],
     access: allow.builders,
     audit: { title: 'Withdraw a proposal', describe },
+  }),
+  listApproverKeys: defineRoute('GET', 'approvers', {
+    tag,
+    summary: 'Says which keys have confirmed that they can sign as approvers, and returns each one’s confirmation link.',
+    query: proposals.approverKeysQuery,
+    reply: proposals.approverKeyListSchema,
+    problems: ['bad_address'],
+    access: allow.builders,
+  }),
+  // The next two are below `proposals/`, which proxies with their own sign-in already open to approvers.
+  getApproverKey: defineRoute('GET', 'proposals/keys/{id}', {
+    tag,
+    summary: 'Returns the key that a confirmation link is for; needs no session.',
+    params: proposals.approverKeyParams,
+    reply: proposals.approverKeySchema,
+    problems: ['proposal_unknown', 'proposal_busy'],
+    access: allow.anybody,
+  }),
+  confirmApproverKey: defineRoute('POST', 'proposals/keys/{id}', {
+    tag,
+    summary: 'Stores the signature with which an approver confirms a key; needs no session.',
+    params: proposals.approverKeyParams,
+    body: proposals.confirmationRequestSchema,
+    maxBodyBytes: MAX_APPROVAL_BYTES,
+    reply: proposals.approverKeySchema,
+    problems: ['proposal_unknown', 'proposal_busy', 'approval_invalid'],
+    access: allow.anybody,
+    // A confirmation grants nothing, and belongs to no deployment.
+    audit: null,
   }),
 } as const

@@ -64,7 +64,9 @@ afterAll(() => team.close())
 
 const give = ({ workflow }: Made, body: object) => ada.does('changeWorkflowRoles', { params: { id: workflow }, body })
 const names = (Object.keys(operations) as OperationName[]).filter(
-  (name) => !['sendMessage', 'getProposal', 'approveProposal'].includes(name) && !/^(session|status\/)/.test(operations[name].path),
+  (name) =>
+    !['sendMessage', 'getProposal', 'approveProposal', 'getApproverKey', 'confirmApproverKey'].includes(name) &&
+    !/^(session|status\/)/.test(operations[name].path),
 )
 const reading = names.filter((name) => operations[name].method === 'GET')
 const changing = names.filter((name) => !reading.includes(name))

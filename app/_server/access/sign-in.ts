@@ -12,6 +12,7 @@ const PUBLIC_PATHS = [
   /^\/(?:login|join|link|healthz|readyz|icon\.svg|favicon\.ico)$/,
   /^\/_next\/(?!data\/)/,
   /^\/(?:approve\/[^/]+|api\/v1\/proposals\/[^/]+(?:\/approvals)?)$/,
+  /^\/api\/v1\/proposals\/keys\/[^/]+$/,
   PUBLIC_STATUS_PATH,
 ]
 

@@ -22,6 +22,7 @@ import { findDeployment, newestVersionOf } from './deployments'
 import { recoveryWarnings, runtimeWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
 import { findRevisionOfBundle, findVersionGraph } from './version-graphs'
+import { approverKeyWarnings } from './warnings/approver-key-warnings'
 import { readFinalityWarnings } from './warnings/finality-warnings'
 import { stateWarnings } from './warnings/state-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from './warnings/terms-warnings'
@@ -31,19 +32,19 @@ type ActCall = RouteCall<typeof routes.pauseDeployment>
 type ActReply = RouteReply<typeof routes.pauseDeployment>
 
 /** Starts a deployment. The graph is compiled here, so that no bundle runs that the compiler would refuse. */
-export async function deploy({ body }: RouteCall<typeof routes.deploy>): Promise<RouteReply<typeof routes.deploy>> {
+export async function deploy({ body }: RouteCall<typeof routes.deploy>, request: Request): Promise<RouteReply<typeof routes.deploy>> {
   requireAction(body.signed.act, 'deploy')
-  return sendTerms(body)
+  return sendTerms(body, request)
 }
 
 /** Upgrades a deployment to a new version. */
-export async function upgradeDeployment({
-  params: { id },
-  body,
-}: RouteCall<typeof routes.upgradeDeployment>): Promise<RouteReply<typeof routes.deploy>> {
+export async function upgradeDeployment(
+  { params: { id }, body }: RouteCall<typeof routes.upgradeDeployment>,
+  request: Request,
+): Promise<RouteReply<typeof routes.deploy>> {
   requireAction(body.signed.act, 'upgrade', id)
   await checkProposedWorkflow(body)
-  return sendTerms(body)
+  return sendTerms(body, request)
 }
 
 /** No signature covers `workflowId`, and others can read a proposed act, so only its proposer chooses the workflow. */
@@ -108,10 +109,10 @@ function send(signed: SignedAct, action: OwnerAct['action'], id: string) {
   return installation().act(signed)
 }
 
-async function sendTerms(body: DeployBody): Promise<RouteReply<typeof routes.deploy>> {
+async function sendTerms(body: DeployBody, request: Request): Promise<RouteReply<typeof routes.deploy>> {
   const prepared = await prepareVersion(body)
   const { deployment, version } = await installation().deploy({ ...prepared.version, signed: body.signed })
-  const warnings = await prepared.listWarnings()
+  const warnings = await prepared.listWarnings(request)
   return { id: deployment, version, ...(warnings.length > 0 && { warnings }) }
 }
 
@@ -162,7 +163,7 @@ export async function prepareKeptVersion({ signed: { act }, workflowId, cipherte
 
 async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployRequest, 'signed'>) {
   const running = await runningVersionOf(act)
-  const listWarnings = async () =>
+  const listWarnings = async (request: Request) =>
     'terms' in act
       ? [
           ...termsWarnings(
@@ -172,6 +173,7 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
           ),
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
           ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
+          ...(await approverKeyWarnings(act.terms, running?.terms.approvers, request)),
           ...(await recoveryWarnings(act.terms)),
           ...(await readFinalityWarnings(bundle.content, act.terms)),
           ...(await runtimeWarnings(bundle.content, act.terms)),

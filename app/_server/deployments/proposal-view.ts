@@ -5,10 +5,15 @@ import { withoutNodeHosts } from '../access/node-hosts'
 import { installation } from '../installation'
 
 /** Returns a proposal with its link. The reply may be public, so its problem names no RPC node. */
-export function presentProposal(proposal: ProposalView, { url, headers }: Request): Proposal {
+export function presentProposal(proposal: ProposalView, request: Request): Proposal {
+  const { id, deployment, name, signed, approvers, status, problem, result, createdMs } = proposal
+  const link = approverLink(id, request)
+  return { id, url: link, deployment, name, signed, approvers, status, problem: withoutNodeHosts(problem), result, createdMs }
+}
+
+/** Returns the URL of the approver’s page for a proposal or a key’s confirmation. */
+export function approverLink(id: string, { url, headers }: Request): string {
   const protocol = headers.get('x-forwarded-proto')?.startsWith('https') ? 'https' : 'http'
   const base = installation().settings.publicUrl ?? `${protocol}://${headers.get('host') ?? new URL(url).host}`
-  const { id, deployment, name, signed, approvers, status, problem, result, createdMs } = proposal
-  const link = `${new URL(base).origin}${withBasePath(`/approve/${id}`)}`
-  return { id, url: link, deployment, name, signed, approvers, status, problem: withoutNodeHosts(problem), result, createdMs }
+  return `${new URL(base).origin}${withBasePath(`/approve/${id}`)}`
 }

@@ -27,6 +27,7 @@ import { deliveryOf, findDeployment, newestVersionOf } from '../deployments/depl
 import { evmPartOf } from '../deployments/evm-part'
 import { policyViewOf } from '../deployments/policy-view'
 import { viewTargets } from '../deployments/target-views'
+import { approverKeyWarnings } from '../deployments/warnings/approver-key-warnings'
 import { readFinalityWarnings } from '../deployments/warnings/finality-warnings'
 import { stateWarnings } from '../deployments/warnings/state-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from '../deployments/warnings/terms-warnings'
@@ -220,6 +221,7 @@ export async function quote(
       ...resourceWarnings(hosts, costs, callLimitsOf({ content, targets: views, chains: terms.chains }, chains)),
       ...feeCapWarnings(costs, { n: policy.n, chains: terms.chains, groupGas }),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
+      ...(await approverKeyWarnings(terms, running?.terms.approvers, request)),
       ...nodes.warnings,
       ...unprotectedSealWarnings(terms, running?.terms),
       ...(named ? operatorWarnings(operators, before !== null && !operatorsOf(before.act.terms)) : []),

@@ -5,7 +5,8 @@ import { secondGeneration } from '@/engine/runtime/testing/second-generation.fix
 import { actMessage, approvalMessage, upgradeFieldsOf } from '@/engine/sdk'
 import { member, proofBy, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
 import { type TestKey, testKey } from '../testing/installed.fixture'
-import { approveProposal, MAX_BUSY_CLIENTS, PROPOSAL_REQUESTS_PER_MINUTE } from './proposals'
+import { MAX_BUSY_CLIENTS, PROPOSAL_REQUESTS_PER_MINUTE } from './link-limit'
+import { approveProposal } from './proposals'
 
 const outsider = new Visitor()
 let team: Awaited<ReturnType<typeof serveTeam>>

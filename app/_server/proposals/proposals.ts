@@ -1,7 +1,6 @@
 import type { OperationName } from '@/app/_schemas'
-import { Fault } from '@/bricks/kit'
 import { formerOwnerOf, type OwnerAct, ownerKeyOf } from '@/engine/core'
-import { createMinuteCounts, type ProposalView, restOfMinuteMs } from '@/engine/server'
+import type { ProposalView } from '@/engine/server'
 import { callerOf } from '../access/caller'
 import { ownersOf, requireRole, workflowRoles } from '../access/roles'
 import { database } from '../database'
@@ -11,17 +10,8 @@ import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { writeApproverEntry } from '../team/audit'
+import { withinLinkLimit } from './link-limit'
 import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
-
-/** How often a web process lets one client that has not signed in read one proposal in a minute, and send it approvals. */
-export const PROPOSAL_REQUESTS_PER_MINUTE = { read: 300, approve: 60 }
-
-/** How many such clients together get their full limit. Without a proxy, a client can forge its address. */
-export const MAX_BUSY_CLIENTS = 10
-
-const MAX_ADDRESS_LENGTH = 45
-
-const requestCounts = createMinuteCounts()
 
 /** The plain operation of each act, under which the audit log records it. */
 const OPERATIONS: Record<OwnerAct['action'], OperationName> = {
@@ -48,7 +38,7 @@ export async function createProposal(
   const proposer = (await callerOf(request)).member?.id ?? null
   const proposal = await installation().propose({ signed, proposer, recovery, version: prepared?.version })
   if (prepared && proposal.status === 'pending') await startRehearsal(proposal, prepared.graph, request)
-  const warnings = (await prepared?.listWarnings()) ?? []
+  const warnings = (await prepared?.listWarnings(request)) ?? []
   return { ...presentProposal(proposal, request), ...(warnings.length > 0 && { warnings }) }
 }
 
@@ -125,29 +115,5 @@ export async function withdrawProposal({ params: { id } }: Call<'withdrawProposa
   return presentProposal(await installation().withdrawProposal(id), request)
 }
 
-/**
- * Finds a proposal, and counts the request for its client, so that somebody who has the link cannot lock the approvers out. Members are not
- * limited. Unknown ids are not counted, which keeps the counters few.
- */
-async function findWithinLimit(kind: keyof typeof PROPOSAL_REQUESTS_PER_MINUTE, id: string, request: Request): Promise<ProposalView> {
-  if ((await callerOf(request)).role !== null) return installation().getProposal(id)
-  // A proxy appends its client’s address to this header. Next.js sets it to the socket’s address if it is missing.
-  const client = request.headers.get('x-forwarded-for')?.split(',').at(-1)?.trim().slice(0, MAX_ADDRESS_LENGTH)
-  const [totalKey, max] = [`${kind}/${id}`, PROPOSAL_REQUESTS_PER_MINUTE[kind]]
-  const key = `${totalKey}/${client}`
-  const checkLimit = () => {
-    const isClientBusy = requestCounts.of(key, Date.now()) >= max
-    if (!isClientBusy && requestCounts.of(totalKey, Date.now()) < MAX_BUSY_CLIENTS * max) return
-    const count = isClientBusy ? `${max} such requests from your address` : `${MAX_BUSY_CLIENTS * max} such requests`
-    throw new Fault('proposal_busy', `This proposal has had ${count} in this minute, which is the rate limit.`, {
-      remedy: 'Try again in the next minute, or sign in.',
-      retry: true,
-      retryAfterMs: restOfMinuteMs(Date.now()),
-    })
-  }
-  checkLimit()
-  const proposal = await installation().getProposal(id)
-  checkLimit()
-  for (const counted of [key, totalKey]) requestCounts.add(counted, Date.now())
-  return proposal
-}
+const findWithinLimit = (kind: 'read' | 'approve', id: string, request: Request): Promise<ProposalView> =>
+  withinLinkLimit(kind, id, request, installation().getProposal)

@@ -9,6 +9,7 @@ import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import { withoutPins } from '../../workflow/graph/graph'
 import { type BrickRename, carryState } from '../../workflow/upgrade/carry-state'
 import { setConfirmations } from '../../workflow/upgrade/set-confirmations'
+import { checkConfirmations } from '../approving/check-confirmations'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { deployWorkflow } from '../deploying/deploy-workflow'
 import { withRemoteHostWarnings } from '../deploying/host-warnings'
@@ -38,6 +39,7 @@ const OPTIONS = {
   'abandon-feeds': { type: 'boolean', default: false },
   'carry-state': { type: 'string', multiple: true },
   'discard-state': { type: 'boolean', default: false },
+  'require-confirmed': { type: 'boolean', default: false },
   'dry-run': { type: 'boolean', default: false },
   owner: { type: 'string' },
   json: { type: 'boolean', default: false },
@@ -66,6 +68,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --name NAME                    deploy under this name instead of the workflow’s
   --deployment ID                upgrade this deployment, whatever its name
   --recreate                     deploy again if the deployment of this name was closed
+  --require-confirmed            refuse unless every approver has confirmed their key; also with --dry-run
   --abandon-feeds                allow an upgrade that stops writing a feed
   --carry-state NEW=OLD          deploy the renamed brick NEW under its former id OLD, so that it keeps its state; repeatable
   --discard-state                allow an upgrade that forgets which contract calls were made; the workflow may then repeat them
@@ -84,6 +87,8 @@ These options set the deployment’s terms, which are the settings that the owne
                                  In an upgrade, it also needs --enclave FILE or --enclave off
                                  It always signs a new version. Later versions keep the seal while their operators and hosts stay the same
   --approver ADDRESS|none        a Polkadot or Ethereum key that must approve later changes; repeat it for the whole list, or give none
+                                 A multisig, such as a Safe, cannot approve: name its signers instead
+                                 The command prints a link at which each new approver confirms their key. Until they have, it asks at a terminal
   --approvals M                  how many of the approvers must sign
   --stake PHA                    the stake in test PHA (default: 1000)
   --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers to contracts’ requests)
@@ -142,7 +147,10 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
         async onPlan(plan) {
           diagnostics = await withRemoteHostWarnings(found, remote.client, graph, operatorsOf(plan.terms))
           printPlan(plan, diagnostics, subject, json)
+          // A retry plans again, and the owner has answered by then.
+          const canAsk = !isPlanned && !isDryRun && !json && values['key-file'] !== '-' && file !== '-' && isInteractive()
           isPlanned = true
+          await checkConfirmations(remote.client, plan, { isRequired: values['require-confirmed'], canAsk })
         },
       },
     ).catch(async (error: unknown) => {
@@ -156,6 +164,9 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     return result.proposal ? EXIT.proposed : EXIT.ok
   },
 }
+
+/** Some CI services give their jobs a terminal at which nobody answers. */
+const isInteractive = (): boolean => process.stdin.isTTY && process.stderr.isTTY && !process.env.CI
 
 function printDiagnostics(diagnostics: readonly Diagnostic[]): void {
   for (const diagnostic of diagnostics) console.error(oneLine(formatDiagnostic(diagnostic)))

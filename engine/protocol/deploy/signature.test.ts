@@ -5,7 +5,9 @@ import { keccak_256 } from '@noble/hashes/sha3.js'
 import * as sr25519 from '@scure/sr25519'
 import { bytesToHex, concatHex, numberToHex } from 'viem'
 import { expect, test } from 'vitest'
+import { ownerKeyOf } from './owner-key'
 import { signerKind } from './signature'
+import { textBytes, verifyText } from './verify-act'
 
 const bytes = new TextEncoder().encode('A text')
 const seed = new Uint8Array(32).fill(7)
@@ -53,4 +55,30 @@ test('a recovery id may be written as 27 or 28', () => {
 test('an ed25519 key of small order, for which anyone can sign, owns nothing', () => {
   const identity = `01${'00'.repeat(31)}`
   expect(signerKind(bytes, `0x00${identity}${'00'.repeat(32)}`, `0x${identity}`)).toBeUndefined()
+})
+
+// The vector was captured from a device for https://github.com/TalismanSociety/siws/pull/14.
+test('a real Ledger’s signature verifies, and only for its text', async () => {
+  const address = '13TtFyPPgw2ZU4TmH8bmR27Q1qTiT6XPTAprUbkgsJEWEjJx'
+  const text = `siws.xyz wants you to sign in with your Polkadot account:
+${address}
+
+Welcome to SIWS! Sign in to see how it works.
+
+URI: https://siws.xyz
+Version: 1.0.0
+Nonce: 6fdc70db-e2b8-4c54-880b-91908df961e5
+Issued At: 2026-07-06T07:48:58.645Z
+Expiration Time: 2026-07-06T07:50:58.645Z`
+  const signature =
+    '1d883bbf527b8483959e5a61effbee330ff85d820901ca0081a4d4876b9adbef9f27b90d5e01d1d96222d037fa9fa591b88f6eb3faac3186f53023a674ed6b0e'
+  for (const prefix of ['0x', '0x00']) await verifyText(text, prefix + signature, ownerKeyOf(address))
+  await expect(verifyText(`${text}.`, `0x${signature}`, ownerKeyOf(address))).rejects.toMatchObject({ code: 'act_altered' })
+})
+
+test('a signed hash counts only for a wrapped text of more than 256 bytes', () => {
+  const kindOf = (signed) => signerKind(signed, bytesToHex(ed25519.sign(blake(signed), seed)), bytesToHex(KEYS.ed25519.owner))
+  const wrapped = (length) => textBytes('a'.repeat(length - textBytes('').length))
+  expect(kindOf(wrapped(257))).toBe('ledger')
+  for (const other of [wrapped(256), wrapped(300).subarray(1), wrapped(300).subarray(0, -1)]) expect(kindOf(other)).toBeUndefined()
 })

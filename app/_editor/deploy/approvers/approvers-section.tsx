@@ -5,6 +5,7 @@ import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { APPROVER_LIMITS } from '@/engine/core'
 import { approversOfForm, type FormContext } from '../deploy-form'
 import type { PolicyProps } from '../sections/policy-sections'
+import { ConfirmationList } from './confirmation-list'
 import { thresholdOf, typedAddresses } from './read-approvers'
 import { approverTexts as texts } from './texts'
 
@@ -27,6 +28,7 @@ export function ApproversSection({ form, change, context }: PolicyProps & { cont
             onChange={(event) => change({ approvers: event.target.value })}
           />
         </Field>
+        <ConfirmationList addresses={typedAddresses(form)} read={read} running={context.running?.approvers} />
         {count > 0 && (
           <Field label={texts.threshold} warning={threshold === count ? texts.allNeeded : undefined} error={errorOf('threshold')}>
             <div className="w-32">

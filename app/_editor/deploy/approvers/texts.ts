@@ -7,7 +7,18 @@ export const approverTexts = {
   hint: 'So that no single key can change the deployment',
   addresses: 'Approvers’ addresses',
   placeholder: 'One Polkadot or Ethereum address per line',
-  help: 'They must approve every action except a pause, and can replace a lost or stolen owner key. They need no account here.',
+  help: 'They must approve every action except a pause, and can replace a lost or stolen owner key. For a multisig, such as a Safe, name its signers.',
+  confirmations: {
+    title: 'Confirmations',
+    confirmed: 'Confirmed',
+    unconfirmed: 'Not confirmed',
+    link: 'Link',
+    linkFor: (address: string) => `Link for ${address}`,
+    copyFor: (address: string) => `Copy the link for ${address}`,
+    help: 'Send each approver their link. They sign once, and need no account. The links stay valid if you close this sheet.',
+    awaited: (count: number) =>
+      `${count === 1 ? '1 approver has' : `${count} approvers have`} not confirmed yet. Their links are under Advanced.`,
+  },
   threshold: 'Approvals needed',
   outOf: (threshold: number, count: number) => `${threshold} of ${count}`,
   errors: {

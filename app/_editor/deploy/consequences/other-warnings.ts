@@ -13,7 +13,7 @@ import { consequenceTexts as texts } from './texts'
 import { catalogue } from './version'
 
 /** The quote’s warnings that another part of the list words better, because it knows their cause. */
-const REWORDED_CODES = ['feed_left', 'few_operators', ...STATE_CODES]
+const REWORDED_CODES = ['approvers_unconfirmed', 'feed_left', 'few_operators', ...STATE_CODES]
 
 function fromMessage(code: string, message: string): Consequence {
   const [result, cause] = splitFirstSentence(message)

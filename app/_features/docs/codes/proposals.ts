@@ -48,6 +48,22 @@ export const proposalCodes: CodeGroup = {
         'The command line checked a proposal’s signatures, versions and bundles, and found one that is missing or does not match, or the proposal does not have the hash given with --yes.',
       remedy: 'Do not approve it. Tell the owner and the other approvers.',
     },
+    approvers_unconfirmed: {
+      title: 'Approvers have not confirmed their keys',
+      cause:
+        'An approver has never signed on this installation. If too few approvers can sign, the deployment can only be paused, permanently.',
+      remedy: 'Send each approver their confirmation link, and deploy once they have signed. For a multisig, name its signers.',
+    },
+    approver_contract: {
+      title: 'An approver is a contract',
+      cause: 'The address has code on one of the installation’s chains. A contract, such as a Safe, has no key to approve with.',
+      remedy: 'Name the multisig’s signers as the approvers, with the same threshold.',
+    },
+    ledger_unsupported: {
+      title: 'Some nodes cannot verify a Ledger’s signature',
+      cause: 'An approver uses Ledger’s Polkadot app, which signs the hash of a long text. Nodes before 0.4.0 refuse such a signature.',
+      remedy: 'Ask the named operators to upgrade their nodes.',
+    },
     approvers_simulated: {
       title: 'Simulated workers cannot enforce approvers',
       cause: 'The installation holds the keys of simulated workers, so whoever controls it can sign any report without approvals.',

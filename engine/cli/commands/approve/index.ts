@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../../../bricks/kit'
 import { type Approval, approvalSchema } from '../../../protocol/deploy/act'
@@ -6,6 +5,7 @@ import { approvalMessage, isApproval } from '../../../protocol/deploy/approvers/
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { addressOf } from '../../../protocol/deploy/owner-key'
 import { checkProposedQuotes } from '../../approving/check-proposed-quotes'
+import { confirmKey, isConfirmationLink } from '../../approving/confirm-key'
 import { listWarnings, reviewHash, reviewLines } from '../../approving/print-review'
 import { isLink } from '../../approving/proposal-link'
 import { openProposal, type ProposalState } from '../../approving/proposal-source'
@@ -13,6 +13,7 @@ import { type Review, reviewProposal } from '../../approving/review-proposal'
 import { type Command, EXIT, onlyFile, UsageError } from '../../command'
 import { readAddress } from '../../deploying/approver-terms'
 import { KEY_OPTIONS, readKey } from '../../deploying/read-key'
+import { confirm } from '../../terminal/confirm'
 import { quoteWord } from '../../terminal/quote-word'
 import { oneLine } from '../../terminal/safe-console'
 
@@ -37,6 +38,7 @@ It verifies the owner’s signature and both versions, and computes their differ
 If the proposed version has an enclave policy, it verifies the proposed operators’ quotes as phat deploy does, and warns if one fails.
 The approval that reaches the required number applies the action. For a transfer, the owner then runs phat recover again.
 FILE comes from phat deployments replace-owner --out. Your approval is added to the file, so pass it from one approver to the next.
+LINK can also be a new approver’s confirmation link. The command then signs a text that only tests your key, and needs no --yes.
 
   --key-file FILE       the approver’s key, in a format that phat deploy takes
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
@@ -57,6 +59,7 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
     const hasKeyFile = values['key-file'] !== undefined
     if (given && hasKeyFile) throw new UsageError('Specify either --key-file, or --key with --signature.')
     if (values.text && (given || hasKeyFile || json)) throw new UsageError('--text cannot be combined with a key or --json.')
+    if (isConfirmationLink(input)) return confirmKey(input, values, given)
     if (given || hasKeyFile) {
       if (input === '-' || input === values['key-file'])
         throw new UsageError('Specify a link, or a file to which the approval can be added.')
@@ -136,15 +139,6 @@ function checkOpen(state: ProposalState | undefined, { act }: Review): void {
   if (state && state.status !== 'pending' && state.status !== 'approved')
     throw new Fault('proposal_ended', oneLine(`The proposal takes no more approvals, because its status is ${state.status}.`), { remedy })
   if (act.expiryMs <= Date.now()) throw new Fault('act_expired', `The proposal expired at ${formatTime(act.expiryMs)}.`, { remedy })
-}
-
-async function confirm(question: string): Promise<boolean> {
-  const readline = createInterface({ input: process.stdin, output: process.stderr })
-  // Ctrl-C and Ctrl-D close the interface without an answer.
-  const closed = new Promise<string>((resolve) => readline.once('close', () => resolve('')))
-  const answer = await Promise.race([readline.question(question).catch(() => ''), closed])
-  readline.close()
-  return /^y(es)?$/i.test(answer.trim())
 }
 
 function describeState({ status, problem, result }: ProposalState, { act, approvers }: Review, count: number, input: string): string {
