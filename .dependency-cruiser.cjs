@@ -16,6 +16,7 @@ const STAGES = [
     'protocol/sealing',
   ],
   ...['analysis/dry-run', 'analysis/offences', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse', 'analysis/timing'],
+  'analysis/consequences',
 ]
 /** The groups that do I/O, which no stage may import. */
 const IMPURE = ['host', 'adapters', 'runtime', 'cli', 'sdk']
@@ -178,13 +179,13 @@ module.exports = {
     {
       name: 'app-uses-entry-points',
       comment:
-        'The app enters by engine/core, engine/server, the catalogue and the kit. Sources, statuses and toTypeScript have small entry points of their own.',
+        'The app enters by engine/core, engine/server, the catalogue and the kit. Sources, consequences, statuses and toTypeScript have entry points of their own.',
       severity: 'error',
       from: { path: '^app/', pathNot: TEST },
       to: {
         path: '^(engine|bricks)/',
         pathNot:
-          '^engine/(core|server|workflow/source/index|protocol/record/statuses|sdk/to-typescript|host/telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
+          '^engine/(core|server|workflow/source/index|analysis/consequences/index|protocol/record/statuses|sdk/to-typescript|host/telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
       },
     },
     {

@@ -1,5 +1,6 @@
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { stateWarnings } from '@/engine/analysis/consequences'
 import {
   actHash,
   type Bundle,
@@ -24,7 +25,6 @@ import { presentProposal } from './proposal-view'
 import { findRevisionOfBundle, findVersionGraph } from './version-graphs'
 import { approverKeyWarnings } from './warnings/approver-key-warnings'
 import { readFinalityWarnings } from './warnings/finality-warnings'
-import { stateWarnings } from './warnings/state-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from './warnings/terms-warnings'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']

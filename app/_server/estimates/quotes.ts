@@ -1,6 +1,7 @@
 import type { ChainCost, DeploymentTarget, Quote, RouteCall, routes, TargetCheck } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
+import { stateWarnings } from '@/engine/analysis/consequences'
 import {
   type BundleContent,
   type DeploymentTerms,
@@ -29,7 +30,6 @@ import { policyViewOf } from '../deployments/policy-view'
 import { viewTargets } from '../deployments/target-views'
 import { approverKeyWarnings } from '../deployments/warnings/approver-key-warnings'
 import { readFinalityWarnings } from '../deployments/warnings/finality-warnings'
-import { stateWarnings } from '../deployments/warnings/state-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from '../deployments/warnings/terms-warnings'
 import { installation } from '../installation'
 import { readOwner } from '../owners/owners'

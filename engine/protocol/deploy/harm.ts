@@ -17,3 +17,13 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
 export function harmOf(code: string): Harm {
   return HARMS.find((harm) => harm !== 'other' && CODES[harm].includes(code)) ?? 'other'
 }
+
+export const HARM_TITLES: Readonly<Record<Harm, string>> = {
+  consumers: 'Breaks consumers',
+  state: 'Discards state',
+  data: 'Risks bad data',
+  other: 'Other warnings',
+}
+
+/** Whether everybody who signs must accept each consequence of this kind. */
+export const isSevere = (harm: Harm): harm is 'consumers' | 'state' => harm === 'consumers' || harm === 'state'

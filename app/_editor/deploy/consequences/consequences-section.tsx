@@ -5,19 +5,17 @@ import { TextLink } from '@/app/_ui/controls/text-link'
 import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
 import { docsHref } from '@/app/_ui/docs-href'
-import { type Graph, HARMS, type Harm } from '@/engine/core'
+import { type Consequence, consequenceKey } from '@/engine/analysis/consequences'
+import { type Graph, HARM_TITLES, HARMS, isSevere } from '@/engine/core'
 import { CarryStateButton } from '../sections/carry-state-button'
 import type { PolicyProps } from '../sections/policy-sections'
 import { substrateTexts } from '../substrate/substrate-texts'
 import { deployTexts } from '../texts'
-import { type Consequence, consequenceKey } from './consequence'
 import { confirmationOf } from './list-consequences'
 import { consequenceTexts as texts } from './texts'
 
 /** A longer list folds the explanations of the items that need no confirmation, so that every result fits on a phone’s first screen. */
 const MAX_UNFOLDED = 3
-
-const isSevere = (harm: Harm): boolean => harm === 'consumers' || harm === 'state'
 
 /** The number of consequences, for the sheet’s header. */
 export function ConsequenceCount({ consequences }: { consequences: readonly Consequence[] }) {
@@ -54,9 +52,9 @@ export function ConsequencesSection({ consequences, isStressing = false, isRehea
             <div key={harm} className={cx('rounded-3 px-3 pt-2', isSevere(harm) ? 'bg-bad-soft' : 'border border-line-strong')}>
               <h4 className={cx('flex items-center gap-1.5 font-medium', isSevere(harm) ? 'text-bad' : 'text-warn')}>
                 <Icon size={14} aria-hidden="true" className="shrink-0" />
-                {texts.harms[harm]}
+                {HARM_TITLES[harm]}
               </h4>
-              <ul aria-label={texts.harms[harm]} className="divide-y divide-line">
+              <ul aria-label={HARM_TITLES[harm]} className="divide-y divide-line">
                 {items.map((consequence) => (
                   <li key={consequenceKey(consequence)} className="py-2 first:pt-1">
                     <Item {...editing} consequence={consequence} mayFold={consequences.length > MAX_UNFOLDED} />

@@ -1,27 +1,30 @@
 import type { Quote } from '@/app/_schemas'
 import {
+  type Consequence,
+  type ConsequenceText,
+  catalogue,
+  consequenceKey,
+  listRehearsedDifference,
+  listUpgradeConsequences,
+  listWeakCommittee,
+  sharedTexts,
+} from '@/engine/analysis/consequences'
+import {
   type BundleContent,
   type DeploymentTerms,
   type Diagnostic,
   dependsOnOneSource,
   type Graph,
   HARMS,
+  isSevere,
   type Rehearsal,
   type StressResult,
 } from '@/engine/core'
 import type { OfferedChain } from '../chain-terms'
 import type { LastDryRun } from '../checks/dry-run-check'
-import { type DeployForm, readDestinations } from '../deploy-form'
-import { listBrokenCallers } from './broken-callers'
-import { listBrokenFeeds, nameKeptFeeds } from './broken-feeds'
-import { listChangedOutputs } from './changed-outputs'
-import { type Consequence, type ConsequenceText, consequenceKey } from './consequence'
-import { listLostState } from './lost-state'
+import { type DeployForm, isChangeover, mayRewindState, readDestinations } from '../deploy-form'
 import { listDiagnostics, listQuotedWarnings, listThrowawayControllers } from './other-warnings'
-import { listRehearsedDifference, listWeakCommittee } from './risky-data'
-import { summarizeFeeds } from './summarize-feeds'
 import { consequenceTexts as texts } from './texts'
-import { catalogue } from './version'
 
 /** Everything that the sheet knows about what would be signed. A check without a result yet is undefined. */
 export interface ConsequenceFacts {
@@ -44,15 +47,15 @@ export interface ConsequenceFacts {
 export function listConsequences(facts: ConsequenceFacts): Consequence[] {
   const { graph, content, form, running, quote, diagnostics, dryRun, stress, rehearsal } = facts
   const risks: ConsequenceText[] = [
-    ...listWeakCommittee(form, running?.terms),
+    ...listWeakCommittee(committeeOf(form), running?.terms),
     ...(dryRun === 'refused' ? [texts.data.dryRunRefused] : []),
     ...(stress?.verdict === 'reached' ? [texts.data.stress(stress.summary)] : []),
     ...(rehearsal ? listRehearsedDifference(rehearsal) : []),
-    ...(content?.permissions.gatewayTrust ? [texts.data.gateway] : []),
+    ...(content?.permissions.gatewayTrust ? [sharedTexts.data.gateway] : []),
     ...(content && dependsOnOneSource(content, catalogue) ? [texts.data.oneSource] : []),
   ]
   const all = [
-    ...summarizeFeeds(listUpgradeConsequences(facts)),
+    ...listDraftedUpgrade(facts),
     ...risks.map((text): Consequence => ({ harm: 'data', ...text })),
     ...(quote ? listQuotedWarnings(quote) : []),
     ...(facts.isThrowaway ? listThrowawayControllers(form, facts.chains) : []),
@@ -63,25 +66,27 @@ export function listConsequences(facts: ConsequenceFacts): Consequence[] {
   return distinct.sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm) || needsNoConfirmation(a) - needsNoConfirmation(b))
 }
 
-function listUpgradeConsequences({ content, form, chains, running, quote }: ConsequenceFacts): Consequence[] {
+function listDraftedUpgrade({ content, form, chains, running, quote }: ConsequenceFacts): Consequence[] {
   if (!running || !content || !quote?.change) return []
   const { terms } = running
   const versions = running.content && { was: running.content, now: content }
   const destinations = readDestinations(form, { chains, running: terms })
   const next = destinations.ok ? destinations.terms : terms
-  const listed = [
-    ...listBrokenFeeds(quote.change.feeds, versions, { was: terms.chains, now: next.chains }),
-    ...(versions
-      ? listBrokenCallers(versions, { was: terms.targets, now: form.targets }, quote.change, chains)
-      : [{ harm: 'consumers' as const, ...texts.notCompared }]),
-    ...listLostState(quote.warnings, form, terms, versions),
-  ]
-  return versions ? [...listed, ...listChangedOutputs(versions, listed, nameKeptFeeds(quote.change.feeds))] : listed
+  const isRewound = form.state !== 'keep' && mayRewindState(form, terms)
+  const stateReset = isChangeover(form, terms) ? 'changeover' : isRewound ? (form.state === 'empty' ? 'empty' : 'earlier') : undefined
+  const now = { targets: form.targets, chains: next.chains }
+  return listUpgradeConsequences({ was: terms, now, versions, stateReset, feeds: quote.change.feeds, warnings: quote.warnings }, chains)
 }
+
+const committeeOf = ({ runBy, n, operators, minConfidence, validityMinutes }: DeployForm) => ({
+  size: runBy === 'workers' ? n : operators.length,
+  minConfidence: runBy === 'workers' ? minConfidence : undefined,
+  validityMs: validityMinutes * 60_000,
+})
 
 /** The checkbox that must be selected before signing, or undefined if the consequence only informs. */
 export const confirmationOf = ({ harm, confirmation }: Consequence): Consequence['confirmation'] =>
-  harm === 'consumers' || harm === 'state' ? texts.confirm[harm] : confirmation
+  isSevere(harm) ? texts.confirm[harm] : confirmation
 
 /** Says which confirmation is still missing, or returns undefined if the owner may sign. */
 export const explainUnconfirmed = (consequences: readonly Consequence[], confirmed: readonly string[]): string | undefined =>

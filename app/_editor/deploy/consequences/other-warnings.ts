@@ -1,5 +1,6 @@
 import type { DeploymentWarning, Quote } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
+import { type Consequence, catalogue, STATE_CODES, sharedTexts, splitFirstSentence } from '@/engine/analysis/consequences'
 import { type Diagnostic, type Graph, harmOf } from '@/engine/core'
 import { brickTitle } from '../brick-title'
 import type { OfferedChain } from '../chain-terms'
@@ -7,10 +8,7 @@ import type { DeployForm } from '../deploy-form'
 import { feedTexts } from '../feed-texts'
 import { controllerText, readController } from '../substrate/substrate-terms'
 import { deployTexts } from '../texts'
-import { type Consequence, splitFirstSentence } from './consequence'
-import { STATE_CODES } from './lost-state'
 import { consequenceTexts as texts } from './texts'
-import { catalogue } from './version'
 
 /** The quote’s warnings that another part of the list words better, because it knows their cause. */
 const REWORDED_CODES = ['approvers_unconfirmed', 'feed_left', 'few_operators', ...STATE_CODES]
@@ -76,7 +74,7 @@ function fromWarning(warning: DeploymentWarning, { costs, substrateCosts }: Pick
     code === 'validity_short' ? substrateCosts.find(({ warnings }) => warnings.some((one) => one.message === message)) : undefined
   return {
     ...consequence,
-    ...(code === 'demo_data' && { result: texts.demoData, cause: consequence.result }),
+    ...(code === 'demo_data' && { result: sharedTexts.demoData, cause: consequence.result }),
     ...(needsConfirmation && { confirmation: code === 'demo_data' ? texts.confirmDemo : texts.confirmRisk }),
     ...(slow && { fix: { kind: 'validity', minutes: Math.ceil(slow.proposedValidityMs / 60_000) } }),
   }

@@ -4,8 +4,8 @@ import { Select } from '@/app/_ui/controls/select'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { toast } from '@/app/_ui/overlays/toast'
 import { Fault } from '@/bricks/kit'
+import { catalogue } from '@/engine/analysis/consequences'
 import { type Graph, setConfirmations } from '@/engine/core'
-import { catalogue } from '../consequences/version'
 import { deployTexts } from '../texts'
 
 const texts = deployTexts.timing

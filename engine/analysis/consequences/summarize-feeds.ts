@@ -1,6 +1,7 @@
-import { MAX_LISTED } from '../sections/folded'
 import { type Consequence, consequenceKey } from './consequence'
 import { consequenceTexts } from './texts'
+
+const MAX_LISTED = 3
 
 /** Replaces a consequence that many feeds of a chain have with a single one, which is confirmed once. */
 export function summarizeFeeds(consequences: readonly Consequence[]): Consequence[] {

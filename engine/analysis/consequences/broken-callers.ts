@@ -1,17 +1,14 @@
-import { type NamedChains, withChainNames } from '@/app/_format/chain-names'
-import type { Quote } from '@/app/_schemas'
-import { shortenId } from '@/app/_ui/format'
-import { canonicalJson } from '@/bricks/kit'
-import type { BundleContent, BundleStep } from '@/engine/core'
-import type { TargetDraft } from '../deploy-form'
-import type { Consequence, ConsequenceText } from './consequence'
-import { consequenceTexts } from './texts'
-import { brickOf, changedSettings, describeSetting, isInUse, titleOf, type Versions } from './version'
+import { canonicalJson } from '../../../bricks/kit'
+import { triggerOf } from '../../protocol/schedule/due'
+import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
+import { type Consequence, type ConsequenceText, chainNameOf, type NamedChains } from './consequence'
+import { consequenceTexts, shortenAddress } from './texts'
+import { brickOf, catalogue, changedSettings, describeSetting, isInUse, titleOf, type Versions } from './version'
 
 const texts = consequenceTexts.callers
 
 type LostText = ConsequenceText & Pick<Consequence, 'output'>
-type Targets = Readonly<Record<string, readonly TargetDraft[]>>
+export type Targets = Readonly<Record<string, readonly { chain: string; contract: string; feed?: true }[]>>
 
 /** The settings of a trigger that its senders must match, by brick. */
 export const SENDER_SETTINGS: Readonly<Record<string, readonly string[]>> = {
@@ -23,19 +20,19 @@ export const SENDER_SETTINGS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** What an upgrade takes from everybody but the readers of feeds: called contracts, requesters, webhook senders and recipients. */
-export function listBrokenCallers(
-  versions: Versions,
-  targets: Record<'was' | 'now', Targets>,
-  { permissions }: Pick<NonNullable<Quote['change']>, 'permissions'>,
-  chains: NamedChains,
-): Consequence[] {
-  const consumers = permissions.filter(({ kind, state }) => kind === 'consumer' && state !== 'added')
+export function listBrokenCallers(versions: Versions, targets: Record<'was' | 'now', Targets>, chains: NamedChains): Consequence[] {
+  const [consumers, kept] = [consumersOf(versions.was), consumersOf(versions.now)]
   return [
     ...listLostCalls(versions, targets, chains),
-    ...consumers.filter(({ state }) => state === 'removed').map(({ what }) => texts.consumerRemoved(shortenId(what))),
+    ...consumers.filter((one) => !kept.includes(one)).map((one) => texts.consumerRemoved(shortenAddress(one))),
     ...listRejectedSenders(versions, consumers.length > 0),
     ...listLostEffects(versions),
   ].map((text) => ({ harm: 'consumers', ...text }))
+}
+
+function consumersOf(content: BundleContent): readonly string[] {
+  const watch = triggerOf(content, catalogue)?.watch
+  return (watch?.kind === 'event' && watch.requests?.consumers) || []
 }
 
 /** Lists what a version sends to anything but a feed. Brick ids do not count, because a contract does not see them. */
@@ -58,9 +55,9 @@ function listLostCalls({ was, now }: Versions, targets: Record<'was' | 'now', Ta
   return callsOf(was, targets.was).flatMap(({ node, chain, contract, name, isAnswer, isExtrinsic }): LostText | LostText[] => {
     const toSame = next.filter((call) => call.chain === chain && call.contract === contract)
     if (toSame.some((call) => call.name === name)) return []
-    const chainName = withChainNames(chain, chains)
+    const chainName = chainNameOf(chain, chains)
     if (isAnswer) return texts.unanswered(chainName)
-    const receiver = isExtrinsic ? chainName : texts.contract(shortenId(contract), chainName)
+    const receiver = isExtrinsic ? chainName : texts.contract(shortenAddress(contract), chainName)
     return { ...texts.callLost(receiver, name, toSame[0]?.name), output: toSame[0] && node }
   })
 }

@@ -1,12 +1,12 @@
-import type { DeploymentWarning } from '@/app/_schemas'
-import type { DeploymentTerms } from '@/engine/core'
-import { type DeployForm, isChangeover, mayRewindState } from '../deploy-form'
-import { type Consequence, splitFirstSentence } from './consequence'
+import { type Consequence, splitFirstSentence, type VersionWarning } from './consequence'
 import { GUARDS, isGuard } from './known-changes'
 import { consequenceTexts } from './texts'
 import { brickOf, matchSteps, titleOf, type Versions } from './version'
 
 const texts = consequenceTexts.state
+
+/** How an upgrade resets the whole state: by the change to operators, or to an empty or earlier state. */
+export type StateReset = 'changeover' | 'empty' | 'earlier'
 
 /** The codes of the quote’s warnings that {@link listLostState} covers. */
 export const STATE_CODES = ['state_discarded', 'deduplication_changed', 'changeover_final']
@@ -16,13 +16,11 @@ export const STATE_CODES = ['state_discarded', 'deduplication_changed', 'changeo
  * deleted guard, which stays missing after the reset.
  */
 export function listLostState(
-  warnings: readonly DeploymentWarning[],
-  form: DeployForm,
-  running: DeploymentTerms,
+  warnings: readonly VersionWarning[],
+  stateReset: StateReset | undefined,
   versions: Versions | undefined,
 ): Consequence[] {
-  const isRewound = form.state !== 'keep' && mayRewindState(form, running)
-  const reset = isChangeover(form, running) ? texts.changeover : isRewound ? texts.rewound(form.state === 'empty') : undefined
+  const reset = stateReset && (stateReset === 'changeover' ? texts.changeover : texts.rewound(stateReset === 'empty'))
   const quoted = warnings.filter(({ code }) => code === 'deduplication_changed' || (code === 'state_discarded' && !reset))
   const lost = quoted.map(({ code, message, remedy, renamed, node }): Consequence => {
     const step = versions?.was.plan.steps.find(({ id }) => id === node)
@@ -37,7 +35,7 @@ export function listLostState(
 }
 
 /** The quote warns only of state that guards a call. This adds the rest, such as a counter or the window of an average. */
-function listForgotten({ was, now }: Versions, quoted: readonly DeploymentWarning[], isReset: boolean): Consequence[] {
+function listForgotten({ was, now }: Versions, quoted: readonly VersionWarning[], isReset: boolean): Consequence[] {
   // A gate compares with the value on chain, so it loses nothing that matters.
   const stateful = was.plan.steps.filter((step) => brickOf(step)?.stateful && !brickOf(step)?.flow?.gate)
   const { pairs, removed } = matchSteps(stateful, now.plan.steps)

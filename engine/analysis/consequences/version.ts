@@ -1,8 +1,12 @@
 import * as z from 'zod'
-import { bricks } from '@/bricks'
-import { type Brick, canonicalJson, settingApplies } from '@/bricks/kit'
-import { type BundleContent, type BundleStep, catalogueOf, compile, findBrick, type Graph, makeBundle } from '@/engine/core'
-import { formatSetting } from '../setting-labels'
+import { bricks } from '../../../bricks'
+import { type Brick, canonicalJson, settingApplies } from '../../../bricks/kit'
+import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
+import { makeBundle } from '../../workflow/bundle/make-bundle'
+import { compile } from '../../workflow/compile/compile'
+import { catalogueOf, findBrick } from '../../workflow/compile/resolve'
+import type { Graph } from '../../workflow/graph/graph'
+import { formatSetting } from '../../workflow/upgrade/format-setting'
 import { consequenceTexts as texts } from './texts'
 
 export const catalogue = catalogueOf(bricks)

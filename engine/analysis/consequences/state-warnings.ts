@@ -1,7 +1,10 @@
-import type { DeploymentWarning } from '@/app/_schemas'
-import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
-import { type DiscardedState, listDiscardedState } from '@/engine/server'
-import { catalogue } from '../../catalogue'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import type { BundleContent } from '../../workflow/bundle/bundle'
+import { findBrick } from '../../workflow/compile/resolve'
+import { type DiscardedState, listDiscardedState } from '../../workflow/upgrade/discarded-state'
+import type { VersionWarning } from './consequence'
+import { catalogue } from './version'
 
 /** A version of a deployment, signed or not. */
 interface StatefulVersion {
@@ -13,7 +16,7 @@ interface StatefulVersion {
  * Warns about each brick whose state an upgrade discards, if that may repeat a call or release a held value. An owner who signs
  * `stateFrom` has accepted that for the workflow’s state, which does not include a trigger’s message keys.
  */
-export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): DeploymentWarning[] {
+export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): VersionWarning[] {
   if (!running) return []
   const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
   return listDiscardedState(withCalls(running), withCalls(next), catalogue, { isChangeover })
@@ -32,7 +35,7 @@ function withCalls({ content, terms }: StatefulVersion) {
 
 const titleOf = ({ brick, version }: DiscardedState['step']): string => findBrick(catalogue, brick, version)?.title ?? brick
 
-function warningOf(discarded: DiscardedState): DeploymentWarning {
+function warningOf(discarded: DiscardedState): VersionWarning {
   const { step, calls } = discarded
   const canHold = findBrick(catalogue, step.brick, step.version)?.flow?.hold !== undefined
   const [change, remedy] = explain(discarded, canHold ? CHECK_VALUE : CHECK_WORK)

@@ -1,5 +1,6 @@
-import { canonicalJson, inputPorts } from '@/bricks/kit'
-import { type BundleContent, type BundleStep, sourcesOf } from '@/engine/core'
+import { canonicalJson, inputPorts } from '../../../bricks/kit'
+import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
+import { sourcesOf } from '../dry-run/sources-of'
 import type { Consequence, ConsequenceText, NamedFeed } from './consequence'
 import { GUARDS, isGuard, isGuardMoved, joinsSources, judgeEntries, judgeSetting, onlyFilters } from './known-changes'
 import { consequenceTexts as texts } from './texts'

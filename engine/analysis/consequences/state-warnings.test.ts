@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
-import { bundleOf } from '@/engine/analysis/rehearse/record.fixture'
-import type { DeploymentTerms, Graph } from '@/engine/core'
-import { payoutGraph, webhookGraph } from '@/engine/workflow/upgrade/payout.fixture'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
+import type { Graph } from '../../workflow/graph/graph'
+import { payoutGraph, webhookGraph } from '../../workflow/upgrade/payout.fixture'
+import { bundleOf } from '../rehearse/record.fixture'
 import { stateWarnings } from './state-warnings'
 
 const address = `0x${'11'.repeat(20)}` as const

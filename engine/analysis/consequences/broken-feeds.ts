@@ -1,9 +1,10 @@
 import { zeroAddress } from 'viem'
-import type { FeedChange } from '@/app/_schemas'
-import { shortenId } from '@/app/_ui/format'
-import { type BundleContent, type BundleStep, type ChainTerms, writeGapsOf } from '@/engine/core'
+import type { ChainTerms } from '../../protocol/deploy/act'
+import { writeGapsOf } from '../../protocol/schedule/write-gap'
+import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import type { Consequence, NamedFeed } from './consequence'
-import { consequenceTexts } from './texts'
+import type { FeedChange } from './feed-changes'
+import { consequenceTexts, shortenAddress } from './texts'
 import {
   brickOf,
   catalogue,
@@ -24,7 +25,7 @@ type ChainSettings = Readonly<Record<string, ChainTerms>> | undefined
 
 const nameFeed = ({ address, description }: Feed, chainName: string): NamedFeed => ({
   ...{ description, chainName },
-  name: texts.name(shortenId(address), chainName),
+  name: texts.name(shortenAddress(address), chainName),
 })
 
 /** Names the running feeds that an upgrade keeps, by the id of the step that will write to them. */
@@ -79,7 +80,7 @@ function describeMove(was: Feed, now: Feed, isSameBrick: boolean, before: ChainT
   ].filter((cause) => typeof cause === 'string')
   const all = found.length > 0 ? found : [causes.target]
   const one = {
-    ...texts.moves(shortenId(now.address), all),
+    ...texts.moves(shortenAddress(now.address), all),
     ...(isRegrouped && { remedy: texts.regrouped(after.group === true, before.controller !== zeroAddress) }),
   }
   return { one, many: { ...one, cause: many.moves(all) } }

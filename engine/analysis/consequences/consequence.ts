@@ -1,4 +1,5 @@
-import type { BrickRename, Harm } from '@/engine/core'
+import type { Harm } from '../../protocol/deploy/harm'
+import type { BrickRename } from '../../workflow/upgrade/carry-state'
 
 /** The words of a consequence, in the order in which they are shown. */
 export interface ConsequenceText {
@@ -11,7 +12,7 @@ export interface ConsequenceText {
 /** A running feed. `name` has its address and its chain. */
 export type NamedFeed = Record<'name' | 'description' | 'chainName', string>
 
-/** One thing that signing would bring about, and that the owner should know first. */
+/** One thing that signing would bring about, and that the owner and the approvers should know first. */
 export interface Consequence extends ConsequenceText {
   harm: Harm
   /** The id of the running write or effect whose new values or settings this consequence explains. */
@@ -33,3 +34,18 @@ export function splitFirstSentence(message: string): [first: string, rest: strin
   const [first = message, ...rest] = message.split(/(?<=\.) (?=[A-Z“])/)
   return [first, rest.join(' ') || undefined]
 }
+
+/** A warning about a version, as quotes and deploy replies have it. */
+export interface VersionWarning {
+  code: string
+  message: string
+  remedy: string
+  needsConfirmation?: true
+  node?: string
+  renamed?: BrickRename
+}
+
+export type NamedChains = readonly { id: string; name: string }[]
+
+/** Returns a chain’s name, or its id if the name is unknown. */
+export const chainNameOf = (chain: string, chains: NamedChains): string => chains.find(({ id }) => id === chain)?.name ?? chain

@@ -1,7 +1,7 @@
-import { canonicalJson, keysInFields, secretNames } from '@/bricks/kit'
-import { defaultMinSources } from '@/bricks/kit/sources/limits'
-import { type ListedSource, listedSourceSchema } from '@/bricks/kit/sources/schema'
-import type { BundleStep } from '@/engine/core'
+import { canonicalJson, keysInFields, secretNames } from '../../../bricks/kit'
+import { defaultMinSources } from '../../../bricks/kit/sources/limits'
+import { type ListedSource, listedSourceSchema } from '../../../bricks/kit/sources/schema'
+import type { BundleStep } from '../../workflow/bundle/bundle'
 import { consequenceTexts } from './texts'
 import { brickOf, longestPauseOf } from './version'
 

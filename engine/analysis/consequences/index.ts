@@ -1,0 +1,10 @@
+/** The consequences of a new version. This is an entry point of its own, because it loads every brick. */
+
+export { type Consequence, type ConsequenceText, consequenceKey, splitFirstSentence } from './consequence'
+export { listFeedChanges } from './feed-changes'
+export { listUpgradeConsequences } from './list-upgrade-consequences'
+export { STATE_CODES } from './lost-state'
+export { listRehearsedDifference, listWeakCommittee } from './risky-data'
+export { stateWarnings } from './state-warnings'
+export { consequenceTexts as sharedTexts } from './texts'
+export { catalogue, contentOf } from './version'

@@ -1,0 +1,70 @@
+import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { quorumOf } from '../../protocol/deploy/quorum'
+import { quorumOfTerms } from '../../protocol/deploy/terms'
+import type { DifferentRun, Rehearsal, RunEnding } from '../rehearse/result'
+import type { ConsequenceText } from './consequence'
+import { consequenceTexts } from './texts'
+
+const texts = consequenceTexts.data
+
+/** Named operators have no `minConfidence`. */
+interface ChosenCommittee {
+  size: number
+  minConfidence: number | undefined
+  validityMs: number
+}
+
+/** How the chosen committee is weaker than the running one, or than any committee should be. */
+export function listWeakCommittee(
+  { size, minConfidence = 0, validityMs }: ChosenCommittee,
+  running: DeploymentTerms | undefined,
+): ConsequenceText[] {
+  if (size === 0) return []
+  const now = quorumOf(size)
+  const was = running && quorumOfTerms(running)
+  const policy = running && 'minConfidence' in running.committee ? running.committee : undefined
+  return [
+    ...(was && now.q < was.q ? [texts.smallerCommittee(was, now)] : now.f === 0 ? [texts.tinyCommittee(now.n)] : []),
+    ...(policy && minConfidence > policy.minConfidence ? [texts.lowerConfidence(policy.minConfidence, minConfidence)] : []),
+    // The form rounds the running validity to minutes.
+    ...(running && validityMs >= running.validityMs + 60_000 ? [texts.longerValidity(running.validityMs, validityMs)] : []),
+  ]
+}
+
+const hasFailed = ({ hasFailure, outcome }: RunEnding): boolean => hasFailure || outcome === 'fail' || outcome === 'refusal'
+
+/** The worst way in which past runs would have ended differently, with one of them as the example. */
+export function listRehearsedDifference({ runs, counts: { total } }: Rehearsal): ConsequenceText[] {
+  const different = runs.filter((run) => run.verdict === 'different')
+  const kinds: [keyof typeof texts.rehearsed, (run: DifferentRun) => boolean][] = [
+    ['stopped', ({ before, after }) => hasFailed(after) && !hasFailed(before)],
+    ['unstopped', ({ before, after }) => hasFailed(before) && !hasFailed(after) && after.actions.length > 0],
+    ['otherValues', (run) => findChangedPair(run)?.hasSameTarget === true],
+    ['otherTarget', (run) => findChangedPair(run) !== undefined],
+    ['different', () => true],
+  ]
+  for (const [kind, isOfKind] of kinds) {
+    const found = different.filter(isOfKind)
+    const [run] = found
+    if (!run) continue
+    const pair = kind === 'otherValues' || kind === 'otherTarget' ? findChangedPair(run) : undefined
+    const cause = !pair
+      ? texts.runReason(run.number, kind === 'unstopped' ? run.before.reason : run.after.reason)
+      : pair.hasSameTarget
+        ? texts.otherOutput(run.number, pair.was.text, pair.now.text)
+        : texts.otherTarget(run.number, pair.was.target, pair.now.target)
+    return [{ result: texts.rehearsed[kind](texts.runsOf(found.length, total)), cause, remedy: texts.compareRuns }]
+  }
+  return []
+}
+
+/** Pairs a changed action with its successor. Values are comparable only if both go to the same target, so such a pair comes first. */
+function findChangedPair({ before, after }: DifferentRun) {
+  const changed = ({ actions }: RunEnding) => actions.filter(({ isChanged }) => isChanged)
+  const pairs = changed(before).flatMap((was) => {
+    const candidates = changed(after).filter(({ kind }) => kind === was.kind)
+    const now = candidates.find(({ target }) => target === was.target) ?? candidates.find(({ node }) => node === was.node) ?? candidates[0]
+    return now ? { was, now, hasSameTarget: was.target === now.target } : []
+  })
+  return pairs.find(({ hasSameTarget }) => hasSameTarget) ?? pairs[0]
+}
