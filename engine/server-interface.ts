@@ -18,6 +18,7 @@ import type { Recoverability } from './protocol/health/recoverability'
 import type { OffenceFile } from './protocol/offences/offence-file'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
+import type { SafeguardCases } from './runtime/health/safeguard-cases'
 import type { GroupGas, planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
 import type { Push } from './runtime/tx-monitor/push-transaction'
@@ -53,6 +54,7 @@ export interface Engine
     BudgetCases,
     WorkerFaultCases,
     ModelCases,
+    SafeguardCases,
     ChainUseCases,
     SubstrateUseCases,
     OperatorCases,

@@ -30,6 +30,7 @@ import { chainOverHttp } from './protocol/observe/chain-reads'
 import { MIN_FAILING } from './runtime/alerts/find-incidents'
 import { assessDeployments } from './runtime/health/assess-deployments'
 import { createChainProbe } from './runtime/health/chain-probes'
+import { safeguardCases } from './runtime/health/safeguard-cases'
 import { findBlockingNonces } from './runtime/relayer/blocking-nonces'
 import { planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
@@ -214,6 +215,12 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     ...publishingCases(cases, vault),
     ...modelCases(cases, vault, () => createHttp({ clock, allow: isHostAllowed, ...hostLimits })),
     ...budgetCases(cases),
+    ...safeguardCases({
+      ...cases,
+      secrets: vault,
+      fixedUrl: settings.monitorUrl,
+      openHttp: () => createHttp({ clock, allow: isHostAllowed }),
+    }),
     ...operators,
     ...recovery,
     ...createProposalCases({ ...deployDeps, ...recovery }, (signed, { version }) =>

@@ -38,6 +38,7 @@ services:
       # A key without a value takes it from the shell, or else from the env file.
       BASE_PATH:
       PHAT_PUBLIC_URL:
+      PHAT_MONITOR_URL:
       DATABASE_URL:
       WORKERS_DATABASE_URL:
       PHAT_SECRETS_KEY:

@@ -8,7 +8,7 @@ image:
   pullSecrets: []
 
 # An existing Secret with keys.json, contracts.json, DATABASE_URL, CHAIN_RPC_URL, PHAT_ACCESS_TOKEN and PHAT_SECRETS_KEY.
-# Optional: WORKERS_DATABASE_URL, PHAT_RELAYER_KEY, PHAT_RELAYER_SIGNER and TEMPORAL_API_KEY.
+# Optional: WORKERS_DATABASE_URL, PHAT_RELAYER_KEY, PHAT_RELAYER_SIGNER, PHAT_MONITOR_URL and TEMPORAL_API_KEY.
 existingSecret: phat
 
 # Variables for the web app and the engines, such as PHAT_HOST_RATE: 20.

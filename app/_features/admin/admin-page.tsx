@@ -8,13 +8,18 @@ import { Select } from '@/app/_ui/controls/select'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { PageHeader } from '@/app/_ui/layout/page-header'
+import { lazyComponent } from '@/app/_ui/lazy-component'
 import { ReasonsCard } from './reasons-card'
 import { adminTexts as texts } from './texts'
 import { UsageCard } from './usage-card'
 
+const SafeguardCards = lazyComponent(() => import('./safeguards/safeguard-cards').then(({ SafeguardCards }) => SafeguardCards), {
+  rare: true,
+})
+
 const DEBOUNCE_MS = 250
 
-/** The Admin page. One search and one period apply to all of it. */
+/** The Admin page. One search and one period apply to the usage and the reasons. */
 export function AdminPage() {
   const [searchInput, setSearchInput] = useState('')
   const [search, setSearch] = useState('')
@@ -33,6 +38,7 @@ export function AdminPage() {
     <PageBody>
       <PageHeader title={texts.title} />
       <DispatcherBanner />
+      <SafeguardCards />
       <div className="flex flex-wrap items-center gap-2">
         <TextInput
           type="search"

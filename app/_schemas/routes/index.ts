@@ -17,6 +17,7 @@ import { proposalRoutes } from './proposal-routes'
 import { publishingRoutes } from './publishing-routes'
 import { rehearsalRoutes } from './rehearsal-routes'
 import { runRoutes, runStreams } from './run-routes'
+import { safeguardRoutes } from './safeguard-routes'
 import { sampleRoutes } from './sample-routes'
 import { secretRoutes } from './secret-routes'
 import { statusRoutes, statusStreams } from './status-routes'
@@ -48,6 +49,7 @@ export const routes = {
   ...sampleRoutes,
   ...budgetRoutes,
   ...operatorRoutes,
+  ...safeguardRoutes,
   ...nodeRoutes,
   ...workerFaultRoutes,
   ...chainSettingsRoutes,

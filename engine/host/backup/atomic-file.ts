@@ -9,9 +9,14 @@ const PARTIAL_FILE_SUFFIX = /\.phat-(\d+)\.part$/
 const ABANDONED_AFTER_MS = 3_600_000
 
 /**
- * Writes a temporary file and renames it once it is complete, so that an existing file stays until then. @throws {Fault} `backup_refused`.
+ * Writes a temporary file and renames it once it is complete, so that an existing file stays until then. `write` may call `commit`
+ * to have it renamed before it returns. @throws {Fault} `backup_refused`.
  */
-export async function createFileAtomically<T>(file: string, replace: boolean, write: (tempFile: string) => Promise<T>): Promise<T> {
+export async function createFileAtomically<T>(
+  file: string,
+  replace: boolean,
+  write: (tempFile: string, commit: () => Promise<void>) => Promise<T>,
+): Promise<T> {
   if (existsSync(file) && !replace) throw new Fault('backup_refused', `${file} exists.`, { remedy: 'Name another file, or add --replace.' })
   if (existsSync(file)) await checkIsArchive(file)
   const tempFile = `${file}.phat-${process.pid}.part`
@@ -26,12 +31,18 @@ export async function createFileAtomically<T>(file: string, replace: boolean, wr
     })
   }
   const remove = () => rmSync(tempFile, { force: true })
+  let isCommitted = false
+  async function commit() {
+    if (isCommitted) return
+    renameSync(tempFile, file)
+    isCommitted = true
+    await flushFolder(path.dirname(file))
+  }
   process.once('exit', remove)
   try {
     removeAbandonedFiles(file)
-    const result = await write(tempFile)
-    renameSync(tempFile, file)
-    await flushFolder(path.dirname(file))
+    const result = await write(tempFile, commit)
+    await commit()
     return result
   } finally {
     process.off('exit', remove)

@@ -1,6 +1,8 @@
 import path from 'node:path'
 import { Fault } from '../../../bricks/kit/fault'
 import { openSnapshot } from '../../adapters/prisma/queries/snapshot'
+import { withQuery } from '../../adapters/prisma/safeguards/query'
+import { recordBackup } from '../../adapters/prisma/safeguards/record-backup'
 import { withLocalServiceUrls } from '../../cli/local-parts'
 import { copyChain } from '../supervisor/chain/copy'
 import { findLockHolder } from '../supervisor/data-dir'
@@ -17,8 +19,20 @@ const NODE_TASKS = 'node_task'
 
 /** Backs up an installation into one file, and returns lines that summarise its content. */
 export const backUp = (request: ArchiveRequest, migrationsDir: string): Promise<string[]> =>
-  createFileAtomically(request.file, request.replace, (tempFile) =>
-    withSource(request, (source) => write(tempFile, source, request, migrationsDir)),
+  createFileAtomically(request.file, request.replace, (tempFile, commit) =>
+    withSource(request, async (source) => {
+      const { manifest, lines } = await write(tempFile, source, request, migrationsDir)
+      // The time is recorded once the file has its name, and while the database of a stopped installation still runs.
+      await commit()
+      return manifest.lacks?.length ? lines : [...lines, ...(await recordTime(source, manifest))]
+    }),
+  )
+
+/** Returns a warning instead of failing, because a backup is most valuable when the database refuses writes. */
+const recordTime = ({ databaseUrl }: Source, { madeAt }: Manifest): Promise<string[]> =>
+  withQuery(databaseUrl, (query) => recordBackup(query, Date.parse(madeAt))).then(
+    () => [],
+    (error: unknown) => [`Warning: the backup is complete, but the installation could not record its time: ${Fault.from(error).message}`],
   )
 
 async function write(
@@ -64,7 +78,7 @@ async function write(
         for await (const entry of tableEntries(name, text)) if (name !== NODE_TASKS) yield summary.count(entry)
     }
     await writeEncryptedArchive(file, seal, entries())
-    return [...summary.lines(manifest), ...warnings]
+    return { manifest, lines: [...summary.lines(manifest), ...warnings] }
   } finally {
     await snapshot.close()
   }

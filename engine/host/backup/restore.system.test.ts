@@ -37,6 +37,7 @@ test('every row, sequence and rule comes back under a role without special right
   expect((await entriesOf(file)).filter(({ name }) => name.startsWith('tables/chain/')).length).toBeGreaterThan(1)
   const target = await plainDatabase()
   await restoreFrom(file, { PHAT_DIR: at('new'), DATABASE_URL: target.url })
+  for (const one of [url, target.url]) await ask(one, 'update instance set backup_ms = null, restore = null')
   expect(await fingerprint(target.url)).toEqual(await fingerprint(url))
   expect(openVault(at('new')).keys).toMatchObject(openVault(at('old')).keys)
   const later = { PHAT_DIR: at('new'), PHAT_RELAYER_KEY: 'set' }

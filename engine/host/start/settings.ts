@@ -15,6 +15,7 @@ import { FAULT_KINDS, type FaultPlan } from '../../simulator/faults'
 import { type FaultParts, faultPartsSchema } from '../../simulator/worker-faults'
 import { allowedAddresses } from './allowed-addresses'
 import { type PoolSetting, parsePool } from './pool-setting'
+import { parseMonitorUrl } from './safeguards/monitor-url'
 import { readNodesFile, readSettingsFile } from './settings-files'
 
 /** A chain that bricks may read: its CAIP-2 id, its RPC URLs and, if it has settings, its finality. */
@@ -62,6 +63,8 @@ export interface EngineSettings {
   retention?: RetentionRule
   /** The URL at which users reach the web app, for links in alerts. */
   publicUrl?: string | undefined
+  /** The outside monitor’s URL. When absent, the admin’s setting applies. */
+  monitorUrl?: string | undefined
   /** The URL that the web app listens on, if the supervisor started both. */
   localUrl?: string | undefined
   /** The service that has Intel’s collateral for nodes’ quotes. When absent, none is fetched. */
@@ -278,6 +281,7 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
     allow: allowedAddresses(env),
     ignoreBodyErrors: parseBodyErrorHosts(env.PHAT_IGNORE_BODY_ERRORS ?? ''),
     publicUrl: env.PHAT_PUBLIC_URL ? parsePublicUrl(env.PHAT_PUBLIC_URL) : undefined,
+    monitorUrl: env.PHAT_MONITOR_URL ? parseMonitorUrl(env.PHAT_MONITOR_URL) : undefined,
     localUrl: env.WEB_URL || undefined,
     collateralUrl: collateralUrlFromEnv(env),
     requestsPerHost: env.PHAT_HOST_RATE ? parseHostRate(env.PHAT_HOST_RATE) : ENGINE_DEFAULTS.hostRate,

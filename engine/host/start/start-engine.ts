@@ -13,6 +13,7 @@ import type { Chain, Clock, NetworkPlayer, OpenTaskQueue, RunWatcher, SubstrateC
 import { startAlertLoop } from '../../runtime/alerts/alert-loop'
 import { describeTemporalProblem } from '../../runtime/dispatch/problems'
 import { listTagReads } from '../../runtime/health/assess-deployments'
+import { startMonitorLoop } from '../../runtime/health/outside-monitor'
 import { watchNodesBehind } from '../../runtime/health/watch-nodes-behind'
 import { startPublishLoop } from '../../runtime/publishing/publish-loop'
 import { createUploader } from '../../runtime/publishing/upload-job'
@@ -185,13 +186,20 @@ export async function startEngine(
       chains: () => followed.now().readable.filter((chain) => !isLocalChain(chain)),
       listReads: () => listTagReads({ store, clock, catalogue, chains, substrateChains }),
     })
+    const monitor = startMonitorLoop({
+      ...{ store, clock, log, catalogue, chains, substrateChains, secrets: vault.secrets, fixedUrl: settings.monitorUrl },
+      // Whoever sets the variable controls the machine, so its host may be private without being opened to workflows.
+      openHttp: () => createHttp({ clock, allow: settings.monitorUrl ? () => true : ssrfExemptionFor(allow) }),
+    })
     const collateral = settings.collateralUrl ? [startCollateralLoop({ store, clock, log }, settings.collateralUrl)] : []
     return {
       isHostLimited: () => isHostLimited(longestWaitMs(turns)),
       dispatcherProblem: engine.dispatcherProblem,
       nodeFigures: async () => [...nodes.figures(), ...(await workers.callAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
-        await Promise.all([engine, network, alerts, publishing, chainSetups, stalls, lags, ...collateral].map((part) => part.stop()))
+        await Promise.all(
+          [engine, network, alerts, publishing, chainSetups, stalls, lags, monitor, ...collateral].map((part) => part.stop()),
+        )
         await close()
       },
     }

@@ -22,3 +22,9 @@ export interface Safeguards {
   /** Null if no outside monitor is set. */
   monitor: MonitorStatus | null
 }
+
+/** The URL that an outside monitor wants to be pinged at. */
+export const monitorUrlSchema = z
+  .url({ protocol: /^https?$/, error: 'Use a full URL such as https://hc-ping.com/UUID.' })
+  .max(2_000)
+  .regex(/^https?:\/\/[^/@]+(\/|$)/i, 'Use a URL without a user name or password.')

@@ -50,7 +50,7 @@ A name appears once, because server-side apply rejects duplicates: `extraEnv` re
 {{- fail (printf "extraEnv must not contain %s. %s" .name (get $reserved .name)) }}
 {{- end }}
 {{- end }}
-{{- range list "DATABASE_URL" "WORKERS_DATABASE_URL" "CHAIN_RPC_URL" "PHAT_ACCESS_TOKEN" "PHAT_SECRETS_KEY" "PHAT_RELAYER_KEY" "PHAT_RELAYER_SIGNER" "TEMPORAL_API_KEY" }}
+{{- range list "DATABASE_URL" "WORKERS_DATABASE_URL" "CHAIN_RPC_URL" "PHAT_ACCESS_TOKEN" "PHAT_SECRETS_KEY" "PHAT_RELAYER_KEY" "PHAT_RELAYER_SIGNER" "PHAT_MONITOR_URL" "TEMPORAL_API_KEY" }}
 {{- $_ := set $reserved . (printf "Put it in the Secret %s instead." $.Values.existingSecret) }}
 {{- end }}
 {{- range $name, $value := .Values.env }}

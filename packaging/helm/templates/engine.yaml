@@ -2,7 +2,7 @@
 {{- $engine := list . "engine" }}
 {{- $files := list . (list "keys.json" "contracts.json") }}
 {{- $plain := dict "ENGINE_HOST" "0.0.0.0" "ENGINE_PORT" 9464 "PHAT_THREADS" .Values.engine.threads }}
-{{- $optional := list "WORKERS_DATABASE_URL" "PHAT_RELAYER_KEY" "PHAT_RELAYER_SIGNER" }}
+{{- $optional := list "WORKERS_DATABASE_URL" "PHAT_RELAYER_KEY" "PHAT_RELAYER_SIGNER" "PHAT_MONITOR_URL" }}
 {{- if .Values.temporal.address }}
 {{- $plain = merge $plain (dict "TEMPORAL_ADDRESS" .Values.temporal.address "TEMPORAL_NAMESPACE" .Values.temporal.namespace) }}
 {{- $optional = append $optional "TEMPORAL_API_KEY" }}

@@ -9,6 +9,10 @@ export const variableTables: Record<string, Record<string, [description: string,
     PORT: ['The web app’s port. 0 picks a free port.', '3000'],
     BASE_PATH: ['The [path prefix](proxy.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
     HOST: ['The address on which the web app listens. Any address other than loopback requires `PHAT_ACCESS_TOKEN`.', '127.0.0.1'],
+    PHAT_MONITOR_URL: [
+      'The ping URL of an [outside monitor](monitoring.md#outside-monitor). Set the variable for every engine.',
+      'the setting on the Admin page',
+    ],
     PHAT_PUBLIC_URL: [
       'The URL at which users open the app. Links in [alerts](deployment-health.md#add-an-alert-channel) start with this URL. Set the variable for the engine.',
       'the URL at which the alert channel was saved',

@@ -7,6 +7,11 @@ export const installationCodes: CodeGroup = {
   title: 'Server, API and command line',
   text: 'Every error response of the API has one of these codes, or a code from the groups above.',
   codes: {
+    monitor_refused: {
+      title: 'The outside monitor was not changed',
+      cause: 'The monitor did not accept a ping at that URL, or PHAT_MONITOR_URL overrides the setting.',
+      remedy: 'Copy the ping or push URL of an active check. For a monitor in your own network, set PHAT_MONITOR_URL.',
+    },
     model_failed: {
       title: 'The language model request failed',
       cause: 'The endpoint is unreachable, rejects the API key or the model name, or is not OpenAI-compatible.',
