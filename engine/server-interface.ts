@@ -34,6 +34,7 @@ import type { OperatorCases } from './runtime/use-cases/operators'
 import type { ProposalCases } from './runtime/use-cases/proposals/proposal-cases'
 import type { PublishingCases } from './runtime/use-cases/publishing'
 import type { RecoveryCases } from './runtime/use-cases/recovery/recovery-cases'
+import type { ReleasePlan } from './runtime/use-cases/releases/plan-release'
 import type { resendEffect } from './runtime/use-cases/resend-effect'
 import type { RetentionCases } from './runtime/use-cases/retention-settings'
 import type { SecretCases } from './runtime/use-cases/secrets'
@@ -111,6 +112,8 @@ export interface Engine
   resendReports(owner: Hex, id: Hex): Promise<void>
   /** Closes open items of one of the owner’s deployments without carrying them out, and returns their number. */
   dismissOpenItems(owner: Hex, id: Hex, selection: OpenItemSelection): Promise<number>
+  /** Returns what a `release` act needs. @throws {Fault} `operators_not_ready` if the nodes are too old for one. */
+  planRelease(id: Hex): Promise<ReleasePlan>
   /** Resends a run’s message whose retries had ended, and returns the run’s new status. */
   resendEffect(owner: Hex, id: Hex, step: string): ReturnType<typeof resendEffect>
   /**

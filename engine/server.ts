@@ -62,6 +62,7 @@ import { publishingCases } from './runtime/use-cases/publishing'
 import { loadRecordedRun } from './runtime/use-cases/recorded-run'
 import { announceStatus } from './runtime/use-cases/recovery/announce-status'
 import { createRecoveryCases } from './runtime/use-cases/recovery/create-recovery-cases'
+import { planRelease } from './runtime/use-cases/releases/plan-release'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
@@ -183,6 +184,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     cancelRun: (owner, id) => cancelRun(cases, owner, id),
     resendEffect: (owner, id, step) => resendEffect(cases, owner, id, step),
     resendReports: (owner, id) => resendReports(cases, owner, id),
+    planRelease: (id) => planRelease(cases, id),
     dismissOpenItems: (owner, id, selection) => dismissOpenItems(cases, owner, id, selection),
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),

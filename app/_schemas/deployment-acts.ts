@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import {
   keyChangesSchema,
+  releaseActSchema,
   sealCiphertextsSchema,
   signedActSchema,
   signedRecoveryRequestSchema,
@@ -34,6 +35,19 @@ export const deployedSchema = z.object({
 })
 export const actedSchema = z.object({ id: hex32, status: deploymentStatusSchema })
 export const ranSchema = z.object({ id: hex32, runId: hex32 })
+
+export const releasedSchema = ranSchema.partial({ runId: true })
+
+/** `GET deployments/{id}/release`. */
+export const releasePlanSchema = z.object({
+  termsNonce: z.int(),
+  limits: z.array(
+    z.object({ node: z.string(), name: z.string(), held: z.object({ value: z.string(), reference: z.string() }).nullable() }),
+  ),
+  values: releaseActSchema.shape.values.meta({ description: 'The held run’s form values, which the release runs again.' }),
+  startsRun: z.boolean().meta({ description: 'False if the release only applies to later runs.' }),
+  durationMs: z.int().meta({ description: 'The suggested time until the release ends.' }),
+})
 
 /** A deployment that nodes keep, and that needs a transfer to run on this installation. */
 const recoverableSchema = transferActSchema

@@ -8,12 +8,15 @@ const outstandingSchema = z.object({ count: z.int().meta({ description: `Countin
 
 const heldValueSchema = z.object({
   node: z.string().meta({ description: 'The id of the brick that holds the value.' }),
+  name: z.string().meta({ description: 'The description of its feed, such as BTC/USD, or else the brick’s id.' }),
   value: z.string(),
   reference: z.string().meta({ description: 'The last written value.' }),
   sinceMs: timeMs,
   releaseMs: timeMs.nullable().meta({ description: 'From when a run releases the value if it lasts. Null if only the owner can.' }),
   acceptance: z.record(z.string(), z.string()).meta({ description: 'The brick’s settings with which a new version accepts the value.' }),
-  isAccepted: z.boolean().meta({ description: 'True if the running version has accepted it, so that the next run writes it.' }),
+  isAccepted: z
+    .boolean()
+    .meta({ description: 'True if a release or the running version has accepted it, so that the next run writes it.' }),
 })
 export type HeldValue = z.output<typeof heldValueSchema>
 

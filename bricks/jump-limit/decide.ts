@@ -12,6 +12,7 @@ import {
   subtract,
   type Value,
 } from '../kit'
+import { isReleased } from '../kit/numbers/released-range'
 import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { eventTimeMs } from '../kit/time/event-time'
 import type { Config } from './config'
@@ -35,10 +36,12 @@ interface Run {
   nowMs: number
   /** The time by which a hold’s length is measured. */
   eventMs: number
+  /** Whether the owner has released a range that includes the amount. */
+  isInRange: boolean
 }
 
 /** Returns a run’s new state. It never changes the reference, because it cannot know whether the value will be written. */
-function decide(config: Config, state: State, { amount, nowMs, eventMs }: Run): { next: State; reason?: string } {
+function decide(config: Config, state: State, { amount, nowMs, eventMs, isInRange }: Run): { next: State; reason?: string } {
   const { percent, releaseAfterMs } = config
   const { reference } = state
   const passed = { amount, isHeld: false }
@@ -49,6 +52,7 @@ function decide(config: Config, state: State, { amount, nowMs, eventMs }: Run): 
   const level = state.jump && isNear(amount, state.jump.level.amount, percent) ? state.jump.level : { amount, timeMs: eventMs }
   const released = { reference, last: passed, jump: { sinceMs, level } }
   const jump = `jump from ${reference.amount} to ${amount}`
+  if (isInRange) return { next: released, reason: `the owner released the ${jump}` }
   if (isAccepted(config, amount, sinceMs)) return { next: released, reason: `the owner accepted the ${jump}` }
   if (releaseAfterMs !== undefined && eventMs - level.timeMs >= releaseAfterMs)
     return { next: released, reason: `the ${jump} has lasted ${formatDuration(releaseAfterMs)}, and is released` }
@@ -64,7 +68,12 @@ export function holds(context: GateContext<Config>): boolean {
   const amount = amountOf(inputs.value)
   if (amount === undefined)
     throw new Fault('input_missing', 'No number arrived at Jump limit.', { remedy: 'Wire a decimal or a price to it.' })
-  const { next, reason } = decide(config, startingState(state, settled), { amount, nowMs, eventMs: eventTimeMs(context) })
+  const { next, reason } = decide(config, startingState(state, settled), {
+    amount,
+    nowMs,
+    eventMs: eventTimeMs(context),
+    isInRange: isReleased(amount, context.released),
+  })
   remember(next)
   if (reason !== undefined) explain?.(reason)
   return next.last?.isHeld === true

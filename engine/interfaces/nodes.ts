@@ -34,6 +34,7 @@ export type RecallTask = OwnerRecallTask | DeploymentRecallTask
 export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' | 'bundleText' | 'state'> {
   targets: MemberTask['prepared']['targets']
   queue?: NonNullable<MemberTask['prepared']['queue']>
+  releases?: NonNullable<MemberTask['prepared']['releases']>
   agreement: Agreement
 }
 

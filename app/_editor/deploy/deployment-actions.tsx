@@ -22,7 +22,7 @@ import { proposalTexts } from './approvers/proposal-texts'
 import { LostKeyHint } from './lost-key-hint'
 import { deployTexts } from './texts'
 
-type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry'>
+type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry' | 'release'>
 
 type ActFields = { catchUp?: true; values?: TypedValue[] }
 

@@ -1,5 +1,6 @@
 import type { Proposal } from '@/app/_schemas'
 import type { Tone } from '@/app/_ui/display/badge'
+import { formatUtc } from '@/app/_ui/format'
 import { formerOwnerOf, type OwnerAct } from '@/engine/core'
 
 const approvals = (n: number) => `${n} more ${n === 1 ? 'approval' : 'approvals'}`
@@ -13,6 +14,7 @@ const ACTIONS: Record<OwnerAct['action'], string> = {
   close: 'Close',
   run: 'Run now',
   retry: 'Sign a call again',
+  release: 'Release held values',
   transfer: 'Move to this installation',
 }
 
@@ -30,6 +32,8 @@ export function explainAct(act: OwnerAct): string {
       return 'The deployment stops permanently, and its feeds are no longer updated. This cannot be undone.'
     case 'run':
       return `The deployment runs once, ${act.values ? 'with the values below' : 'outside its schedule'}. It is a real run, with its writes, calls and messages.`
+    case 'release':
+      return `Values in these ranges pass the jump limit until ${formatUtc(act.untilMs)}. Compare them with a source of your own.`
     case 'retry':
       if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
       return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`

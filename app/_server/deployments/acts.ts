@@ -77,6 +77,16 @@ export async function runDeployment({
   return { id, runId: run }
 }
 
+/** Returns what a release of held values needs. */
+export const planRelease = ({ params: { id } }: RouteCall<typeof routes.planRelease>): Promise<RouteReply<typeof routes.planRelease>> =>
+  installation().planRelease(id)
+
+/** Lets ranges of values through a deployment’s Jump limits. */
+export async function releaseValues({ params: { id }, body }: ActCall): Promise<RouteReply<typeof routes.releaseValues>> {
+  const { run } = await send(body.signed, 'release', id)
+  return { id, ...(run && { runId: run }) }
+}
+
 /** Lists the deployments that an owner can recover from the operators’ nodes. */
 export async function findRecoverableDeployments(
   { body }: RouteCall<typeof routes.findRecoverableDeployments>,

@@ -22,6 +22,7 @@ const OPERATIONS: Record<OwnerAct['action'], OperationName> = {
   close: 'closeDeployment',
   run: 'runDeployment',
   retry: 'runDeployment',
+  release: 'releaseValues',
   transfer: 'transferDeployment',
 }
 

@@ -1,6 +1,7 @@
 import type { Hex } from '../chains/hex'
 import type { FaultData } from '../fault'
 import type { Host, Need } from '../host'
+import type { ReleasedRange } from '../numbers/released-range'
 import type { PortValues, Value } from '../types/values'
 import type { InputTypes } from './ports'
 
@@ -61,6 +62,8 @@ export interface ExecuteContext<Config, Needs extends Need> {
    * brick relies on `state`. Only for bricks with `state.reads`.
    */
   settled: readonly SettledValue[] | null
+  /** The range that the owner has released. Only for bricks with `flow.hold`. */
+  released?: ReleasedRange | undefined
   /**
    * Records an explanation for the user, such as why a branch was or was not taken. The explanations of several calls are shown together.
    */

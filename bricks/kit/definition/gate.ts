@@ -15,7 +15,7 @@ type Context<Config> = ExecuteContext<Config, never>
 
 /** The part of an execute context that a gate decides by. A backtest leaves out `explain`, which saves formatting the reason. */
 export type GateContext<Config> = Pick<Context<Config>, 'config' | 'inputs' | 'nowMs' | 'trigger' | 'state' | 'remember' | 'settled'> &
-  Partial<Pick<Context<Config>, 'explain' | 'inputName'>>
+  Partial<Pick<Context<Config>, 'explain' | 'inputName' | 'released'>>
 
 /**
  * Describes a brick that lets its `value` input pass when it has moved or a heartbeat is due, and then outputs the signal `pass`. The

@@ -12,6 +12,7 @@ import {
   MAX_SEALS,
   ownerKeySchema,
   signedActSchema,
+  signedReleasesSchema,
   signedTransferSchema,
 } from '../../protocol/deploy/act'
 import { signedRecoveryRequestSchema } from '../../protocol/deploy/recovery-request'
@@ -93,6 +94,7 @@ const memberTask = z.object({
     stateVersion: count,
     stateOffset: z.int().exactOptional(),
     queue: queuedStartSchema.exactOptional(),
+    releases: signedReleasesSchema.exactOptional(),
     pendingWrites: pendingWritesSchema.exactOptional(),
     note: z.string(),
   }),
@@ -157,9 +159,12 @@ export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newes
   state: memberTask.shape.state.nullable(),
   proposals: z
     .array(
-      memberTask
-        .pick({ run: true, signedAct: true, bundleText: true, state: true })
-        .extend({ targets: memberTask.shape.prepared.shape.targets, queue: queuedStartSchema.exactOptional(), agreement }),
+      memberTask.pick({ run: true, signedAct: true, bundleText: true, state: true }).extend({
+        targets: memberTask.shape.prepared.shape.targets,
+        queue: queuedStartSchema.exactOptional(),
+        releases: signedReleasesSchema.exactOptional(),
+        agreement,
+      }),
     )
     .max(64),
 })

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { ReportBody } from '../../protocol/attest/report-digest'
 import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
+import { signedReleasesSchema } from '../../protocol/deploy/act'
 import { deploymentAccountSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
 
@@ -37,6 +38,7 @@ export const preparedSchema = z.object({
   stateVersion: z.int(),
   stateOffset: z.int().exactOptional(),
   queue: queuedStartSchema.exactOptional(),
+  releases: signedReleasesSchema.exactOptional(),
   pendingWrites: pendingWritesSchema.exactOptional(),
   runtimes: z.string().exactOptional(),
   note: z.string(),

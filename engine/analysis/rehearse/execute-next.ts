@@ -72,6 +72,7 @@ export async function executeNext(run: RecordedRun, before: Reproduction, next: 
     trigger: run.input,
     state: run.state,
     notAfterMs: run.notAfterMs,
+    releases: run.releases,
   })
   checkStateAvailable(run, next, agreement, tail, catalogue)
   return { bundle, heads, agreement, tail, reason: tail.reason }

@@ -1,7 +1,7 @@
 import type { Value } from '../../../bricks/kit'
 import type { Agreement } from '../../protocol/agree/agreement'
 import type { Attestation, ResolvedTarget } from '../../protocol/attest/attestation'
-import type { DeploymentTerms } from '../../protocol/deploy/act'
+import type { DeploymentTerms, SignedRelease } from '../../protocol/deploy/act'
 import type { Exchange, Observation } from '../../protocol/observe/observation'
 import type { Hex } from '../../protocol/observe/witness'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
@@ -28,6 +28,7 @@ export interface RecordedRun {
   termsNonce: number | undefined
   /** The latest time that a queued run’s reports could carry. */
   notAfterMs?: number | undefined
+  releases?: readonly SignedRelease[] | undefined
   targets: Targets
   /** The deployment’s account on each Substrate chain. */
   accounts: Readonly<Record<string, DeploymentAccount>>

@@ -78,7 +78,11 @@ export async function reproduce(run: RecordedRun, catalogue: Catalogue): Promise
   const { agreement } = result
   const { deployment, targets, state, termsNonce, notAfterMs, terms } = run
   const input = { bundle, catalogue, deployment, run: run.id, targets, agreement, trigger: run.input, state, termsNonce, notAfterMs }
-  const tail = await evaluateSigned({ ...input, validityMs: terms.validityMs }, () => run.attestations, quorumOfTerms(terms).q)
+  const tail = await evaluateSigned(
+    { ...input, releases: run.releases, validityMs: terms.validityMs },
+    () => run.attestations,
+    quorumOfTerms(terms).q,
+  )
   const digests = new Set([tail.outcomeDigest, ...tail.reports.map(({ digest }) => digest)])
   const isSigned = run.attestations.length > 0 ? run.attestations.every(({ digest }) => digests.has(digest)) : !KIND_OF_END[run.end]
   if (!isSigned) throw notReproduced('its workers signed another result.')

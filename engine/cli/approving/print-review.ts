@@ -69,6 +69,8 @@ function describeAction(act: Review['act']): string {
     case 'retry':
       if (act.slot < 0) return `to retry the chain event of the run ${act.run}, after the events that followed it`
       return `to sign the call in slot ${act.slot} of the run ${act.run} again`
+    case 'release':
+      return 'to let the ranges in the text below through the jump limit, and to start one run if the trigger allows it'
     case 'run':
       return 'to start one run'
     default:

@@ -23,6 +23,9 @@ const OPTIONS = {
   status: { type: 'string' },
   name: { type: 'string' },
   value: { type: 'string', multiple: true },
+  pair: { type: 'string', multiple: true },
+  margin: { type: 'string' },
+  for: { type: 'string' },
   item: { type: 'string' },
   until: { type: 'string' },
   from: { type: 'string' },
@@ -33,7 +36,19 @@ const OPTIONS = {
   json: { type: 'boolean', default: false },
 } as const
 
-const ACTIONS = ['run', 'pause', 'resume', 'close', 'items', 'dismiss', 'retry', 'proposals', 'withdraw', 'replace-owner'] as const
+const ACTIONS = [
+  'run',
+  'pause',
+  'resume',
+  'close',
+  'items',
+  'dismiss',
+  'release',
+  'retry',
+  'proposals',
+  'withdraw',
+  'replace-owner',
+] as const
 
 /** `phat deployments`: lists and controls deployments, their open items and their proposals, through the API. */
 export const command: Command = {
@@ -41,6 +56,7 @@ export const command: Command = {
 phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
+phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
@@ -52,11 +68,12 @@ Lists an installation’s deployments, or acts on one. If you give a workflow FI
 pause, resume and close sign nothing if the deployment is already in that state. Closing is permanent: the deployment’s feeds stop, and its stake is returned.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
+release lets held values through their Jump limits, and starts a run if the workflow can be run manually.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
 retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 
-If the deployment has approvers, run, retry, resume and close only create a proposal for phat approve, and exit with 4. pause needs no approval.
+If the deployment has approvers, run, release, retry, resume and close only create a proposal for phat approve, and exit with 4. pause needs no approval.
 proposals prints the approvers and the open proposals, and withdraw withdraws one.
 replace-owner proposes the running version under a new key, without the former one. Use a key that has signed nothing yet.
 With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation. Nodes in enclaves cannot be told, so --from refuses a deployment with an enclave policy.
@@ -72,13 +89,16 @@ If a withheld version changes both the workflow and the approvers, pass it with 
   --name NAME           select the deployment of this name instead of the workflow’s
   --value NAME=VALUE    a value for a field of the workflow’s Form trigger; give one for each field
   --catch-up            run the chain events that the pause has missed, within the trigger’s backfill window; otherwise they become an open item
+  --pair NAME           release only this pair, or with NAME=MIN..MAX, that range of it; repeatable (default: all held pairs)
+  --margin PERCENT      how much further than the held value a price may move (default: 50)
+  --for DURATION        how long the ranges pass, up to 7d (default: 6h, or 48h if the release starts no run)
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
   --from EVIDENCE       the evidence of the deployment’s newest run
   --keep FILE           a file with signed actions that must stay valid: older evidence, or the output of phat recover --json; repeatable
   --out FILE            the new file for the proposal
   --follow              wait until the run ends; the output and the exit code are those of phat runs show
-  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
+  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, changed, ranges, untilMs, runId} for release, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
                         An action that is only proposed prints {ok: false, id, changed: false, proposal}, or with --out, file instead of proposal`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
@@ -87,6 +107,8 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     if (verb !== 'replace-owner' && (values.from ?? values.keep ?? values.out) !== undefined)
       throw new UsageError('--from, --keep and --out apply only to replace-owner.')
     if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
+    if (verb !== 'release' && (values.pair ?? values.margin ?? values.for) !== undefined)
+      throw new UsageError('--pair, --margin and --for apply only to release.')
     if (values['catch-up'] && verb !== 'resume') throw new UsageError('--catch-up applies only to resume.')
     if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
@@ -114,6 +136,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     const signer = await readKey(values)
     const selected = await selectDeployment(remote.client, signer.owner, rest[0], values.name)
     const { id } = selected
+    if (action === 'release') return (await import('../deploying/release-values')).releaseValues(remote.client, signer, selected, values)
     if (action === 'run' || action === 'retry') {
       const item = choice && 'item' in choice ? await findOpenItem(remote.client, id, choice.item) : undefined
       if (item && !item.canRetry) throw new Fault('retry_refused', 'This item cannot be signed again.', { remedy: item.remedy })

@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { ownerActSchema, type RetryAct } from '../../protocol/deploy/act'
+import { ownerActSchema, type ReleaseAct, type RetryAct } from '../../protocol/deploy/act'
 import { needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
@@ -17,7 +17,7 @@ import { isTransient, nextAction, withRetries } from './signed-action'
 const STATUSES = { pause: 'paused', resume: 'running', close: 'closed' } as const
 
 /** A deployment, with the name that it was found by. */
-interface Selected {
+export interface Selected {
   id: `0x${string}`
   name?: string
   /** The `--value` flags of a manual run. */
@@ -58,12 +58,13 @@ async function readName(file: string | undefined): Promise<string> {
 /** The undelivered call that the act `retry` names. */
 type Call = Pick<RetryAct, 'run' | 'slot'>
 
-async function prepare(
+/** Drafts an act that sets no terms, and returns the ways to send it. */
+export async function prepareAct(
   client: Client,
   signer: Signer,
-  action: 'run' | 'retry' | keyof typeof STATUSES,
+  action: 'run' | 'retry' | 'release' | keyof typeof STATUSES,
   { id, name, values = [] }: Selected,
-  fields?: Call | { catchUp: true },
+  fields?: Call | { catchUp: true } | Pick<ReleaseAct, 'termsNonce' | 'ranges' | 'untilMs' | 'values'>,
 ) {
   const { owner, address } = signer
   const next = await nextAction(client, owner)
@@ -85,7 +86,7 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
   const status = STATUSES[action]
   let changed = false
   return withRetries(async (): Promise<{ name: string; status: string; changed: boolean } | { proposal: Proposal }> => {
-    const { deployment, sign, proposeAct } = await prepare(client, signer, action, selected, catchUp ? { catchUp } : undefined)
+    const { deployment, sign, proposeAct } = await prepareAct(client, signer, action, selected, catchUp ? { catchUp } : undefined)
     const { name, operatorStop } = deployment
     // An admin’s pause does not count as the owner’s. Unless the owner pauses too, the deployment runs again when the admin lifts it.
     if (deployment.status === status && (action === 'close' || (operatorStop?.ownerPaused ?? true))) return { name, status, changed }
@@ -104,7 +105,7 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
  */
 export function startRun(client: Client, signer: Signer, selected: Selected, call?: Call) {
   return withRetries(async (): Promise<{ runId: string } | { proposal: Proposal }> => {
-    const { deployment, sign, proposeAct } = await prepare(client, signer, call ? 'retry' : 'run', selected, call)
+    const { deployment, sign, proposeAct } = await prepareAct(client, signer, call ? 'retry' : 'run', selected, call)
     if (deployment.status === 'paused' && !deployment.operatorStop)
       throw new Fault('not_running', 'The deployment is paused.', { remedy: `Resume it with: phat deployments resume ${selected.id}` })
     if (proposeAct) return { proposal: await proposeAct() }

@@ -4,7 +4,7 @@ import type { Agreement } from '../../protocol/agree/agreement'
 import type { Attestation, ResolvedTarget } from '../../protocol/attest/attestation'
 import type { Committee } from '../../protocol/committee/committee'
 import type { PendingWrite } from '../../protocol/delivery/pending-writes'
-import type { SignedAct } from '../../protocol/deploy/act'
+import type { SignedAct, SignedRelease } from '../../protocol/deploy/act'
 import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { Exchange, Observation } from '../../protocol/observe/observation'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
@@ -70,6 +70,8 @@ export interface Prepared {
   stateOffset?: number
   /** Set for a queued run whose members support it. */
   queue?: QueuedStart
+  /** The owner’s releases of held values that were in force when the run started. */
+  releases?: SignedRelease[]
   /** The reports that are on their way to the feeds which bricks compare with. Set, even if empty, whenever the members support it. */
   pendingWrites?: PendingWrite[]
   /** What the installation and the nodes ran on. It is stored as text, so that the run’s evidence never changes. */

@@ -5,6 +5,7 @@ import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { Agreement } from '../agree/agreement'
+import type { SignedRelease } from '../deploy/act'
 import { tailProgram } from '../evaluate/bundle-programs'
 import { evaluate, type StepTrace } from '../evaluate/evaluate'
 import { offChainSteps } from '../evaluate/off-chain-steps'
@@ -15,6 +16,7 @@ import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
 import { type DueCall, groupWrites } from './group-writes'
 import { skipIdleSteps, withIdleReason } from './idle-tail'
+import { releasedRanges } from './releases'
 import type { ReportBody } from './report-digest'
 import { requireRetryTarget, retryInputSchema } from './retry'
 import { settledFor } from './settled-feeds'
@@ -40,6 +42,8 @@ export interface TailInput {
   termsNonce?: number | undefined
   /** The latest time that the reports may carry, for a queued run that writes a feed. They are valid from the agreement all the same. */
   notAfterMs?: number | undefined
+  /** The owner’s releases of held values, which the caller has verified. */
+  releases?: readonly SignedRelease[] | undefined
   /** A monotonic clock in ms, for traces only. */
   tick?: () => number
   /** Set only in a dry run. */
@@ -72,6 +76,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
     trigger: input.trigger,
     state: input.state.values,
     settled: settledFor(bundle.content, input.targets, agreement.settled, catalogue),
+    released: input.releases && releasedRanges(input.releases, agreement.nowMs),
     offChain: offChainSteps(steps, catalogue),
     ...(tick ? { tick } : {}),
     ...(staging?.onStep ? { onStep: staging.onStep } : {}),

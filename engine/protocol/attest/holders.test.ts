@@ -8,7 +8,7 @@ import { heldValuesOf } from '../health/held-values'
 import { hashOf } from '../observe/witness'
 import type { ResolvedTarget } from './attestation'
 import { evaluateTail, type TailInput } from './evaluate-tail'
-import { holdersOf } from './holders'
+import { namedHoldersOf } from './holders'
 
 const ID = hashOf('phat.test/1', null)
 const MINUTE_MS = 60_000
@@ -72,7 +72,7 @@ it.each(Object.entries(SHAPES))('before %s, a value passes only if it is near th
     const feeds: Record<string, SettledValue> = {}
     let written: number | undefined
     let jump: { level: number; levelMs: number; accepted?: number | undefined } | undefined
-    const heldNow = () => heldValuesOf(holdersOf(bundle.content.plan.steps, catalogue), state.values)[0]
+    const heldNow = () => heldValuesOf(namedHoldersOf(bundle.content, catalogue), state.values)[0]
 
     for (const [at, { value, isStopped, delivery, accepts }] of runs.entries()) {
       const nowMs = (at + 1) * MINUTE_MS

@@ -205,6 +205,27 @@ const valuesSchema = z
   .max(FORM_LIMITS.fields)
   .meta({ description: 'For `run` with a `text`: each field of the deployment’s `form`, with its value.' })
 
+/** The most ranges in a release, the most releases that are in force at once, and how long after its expiry a release may end. */
+export const RELEASE_LIMITS = { ranges: 1_000, inForce: 20, durationMs: 7 * 86_400_000 } as const
+
+const boundSchema = z.string().regex(/^-?\d{1,200}(?:\.\d{1,200})?$/, 'Use a plain decimal number, such as 35.5.')
+
+/** Lets the values from `min` to `max` through Jump limits until `untilMs`. It starts a run if the workflow can be run manually. */
+export const releaseActSchema = z.strictObject({
+  action: z.literal('release'),
+  ...common,
+  text: actTextSchema,
+  deployment: deploymentIdSchema,
+  /** The nonce of the act that made the running version. The release applies to no other version. */
+  termsNonce: z.int().min(0),
+  ranges: z
+    .array(z.strictObject({ node: z.string().max(200), name: z.string().max(1_000), min: boundSchema, max: boundSchema }))
+    .min(1)
+    .max(RELEASE_LIMITS.ranges),
+  untilMs: common.expiryMs,
+  values: valuesSchema.exactOptional(),
+})
+
 /** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
 export const ownerActSchema = z.discriminatedUnion('action', [
   deployActSchema,
@@ -212,6 +233,7 @@ export const ownerActSchema = z.discriminatedUnion('action', [
   statusActSchema.extend({ catchUp: catchUpSchema.exactOptional(), values: valuesSchema.exactOptional() }),
   transferActSchema,
   retryActSchema,
+  releaseActSchema,
 ])
 
 export type OwnerAct = z.output<typeof ownerActSchema>
@@ -225,8 +247,8 @@ export type ChainTerms = z.output<typeof chainTermsSchema>
 /** An act that sets terms: `deploy` or `upgrade`. */
 export type TermsAct = Extract<OwnerAct, { terms: unknown }>
 
-/** Whether an act only starts a run. Such an act says nothing about the deployment’s terms or status. */
-export const startsRun = ({ action }: Pick<OwnerAct, 'action'>): boolean => action === 'run' || action === 'retry'
+/** Whether an act can start a run. Such an act says nothing about the deployment’s terms or status. */
+export const startsRun = ({ action }: Pick<OwnerAct, 'action'>): boolean => action === 'run' || action === 'retry' || action === 'release'
 
 /** Whether an act starts a run with values that the owner has typed. */
 export const hasValues = (act: OwnerAct | undefined): boolean => act !== undefined && 'values' in act
@@ -250,6 +272,10 @@ export const keyChangesSchema = z
   .max(APPROVER_LIMITS.keyChanges)
 
 export const signedTransferSchema = signedActSchema.extend({ act: transferActSchema })
+/** The releases that apply to a run. */
+export const signedReleasesSchema = z.array(signedActSchema.extend({ act: releaseActSchema })).max(RELEASE_LIMITS.inForce)
+export type SignedRelease = z.output<typeof signedReleasesSchema>[number]
+export type ReleaseAct = SignedRelease['act']
 export type TransferAct = z.output<typeof transferActSchema>
 export type RetryAct = z.output<typeof retryActSchema>
 export type SignedTransfer = z.output<typeof signedTransferSchema>

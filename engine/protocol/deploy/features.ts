@@ -10,6 +10,7 @@ interface RunFacts {
   hasLedgerSignature?: boolean
   isEventRetry?: boolean
   hasValues?: boolean
+  releases?: readonly unknown[]
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
 }
 
@@ -50,6 +51,9 @@ export const EVENT_RETRIES: Feature = {
   inRun: ({ isEventRetry = false }) => isEventRetry,
 }
 
+/** The owner’s `release` act. */
+export const RELEASES: Feature = { name: 'releases', title: 'releases of held values', inRun: ({ releases }) => releases !== undefined }
+
 /** With an entry here, nodes report a feature, deploying checks that they have it, and evidence names it. */
 export const FEATURES: readonly Feature[] = [
   FEED_GROUPS,
@@ -70,6 +74,7 @@ export const FEATURES: readonly Feature[] = [
   { name: 'run-values', title: 'manual runs with values', inRun: ({ hasValues = false }) => hasValues },
   LEDGER_SIGNATURES,
   EVENT_RETRIES,
+  RELEASES,
 ]
 
 /** Returns the features that terms use. */

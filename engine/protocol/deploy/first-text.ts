@@ -4,7 +4,7 @@ import type { DeploymentTerms, OwnerAct, RetryAct, TransferAct } from './act'
 import { quorumOf } from './quorum'
 import { policyOf } from './terms'
 
-const TITLES: Record<Exclude<OwnerAct['action'], 'transfer' | 'retry'>, string> = {
+const TITLES: Record<Exclude<OwnerAct['action'], 'transfer' | 'retry' | 'release'>, string> = {
   deploy: 'Phat Bricks deployment',
   upgrade: 'Phat Bricks new version',
   pause: 'Phat Bricks pause',

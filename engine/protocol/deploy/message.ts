@@ -13,6 +13,7 @@ import { thirdText } from './third-text'
  */
 export function actMessage(act: OwnerAct): string {
   checkGeneration(act)
+  if (act.action === 'release') return secondText(act, act.text)
   if ('values' in act && (act.action !== 'run' || !act.text))
     throw new Fault('act_unfit', 'Only a run with text version 2 can have values.', {
       remedy: act.action === 'run' ? 'Add a text with version 2.' : 'Remove the values.',

@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { TypedValue } from '../../../bricks/kit/types/form-field'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import type { ActText, CommitteePolicy, DeploymentTerms, OwnerAct, TransferAct } from './act'
+import type { ActText, CommitteePolicy, DeploymentTerms, OwnerAct, ReleaseAct, TransferAct } from './act'
 import { asciiName } from './ascii-name'
 import { formatTime } from './format-time'
 import { ownerKeyOf } from './owner-key'
@@ -18,6 +18,7 @@ const ACTION_TITLES: Record<OwnerAct['action'], string> = {
   run: 'run a deployment now',
   transfer: 'move a deployment to this installation',
   retry: 'sign an undelivered call again',
+  release: 'release held values',
 }
 
 const MINUTE_MS = 60_000
@@ -39,6 +40,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...(terms ? places(terms.targets) : []),
     ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
     ...('catchUp' in act ? ['Catch up: missed chain events start runs'] : []),
+    ...(act.action === 'release' ? [`These ranges pass until: ${formatTime(act.untilMs)}`, ...act.ranges.map(rangeLine)] : []),
     ...('values' in act ? act.values.flatMap(valueLines) : []),
     `Good until: ${formatTime(act.expiryMs)}`,
     `Account: ${ownAddress(act.owner, address)}`,
@@ -50,6 +52,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...(act.action === 'retry'
       ? [isEventRetry ? 'The event of run:' : `The call in slot ${act.slot} of run:`, act.run.slice(0, 34), act.run.slice(34)]
       : []),
+    ...(act.action === 'release' ? releaseLines(act) : []),
     `Act number: ${act.nonce}`,
     `Installation: ${oneLine('Installation', act.instance)}`,
   ].join('\n')
@@ -118,6 +121,13 @@ function quoted(text: string): string[] {
 }
 
 const valueLines = ({ name, type, value }: TypedValue): string[] => [`Field ${name}, of type ${quoted(type).join(' ')}:`, ...quoted(value)]
+
+const rangeLine = ({ name, min, max }: ReleaseAct['ranges'][number]): string => `${quoted(name).join(' ')}: ${min} to ${max}`
+
+const releaseLines = ({ termsNonce, ranges }: ReleaseAct): string[] => [
+  `Only for the version of act ${termsNonce}`,
+  ...ranges.map(({ node }, at) => `Brick of range ${at + 1}: ${quoted(node).join(' ')}`),
+]
 
 const transferLines = ({ move, status, termsAct: { nonce, hash } }: TransferAct): string[] => [
   `Move number: ${move}`,

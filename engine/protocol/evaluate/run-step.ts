@@ -14,6 +14,7 @@ import {
   type Value,
   type WorkflowFacts,
 } from '../../../bricks/kit'
+import type { ReleasedRange } from '../../../bricks/kit/numbers/released-range'
 import { withStepWarnings } from '../../../bricks/kit/standards/step-warnings'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { script } from '../../workflow/sandbox'
@@ -38,6 +39,8 @@ export interface EvaluateInput {
   state?: Readonly<Record<string, Value>>
   /** Step that reads settled values → the values of its feeds. Absent or null if the step uses its state instead. */
   settled?: Readonly<Record<string, readonly SettledValue[] | null>>
+  /** Step that holds values → the range that the owner has released. */
+  released?: ReadonlyMap<string, ReleasedRange> | undefined
   /** The steps whose inputs depend on an HTTP request. */
   offChain?: ReadonlySet<string>
   /** A monotonic clock in ms, for traces only. */
@@ -148,6 +151,9 @@ class RunningStep implements ExecuteContext<Record<string, unknown>, Need> {
   }
   get settled(): readonly SettledValue[] | null {
     return own(this.given.settled, this.prepared.step.id) ?? null
+  }
+  get released(): ReleasedRange | undefined {
+    return this.given.released?.get(this.prepared.step.id)
   }
   get remember(): (state: Value) => void {
     return (value) => {

@@ -24,6 +24,7 @@ import {
   ownerKeySchema,
   retryActSchema,
   signedActSchema,
+  signedReleasesSchema,
 } from '../deploy/act'
 import { FEATURES } from '../deploy/features'
 import { evidenceEnclaveSchema } from '../enclave/claim'
@@ -250,7 +251,7 @@ const protectedSchema = z.discriminatedUnion('base', [groupedOnEvm.extend(protec
 const featuredShape = {
   ...protectedShape,
   format: z.literal('phat.evidence/8'),
-  run: protectedShape.run.extend({ act: signedActSchema.nullable() }),
+  run: protectedShape.run.extend({ act: signedActSchema.nullable(), releases: signedReleasesSchema.exactOptional() }),
   features: z.array(z.enum(FEATURES.map(({ name }) => name))).min(1),
 }
 const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional()

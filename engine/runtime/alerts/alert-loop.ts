@@ -6,7 +6,7 @@ import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { assessDeployments, type HealthDeps } from '../health/assess-deployments'
 import { CLOSE_ALERT_TTL_MS, incidentsOfStop, isStopAlertActive } from './admin-stops'
-import { alertMessage, digestMessage, testMessage } from './alert-messages'
+import { alertMessage, digestMessage, holdDigests, testMessage } from './alert-messages'
 import { isDue, keyOf, markAlertSent, nextAlertState } from './alert-state'
 import { chainIncidents } from './chain-incidents'
 import { alertedDelayOf } from './delay-incident'
@@ -15,7 +15,7 @@ import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { feedIncidentsOf } from './feed-incidents'
 import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
 import { findForkWarnings } from './fork-warnings'
-import { holdIncidentsOf } from './hold-incidents'
+import { heldNameOf, holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
 import { isRecoveryUnproven } from './unproven-recovery'
 import { watchCommittees } from './watch-committees'
@@ -138,10 +138,15 @@ export function createAlertScanner(deps: AlertDeps) {
         byDestination.set(key, { channel: destination.name, to, items: [...(byDestination.get(key)?.items ?? []), item] })
       }
     }
-    for (const { channel, to, items } of byDestination.values()) {
+    for (const { channel, to, items: all } of byDestination.values()) {
       const settings = await store.alertSettings(to.owner)
       const appUrl = deps.publicUrl ?? settings.find((one) => one.channel === channel)?.appUrl ?? deps.localUrl ?? ''
       const toNamedAlert = ({ alert, of }: DueItem) => ({ name: of.name, alert: withoutNodeHosts(alert, deps) })
+      // A digest leaves out remedies and most of a long list, so held values have messages of their own.
+      const holds = all.length > MAX_MESSAGES ? all.filter(({ alert }) => heldNameOf(alert) !== undefined) : []
+      const namedHolds = holds.map((item) => ({ ...item, name: item.of.name }))
+      for (const { alerts, message } of holdDigests(namedHolds, appUrl)) await sendAndRecord(alerts, to, message)
+      const items = all.filter((item) => !holds.includes(item))
       if (items.length > MAX_MESSAGES) await sendAndRecord(items, to, digestMessage(items.map(toNamedAlert), appUrl))
       else for (const item of items) await sendAndRecord([item], to, alertMessage(toNamedAlert(item), appUrl))
     }

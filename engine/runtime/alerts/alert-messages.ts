@@ -1,7 +1,9 @@
 import type { Hex } from 'viem'
 import type { AlertRecord } from '../../adapters/prisma/store'
+import { groupBy } from '../../protocol/agree/group-by'
 import { hashOf } from '../../protocol/observe/witness'
 import { deploymentOf } from './destinations'
+import { heldNameOf, holdRemedy } from './hold-incidents'
 import type { Message } from './messenger'
 
 // These limits keep a message, including the link at its end, within Discord’s 2,000 characters.
@@ -46,6 +48,41 @@ export function digestMessage(alerts: readonly NamedAlert[], appUrl: string): Me
     text: [subject, ...lines, ...(omitted > 0 ? [`and ${omitted} more`] : []), `${appUrl}/deployments`].join('\n'),
     key: hashOf('phat.notices/1', keys),
   }
+}
+
+const MAX_NAME_LENGTH = 60
+const MAX_HOLDS_LENGTH = 1_400
+const shortNameOf = ({ alert }: NamedAlert): string => truncate(heldNameOf(alert) ?? '', MAX_NAME_LENGTH)
+
+function holdLines(alerts: readonly NamedAlert[]): string[] {
+  const groups = groupBy(alerts, ({ alert }) => `${alert.deploymentId} ${alert.state === 'over'}`)
+  return [...groups.values()].flatMap((group) =>
+    group
+      .slice(0, 1)
+      .map(
+        (first) =>
+          `${titleOf(first)}\n${first.alert.state === 'over' ? 'No longer held' : 'Held by the jump limit'}: ${group.map(shortNameOf).join(', ')}.`,
+      ),
+  )
+}
+
+/** Combines alerts about held values into as few messages as can name them all. Returns each message with its alerts. */
+export function holdDigests<Alert extends NamedAlert>(alerts: readonly Alert[], appUrl: string): { alerts: Alert[]; message: Message }[] {
+  const batches: Alert[][] = []
+  for (const alert of alerts) {
+    const last = batches.at(-1)
+    if (last && holdLines([...last, alert]).join('\n').length <= MAX_HOLDS_LENGTH) last.push(alert)
+    else batches.push([alert])
+  }
+  return batches.map((batch) => {
+    const digest = digestMessage(batch, appUrl)
+    const id = batch.every(({ alert }) => alert.deploymentId === digest.deployment) ? digest.deployment : undefined
+    const remedy = batch.some(({ alert }) => alert.state !== 'over') ? holdRemedy(id ?? 'ID') : 'No action is needed.'
+    return {
+      alerts: batch,
+      message: { ...digest, text: [...holdLines(batch), remedy, `${appUrl}/deployments${id ? `/${id}` : ''}`].join('\n') },
+    }
+  })
 }
 
 /** Builds the test message for a new alert channel, and returns it with the deployment that the channel belongs to, if any. */

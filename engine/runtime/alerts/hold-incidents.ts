@@ -2,22 +2,27 @@ import type { Hex } from 'viem'
 import type { Incident } from '../../interfaces'
 import type { HeldAt } from '../../protocol/health/held-values'
 
-/**
- * Returns an incident for each held value. Each has a subject of its own, so that no other problem hides it or ends it. It has no fix to apply,
- * because that would deploy the workflow’s other edits too; the deployment’s page offers the acceptance instead.
- */
+const SUBJECT_PREFIX = '(held) '
+
+/** Says how to release the values of a deployment. */
+export const holdRemedy = (deploymentId: string): string =>
+  `Check the source. If it is right, choose “Release” on the deployment’s page, or run: phat deployments release ${deploymentId} --key-file KEY`
+
+/** Returns the name of the value that an incident is about, or undefined if it is no hold. Alerts of earlier releases have only a brick’s id. */
+export const heldNameOf = ({ subject, overText }: Incident): string | undefined =>
+  subject.startsWith(SUBJECT_PREFIX) ? (/^“(.*)”/s.exec(overText)?.[1] ?? subject.slice(SUBJECT_PREFIX.length)) : undefined
+
+/** Returns an incident for each held value. Each has a subject of its own, so that no other problem hides it or ends it. */
 export const holdIncidentsOf = (deploymentId: Hex, held: readonly HeldAt[] = []): Incident[] =>
-  held.map(({ node, value, reference, sinceMs, releaseMs, acceptance }) => {
-    const release =
-      releaseMs === null ? 'until you accept it' : `until you accept it, or until ${new Date(releaseMs).toISOString()} if it lasts`
-    const settings = JSON.stringify(acceptance)
+  held.map(({ node, name, value, reference, sinceMs, releaseMs }) => {
+    const automatic = releaseMs === null ? '' : `, or until ${new Date(releaseMs).toISOString()} if it lasts`
     return {
       deploymentId,
-      subject: `(held) ${node}`,
+      subject: SUBJECT_PREFIX + node,
       code: 'value_held',
-      text: `The value ${value} is too far from the last written value, ${reference}. It is held ${release}.`,
-      remedy: `Check the source. If the value is right, choose “Accept value” on the deployment’s page, or deploy again with ${settings} in the settings of “${node}”.`,
-      overText: 'The value is no longer held.',
+      text: `${name}: The value ${value} is too far from the last written value, ${reference}. It is held until you release it${automatic}.`,
+      remedy: holdRemedy(deploymentId),
+      overText: `“${name}” is no longer held. No action is needed.`,
       mend: null,
       sinceMs,
     }

@@ -13,7 +13,7 @@ import { followReports } from './follow-reports'
 import { memberTask } from './member-task'
 import { observe } from './observe'
 import { isParked } from './park-event'
-import { recheckDeployment } from './postpone'
+import { postpone, recheckDeployment } from './postpone'
 import { prepare } from './prepare'
 import { admitQueuedRun } from './queue-head'
 import { settle } from './settle'
@@ -53,6 +53,11 @@ async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<A
   const { status } = loaded.run
   const isQueued = loaded.run.turn !== null
   if (isQueued && (status === 'due' || status === 'observing') && !(await admitQueuedRun(deps, loaded))) return null
+  // A release is accepted while another run is in progress, whose state its own run needs.
+  if (status === 'due' && loaded.run.act?.act.action === 'release' && (await deps.store.hasUnqueuedRunBefore(loaded.run))) {
+    await postpone(deps, loaded, { awaited: 'the previous run has ended', retryMs: 1_000 })
+    return null
+  }
   const overspent = status === 'due' && !isQueued ? await findBudgetSkipReason(deps, loaded) : undefined
   if (overspent) {
     await endRun(deps, loaded.run, 'skipped', overspent)

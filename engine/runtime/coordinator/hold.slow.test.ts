@@ -32,7 +32,7 @@ test('nodes hold a jump until the owner has signed its acceptance, and the owner
   await send(42)
   expect((await queue.rounds()).map(({ value }) => value)).toEqual([400, 42])
   expect((await health())?.state).toBe('healthy')
-  expect((await scan()).slice(1)).toEqual([expect.stringMatching(/^Recovered: .*\nThe value is no longer held\.$/)])
+  expect((await scan()).slice(1)).toEqual([expect.stringMatching(/^Recovered: .*\n“Pushed” is no longer held\./)])
 })
 
 test('a call that reverts does not move the reference, and a later call does not supersede it', async () => {

@@ -1,6 +1,8 @@
 import { Fault } from '../../../bricks/kit'
 import { zonesIn } from '../../analysis/dry-run/verify/time-zones'
 import type { EpochSeal, Prepared } from '../../interfaces'
+import { holdersOf } from '../../protocol/attest/holders'
+import { releasesInForce } from '../../protocol/attest/releases'
 import { isRetry, requireRetryTarget, retryInputSchema } from '../../protocol/attest/retry'
 import { type Committee, operatorCards, quorumOf, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf, quorumOfTerms } from '../../protocol/deploy/terms'
@@ -34,7 +36,17 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
     const state = await startingState(deps, loaded, nodes)
     const pending = nodes === 'current' && { pendingWrites: await findPendingWrites(deps, loaded, { ...chosen, ...targets }) }
-    const prepared = { ...chosen, ...targets, ...state, ...pending, ...(queue && { queue }), ...(runtimes && { runtimes }), note }
+    const releases = await loadReleases(deps, loaded)
+    const prepared = {
+      ...chosen,
+      ...releases,
+      ...targets,
+      ...state,
+      ...pending,
+      ...(queue && { queue }),
+      ...(runtimes && { runtimes }),
+      note,
+    }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
     if (!(error instanceof Fault)) throw error
@@ -43,6 +55,18 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     await endOrPostpone(deps, { ...due, run: { ...due.run, reason: note } }, error)
     return null
   }
+}
+
+/** Every run carries the releases in force, so a failed run, a restart or a pause loses none. */
+async function loadReleases(
+  { store, catalogue, clock }: RuntimeDeps,
+  { run, bundle, version }: LoadedRun,
+): Promise<Pick<Prepared, 'releases'>> {
+  if (holdersOf(bundle.content.plan.steps, catalogue).length === 0) return {}
+  const stored = (await store.releases([run.deploymentId])).get(run.deploymentId) ?? []
+  const releases = releasesInForce(stored, version.signedAct.act.nonce, clock.nowMs())
+  // The field also marks the evidence of a release’s own run, even if that starts after the release has ended.
+  return releases.length > 0 || run.act?.act.action === 'release' ? { releases } : {}
 }
 
 async function chooseCommittee(deps: RuntimeDeps, loaded: LoadedRun): Promise<Pick<Prepared, 'committee' | 'randomness' | 'epochBlock'>> {

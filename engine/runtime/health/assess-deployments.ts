@@ -1,6 +1,7 @@
 import { chainDefaultOf, choiceOfRead, type FinalityChoice, resolveFinality } from '../../../bricks/kit/chains/chain-finality'
 import type { DeploymentActivity } from '../../adapters/prisma/store'
-import { type Holder, holdersOf } from '../../protocol/attest/holders'
+import { type NamedHolder, namedHoldersOf } from '../../protocol/attest/holders'
+import { releasedRanges } from '../../protocol/attest/releases'
 import { MAX_QUEUE_WAIT_MS } from '../../protocol/chain-watch/sighting'
 import { deliveryFactsOf } from '../../protocol/health/delivery-facts'
 import type { HealthFacts } from '../../protocol/health/facts'
@@ -41,7 +42,7 @@ type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'writes
   watchedChain: string | undefined
   finalityChoices: (FinalityChoice & { chain: string })[]
   backfillMs: number
-  holders: Holder[]
+  holders: NamedHolder[]
   settlements: BundleContent['settlements']
 }
 
@@ -79,6 +80,7 @@ export async function assessDeployments(
   const chainFactsOf = await loadChainFacts(deps, new Set(deployments.flatMap(({ chainIds }) => chainIds)), probeChain)
   const mayHold = deployments.filter(({ activity, plan }) => plan.holders.length > 0 && activity.status !== 'closed')
   const states = await store.newestStates(mayHold.flatMap(({ activity, plan }) => plan.holders.map(({ step }) => [activity.id, step.id])))
+  const releases = await store.releases(mayHold.map(({ activity }) => activity.id))
   const idle = await store.idleRuns(
     deployments.flatMap(({ activity, plan }) => (plan.writes && activity.status === 'running' ? activity.id : [])),
   )
@@ -88,7 +90,7 @@ export async function assessDeployments(
       const chains = chainIds.map((chain) => chainFactsOf(chain, activity))
       const queue = queueOf(activity, plan, nowMs)
       const idleRuns = idle.get(activity.id)
-      const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {})
+      const heldValues = heldValuesOf(plan.holders, states.get(activity.id) ?? {}, releasedRanges(releases.get(activity.id) ?? [], nowMs))
       const feedStreaks = activity.blockedFeeds ? feedStreaksOf(plan.settlements, activity.blockedFeeds) : []
       const lag = lags.find(({ chain, tag }) => tagReadsOf(deps, plan).some((read) => read.chain === chain && read.tag === tag))
       const nodesBehind = lag && { message: describeNodesBehind(lag.name, lag.nodes), sinceMs: lag.sinceMs }
@@ -131,7 +133,7 @@ async function loadPlan(
     watchedChain: trigger?.watch?.chain,
     finalityChoices: finalityChoicesOf(content, catalogue, trigger?.watch),
     backfillMs: trigger?.watch?.backfillMs ?? 0,
-    holders: holdersOf(content.plan.steps, catalogue),
+    holders: namedHoldersOf(content, catalogue),
     settlements: content.settlements,
   }
 }

@@ -3,7 +3,7 @@ import type { MemberAttestation, MemberTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { MAX_SKEW_MS, spansOutage, timesOf } from '../../protocol/agree/observation-times'
 import { type Attestation, OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
-import type { Hex } from '../../protocol/observe/witness'
+import { type Hex, hashOf } from '../../protocol/observe/witness'
 import { type OutcomeContext, outcomeStatement } from '../../protocol/offences/outcome-statement'
 import { epochMs } from '../../protocol/schedule/due'
 import { contradict } from '../../simulator/offences/contradict'
@@ -61,14 +61,17 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
  * signature is returned, so a crash cannot lead to signing a second set. @throws {Fault} `bound_elsewhere`.
  */
 export async function signOnce(
-  { run, worker }: MemberTask,
+  { run, worker, prepared: { releases } }: MemberTask,
   agreement: Agreement,
   signed: readonly Pick<Attestation, 'slot' | 'digest' | 'signature'>[],
   deps: MemberDeps,
 ): Promise<Attestation[]> {
-  const { bound, standing } = await deps.journal.sign(run.id, worker.address, agreement.setHash, signed, deps.clock.nowMs())
+  // One set has different outcomes with and without a release, so the worker is bound to both.
+  const { setHash } = agreement
+  const binding = releases?.length ? hashOf('phat.released-set/1', [setHash, releases.map(({ act }) => act)]) : setHash
+  const { bound, standing } = await deps.journal.sign(run.id, worker.address, binding, signed, deps.clock.nowMs())
   crashAfter('worker.signed')
-  if (bound === agreement.setHash) return standing
+  if (bound === binding) return standing
   throw new Fault('bound_elsewhere', `The worker has already signed another set of observations for this run, ${bound}.`, {
     remedy: 'Propose the set that was proposed first: a worker signs only one set per run.',
   })

@@ -60,6 +60,7 @@ async function evaluate(
     trigger: run.input,
     state: { version: state.version, values: state.values },
     notAfterMs: prepared.queue?.notAfterMs,
+    releases: prepared.releases,
     termsNonce: termsNonceOf(task.signedAct.act),
   })
   return { ...verified, agreement, outcome }

@@ -2,6 +2,7 @@ import { canonicalJson, formatDuration } from '../../../bricks/kit'
 import type { MemberTask, StateProof } from '../../interfaces'
 import { explainInvalidEventRetry } from '../../protocol/attest/check-event-retry'
 import { withGasPerFeed } from '../../protocol/attest/group-writes'
+import { explainInvalidRelease } from '../../protocol/attest/releases'
 import { bundleOfRun } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { type DeploymentTerms, hasValues, startsRun } from '../../protocol/deploy/act'
@@ -105,6 +106,11 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
     return bricks
   })
   const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps, isPast)
+  for (const release of prepared.releases ?? []) {
+    await verifyOwner(release.act, release, deployment, deps, isPast)
+    const reason = explainInvalidRelease(release.act, task.signedAct.act.nonce, bundle.content, catalogue)
+    if (reason) throw refuse(reason)
+  }
   const maxAgeMs = checkQueuedStart(task, { bundle, catalogue, terms, trigger }, deps.clock.nowMs())
   if (run.epoch !== epochOf(prepared.queue?.startedMs ?? run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')
   await checkCommittee(task, terms, deps)
@@ -165,6 +171,7 @@ async function verifyTrigger(
   const { act } = run.act
   const remainingMs = act.expiryMs - run.dueMs
   if (!startsRun(act)) throw refuse('The signed action did not request this run.')
+  if (act.action === 'release' && act.termsNonce !== task.signedAct.act.nonce) throw refuse('The release is for another version.')
   if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The signed action was not valid at the run’s time.')
   await verifyOwner(act, run.act, deployment, deps, isPast)
   if (!retryAct || retriesEvent(retryAct)) return trigger

@@ -4,6 +4,7 @@ import type { Agreement } from '../../protocol/agree/agreement'
 import { basisOf } from '../../protocol/agree/basis'
 import { evaluateTail, type TailResult } from '../../protocol/attest/evaluate-tail'
 import { withGasPerFeed } from '../../protocol/attest/group-writes'
+import { explainInvalidRelease } from '../../protocol/attest/releases'
 import { operatorCards } from '../../protocol/committee/committee'
 import type { DeliveryPolicy } from '../../protocol/delivery/policy'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
@@ -33,7 +34,7 @@ export interface ReplayedProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 export async function replayProposal(
   deps: RuntimeDeps,
   deployment: MemberTask['deployment'],
-  { run, signedAct, bundleText, targets: claimed, queue, state: claimedState, agreement: { set } }: RecalledProposal,
+  { run, signedAct, bundleText, targets: claimed, queue, releases, state: claimedState, agreement: { set } }: RecalledProposal,
   state: StateProof,
 ): Promise<ReplayedProposal | null> {
   const { catalogue, recover } = deps
@@ -52,6 +53,9 @@ export async function replayProposal(
   const window = { dueMs: run.dueMs, validityMs: terms.validityMs }
   const result = agreeOn({ bundle, catalogue, run: run.id, observations: set, policy, basis: basisOf({ run, state }), window })
   if (!result.ok) return null
+  for (const release of releases ?? [])
+    if (explainInvalidRelease(release.act, act.nonce, bundle.content, catalogue) || !(await isOwnersAct({ deployment, recover }, release)))
+      return null
 
   const accounts: Record<string, DeploymentAccount> = {}
   for (const chain of Object.keys(terms.chains ?? {})) {
@@ -65,11 +69,13 @@ export async function replayProposal(
   const outcome = await evaluateTail({
     ...{ bundle, catalogue, targets, agreement, deployment: deployment.id, run: run.id, trigger: run.input },
     notAfterMs: queue?.notAfterMs,
+    releases,
     ...{ validityMs: terms.validityMs, termsNonce: act.nonce, state: { version: state.version, values: state.values } },
   })
   const prepared = {
     ...{ committee: { ...policy, epoch: run.epoch, members }, randomness: '0x' as const, epochBlock: '0' },
     ...(queue && { queue }),
+    ...(releases && { releases }),
     ...{ targets, stateVersion: state.version, note: '', ...(Object.keys(accounts).length > 0 && { accounts }) },
   }
   return {

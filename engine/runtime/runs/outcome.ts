@@ -51,6 +51,7 @@ async function evaluateRun(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loade
     trigger: run.input,
     state: { version, values },
     notAfterMs: run.prepared.queue?.notAfterMs,
+    releases: run.prepared.releases,
     termsNonce: termsNonceOf(loaded.version.signedAct.act),
   }
   return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)

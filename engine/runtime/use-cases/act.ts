@@ -7,6 +7,7 @@ import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, admitAct, checkName, commitAct, notRunning, requireAuthorized } from './admit-act'
 import { checkCatchUp } from './checks/check-catch-up'
 import { checkRunLimit, startManualRun } from './manual-run'
+import { releaseValues } from './releases/release-values'
 import { retryCall } from './retry-call'
 import { nextDue } from './version-start'
 
@@ -17,7 +18,7 @@ export interface ActResult {
 }
 
 /**
- * Executes an owner’s signed act: pauses, resumes or closes a deployment, starts a manual run, or has a call signed again.
+ * Executes an owner’s signed act: pauses, resumes or closes a deployment, starts a manual run, releases held values, or has a call signed again.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
  * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`, `approval_needed`, and those of `retryCall`.
  */
@@ -32,6 +33,7 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
       remedy: 'Send it with the request that listed the deployment.',
     })
   if (ownerAct.action === 'run') return startManualRun(deps, signed, ownerAct)
+  if (ownerAct.action === 'release') return releaseValues(deps, { ...signed, act: ownerAct })
   if (ownerAct.action === 'retry') return retryCall(deps, signed, ownerAct)
   const seen = await requireAuthorized(await deps.store.deployment(ownerAct.deployment), signed, ownerAct)
   const { id, name, stakePha, version } = seen

@@ -33,6 +33,7 @@ export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex): P
     termsNonce: termsNonceOf(version.signedAct.act),
     targets: prepared.targets,
     notAfterMs: prepared.queue?.notAfterMs,
+    releases: prepared.releases,
     accounts: prepared.accounts ?? {},
     state: { version: state.version, values: state.values },
     observations,

@@ -86,6 +86,8 @@ async function saveDeployment(
     updatedMs: atMs,
     ...(version ? { version: version.n } : {}),
     ...(keyChanges && { keyChanges }),
+    // A release is signed for one version on one installation.
+    ...((version || recalled) && { releases: Prisma.DbNull }),
     // The row refers to an act of its owner, so what the id is derived from moves to `origin`.
     ...(seen && seen.owner !== owner && { ownerKey: owner, nonce, origin: { instance: seen.instance ?? instance, nonce: seen.nonce } }),
     ...(recalled ? { origin: { instance: recalled.instance, nonce: recalled.nonce }, transfer: signed } : {}),

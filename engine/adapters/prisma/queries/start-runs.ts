@@ -61,7 +61,7 @@ interface Start {
 
 const LIMITS = ['trigger_limit', 'deployment_limit', 'owner_limit', 'backlog_limit', 'queue_limit'] as const
 const startedSchema = z.enum(['created', 'exists', 'busy', 'stale', ...LIMITS])
-const manualOutcomeSchema = z.enum(['created', 'replayed', 'busy', 'exists', 'stale', ...LIMITS])
+export const manualOutcomeSchema = z.enum(['created', 'replayed', 'busy', 'exists', 'stale', ...LIMITS])
 
 /** How long a count of the backlog is reused. The limit can be exceeded by the runs that other processes store in this time. */
 const BACKLOG_TTL_MS = 1_000

@@ -11,6 +11,7 @@ import { hex } from '../column-schemas'
 import { applyAct } from '../queries/apply-act'
 import { applyStop } from '../queries/apply-admin-stop'
 import { createNewestActReader } from '../queries/newest-act'
+import { createReleases, type Releases } from '../queries/releases'
 import { createRunStarts, type RunStarts } from '../queries/start-runs'
 import { toDeployment, toHex, toVersion } from '../rows'
 import type { Sql } from '../sql'
@@ -33,7 +34,7 @@ export interface OwnerAccount {
 }
 
 /** Stores deployments, owners, epochs and signer sets. */
-export interface DeploymentStore extends RunStarts {
+export interface DeploymentStore extends RunStarts, Releases {
   /** Returns an owner’s account. An unknown owner gets the values that a new account would have. */
   owner(owner: Hex): Promise<OwnerAccount>
   /**
@@ -162,6 +163,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
     applyAct: (change) => applyAct(db, change),
     applyStop: (change) => applyStop(db, change),
     ...createRunStarts(sql),
+    ...createReleases(db),
     async deployment(id) {
       const row = await db.deployment.findUnique({ where: { id }, include: { cursor: true } })
       return row && toDeployment(row)

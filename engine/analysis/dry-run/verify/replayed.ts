@@ -162,6 +162,7 @@ export async function checkReports(replay: Replay): Promise<string> {
     trigger: evidence.run.input,
     state: { version: evidence.state.version, values: evidence.state.values },
     termsNonce: termsNonceOf(act),
+    releases: 'releases' in evidence.run ? evidence.run.releases : undefined,
     // A queued run’s reports may be dated earlier than its agreement, which its signatures cover.
     notAfterMs: replay.isQueued && first ? Number(first.report.observedAt) : undefined,
   }

@@ -3,6 +3,7 @@ import { hasSubstrateTarget } from '../../../../bricks/kit/chains/chain-id'
 import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
 import { explainInvalidEventRetry } from '../../../protocol/attest/check-event-retry'
 import { explainInvalidRetry, signersOfReport } from '../../../protocol/attest/check-retry'
+import { explainInvalidRelease } from '../../../protocol/attest/releases'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../../protocol/attest/retry'
 import { retriesEvent } from '../../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../../protocol/committee/committee'
@@ -21,7 +22,8 @@ import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference, tryRec
 import { checkRequestContract } from './request-contract'
 
 /** Checks that the owner’s signed act created this deployment with this bundle, with the approvals that it needed. */
-export async function checkOwner({ evidence, bundle }: Replay): Promise<string> {
+export async function checkOwner(replay: Replay): Promise<string> {
+  const { evidence, bundle } = replay
   const { deployment, format } = evidence
   const { act } = deployment.signedAct
   await verifyAct(deployment.signedAct)
@@ -45,8 +47,19 @@ export async function checkOwner({ evidence, bundle }: Replay): Promise<string> 
   assertEqual('deployment.signedAct.act.terms.bundleId', act.terms.bundleId, bundle.id)
   await verifyKeyChanges(deployment)
   await authorize(deployment.signedAct, deployment)
+  await checkReleases(replay)
   const approvers = approversOf('keyChanges' in deployment ? deployment.keyChanges : undefined)
   return approvers ? `${act.owner}, whose changes need ${approvers.threshold} of ${approvers.keys.length} approvers` : act.owner
+}
+
+async function checkReleases({ evidence: { run, deployment }, bundle, catalogue }: Replay): Promise<void> {
+  for (const signed of 'releases' in run ? run.releases : []) {
+    await verifyAct(signed)
+    assertEqual('run.releases.act.deployment', signed.act.deployment, deployment.id)
+    await authorize(signed, deployment)
+    const reason = explainInvalidRelease(signed.act, deployment.signedAct.act.nonce, bundle.content, catalogue)
+    if (reason) throwDifference(reason)
+  }
 }
 
 /** Checks that the run’s key and time fit its trigger, or that its owner requested it. */
@@ -87,7 +100,8 @@ export async function checkTrigger(replay: Replay): Promise<string> {
 async function checkRunAct({ evidence: { run, deployment } }: Replay, signed: SignedAct): Promise<void> {
   const { act } = signed
   await verifyAct(signed)
-  if (act.action !== 'run' && act.action !== 'retry') return throwDifference(`run.act is “${act.action}”, which starts no run.`)
+  if (act.action !== 'run' && act.action !== 'retry' && act.action !== 'release')
+    return throwDifference(`run.act is “${act.action}”, which starts no run.`)
   const remainingLifeMs = act.expiryMs - run.dueMs
   if (remainingLifeMs < 0 || remainingLifeMs > MAX_ACT_LIFE_MS)
     throwDifference(`run.dueMs ${run.dueMs} is outside the validity period of run.act.`)

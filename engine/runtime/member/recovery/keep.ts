@@ -82,7 +82,15 @@ export async function keepProposal(task: MemberTask, evaluated: VerifiedTask & {
   if (policyOfVersion(evaluated.catalogue, evaluated).state === 'none') return
   const { run, signedAct, prepared } = task
   const { termsNonce, version } = positionOf(task, evaluated)
-  const { targets, queue } = prepared
-  const content = { run, signedAct, targets, ...(queue && { queue }), state: withoutDraw(evaluated.state), agreement: evaluated.agreement }
+  const { targets, queue, releases } = prepared
+  const content = {
+    run,
+    signedAct,
+    targets,
+    ...(queue && { queue }),
+    ...(releases && { releases }),
+    state: withoutDraw(evaluated.state),
+    agreement: evaluated.agreement,
+  }
   await keep(task, 'proposal', { rank: [termsNonce, version], name: run.id, content }, deps)
 }

@@ -54,7 +54,7 @@ export async function viewProposal({ store, clock }: Pick<CaseDeps, 'store' | 'c
   const retried = retriesEvent(act) ? await store.run(act.run) : null
   const triggerKey = retried
     ? nextAttemptKey(retried.triggerKey)
-    : act.action === 'run'
+    : act.action === 'run' || (act.action === 'release' && (await store.run(runIdOf(deployment, actKey(act.nonce)))))
       ? actKey(act.nonce)
       : act.action === 'retry'
         ? retryKey(act)

@@ -16,6 +16,7 @@ import { checkCatchUp } from '../checks/check-catch-up'
 import { type DeployDeps, type DeployRequest, planDeploy } from '../deploy'
 import { requireManualStart } from '../manual-run'
 import type { RecoveryCases } from '../recovery/recovery-cases'
+import { checkRelease } from '../releases/plan-release'
 import { planRetry } from '../retry-call'
 import { isOpen, refuseWithdrawn, statusOf } from './proposal-status'
 
@@ -132,6 +133,7 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
   checkAgainstKeys(signed, deployment)
   checkName(act, name)
   if (act.action === 'retry') await planRetry(deps, deployment, act)
+  else if (act.action === 'release') await checkRelease(deps, deployment, act, deps.clock.nowMs())
   else if (act.action === 'run') await requireManualStart(deps, act)
   else stateAfter(act.action, deployment)
   return checked

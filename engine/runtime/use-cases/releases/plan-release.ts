@@ -1,0 +1,93 @@
+import type { Hex } from 'viem'
+import { canonicalJson, Fault } from '../../../../bricks/kit'
+import type { DeploymentRecord } from '../../../interfaces'
+import { namedHoldersOf } from '../../../protocol/attest/holders'
+import { explainInvalidRelease } from '../../../protocol/attest/releases'
+import { stateKindOf } from '../../../protocol/delivery/state-kind'
+import type { ReleaseAct } from '../../../protocol/deploy/act'
+import { RELEASES } from '../../../protocol/deploy/features'
+import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
+import { heldValuesOf } from '../../../protocol/health/held-values'
+import { inputOfRun, triggerOf } from '../../../protocol/schedule/due'
+import { requireTrigger } from '../../runs/bundle-start'
+import { type LoadedVersion, loadVersion } from '../../runs/load'
+import { notRunning } from '../admit-act'
+import type { CaseDeps } from '../deps'
+
+const HOUR_MS = 3_600_000
+
+/** What a client needs to draft a release. */
+export interface ReleasePlan extends Pick<ReleaseAct, 'termsNonce' | 'values'> {
+  /** Every Jump limit of the running version. `held` is null if it holds nothing. */
+  limits: { node: string; name: string; held: { value: string; reference: string } | null }[]
+  /** False if the release only applies to later runs. */
+  startsRun: boolean
+  /** The suggested duration. */
+  durationMs: number
+}
+
+/** Prepares a release, and refuses before anybody signs if it could not work. @throws {Fault} `deployment_unknown`, `not_running`, `operators_not_ready`. */
+export async function planRelease(deps: CaseDeps, id: Hex): Promise<ReleasePlan> {
+  const { store, catalogue } = deps
+  const deployment = await store.deployment(id)
+  if (!deployment) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the list of deployments.' })
+  if (deployment.status === 'closed') throw notRunning('The deployment is closed.')
+  const loaded = await loadVersion(deps, id, deployment.version)
+  await checkNodesCanRelease(deps, loaded)
+  const { content } = loaded.bundle
+  const holders = namedHoldersOf(content, catalogue)
+  const heldValues = heldValuesOf(holders, (await store.state(id)).values)
+  const held = new Map(heldValues.map(({ node, value, reference }) => [node, { value, reference }]))
+  const { delivery, watch, scheduledOnly, form } = requireTrigger(triggerOf(content, catalogue, id))
+  const isRunnable = deployment.status === 'running' && !delivery && !watch && !scheduledOnly
+  const values = isRunnable && form && held.size > 0 ? await repeatableValues(deps, loaded) : undefined
+  const startsRun = isRunnable && (!form || values !== undefined)
+  return {
+    termsNonce: loaded.version.signedAct.act.nonce,
+    limits: holders.map(({ step, name }) => ({ node: step.id, name, held: held.get(step.id) ?? null })),
+    ...(values && { values }),
+    startsRun,
+    // Without a run of its own, a release must last until a daily sender’s next value.
+    durationMs: (startsRun ? 6 : 48) * HOUR_MS,
+  }
+}
+
+/** Returns the values of a form’s newest run, unless a second run with them could repeat a call or count them twice. */
+async function repeatableValues({ store, catalogue }: CaseDeps, { deployment, version, bundle: { content } }: LoadedVersion) {
+  if (stateKindOf(content.plan.steps, catalogue) !== 'last_write' || content.settlements.some(({ feed }) => !feed)) return undefined
+  const [run] = await store.runs({ deployment: deployment.id, limit: 1 })
+  return run?.version === version.n && run.act && 'values' in run.act.act ? run.act.act.values : undefined
+}
+
+async function checkNodesCanRelease({ store }: CaseDeps, { terms }: LoadedVersion): Promise<void> {
+  const operators = operatorsOf(terms) ?? []
+  const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
+  const outdated = operators.filter((_, at) => !nodes[at]?.about?.features?.includes(RELEASES.name))
+  const { n, q } = quorumOfTerms(terms)
+  if (n - outdated.length >= q) return
+  throw new Fault(
+    'operators_not_ready',
+    `The nodes of ${outdated.map(({ name }) => name).join(', ')} are too old to release held values.`,
+    {
+      remedy: `Ask their operators to upgrade Phat Bricks, because ${q} of ${n} nodes are needed. Or deploy a new version with a wider Max jump.`,
+    },
+  )
+}
+
+/**
+ * Checks a release against the running version, whatever the prices are by now. Returns the input of the run that it starts at `atMs`, if any.
+ * @throws {Fault} `act_unfit`, and those of `planRelease`.
+ */
+export async function checkRelease(deps: CaseDeps, { id, version }: DeploymentRecord, act: ReleaseAct, atMs: number) {
+  const unfitFault = (message: string) => new Fault('act_unfit', message, { remedy: 'Sign a new release.' })
+  const plan = await planRelease(deps, id)
+  const { content } = (await loadVersion(deps, id, version)).bundle
+  const reason = explainInvalidRelease(act, plan.termsNonce, content, deps.catalogue)
+  if (reason) throw unfitFault(reason)
+  if (act.untilMs <= atMs) throw unfitFault('The release has already ended.')
+  // Repeating a form’s older values would undo their correction.
+  if (act.values && canonicalJson(act.values) !== canonicalJson(plan.values ?? null))
+    throw unfitFault('The release would repeat values of the form that are no longer held.')
+  const trigger = requireTrigger(triggerOf(content, deps.catalogue, id))
+  return plan.startsRun && (!trigger.form || act.values) ? { input: inputOfRun(trigger, atMs, act) } : undefined
+}

@@ -1,0 +1,2 @@
+-- installation only
+ALTER TABLE "deployment" ADD COLUMN "releases" JSONB;
