@@ -1,6 +1,6 @@
 import { Fault } from '../../../bricks/kit'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import type { DeploymentTerms, OwnerAct, RetryAct, TransferAct } from './act'
+import type { DeploymentTerms, OwnerAct, ReleaseAct, RetryAct, TransferAct } from './act'
 import { quorumOf } from './quorum'
 import { policyOf } from './terms'
 
@@ -22,7 +22,7 @@ type Line = readonly [label: string, value: string]
  * The text of an act without a text version. Members rebuild it to verify what was signed before there were versions, and what API clients
  * sign without one, so not a byte of it may change. @throws {Fault} `act_unprintable` for a name that is not plain ASCII on one line.
  */
-export function firstText(act: Exclude<OwnerAct, TransferAct | RetryAct>): string {
+export function firstText(act: Exclude<OwnerAct, TransferAct | RetryAct | ReleaseAct>): string {
   const lines: Line[] = [
     ['Instance', act.instance],
     ...('deployment' in act ? [['Deployment', act.deployment] as const] : []),
