@@ -15,10 +15,10 @@ export const configSchema = z.object({
   acceptedValue: signedDecimalSetting().optional().meta({
     title: 'Accepted value',
     widget: 'number',
-    description: 'The held value to let through. “Accept value” on the deployment’s page fills it in.',
+    description: 'A held value to let through with a new version. “Release” on the deployment’s page needs none.',
     advanced: true,
   }),
-  acceptedHold: z.iso.datetime('Use the time that the alert gives, such as 2026-11-20T12:00:00.250Z.').optional().meta({
+  acceptedHold: z.iso.datetime('Use the time that “phat deployments --json” gives, such as 2026-11-20T12:00:00.250Z.').optional().meta({
     title: 'Accepted hold',
     widget: 'text',
     description: 'The time at which that hold began. The acceptance applies to no other hold.',
@@ -34,7 +34,7 @@ export function checkConfig({ percent, acceptedValue, acceptedHold }: Config): C
   if ((acceptedValue === undefined) !== (acceptedHold === undefined))
     issues.push({
       code: 'bad_value',
-      message: 'Accepted value and Accepted hold only work together. Enter both as the alert gives them, or clear both.',
+      message: 'Accepted value and Accepted hold only work together. Enter both as “phat deployments --json” gives them, or clear both.',
       path: acceptedValue === undefined ? 'acceptedValue' : 'acceptedHold',
     })
   if (compareDecimals(readDecimal(percent), readDecimal('100')) >= 0)

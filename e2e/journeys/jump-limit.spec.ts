@@ -19,7 +19,7 @@ function graphReading(url: string) {
   return { ...graph, name: 'Share price', nodes: [trigger, fetching, reading, ...after], wires: [...wires, ...graph.wires.slice(2)] }
 }
 
-test('a stock split is held until the owner accepts it', async ({ page, context }) => {
+test('a stock split is held until the owner releases it', async ({ page, context }) => {
   const source = `http://${process.env.PHAT_E2E_RECEIVER}/${randomUUID()}`
   const setPrice = (price: string) => fetch(source, { method: 'POST', body: price })
   const [main, sheet] = [page.locator('main'), page.getByRole('dialog')]
@@ -43,14 +43,10 @@ test('a stock split is held until the owner accepts it', async ({ page, context 
   const notice = main.getByRole('status').filter({ hasText: 'A value is held.' })
   await expect(notice).toContainText('40 is too far from the last written value, 400.')
 
-  await notice.getByRole('button', { name: 'Accept value' }).click()
-  await expect(sheet.getByText('Accepted value', { exact: true })).toBeVisible()
-  await sheet.getByRole('button', { name: 'Sign the new version' }).click()
-  await expect.poll(deployment).toMatchObject({ version: 2, workflow: { ahead: false } })
-  await page.keyboard.press('Escape')
-  await expect(notice).toContainText('The owner has accepted it')
-
-  await runNow(3, 'settled')
+  await notice.getByRole('button', { name: 'Release' }).click()
+  await expect(sheet.getByRole('cell', { name: '20 to 400' })).toBeVisible()
+  await sheet.getByRole('button', { name: 'Sign and release' }).click()
+  await expect.poll(deployment).toMatchObject({ version: 1, lastRun: { number: 3, status: 'settled' } })
   await expect(main.locator('[data-feed-value]')).toHaveText('40')
   await expect(notice).toBeHidden()
 })

@@ -16,6 +16,7 @@ import { PageBody } from '@/app/_ui/layout/page-body'
 import { addressOf, approvalMessage, type DeploymentTerms, formerOwnerOf, operatorsOf } from '@/engine/core'
 import { ApproversCard } from './approvers-card'
 import { ChangesCard } from './changes-card'
+import { ReleasedRanges } from './released-ranges'
 import { explainAct, explainStatus, STATUSES, approvalTexts as texts, titleOfAct } from './texts'
 import { TypedValues } from './typed-values'
 import { useChanges } from './use-changes'
@@ -99,6 +100,7 @@ function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: 
   return (
     <Card title={texts.asked}>
       <p className="wrap-anywhere mb-2 text-sm">{explainAct(act)}</p>
+      {act.action === 'release' && <ReleasedRanges ranges={act.ranges} />}
       {'values' in act && <TypedValues values={act.values} />}
       <KeyValue
         facts={[

@@ -67,9 +67,7 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
   return (
     <>
       <HealthNotice deployment={deployment} />
-      {deployment.health.heldValues?.map((held) => (
-        <HoldNotice key={held.node} deployment={deployment} held={held} workflowId={editableWorkflowId} />
-      ))}
+      {deployment.health.heldValues && <HoldNotice deployment={deployment} held={deployment.health.heldValues} />}
       {deployment.health.availability && <IdleNotices deployment={deployment} />}
       {deployment.health.queue && <QueueNotice deployment={deployment} />}
       {deployment.hook && status === 'running' && !isThrottlingShown && <ThrottledNotice id={deployment.id} />}

@@ -14,8 +14,8 @@ import { defineRoute } from '../route'
 
 const signatureProblems = ['act_altered', 'act_expired', 'act_foreign', 'act_replayed', 'bad_signature', 'act_unfit'] as const
 /** The errors of an action that a deployment’s approvers must sign too. */
-const approvedProblems = [...signatureProblems, 'approval_needed'] as const
-const describeSigner = ({ body }: { body: { signed: { act: OwnerAct } } }) => ({ detail: `signed by ${body.signed.act.owner}` })
+export const approvedProblems = [...signatureProblems, 'approval_needed'] as const
+export const describeSigner = ({ body }: { body: { signed: { act: OwnerAct } } }) => ({ detail: `signed by ${body.signed.act.owner}` })
 
 function describeRunAct(call: Parameters<typeof describeSigner>[0]) {
   const { act } = call.body.signed
@@ -149,24 +149,6 @@ export const deploymentRoutes = {
     ['operator_stopped', 'approval_needed'],
   ),
   closeDeployment: act('close', 'Close deployment', 'Closes a deployment permanently and returns its stake.', ['approval_needed']),
-  planRelease: defineRoute('GET', 'deployments/{id}/release', {
-    tag: 'Deployments',
-    summary: 'Returns the held values, and what a `release` action needs. It fails if the nodes are too old for one.',
-    params: deployments.deploymentParams,
-    reply: acts.releasePlanSchema,
-    problems: ['deployment_unknown', 'not_running', 'operators_not_ready'],
-    access: allow.deployment.editors,
-  }),
-  releaseValues: defineRoute('POST', 'deployments/{id}/release', {
-    tag: 'Deployments',
-    summary: 'Lets ranges of values through Jump limits until a time, and starts a run if the trigger allows it. Signed by the owner.',
-    params: deployments.deploymentParams,
-    body: acts.actRequestSchema,
-    reply: acts.releasedSchema,
-    problems: [...approvedProblems, 'deployment_unknown', 'not_running', 'operators_not_ready', 'too_many_runs', 'backlog_full'],
-    access: allow.deployment.editors,
-    audit: { title: 'Release held values', describe: describeSigner },
-  }),
   findRecoverableDeployments: defineRoute('POST', 'recoverable-deployments', {
     tag: 'Deployments',
     summary: 'Asks the operators’ nodes for an owner’s deployments that are missing or outdated here. Signed by the owner.',

@@ -16,6 +16,7 @@ import { placeRoutes } from './place-routes'
 import { proposalRoutes } from './proposal-routes'
 import { publishingRoutes } from './publishing-routes'
 import { rehearsalRoutes } from './rehearsal-routes'
+import { releaseRoutes } from './release-routes'
 import { runRoutes, runStreams } from './run-routes'
 import { safeguardRoutes } from './safeguard-routes'
 import { sampleRoutes } from './sample-routes'
@@ -32,6 +33,7 @@ export const routes = {
   ...customBrickRoutes,
   ...compileRoutes,
   ...deploymentRoutes,
+  ...releaseRoutes,
   ...proposalRoutes,
   ...openItemRoutes,
   ...rehearsalRoutes,

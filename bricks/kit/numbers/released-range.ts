@@ -10,6 +10,9 @@ export interface ReleasedRange {
 /** How far a released price may go on moving by default, as a percentage of the held value. */
 export const DEFAULT_MARGIN_PERCENT = '50'
 
+/** A margin is below 100 %, because a fall to 0 would otherwise pass. */
+export const MARGIN_PERCENT = /^(?:0|[1-9]\d?)(?:\.\d{1,4})?$/
+
 const isAtMost = (a: string, b: string): boolean => compareDecimals(readDecimal(a), readDecimal(b)) <= 0
 
 /** Whether a range includes an amount. */

@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { DEFAULT_MARGIN_PERCENT, isReleased, rangeOfJump } from '../../../bricks/kit/numbers/released-range'
+import { DEFAULT_MARGIN_PERCENT, isReleased, MARGIN_PERCENT, rangeOfJump } from '../../../bricks/kit/numbers/released-range'
 import { RELEASE_LIMITS, type ReleaseAct } from '../../protocol/deploy/act'
 import { formatTime } from '../../protocol/deploy/format-time'
 import type { Client, ReplyOf } from '../../sdk/client'
@@ -27,7 +27,7 @@ export function chooseRanges(
   limits: ReplyOf<'planRelease'>['limits'],
   { pair, margin = DEFAULT_MARGIN_PERCENT }: Options,
 ): ReleaseAct['ranges'] {
-  if (!/^\d{1,2}(?:\.\d{1,4})?$/.test(margin)) throw new UsageError('--margin takes a percentage below 100, such as 50.')
+  if (!MARGIN_PERCENT.test(margin)) throw new UsageError('--margin takes a percentage below 100, such as 50.')
   if (!pair) return limits.flatMap(({ node, name, held }) => (held ? { node, name, ...rangeOfJump(held, margin) } : []))
   return pair.map((text) => {
     const [, wanted = text, min, max] = WITH_RANGE.exec(text) ?? []

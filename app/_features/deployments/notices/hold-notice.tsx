@@ -10,40 +10,36 @@ import { lazyComponent } from '@/app/_ui/lazy-component'
 import { holdTexts as texts } from './hold-texts'
 import { Notice } from './notice'
 
-const AcceptSheet = lazyComponent(() => import('./accept-sheet').then(({ AcceptSheet }) => AcceptSheet), { rare: true })
+const ReleaseDialog = lazyComponent(() => import('./release-dialog').then(({ ReleaseDialog }) => ReleaseDialog), { rare: true })
 
-interface Props {
-  deployment: Deployment
-  held: HeldValue
-  /** The deployment’s workflow, if the user may edit it. */
-  workflowId: string | undefined
-}
+const describeJump = ({ name, value, reference }: HeldValue): string =>
+  texts.jump(name, formatNumber(value, { among: [reference] }), formatNumber(reference, { among: [value] }))
 
-/** A value that the deployment holds, and the way to accept it. */
-export function HoldNotice({ deployment, held, workflowId }: Props) {
-  const [isAccepting, setAccepting] = useState(false)
-  const { value, reference, sinceMs, releaseMs, isAccepted } = held
-  const canAccept = !isAccepted && deployment.role !== 'viewer'
+/** The values that a deployment holds, and the way to release them. */
+export function HoldNotice({ deployment, held }: { deployment: Deployment; held: readonly HeldValue[] }) {
+  const [isReleasing, setReleasing] = useState(false)
+  const isReleased = held.every(({ isAccepted }) => isAccepted)
+  const automaticMs = Math.min(...held.flatMap(({ releaseMs }) => releaseMs ?? []))
   return (
     <>
       <Notice
         icon={<ShieldAlert size={14} />}
-        lead={texts.lead}
+        lead={texts.lead(held.length)}
         action={
           <>
-            <TimeAgo atMs={sinceMs} className="text-ink-2" />
-            {canAccept && (
-              <Button size="sm" onClick={() => setAccepting(true)}>
-                {texts.accept}
+            <TimeAgo atMs={Math.min(...held.map(({ sinceMs }) => sinceMs))} className="text-ink-2" />
+            {!isReleased && deployment.role !== 'viewer' && (
+              <Button size="sm" onClick={() => setReleasing(true)}>
+                {texts.release}
               </Button>
             )}
           </>
         }
       >
-        {texts.jump(formatNumber(value, { among: [reference] }), formatNumber(reference, { among: [value] }))}{' '}
-        {isAccepted ? texts.accepted : releaseMs === null ? texts.untilAccepted : texts.untilReleased(formatUtc(releaseMs))}
+        {held.length === 1 ? held.map(describeJump) : texts.jumps(held.map(({ name }) => name))}{' '}
+        {isReleased ? texts.released : Number.isFinite(automaticMs) ? texts.automatic(formatUtc(automaticMs)) : texts.check}
       </Notice>
-      {isAccepting && <AcceptSheet {...{ deployment, held, workflowId }} onOpenChange={setAccepting} />}
+      {isReleasing && <ReleaseDialog deployment={deployment} onClose={() => setReleasing(false)} />}
     </>
   )
 }

@@ -39,7 +39,7 @@ export const runCodes: CodeGroup = {
       title: 'A value is held',
       cause: 'The new value differs from the last written value by more than the Jump limit brick allows, so it is not written.',
       remedy:
-        'Check the source. If the value is right, choose Accept value on the deployment’s page. Writes also resume as soon as a run gets a value within the limit.',
+        'Check the source. If the value is right, choose Release on the deployment’s page, or run “phat deployments release”. Writes also resume as soon as a run gets a value within the limit.',
     },
     fork_gas_low: {
       title: 'A gas limit may be too low for Glamsterdam',
