@@ -56,6 +56,8 @@ export interface Parameter {
     path: (string | number)[]
     /** The setting’s text, with `{{name}}` for each parameter in it. Without it, the value is the whole setting. */
     text?: string
+    /** The brick is enabled only while the parameter has a value. */
+    enables?: true
   }[]
 }
 

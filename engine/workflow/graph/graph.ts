@@ -100,6 +100,7 @@ const bindingSchema = z.strictObject({
     .max(20_000)
     .exactOptional()
     .meta({ description: 'The setting’s text, with {{name}} for each parameter in it. Without it, the value is the whole setting.' }),
+  enables: z.literal(true).exactOptional().meta({ description: 'The brick is enabled only while the parameter has a value.' }),
 })
 
 /** A named value that fills one or more settings. */

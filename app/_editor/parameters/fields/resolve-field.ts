@@ -60,7 +60,7 @@ export function parameterTypeOf({ widget, schema }: FormField): Parameter['type'
 
 /** Chooses a parameter’s field: that of the first whole setting that it fills, or else a plain one for its type. */
 export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Parameter): ResolvedField {
-  const { node = NO_NODE, path = [], repeated } = builtInSetting(graph, graph.nodes, parameter, 0) ?? {}
+  const { node = NO_NODE, path = [], repeated, enables } = builtInSetting(graph, graph.nodes, parameter, 0) ?? {}
   const found = findBrick(catalogue, node.brick, node.version)
   const brick = found && !isPlaceholderBrick(found) ? found : undefined
   const isContract = path[0] === TARGET_CONTRACT
@@ -77,7 +77,8 @@ export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Para
         ...schema,
         title: parameter.label || parameter.name,
         description: parameter.help,
-        default: parameter.default ?? schema.default,
+        default: parameter.default ?? (enables ? '' : schema.default),
+        ...(enables ? { placeholder: 'off' } : {}),
         ...(parameter.type === 'choice' ? { enum: [...new Set(parameter.choices)].filter(Boolean) } : {}),
         ...(isTarget ? { placeholder: 'the default chain' } : {}),
       },
@@ -119,18 +120,18 @@ function builtInSetting(
   nodes: readonly GraphNode[],
   { settings }: Parameter,
   depth: number,
-): { node: GraphNode; path: Binding['path']; repeated?: BrickDefinition } | undefined {
+): { node: GraphNode; path: Binding['path']; repeated?: BrickDefinition; enables?: true | undefined } | undefined {
   const binding = settings.find(({ text }) => text === undefined)
   const node = nodes.find(({ id }) => id === binding?.node)
   if (!binding || !node || depth > MAX_CUSTOM_DEPTH) return undefined
   const definition = findDefinition(graph.meta.definitions, node)
-  if (!definition) return { node, path: binding.path }
+  if (!definition) return { node, path: binding.path, enables: binding.enables }
   const [name, ...rest] = binding.path
   if (name === ROWS && rest.length === 0) return { node, path: [], repeated: definition }
   const inner = definition.parameters.find((parameter) => parameter.name === name)
   const found = inner && builtInSetting(graph, definition.nodes, inner, depth + 1)
   if (found?.repeated) return rest.length === 0 ? found : undefined
-  return found && { node: found.node, path: [...found.path, ...rest] }
+  return found && { ...found, path: [...found.path, ...rest] }
 }
 
 function fieldAt(fields: readonly FormField[], [name, ...rest]: Binding['path']): FormField | undefined {

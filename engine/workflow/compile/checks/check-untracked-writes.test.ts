@@ -3,7 +3,7 @@ import { catalogue, type Node, workflow } from '../../../analysis/backtest/workf
 import { compile } from '../compile'
 
 function warnedWrites(nodes: Record<string, Node>, wires: string[]) {
-  const graph = workflow({ ...nodes, a: ['feed-write'], b: ['feed-write'] }, ['agree.value first.value', 'first.value a.value', ...wires])
+  const graph = workflow({ a: ['feed-write'], b: ['feed-write'], ...nodes }, ['agree.value first.value', 'first.value a.value', ...wires])
   const { compiled, diagnostics } = compile(graph, catalogue)
   expect(compiled).toBeTruthy()
   return diagnostics.flatMap(({ code, node }) => (code === 'write_not_tracked' ? node : []))
@@ -12,7 +12,9 @@ function warnedWrites(nodes: Record<string, Node>, wires: string[]) {
 test('a write gets a warning if its delivery would count for a brick that it does not depend on', () => {
   expect(warnedWrites({ first: ['once'] }, ['agree.value b.value'])).toEqual(['b'])
   const limits: Record<string, Node> = { first: ['jump-limit'], second: ['jump-limit'] }
-  expect(warnedWrites(limits, ['agree.value second.value', 'second.value b.value'])).toEqual(['a', 'b'])
+  expect(warnedWrites(limits, ['agree.value second.value', 'second.value b.value'])).toEqual([])
+  const call: Node = ['contract-write', { mode: 'function', signature: 'pay(uint256 value)', decimalsOf: { value: 8 } }]
+  expect(warnedWrites({ ...limits, b: call }, ['agree.value second.value', 'second.value b.value'])).toEqual(['a'])
 })
 
 test('a write gets none after the brick, or beside a single Jump limit', () => {

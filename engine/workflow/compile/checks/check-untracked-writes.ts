@@ -16,8 +16,14 @@ export function checkUntrackedWrites(nodes: readonly ResolvedNode[]): Diagnostic
     nodes.every(({ brick }) => !brick.stateful || brick.state?.reads === 'settled') &&
     writes.some(({ before }) => before.some(({ brick }) => brick.state?.afterWrite))
   if (isStateDropped) return []
+  // A limit’s reference is the last value that was signed for its own feeds, whether or not that arrives. No other delivery changes that.
+  const countsWhenSigned = (tracker: ResolvedNode) => {
+    const own = writes.filter(({ before }) => before.includes(tracker))
+    return tracker.brick.flow?.hold && own.length > 0 && own.every(({ write }) => write.brick.settle?.feed)
+  }
+  const awaitingDelivery = trackers.filter((tracker) => !countsWhenSigned(tracker))
   return writes.flatMap(({ write, before }): Diagnostic[] => {
-    const tracker = trackers.find((one) => !before.includes(one))
+    const tracker = awaitingDelivery.find((one) => !before.includes(one))
     if (!tracker) return []
     const { title } = tracker.brick
     return [

@@ -232,7 +232,7 @@ function instantiate(
     if (placed.has(id)) throw duplicateId(id, node)
     const config = isCustom(inner) ? { ...inner.config, [ID_PREFIX]: prefixOf(node) + prefixOf(inner) } : inner.config
     const position = { x: inner.position.x - left + node.position.x, y: inner.position.y - top + node.position.y }
-    placed.set(id, { ...inner, id, config, position, ...(node.disabled ? { disabled: true } : {}) })
+    placed.set(id, { ...inner, id, config, position })
     const list = ownEntryOf(chosenTargets, id) ?? ownEntryOf(definition.targets, inner.id)
     if (list) targets[id] = list
   }
@@ -242,7 +242,10 @@ function instantiate(
     const settings = (inputs.get(name) ?? []).map((to) => ({ node: to.node, path: [INPUT_VALUES, to.port] }))
     return { name, label: name, type: 'text', default: text, settings }
   })
-  const { nodes } = writeParameters(written, typed, chargeBudget)
+  // A disabled instance overrides a parameter that enables one of its bricks.
+  const nodes = writeParameters(written, typed, chargeBudget).nodes.map(
+    (inner): GraphNode => (node.disabled ? { ...inner, disabled: true } : inner),
+  )
   const wires = definition.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) }))
   const instance: Instance = { node, definition, nodes, wires, inputs, outputs, parameters }
   return { instance, targets: written.targets }

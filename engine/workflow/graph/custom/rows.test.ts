@@ -25,6 +25,17 @@ function tableOf(rows: Json, shared: GraphNode['config'] = {}, id = 'feeds'): Gr
 }
 const problemsOf = (graph: Graph) => compile(graph, catalogue).diagnostics.filter(({ node }) => node === 'feeds')
 
+it('Price feeds has a Jump limit only in rows with a max jump, and otherwise keeps its released bundle', () => {
+  expect(bundleIdOf(template)).toBe('bafkreicspt7pfr2gvxou2zhvcfukb3bopdn4omd46k57vvoio3wgn7fy5m')
+  const rows = [{ pair: 'BTC/USD', maxJump: '5' }, ...pairs('ETH')]
+  const limitsOf = (graph: Graph) =>
+    expandGraph(graph).graph.nodes.flatMap((node) => (node.brick === 'jump-limit' && !node.disabled ? node.config.percent : []))
+  const limited = tableOf(rows, { maxJump: '20' })
+  expect([limitsOf(tableOf(rows)), limitsOf(limited)]).toEqual([['5'], ['5', '20']])
+  expect([tableOf(rows), limited].flatMap(problemsOf)).toEqual([])
+  expect(limitsOf({ ...limited, nodes: limited.nodes.map((node) => ({ ...node, disabled: true })) })).toEqual([])
+})
+
 describe('the ids of a row’s bricks', () => {
   function idsByKey(keys: readonly string[], id: string): Map<string, string[]> {
     const expansion = expandGraph(

@@ -148,8 +148,10 @@ export function writeParameters(body: Bindable, parameters: readonly Parameter[]
   const changes = new Map<string, object>()
   for (const parameter of parameters)
     for (const binding of parameter.settings) {
-      const node = nodes.get(binding.node)
+      const found = nodes.get(binding.node)
       const value = boundValue(parameters, parameter, binding)
+      const node = found && binding.enables ? withEnabled(found, value !== undefined && value !== '') : found
+      if (node) nodes.set(node.id, node)
       if (!node || value === undefined) continue
       chargeBudget(JSON.stringify(value).length)
       const field = targetFieldOf(binding)
@@ -163,6 +165,11 @@ export function writeParameters(body: Bindable, parameters: readonly Parameter[]
     if (data) targets.set(id, [data, ...others])
   }
   return { nodes: [...nodes.values()], targets: Object.fromEntries(targets) }
+}
+
+function withEnabled(node: GraphNode, isEnabled: boolean): GraphNode {
+  const { disabled = false, ...enabled } = node
+  return disabled !== isEnabled ? node : isEnabled ? enabled : { ...node, disabled: true }
 }
 
 /**
