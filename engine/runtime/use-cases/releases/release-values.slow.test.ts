@@ -4,18 +4,22 @@ import { DEFAULT_MARGIN_PERCENT, rangeOfJump } from '../../../../bricks/kit/numb
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
 import { sealEvidence } from '../../../protocol/record/evidence'
 import { driveRun } from '../../coordinator/drive'
-import { feedWrite, openQueue, rowGraph } from '../../coordinator/queue.fixture'
+import { CHAIN, feedWrite, openQueue, rowGraph } from '../../coordinator/queue.fixture'
 import { OPERATORS, openQueueSuite } from '../../coordinator/queue-suite.fixture'
 import { latestOf } from '../../member/counter.fixture'
 import { observeRun, tasksOf } from '../../member/drive.fixture'
 import { approvedBy, TWO_OF_THREE } from '../../testing/approvers.fixture'
 import { deployGraph, feedGraph } from '../../testing/installation.fixture'
 import { secondGeneration } from '../../testing/second-generation.fixture'
+import { watchChains } from '../../tx-monitor/watch-chains'
 
-const { coordinator, watchAlerts, query, pass } = await openQueueSuite(undefined, { finalityLag: 150 })
-afterAll(() => coordinator.close())
+const { coordinator, watchAlerts, query, pass } = await openQueueSuite(undefined, { finalityLag: 600 })
 const { installation, deps, clock } = coordinator
 const { engine, owner } = installation
+const watchers = watchChains(deps)
+deps.kick = watchers.kick
+await watchers.open()
+afterAll(() => watchers.stop().then(coordinator.close))
 const limit = { id: 'limit', brick: 'jump-limit', version: 1, config: { percent: '10' }, position: { x: 0, y: 0 } }
 const wire = (from: string, to: string, port = 'value') => ({ from: { node: from, port }, to: { node: to, port: 'value' } })
 
@@ -60,11 +64,12 @@ const settle = (id) =>
   vi.waitFor(
     async () => {
       await driveRun(deps, await deps.store.run(id))
+      watchers.kick(CHAIN)
       const [run, [settlement]] = await Promise.all([deps.store.run(id), deps.store.settlements(id)])
       if (run.endedMs === null && !(run.isReleased && settlement?.txHash)) throw new Error(`${run.status}: ${run.reason}`)
       return run
     },
-    { timeout: 40_000, interval: 50 },
+    { timeout: 40_000, interval: 200 },
   )
 
 test('three signatures put 20 falling prices of a group on chain before finality, and nothing outside their range', async () => {
