@@ -239,5 +239,3 @@ const engineElsewhereFault = () =>
   new Fault('engine_elsewhere', 'This process does not run the engine.', {
     remedy: 'Start it with npx --no-install phat start, or phat engine.',
   })
-
-export { roundUp } from './protocol/settle/funding'

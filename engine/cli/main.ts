@@ -17,6 +17,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   stress: { summary: 'Corrupt the responses of a dry run, and report which reach the chain', load: () => import('./commands/stress') },
   backtest: { summary: 'Compare deviation thresholds and heartbeats on past values', load: () => import('./commands/backtest') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./commands/verify') },
+  inspect: { summary: 'Show who can write and control a feed, from its chain alone', load: () => import('./commands/inspect') },
   deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./commands/deploy') },
   deployments: {
     summary: 'List and control deployments, their open items and their proposals',
@@ -59,7 +60,7 @@ export const GROUPS: Record<string, string[]> = {
   'Get started': ['init', 'start'],
   'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'confirm', 'brick', 'eval', 'mcp'],
   'For deployment owners': ['deploy', 'deployments', 'approve', 'runs', 'secrets', 'recover'],
-  'For auditors and researchers': ['verify', 'offences', 'network'],
+  'For auditors and researchers': ['inspect', 'verify', 'offences', 'network'],
   'For node operators': ['node'],
   'For admins of an installation': [
     'admin',

@@ -128,7 +128,7 @@ describe('evidence of simulated workers in the second generation', async () => {
     const { ok, signers } = await verifyEvidence(evidence, catalogue)
     expect(ok).toBe(true)
     expect(signers?.operators).toEqual([])
-    expect(signers?.limits.join(' ')).toMatch(/one installation holds all their keys.*keys of their own.*setOf on the anchor/)
+    expect(signers?.limits.join(' ')).toMatch(/one installation holds all their keys.*keys of their own.*with --rpc/)
   })
 
   it('accepts a write that was made before a restore, which the first generation never skips', async () => {

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { Fault, hostOf } from '../../../bricks/kit'
 import { describeFailure } from '../../../bricks/kit/storage/read-failover'
 import type { Replay } from '../../analysis/dry-run/verify/replay'
-import type { SignerSummary } from '../../analysis/dry-run/verify/signers'
+import { SIGNER_SET_LIMITS, type SignerSummary } from '../../analysis/dry-run/verify/signers'
 import { replayEvidence, unreadableEvidence, type Verification } from '../../analysis/dry-run/verify-evidence'
 import { type OffenceVerdict, verifyOffence } from '../../analysis/offences/verify-offence'
 import { loadBricksOf } from '../../host/start/load-catalogue'
@@ -24,6 +24,7 @@ const MAX_TIMEOUT_SECONDS = 3600
 
 const OPTIONS = {
   json: { type: 'boolean' },
+  rpc: { type: 'string', multiple: true },
   gateway: { type: 'string', multiple: true },
   timeout: { type: 'string' },
   quote: { type: 'boolean' },
@@ -33,7 +34,7 @@ const OPTIONS = {
 
 /** `phat verify`: replays a run from its evidence, or checks an offence proof or a bundle. The input may be on IPFS or Arweave. */
 export const command: Command = {
-  help: `phat verify EVIDENCE [--json]
+  help: `phat verify EVIDENCE [--rpc URL]… [--json]
 phat verify ipfs://CID[/PATH] | ar://ID [--gateway URL]… [--timeout SECONDS] [--json]
 phat verify --quote QUOTE [--collateral FILE|URL] [--time DATE] [--json]
 
@@ -42,15 +43,18 @@ The file can also be the proof of a worker’s offence. The command then prints 
 If the file is a bundle, which is a compiled workflow, the command prints its id and permissions.
 For a run on the nodes of named operators, it lists who signed and who is missing. If the owner requires enclaves, it checks that a quorum of the signers has quotes that meet the policy, and names the nodes that do not.
 If the run followed the rules of a past release, the output names that release. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
-It contacts no chain, so it does not prove that a report was delivered.
+It does not prove that a report was delivered, and contacts a chain only with --rpc.
 For a Substrate target, it checks that the deployment’s account derives from the keys that founded it. It also checks the feed’s key or the call against the bundle and the signed terms.
 A bundle has no signature, so compare its id with that of a deployment or a run.
+
+--rpc      A node of an EVM chain that the run writes to. Repeat it for each chain. The signers must be that chain’s current
+           committee, and each feed must have the writer and the controller of the signed terms.
 
 An ipfs:// or ar:// address is fetched first, and its content is verified against the address.
 --gateway  A gateway to fetch from. Repeat it for up to 5, which are tried in order. The default is
            PHAT_IPFS_GATEWAY for IPFS, and PHAT_ARWEAVE_GATEWAY or https://arweave.net for Arweave.
 --timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
---json     Print {ok, checks}, and failure, bundle, source, releases, runtimes, warnings or needsUpgrade where they apply.
+--json     Print {ok, checks}, and failure, bundle, source, releases, runtimes, warnings, chainWarnings or needsUpgrade where they apply.
 
 QUOTE is an Intel TDX or SGX quote: in binary, as hex, or as JSON with quote and optionally eventLog and collateral. It can also be the API’s description of an operator.
 The command prints Intel’s rating, the measurements, and a policy for “phat deploy --enclave” to start from. This is experimental.
@@ -62,23 +66,29 @@ With --json, it prints {ok, checks, quote, policy, notes}. With --quote, it exit
 
 Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
 2: the address or a gateway is invalid, or no IPFS gateway is set.
-3: the file is missing or larger than 512 MiB, or no gateway served the address’s content (at most 32 MiB).`,
+3: the file is missing or larger than 512 MiB, an RPC node failed, or no gateway served the address’s content (at most 32 MiB).`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const input = onlyFile(positionals, 'evidence file')
     const { bytes, source } = await readInput(input, values)
     const verdict = await verifyBytes(input, bytes)
+    if (values.rpc && ('quoteFile' in verdict || (verdict.ok && !verdict.replay)))
+      throw new UsageError('--rpc applies only to a run’s evidence.')
     if ('quoteFile' in verdict) return printQuote(verdict.quoteFile, values)
     if (values.quote) throw new UsageError(`${input} is not a quote. To verify evidence, a proof or a bundle, leave out --quote.`)
     if ((values.collateral ?? values.time) !== undefined) throw new UsageError('--collateral and --time apply only to a quote.')
-    const { ok, checks, signers, failure, bundle, releases, runtimes, warnings, needsUpgrade, outcome = [] } = verdict
+    const { ok, checks, signers, chainWarnings } = await compareWithChains(verdict, values.rpc)
+    const { failure, bundle, releases, runtimes, warnings, needsUpgrade, outcome = [] } = verdict
     if (values.json)
-      console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, runtimes, warnings, needsUpgrade }))
+      console.log(
+        JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, runtimes, warnings, chainWarnings, needsUpgrade }),
+      )
     else {
       const lines = [
         ...outcome,
         ...(source ? sourceLines(source) : []),
         ...checks.map((check) => `${check.ok ? 'ok  ' : needsUpgrade ? 'STOP' : 'DIFF'}  ${check.title}: ${check.detail}`),
+        ...(chainWarnings ?? []).map((warning) => `warn  ${warning}`),
         ...(bundle ? bundleLines(bundle) : []),
         ...(signers ? signerLines(signers) : []),
         ...(releases
@@ -94,6 +104,21 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     }
     return ok ? EXIT.ok : EXIT.different
   },
+}
+
+/** Adds the checks of `--rpc` to the verdict on valid evidence. */
+async function compareWithChains({ ok, checks, signers, replay }: Verdict, urls: readonly string[] | undefined) {
+  if (!urls || !replay) return { ok, checks, signers, chainWarnings: undefined }
+  const { checkOnChains } = await import('./inspect/check-evidence')
+  const found = await checkOnChains(replay, urls)
+  const isMatch = found.checks.every((check) => check.ok)
+  const removed = isMatch && found.unchecked.length === 0 ? SIGNER_SET_LIMITS : []
+  return {
+    ok: isMatch,
+    checks: [...checks, ...found.checks],
+    signers: signers && { ...signers, limits: signers.limits.filter((limit) => !removed.includes(limit)) },
+    chainWarnings: [...found.warnings, ...found.unchecked.map((chain) => `${chain} was not checked. Add --rpc with one of its nodes.`)],
+  }
 }
 
 async function printQuote(file: QuoteFile, options: QuoteOptions & { json?: boolean }): Promise<number> {
@@ -148,6 +173,7 @@ type Verdict = Pick<OffenceVerdict, 'ok' | 'checks'> &
     runtimes?: string | undefined
     /** What the verified run writes or sends. */
     outcome?: string[]
+    replay?: Replay
   }
 
 /** The error body of `runs/{id}/evidence`, which a download may have saved instead of the evidence. */
@@ -178,7 +204,7 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict | {
   const { replay, ...verification } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
   const end = replay?.evidence.run.end
   const { reason, runtimes } = splitRuntimes(replay?.evidence.run.reason)
-  const verdict = { ...verification, runtimes, ...(replay && { outcome: outcomeLines(replay) }) }
+  const verdict = { ...verification, runtimes, ...(replay && { replay, outcome: outcomeLines(replay) }) }
   return end === 'failed' || end === 'partly_settled' ? { ...verdict, failure: { end, reason } } : verdict
 }
 

@@ -20,7 +20,9 @@ const SIMULATED =
   'The workers are simulated: one installation holds all their keys. The file does not prove that independent parties agreed.'
 const UNSIGNED_KEYS = 'No signature in the file covers the workers’ addresses, so anyone could have made it with keys of their own.'
 const signerSetCaveat = (members: 'operators' | 'workers') =>
-  `The file does not prove that these ${members} are the deployment’s current signer set on a chain. To check that, compare their addresses with setOf on the anchor.`
+  `The file does not prove that these ${members} are the deployment’s current signer set on a chain. To check that, run “phat verify” with --rpc.`
+/** The limits that a comparison with the chain removes. */
+export const SIGNER_SET_LIMITS = [UNSIGNED_KEYS, signerSetCaveat('operators'), signerSetCaveat('workers')]
 const proxyCaveat = (members: 'operators' | 'workers') =>
   `The file does not prove that these ${members} control the deployment’s account on a Substrate chain, that the account owns the collection, or that a report was delivered. To check that, read the account’s proxies and the collection from the chain.`
 const LIMITS = { evm: signerSetCaveat, substrate: proxyCaveat }
