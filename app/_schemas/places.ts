@@ -123,6 +123,8 @@ export const healthSchema = z.object({
   engine: componentHealth.extend({ lastSeenMs: timeMs.nullable() }),
   /** Absent unless an engine uses Temporal. `down` if an engine cannot use it, or if the engines disagree about the dispatcher. */
   dispatcher: componentHealth.optional(),
+  /** Present, and `down`, from a restore until an admin confirms it. */
+  restore: componentHealth.optional(),
   chains: z.array(componentHealth.extend({ id: evmChainId, name: z.string() })),
   /** Absent if no Substrate chain is writable or stalled. */
   substrateChains: z.array(componentHealth.extend({ id: substrateChainId, name: z.string() })).optional(),

@@ -8,6 +8,7 @@ import type { DispatcherProblem } from './dispatch/problems'
 import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
+import { startPauseAdoption } from './recovery/adopt-pauses'
 import { startCopyLoop } from './recovery/copy-loop'
 import { invalidateBudgets } from './runs/budget'
 import { startScheduler } from './scheduler/scheduler'
@@ -58,6 +59,7 @@ export async function runEngine(
   const uptimeSampler = startUptimeSampler(deps)
   const handovers = startHandoverLoop(deps)
   const copies = startCopyLoop(deps)
+  const lostPauses = startPauseAdoption(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
     deps.store.listen('phat_deployments', (id) => {
@@ -90,6 +92,7 @@ export async function runEngine(
         uptimeSampler.stop(),
         handovers.stop(),
         copies.stop(),
+        lostPauses.stop(),
         dispatcher.stop(),
       ])
       await watchers.stop()

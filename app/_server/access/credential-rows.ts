@@ -5,6 +5,7 @@ import type { Prisma } from '@/prisma/client/client'
 import { type Database, database, type Transaction } from '../database'
 import { newId } from '../new-id'
 import { accessToken, hashWithAccessToken, tokenIdOf } from './access-token'
+import { restoreHeldError, withoutHeld } from './restore-hold'
 
 export const DAY_MS = 86_400_000
 /** A member’s session expires after this long without use. A session of the access token expires this long after it began. */
@@ -58,7 +59,12 @@ export async function createCredential(db: Database | Transaction, input: Creden
 export async function findCredentials(kind: Pass['kind'], hashes: string[]): Promise<CredentialRow[]> {
   if (hashes.length === 0) return []
   const db = database()
-  const rows = await db.pass.findMany({ where: { kind, hash: { in: hashes }, ...validCredentialFilter() }, include: includeMemberAndMaker })
+  const valid = await db.pass.findMany({
+    where: { kind, hash: { in: hashes }, ...validCredentialFilter() },
+    include: includeMemberAndMaker,
+  })
+  const rows = kind === 'session' ? valid : await withoutHeld(valid)
+  if (kind === 'token' && rows.length < valid.length) throw restoreHeldError()
   // Inside an action’s transaction, the update would lock the row before `withTeamLock` takes its lock, which can deadlock.
   if (sharedTransaction()) return rows
   const usedMs = Date.now()

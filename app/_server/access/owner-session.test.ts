@@ -28,7 +28,7 @@ beforeEach(() => {
   const { authenticate } = secretVault(() => [`0x${KEY}`, `0x${EARLIER_KEY}`])
   vi.spyOn(installationModule, 'installation').mockReturnValue({ authenticate, instance: async () => ({ id: 'here' }) })
   // Nobody has signed out. access.integration.test.ts covers how sign-outs are stored.
-  vi.spyOn(databaseModule, 'database').mockReturnValue({ pass: { count: async () => 0 } })
+  vi.spyOn(databaseModule, 'database').mockReturnValue({ pass: { count: async () => 0 }, instance: { findFirst: async () => null } })
 })
 
 const hmacOf = (text: string, key = KEY) =>

@@ -7,6 +7,7 @@ import { installation } from '../installation'
 import { newId } from '../new-id'
 import { readCookie, setCookie } from './cookies'
 import { hashSecret } from './credential-rows'
+import { lastRestore } from './restore-hold'
 
 interface OwnerSession {
   id: string
@@ -28,6 +29,12 @@ const signOutHash = (sessionId: string): string => hashSecret(`${SIGN_OUT}.${ses
 /** The text that a cookie’s HMAC covers. */
 const hmacPayload = (fields: string, scope: SignInScope): string => (scope === 'secrets' ? fields : `${fields}.${scope}`)
 
+/** Binds a cookie’s fields to the last restore. A restore loses sign-outs, so it must end every earlier session. */
+async function sinceRestore(fields: string): Promise<string> {
+  const restore = await lastRestore()
+  return restore ? `${fields}.restored-${restore.restoredMs}` : fields
+}
+
 /** Trades an owner’s signature for a cookie that scripts cannot read and other sites cannot send. */
 export async function openOwnerSession(
   { body: { signIn, signature } }: Call<'openOwnerSession'>,
@@ -40,14 +47,14 @@ export async function openOwnerSession(
   const { owner, expiryMs } = signIn
   // A browser that signs in again keeps its session id, so that its sign-out also ends copies of the cookie that is replaced here.
   const fields = `${owner}.${expiryMs}.${(await findSession(request))?.id ?? newId()}`
-  const [code] = engine.authenticate(hmacPayload(fields, scopeOf(signIn)))
+  const [code] = engine.authenticate(hmacPayload(await sinceRestore(fields), scopeOf(signIn)))
   setCookie(request, responseHeaders, 'phat_owner', `${fields}.${code}`, Math.floor((expiryMs - nowMs) / 1000))
   return { owner, expiryMs }
 }
 
 /** Ends the request’s owner session in every web process, and removes its cookie. */
 export async function endOwnerSession(request: Request, responseHeaders: Headers): Promise<void> {
-  const session = verifyCookie(request)
+  const session = await verifyCookie(request)
   if (session) {
     const nowMs = Date.now()
     const times = { createdMs: nowMs, endedMs: nowMs, expiresMs: nowMs + MAX_SIGN_IN_MS }
@@ -67,18 +74,19 @@ export async function closeOwnerSession(_: unknown, request: Request, responseHe
 }
 
 /** Returns the session of an authentic cookie that has not expired, without checking for a sign-out. */
-function verifyCookie({ headers }: HasHeaders): OwnerSession | null {
+async function verifyCookie({ headers }: HasHeaders): Promise<OwnerSession | null> {
   const [, key, expiry, id, code] = COOKIE.exec(readCookie(headers, 'phat_owner') ?? '') ?? []
   if (key === undefined || code === undefined || Number(expiry) <= Date.now()) return null
   const owner: OwnerKey = `0x${key}`
   const fields = [owner, Number(expiry), ...(id === undefined ? [] : [id])].join('.')
   const matchesCookieHmac = (expected: string) => timingSafeEqual(Buffer.from(expected, 'hex'), Buffer.from(code, 'hex'))
-  const scope = SIGN_IN_SCOPES.find((one) => installation().authenticate(hmacPayload(fields, one)).some(matchesCookieHmac))
+  const bound = await sinceRestore(fields)
+  const scope = SIGN_IN_SCOPES.find((one) => installation().authenticate(hmacPayload(bound, one)).some(matchesCookieHmac))
   return scope ? { id: id ?? hashSecret(fields).slice(0, 16), owner, scope } : null
 }
 
 async function findSession(request: HasHeaders): Promise<OwnerSession | null> {
-  const session = verifyCookie(request)
+  const session = await verifyCookie(request)
   return session && (await database().pass.count({ where: { hash: signOutHash(session.id) } })) === 0 ? session : null
 }
 

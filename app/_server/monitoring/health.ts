@@ -22,7 +22,9 @@ export async function getHealth(): Promise<Health> {
       : report.database
         ? UP
         : down('The database is not responding.', 'Check the log of phat start, or the server that DATABASE_URL names.')
-    const engine = engineOf(report)
+    // An unconfirmed restore leaves `state` alone, because scripts that restore and start wait for `up`.
+    const restore = report.restore && down(report.restore.problem, report.restore.remedy)
+    const engine = restore && report.restore?.isHeld ? restore : engineOf(report)
     const dispatcher = report.dispatcher && dispatcherOf(report.dispatcher.problem)
     const disk = diskOf(diskSpace)
     const allChains = chainsOf(report)
@@ -36,6 +38,7 @@ export async function getHealth(): Promise<Health> {
       database,
       engine: { ...engine, lastSeenMs: null },
       ...(dispatcher ? { dispatcher } : {}),
+      ...(restore ? { restore } : {}),
       chains,
       ...(substrateChains.length > 0 ? { substrateChains } : {}),
       disk,

@@ -56,6 +56,7 @@ function componentMetrics({ health, relayers = [], diskSpace }: MetricsData): Me
     engine: health?.engines,
     disk: !diskSpace?.problem,
     ...(health?.dispatcher ? { dispatcher: !health.dispatcher.problem } : {}),
+    ...(health?.restore ? { restore: false } : {}),
   }
   const balances = relayers.flatMap(({ chain, balanceWei }): Sample[] =>
     balanceWei === null ? [] : [[{ chain }, Number(balanceWei) / WEI_PER_COIN]],

@@ -1,4 +1,5 @@
 import { statusSlugSchema } from '@/app/_schemas'
+import { withoutHeld } from '../access/restore-hold'
 import { database } from '../database'
 
 export interface PublishedPage {
@@ -10,7 +11,8 @@ export interface PublishedPage {
 /** Looks a slug up. The result is never cached, so a revocation takes effect at once in every web process. */
 export async function findPage(slug: unknown): Promise<PublishedPage | null> {
   const { data } = statusSlugSchema.safeParse(slug)
-  return data === undefined ? null : database().statusPage.findUnique({ where: { slug: data } })
+  const page = data === undefined ? null : await database().statusPage.findUnique({ where: { slug: data } })
+  return page && ((await withoutHeld([page]))[0] ?? null)
 }
 
 /** Whether a path is that of a status page which is not published. */

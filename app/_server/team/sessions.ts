@@ -13,6 +13,7 @@ import {
   SESSION_MS,
 } from '../access/credential-rows'
 import { endOwnerSession } from '../access/owner-session'
+import { lastRestore, restoreHeldError } from '../access/restore-hold'
 import { SHARED_SESSION } from '../access/shared-session'
 import { database, type Transaction } from '../database'
 import { Refusal } from '../http/problem'
@@ -71,6 +72,7 @@ export async function signInByWallet(
   responseHeaders: Headers,
 ): Reply<'signInByWallet'> {
   const wallet = await verifyWalletProof(body)
+  if ((await lastRestore())?.state === 'held') throw restoreHeldError()
   await startSession(request, responseHeaders, async (tx) => {
     const member = await tx.member.findUnique({ where: { wallet } })
     if (!member)

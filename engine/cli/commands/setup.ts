@@ -13,6 +13,8 @@ import {
   fundLocal,
   probeFeatures,
 } from '../../adapters/evm'
+import { withQuery } from '../../adapters/prisma/safeguards/query'
+import { readRestore } from '../../adapters/prisma/safeguards/restore-review'
 import { createStore } from '../../adapters/prisma/store'
 import { closeRestoreGap, openVault } from '../../adapters/vault'
 import { addChain, writeJson } from '../../host/start/add-chain'
@@ -82,11 +84,15 @@ export const command: Command = {
     if (first || known || !savedContracts) writeJson(file, { ...contracts, ...(settings ? { settings } : {}) })
     else addChain(phatDir, { ...firstChain(rpcUrl, { ...contracts, ...(settings ? { settings } : {}) }), name: `Chain ${chainId}` })
     if (process.env.DATABASE_URL) await recordInstance(process.env.DATABASE_URL, vault)
-    if (first) closeRestoreGap(phatDir, Date.now())
+    if (first && !(vault.gaps && (await isSupervisedHold(process.env)))) closeRestoreGap(phatDir, Date.now())
     console.log(JSON.stringify({ instance: vault.instance, ...contracts, relayer }))
     return EXIT.ok
   },
 }
+
+/** Whether `phat start` is starting a restored copy on hold. Its engine then ends the restore’s gap, when the hold ends. */
+const isSupervisedHold = async ({ WEB_URL, DATABASE_URL }: NodeJS.ProcessEnv): Promise<boolean> =>
+  Boolean(WEB_URL && DATABASE_URL && (await withQuery(DATABASE_URL, readRestore))?.state === 'held')
 
 /** Prints what will not work on a chain. @throws {Fault} `chain_unsupported`. */
 async function reportFeatures(rpcUrl: string, chainId: number): Promise<void> {

@@ -3,9 +3,11 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../../bricks/kit/fault'
+import { hasMembers } from '../../adapters/prisma/schema/database-occupancy'
 import { applyBasePath } from '../../host/supervisor/base-path'
 import { StartupError } from '../../host/supervisor/errors'
 import { readOptions } from '../../host/supervisor/options'
+import { TOKEN_UNSET } from '../../host/supervisor/warnings'
 import { checkLogSettings, log } from '../../host/telemetry/log'
 import { type Command, EXIT } from '../command'
 import { followMigrations } from '../follow-migrations'
@@ -62,6 +64,7 @@ async function serve(root: string): Promise<void> {
   if (!existsSync(path.join(built, 'server.js'))) throw invalid('The web app is not built.', `Run “npm run build” in ${root}.`)
 
   await followMigrations(databaseUrl, () => process.kill(process.pid, 'SIGTERM'))
+  if (!env.PHAT_ACCESS_TOKEN && (await hasMembers(databaseUrl))) throw new StartupError(TOKEN_UNSET)
   const server = await applyBasePath(built, path.join(home, 'web'), basePath)
   // The web app signs nothing, so its job processes inherit no credentials of the workers or the relayer.
   for (const name of ['WORKERS_DATABASE_URL', 'PHAT_RELAYER_KEY', 'PHAT_RELAYER_SIGNER']) delete env[name]

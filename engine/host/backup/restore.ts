@@ -4,6 +4,9 @@ import { Fault } from '../../../bricks/kit/fault'
 import { listDeploymentsOnNodes } from '../../adapters/prisma/queries/deployments-on-nodes'
 import { beginRestore } from '../../adapters/prisma/queries/load-snapshot'
 import type { Layout } from '../../adapters/prisma/queries/snapshot'
+import { withQuery } from '../../adapters/prisma/safeguards/query'
+import { recordBackup } from '../../adapters/prisma/safeguards/record-backup'
+import { markRestored } from '../../adapters/prisma/safeguards/restore-review'
 import { recordRestore } from '../../adapters/vault'
 import { DATABASE_VARIABLES, pickVariables, variablesFile } from '../start/saved-env'
 import { findLockHolder, prepareDataDir, restoreMarkerPath } from '../supervisor/data-dir'
@@ -12,6 +15,7 @@ import { FOLDER_FILES, MANIFEST, readManifest, tableOf } from './contents'
 import { type InspectedBackup, inspectBackup } from './inspect'
 import { withLockedFolder } from './lock-folder'
 import { recoveryHint } from './recovery-hint'
+import { applyReplaced, describeReview, readReplaced } from './review'
 import { readEncryptedArchive } from './sealed-file'
 import { instanceIn } from './source'
 
@@ -19,6 +23,10 @@ export interface RestoreOptions {
   file: string
   env: NodeJS.ProcessEnv
   migrationsDir: string
+  /** Whether the copy runs nothing until an admin confirms the restore. */
+  hold?: boolean
+  /** The data folder or database URL of the original, whose later pauses and revocations are kept. */
+  replaces?: string | undefined
   /** Called once the folder is known to be free. */
   passphrase(): Promise<string>
 }
@@ -30,13 +38,21 @@ const IGNORED_FILES = ['logs', 'lost+found', 'instance.json', 'ports.json', 'pro
  * Restores a file into an empty data folder and database. A marker stays in the folder until it is done, so that `phat start` refuses the
  * folder and the same command can resume.
  */
-export async function restore({ file, env, migrationsDir, passphrase: askPassphrase }: RestoreOptions): Promise<InspectedBackup> {
+export async function restore({
+  file,
+  env,
+  migrationsDir,
+  hold = false,
+  replaces,
+  passphrase: askPassphrase,
+}: RestoreOptions): Promise<InspectedBackup> {
   const home = path.resolve(env.PHAT_DIR || '.phat')
   checkFolderEmpty(home, file)
   const passphrase = await askPassphrase()
   const backup = await inspectBackup(file, passphrase, migrationsDir)
   const { database, variables, madeAt, terms = {} } = backup.manifest
   const savedVariables = { ...variables, ...(database ? pickVariables(env, DATABASE_VARIABLES) : {}) }
+  const replaced = database && replaces !== undefined && (await readReplaced(replaces, backup.manifest.instance, env))
   prepareDataDir(home)
   await withLockedFolder(home, 'restore', async (startDatabase) => {
     checkFolderEmpty(home, file)
@@ -49,7 +65,9 @@ export async function restore({ file, env, migrationsDir, passphrase: askPassphr
     else {
       if (!env.DATABASE_URL) writeRestoreMarker()
       const databaseUrl = env.DATABASE_URL || (await startDatabase())
-      await load({ file, passphrase, home, backup, database, writeFiles }, databaseUrl)
+      await load({ file, passphrase, home, backup, database, hold, writeFiles }, databaseUrl)
+      if (replaced) backup.lines.push(...(await applyReplaced(databaseUrl, replaced, migrationsDir)))
+      backup.lines.push(...(await withQuery(databaseUrl, describeReview)))
       backup.lines.push(...recoveryHint(await listDeploymentsOnNodes(databaseUrl)))
       recordRestore(home, { fromMs: Date.parse(madeAt), toMs: Date.now(), terms })
     }
@@ -91,11 +109,12 @@ interface Load {
   home: string
   backup: InspectedBackup
   database: Layout
+  hold: boolean
   /** Called once the database is known to accept the restore. */
   writeFiles(): void
 }
 
-async function load({ file, passphrase, home, backup, database, writeFiles }: Load, databaseUrl: string) {
+async function load({ file, passphrase, home, backup, database, hold, writeFiles }: Load, databaseUrl: string) {
   const { madeAt } = backup.manifest
   // The marker records what was about to be committed to which database. A kill just after the commit leaves a complete database.
   const { host, pathname } = URL.canParse(databaseUrl) ? new URL(databaseUrl) : { host: '', pathname: '' }
@@ -111,6 +130,9 @@ async function load({ file, passphrase, home, backup, database, writeFiles }: Lo
       const table = tableOf(entry)
       if (table !== undefined) await loading.add(table, entry.bytes)
     }
+    const backupMs = Date.parse(madeAt)
+    await markRestored(loading.query, { backupMs, restoredMs: Date.now(), state: hold ? 'held' : 'unconfirmed' })
+    if (!backup.manifest.lacks?.length) await recordBackup(loading.query, backupMs)
     writeFileSync(restoreMarkerPath(home), committing, { flush: true })
     await loading.commit()
     if (loading.added.length > 0) backup.lines.push(`Columns that were added manually were restored as text: ${loading.added.join(', ')}.`)

@@ -6,7 +6,7 @@ import { createHttp, guardedSocket, hostRateOf, longestWaitMs, shareHostLimits }
 import { createMail } from '../../adapters/mail'
 import { createNodes } from '../../adapters/nodes/create-nodes'
 import type { TemporalSettings } from '../../adapters/temporal/settings'
-import { openVault, recoverSigner, rememberSignature, signerOf } from '../../adapters/vault'
+import { closeRestoreGap, openVault, recoverSigner, rememberSignature, signerOf } from '../../adapters/vault'
 import { callInThread, createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../../adapters/worker-threads'
 import { judgeEvidence } from '../../analysis/offences/judge-evidence'
 import type { Chain, Clock, NetworkPlayer, OpenTaskQueue, RunWatcher, SubstrateChain } from '../../interfaces'
@@ -41,6 +41,7 @@ import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
 import { isHostLimited, watchOverload } from './overload'
 import { openRelayers } from './relayers'
+import { startAfterHold } from './safeguards/start-after-hold'
 import type { EngineSettings } from './settings'
 import { createScriptCheck } from './uses-scripts'
 
@@ -73,7 +74,14 @@ const workerThreads: ThreadFactory = {
  * Connects the runtime to its adapters, and runs an installation’s deployments in this process.
  * @throws {Fault} `instance_replaced`, `chain_replaced`, or a fault of `probeChain`.
  */
-export async function startEngine(
+export const startEngine: typeof startLoops = (settings, cases, ...rest) =>
+  startAfterHold({ ...cases, log: warn }, (wasHeld) => {
+    // The original may have run throughout the hold. Only a supervised engine may change the key file, because others have a copy.
+    if (wasHeld && settings.localUrl) closeRestoreGap(settings.phatDir, cases.clock.nowMs())
+    return startLoops(settings, cases, ...rest)
+  })
+
+async function startLoops(
   settings: EngineSettings,
   cases: CaseDeps,
   { followed, nodes }: ChainAccess,

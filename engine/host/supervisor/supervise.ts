@@ -169,7 +169,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
     const database = (async () => {
       if (options.databaseUrl === undefined) await startService('database', () => services.startDatabase(context))
       await step('migrations', () => services.migrate(context))
-      if (!env.PHAT_ACCESS_TOKEN && (await hasMembers(String(context.env.DATABASE_URL)))) log('accounts', TOKEN_UNSET)
+      if (!env.PHAT_ACCESS_TOKEN && (await hasMembers(String(context.env.DATABASE_URL)))) throw new StartupError(TOKEN_UNSET)
     })()
     const plan = options.engine
       ? { setUp: true, localChain: true }

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { readJson } from './json-file'
 
 export const TOKEN_UNSET =
-  'This installation has members, and PHAT_ACCESS_TOKEN is not set. Set it and restart: without it, nobody signs in, and anyone who can reach the app has full access.'
+  'This installation has members, and PHAT_ACCESS_TOKEN is not set. It does not start without one, because anyone who reached the app would be an admin. Set the earlier token or a new one; members keep their accounts:\n  export PHAT_ACCESS_TOKEN=$(openssl rand -hex 16); echo "$PHAT_ACCESS_TOKEN"'
 
 /**
  * A warning if the keys in the data folder belong to another installation than the database does.

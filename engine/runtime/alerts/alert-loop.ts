@@ -17,6 +17,7 @@ import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
 import { findForkWarnings } from './fork-warnings'
 import { heldNameOf, holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
+import { findRestoreWarnings } from './restore-warnings'
 import { isRecoveryUnproven } from './unproven-recovery'
 import { watchCommittees } from './watch-committees'
 import { watchSources } from './watch-sources'
@@ -210,6 +211,7 @@ export function createAlertScanner(deps: AlertDeps) {
       const unique = [...new Map(open.map((incident) => [keyOf(incident), incident])).values()]
       await store.recordIncidents(unique, nowMs)
       const warnings = await findForkWarnings(deps, alerts)
+      warnings.push(...(await findRestoreWarnings(store, watched)))
       await updateAlerts([...watched, ...stopped], alerts, [...unique.map(withoutStreak), ...warnings, ...stopped.flatMap(incidentsOfStop)])
     },
   }

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { ClaimedPublication, PublicationStore, Store } from '../../adapters/prisma/store'
 import type { Clock } from '../../interfaces'
+import { describePendingRestore } from '../../protocol/health/restore'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { nextAttemptMs, type RetrySchedule } from '../async/retry-schedule'
 import { crashAfter } from '../runs/crash-point'
@@ -20,7 +21,7 @@ const MIN_POLL_MS = 250
 
 /** The dependencies of the publishing loop. */
 export type PublishLoopDeps = PublishDeps & {
-  store: PublicationStore & Pick<Store, 'listen'>
+  store: PublicationStore & Pick<Store, 'listen' | 'lastRestore'>
   clock: Clock
   log(message: string): void
 }
@@ -34,6 +35,8 @@ export function startPublishLoop(deps: PublishLoopDeps): { stop(): Promise<void>
   let unlisten: (() => Promise<void>) | undefined
   const loop: PollLoop = startPollLoop({ clock, onError, retryMs: RETRIES.firstBackoffMs }, async ({ signal }) => {
     unlisten ??= await store.listen('phat_publications', () => loop.kick())
+    // An upload cannot be taken back, and the owner may have turned archiving off after the backup.
+    if (describePendingRestore(await store.lastRestore())) return IDLE_POLL_MS
     while (active.size < MAX_CONCURRENT_UPLOADS && !signal.aborted) {
       const busyOwners = [...active.keys()]
       const publication = await claimNext(busyOwners)

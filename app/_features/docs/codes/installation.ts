@@ -12,6 +12,11 @@ export const installationCodes: CodeGroup = {
       cause: 'The monitor did not accept a ping at that URL, or PHAT_MONITOR_URL overrides the setting.',
       remedy: 'Copy the ping or push URL of an active check. For a monitor in your own network, set PHAT_MONITOR_URL.',
     },
+    restore_unconfirmed: {
+      title: 'A restore is not confirmed',
+      cause: 'The installation was restored from a backup, so what was paused or revoked after that backup may be active again.',
+      remedy: 'Sign in with the access token or a link from “phat admin”. Review the list on the Admin page, and confirm it.',
+    },
     model_failed: {
       title: 'The language model request failed',
       cause: 'The endpoint is unreachable, rejects the API key or the model name, or is not OpenAI-compatible.',

@@ -2,6 +2,7 @@ import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { connectOrCreate } from '../open-connection'
+import { type Query, queryOn } from '../safeguards/query'
 import { appliedNames, checkDatabase, UnusableDatabaseError } from '../schema/check-database'
 import { CREATE_HISTORY_TABLE_SQL, MIGRATION_LOCK, type Migration, runMigration } from '../schema/migrate'
 import { columnList, listRelations, prepareForCopy } from '../schema/tables'
@@ -15,6 +16,8 @@ export interface RestoreSession {
   added: string[]
   /** Loads rows into a table. `text` must consist of complete lines in COPY’s text format. */
   add(table: string, text: Uint8Array): Promise<void>
+  /** Runs a statement in the restore’s transaction. */
+  query: Query
   commit(): Promise<void>
   close(): Promise<void>
 }
@@ -71,6 +74,7 @@ async function begin(client: Client, layout: Layout, migrations: readonly Migrat
     }
   return {
     added,
+    query: queryOn(client),
     foreign: layout.tables.map(({ name }) => name).filter((name) => !sqlOf.has(name)),
     async add(table, text) {
       const columns = layout.tables.find(({ name }) => name === table)?.columns ?? []

@@ -9,6 +9,7 @@ import { driveRun } from '../../coordinator/drive'
 import { openCoordinator, type TestCoordinator } from '../../member/coordinator.fixture'
 import { calling, counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../../member/counter.fixture'
 import { observeRun, settleRun, tasksOf } from '../../member/drive.fixture'
+import { adoptPause } from '../../recovery/adopt-pauses'
 import { bundleOf, createOwner, deployGraph, feedGraph, pressRun, type TestOwner, termsOf } from '../../testing/installation.fixture'
 import { ACCEPTING, placeReceiver } from '../../testing/receivers.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
@@ -203,6 +204,29 @@ test('a deployment that was upgraded while paused arrives paused with its new te
   await expect(pressRun(next.installation, paused)).rejects.toMatchObject({ code: 'not_running' })
   await next.installation.engine.act(next.installation.owner.act('resume', paused))
   await expectCount(next, paused, 2)
+})
+
+test('a restored installation adopts the pauses that nodes know of, and the owner can resume', async () => {
+  const first = await start()
+  const [paused, closed, resumed] = [await deployCounter(), await deployCounter(), await deployCounter()]
+  const backup = await first.backUp()
+  for (const [action, id] of [
+    ['pause', paused],
+    ['close', closed],
+    ['pause', resumed],
+    ['resume', resumed],
+  ] as const)
+    await first.installation.engine.act(first.installation.owner.act(action, id))
+  for (const operator of operators) await first.reconnect(operator)
+  await first.sendCopies()
+  const restored = await open(backup)
+  for (const id of [paused, closed, resumed]) {
+    expect(await adoptPause(restored.deps, id)).toBe(true)
+    expect(await restored.deps.store.deployment(id)).toMatchObject({ status: id === resumed ? 'running' : 'paused' })
+  }
+  await restored.list()
+  await restored.installation.engine.act(restored.installation.owner.act('resume', paused))
+  await expectCount(restored, paused, 2)
 })
 
 test('a reset of the state is applied once, also if the database has lost it', async () => {

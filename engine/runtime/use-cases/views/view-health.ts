@@ -1,6 +1,7 @@
 import { Fault } from '../../../../bricks/kit'
 import type { DatabaseProblem } from '../../../adapters/prisma/store'
 import { describeNodesBehind, NODE_BEHIND_REMEDY } from '../../../protocol/health/nodes-behind'
+import { describePendingRestore } from '../../../protocol/health/restore'
 import { describeStall } from '../../alerts/describe-stall'
 import { type DispatcherProblem, findDispatcherProblem } from '../../dispatch/problems'
 import { type BlockingNonce, findBlockingNonces } from '../../relayer/blocking-nonces'
@@ -25,6 +26,8 @@ export interface HealthView {
   lags: HealthView['stalls']
   /** The rejected or overdue transaction of each chain that has one. */
   blockingNonces: BlockingNonce[]
+  /** Present while a restore waits for an admin. */
+  restore?: { problem: string; remedy: string; isHeld: boolean }
 }
 
 const TIMEOUT_MS = 3_000
@@ -37,7 +40,7 @@ export async function viewHealth({
   substrateChains,
 }: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 'substrateChains'>): Promise<HealthView> {
   const writable = [...chains.values(), ...[...substrateChains.values()].filter(({ settings }) => settings.isWritable)]
-  const [databaseProblem, engines, dispatchers, instance, stalls, lags, blockingNonces, heads] = await Promise.all([
+  const [databaseProblem, engines, dispatchers, instance, stalls, lags, blockingNonces, restored, heads] = await Promise.all([
     store.checkHealth(),
     withTimeout('The database', store.engines()).catch(() => null),
     withTimeout('The database', store.dispatchers()).catch(() => null),
@@ -45,6 +48,7 @@ export async function viewHealth({
     withTimeout('The database', store.chainStalls()).catch(() => []),
     withTimeout('The database', store.nodeLags()).catch(() => []),
     withTimeout('The database', findBlockingNonces(store, clock.nowMs())).catch(() => []),
+    withTimeout('The database', store.lastRestore()).catch(() => null),
     Promise.all(
       writable.map(async (chain) => {
         const { id, name, local } = chain.settings
@@ -56,7 +60,9 @@ export async function viewHealth({
       }),
     ),
   ])
+  const pending = describePendingRestore(restored)
   return {
+    ...(pending && { restore: { ...pending, isHeld: restored?.state === 'held' } }),
     database: engines !== null && databaseProblem?.answers !== false,
     ...(databaseProblem === undefined ? {} : { databaseProblem: databaseProblem }),
     engines: engines ?? 0,

@@ -1,0 +1,71 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { Fault } from '../../../bricks/kit/fault'
+import { keepLaterStops, type ReplacedRows, readReplacedRows } from '../../adapters/prisma/safeguards/later-stops'
+import { type Query, withQuery } from '../../adapters/prisma/safeguards/query'
+import { confirmRestore, hasTable, listRestoreReview, readRestore } from '../../adapters/prisma/safeguards/restore-review'
+import { applyMigrations } from '../../adapters/prisma/schema/migrate'
+import { withDatabaseOf } from './lock-folder'
+import { instanceIn } from './source'
+
+const MAX_LISTED = 20
+
+/** Reads the installation that a restore replaces, from its data folder or its database URL. @throws {Fault} `backup_refused`. */
+export async function readReplaced(place: string, instance: string, env: NodeJS.ProcessEnv): Promise<ReplacedRows> {
+  const refuse = (message: string, remedy: string) => new Fault('backup_refused', message, { remedy })
+  const remedy = 'Nothing was changed. Name the original’s data folder or Postgres URL, or leave out --replaces.'
+  async function read(databaseUrl: string) {
+    const owner = await instanceIn(databaseUrl)
+    if (owner !== instance) throw refuse(`The backup is of ${instance}, but --replaces names ${owner ?? 'no installation'}.`, remedy)
+    return withQuery(databaseUrl, readReplacedRows)
+  }
+  if (/^postgres(ql)?:\/\//.test(place)) return read(place)
+  const home = path.resolve(place)
+  if (!existsSync(path.join(home, 'postgres/password'))) throw refuse('--replaces names no folder with an embedded database.', remedy)
+  const { DATABASE_URL: _, ...others } = env
+  return withDatabaseOf(home, { ...others, PHAT_DIR: home }, { task: 'backup', refuse }, read)
+}
+
+/** Migrates a restored database, applies the later pauses and revocations to it, and describes them. */
+export async function applyReplaced(databaseUrl: string, replaced: ReplacedRows, migrationsDir: string): Promise<string[]> {
+  await applyMigrations(databaseUrl, { migrationsDir })
+  const kept = await withQuery(databaseUrl, (query) => keepLaterStops(query, replaced))
+  if (kept.length === 0) return ['The replaced installation has no later pause or revocation.']
+  return ['Kept from the replaced installation:', ...kept.map((line) => `  ${line}`)]
+}
+
+const listSections = async (query: Query): Promise<string[]> =>
+  (await listRestoreReview(query)).flatMap(({ title, count, names }) => [
+    `  ${title}:`,
+    ...names.slice(0, MAX_LISTED).map((name) => `    ${name.replace(/\p{Cc}/gu, ' ')}`),
+    ...(count > MAX_LISTED ? [`    and ${count - MAX_LISTED} more`] : []),
+  ])
+
+/** Returns the lines that tell an admin what to review after a restore. */
+export async function describeReview(query: Query): Promise<string[]> {
+  const sections = await listSections(query)
+  return [
+    ...(sections.length > 0 ? ['Review these, which may have been paused or revoked after the backup:', ...sections] : []),
+    'All sessions and invitations have ended.',
+    (await readRestore(query))?.state === 'held'
+      ? 'This copy starts ON HOLD: nothing runs, and its API tokens, links, wallet sign-ins and status pages are off, until an admin confirms.'
+      : 'Warning: this copy runs as soon as it starts; --hold prevents that. Archiving and the outside monitor’s pings wait until an admin confirms.',
+    'Confirm on the Admin page, or with “phat restore --confirm”.',
+  ]
+}
+
+/** Confirms a restore for someone with a shell on the machine, and returns what is active from now on. */
+export async function confirmFromShell(query: Query): Promise<string[]> {
+  const record = await readRestore(query)
+  if (!record || record.state === 'confirmed') return ['No restore waits for a confirmation.']
+  await query('begin')
+  await confirmRestore(query)
+  if (await hasTable(query, 'audit_entry'))
+    await query(
+      `insert into audit_entry (id, at_ms, who, via, action, title, name, detail)
+        values (left(md5(random()::text), 20), $1, 'The command line', '', 'confirmRestore', 'Confirm the restore', '', '')`,
+      [Date.now()],
+    )
+  await query('commit')
+  return ['The restore is confirmed.', ...(await listSections(query))]
+}
