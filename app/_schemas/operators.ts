@@ -19,6 +19,7 @@ export const nodeOperatorSchema = z.object({
   source: z.enum(['added', 'pool']).meta({ description: '`added` by an admin, or bonded in the open `pool`.' }),
   seenMs: timeMs.nullable().meta({ description: 'When its node last polled, in Unix ms. Null if it never has.' }),
   isOnline: z.boolean(),
+  bannedMs: timeMs.nullable().exactOptional().meta({ description: 'When an admin banned its node. Null if it is not banned.' }),
   isBehind: z
     .boolean()
     .exactOptional()

@@ -1,6 +1,8 @@
 /** What to do about each cause of bad health. */
 export const healthRemedies: Readonly<Record<string, string>> = {
   engine_down: 'An admin can start the engine with npx --no-install phat start.',
+  restore_unconfirmed: 'An admin must confirm the restore on the Admin page.',
+  operators_offline: 'The Operators page shows who is offline or banned. Ask them to check “phat node status”.',
   chain_removed: 'An admin can add the chain again, or the owner can deploy a version that writes elsewhere.',
   chain_down: 'Check the chain’s RPC node, or add another RPC URL.',
   chain_stalled: 'If the chain’s RPC node has fallen behind, add another RPC URL.',

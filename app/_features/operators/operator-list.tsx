@@ -18,7 +18,7 @@ const COLUMNS: readonly Column<NodeOperator>[] = [
     cell: ({ name, address }) => <TextLink href={`/operators/${address}`}>{name}</TextLink>,
   },
   { id: 'address', head: texts.address, wideOnly: true, cell: ({ address }) => <MonoId id={address} /> },
-  { id: 'status', head: texts.status, cell: ({ isOnline, seenMs }) => <StatusBadge isOnline={isOnline} seenMs={seenMs} /> },
+  { id: 'status', head: texts.status, cell: (operator) => <StatusBadge {...operator} /> },
   { id: 'seen', head: texts.lastSeen, wideOnly: true, cell: ({ seenMs }) => <LastSeen seenMs={seenMs} /> },
   { id: 'source', head: texts.source, wideOnly: true, cell: ({ source }) => texts.sources[source] },
   {

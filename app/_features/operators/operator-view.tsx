@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { ChainInfo, NodeOperatorDetail } from '@/app/_schemas'
 import { CodeBlock } from '@/app/_ui/display/code-block'
 import { KeyValue } from '@/app/_ui/display/key-value'
@@ -20,14 +21,15 @@ interface Props {
 }
 
 /** One operator. What the installation measured is kept apart from what the node reports about itself. */
-export function OperatorView({ operator, chains }: Props) {
-  const { name, address, isOnline, seenMs, uptime, runs, deployments } = operator
+export function OperatorView({ operator, chains, actions }: Props & { actions?: ReactNode }) {
+  const { name, address, uptime, runs, deployments } = operator
   return (
     <PageBody facts={<Facts operator={operator} chains={chains} />}>
       <PageHeader
         crumbs={[{ label: operatorsTexts.title, href: '/operators' }, { label: <span className="wrap-anywhere">{name}</span> }]}
         title={<span className="wrap-anywhere">{name}</span>}
-        badge={<StatusBadge isOnline={isOnline} seenMs={seenMs} />}
+        badge={<StatusBadge {...operator} />}
+        actions={actions}
       />
       <Card title={operatorsTexts.address}>
         <CodeBlock wrap label={texts.addressLabel} text={address} />

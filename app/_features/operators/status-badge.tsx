@@ -4,7 +4,8 @@ import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { operatorsTexts as texts } from './texts'
 
 /** Whether an operator’s node is connected. */
-export function StatusBadge({ isOnline, seenMs }: Pick<NodeOperator, 'isOnline' | 'seenMs'>) {
+export function StatusBadge({ isOnline, seenMs, bannedMs }: Pick<NodeOperator, 'isOnline' | 'seenMs' | 'bannedMs'>) {
+  if (bannedMs) return <Badge tone="bad">{texts.statuses.banned}</Badge>
   if (isOnline) return <Badge tone="ok">{texts.statuses.online}</Badge>
   return seenMs === null ? <Badge tone="idle">{texts.statuses.never}</Badge> : <Badge tone="warn">{texts.statuses.offline}</Badge>
 }

@@ -45,6 +45,18 @@ test('an admin adds an operator, whose node then connects without an account and
     pool: { chain: 'eip155:31337', symbol: 'test ETH', address: POOL_ADDRESS, bondWei: '1000000000000000000' },
   })
   expect(await viewer.does('readOperator', { params })).toMatchObject({ uptime: { percent: 100 }, runs: { asked: 0 }, deployments: [] })
+
+  // The node’s admission is still cached when it is banned.
+  const task = { id: 'b'.repeat(40), attempt: '00000000', operator: signer.address, method: 'observe', args: '[]', maxAnswerBytes: 999 }
+  await database().nodeTask.create({ data: { ...task, untilMs: Date.now() + 600_000 } })
+  expect(await root.does('banOperator', { params })).toMatchObject({ isOnline: false, bannedMs: expect.any(Number) })
+  await answer(requestOf('answer', { id: `${task.id}.${task.attempt}`, result: 1 }))
+  expect(await database().nodeTask.findFirst()).toMatchObject({ answer: null })
+  expect(await (await pollOnce()).json()).toMatchObject({ status: 403, detail: expect.stringContaining('banned') })
+  expect(await root.tries('removeOperator', { params })).toBe('operator_in_use')
+  await root.does('unbanOperator', { params })
+  expect(await (await pollOnce()).json()).toMatchObject({ instance })
+
   expect(await editor.tries('removeOperator', { params })).toBe('role_missing')
   await root.does('removeOperator', { params })
   expect((await root.does('listAudit')).entries[0]).toMatchObject({ action: 'removeOperator', name: 'Acme', detail: signer.address })

@@ -31,3 +31,11 @@ export const addOperator = ({ body }: Call<'addOperator'>): Reply<'addOperator'>
 /** @throws {Fault} `operator_unknown`, `operator_in_use`. */
 export const removeOperator = ({ params }: Call<'removeOperator'>): Reply<'removeOperator'> =>
   installation().removeOperator(lowerCase(params.address))
+
+/** @throws {Fault} `operator_unknown`. */
+export const banOperator = ({ params }: Call<'banOperator'>): Reply<'banOperator'> =>
+  installation().setOperatorBan(lowerCase(params.address), true)
+
+/** @throws {Fault} `operator_unknown`. */
+export const unbanOperator = ({ params }: Call<'unbanOperator'>): Reply<'unbanOperator'> =>
+  installation().setOperatorBan(lowerCase(params.address), false)

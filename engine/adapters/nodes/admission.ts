@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import type { Clock, OpenPool } from '../../interfaces'
 import type { Store } from '../prisma/store'
 import { coalesce } from './notifications'
-import { unknownNode } from './refusals'
+import { bannedNode, unknownNode } from './refusals'
 
 /** How long the admission decision for a stored operator is cached. */
 const FRESH_MS = 10_000
@@ -37,6 +37,10 @@ export function createAdmission({ store, clock, pool }: AdmissionDeps) {
 
   async function decide(address: Hex): Promise<boolean> {
     const source = (await loadSources()).get(address)
+    if (source === 'banned') {
+      decisions.delete(address)
+      throw bannedNode(address)
+    }
     if (!source) {
       decisions.delete(address)
       if (!(await pool.read())?.members.has(address)) throw unknownNode(address)

@@ -131,6 +131,8 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     const last = await quota.inTurn(() => store.recordPoll({ ...record, isFirst }))
     if (last === null) {
       admission.forget(address)
+      // A fresh decision says whether the node was banned.
+      await admission.admit(address)
       throw refusals.unknownNode(address)
     }
     if (last.signedMs >= timeMs) throw refusals.replayed(last.signedMs + 1)

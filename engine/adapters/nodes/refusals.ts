@@ -45,6 +45,10 @@ export const unknownNode = (address: Hex, why = 'is not an operator of this inst
     'Ask an admin to add this address, or join the installation’s pool with “phat node join-pool”.',
   )
 
+/** It has the code of an unknown node, after which nodes of every version keep trying, so they return when the ban is lifted. */
+export const bannedNode = (address: Hex): Refusal =>
+  new Refusal('node_unknown', 403, `An admin has banned ${address} from this installation.`, 'Ask an admin to lift the ban.')
+
 export const otherInstance = (expected: string, actual: string): Refusal =>
   new Refusal(
     'node_instance_mismatch',

@@ -16,6 +16,8 @@ export const command: Command = {
   help: `Usage: phat operators add NAME ADDRESS [--json]
        phat operators list [--json]
        phat operators remove ADDRESS [--json]
+       phat operators ban ADDRESS [--json]
+       phat operators unban ADDRESS [--json]
 
 Manages the operators whose nodes may connect to this installation. It may be running or stopped.
 Adding an operator does not put it in a committee. An owner does that by naming the operator in a deployment.
@@ -23,6 +25,8 @@ Adding an operator does not put it in a committee. An owner does that by naming 
   add     lets the node with this address connect, or renames its operator; “phat node init” prints the address
   list    shows each operator, when its node was last seen, its version, and whether it needs an upgrade
   remove  removes an operator that no live deployment needs
+  ban     cuts a node off at once, even if deployments need it or it is in the pool
+  unban   lets a banned node connect again
   --json  print {ok, operator} or {ok, operators}
 
 Environment:
@@ -46,7 +50,18 @@ function parseSubcommand([action, ...rest]: readonly string[]): Subcommand {
     const given = { name: rest.slice(0, -1).join(' '), address: parseAddress(rest.at(-1)) }
     return async ({ addOperator }) => {
       const operator = await addOperator(given)
-      return { json: { operator }, text: `Added ${operator.name} (${operator.address}). Its node can now connect with “phat node start”.` }
+      const next = operator.bannedMs ? 'It stays banned until “phat operators unban”.' : 'Its node can now connect with “phat node start”.'
+      return { json: { operator }, text: `Added ${operator.name} (${operator.address}). ${next}` }
+    }
+  }
+  if ((action === 'ban' || action === 'unban') && rest.length === 1) {
+    const address = parseAddress(rest[0])
+    return async ({ setOperatorBan, readOperator }) => {
+      const operator = await setOperatorBan(address, action === 'ban')
+      if (action === 'unban') return { json: { operator }, text: `${operator.name} can connect again.` }
+      const needs = (await readOperator(address)).deployments.map(({ id, name }) => `  ${id}  ${JSON.stringify(name)}`)
+      const advice = needs.length > 0 ? ['Its key stays valid on chain until the owners of these deployments replace it:', ...needs] : []
+      return { json: { operator }, text: [`Banned ${operator.name} (${address}).`, ...advice].join('\n') }
     }
   }
   if (action === 'remove' && rest.length === 1) {
@@ -57,7 +72,7 @@ function parseSubcommand([action, ...rest]: readonly string[]): Subcommand {
       return { json: { operator }, text: `Removed ${operator.name} (${operator.address}).${note}` }
     }
   }
-  throw new UsageError('Specify “add NAME ADDRESS”, “list” or “remove ADDRESS”.')
+  throw new UsageError('Specify “add NAME ADDRESS”, “list”, “ban ADDRESS”, “unban ADDRESS” or “remove ADDRESS”.')
 }
 
 function parseAddress(text = ''): Hex {
@@ -72,7 +87,8 @@ const list: Subcommand = async ({ allOperators }) => {
   return { json: { operators }, text: lines.join('\n') || 'There are no operators. Add one with “phat operators add NAME ADDRESS”.' }
 }
 
-function describePresence({ isOnline, seenMs, about, isBehind, canRecover }: OperatorView): string {
+function describePresence({ isOnline, seenMs, about, isBehind, canRecover, bannedMs }: OperatorView): string {
+  if (bannedMs) return 'banned'
   if (seenMs === null) return 'never connected'
   const minutes = Math.max(1, Math.round((Date.now() - seenMs) / 60_000))
   const marks = [...(isBehind ? ['older than this installation'] : []), ...(canRecover === false ? ['cannot recover deployments'] : [])]

@@ -45,6 +45,8 @@ export interface OperatorRecord {
   /** When its node last polled, in Unix ms. Null if it never has. */
   seenMs: number | null
   about: NodeAbout | null
+  /** When an admin banned its node, in Unix ms. Null or absent if it is not banned. */
+  bannedMs?: number | null
 }
 
 /** An operator’s row. */

@@ -79,6 +79,10 @@ export interface ActivityFacts {
 /** Everything that decides a deployment’s health. */
 export interface HealthFacts extends ActivityFacts {
   isEngineUp: boolean
+  /** Whether the installation is a restored copy on hold. */
+  isOnHold?: boolean
+  /** The named operators, with their nodes’ last poll. Absent for simulated workers. */
+  operators?: readonly { seenMs: number | null; isBanned: boolean }[] | undefined
   /** Present while the deployment cannot read a chain, because its RPC nodes are behind. */
   nodesBehind?: { message: string; sinceMs: number } | undefined
   targets: readonly WriteTarget[]

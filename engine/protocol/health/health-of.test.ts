@@ -56,6 +56,7 @@ it.each<[string, Partial<HealthFacts>]>([
       openRuns: [{ phase: 'finality', sinceMs: NOW - 15 * MINUTE }],
     },
   ],
+  ['a committee with one node offline', { ...webhook, lastRead: null, operators: [NOW, NOW, NOW, null].map((seenMs) => ({ seenMs })) }],
 ])('%s is healthy', (_, change) => {
   expect(health(change)).toMatchObject({ state: 'healthy', problem: null, staleSinceMs: null })
 })
@@ -63,6 +64,13 @@ it.each<[string, Partial<HealthFacts>]>([
 it.each<[string, string, Partial<HealthFacts>]>([
   ['failing', 'engine_down', { isEngineUp: false }],
   ['failing', 'engine_down', { ...webhook, isEngineUp: false }],
+  ['failing', 'restore_unconfirmed', { isEngineUp: false, isOnHold: true }],
+  [
+    'failing',
+    'operators_offline',
+    { ...webhook, lastRead: null, operators: [NOW, NOW, NOW - 2 * MINUTE, null].map((seenMs) => ({ seenMs })) },
+  ],
+  ['failing', 'operators_offline', { operators: [false, false, true, true].map((isBanned) => ({ seenMs: NOW, isBanned })) }],
   ['failing', 'chain_down', { chains: [chain, { ...chain, problem: 'down' }] }],
   ['failing', 'chain_stalled', { chains: [{ ...chain, problem: 'stalled' }] }],
   ['failing', 'chain_removed', { chains: [{ ...chain, problem: 'removed' }] }],

@@ -6,6 +6,7 @@ import { describeFailingFeeds, type FailingFeed } from './failing-feeds'
 import { type Delay, findDelays } from './find-delays'
 import type { HeldAt } from './held-values'
 import { availabilityAt, postponeWhileIdle, type WriteAvailability } from './idle-writes'
+import { findOfflineOperators } from './offline-operators'
 import { describeOpenItems } from './open-items'
 import type { LostSource } from './sources/lost-sources'
 import { THROTTLED_FOR_MS } from './throttling'
@@ -14,6 +15,8 @@ import { describeTriggerProblem } from './trigger-problem'
 /** Why a deployment is failing or late. */
 export type HealthCause =
   | 'engine_down'
+  | 'restore_unconfirmed'
+  | 'operators_offline'
   | `chain_${'removed' | 'down' | 'stalled'}`
   | 'node_behind'
   | 'relayer_unfunded'
@@ -102,7 +105,7 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   )
   const failingFeeds = feedStreaks.filter((streak) => !isTolerated(streak, facts, nowMs)).map(({ runs: _, ...feed }) => feed)
   // Open items come last, because they can stay for days and would hide a problem that is happening now.
-  const urgent = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs)
+  const urgent = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs) ?? findOfflineOperators(facts, nowMs)
   const lasting = findHold(heldValues) ?? findOpenItems(facts)
   const failure = urgent ?? findFailingFeeds(failingFeeds) ?? lasting
   const problem = failure ?? firstDelay(delays)
@@ -154,6 +157,7 @@ const CHAIN_FAILURES: Record<NonNullable<ChainFacts['problem']>, { cause: Health
 
 function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
   const { isEngineUp, chains, triggerErrorSinceMs, triggerErrorCode, failures, trigger } = facts
+  if (facts.isOnHold) return { cause: 'restore_unconfirmed', message: 'The installation is on hold after a restore.', sinceMs: null }
   if (!isEngineUp) return { cause: 'engine_down', message: 'No engine is running, so no run starts.', sinceMs: null }
   if (facts.nodesBehind && !chains.some(({ problem }) => problem === 'down')) return { cause: 'node_behind', ...facts.nodesBehind }
   for (const { name, problem, family = 'evm' } of chains)

@@ -84,6 +84,9 @@ export async function assessDeployments(
   const idle = await store.idleRuns(
     deployments.flatMap(({ activity, plan }) => (plan.writes && activity.status === 'running' ? activity.id : [])),
   )
+  const committees = await store.committeePresence(activities.flatMap(({ id, status }) => (status === 'running' ? id : [])))
+  const operators = new Map(committees.map(({ id, members }) => [id, members]))
+  const engine = { isEngineUp: engines > 0, isOnHold: engines === 0 && (await store.lastRestore())?.state === 'held' }
   const nowMs = clock.nowMs()
   return new Map(
     deployments.map(({ activity, plan, chainIds }) => {
@@ -96,7 +99,21 @@ export async function assessDeployments(
       const nodesBehind = lag && { message: describeNodesBehind(lag.name, lag.nodes), sinceMs: lag.sinceMs }
       return [
         activity.id,
-        healthOf({ ...activity, ...plan, chains, nodesBehind, queue, heldValues, idleRuns, feedStreaks, isEngineUp: engines > 0 }, nowMs),
+        healthOf(
+          {
+            ...activity,
+            ...plan,
+            chains,
+            nodesBehind,
+            queue,
+            heldValues,
+            idleRuns,
+            feedStreaks,
+            ...engine,
+            operators: operators.get(activity.id),
+          },
+          nowMs,
+        ),
       ]
     }),
   )

@@ -33,7 +33,7 @@ export interface OperatorDetail extends OperatorView {
 
 /** The use cases for the operators whose nodes may connect. */
 export interface OperatorCases {
-  /** Returns the operators that may be named in new terms, ordered by name. One that has left the pool or was slashed is not among them. */
+  /** Returns the operators ordered by name, including banned ones. One that has left the pool or was slashed is not among them. */
   listOperators(): Promise<OperatorView[]>
   /** Returns the on-chain pool of bonded operators, or null if the installation has none configured or cannot read it. */
   pool(): Promise<PoolSnapshot | null>
@@ -43,6 +43,8 @@ export interface OperatorCases {
   newestEnclaveClaims(addresses: readonly Hex[]): Promise<Record<Hex, EnclaveClaim>>
   /** Lets an operator’s node connect, or renames the operator. @throws {Fault} `bad_request`, `name_taken`. */
   addOperator(operator: Operator): Promise<OperatorView>
+  /** Cuts a node off at once, even if deployments need it, or lifts that ban. @throws {Fault} `operator_unknown`. */
+  setOperatorBan(address: Hex, isBanned: boolean): Promise<OperatorView>
   /** Removes an operator, and returns it. @throws {Fault} `operator_unknown`, `operator_in_use`. */
   removeOperator(address: Hex): Promise<OperatorView>
 }
@@ -109,8 +111,20 @@ export function manageOperators({ store, clock }: OperatorDeps): ManagedOperator
       await store.saveOperator({ name, address, source: 'added' }, clock.nowMs())
       return viewOf(await find(address))
     },
+    async setOperatorBan(address, isBanned) {
+      await store.setOperatorBan(address, isBanned ? clock.nowMs() : null)
+      return viewOf(await find(address))
+    },
     async removeOperator(address) {
       const operator = await find(address)
+      if (operator.bannedMs)
+        throw new Fault(
+          'operator_in_use',
+          `${operator.name} is banned. Removing it would end the ban, and let it return through the pool.`,
+          {
+            remedy: 'Leave it in the list, or lift the ban first.',
+          },
+        )
       const live = (await store.operatorDeployments(address, MAX_DEPLOYMENTS)).filter(({ isLive }) => isLive)
       if (live.length > 0) throw operatorInUse(operator.name, live)
       await store.deleteOperator(address)

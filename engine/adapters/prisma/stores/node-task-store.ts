@@ -66,13 +66,16 @@ const OPEN_SQL = `with opened as (
 const STATES_SQL = `select t.id, t.answer, t.answered_ms, o.seen_ms from node_task t join operator o on o.address = t.operator
   where t.id = any($1::text[])`
 
+// Web processes cache admissions and hold polls open, so only these queries can make a ban immediate.
+const NOT_BANNED = 'not exists (select from operator where address = $1 and banned_ms is not null)'
+
 const OPEN_TASKS_SQL = `select id, method, args from (
     select id || '.' || attempt as id, method, args, sum(octet_length(args)) over (order by until_ms, id) as total from node_task
-    where operator = $1 and answered_ms is null and until_ms > $2 and id || '.' || attempt <> all($3::text[])
+    where operator = $1 and answered_ms is null and until_ms > $2 and id || '.' || attempt <> all($3::text[]) and ${NOT_BANNED}
     order by until_ms, node_task.id limit $4) open
   where total <= $5`
 
-const ANSWER_SQL = `with task as (select id, max_answer_bytes from node_task where id = $2 and attempt = $3 and operator = $1),
+const ANSWER_SQL = `with task as (select id, max_answer_bytes from node_task where id = $2 and attempt = $3 and operator = $1 and ${NOT_BANNED}),
   answered as (
     update node_task t set answer = $4, is_fault = $5, answered_ms = $6, args = '' from task
     where t.id = task.id and t.attempt = $3 and t.answered_ms is null and octet_length($4) <= t.max_answer_bytes returning t.id)

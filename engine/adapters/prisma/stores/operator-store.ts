@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { NodeAbout, OperatorRecord, StoredOperator } from '../../../interfaces'
+import { OFFLINE_AFTER_MS } from '../../../protocol/health/operator-uptime'
 import type { Database } from '../client'
 import { hex } from '../column-schemas'
 import { createEnclaveClaimStore, type EnclaveClaimStore } from '../queries/enclave-claims'
@@ -31,16 +32,20 @@ export interface OperatorStore extends NodeTaskStore, NodeCopyStore, EnclaveClai
   /** Returns all operators, ordered by name. */
   operators(): Promise<StoredOperator[]>
   operator(address: Hex): Promise<StoredOperator | null>
-  operatorSources(): Promise<Map<Hex, OperatorRecord['source']>>
+  operatorSources(): Promise<Map<Hex, OperatorRecord['source'] | 'banned'>>
   /** Returns the compressed public keys of those of `addresses` whose nodes have polled. */
   operatorPublicKeys(addresses: readonly Hex[]): Promise<Map<Hex, Hex>>
   /** Adds an operator, or renames it. An operator from the pool never replaces an existing row. */
   saveOperator(operator: Pick<OperatorRecord, 'address' | 'name' | 'source'>, atMs: number): Promise<void>
+  /** Bans a node, or lifts its ban if `atMs` is null. A ban backdates the last poll, so that the node is offline at once for every reader. */
+  setOperatorBan(address: Hex, atMs: number | null): Promise<void>
+  /** Returns the operators that the newest terms of these deployments name, with their last poll. */
+  committeePresence(ids: readonly string[]): Promise<{ id: Hex; members: { seenMs: number | null; isBanned: boolean }[] }[]>
   /** Deletes an operator with its uptime and its tasks. */
   deleteOperator(address: Hex): Promise<void>
   /**
    * Records a poll, unless its signed time is not after that of the last one. The time since the last poll counts as uptime if it is at most
-   * `maxGapMs`. Returns the signed time of the last poll before and the node’s checkpoint as JSON, or null if the operator is unknown.
+   * `maxGapMs`. Returns the signed time of the last poll before and the node’s checkpoint as JSON, or null if the operator is unknown or banned.
    */
   recordPoll(poll: {
     address: Hex
@@ -73,6 +78,7 @@ const operatorSchema = z.object({
   source: z.enum(['added', 'pool']),
   seenMs: timeMs,
   firstSeenMs: timeMs,
+  bannedMs: timeMs,
   about: z
     .object({
       program: z.string(),
@@ -99,7 +105,7 @@ const runsSchema = z.tuple([z.object({ asked: z.int(), responded: z.int(), agree
 // of locking the node out.
 const POLL_SQL = `with before as (
     select address, seen_ms, checkpoint, case when signed_ms < $4::bigint + 120000 then signed_ms else 0 end as signed_ms
-    from operator where address = $1 for no key update),
+    from operator where address = $1 and banned_ms is null for no key update),
   polled as (
     update operator o set about = $2::jsonb, signed_ms = $3, seen_ms = $4, first_seen_ms = coalesce(o.first_seen_ms, $4),
       public_key = coalesce($6::text, o.public_key), revision = o.revision + ($7::boolean or o.about is distinct from $2::jsonb)::int
@@ -118,6 +124,12 @@ const ON_OPERATORS_SQL = `select d.id, d.owner_key as owner, v.bundle_cid as "bu
   from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
   where d.status <> 'closed' and d.founders is not null and v.signed_act->'act'->'terms'->'committee' ? 'operators'`
 
+const PRESENCE_SQL = `select d.id, json_agg(json_build_object('seenMs', o.seen_ms, 'isBanned', o.banned_ms is not null)) as members
+  from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
+    cross join jsonb_array_elements(v.signed_act #> '{act,terms,committee,operators}') named
+    left join operator o on o.address = named->>'address'
+  where d.id = any($1::text[]) and d.founders is not null group by d.id`
+
 /** Implements `OperatorStore` in Postgres. */
 export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
   ...createNodeTaskStore(sql),
@@ -126,7 +138,8 @@ export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
   operators: async () => z.array(operatorSchema).parse(await db.operator.findMany({ orderBy: [{ name: 'asc' }, { address: 'asc' }] })),
   operator: async (address) => operatorSchema.nullable().parse(await db.operator.findUnique({ where: { address } })),
   async operatorSources() {
-    const rows = await sql.ask<Pick<OperatorRecord, 'address' | 'source'>>('operator_sources', 'select address, source from operator', [])
+    const query = `select address, case when banned_ms is null then source else 'banned' end as source from operator`
+    const rows = await sql.ask<{ address: Hex; source: OperatorRecord['source'] | 'banned' }>('operator_sources', query, [])
     return new Map(rows.map(({ address, source }) => [address, source]))
   },
   async operatorPublicKeys(addresses) {
@@ -138,6 +151,14 @@ export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
     await db.$executeRaw`insert into operator (address, name, source, created_ms) values (${address}, ${name}, ${source}, ${Math.round(atMs)})
       on conflict (address) do update set name = excluded.name, source = excluded.source where excluded.source = 'added'`
   },
+  async setOperatorBan(address, atMs) {
+    if (atMs === null) return void (await db.operator.updateMany({ where: { address }, data: { bannedMs: null } }))
+    const bannedMs = Math.round(atMs)
+    await db.$executeRaw`update operator set banned_ms = ${bannedMs},
+      seen_ms = case when seen_ms is not null then least(seen_ms, ${bannedMs - OFFLINE_AFTER_MS - 1}) end
+      where address = ${address} and banned_ms is null`
+  },
+  committeePresence: async (ids) => (ids.length === 0 ? [] : sql.ask('committee_presence', PRESENCE_SQL, [[...ids]])),
   async deleteOperator(address) {
     await db.$executeRaw`with tasks as (delete from node_task where operator = ${address}) delete from operator where address = ${address}`
   },

@@ -22,12 +22,14 @@ export async function checkOperators(
 ): Promise<void> {
   const namedOperators = operatorsOf(terms)
   if (!namedOperators) return
-  const known = new Map((await deps.listOperators()).map(({ address, about }) => [address, about]))
+  const listed = await deps.listOperators()
+  const known = new Map(listed.map(({ address, about }) => [address, about]))
   const needs = operatorNeeds(planned.content, terms, planned.owner, deps.catalogue, await findCallOnlyChains(deps, terms))
   const loadOf = await readNodeLoads(deps, planned)
   const problems = namedOperators.flatMap(({ name, address }) => {
     const about = known.get(address)
     if (about === undefined) return [`${name} is not an operator of this installation.`]
+    if (listed.some((one) => one.address === address && one.bannedMs)) return [`An admin has banned ${name}.`]
     const missing = missingCapabilities(about, needs, loadOf(address))
     return missing.length > 0 ? [`${name} lacks ${new Intl.ListFormat('en-GB').format(missing)}.`] : []
   })
