@@ -51,7 +51,7 @@ test('a copy on hold starts no engine and accepts no old credential until it is 
   onTestFinished(team.close)
   const [ada, key, slug] = [await member('Ada', 'admin'), await testKey('//Ada'), 'ab'.repeat(16)]
   const script = new Visitor((await ada.does('makeToken', { body: { name: 'CI' } })).secret)
-  await signInAsOwner(script, key)
+  await signInAsOwner(script, team, key)
   await database().statusPage.create({ data: { deploymentId: '0x01', slug, createdMs: 0 } })
   await withQuery(team.settings.databaseUrl, (query) => markRestored(query, { backupMs: 0, restoredMs: Date.now(), state: 'held' }))
   await team.engine.start()

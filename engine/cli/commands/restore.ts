@@ -6,6 +6,7 @@ import { inspectBackup } from '../../host/backup/inspect'
 import { restore } from '../../host/backup/restore'
 import { confirmFromShell } from '../../host/backup/review'
 import { checkIsArchive } from '../../host/backup/sealed-file'
+import { loadSavedEnv } from '../../host/start/saved-env'
 import { migrationsDir, runArchiveCommand } from '../archive-command'
 import { type Command, onlyFile, UsageError } from '../command'
 import { withInstallationDatabase } from '../installation-database'
@@ -63,7 +64,10 @@ export const command: Command = {
   },
 }
 
-const confirm = () => withInstallationDatabase(process.env, { task: 'confirmation' }, (url) => withQuery(url, confirmFromShell))
+function confirm(): Promise<string[]> {
+  loadSavedEnv(process.env)
+  return withInstallationDatabase(process.env, { task: 'confirmation' }, (url) => withQuery(url, confirmFromShell))
+}
 
 async function check(file: string, passphrase: string): Promise<string[]> {
   const { manifest, lines } = await inspectBackup(file, passphrase, migrationsDir)

@@ -15,8 +15,8 @@ import { FAULT_KINDS, type FaultPlan } from '../../simulator/faults'
 import { type FaultParts, faultPartsSchema } from '../../simulator/worker-faults'
 import { allowedAddresses } from './allowed-addresses'
 import { type PoolSetting, parsePool } from './pool-setting'
-import { parseMonitorUrl } from './safeguards/monitor-url'
 import { readNodesFile, readSettingsFile } from './settings-files'
+import { parseMonitorUrl, parsePublicUrl } from './url-settings'
 
 /** A chain that bricks may read: its CAIP-2 id, its RPC URLs and, if it has settings, its finality. */
 export type ReadableChain = Pick<ChainSettings, 'id' | 'rpcUrls' | 'typedUrls'> & Partial<Pick<ChainSettings, 'finality' | 'local'>>
@@ -219,15 +219,6 @@ function parseRetention(setting: string): RetentionRule {
     return { days: limit(days), runs: limit(runs), ...(deleteDays ? { deleteAfterDays: Number(deleteDays) } : {}) }
   throw new Fault('settings_invalid', `PHAT_KEEP_DETAILS is “${setting}”.`, {
     remedy: `Write it as “30 days” (at least ${MIN_DETAIL_DAYS}), “1000 runs”, “30 days, 1000 runs”, or “all”. To delete whole runs, add “, delete after 90 days” (at least ${MIN_DELETE_DAYS}).`,
-  })
-}
-
-/** Parses `PHAT_PUBLIC_URL`, and drops a trailing slash. @throws {Fault} `settings_invalid`. */
-function parsePublicUrl(text: string): string {
-  const url = URL.canParse(text) ? new URL(text) : undefined
-  if (url && /^https?:$/.test(url.protocol)) return `${url.origin}${url.pathname}`.replace(/\/+$/, '')
-  throw new Fault('settings_invalid', 'PHAT_PUBLIC_URL is not an HTTP or HTTPS URL.', {
-    remedy: 'Set it to the URL at which users open the app, such as https://oracle.example.com/phat.',
   })
 }
 

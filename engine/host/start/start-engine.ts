@@ -41,8 +41,8 @@ import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
 import { isHostLimited, watchOverload } from './overload'
 import { openRelayers } from './relayers'
-import { startAfterHold } from './safeguards/start-after-hold'
 import type { EngineSettings } from './settings'
+import { startAfterHold } from './start-after-hold'
 import { createScriptCheck } from './uses-scripts'
 
 // Thread programs are built next to this file. Tests run the TypeScript sources, and use the programs in dist/.

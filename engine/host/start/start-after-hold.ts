@@ -1,8 +1,8 @@
-import type { Store } from '../../../adapters/prisma/store'
-import type { Clock } from '../../../interfaces'
-import { describePendingRestore } from '../../../protocol/health/restore'
-import { type PollLoop, startPollLoop } from '../../../runtime/async/poll-loop'
-import type { RunningEngine } from '../../../runtime/run-engine'
+import type { Store } from '../../adapters/prisma/store'
+import type { Clock } from '../../interfaces'
+import { describePendingRestore } from '../../protocol/health/restore'
+import { type PollLoop, startPollLoop } from '../../runtime/async/poll-loop'
+import type { RunningEngine } from '../../runtime/run-engine'
 
 const POLL_MS = 2_000
 
