@@ -117,7 +117,7 @@ test('a browser that signs in again keeps its session id, and any other gets a n
 })
 
 test('a session that was signed out passes no check, and its id is not reused by the next sign-in', async () => {
-  vi.spyOn(databaseModule, 'database').mockReturnValue({ pass: { count: async () => 1 } })
+  vi.spyOn(databaseModule, 'database').mockReturnValue({ instance: { findFirst: async () => null }, pass: { count: async () => 1 } })
   const cookie = `${FIELDS}.${hmacOf(`${FIELDS}.status_pages`)}`
   expect(await ownersOrCodes(cookie)).toEqual([MISSING, MISSING, MISSING, MISSING])
   expect((await signInWith({}, requestWith(cookie))).id).not.toBe(ID)

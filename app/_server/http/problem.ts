@@ -92,7 +92,7 @@ export const statuses: Readonly<Record<string, number>> = {
   run_needs_message: 409,
   model_failed: 422,
   monitor_refused: 422,
-  restore_unconfirmed: 403,
+  restore_unconfirmed: 401,
   history_unavailable: 422,
   history_source_failed: 422,
   run_needs_chain: 409,
