@@ -12,6 +12,8 @@ const reply = z.object({
     .nullable()
     .meta({ description: 'The restore that waits for an admin, with up to 500 names in each section. Null if none does.' }),
 })
+export type SafeguardsReply = z.output<typeof reply>
+
 const adminRoute = { tag: 'Admin', reply, access: allow.admins } as const
 
 /** The outside monitor, the last backup, and the review of a restore. */

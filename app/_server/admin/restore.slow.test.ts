@@ -59,7 +59,7 @@ test('a copy on hold starts no engine and accepts no old credential until it is 
   expect(await root.does('getHealth')).toMatchObject({ state: 'degraded', restore: { problem: expect.stringContaining('on hold') } })
   expect([(await team.engine.health()).engines, await findPage(slug)]).toEqual([0, null])
   expect(await script.tries('confirmRestore')).toBe('restore_unconfirmed')
-  expect(await new Visitor().tries('signInByWallet', { body: await proofBy(key) })).toBe('restore_unconfirmed')
+  expect(await new Visitor().tries('signInByWallet', await proofBy(key))).toBe('restore_unconfirmed')
   expect((await root.does('getSafeguards')).restore.review).toMatchObject([{ names: ['Ada (admin)'] }, { names: ['CI (Ada)'] }])
   const { monitor } = await root.does('saveMonitor', { body: { url: `${team.source.origin}/hush` } })
   expect(monitor).toMatchObject({ pingedMs: null, error: expect.stringContaining('not confirmed') })

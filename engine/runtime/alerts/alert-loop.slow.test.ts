@@ -308,6 +308,16 @@ async function useOperators(...names: string[]) {
   }
 }
 
+test('a deployment fails once a quorum of its nodes has been offline for a minute', async () => {
+  const minute = await useOperators('North', 'East', 'South', 'West')
+  const scanner = createAlertScanner(deps)
+  await minute(scanner)
+  for (const isFailing of [false, true]) {
+    await minute(scanner, 'East', 'West')
+    expect((await health())?.problem?.cause === 'operators_offline').toBe(isFailing)
+  }
+})
+
 test('a committee without a spare member is reported once, and restarts neither raise nor end the alert', async () => {
   const minute = await useOperators('North', 'East', 'South', 'West')
   const scanner = createAlertScanner(deps)

@@ -57,6 +57,8 @@ export async function openCoordinator(
   const { settings, anvil } = installation
   const vault = openVault(settings.phatDir)
   const store = createStore(settings.databaseUrl, { connections: 4 })
+  // These nodes are called directly and never poll, so health must not judge them by their last poll.
+  store.committeePresence = async () => []
   const network = withChainReads(createHttp({ clock, allow: () => true }), { nodes: settings.chains, clock })
   const http: Http = sources
     ? { request: (request) => (chainOfUrl(request.url) === settings.homeChain ? network : sources).request(request) }

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
-import type { RouteReply } from '@/app/_schemas'
+import type { SafeguardsReply } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { TextLink } from '@/app/_ui/controls/text-link'
@@ -17,7 +17,7 @@ const texts = safeguardTexts.monitor
 const When = ({ atMs }: { atMs: number | null }) => (atMs === null ? texts.never : <TimeAgo atMs={atMs} />)
 
 /** Sets or removes the outside monitor, and shows its last ping and the last backup. */
-export function MonitorCard({ monitor, backupMs }: Pick<RouteReply<typeof routes.getSafeguards>, 'monitor' | 'backupMs'>) {
+export function MonitorCard({ monitor, backupMs }: Pick<SafeguardsReply, 'monitor' | 'backupMs'>) {
   const [url, setUrl] = useState('')
   const { run, busy, problem } = useMutation(
     async () => {

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { toastProblem, useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
-import type { RouteReply } from '@/app/_schemas'
+import type { SafeguardsReply } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { TextLink } from '@/app/_ui/controls/text-link'
@@ -18,7 +18,7 @@ const texts = safeguardTexts.restore
 const PAGES: Record<string, string> = { members: '/team', tokens: '/team', links: '/team', operators: '/operators' }
 
 /** Lists what a restore may have revived, and lets an admin confirm it. */
-export function RestoreCard({ backupMs, state, review }: NonNullable<RouteReply<typeof routes.getSafeguards>['restore']>) {
+export function RestoreCard({ backupMs, state, review }: NonNullable<SafeguardsReply['restore']>) {
   const [isReplacement, setReplacement] = useState(false)
   const { run, busy } = useMutation(() => callApi(routes.confirmRestore, {}).then(() => toast.ok(texts.done)), {
     onError: toastProblem(texts.failed),
