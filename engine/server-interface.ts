@@ -15,6 +15,7 @@ import type { UpgradeBase } from './protocol/deploy/approvers/draft-upgrade'
 import type { NodeLoad } from './protocol/deploy/operator-needs'
 import type { DeploymentHealth } from './protocol/health/health-of'
 import type { Recoverability } from './protocol/health/recoverability'
+import type { Safeguards } from './protocol/health/safeguards'
 import type { OffenceFile } from './protocol/offences/offence-file'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
@@ -138,6 +139,7 @@ export interface Engine
   deploymentHealth(ids?: readonly string[]): Promise<Map<string, DeploymentHealth>>
   /** Returns by id whether deployments would survive the loss of this installation, if they name operators and are not closed. */
   recoverability(ids: readonly string[]): Promise<Map<string, Recoverability>>
+  safeguards(): Promise<Safeguards>
   /** Whether the database responds to a trivial query. Returns within seconds. */
   databaseAnswers(): Promise<boolean>
   tallies(): Promise<MetricsSnapshot>

@@ -197,6 +197,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     health: () => viewHealth(cases),
     deploymentHealth: (ids) => assessDeployments(cases, { ids, probeChain }),
     recoverability: (ids) => viewRecoverability(cases, ids, existsSync(path.join(settings.phatDir, 'chain'))),
+    safeguards: store.safeguards,
     databaseAnswers: store.answers,
     tallies: () => store.tallies(clock.nowMs(), MIN_FAILING),
     network: () => viewNetwork(cases),

@@ -19,6 +19,7 @@ export const deployRequestSchema = z.object({
   signed: signedActSchema,
   workflowId: workflowId.optional(),
   revision: z.int().min(1).optional(),
+  isThrowawayKey: z.boolean().optional().meta({ description: 'The app sets it if the owner’s key exists only in a browser’s storage.' }),
   ciphertexts: z
     .array(sealCiphertextsSchema)
     .optional()

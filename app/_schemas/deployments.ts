@@ -292,6 +292,7 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   notices: z.array(noticeSchema),
   /** Whether the owner has an alert channel for this deployment, or a default channel. */
   hasAlertChannel: z.boolean(),
+  hasChecklist: z.boolean().optional(),
   /** Whether a history of values can be replayed through the running version. */
   canBacktest: z.boolean(),
   /** Canonical text of the newest version’s bundle. */

@@ -20,6 +20,7 @@ export const chainSchema = z.object({
     .int()
     .meta({ description: 'The value for `terms.chains[id].deliveryMultiplier` of a second-generation deployment.' }),
   isGroupCostly: z.boolean().optional().meta({ description: 'Whether a feed group can cost more gas here than separate writes.' }),
+  isExternal: z.boolean().optional().meta({ description: 'True for a `local` development chain that the installation does not run.' }),
   isGroupUnsafe: z.boolean().optional().meta({ description: 'Whether anyone can deliver a group’s report here without its last feed.' }),
   minFeedsToGroup: z.array(z.int().nullable()).optional().meta({
     description: 'The number of feeds from which a group saves gas, for each committee size from 1. Null means never. The default is 2.',

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
 import { Fault } from '@/bricks/kit'
 import { type createHttp, type Engine, openEngine, settingsFromEnv } from '@/engine/server'
 
@@ -90,4 +92,12 @@ export async function closeInstallation(): Promise<void> {
   const open = globalState.phatEngine
   delete globalState.phatEngine
   await open?.engine.close()
+}
+
+/** Whether a chain lives in the installation’s data folder. An Anvil node at `CHAIN_RPC_URL` has the setting `local`, but is not embedded. */
+export function isEmbeddedChain(id: string): boolean {
+  const { chains, substrateChains, settings } = installation()
+  return chains.get(id)?.settings.local
+    ? existsSync(path.join(settings.phatDir, 'chain'))
+    : substrateChains.get(id)?.settings.local === true
 }

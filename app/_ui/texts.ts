@@ -49,6 +49,7 @@ export const uiTexts = {
     goTo: 'Go to',
     look: 'Appearance',
     newWorkflow: 'New workflow',
+    checklist: 'Go-live checklist',
     trust: 'What is simulated, what is real',
     errors: 'Error codes',
   },

@@ -22,7 +22,10 @@ test('without a wallet the sheet says so, and a throwaway key of this browser fi
   await sheet.getByRole('button', { name: 'Use a throwaway key' }).click()
   await expect(sheet.getByText('Throwaway key, this browser only')).toBeVisible()
   await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
-  await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
+  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
+  await page.getByRole('button', { name: 'Go live' }).click()
+  await page.getByRole('link', { name: 'Add a chain' }).click()
+  await expect(page.getByRole('dialog').getByLabel('RPC URLs')).toBeVisible()
 })
 
 test('a late wallet is found, and the text to sign has the stake typed before and the regions picked after', async ({ page, context }) => {
@@ -178,7 +181,7 @@ test('a new version is signed only once its abandoned feed is accepted, and the 
   await page.keyboard.press('Escape')
   await page.reload()
   const live = page.getByRole('region', { name: 'Deployment status' })
-  await expect(live).toContainText('Running, version 1')
+  await expect(live).toContainText(/Running, version 1.*Local chain/)
   await expect(live.getByRole('link', { name: 'View runs' })).toHaveAttribute('href', /\/deployments\/0x/)
   await expect(live).not.toContainText('Undeployed changes')
 

@@ -148,6 +148,33 @@ test('an event of a sample contract starts a run that writes back within two blo
     await dialog.getByRole('button', { name: 'Resume' }).click()
     await expect.poll(async () => (await writes()).map(({ args }) => args.price)).toEqual([...prices, 4000n])
   })
+
+  await test.step('the command search finds the checklist, where items are fixed and waived', async () => {
+    const { pathname } = new URL(page.url())
+    const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true })
+    const dialog = page.getByRole('dialog')
+    await page.keyboard.press('Control+k')
+    await dialog.getByRole('combobox').fill('production')
+    await page.getByRole('option', { name: 'Go-live checklist' }).click()
+    await dialog.locator(`a[href="${pathname}"]`).click()
+
+    await button('Fix: Budget').click()
+    await button(/^Set a budget on/).click()
+    await dialog.locator('input:visible').last().fill('5')
+    await page.keyboard.press('Enter')
+    await button('Waive: Backup').click()
+    await dialog.getByRole('textbox', { name: 'Reason' }).fill('A test chain')
+    await button('Waive').click()
+    await button(/done, 1 waived$/).click()
+    await expect(page.getByText('Its daily spending is limited.')).toBeVisible()
+    await button('Undo: Backup').click()
+    await expect(button('Waive: Backup')).toBeVisible()
+
+    await button('Fix: Approvers').click()
+    expect(await findSeriousViolations(page)).toEqual([])
+    await button('Name approvers').click()
+    await expect(dialog.getByRole('textbox', { name: /^Approvers’ addresses/ })).toBeVisible()
+  })
 })
 
 test('a threshold on a balance alerts once, and again only after it was left', async ({ page }) => {

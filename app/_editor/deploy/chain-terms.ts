@@ -9,7 +9,7 @@ type GroupFact = 'isGroupCostly' | 'isGroupUnsafe' | 'minFeedsToGroup'
 
 /** A chain of this installation, as far as the terms depend on it. The optional fields exist in one family only. */
 export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
-  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'forkGas' | GroupFact | 'samples' | 'local'>> &
+  Partial<Pick<ChainInfo, 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'forkGas' | GroupFact | 'samples' | 'local' | 'isExternal'>> &
   Partial<Pick<SubstrateChainInfo, 'ss58Prefix' | 'isWritable'>>
 
 /** The feed settings of one chain, as they are typed. An empty controller means nobody. */

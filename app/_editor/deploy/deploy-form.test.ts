@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { emptyGraph, type SettlementPoint } from '@/engine/core'
 import { initialForm, readStake, readTargets, readTerms } from './deploy-form'
+import { presetForm } from './sections/preset-form'
 
 const feed: SettlementPoint = { slot: 0, node: 'n6', interface: 'write(int256,uint64)', feed: { decimals: 8, description: 'ETH / USD' } }
 const call: SettlementPoint = { slot: 1, node: 'n7', interface: 'set(uint256)' }
@@ -84,4 +85,13 @@ test('a stake is a whole number within the balance', () => {
   const form = initialForm(emptyGraph(), [feed], first.chains)
   expect(readTerms({ ...form, stake: '10,001' }, first, { bundleId, freePha: 10_000 })).toMatchObject({ ok: false })
   expect(readTerms({ ...form, stake: '10,000' }, first, { bundleId, freePha: 10_000 })).toMatchObject({ ok: true })
+})
+
+test('a link moves every write to its chain without a contract’s address, unless the chain is unknown', () => {
+  const chains = [...first.chains, { id: 'eip155:1', name: 'Ethereum' }]
+  const form = initialForm(emptyGraph(), [feed, call], chains)
+  form.targets.n7 = [{ chain: LOCAL, contract: address }]
+  const targetsOn = (chain: string) => presetForm(form, { chains: [chain], hasOperators: false }, [feed, call], chains).targets
+  expect(targetsOn('eip155:1')).toEqual({ n6: [{ chain: 'eip155:1', contract: 'feed' }], n7: [{ chain: 'eip155:1', contract: '' }] })
+  expect(targetsOn('eip155:2')).toEqual(form.targets)
 })

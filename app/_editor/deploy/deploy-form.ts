@@ -161,6 +161,8 @@ export interface FormContext {
   chains: readonly OfferedChain[]
   /** The terms of the deployment that is upgraded. */
   running?: DeploymentTerms | undefined
+  /** The terms that the sheet was opened to change, which it shows first. */
+  focus?: 'controller' | 'operators' | 'approvers' | 'newVersion' | undefined
 }
 
 /**

@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react'
 import type { Problem } from '@/app/_client/api'
 import { THROWAWAY } from '@/app/_features/wallet'
+import { isTrialChain } from '@/app/_format/chain-names'
 import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
@@ -14,13 +15,14 @@ import type { ApplySettings } from '../backtest/backtest-sheet'
 import { isUntitled } from '../save/is-untitled'
 import { AdvancedSection } from './advanced/advanced-section'
 import { splitChainSettings } from './advanced/fold'
+import { ApproversSection } from './approvers/approvers-section'
 import type { OfferedChain } from './chain-terms'
 import { ChecksLine } from './checks/checks-line'
 import type { DryRunControl, LastDryRun } from './checks/dry-run-check'
 import { useStressCheck } from './checks/stress-check'
 import { ConsequenceCount, ConsequencesSection } from './consequences/consequences-section'
 import { explainUnconfirmed, listConsequences } from './consequences/list-consequences'
-import type { DeployForm } from './deploy-form'
+import type { DeployForm, FormContext } from './deploy-form'
 import { operatorTexts } from './operator-texts'
 import { LazyRehearsalLine } from './rehearsal/lazy-rehearsal-line'
 import { useRehearsal } from './rehearsal/use-rehearsal'
@@ -40,12 +42,14 @@ import { SubstrateSection } from './substrate/substrate-section'
 import { listTermChanges } from './term-changes'
 import { deployTexts } from './texts'
 import { useDeploy } from './use-deploy'
-import type { Purpose } from './use-purpose'
+import { forgetNewDeploymentLink, type Purpose } from './use-purpose'
 import type { QuoteRequest } from './use-quote'
 import { useWarnings } from './use-warnings'
 import { listWorkflowChanges } from './workflow-changes'
 
 const catalogue = catalogueOf(bricks)
+
+export type SheetFocus = NonNullable<FormContext['focus']>
 
 /** What the sheet deploys. If the owner already has a deployment of this workflow, the sheet offers to upgrade it. */
 export interface DeploySheetProps {
@@ -60,6 +64,7 @@ export interface DeploySheetProps {
   replacesOperatorIn?: string
   /** The deployment to upgrade, if `graph` is the one that it runs with some settings changed. Its terms stay as they are. */
   upgrades?: string
+  focus?: SheetFocus
   onDeployed?: () => void
   /** Absent outside the editor, where the sheet only reports the last dry run. */
   dryRun?: DryRunControl
@@ -106,14 +111,17 @@ export function FormSheet(props: FormSheetProps) {
         forkGas: chain.forkGas && { ...chain.forkGas, callMultiplier: 1, groupMultiplier: 1 },
       }))
     : chains
-  const context = { chains: offered, running: upgrade?.terms }
+  const { focus } = props
+  const context = { chains: offered, running: upgrade?.terms, focus }
   const onDeployed = () => {
     if (name !== graph.name) props.onRename?.(name)
+    forgetNewDeploymentLink()
     props.onDeployed?.()
   }
   const deploying = useDeploy(
     { graph, name, workflowId, revision, upgrade, runningGraph, calls: lastDryRun.calls, typed, onType, onSign, onFail, onDeployed },
     offered,
+    { chains: upgrade ? [] : purpose.linkedChains, hasOperators: focus === 'operators' },
   )
   const { form, change, quote, quoteProblem, compiled, settlements, stage, generation, isQuoted } = deploying
   const diagnostics = useWarnings(graph)
@@ -134,9 +142,15 @@ export function FormSheet(props: FormSheetProps) {
   const isLocked = stage.phase !== 'editing' && stage.phase !== 'failed'
   const { forward } = splitChainSettings(form, context)
   const isTrial = Object.values(form.targets).every((drafts) =>
-    drafts.every(({ chain }) => chains.some(({ id, local }) => id === chain && local)),
+    drafts.every(({ chain }) => chains.some((one) => one.id === chain && isTrialChain(one))),
   )
   const runBy = <RunBySection {...policy} context={context} directory={deploying.directory} />
+  const chainSettings = (
+    <>
+      {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />}
+      <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />
+    </>
+  )
   // In one column, the aside comes last, where the cost would need a scroll.
   const isOneColumn = useMediaQuery('(width < 48rem)')
   const isTall = useMediaQuery('(height >= 40rem)')
@@ -157,7 +171,7 @@ export function FormSheet(props: FormSheetProps) {
             isStressing={stress.test?.state === 'running'}
             isRehearsing={upgrade !== undefined && rehearsal.status.state === 'running'}
           />
-          <PurposeSection purpose={purpose} feeds={quote?.change?.feeds} />
+          <PurposeSection purpose={purpose} chains={chains} feeds={quote?.change?.feeds} />
           {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}
           {isReplacing && (
             <SheetSection title={operatorTexts.replace}>
@@ -169,7 +183,9 @@ export function FormSheet(props: FormSheetProps) {
               )}
             </SheetSection>
           )}
-          {isReplacing && runBy}
+          {(isReplacing || focus === 'operators') && runBy}
+          {focus === 'controller' && chainSettings}
+          {focus === 'approvers' && <ApproversSection {...policy} context={context} />}
           <ChecksLine
             graph={graph}
             lastDryRun={keepsTerms ? undefined : lastDryRun}
@@ -190,10 +206,9 @@ export function FormSheet(props: FormSheetProps) {
           {quote?.change && <FeedsSection feeds={quote.change.feeds} />}
           {compiled && <PermissionsSection compiled={compiled} quote={quote} chains={chains} />}
           {settlements.length > 0 && <TargetsSection {...policy} {...{ graph, settlements, chains, isQuoted }} problem={quoteProblem} />}
-          {!isReplacing && runBy}
+          {!isReplacing && focus !== 'operators' && runBy}
           {quote && isQuoted && <TimingSection timing={quote.timing} graph={graph} onEdit={props.onEdit} />}
-          {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />}
-          <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />
+          {focus !== 'controller' && chainSettings}
           {quote && <WatchSection quote={quote} />}
           <AdvancedSection {...policy} context={context} settlements={settlements} revision={revision} />
         </fieldset>

@@ -22,7 +22,7 @@ export const deployTexts = {
   carryState: 'Carry the state over',
   carryUnpacks: 'This unpacks the custom brick around it.',
   purpose: 'Deploy as',
-  newVersion: (name: string) => `New version of ${name}`,
+  newVersion: (name: string, chains: string) => `New version of ${name}${chains && ` on ${chains}`}`,
   versionNote: (n: number) => `version ${n} to ${n + 1}`,
   newDeployment: 'New deployment',
   newDeploymentNote: 'with its own feed and stake',

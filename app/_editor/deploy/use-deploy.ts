@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { refreshQueries } from '@/app/_client/use-query'
-import { signAct, useWallet, useWalletRequest } from '@/app/_features/wallet'
+import { signAct, THROWAWAY, useWallet, useWalletRequest } from '@/app/_features/wallet'
 import { expiryToSign } from '@/app/_features/wallet/act-time'
 import { sendAct } from '@/app/_features/wallet/send-act'
 import type { Proposal } from '@/app/_schemas'
@@ -29,6 +29,7 @@ import {
 import { draftAct, type Upgraded } from './draft-act'
 import { startFirstRun, startsFirstRun, waitsForSchedule } from './first-run'
 import { operatorTexts } from './operator-texts'
+import { type FormPreset, presetForm } from './sections/preset-form'
 import { withPlaceholderController } from './substrate/substrate-terms'
 import { deployTexts } from './texts'
 import { useOperators } from './use-operators'
@@ -73,10 +74,14 @@ export type DeployPhase =
 export function useDeploy(
   { graph, name, workflowId, revision, upgrade, runningGraph, calls, typed, onType, onSign, onFail, onDeployed }: DeploySubject,
   chains: readonly OfferedChain[],
+  preset: FormPreset,
 ) {
   const { account, isGone } = useWallet()
   const compiled = useMemo(() => compile(graph, catalogue, { deploying: true }).compiled, [graph])
-  const [initial] = useState(() => initialForm(graph, compiled?.settlements ?? [], chains, upgrade?.terms, runningGraph))
+  const [initial] = useState(() => {
+    const settlements = compiled?.settlements ?? []
+    return presetForm(initialForm(graph, settlements, chains, upgrade?.terms, runningGraph), preset, settlements, chains)
+  })
   const callGas = useMemo(() => (compiled ? maxCallGasOf(compiled, catalogue) : undefined), [compiled])
   const form: DeployForm = { ...(typed ?? initial), callGas, signer: account ? (upgrade?.owner ?? account.owner) : undefined }
   const [stage, setStage] = useState<DeployPhase>({ phase: 'editing' })
@@ -142,6 +147,7 @@ export function useDeploy(
       const body = {
         graph: named,
         signed,
+        isThrowawayKey: account.source === THROWAWAY,
         ...(workflowId === undefined ? {} : { workflowId }),
         ...(revision === undefined ? {} : { revision }),
       }

@@ -22,6 +22,8 @@ export interface Purpose {
   runningGraph: Deployment['graph'] | undefined
   /** True if another account has deployed this workflow. Only that account can sign a new version of its deployment. */
   hasOtherOwner: boolean
+  /** The chains that the URL’s `chain` parameters preselect for a new deployment. */
+  linkedChains: string[]
   waiting: boolean
   problem: Problem | undefined
 }
@@ -58,9 +60,15 @@ export function usePurpose(workflowId: string | undefined, fixedDeploymentId?: s
         : undefined,
     runningGraph: running?.graph,
     hasOtherOwner: active.length > choices.length,
+    linkedChains: new URLSearchParams(globalThis.location?.search).getAll('chain'),
     waiting: (shouldQuery && deploymentsQuery.state === 'loading') || (chosen !== NEW && detail === undefined),
     problem: detail?.problem ?? (deploymentsQuery.state === 'failed' && shouldQuery ? deploymentsQuery.problem : undefined),
   }
+}
+
+/** Removes a link’s request for a new deployment from the URL, so that the next signature upgrades it instead of creating a third. */
+export function forgetNewDeploymentLink(): void {
+  if (new URLSearchParams(location.search).get('upgrade') === NEW) history.replaceState(null, '', location.pathname)
 }
 
 /** Loads a deployment with its current terms. Returns undefined while it is loading, and for {@link NEW}. */

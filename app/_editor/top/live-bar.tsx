@@ -1,5 +1,6 @@
 'use client'
 import { HealthBadge } from '@/app/_features/health/health-badge'
+import { chainNamesOf } from '@/app/_format/chain-names'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { Badge } from '@/app/_ui/display/badge'
 import { routes } from '../../_client/api'
@@ -20,15 +21,18 @@ export function LiveBar({ workflowId }: { workflowId: string }) {
   const bundleId = useBundleId()
   const run = useRun()
   const deployments = query.state === 'ready' ? query.data.deployments.filter(({ status }) => status !== 'closed') : []
+  const chainQuery = useQuery(routes.listChains, {}, { enabled: deployments.length > 0 })
+  const chains = chainQuery.state === 'ready' ? [...chainQuery.data.chains, ...chainQuery.data.substrateChains] : []
   if (deployments.length === 0) return null
   return (
     <section
       aria-label={texts.label}
       className="flex min-h-8 shrink-0 flex-wrap items-center gap-x-6 border-line border-b bg-panel px-3 text-xs"
     >
-      {deployments.slice(0, MAX_SHOWN).map(({ id, status, version, health, bundleId: deployedId }) => (
+      {deployments.slice(0, MAX_SHOWN).map(({ id, status, version, health, bundleId: deployedId, ...targets }) => (
         <div key={id} className="flex flex-wrap items-center gap-x-3">
           <span className="font-medium">{status === 'running' ? texts.live(version) : texts.version(version)}</span>
+          <span className="text-ink-2 empty:hidden">{chainQuery.state !== 'loading' && chainNamesOf(targets, chains)}</span>
           <HealthBadge health={health} />
           <TextLink href={`/deployments/${id}`} className="py-1">
             {texts.runs}

@@ -1,6 +1,6 @@
 'use client'
 import { Plus } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { RequireRole } from '@/app/_client/require-role'
 import { Button } from '@/app/_ui/controls/button'
 import { Select } from '@/app/_ui/controls/select'
@@ -29,6 +29,11 @@ export function ChainHeader({
   onChoose: (id: string) => void
 }) {
   const [isAdding, setAdding] = useState(false)
+  useEffect(() => {
+    if (!new URLSearchParams(location.search).has('add')) return
+    setAdding(true)
+    history.replaceState(null, '', location.pathname)
+  }, [])
   return (
     <>
       <PageHeader

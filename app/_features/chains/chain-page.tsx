@@ -1,5 +1,5 @@
 'use client'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { routes } from '@/app/_client/api'
 import { QueryView, StaleQueryBanner } from '@/app/_client/query-view'
 import { RequireRole } from '@/app/_client/require-role'
@@ -35,6 +35,7 @@ const DELIVERY_GAS_MS = 30_000
 export function ChainPage() {
   const query = useQuery(routes.listChains, {}, { refreshMs: REFRESH_MS })
   const [chosen, choose] = useState<string>()
+  useEffect(() => choose(new URLSearchParams(location.search).get('id') ?? undefined), [])
   if (query.state === 'loading') return <PageSkeleton />
   if (query.state === 'failed')
     return (

@@ -17,6 +17,7 @@ import { PageSkeleton } from '@/app/_ui/display/skeleton'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { PageHeader } from '@/app/_ui/layout/page-header'
 import { lazyComponent } from '@/app/_ui/lazy-component'
+import { GoLiveLine } from './checklist/go-live-line'
 import { editorHrefOf } from './editor-href'
 import { Lead } from './lead/lead'
 import { Notices } from './notices'
@@ -25,6 +26,7 @@ import { deploymentTexts as texts } from './texts'
 
 const WatchSummary = lazyComponent(() => import('./watch-card').then(({ WatchSummary }) => WatchSummary), { rare: true })
 const OpenItemsCard = lazyComponent(() => import('./open-items/open-items-card').then(({ OpenItemsCard }) => OpenItemsCard), { rare: true })
+const ChecklistCard = lazyComponent(async () => (await import('./checklist/checklist-card')).ChecklistCard, { rare: true })
 
 const REFRESH_MS = 4000
 const CHAIN_MS = 15_000
@@ -54,10 +56,12 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
   const chains = useQuery(routes.listChains, {}, { refreshMs: CHAIN_MS })
   const evmChains = chains.state === 'ready' ? chains.data.chains : []
   const substrateChains = chains.state === 'ready' ? chains.data.substrateChains : []
+  const allChains = [...evmChains, ...substrateChains]
   const statistics = useQuery(routes.getDeploymentStatistics, { params: { id: deployment.id } }, { refreshMs: STATISTICS_MS })
   const sources = statistics.state === 'ready' ? statistics.data.sources.list : []
   const isGuest = useSession()?.kind === 'guest'
   const editorHref = editorHrefOf(deployment)
+  const isTrial = !deployment.hasChecklist && deployment.targets.length + deployment.substrateTargets.length > 0
   return (
     <PageBody>
       <PageHeader
@@ -69,7 +73,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
             {deployment.usesDemoData && <DemoDataBadge />}
           </>
         }
-        text={deployment.watch && <WatchSummary watch={deployment.watch} chains={[...evmChains, ...substrateChains]} />}
+        text={deployment.watch && <WatchSummary watch={deployment.watch} chains={allChains} />}
         actions={
           deployment.role !== 'viewer' && (
             <>
@@ -90,9 +94,13 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       {banner}
       <Notices deployment={deployment} chains={evmChains} substrateChains={substrateChains} sources={sources} />
       {!isGuest && <PublishingNotice deployment={deployment} />}
-      {deployment.health.openItems && <OpenItemsCard deployment={deployment} chains={[...evmChains, ...substrateChains]} />}
+      {deployment.health.openItems && <OpenItemsCard deployment={deployment} chains={allChains} />}
       <Lead deployment={deployment} chains={evmChains} />
-      {deployment.status === 'running' && !deployment.hasAlertChannel && <NoAlertChannel owner={deployment.owner} />}
+      {deployment.hasChecklist && !isGuest && <ChecklistCard deployment={deployment} chains={allChains} />}
+      {isTrial && editorHref !== undefined && <GoLiveLine deployment={deployment} chains={allChains} />}
+      {deployment.status === 'running' && !deployment.hasAlertChannel && !deployment.hasChecklist && (
+        <NoAlertChannel owner={deployment.owner} />
+      )}
       <DeploymentTabs deployment={deployment} chains={evmChains} substrateChains={substrateChains} statistics={statistics} />
     </PageBody>
   )

@@ -2,6 +2,7 @@ import type { Operation } from '../route'
 import { budgetRoutes } from './budget-routes'
 import { chainRoutes } from './chain-routes'
 import { chainSettingsRoutes } from './chain-settings-routes'
+import { checklistRoutes } from './checklist-routes'
 import { compileRoutes, compileStreams } from './compile-routes'
 import { customBrickRoutes } from './custom-brick-routes'
 import { deploymentRoutes } from './deployment-routes'
@@ -36,6 +37,7 @@ export const routes = {
   ...releaseRoutes,
   ...proposalRoutes,
   ...openItemRoutes,
+  ...checklistRoutes,
   ...rehearsalRoutes,
   ...runRoutes,
   ...drawingRoutes,

@@ -75,7 +75,7 @@ const changing = names.filter((name) => !reading.includes(name))
 function about(name: OperationName, { workflow, deployment, run }: Made) {
   const { path } = operations[name]
   const id = path.includes('deployments/') ? deployment : path.startsWith('runs') ? run : workflow
-  return { params: { id, run, n: '1', worker: '1', step: 'store', chain: 'eip155:31337', key: key.owner } }
+  return { params: { id, run, n: '1', worker: '1', step: 'store', item: 'sources', chain: 'eip155:31337', key: key.owner } }
 }
 
 /** Those of some operations that are not refused with a code. */

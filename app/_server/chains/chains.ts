@@ -13,7 +13,7 @@ import {
   readForkRules,
 } from '@/engine/server'
 import { database } from '../database'
-import { installation } from '../installation'
+import { installation, isEmbeddedChain } from '../installation'
 import { coinPriceOf } from './coin-prices'
 import { isBalanceLow } from './low-balance'
 import { readMetering } from './read-metering'
@@ -106,6 +106,7 @@ async function viewChain(
     ...(groupSizes.some((feeds) => feeds !== MIN_FEEDS_TO_GROUP) && { minFeedsToGroup: groupSizes }),
     ...(forkGas && { forkGas }),
     samples: samplesOf(chain.settings),
+    ...(local && !isEmbeddedChain(id) && { isExternal: true }),
     ...(isRevive && { isGroupUnsafe: true }),
     // Other chains’ URLs may hold an access key.
     publicRpcUrl: local ? (rpcUrls[0] ?? null) : null,

@@ -17,6 +17,7 @@ import { bundleToDeploy, requireBundle } from '../bundles/compile'
 import { database } from '../database'
 import { addRequestFacts } from '../http/request-facts'
 import { installation } from '../installation'
+import { recordKeyOrigin } from '../owners/key-origin'
 import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
@@ -122,6 +123,7 @@ function send(signed: SignedAct, action: OwnerAct['action'], id: string) {
 async function sendTerms(body: DeployBody, request: Request): Promise<RouteReply<typeof routes.deploy>> {
   const prepared = await prepareVersion(body)
   const { deployment, version } = await installation().deploy({ ...prepared.version, signed: body.signed })
+  await recordKeyOrigin(body.signed.act.owner, body.isThrowawayKey)
   const warnings = await prepared.listWarnings(request)
   return { id: deployment, version, ...(warnings.length > 0 && { warnings }) }
 }

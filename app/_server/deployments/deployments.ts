@@ -14,7 +14,7 @@ import {
 } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
-import { installation } from '../installation'
+import { installation, isEmbeddedChain } from '../installation'
 import { presentAlerts } from '../owners/alerts'
 import { deploymentUnknown, type VersionTerms, withTerms } from '../queries/deployment-rows'
 import { findFailing } from '../queries/failing'
@@ -32,9 +32,10 @@ import { findVersionGraph } from './version-graphs'
 import { viewWatch } from './watch-view'
 
 /** Returns a deployment with its versions and its feeds’ current values. @throws {Fault} `deployment_unknown`. */
-export async function getDeployment({
-  params: { id },
-}: RouteCall<typeof routes.getDeployment>): Promise<RouteResult<typeof routes.getDeployment>> {
+export const getDeployment = ({ params: { id } }: RouteCall<typeof routes.getDeployment>) => viewDeployment(id)
+
+/** Builds the reply of {@link getDeployment}, with nothing redacted. */
+export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<typeof routes.getDeployment>> {
   const db = database()
   const row = await findDeployment(db, id)
   const [summary] = await summarize(db, [row])
@@ -109,6 +110,7 @@ export async function getDeployment({
       code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
     ),
     hasAlertChannel: await installation().hasDestination(ownerKeySchema.parse(row.ownerKey), id),
+    hasChecklist: row.status !== 'closed' && ![...summary.chains, ...(summary.substrateChains ?? [])].every(isEmbeddedChain),
     canBacktest: explainNoBacktest(content, catalogue) === undefined,
     bundle: text,
     graph: (await findVersionGraph(db, id, newest.n)).graph,

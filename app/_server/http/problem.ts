@@ -83,6 +83,7 @@ export const statuses: Readonly<Record<string, number>> = {
   run_ended: 409,
   run_on_its_way: 409,
   nothing_missing: 409,
+  checklist_changed: 409,
   open_items_changed: 409,
   retry_too_early: 409,
   retry_refused: 409,

@@ -9,6 +9,7 @@ import { presentProposal } from '../deployments/proposal-view'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
+import { recordKeyOrigin } from '../owners/key-origin'
 import { writeApproverEntry } from '../team/audit'
 import { withinLinkLimit } from './link-limit'
 import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
@@ -38,6 +39,7 @@ export async function createProposal(
     graph && signed.act.action === 'upgrade' ? { ...(await prepareVersion({ ...body, graph })), graph } : await prepareKeptVersion(body)
   const proposer = (await callerOf(request)).member?.id ?? null
   const proposal = await installation().propose({ signed, proposer, recovery, version: prepared?.version })
+  if (prepared) await recordKeyOrigin(signed.act.owner, body.isThrowawayKey)
   if (prepared && proposal.status === 'pending') await startRehearsal(proposal, prepared.graph, request)
   const warnings = (await prepared?.listWarnings(request)) ?? []
   return { ...presentProposal(proposal, request), ...(warnings.length > 0 && { warnings }) }

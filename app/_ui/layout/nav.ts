@@ -39,6 +39,7 @@ export const iconEntries = [
 export const paletteEntries: readonly NavEntry[] = [
   ...mainEntries.flatMap((entry) => entry.pages ?? entry),
   ...iconEntries,
+  { href: '/deployments?checklist=1', label: uiTexts.palette.checklist, words: 'go live production mainnet backup' },
   { href: '/team', label: uiTexts.nav.team, words: 'members invite roles account sessions api tokens audit log' },
   { href: '/operator', label: uiTexts.nav.admin, words: 'usage stop refused' },
   { href: '/docs/trust', label: uiTexts.palette.trust, words: 'trust security enclave simulated real' },

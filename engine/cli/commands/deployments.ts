@@ -6,6 +6,7 @@ import type { Client, InputOf } from '../../sdk/client'
 import { listProposals, withdrawProposal } from '../approving/manage-proposals'
 import { printProposed } from '../approving/propose'
 import { type Command, EXIT, UsageError } from '../command'
+import { runChecklist } from '../deploying/checklist'
 import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
 import { findOpenItem, manageOpenItems, readItemChoice } from '../deploying/open-items'
 import { readOwner } from '../deploying/options'
@@ -30,6 +31,10 @@ const OPTIONS = {
   until: { type: 'string' },
   from: { type: 'string' },
   keep: { type: 'string', multiple: true },
+  waive: { type: 'string', multiple: true },
+  unwaive: { type: 'string', multiple: true },
+  'alert-channel': { type: 'string' },
+  reason: { type: 'string' },
   out: { type: 'string' },
   'catch-up': { type: 'boolean', default: false },
   follow: { type: 'boolean', default: false },
@@ -41,6 +46,7 @@ const ACTIONS = [
   'pause',
   'resume',
   'close',
+  'checklist',
   'items',
   'dismiss',
   'release',
@@ -57,6 +63,7 @@ phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
+phat deployments checklist ID|FILE [--key-file KEY] [--waive ITEM --reason TEXT] [--unwaive ITEM]
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
@@ -69,6 +76,7 @@ pause, resume and close sign nothing if the deployment is already in that state.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
 release lets held values through their Jump limits, and starts a run if the workflow can be run manually.
+checklist prints the go-live checklist, and exits with 1 while anything on it is open. With --json, it prints {ok, id, items}.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
 retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
@@ -94,6 +102,10 @@ If a withheld version changes both the workflow and the approvers, pass it with 
   --for DURATION        how long the ranges pass, up to 7d (default: 6h, or 48h if the release starts no run)
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
+  --waive ITEM          accept a checklist item, such as backup, until it gets worse; repeatable
+  --reason TEXT         why it is waived, in up to 200 characters
+  --unwaive ITEM        undo a waiver; repeatable
+  --alert-channel FILE  with checklist, set and test the deployment’s alert channel. FILE has the Notify brick’s settings, such as {"channel": "slack", "url": "…"}
   --from EVIDENCE       the evidence of the deployment’s newest run
   --keep FILE           a file with signed actions that must stay valid: older evidence, or the output of phat recover --json; repeatable
   --out FILE            the new file for the proposal
@@ -109,6 +121,8 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
     if (verb !== 'release' && (values.pair ?? values.margin ?? values.for) !== undefined)
       throw new UsageError('--pair, --margin and --for apply only to release.')
+    if (verb !== 'checklist' && (values.waive ?? values.unwaive ?? values.reason ?? values['alert-channel']) !== undefined)
+      throw new UsageError('--waive, --unwaive, --reason and --alert-channel apply only to checklist.')
     if (values['catch-up'] && verb !== 'resume') throw new UsageError('--catch-up applies only to resume.')
     if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
@@ -122,6 +136,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     const action = ACTIONS.find((one) => one === verb)
     if (!action || rest.length > 1) throw new UsageError(`Specify list, or else one of ${ACTIONS.join(', ')} with one id, file or link.`)
     if (values.follow && action !== 'run' && action !== 'retry') throw new UsageError('--follow applies only to run and retry.')
+    if (action === 'checklist') return runChecklist(rest[0], values)
     if (action === 'items' || action === 'dismiss') {
       await manageOpenItems(rest[0], choice, values)
       return EXIT.ok

@@ -105,6 +105,13 @@ export function createAlertScanner(deps: AlertDeps) {
     if (JSON.stringify(alert) !== JSON.stringify(known)) await store.saveAlert(alert)
   }
 
+  /** A delivered alert shows that a channel works, even if its test message failed. */
+  async function clearFailedTest(to: Addressee, sentMs: number) {
+    const failed = (await store.alerts(to.owner)).filter(({ problem, sinceMs }) => problem !== null && sinceMs <= sentMs)
+    for (const test of failed)
+      if (test.subject === (await findAlertDestination(deps, to))?.name) await store.saveAlert(markAlertSent(test, sentMs))
+  }
+
   /** Sends one message for alerts that are due, and stores whether it was delivered. */
   async function sendAndRecord(items: readonly Item[], to: Addressee, message: Message) {
     const nowMs = clock.nowMs()
@@ -113,7 +120,10 @@ export function createAlertScanner(deps: AlertDeps) {
       message.key,
     )
     const outcome = await sendNotification(deps, to, message, recipients).then(
-      (wasSent) => (alert: AlertRecord) => (wasSent ? markAlertSent(alert, nowMs) : alert),
+      async (wasSent) => {
+        if (wasSent) await clearFailedTest(to, nowMs)
+        return (alert: AlertRecord) => (wasSent ? markAlertSent(alert, nowMs) : alert)
+      },
       (error: unknown) => (alert: AlertRecord) => recordFailedAlert(alert, message.key, Fault.from(error), nowMs),
     )
     for (const { alert, known } of items) await save({ alert: outcome(alert), known })

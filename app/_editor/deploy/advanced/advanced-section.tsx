@@ -64,7 +64,7 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
           <CommitteeSection {...policy} />
           {hasWorkers && <ConfidenceSection {...policy} />}
           {hasWorkers && <RegionsSection {...policy} />}
-          <ApproversSection {...policy} context={context} />
+          {context.focus !== 'approvers' && <ApproversSection {...policy} context={context} />}
           <StakeSection {...policy} />
           {mayRewindState(form, context.running) && <StateSection {...policy} />}
           {quote && <RequestRateSection hosts={quote.hosts} chains={context.chains} />}

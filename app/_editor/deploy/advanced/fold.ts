@@ -1,3 +1,4 @@
+import { isTrialChain } from '@/app/_format/chain-names'
 import type { Quote } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
 import { type OfferedChain, readAccount } from '../chain-terms'
@@ -10,10 +11,14 @@ import { controllerText, readController } from '../substrate/substrate-terms'
  * matters: on a chain that is not local, or if operators could lose their keys. An upgrade has made that choice for the chains that it has.
  * On a Substrate chain that is not local, the warning about custody always stays in view.
  */
-export function splitChainSettings(form: DeployForm, { chains, running }: FormContext): Record<'forward' | 'folded', OfferedChain[]> {
+export function splitChainSettings(
+  form: DeployForm,
+  { chains, running, focus }: FormContext,
+): Record<'forward' | 'folded', OfferedChain[]> {
+  if (focus === 'controller') return { forward: [...chains], folded: [] }
   const { evm, substrate } = splitByFamily(chains)
   const forward = [
-    ...evm.filter(({ id, local }) => (!local || form.runBy !== 'workers') && !running?.chains?.[id]),
+    ...evm.filter((chain) => (!isTrialChain(chain) || form.runBy !== 'workers') && !running?.chains?.[chain.id]),
     ...substrate.filter(({ local }) => !local),
   ]
   return { forward, folded: chains.filter((chain) => !forward.includes(chain)) }
@@ -32,7 +37,7 @@ export function needsAttention(form: DeployForm, quote: Quote | undefined, conte
   return (
     stakeError(form, quote) !== undefined ||
     lacksWorkers(form, quote) ||
-    !approversOfForm(form, context).ok ||
+    (context.focus !== 'approvers' && !approversOfForm(form, context).ok) ||
     (form.state !== 'keep' && mayRewindState(form, context.running)) ||
     evm.some(({ id }) => isWarned(id) || readAccount(form.chains[id]?.controller ?? '') === undefined) ||
     substrate.some(lacksController)

@@ -1,5 +1,5 @@
 import { callApi, routes } from '@/app/_client/api'
-import { signAct, type WalletAccount } from '@/app/_features/wallet'
+import { signAct, THROWAWAY, type WalletAccount } from '@/app/_features/wallet'
 import { expiryOfAct } from '@/app/_features/wallet/send-act'
 import type { Deployment, Proposal } from '@/app/_schemas'
 import { checkApprovers, graphSchema, type TermsAct, upgradeFieldsOf } from '@/engine/core'
@@ -9,7 +9,11 @@ import { checkApprovers, graphSchema, type TermsAct, upgradeFieldsOf } from '@/e
  * roll the state back a second time.
  * @throws {Fault} `act_unfit`, the wallet’s faults, and the API’s problems.
  */
-export async function proposeOwner(deployment: Deployment, { owner, address }: WalletAccount, signal: AbortSignal): Promise<Proposal> {
+export async function proposeOwner(
+  deployment: Deployment,
+  { owner, address, source }: WalletAccount,
+  signal: AbortSignal,
+): Promise<Proposal> {
   const { id, name, instance, keyChanges } = deployment
   const version = deployment.versions.find(({ n }) => n === deployment.version)
   if (!version || !('terms' in version.signed.act)) throw new Error(`The deployment ${id} has no version with terms.`)
@@ -28,5 +32,5 @@ export async function proposeOwner(deployment: Deployment, { owner, address }: W
   }
   checkApprovers(act)
   // Without a graph, the installation keeps the stored bundle.
-  return callApi(routes.createProposal, { body: { signed: await signAct(act, signal) } })
+  return callApi(routes.createProposal, { body: { signed: await signAct(act, signal), isThrowawayKey: source === THROWAWAY } })
 }

@@ -17,7 +17,7 @@ export const approverTexts = {
     copyFor: (address: string) => `Copy the link for ${address}`,
     help: 'Send each approver their link. They sign once, and need no account. The links stay valid if you close this sheet.',
     awaited: (count: number) =>
-      `${count === 1 ? '1 approver has' : `${count} approvers have`} not confirmed yet. Their links are under Advanced.`,
+      `${count === 1 ? '1 approver has' : `${count} approvers have`} not confirmed yet. Their links are under “Approvers”.`,
   },
   threshold: 'Approvals needed',
   outOf: (threshold: number, count: number) => `${threshold} of ${count}`,

@@ -1,3 +1,4 @@
+import { chainNamesOf, type NamedChains } from '@/app/_format/chain-names'
 import type { FeedChange } from '@/app/_schemas'
 import { Select } from '@/app/_ui/controls/select'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
@@ -10,8 +11,10 @@ import { summarizeFeedChanges } from './feeds-section'
 export function PurposeSection({
   purpose: { choices, chosen, choose, hasOtherOwner },
   feeds,
+  chains,
 }: {
   purpose: Purpose
+  chains: NamedChains
   /** How the upgrade affects the chosen deployment’s feeds; undefined until that is known. */
   feeds: readonly FeedChange[] | undefined
 }) {
@@ -32,9 +35,9 @@ export function PurposeSection({
         value={chosen}
         onValueChange={choose}
         options={[
-          ...choices.map(({ id, name, version }) => ({
+          ...choices.map(({ id, name, version, ...targets }) => ({
             value: id,
-            label: deployTexts.newVersion(name),
+            label: deployTexts.newVersion(name, chainNamesOf(targets, chains)),
             note: [deployTexts.versionNote(version), (id === chosen && feeds && summarizeFeedChanges(feeds)) || '']
               .filter(Boolean)
               .join(', '),

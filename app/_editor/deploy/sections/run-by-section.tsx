@@ -58,7 +58,7 @@ export function RunBySection({ context, directory, ...policy }: PolicyProps & { 
             {list &&
               (form.runBy === 'pool' ? <PoolDraw {...policy} list={list} /> : <NamedOperators {...policy} list={list} signed={signed} />)}
             {list && form.operators.length > 0 && <TrustSummary {...policy} list={list} />}
-            {signed && <p className="text-2xs text-ink-3">{texts.noWayBack}</p>}
+            <p className="text-2xs text-ink-3">{texts.noWayBack}</p>
           </>
         )}
       </div>

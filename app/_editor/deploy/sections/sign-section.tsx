@@ -2,6 +2,7 @@ import { ChevronsUpDown, KeyRound, PenLine, Wallet as WalletIcon } from 'lucide-
 import { AccountDots, entriesOf, THROWAWAY, useLocalMode, useWallet, WalletWait, walletTitle } from '@/app/_features/wallet'
 import { walletTexts } from '@/app/_features/wallet/texts'
 import { Button } from '@/app/_ui/controls/button'
+import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Menu } from '@/app/_ui/overlays/menu'
@@ -83,7 +84,14 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
               </Button>
             }
           />
-          {account.source === THROWAWAY && <p className="text-center text-2xs text-ink-3">{deployTexts.throwawayNote}</p>}
+          {account.source === THROWAWAY &&
+            (isTrial || upgrade ? (
+              <p className="text-center text-2xs text-ink-3">{deployTexts.throwawayNote}</p>
+            ) : (
+              <ToneText tone="warn" className="text-xs">
+                {signTexts.throwawayOwner}
+              </ToneText>
+            ))}
           <Button
             variant="primary"
             size="lg"

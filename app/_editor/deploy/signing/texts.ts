@@ -2,6 +2,8 @@ const listFormat = new Intl.ListFormat('en-GB')
 
 /** Texts of the deploy sheet about what the owner signs. */
 export const signTexts = {
+  throwawayOwner:
+    'This throwaway key is lost with the browser’s data, and only approvers can replace an owner later. Select a wallet above.',
   title: 'What you sign',
   exact: 'Exact text to sign',
   actions: {

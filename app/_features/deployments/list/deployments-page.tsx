@@ -1,5 +1,6 @@
 'use client'
 import { Pause } from 'lucide-react'
+import { useSearchParams } from 'next/navigation'
 import { useState } from 'react'
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
@@ -25,6 +26,7 @@ import { useSelection } from './use-selection'
 
 const PauseDialog = lazyComponent(() => import('./pause-dialog').then(({ PauseDialog }) => PauseDialog), { rare: true })
 const RecoverDialog = lazyComponent(() => import('./recover-dialog').then(({ RecoverDialog }) => RecoverDialog), { rare: true })
+const ChecklistPicker = lazyComponent(async () => (await import('../checklist/checklist-picker')).ChecklistPicker, { rare: true })
 
 const MORE_ROWS = 150
 
@@ -36,6 +38,7 @@ export function DeploymentsPage() {
   const { deployments = [], counts, cursor } = query.state === 'ready' ? query.data : {}
   const { selected, column, clear } = useSelection(deployments)
   const [pausing, setPausing] = useState<readonly DeploymentSummary[]>()
+  const picksChecklist = useSearchParams().has('checklist')
   const isEmpty = query.state === 'ready' && deployments.length === 0 && !isFiltered
   const total = filter.health ? (counts?.[filter.health] ?? 0) : Object.values(counts ?? {}).reduce((sum, count) => sum + count, 0)
   const noMatch = (
@@ -87,6 +90,7 @@ export function DeploymentsPage() {
           </Button>
         </div>
       )}
+      {picksChecklist && query.state === 'ready' && <ChecklistPicker deployments={deployments} chains={chains} />}
       {pausing && <PauseDialog deployments={pausing} onClose={() => setPausing(undefined)} />}
     </PageBody>
   )

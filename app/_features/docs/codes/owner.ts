@@ -132,10 +132,15 @@ export const ownerCodes: CodeGroup = {
       cause: 'The number of workers that meet the committee’s requirements is less than the committee’s size.',
       remedy: 'Under “Advanced”, allow more regions or more confidence levels (workers’ security ratings), or choose a smaller committee.',
     },
+    checklist_changed: {
+      title: 'The checklist has changed',
+      cause: 'The item is no longer open, or has a risk that your request did not list, so it was not waived.',
+      remedy: 'Read the checklist again.',
+    },
     stake_short: {
       title: 'Insufficient stake',
       cause: 'The deployment needs more test PHA than the account has available.',
-      remedy: 'Lower the stake, or close another deployment to release its stake.',
+      remedy: 'Lower the stake, or close another deployment to release its stake. Up to 1,000 is always accepted.',
     },
     operator_stopped: {
       title: 'Stopped by an admin',

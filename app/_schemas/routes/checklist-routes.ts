@@ -1,0 +1,35 @@
+import * as allow from '../access'
+import { checklistSchema, waiverParams, waiverReplySchema, waiverRequestSchema } from '../checklist'
+import { deploymentParams } from '../deployments'
+import { defineRoute } from '../route'
+
+/** A deployment’s go-live checklist. */
+export const checklistRoutes = {
+  getChecklist: defineRoute('GET', 'deployments/{id}/checklist', {
+    tag: 'Deployments',
+    summary: 'Returns a deployment’s go-live checklist: what is done, open or waived.',
+    params: deploymentParams,
+    reply: checklistSchema,
+    problems: ['deployment_unknown'],
+    access: allow.deployment.viewers,
+  }),
+  waiveChecklistItem: defineRoute('PUT', 'deployments/{id}/checklist/{item}/waiver', {
+    tag: 'Deployments',
+    summary: 'Waives a checklist item until its facts get worse. Gas, budget, monitor and backup need an admin.',
+    params: waiverParams,
+    body: waiverRequestSchema,
+    reply: waiverReplySchema,
+    problems: ['deployment_unknown', 'checklist_changed'],
+    access: allow.deployment.editors,
+    audit: { title: 'Waive a checklist item', describe: ({ params, body }) => ({ detail: `${params.item}: ${body.reason}` }) },
+  }),
+  deleteChecklistWaiver: defineRoute('DELETE', 'deployments/{id}/checklist/{item}/waiver', {
+    tag: 'Deployments',
+    summary: 'Undoes the waiver of a checklist item.',
+    params: waiverParams,
+    reply: waiverReplySchema,
+    problems: ['deployment_unknown'],
+    access: allow.deployment.editors,
+    audit: { title: 'Undo a checklist waiver', describe: ({ params }) => ({ detail: params.item }) },
+  }),
+} as const

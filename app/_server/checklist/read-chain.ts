@@ -1,0 +1,62 @@
+import { formatUnits, zeroAddress } from 'viem'
+import type { Deployment, MovableControl } from '@/app/_schemas'
+import { type DeploymentTerms, ownerKeyOf } from '@/engine/core'
+import type { ChecklistChain } from '@/engine/server'
+import { readGasRunway } from '../estimates/runway/read-runway'
+import { installation } from '../installation'
+import { isThrowawayKey } from '../owners/key-origin'
+import { readMovable } from '../queries/control-reads'
+
+type Subject = Pick<Deployment, 'id' | 'owner' | 'targets' | 'feedGroups' | 'substrateAccounts'>
+type Controller = ChecklistChain['controllers'][number]
+
+/** Reads the controllers, gas and budgets of a deployment on one chain. */
+export async function readChecklistChain(id: string, deployment: Subject, terms: DeploymentTerms): Promise<ChecklistChain> {
+  const { chains, substrateChains, viewBudgets } = installation()
+  const [controllers, gas, { budgets }] = await Promise.all([
+    readControllers(id, deployment, terms),
+    readGas(id, deployment.id),
+    viewBudgets(id),
+  ])
+  const budgetOf = (kind: string, subject: string) => budgets.find((one) => one.kind === kind && one.subject === subject)?.weiPerDay
+  return {
+    ...{ id, name: (chains.get(id) ?? substrateChains.get(id))?.settings.name ?? id, controllers, gas },
+    budgets: Object.entries({ all: '', owner: deployment.owner, deployment: deployment.id }).flatMap(
+      ([kind, subject]) => budgetOf(kind, subject) ?? budgetOf(kind, '') ?? [],
+    ),
+  }
+}
+
+async function readGas(chain: string, deployment: string): Promise<ChecklistChain['gas']> {
+  const runway = await readGasRunway(chain, deployment)
+  if (!runway?.address || runway.balance === null) return null
+  const { address, daysLeft, toSend, token } = runway
+  return { address, daysLeft, toSend: toSend ? `${formatUnits(toSend, token.decimals)} ${token.symbol}` : null }
+}
+
+/** A move can change a controller, so the signed one counts only until its contract exists. */
+async function readControllers(
+  id: string,
+  { targets, feedGroups = [], substrateAccounts }: Subject,
+  terms: DeploymentTerms,
+): Promise<Controller[]> {
+  const account = substrateAccounts.find(({ chain }) => chain === id)
+  if (account) return [(await isThrowawayKey(ownerKeyOf(account.controller))) ? 'throwaway' : 'set']
+  const chain = installation().chains.get(id)
+  if (!chain) return ['unknown']
+  const signed = terms.chains?.[id]
+  function stateOf(control: MovableControl | null | undefined, isAbsent: boolean): Controller {
+    if (!signed) return 'unsupported'
+    if (control) return control.controller ? 'set' : 'none'
+    return !isAbsent ? 'unknown' : signed.controller === zeroAddress ? 'none' : 'set'
+  }
+  const own = targets.filter((target) => target.chain === id)
+  const routers = own
+    .filter(({ answers }) => answers === 'functions')
+    .map(async ({ address }) => stateOf(await readMovable(chain, address), (await chain.code(address).catch(() => null)) === '0x'))
+  return [
+    ...own.flatMap(({ feed }) => (feed ? stateOf(feed.control, feed.now.state === 'absent' && !feed.isInherited) : [])),
+    ...feedGroups.filter((group) => group.chain === id).map(({ control, state }) => stateOf(control, state === 'absent')),
+    ...(await Promise.all(routers)),
+  ]
+}

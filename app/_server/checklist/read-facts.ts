@@ -1,0 +1,71 @@
+import type { Hex } from 'viem'
+import type { Deployment } from '@/app/_schemas'
+import { addressOf, dependsOnOneSource, readBundle, usesDemoData } from '@/engine/core'
+import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
+import { catalogue } from '../catalogue'
+import { viewDeployment } from '../deployments/deployments'
+import { installation, isEmbeddedChain } from '../installation'
+import { isThrowawayKey } from '../owners/key-origin'
+import { withTerms } from '../queries/deployment-rows'
+import { readChecklistChain } from './read-chain'
+
+/** Gathers what a deployment’s checklist depends on. Returns undefined if it has none. @throws {Fault} `deployment_unknown`. */
+export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | undefined> {
+  const deployment = await viewDeployment(id)
+  const [version] = deployment.versions
+  if (!deployment.hasChecklist || !version) return undefined
+  const { terms } = withTerms(version.signed.act, id)
+  const { content } = readBundle(deployment.bundle)
+  const chainIds = [...deployment.chains, ...(deployment.substrateChains ?? [])].filter((chain) => !isEmbeddedChain(chain))
+  const [chains, isThrowaway, approvers, channel, safeguards] = await Promise.all([
+    Promise.all(chainIds.map((chain) => readChecklistChain(chain, deployment, terms))),
+    isThrowawayKey(deployment.owner),
+    readApprovers(deployment),
+    readChannel(deployment),
+    installation().safeguards(),
+  ])
+  return {
+    ...{ ...safeguards, chains, approvers, channel },
+    nowMs: Date.now(),
+    versionMs: version.createdMs,
+    owner: { key: deployment.owner, isThrowaway },
+    operators: operatorFactsOf(deployment),
+    sources: {
+      count: sourceStepsOf(content, catalogue).length,
+      lost: deployment.health.lostSources?.length ?? 0,
+      isDemo: usesDemoData(content, catalogue) || content.permissions.chainsRead.some(isEmbeddedChain),
+      isSingle: dependsOnOneSource(content, catalogue),
+      trustsGateway: content.permissions.gatewayTrust,
+    },
+  }
+}
+
+function operatorFactsOf({
+  operators,
+  handovers,
+  recovery,
+}: Pick<Deployment, 'operators' | 'handovers' | 'recovery'>): ChecklistFacts['operators'] {
+  if (!operators) return null
+  const pendingChains = handovers.filter(({ state }) => state === 'pending' || state === 'unknown').map(({ chainName }) => chainName)
+  // `handovers` covers only EVM chains.
+  if (pendingChains.length === 0 && recovery?.problems.some(({ code }) => code === 'handover_pending')) pendingChains.push('A target chain')
+  return {
+    count: operators.length,
+    offline: operators.filter(({ isOnline }) => !isOnline).map(({ name }) => name),
+    pendingChains,
+    hasCopies: recovery !== undefined && recovery.nodes.filter(({ copy }) => copy === 'confirmed').length >= recovery.needed,
+  }
+}
+
+async function readApprovers({ approvers }: Pick<Deployment, 'approvers'>): Promise<ChecklistFacts['approvers']> {
+  if (!approvers) return null
+  const keys = await installation().checkApproverKeys(approvers.keys)
+  const unconfirmed = keys.filter(({ isConfirmed }) => !isConfirmed).map(({ key }) => addressOf(key))
+  return { count: approvers.keys.length, threshold: approvers.threshold, unconfirmed }
+}
+
+async function readChannel({ id, owner, notices }: Pick<Deployment, 'id' | 'owner' | 'notices'>): Promise<ChecklistFacts['channel']> {
+  const channels = await installation().listDestinations(owner)
+  const channel = channels.find(({ deployment }) => deployment === id) ?? channels.find(({ deployment }) => deployment === null)
+  return channel ? { ...channel, problem: channel.problem ?? notices.find(({ problem }) => problem !== null)?.problem ?? null } : null
+}

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest'
+import { checklistOf } from './checklist-of'
+import type { ChecklistChain, ChecklistFacts } from './facts'
+
+type Change = Partial<ChecklistFacts>
+
+const DAY_MS = 86_400_000
+const nowMs = 100 * DAY_MS
+const relayer = { address: '0x01', daysLeft: 14, toSend: '2 ETH' }
+const chain: ChecklistChain = { id: 'eip155:1', name: 'Ethereum', controllers: ['set'], gas: relayer, budgets: [1n] }
+const ready = {
+  nowMs,
+  versionMs: 0,
+  owner: { key: '0x0a', isThrowaway: false },
+  chains: [chain],
+  sources: { count: 3, lost: 0, isDemo: false, isSingle: false, trustsGateway: false },
+  operators: { count: 4, offline: [], pendingChains: [], hasCopies: true },
+  approvers: { count: 3, threshold: 2, unconfirmed: [] },
+  channel: { updatedMs: 5, sentMs: 5, problem: null },
+  monitor: { source: 'setting', host: 'hc-ping.com', pingedMs: nowMs, checkedMs: nowMs, error: null },
+  backupMs: nowMs - DAY_MS,
+} satisfies ChecklistFacts
+
+const on = (part: Partial<ChecklistChain>): Change => ({ chains: [{ ...chain, ...part }] })
+const gas = (daysLeft: number | null) => on({ gas: { ...relayer, daysLeft } })
+const notDone = (change: Change) => checklistOf({ ...ready, ...change }, []).filter(({ state }) => state !== 'done')
+
+test.each<[string, string, Change]>([
+  ['nothing missing', '', {}],
+  ['a throwaway owner', 'owner', { owner: { key: '0x0a', isThrowaway: true } }],
+  ['an unknown owner', 'owner', { owner: { key: '0x0a', isThrowaway: null } }],
+  ['one feed without a controller', 'controller', on({ controllers: ['set', 'none'] })],
+  ['a chain that is down', 'controller,gas', on({ controllers: ['unknown'], gas: null })],
+  ['demo data', 'sources', { sources: { ...ready.sources, isDemo: true } }],
+  ['a lost source', 'sources', { sources: { ...ready.sources, lost: 1 } }],
+  ['simulated workers', 'operators,approvers', { operators: null }],
+  ['three operators', 'operators', { operators: { ...ready.operators, count: 3 } }],
+  ['a pending handover', 'operators', { operators: { ...ready.operators, pendingChains: ['Ethereum'] } }],
+  ['an unconfirmed approver', 'approvers', { approvers: { ...ready.approvers, unconfirmed: ['0x0b'] } }],
+  ['3 of 3 approvers', 'approvers', { approvers: { ...ready.approvers, threshold: 3 } }],
+  ['13 days of gas', 'gas', gas(13.9)],
+  ['unknown spending', 'gas', gas(null)],
+  ['a budget of 0', 'budget', on({ budgets: [1n, 0n] })],
+  ['a changed channel', 'alerts', { channel: { ...ready.channel, updatedMs: 6 } }],
+  ['a failing channel', 'alerts', { channel: { ...ready.channel, problem: '' } }],
+  ['an old ping', 'monitor', { nowMs: nowMs + 3_600_000 }],
+  ['an old backup', 'backup', { backupMs: nowMs - 7 * DAY_MS }],
+  ['a version after the backup', 'backup', { versionMs: nowMs }],
+])('with %s, the open items are “%s”', (_, ids, change) => {
+  expect(
+    notDone(change)
+      .map(({ id }) => id)
+      .join(),
+  ).toBe(ids)
+})
+
+test.each<[string, string, Change, Change]>([
+  ['the gas falls a little', 'waived', gas(12), gas(8)],
+  ['the gas falls below a week', 'open', gas(12), gas(6)],
+  ['unknown spending turns out high', 'open', gas(null), gas(6)],
+  ['another feed lacks a controller', 'open', on({ controllers: ['none'] }), on({ controllers: ['none', 'none'] })],
+  ['it moves to another chain', 'open', on({ budgets: [] }), on({ id: 'eip155:10', budgets: [] })],
+  ['an operator joins', 'waived', { operators: { ...ready.operators, count: 2 } }, { operators: { ...ready.operators, count: 3 } }],
+  ['the item is fixed', 'done', { backupMs: null }, {}],
+])('when %s, a waived item is %s', (_, state, before, after) => {
+  const waivers = notDone(before).map(({ id, findings }) => ({ item: id, risks: findings, reason: '', by: null, atMs: 0 }))
+  expect(checklistOf({ ...ready, ...after }, waivers).find(({ id }) => id === waivers[0]?.item)?.state).toBe(state)
+})

@@ -1,0 +1,54 @@
+import { checkAlerts, checkApprovers, checkController, checkOperators, checkOwner, checkSources } from './deployment-checks'
+import type { ChecklistFacts } from './facts'
+import { checkBackup, checkBudget, checkGas, checkMonitor } from './installation-checks'
+import { CHECKLIST_ITEMS, type Check, type ChecklistItemId, type Finding } from './items'
+
+type Risk = Pick<Finding, 'key' | 'severity'>
+
+/** A decision to accept the risks that an item had at that time. */
+interface Waiver {
+  item: string
+  risks: readonly Risk[]
+  reason: string
+  by: string | null
+  atMs: number
+}
+
+interface ChecklistItem {
+  id: ChecklistItemId
+  title: string
+  state: 'done' | 'open' | 'waived'
+  summary: string
+  findings: Finding[]
+  /** On an open item, the waiver has lapsed. */
+  waiver: Waiver | null
+}
+
+const CHECKS: Record<ChecklistItemId, [title: string, check: (facts: ChecklistFacts) => Check]> = {
+  owner: ['Owner key', checkOwner],
+  controller: ['Controller', checkController],
+  sources: ['Sources', checkSources],
+  operators: ['Operators', checkOperators],
+  approvers: ['Approvers', checkApprovers],
+  gas: ['Gas', checkGas],
+  budget: ['Budget', checkBudget],
+  alerts: ['Alert channel', checkAlerts],
+  monitor: ['Outside monitor', checkMonitor],
+  backup: ['Backup', checkBackup],
+}
+
+/** Whether no risk is new, or worse than it was when it was accepted. */
+export const coversRisks = (accepted: readonly Risk[], current: readonly Risk[]): boolean =>
+  current.every(({ key, severity }) => accepted.some((risk) => risk.key === key && severity <= risk.severity))
+
+/** Computes a deployment’s go-live checklist. An item whose facts are unknown is never done. */
+export function checklistOf(facts: ChecklistFacts, waivers: readonly Waiver[]): ChecklistItem[] {
+  return CHECKLIST_ITEMS.map((id): ChecklistItem => {
+    const [title, check] = CHECKS[id]
+    const { done, findings } = check(facts)
+    if (findings.length === 0) return { id, title, state: 'done', summary: done, findings, waiver: null }
+    const waiver = waivers.find(({ item }) => item === id) ?? null
+    const state = waiver && coversRisks(waiver.risks, findings) ? 'waived' : 'open'
+    return { id, title, state, summary: findings.map(({ message }) => message).join(' '), findings, waiver }
+  })
+}

@@ -1,0 +1,29 @@
+import type { Safeguards } from '../safeguards'
+
+/** A chain that a deployment writes to, other than the installation’s own. */
+export interface ChecklistChain {
+  id: string
+  name: string
+  /** The controller of each feed, group, router or account. `unsupported` is a first-generation feed. */
+  controllers: ('set' | 'none' | 'unsupported' | 'throwaway' | 'unknown')[]
+  /** Null if the balance is unknown. `daysLeft` is null if the spending is. `toSend` has its symbol, and is null if no amount is known. */
+  gas: { address: string; daysLeft: number | null; toSend: string | null } | null
+  /** The daily budgets that apply to the deployment. */
+  budgets: bigint[]
+}
+
+/** Everything that a deployment’s checklist depends on. Times are Unix ms. */
+export interface ChecklistFacts extends Safeguards {
+  nowMs: number
+  /** When the running version was deployed. */
+  versionMs: number
+  /** `isThrowaway` is null if it was never recorded. */
+  owner: { key: string; isThrowaway: boolean | null }
+  chains: ChecklistChain[]
+  sources: { count: number; lost: number; isDemo: boolean; isSingle: boolean; trustsGateway: boolean }
+  /** Null for simulated workers. `pendingChains` are not known to have the operators as their signers. */
+  operators: { count: number; offline: string[]; pendingChains: string[]; hasCopies: boolean } | null
+  approvers: { count: number; threshold: number; unconfirmed: string[] } | null
+  /** `sentMs` is when the channel was seen to accept a message, and `problem` why one is undelivered. */
+  channel: { updatedMs: number; sentMs: number | null; problem: string | null } | null
+}
