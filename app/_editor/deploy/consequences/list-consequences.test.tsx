@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import * as z from 'zod'
 import type { FeedChange } from '@/app/_schemas'
 import { bricks } from '@/bricks'
+import oneSourceFeed from '@/bricks/json-select/example.json'
 import { SENDER_SETTINGS } from '@/engine/analysis/consequences/broken-callers'
 import { consequenceKey } from '@/engine/analysis/consequences/consequence'
 import { BRICK_RULES, GUARDS, SHARED_RULES } from '@/engine/analysis/consequences/known-changes'
@@ -58,7 +59,7 @@ function listOf({ graph = demo, was = demo, running = terms, form, feeds = feedB
   })
 }
 
-/** Leaves out what the running version is warned of too, such as its single source. */
+/** Leaves out what the running version is warned of too. */
 function listAdded(upgrade: Upgrade) {
   const { was = demo } = upgrade
   const known = listOf({ was, graph: was }).map(consequenceKey)
@@ -303,4 +304,12 @@ it('names only bricks and settings that exist', () => {
   const named = [...Object.entries(SENDER_SETTINGS), ...Object.entries(BRICK_RULES).map(([id, keys]) => [id, Object.keys(keys)] as const)]
   for (const [id, keys] of named)
     expect(Object.keys(newestBrick(catalogue, id)?.config.shape), id).toEqual(expect.arrayContaining([...keys]))
+})
+
+it('warns of a single source only in the upgrade that introduces it, and leaves missing safeguards to the checklist', () => {
+  const graph = graphSchema.parse(oneSourceFeed)
+  const warning = expect.objectContaining({ cause: 'A written value depends on one source.' })
+  expect(listOf({ graph })).toContainEqual(warning)
+  expect(listOf({ graph, was: graph })).not.toContainEqual(warning)
+  expect(listOf({ warnings: [{ code: 'approvers_simulated', message: 'Simulated.', remedy: '' }] })).toEqual([])
 })

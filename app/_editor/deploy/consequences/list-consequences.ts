@@ -46,13 +46,16 @@ export interface ConsequenceFacts {
 /** Lists what signing would bring about, worst first. The sheet’s count, its first section and its sign button all follow from this list. */
 export function listConsequences(facts: ConsequenceFacts): Consequence[] {
   const { graph, content, form, running, quote, diagnostics, dryRun, stress, rehearsal } = facts
+  // A standing risk is an item of the go-live checklist. It is a warning only for the upgrade that introduces it.
+  const introduces = (hasRisk: (version: BundleContent) => boolean) =>
+    content && running && hasRisk(content) && !(running.content && hasRisk(running.content))
   const risks: ConsequenceText[] = [
     ...listWeakCommittee(committeeOf(form), running?.terms),
     ...(dryRun === 'refused' ? [texts.data.dryRunRefused] : []),
     ...(stress?.verdict === 'reached' ? [texts.data.stress(stress.summary)] : []),
     ...(rehearsal ? listRehearsedDifference(rehearsal) : []),
-    ...(content?.permissions.gatewayTrust ? [sharedTexts.data.gateway] : []),
-    ...(content && dependsOnOneSource(content, catalogue) ? [texts.data.oneSource] : []),
+    ...(introduces(({ permissions }) => permissions.gatewayTrust) ? [sharedTexts.data.gateway] : []),
+    ...(introduces((version) => dependsOnOneSource(version, catalogue)) ? [texts.data.oneSource] : []),
   ]
   const all = [
     ...listDraftedUpgrade(facts),

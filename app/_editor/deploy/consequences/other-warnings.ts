@@ -12,6 +12,8 @@ import { consequenceTexts as texts } from './texts'
 
 /** The quote’s warnings that another part of the list words better, because it knows their cause. */
 const REWORDED_CODES = ['approvers_unconfirmed', 'feed_left', 'few_operators', ...STATE_CODES]
+/** The quote’s warnings about a missing safeguard, which the go-live checklist shows instead. */
+const CHECKLIST_CODES = ['approvers_simulated', 'approvers_shared_secret']
 
 function fromMessage(code: string, message: string): Consequence {
   const [result, cause] = splitFirstSentence(message)
@@ -30,7 +32,7 @@ export const listDiagnostics = (graph: Graph, diagnostics: readonly Diagnostic[]
 export function listQuotedWarnings(quote: Pick<Quote, 'warnings' | 'secrets' | 'costs' | 'substrateCosts' | 'targets'>): Consequence[] {
   const failed = quote.targets.flatMap(({ check }) => (check?.state === 'failed' ? check : []))
   const isListed = ({ code, message }: DeploymentWarning) =>
-    !REWORDED_CODES.includes(code) && !failed.some((check) => check.message === message)
+    ![...REWORDED_CODES, ...CHECKLIST_CODES].includes(code) && !failed.some((check) => check.message === message)
   return [
     ...failed.map(
       ({ code, message, remedy }): Consequence => ({
