@@ -75,6 +75,18 @@ export interface RecoveryContent {
   runAct: SignedAct
   /** The whole list. Simulated workers keep this kind too. */
   keyChanges: SignedAct[]
+  /** The whole list. */
+  latestCalls: LatestCall[]
+}
+
+/** The calls in one slot of one version, or the call of one retry, with the time of the newest value that was signed for the same write. */
+export interface LatestCall {
+  termsNonce: number
+  slot: number
+  retry?: Hex
+  /** Null for the retry of a call that no later value replaces. */
+  write: { node: string; target: string } | null
+  newestMs: number
 }
 
 export interface RecoveryRecord<Kind extends keyof RecoveryContent> {

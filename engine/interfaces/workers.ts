@@ -168,6 +168,8 @@ export interface Workers {
   publicKeys(indexes: readonly number[]): Promise<Hex[]>
   observe(task: MemberTask): Promise<MemberObservation>
   attest(task: MemberTask, agreement: Agreement): Promise<MemberAttestation[]>
+  /** Signs only the outcome of a stateful run of any age, which proves the state that it has left. */
+  attestOutcome(task: MemberTask, agreement: Agreement): Promise<Attestation[]>
   /** Performs one effect of a run that a quorum attested. It throws only if the member refuses the task or does not respond. */
   perform(task: MemberTask, effect: EffectTask): Promise<EffectResult>
   signSet(task: SignSetTask): Promise<Hex>

@@ -34,6 +34,7 @@ export function createWorkers(options: WorkerThreadsOptions): ThreadedWorkers {
     attest: (task, agreement) => callOn(chooseThread(task), 'attest', [task, agreement]),
     perform: (task, effect) => callOn(chooseThread(task), 'perform', [task, effect]),
     signSet: (task) => dispatch('signSet', task),
+    attestOutcome: (task, agreement) => callOn(chooseThread(task), 'attestOutcome', [task, agreement]),
     signHandover: (task) => dispatch('signHandover', task),
     async configureAll(method, settings) {
       await Promise.all(threads.map((thread) => thread.configure(method, settings)))

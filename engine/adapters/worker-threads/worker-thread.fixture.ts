@@ -20,6 +20,7 @@ serveCalls<Workers>({
   observe: never,
   attest: never,
   perform: never,
+  attestOutcome: () => Promise.reject(new Error('This thread signs no outcome.')),
   signHandover: () => Promise.reject(new Error('This thread signs no handover.')),
   signSet: never,
 })

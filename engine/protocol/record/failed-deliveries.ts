@@ -9,6 +9,7 @@ export type FailedDelivery = RunEventData<'settlement.failed'>
  * a Substrate chain executes each run once and in order.
  */
 const PERMANENT_FAILURES = new Set([
+  'attestation_shortfall',
   ...['feed_moved', 'group_frozen', 'set_expired'],
   ...['call_refused', 'feed_unsupported', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
 ])

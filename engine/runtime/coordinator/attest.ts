@@ -86,7 +86,8 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
       !isFresh && ageMs > terms.validityMs
         ? whyExpiredInOutage(ageMs, terms.validityMs)
         : explainShortfall(deps, loaded, responses, agreement, signed.size)
-    await endRun(deps, run, 'failed', why, change)
+    // A member that has withheld its signature can still deliver the reports, so the run is claimed again to follow them.
+    await endRun(deps, run, 'failed', why, { ...change, ...(outcome.reports.length > 0 && { wakeMs: deps.clock.nowMs() }) })
     return null
   } finally {
     responses.stop()

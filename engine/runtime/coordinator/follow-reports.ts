@@ -10,13 +10,14 @@ import { destinationOf } from '../destinations'
 import { lostRetryExpiryMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
-import { originOfCall } from '../runs/call-origin'
+import { hasNewerCall, originOfCall } from '../runs/call-origin'
 import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
 import { isNextStateUndecided, loadStateUse } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
+import { adoptDeliveries, hasQuorum } from './adopt-delivery'
 import { MAX_SLEEP_MS } from './effect'
 
 /** A chain that has not made a report’s expiry final after this long is no longer asked. Later runs still check it. */
@@ -24,8 +25,11 @@ const MAX_FINALITY_WAIT_MS = 86_400_000
 /** The RPC node that is asked for a delivery may be this far behind the one that showed the expiry. */
 const MAX_NODE_LAG_MS = 60_000
 const LATER_RUN_POLL_MS = 5_000
+const ADOPTION_RETRY_MS = 60_000
 /** A whole queue of calls may be waiting for their receiver, so each is checked after this fraction of its age. */
 const QUEUED_BACKOFF = 32
+/** The failures that do not depend on the receiver, so that a simulation says nothing about them. */
+const UNSENDABLE = new Set(['attestation_shortfall', 'call_not_repeated'])
 
 /** The shortest time between two checks of a report. Public RPC nodes are rate limited. */
 export function pollIntervalMs(deps: RuntimeDeps, { report: { chain } }: SlotResult): number {
@@ -40,7 +44,8 @@ export function pollIntervalMs(deps: RuntimeDeps, { report: { chain } }: SlotRes
 export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Promise<number | null> {
   const { run } = loaded
   const signed = await deps.store.attestations(run.id)
-  if (new Set(signed.map(({ worker }) => worker)).size < run.prepared.committee.q) return null
+  // Members may have signed any run that has an agreement.
+  if (signed.length === 0 && !(await deps.store.agreement(run.id))) return null
   const outcome = await outcomeOf(deps, loaded)
   const undelivered = (await loadSlotResults(deps, run.id, outcome.reports)).filter(({ state }) => state !== 'delivered')
   // This is read first. If a report has expired in a final block, the check below sees every delivery that can ever happen.
@@ -49,7 +54,12 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
   const nowMs = deps.clock.nowMs()
   if (events.length > 0) {
     if (await isNextStateUndecided(deps, loaded, outcome)) return nowMs + LATER_RUN_POLL_MS
-    await advanceRun(deps, { run: run.id, from: [run.status], to: 'settling', reason: '', endedMs: null, wakeMs: nowMs, events })
+    const isSigned = undelivered.every(({ report }) => hasQuorum(loaded, signed, report.slot))
+    // A later run adopts the state itself, unless it has started from the old one, and then stores the next.
+    if (!isSigned && (await deps.store.hasNewerRunInProgress(run))) return nowMs + LATER_RUN_POLL_MS
+    const change = isSigned ? { events } : await adoptDeliveries(deps, loaded, undelivered, events).catch(nullIfFault)
+    if (!change) return nowMs + ADOPTION_RETRY_MS
+    await advanceRun(deps, { run: run.id, from: [run.status], to: 'settling', reason: '', endedMs: null, wakeMs: nowMs, ...change })
     return nowMs
   }
   const delays = undelivered.flatMap((slot, at) => {
@@ -60,6 +70,11 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
     return Math.max(pollIntervalMs(deps, slot), isWaiting ? (run.turn === null ? 0 : ageMs / QUEUED_BACKOFF) : ageMs / 4)
   })
   return delays.length > 0 ? nowMs + Math.ceil(Math.min(...delays, MAX_SLEEP_MS)) : null
+}
+
+function nullIfFault(error: unknown): null {
+  if (error instanceof Fault) return null
+  throw error
 }
 
 /** Returns whether a report can still be delivered, and until when. A retry of it that a restore has lost counts too. */
@@ -124,7 +139,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   const { report } = slot
   const { retries } = destinationOf(report.chain)
   const failure = failureOf(slot)
-  if (!retries || !failure || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
+  if (!retries || !failure || UNSENDABLE.has(failure.code) || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
   // A redelivery can get more gas than the owner signed for, so the owner must ask for it. A first delivery cannot.
   if (failure.revert?.kind === 'out_of_gas' && (failure.sent || (await retries.isKept(deps, report)))) return 'never'
   if ((await loadStateUse(deps, loaded, await outcomeOf(deps, loaded))) !== 'reserved')
@@ -143,7 +158,7 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
 async function isSuperseded(deps: RuntimeDeps, { run, bundle }: PreparedRun, slot: number): Promise<boolean> {
   const trigger = triggerOf(bundle.content, deps.catalogue, run.deploymentId)
   const hasOwnWork = (!trigger || isQueuedTrigger(trigger)) && !(await originOfCall(deps, run, slot)).isLatestValue
-  return !hasOwnWork && deps.store.hasNewerAttestation(run, slot)
+  return !hasOwnWork && hasNewerCall(deps, run, slot, run.version)
 }
 
 /** A call can pass every simulation and revert in every block, and each attempt costs gas. So the wait doubles from the second failure on. */

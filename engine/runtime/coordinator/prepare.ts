@@ -29,11 +29,12 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     const nodes = status?.available ?? 'current'
     const parties = [{ name: 'the installation', about: OWN_RUNTIME }, ...(status?.runtimes ?? [])]
     const runtimes = relevantRuntimes(parties, zonesIn(due.bundle.content.plan.steps.map(({ config }) => config)).length > 0)
-    const queue = await planQueuedStart(deps, due, nodes)
-    const loaded = queue ? { ...due, run: { ...due.run, epoch: epochOf(queue.startedMs) } } : due
+    const startedMs = Math.max(deps.clock.nowMs(), due.run.dueMs)
+    const loaded = due.run.turn !== null && nodes !== 'earlier' ? { ...due, run: { ...due.run, epoch: epochOf(startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
     const targets = await openTargets(deps, loaded, chosen.committee)
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
+    const queue = await planQueuedStart(deps, due, nodes, startedMs, targets.targets)
     const state = await startingState(deps, loaded, nodes)
     const pending = nodes === 'current' && { pendingWrites: await findPendingWrites(deps, loaded, { ...chosen, ...targets }) }
     const releases = await loadReleases(deps, loaded)
@@ -51,7 +52,8 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     // The run queue retries a drawn committee’s run after other transient faults.
-    if (error.retry && !operatorsOf(due.terms) && error.code !== 'account_opening' && error.code !== 'state_reserved') throw error
+    if (error.retry && !operatorsOf(due.terms) && !['account_opening', 'state_reserved', 'state_unavailable'].includes(error.code))
+      throw error
     await endOrPostpone(deps, { ...due, run: { ...due.run, reason: note } }, error)
     return null
   }

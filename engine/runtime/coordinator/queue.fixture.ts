@@ -80,7 +80,7 @@ export async function openQueue(coordinator: TestCoordinator, graph: Graph, term
         return watcher.stop()
       })
     },
-    act: (action: 'pause' | 'resume' | 'close') => engine.act(sign(owner.act(action, id).act)),
+    act: (action: 'run' | 'pause' | 'resume' | 'close') => engine.act(sign(owner.act(action, id).act)),
     retry(run: Hex, slot: number) {
       const text = { version: 2 as const, name: graph.name, address: owner.key }
       return engine.act(sign({ ...owner.act('run', id).act, action: 'retry', deployment: id, text, run, slot }))

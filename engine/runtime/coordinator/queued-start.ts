@@ -1,5 +1,5 @@
 import { Fault, readSighting } from '../../../bricks/kit'
-import type { RunChange } from '../../interfaces'
+import type { Prepared, RunChange } from '../../interfaces'
 import type { Outcome } from '../../protocol/attest/attestation'
 import { latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry } from '../../protocol/attest/retry'
@@ -10,6 +10,7 @@ import type { QueuedStart } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedRun, loadVersion, type PreparedRun } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
+import { findLostWriteMs } from './lost-writes'
 
 /** A message’s timestamp may be rounded down to a second, and a run needs a moment to start. */
 const MESSAGE_SLACK_MS = 3_000
@@ -20,11 +21,17 @@ const DEFAULT_FINALITY_MS = 1_800_000
  * Fixes the times of a queued run as it starts. Returns undefined for any other run, and if its nodes are too old to use them.
  * @throws {Fault} `message_late`.
  */
-export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun, nodes: NodeSupport): Promise<QueuedStart | undefined> {
+export async function planQueuedStart(
+  deps: RuntimeDeps,
+  loaded: LoadedRun,
+  nodes: NodeSupport,
+  startedMs: number,
+  targets: Prepared['targets'],
+): Promise<QueuedStart | undefined> {
   const { run, bundle } = loaded
   if (run.turn === null) return undefined
   const hasQueues = nodes !== 'earlier'
-  const place = await placeInTime(deps, loaded)
+  const place = await placeInTime(deps, loaded, targets)
   // The reports of a run have one time, so either all of its feeds ignore it or none does.
   if (place?.lateIn === 'mixed')
     throw lateFault(
@@ -34,7 +41,6 @@ export async function planQueuedStart(deps: RuntimeDeps, loaded: LoadedRun, node
   if (place?.lateIn === 'sent' && !hasQueues)
     throw lateFault('Nodes of earlier releases would set the feed back.', 'Ask the operators to upgrade Phat Bricks.')
   if (!hasQueues) return undefined
-  const startedMs = Math.max(deps.clock.nowMs(), run.dueMs)
   if (!place) return { startedMs }
   const hasGate = bundle.content.plan.steps.some(({ guards }) => guards?.length)
   const pendingWrite = hasGate && nodes === 'queues' ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
@@ -56,9 +62,10 @@ export async function reportTimesOf(
   return first && place ? { times: { sentMs: place.sentMs, reportMs: Number(first.report.observedAt) } } : {}
 }
 
-/** Places a run among the messages that have been signed. Returns undefined if its workflow writes no feed. */
-async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
+/** Places a run among the messages that have been signed, and those that `targets` hold. Returns undefined if its workflow writes no feed. */
+async function placeInTime(deps: RuntimeDeps, loaded: LoadedRun, targets?: Prepared['targets']) {
   const { store, catalogue } = deps
+  const { run } = loaded
   // A retry has no steps of its own. It is dated too, because a Substrate chain takes reports only in the order of their times.
   const version = await loadVersion(deps, run.deploymentId, run.version)
   const { content } = version.bundle
@@ -80,8 +87,17 @@ async function placeInTime(deps: RuntimeDeps, { run }: LoadedRun) {
   if (order === null || (!trigger.delivery && !trigger.watch)) return { sentMs, newestSentMs }
   const watched = isRetry(run) ? null : trigger.watch
   const slackMs = watched ? (deps.chains.get(watched.chain)?.settings.finality.timeoutMs ?? DEFAULT_FINALITY_MS) : MESSAGE_SLACK_MS
-  const notAfterMs = Math.min(latestReportMs(ownMs, slackMs, neighbours), run.dueMs + trigger.freshMs)
-  return { sentMs, newestSentMs, notAfterMs, lateIn: ownMs < (newestSentMs ?? 0) ? order : null }
+  const feeds = Object.values(targets ?? {}).flatMap((list) => list.filter(({ feed }) => feed))
+  const mayBeLate = feeds.length > 0 && trigger.delivery && !isRetry(run) && order !== 'arrival'
+  const lostMs = mayBeLate ? await findLostWriteMs(deps, loaded, trigger, feeds, neighbours.beforeMs) : null
+  const afterMs = lostMs === null ? neighbours.afterMs : Math.min(lostMs, neighbours.afterMs ?? lostMs)
+  const notAfterMs = Math.min(latestReportMs(ownMs, slackMs, { ...neighbours, afterMs }), run.dueMs + trigger.freshMs)
+  return {
+    sentMs,
+    newestSentMs,
+    notAfterMs,
+    lateIn: ownMs < (newestSentMs ?? 0) || (order === 'sent' && Number.isFinite(lostMs)) ? order : null,
+  }
 }
 
 async function findPendingWrite(deps: RuntimeDeps, { run }: LoadedRun, newestSentMs: number | null): Promise<QueuedStart['pendingWrite']> {

@@ -1,4 +1,5 @@
 import type { StateSnapshot } from '../../interfaces'
+import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import { findBrick } from '../../workflow/compile/resolve'
@@ -13,6 +14,7 @@ import { hasWrite, policyOfRun, policyOfVersion } from '../runs/policy'
 import { failureOf, loadSlotResults } from '../runs/slot-results'
 import { loadStateUse, locateState, type StateLocation, statesOf, writerOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
+import { completeStateProof, hasQuorum } from './adopt-delivery'
 import { ATTESTED_STATUSES } from './effect'
 import { checkNewGuard } from './new-guard'
 
@@ -42,7 +44,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes:
  * Deals with the last run whose signed reports were not all delivered. A signed call counts as possibly executed until a final block shows
  * that it was delivered or has expired, and no run may choose its state before that. If someone else has delivered a report, that run’s
  * state is stored. With `awaitsRecordedCalls`, a run also waits for the call of the run whose state it starts from.
- * @throws {Fault} `state_reserved`.
+ * @throws {Fault} `state_reserved`, `state_unavailable`.
  */
 async function reconcileUndeliveredRun(
   deps: RuntimeDeps,
@@ -65,7 +67,8 @@ async function reconcileUndeliveredRun(
   // The outcome of a run with a brick that has since been removed is unknown, which must not stop the version that replaced it.
   if (earlier.bundle.content.plan.steps.some(({ brick, version }) => !findBrick(deps.catalogue, brick, version))) return
   const outcome = await outcomeOf(deps, earlier)
-  const isReserved = (await loadStateUse(deps, earlier, outcome)) === 'reserved'
+  const stateUse = await loadStateUse(deps, earlier, outcome)
+  const isReserved = stateUse === 'reserved'
   const hasUnstoredState = id !== newestWriter
   // A state reset is the recovery for a chain that never shows the expiry, so in that case this engine’s clock decides whether a call has
   // expired.
@@ -87,7 +90,11 @@ async function reconcileUndeliveredRun(
     }
   }
   if (!isDelivered || !hasUnstoredState) return
+  const signed = await deps.store.attestations(id)
+  // Members do not insist on these states, so the run must not wait for their proof.
+  if (!hasQuorum(earlier, signed, OUTCOME_SLOT) && (isReset || isEarlier || stateUse === 'reusable')) return
+  const attestations = await completeStateProof(deps, earlier, signed)
   // The wake-up makes the engine record the delivery on the run.
-  const change = { ...statesOf(outcome, run.prepared), wakeMs: deps.clock.nowMs() }
+  const change = { ...statesOf(outcome, run.prepared), attestations, wakeMs: deps.clock.nowMs() }
   await advanceRun(deps, { run: id, from: [...ATTESTED_STATUSES, 'cancelled'], ...change })
 }

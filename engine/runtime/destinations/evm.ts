@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { ChainCall, RunChange, SettlementRecord } from '../../interfaces'
 import type { Attestation, SlotReport } from '../../protocol/attest/attestation'
+import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { encodeRedeliver, encodeSettle } from '../../protocol/settle/encode'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { answerProtocolOf, checkAnswer } from '../relayer/check-answer'
@@ -19,6 +20,7 @@ import { advanceRun } from '../runs/advance'
 import { endUndelivered, joinSentences, rememberSentRun, revertedReason } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { policyOfRun, ruleOf } from '../runs/policy'
+import { findRetryConflict } from '../runs/retry-conflict'
 import { ensureGroupReady, ensureTargetReady } from '../signer-sets/ensure-target'
 import { assignSetVersion, predictSetVersion } from '../signer-sets/set-versions'
 import { findUnwrittenFeeds } from '../tx-monitor/read-group-writes'
@@ -194,6 +196,14 @@ async function submitReport(
   })
 }
 
+/** Later runs need not wait for a retry, so one of them may have signed a newer value meanwhile. @throws {DeliveryReverts}. */
+async function checkNotOvertaken(deps: RuntimeDeps, { run }: PreparedRun, { slot, chain, receiver }: SlotReport): Promise<void> {
+  const { version } = (await deps.store.deployment(run.deploymentId)) ?? run
+  const conflict = await findRetryConflict(deps, version, retryInputSchema.parse(run.input))
+  const failure = { slot, chain, receiver, sent: false, code: 'call_not_repeated', remedy: 'Dismiss the item.' }
+  if (conflict) throw new DeliveryReverts({ ...failure, message: conflict.reason })
+}
+
 async function relayReport(
   deps: RuntimeDeps,
   loaded: PreparedRun,
@@ -221,6 +231,7 @@ async function relayReport(
       const check = isExhausted ? checkExhaustion : checkDelivery
       const checked = check(deps, chain, loaded, slotReport, { ...call, ...(gas === undefined ? {} : { gas }) })
       await (answerProtocolOf(loaded, slotReport) ? checkAnswer(deps, chain, loaded, slotReport, { checked, isRedelivery }) : checked)
+      if (isRetry(run)) await checkNotOvertaken(deps, loaded, slotReport)
     },
     settlement: { run: run.id, slot, anchor, receiver, payload, report, validUntilMs: Number(report.validUntil) },
     events: ({ hash, nonce }) => [{ type: 'settlement.signed', data: { slot, chain: chainId, receiver, nonce, hash } }],

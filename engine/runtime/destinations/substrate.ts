@@ -6,7 +6,8 @@ import { expiresOnTime } from '../../protocol/polkadot/late-calls'
 import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RuntimeDeps } from '../deps'
-import { unrecordedSinceMs } from '../relayer/written-before-restore'
+import { findFirstDelivery, findLostRetry, UNKNOWN_RETRY } from '../relayer/lost-deliveries'
+import { lostRetryExpiryMs, unrecordedSinceMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { deliveryOf } from '../runs/delivered'
 import { joinSentences } from '../runs/finish'
@@ -17,7 +18,12 @@ import { unknownChainFault } from '../runs/targets'
 import { watchSubstrateChains } from '../substrate/watch-substrate-chains'
 import type { Destination } from './destination'
 
-const MISSING_CHAIN_RETRY_MS = 10_000
+const RETRY_MS = 10_000
+
+const waitFor = ({ message, remedy }: Fault) => ({
+  hasProgressed: false,
+  failures: [{ reason: joinSentences([message, remedy]), waitMs: RETRY_MS }],
+})
 
 /**
  * Substrate chains: a committee’s multisig account acts for the deployment’s account. Runs only queue their reports here. One engine at a time
@@ -40,14 +46,12 @@ export const substrateDestination: Destination = {
 
   async deliver(deps, loaded, slots) {
     const missing = slots.find(({ report }) => !deps.substrateChains.has(report.chain))
-    if (missing) {
-      const { message, remedy } = unknownChainFault(missing.report.chain)
-      return { hasProgressed: false, failures: [{ reason: joinSentences([message, remedy]), waitMs: MISSING_CHAIN_RETRY_MS }] }
-    }
-    const refused = slots.flatMap((slot) => refusalOf(deps, loaded, slot) ?? [])
-    const events = refused.map((data) => ({ type: 'settlement.failed', data }) as const)
+    if (missing) return waitFor(unknownChainFault(missing.report.chain))
+    const first = slots[0] ? await findFirstDelivery(deps, loaded, slots[0].report).catch((error: unknown) => Fault.from(error)) : null
+    if (first instanceof Fault) return waitFor(first)
+    const events = slots.flatMap((slot) => unsentEventOf(deps, loaded, slot, first === 'unknown' ? first : first !== null) ?? [])
     if (events.length > 0) await advanceRun(deps, { run: loaded.run.id, from: ['settling'], events })
-    const reports = slots.map(({ report }) => report).filter(({ slot }) => !refused.some((failure) => failure.slot === slot))
+    const reports = slots.map(({ report }) => report).filter(({ slot }) => !events.some(({ data }) => data.slot === slot))
     await deps.store.queueSettlements(
       reports.map((report) => ({ ...report, run: loaded.run.id })),
       deps.clock.nowMs(),
@@ -55,11 +59,18 @@ export const substrateDestination: Destination = {
     return { hasProgressed: true, failures: [] }
   },
 
-  async findDelivery(deps, { run }, { report, settlement }) {
+  async findDelivery(deps, loaded, { report, settlement }) {
+    const { run } = loaded
     // The chain only records that a run’s batch was executed. A call on behalf of another account can fail within such a batch.
     if (settlement?.status === 'final' || readCallPayload(report.payload)?.onBehalfOf) return null
     const runRef = { deployment: run.deploymentId, run: run.id }
-    return (await targetReaderOf(deps, report.chain)?.isDeliveryFinal(runRef, deliveryOf(report, run.prepared))) ? '' : null
+    if (await targetReaderOf(deps, report.chain)?.searchDelivery(runRef, deliveryOf(report, run.prepared))) {
+      // The engine’s own batch leaves out a call that it has refused.
+      const isLeftOut = !settlement && (await deps.store.settlements(run.id)).some(({ chain }) => chain === report.chain)
+      return isLeftOut ? null : ''
+    }
+    const retry = (await lostRetryExpiryMs(deps, loaded, report)) === null ? null : await findLostRetry(deps, loaded, report, report.report)
+    return retry && retry !== 'unknown' ? '' : null
   },
 
   async confirmExpiry(deps, run, delivery) {
@@ -73,11 +84,25 @@ export const substrateDestination: Destination = {
   watch: watchSubstrateChains,
 }
 
+/** Returns the event of a report that must not be sent. `wasDelivered` says whether the chain delivered its run before a restore. */
+function unsentEventOf(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult, wasDelivered: boolean | 'unknown') {
+  const { slot, chain, receiver, payload } = result.report
+  if (wasDelivered === true && !readCallPayload(payload)?.onBehalfOf)
+    return { type: 'settlement.skipped', data: { slot, chain, receiver, hash: '', isRelayed: true } } as const
+  const data = wasDelivered === 'unknown' ? { slot, chain, receiver, ...UNKNOWN_RETRY } : refusalOf(deps, loaded, result, wasDelivered)
+  return data && ({ type: 'settlement.failed', data } as const)
+}
+
 /** Returns the failure of a call that might be made twice if it were sent. */
-function refusalOf({ gaps }: RuntimeDeps, { run }: PreparedRun, { report, settlement }: SlotResult): FailedDelivery | undefined {
+function refusalOf(
+  { gaps }: RuntimeDeps,
+  { run }: PreparedRun,
+  { report, settlement }: SlotResult,
+  wasDelivered: boolean,
+): FailedDelivery | undefined {
   const { slot, chain, receiver } = report
   const failure = { slot, chain, receiver, sent: false, code: 'call_not_repeated' }
-  if (settlement?.status === 'final')
+  if (wasDelivered || settlement?.status === 'final')
     return { ...failure, message: 'The chain has already carried this run, and carries a run only once.', remedy: 'Start a new run.' }
   if (parseReceiver(receiver).key || unrecordedSinceMs(run, gaps) === null) return undefined
   return {

@@ -3,6 +3,7 @@ import type { MemberAttestation, MemberTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { MAX_SKEW_MS, spansOutage, timesOf } from '../../protocol/agree/observation-times'
 import { type Attestation, OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
+import { isRetry } from '../../protocol/attest/retry'
 import { type Hex, hashOf } from '../../protocol/observe/witness'
 import { type OutcomeContext, outcomeStatement } from '../../protocol/offences/outcome-statement'
 import { epochMs } from '../../protocol/schedule/due'
@@ -17,6 +18,7 @@ import { signerFor } from './identity'
 import { checkObservationAge } from './journal-age'
 import { simulatedCrashFault } from './observe'
 import { checkOneCommittee } from './queue/check-queued-start'
+import { checkNoNewerCall, keepLatestCalls } from './queue/latest-calls'
 import { keepProposal, keepRun } from './recovery/keep'
 import { CHECK_CLOCKS, refuse } from './refuse'
 import { advanceStateLog } from './state-log'
@@ -42,6 +44,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   if ('node' in deps) await checkNewestTerms(task.deployment, worker.address, task.signedAct, deps)
   if ('node' in deps) checkObservationAge(agreement, deps.node.journalSinceMs)
   if (trigger.watch) await bindSighting(task, trigger.watch, deps)
+  if ('node' in deps && isRetry(run)) await checkNoNewerCall(task, deps)
   await advanceStateLog(task, evaluated, deps, outcome)
 
   const sign = (slot: number, digest: Hex) => ({ slot, digest, signature: signer.sign(digest) })
@@ -53,6 +56,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   const standing = await signOnce(task, agreement, signed, deps)
   if (!('node' in deps)) await checkOneCommittee(task, deps)
   if ('node' in deps) await keepRun(task, evaluated, deps).then(() => keepProposal(task, evaluated, deps))
+  if ('node' in deps) await keepLatestCalls(task, evaluated, deps)
   return standing
 }
 

@@ -4,7 +4,7 @@ import { attestAsMember } from './attest'
 import type { NodeDeps, SimulatedDeps } from './deps'
 import { observeAsMember } from './observe'
 import { performAsMember } from './perform'
-import { attestOutcomeAsNode } from './recovery/attest-outcome'
+import { attestOutcomeAsMember } from './recovery/attest-outcome'
 import { serveHome } from './recovery/home'
 import { recallAsNode } from './recovery/recall'
 import { signExtrinsicAsMember } from './sign-extrinsic'
@@ -18,6 +18,7 @@ export function createMembers(deps: SimulatedDeps): Omit<Workers, 'stop'> {
     publicKeys: async (indexes) => indexes.map((index) => publicKeyOf(deps.vault.worker(index))),
     observe: (task) => observeAsMember(task, deps),
     attest: (task, agreement) => attestAsMember(task, agreement, deps),
+    attestOutcome: (task, agreement) => attestOutcomeAsMember(task, agreement, deps),
     perform: (task, effect) => performAsMember(task, effect, deps),
     signExtrinsic: (task) => signExtrinsicAsMember(task, deps),
     signSet: (task) => signSetAsMember(task, deps),
@@ -30,7 +31,7 @@ export function createNodeMember(deps: NodeDeps): Nodes {
   return {
     observe: (task) => serveHome(task, deps, () => observeAsMember(task, deps)),
     attest: (task, agreement) => serveHome(task, deps, () => attestAsMember(task, agreement, deps)),
-    attestOutcome: (task, agreement) => serveHome(task, deps, () => attestOutcomeAsNode(task, agreement, deps), true),
+    attestOutcome: (task, agreement) => serveHome(task, deps, () => attestOutcomeAsMember(task, agreement, deps), true),
     signExtrinsic: (task) => serveHome(task, deps, () => signExtrinsicAsMember(task, deps)),
     accept: (task) => serveHome(task, deps, () => acceptAsOperator(task, deps)),
     signHandover: (task) => serveHome(task, deps, () => signHandoverAsMember(task, deps)),

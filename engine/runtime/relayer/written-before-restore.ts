@@ -3,30 +3,24 @@
 // become the feed’s latest.
 
 import type { Hex } from 'viem'
-import { Fault, sightingSchema } from '../../../bricks/kit'
+import { sightingSchema } from '../../../bricks/kit'
 import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { sentMsOf } from '../../protocol/attest/report-time'
-import { retryKey } from '../../protocol/attest/retry'
+import { isRetry, retryKey } from '../../protocol/attest/retry'
 import { attemptKeys } from '../../protocol/chain-watch/event-retry'
-import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { runIdOf } from '../../protocol/observe/witness'
 import { triggerOf } from '../../protocol/schedule/due'
-import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../protocol/settle/delivery-event'
+import type { DeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
 import { isDeliveredOnEvm, type RunRef } from '../runs/evm-delivery'
 import { loadVersion, type PreparedRun } from '../runs/load'
 import { DeliveryReverts } from './check-delivery'
+import { findFirstDelivery, MAX_RETRY_DEPTH, UNKNOWN_RETRY } from './lost-deliveries'
 import { writesMovableFeed } from './movable-feed'
 import { RESTORE_SKEW_MS } from './restore-skew'
-
-/** The search starts with this block range, and divides it by `RANGE_DIVISOR` whenever a node rejects it. */
-const FIRST_RANGE = 10_000n
-const RANGE_DIVISOR = 5n
-/** A search that needs more requests than this is given up, because the run’s report would expire before it ends. */
-const MAX_REQUESTS = 500n
-const RATE_LIMITED = /rate.?limit|too many requests|\b429\b/i
+import { searchDeliveries } from './search-deliveries'
 
 /**
  * Returns the earliest time at which this run may have been settled without the restored database knowing of it, or null if that is
@@ -38,9 +32,6 @@ export function unrecordedSinceMs({ input, dueMs }: Pick<RunRecord, 'input' | 'd
   const starts = gaps.filter(({ toMs }) => triggerMs <= toMs + RESTORE_SKEW_MS).map(({ fromMs }) => fromMs)
   return starts.length === 0 ? null : Math.max(triggerMs, Math.min(...starts)) - RESTORE_SKEW_MS
 }
-
-/** A call or an event is rarely retried more than once, so the search for its retries ends after this many. */
-const MAX_RETRY_DEPTH = 3
 
 /** Returns the ids under which a run’s work may have been done before a restore: its own, and those of the other attempts at its event. */
 function possibleRunIds({ gaps }: RuntimeDeps, run: RunRecord): Hex[] {
@@ -59,11 +50,11 @@ export async function isRetryDelivered({ deployment, run }: RunRef, report: Slot
 
 /**
  * The owner may have had an open call signed again just before the last restore, which has lost that retry. Returns when such a retry
- * expires, or null if the report is not an open call to an EVM chain, or nothing was restored.
+ * expires, or null if the report is not an open call, or nothing was restored.
  */
 export async function lostRetryExpiryMs(deps: RuntimeDeps, { run, terms }: PreparedRun, report: SlotReport) {
   const gap = deps.gaps?.at(-1)
-  if (!gap || !deps.chains.has(report.chain)) return null
+  if (!gap) return null
   const item = await deps.store.itemState(run.id, report.slot)
   if (item?.closedAs !== null || !item.canRetry) return null
   // The newest version signs a retry.
@@ -91,7 +82,11 @@ export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: Prepared
     if ((id !== run.id && (await isDelivered(attempt))) || (await isRetryDelivered(attempt, report, isDelivered)))
       return { hash: '', isRelayed: true as const }
   }
-  return null
+  const first = isRetry(run) ? await findFirstDelivery(deps, loaded, report) : null
+  if (first === 'unknown')
+    throw new DeliveryReverts({ slot: report.slot, chain: report.chain, receiver: report.receiver, ...UNKNOWN_RETRY })
+  // The anchor itself ignores a second report in the same slot.
+  return first && (first.run !== run.id || first.slot !== report.slot) ? { hash: '', isRelayed: true as const } : null
 }
 
 /**
@@ -100,54 +95,22 @@ export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: Prepared
  * @throws {DeliveryReverts} with the code `feed_history_missing` if no node can search that far.
  * @throws {Fault} `chain_unreachable` or `chain_refused` if a later attempt may succeed.
  */
-async function findFeedWrite(deps: RuntimeDeps, { run, bundle }: PreparedRun, report: SlotReport): Promise<Hex | null> {
+async function findFeedWrite(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport): Promise<Hex | null> {
+  const { run, bundle } = loaded
   // A message that its sender repeats is due when it arrives again, which is after its first run.
   const trigger = deps.gaps?.length && run.turn !== null ? triggerOf(bundle.content, deps.catalogue) : null
-  const sinceMs = unrecordedSinceMs(trigger?.delivery ? { input: run.input, dueMs: sentMsOf(trigger, run) } : run, deps.gaps)
-  if (sinceMs === null) return null
+  const fromMs = unrecordedSinceMs(trigger?.delivery ? { input: run.input, dueMs: sentMsOf(trigger, run) } : run, deps.gaps)
+  if (fromMs === null && !trigger?.delivery) return null
   const chain = chainOf(deps, report.chain)
   if (!(await writesMovableFeed(chain, run.prepared, report))) return null
-  const { number: head } = await chain.head()
-  const first = await firstBlockSince(chain, sinceMs, head)
-  if (first === null) throw cannotSearch(chain, report, sinceMs)
-  const topics = [DELIVERY_SELECTORS, report.report.deployment, possibleRunIds(deps, run)]
-  for (let [from, range] = [first, FIRST_RANGE]; from <= head; ) {
-    const to = from + range - 1n < head ? from + range - 1n : head
-    try {
-      const logs = await chain.logs({ address: report.anchor, topics, from, to })
-      const written = logs.find((log) => {
-        const event = readDeliveryEvent(log)
-        return event?.delivered && event.receiver === report.receiver
-      })
-      if (written) return written.hash
-      from = to + 1n
-    } catch (error) {
-      const { code, message } = Fault.from(error)
-      if (isPrunedHistoryError({ message })) throw cannotSearch(chain, report, sinceMs)
-      if (RATE_LIMITED.test(message)) throw error
-      // Nodes word a range limit in many ways, and some send only an HTTP status.
-      range = (to - from + 1n) / RANGE_DIVISOR
-      if (range > 0n && (head - from) / range < MAX_REQUESTS) continue
-      throw code === 'chain_refused' ? cannotSearch(chain, report, sinceMs) : error
-    }
-  }
-  return null
-}
-
-/** Finds the first block at or after `timeMs` by binary search, up to `head`. Returns null if the node has pruned blocks that may be later. */
-async function firstBlockSince(chain: Chain, timeMs: number, head: bigint): Promise<bigint | null> {
-  let [low, high, isPruned] = [0n, head, false]
-  while (low < high) {
-    const middle = (low + high) / 2n
-    const block = await chain.block(middle).catch((error: unknown) => {
-      if (isPrunedHistoryError(Fault.from(error))) return null
-      throw error
-    })
-    if (block && block.timeMs >= timeMs) high = middle
-    else [low, isPruned] = [middle + 1n, block === null]
-  }
-  // The local chain is rolled back with the database, so its pruned blocks hold nothing that the backup lacks.
-  return isPruned && !chain.settings.local ? null : low
+  const first = trigger?.delivery ? await findFirstDelivery(deps, loaded, report) : null
+  if (first !== 'unknown' && first?.hash) return first.hash
+  if (fromMs === null) return null
+  const query = { anchor: report.anchor, deployment: run.deploymentId, runs: possibleRunIds(deps, run), fromMs }
+  const isWrite = ({ delivered, receiver }: DeliveryEvent) => delivered && receiver === report.receiver
+  const events = await searchDeliveries(chain, query, isWrite)
+  if (!events) throw cannotSearch(chain, report, fromMs)
+  return events.find(isWrite)?.hash ?? null
 }
 
 function cannotSearch({ settings: { id, name } }: Chain, { slot, receiver }: SlotReport, sinceMs: number): DeliveryReverts {

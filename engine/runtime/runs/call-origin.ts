@@ -1,13 +1,35 @@
 import type { RunRecord } from '../../interfaces'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
+import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
-import { loadVersion } from './load'
-import { policyOfVersion, writePoliciesOf } from './policy'
+import { type LoadedVersion, loadVersion } from './load'
+import { policyOfVersion } from './policy'
+
+/** A write is identified by its brick and its target. Its slot is only a position, which an upgrade can change. */
+interface WriteName {
+  node: string
+  target: string
+}
+
+/** Returns a version’s writes with their targets. */
+export const namedWritesOf = (catalogue: RuntimeDeps['catalogue'], version: Pick<LoadedVersion, 'bundle' | 'terms'>) =>
+  policyOfVersion(catalogue, version).writes.map((write) => {
+    const contract = ownEntryOf(version.terms.targets, write.node)?.[write.slot % 256]?.contract
+    return { ...write, target: `${write.chain}/${contract?.toLowerCase()}` }
+  })
+
+/** Returns those of a version’s writes that continue `old`. If its brick was renamed or replaced, any write to its target may do so. */
+export function successorsOf<Write extends WriteName>(old: WriteName, writes: readonly Write[]): Write[] {
+  const toTarget = writes.filter(({ target }) => target === old.target)
+  const same = toTarget.filter(({ node }) => node === old.node)
+  return same.length > 0 ? same : toTarget
+}
 
 /** The version that first signed a call, and whether the call carries only the latest value according to that version’s policy. */
 interface CallOrigin {
   version: number
   isLatestValue: boolean
+  write?: WriteName | undefined
 }
 
 /**
@@ -21,6 +43,17 @@ export async function originOfCall(deps: Pick<RuntimeDeps, 'store' | 'catalogue'
     const old = await deps.store.run(report.run)
     return old ? originOfCall(deps, old, report.slot) : { version, isLatestValue: false }
   }
-  const policy = policyOfVersion(deps.catalogue, await loadVersion(deps, run.deploymentId, version))
-  return { version, isLatestValue: writePoliciesOf(policy, { slot }).some(({ isLatestValue }) => isLatestValue) }
+  const writes = namedWritesOf(deps.catalogue, await loadVersion(deps, run.deploymentId, version))
+  const write = writes.find((one) => one.slot === slot)
+  return { version, isLatestValue: write?.isLatestValue ?? false, write }
+}
+
+/** Whether a later run has signed the same write as this run’s slot, under any version up to `newestVersion`. */
+export async function hasNewerCall(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, run: RunRecord, slot: number, newestVersion: number) {
+  const { write } = await originOfCall(deps, run, slot)
+  if (!write) return deps.store.hasNewerAttestation(run, slot)
+  for (let version = newestVersion; version >= run.version; version--)
+    for (const next of successorsOf(write, namedWritesOf(deps.catalogue, await loadVersion(deps, run.deploymentId, version))))
+      if (await deps.store.hasNewerAttestation(run, next.slot, version)) return true
+  return false
 }

@@ -8,9 +8,8 @@ import type { TargetReader } from './target-reader'
 const LATE_CALLS = ` This chain does not end a call on time, so also wait for ${ERA_BLOCKS} more blocks, and until its approvals are cancelled.`
 
 /**
- * Whether a call has expired undelivered in a final block. A Substrate chain records only its last run, so there a call also counts as lost
- * once a later run has been carried.
- * @throws {Fault} `retry_too_early` while the call can still be delivered.
+ * Whether a call has expired undelivered in a final block.
+ * @throws {Fault} `retry_too_early` while the call can still be delivered; `retry_refused` if the chain’s nodes cannot tell.
  */
 export async function isLost(
   reader: TargetReader,
@@ -29,5 +28,15 @@ export async function isLost(
         retry: true,
       },
     )
-  return !wasDelivered || (familyOf(chain) === 'substrate' && !(await reader.isDeliveryFinal({ deployment, run }, delivery)))
+  if (!wasDelivered || familyOf(chain) === 'evm') return !wasDelivered
+  // On a Substrate chain, `wasDelivered` also holds once a later run was delivered.
+  const isFound = await reader.searchDelivery({ deployment, run }, delivery)
+  if (isFound !== null) return !isFound
+  throw new Fault(
+    'retry_refused',
+    `The call may have been delivered: the RPC nodes of ${chain} have pruned the states that would show it.`,
+    {
+      remedy: 'Add the URL of an archive node to the chain, in the installation and on the operators’ nodes, and try again.',
+    },
+  )
 }

@@ -52,8 +52,8 @@ export interface EndFacts {
   signed: SignedFacts | undefined
 }
 
-/** The failures after which a call may have been made, or must not be made without its upload. */
-const NOT_RETRYABLE = new Set(['call_not_repeated', 'proxy_call_failed', 'upload_failed'])
+/** The failures after which a call may have been made, lacks signatures, or must not be made without its upload. */
+const NOT_RETRYABLE = new Set(['attestation_shortfall', 'call_not_repeated', 'proxy_call_failed', 'upload_failed'])
 const RESTORED_REMEDY = 'The original installation may have carried this out after the backup, so check its receivers before you repeat it.'
 const RETRY_REMEDY = 'Once the report has expired, you can have the call signed again.'
 const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'

@@ -3,7 +3,7 @@ import type { RunRecord } from '../../interfaces'
 import type { RetryInput } from '../../protocol/attest/retry'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
-import { originOfCall } from './call-origin'
+import { hasNewerCall, originOfCall } from './call-origin'
 import { type LoadedVersion, loadVersion } from './load'
 import { policyOfVersion } from './policy'
 
@@ -23,7 +23,7 @@ export async function findRetryConflict(
   const old = await store.run(report.run)
   if (!old) return undefined
   const origin = await originOfCall(deps, old, report.slot)
-  if (origin.isLatestValue && (await store.hasNewerAttestation(old, report.slot)))
+  if (origin.isLatestValue && (await hasNewerCall(deps, old, report.slot, version)))
     return { reason: 'A later run has signed this call with a newer value.', isSuperseded: origin.version === version }
   const { state } = policyOfVersion(catalogue, await loadVersion(deps, old.deploymentId, version))
   if (familyOf(chain) !== 'substrate' || state === 'none' || state === 'last_write') return undefined

@@ -10,6 +10,7 @@ import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/pol
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
 import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef, readAtOrAfter } from './evm-delivery'
+import { wasMarked } from './history/past-marks'
 
 /** Reads the feeds of one chain. */
 export interface FeedReader {
@@ -27,6 +28,8 @@ export interface TargetReader {
   isDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
   /** Whether a report has reached its receiver in a final block. */
   isDeliveryFinal(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
+  /** Like `isDeliveryFinal`, but also finds a call that later runs hide. Returns null if the nodes have pruned the states that would show it. */
+  searchDelivery(runRef: RunRef, delivery: SignedDelivery): Promise<boolean | null>
   /** Whether the chain has finalized a block later than the report’s expiry, so that it can no longer accept the report. */
   hasExpired(delivery: SignedDelivery): Promise<boolean>
   /** Whether a report’s approvals can still be used after its expiry. That is never so on an EVM chain. */
@@ -76,6 +79,7 @@ const evmReader = (chain: Chain): TargetReader => ({
   },
   isDelivered: (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery),
   isDeliveryFinal: async (runRef, delivery) => isDeliveredBy(chain, runRef, delivery, await chain.final()),
+  searchDelivery: async (runRef, delivery) => isDeliveredBy(chain, runRef, delivery, await chain.final()),
   hasExpired: async ({ validUntilMs }) => (await chain.final()).timeMs > validUntilMs,
   outlivesExpiry: async () => false,
   async wasDelivered(runRef, delivery) {
@@ -116,6 +120,7 @@ function substrateReader(chain: SubstrateChain): TargetReader {
     },
     isDelivered: async ({ run }, delivery) => (await markAt(delivery, (await chain.head()).hash))?.run === run,
     isDeliveryFinal: async ({ run }, delivery) => (await markAt(delivery, (await chain.final()).hash))?.run === run,
+    searchDelivery: ({ run }, delivery) => wasMarked(chain, delivery, { run, observedAtMs: delivery.observedAtMs }),
     async hasExpired(delivery) {
       const final = await chain.final()
       return final.timeMs > deliverableUntilMs(delivery) && !(await outlivesExpiry(delivery, final))

@@ -1,6 +1,8 @@
 import type { Prepared, StateProof } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
-import { effectsHash } from '../../protocol/attest/evaluate-tail'
+import { effectsHash, outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
+import { termsNonceOf } from '../../protocol/deploy/terms'
+import { stateHash } from '../../protocol/observe/witness'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedVersion, loadVersion } from '../runs/load'
 import { loadState, type StateLocation } from '../runs/state'
@@ -32,19 +34,28 @@ export async function stateProof(deps: RuntimeDeps, deployment: `0x${string}`, l
   const hasEffects = bundle.content.plan.steps.some(({ kind }) => kind === 'effect')
   const agreement = hasEffects ? await store.agreement(writer.id) : null
   const attestations = await store.attestations(writer.id)
-  // A run that skipped its write does not have the status `skipped` while its effects are pending, or if one of them failed.
-  const hasSkippedWrite = bundle.content.settlements.length > 0 && attestations.every(({ slot }) => slot === OUTCOME_SLOT)
+  const effects = agreement && effectsHash(bundle.digest, agreement.setHash)
+  // A run that skipped its write does not have the status `skipped` while its effects are pending, or if one of them failed. A run that
+  // someone else delivered may also have no signed report here, so the signed digest decides.
+  const hasNoReport = bundle.content.settlements.length > 0 && attestations.every(({ slot }) => slot === OUTCOME_SLOT)
+  function isSignedAsSettled(run: `0x${string}`): boolean {
+    const termsNonce = termsNonceOf(writerVersion.signedAct.act)
+    const state = { stateVersion: snapshot.version, stateHash: stateHash(snapshot.version, snapshot.values) }
+    const outcome = { deployment, run, kind: 'settle' as const, ...state, ...(termsNonce !== undefined && { termsNonce }) }
+    const digests = [outcomeDigestOf(outcome), effects && outcomeDigestOf({ ...outcome, effects })]
+    return attestations.some(({ digest }) => digests.includes(digest))
+  }
   return {
     ...snapshot,
     proof: {
       run: writer.id,
       signedAct: writerVersion.signedAct,
-      kind: writer.status === 'skipped' || hasSkippedWrite ? 'skip' : 'settle',
+      kind: writer.status === 'skipped' || (hasNoReport && !isSignedAsSettled(writer.id)) ? 'skip' : 'settle',
       epoch: writer.epoch,
       randomness: writer.prepared.randomness,
       epochBlock: writer.prepared.epochBlock,
       draw: await drawOf(deps, loaded, writer.epoch, writer.prepared),
-      effects: agreement && effectsHash(bundle.digest, agreement.setHash),
+      effects,
       attestations,
     },
   }

@@ -26,6 +26,7 @@ const startWorkers: ThreadFactory['startWorkers'] = (settings, _threads, clock) 
     attest: (task, agreement) => call('attest', task, agreement),
     perform: (task, effect) => call('perform', task, effect),
     signSet: (task) => call('signSet', task),
+    attestOutcome: (task, agreement) => call('attestOutcome', task, agreement),
     signHandover: (task) => call('signHandover', task),
     configureAll: (name, changed) => call(name, changed),
     callAll: async <Result>(name: string) => [await call<Result>(name)],

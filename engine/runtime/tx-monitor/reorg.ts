@@ -138,7 +138,7 @@ const checkedChains = new WeakMap<RuntimeDeps, ReadonlySet<string>>()
  */
 export async function resumeSettling(deps: RuntimeDeps): Promise<void> {
   const gap = deps.gaps?.at(-1)
-  const chains = [...deps.chains.keys()]
+  const chains = [...deps.chains.keys(), ...deps.substrateChains.keys()]
   const unchecked = chains.filter((chain) => !checkedChains.get(deps)?.has(chain))
   if (gap && unchecked.length > 0) await deps.store.wakeOpenCalls(unchecked, gap.toMs, deps.clock.nowMs())
   checkedChains.set(deps, new Set(chains))

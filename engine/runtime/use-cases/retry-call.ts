@@ -62,7 +62,12 @@ export async function planRetry(
   if (conflict) throw refused(conflict.reason, 'Look at the deployment’s later runs, and try again if the item stays open.')
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw unknownChainFault(input.chain)
-  if (!(await isLost(reader, input))) throw refused('The call has been delivered.', 'Check its receiver, and dismiss the item.')
+  if (!(await isLost(reader, input))) {
+    // The wake-up makes the engine record the delivery, which closes the item.
+    const atMs = deps.clock.nowMs()
+    await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
+    throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
+  }
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
 }
 

@@ -83,8 +83,8 @@ export const substrateWriteCodes: CodeGroup = {
     call_not_repeated: {
       title: 'The call was not sent again',
       cause:
-        'The chain has already executed this run’s calls, or may have executed them before the installation was restored from a backup.',
-      remedy: 'Look the deployment’s account up in a block explorer. If the call is missing, start a new run.',
+        'The chain has already executed this run’s calls, or may have executed them before the installation was restored from a backup. A retry is also not sent once a later run has signed a newer value.',
+      remedy: 'Look the receiver or the deployment’s account up in a block explorer. If the call is missing, start a new run.',
     },
   },
 }

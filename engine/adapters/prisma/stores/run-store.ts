@@ -63,7 +63,7 @@ export interface RunStore {
    */
   lastUndeliveredRun(deployment: Hex, sinceRun: Hex | null): Promise<Hex | null>
   /** Whether a newer run of the same deployment has a signature for this slot. A retry does not count, because it repeats an older call. */
-  hasNewerAttestation(run: Pick<RunRecord, 'deploymentId' | 'number'>, slot: number): Promise<boolean>
+  hasNewerAttestation(run: Pick<RunRecord, 'deploymentId' | 'number'>, slot: number, version?: number): Promise<boolean>
   /** Whether a newer run of the same deployment has neither been attested nor ended yet. */
   hasNewerRunInProgress(run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<boolean>
   /** Makes every run with the status `settling` claimable, so that engines check its settlements again. */
@@ -242,9 +242,10 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       )
       return row ? toHex(row.id) : null
     },
-    async hasNewerAttestation({ deploymentId, number }, slot) {
+    async hasNewerAttestation({ deploymentId, number }, slot, version) {
       const where = {
         deploymentId,
+        ...(version !== undefined && { version }),
         number: { gt: number },
         NOT: { triggerKey: { startsWith: 'retry/' } },
         OR: [{ attestations: { some: { slot } } }, { packed: { slots: { has: slot } } }],

@@ -5,31 +5,32 @@ import { policyOfVersion } from '../../runs/policy'
 import { signOnce } from '../attest'
 import { bindNonce, checkNewestTerms } from '../check-acts'
 import { bindSighting } from '../check-sighting'
-import type { NodeDeps } from '../deps'
+import type { MemberDeps } from '../deps'
 import { evaluateProposal } from '../evaluate-proposal'
-import { signerFor } from '../identity'
+import { holderOf, signerFor } from '../identity'
 import { checkObservationAge } from '../journal-age'
+import { checkOneCommittee } from '../queue/check-queued-start'
 import { refuse } from '../refuse'
 import { compareWithLog, positionOf } from '../state-log'
 import { verifyTerms } from '../verify-terms'
 
 /**
- * Signs only the outcome of a stateful run of any age. That proves the state which the run has left to an installation that has lost the
+ * Signs only the outcome of a stateful run of any age. That proves the state which the run has left to an installation that lacks the
  * run’s attestations, and it delivers nothing.
  * @throws {Fault} `task_refused`, `deployment_moved`, `bound_elsewhere`.
  */
-export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement, deps: NodeDeps): Promise<Attestation[]> {
+export async function attestOutcomeAsMember(task: MemberTask, proposal: Agreement, deps: MemberDeps): Promise<Attestation[]> {
   const { deployment, signedAct } = task
   const signer = signerFor(task.worker, deps)
   const evaluated = await evaluateProposal(task, proposal, deps, { graceMs: Number.POSITIVE_INFINITY, isPast: true })
   const { agreement, outcome, catalogue, trigger } = evaluated
   if (policyOfVersion(catalogue, evaluated).state === 'none') throw refuse('The workflow has no state to prove.')
-  checkObservationAge(agreement, deps.node.journalSinceMs)
+  if ('node' in deps) checkObservationAge(agreement, deps.node.journalSinceMs)
   // A state names its terms only by their nonce, so other terms with the same nonce must not produce one.
-  await bindNonce(deployment.id, signer.address, signedAct, deps)
+  if ('node' in deps) await bindNonce(deployment.id, signer.address, signedAct, deps)
   // Observations do not include the terms. Old ones under newer terms would give an old state a rank above the current one.
   const position = positionOf(task, evaluated)
-  const order = compareWithLog(position, await deps.journal.latestStateEntry(deployment.id, signer.address))
+  const order = compareWithLog(position, await deps.journal.latestStateEntry(deployment.id, holderOf(deps)))
   // For the same reason, a `stateFrom` that has not taken effect counts only while its terms are in force.
   if (position.isReset && order > 0) {
     await verifyTerms(signedAct, deployment, deps)
@@ -38,5 +39,7 @@ export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement,
   // An event that a reorg has moved to another block must not be counted in the state twice.
   if (trigger.watch) await bindSighting(task, trigger.watch, deps)
   const signed = { slot: OUTCOME_SLOT, digest: outcome.outcomeDigest, signature: signer.sign(outcome.outcomeDigest) }
-  return (await signOnce(task, agreement, [signed], deps)).filter(({ slot }) => slot === OUTCOME_SLOT)
+  const standing = await signOnce(task, agreement, [signed], deps)
+  if (!('node' in deps)) await checkOneCommittee(task, deps)
+  return standing.filter(({ slot }) => slot === OUTCOME_SLOT)
 }

@@ -1,0 +1,74 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { Chain } from '../../interfaces'
+import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
+import { DELIVERY_SELECTORS, type DeliveryEvent, readDeliveryEvent } from '../../protocol/settle/delivery-event'
+
+/** The search starts with this block range, and divides it by `RANGE_DIVISOR` whenever a node rejects it. */
+const FIRST_RANGE = 10_000n
+const RANGE_DIVISOR = 5n
+/** A search that needs more requests than this is given up, because the run’s report would expire before it ends. */
+const MAX_REQUESTS = 500n
+export const RATE_LIMITED = /rate.?limit|too many requests|\b429\b/i
+
+interface DeliveryQuery {
+  anchor: Hex
+  deployment: Hex
+  runs?: Hex[]
+  fromMs: number
+  toMs?: number
+}
+
+/**
+ * Lists an anchor’s delivery events of a period, oldest first, until one `isLast`. Returns null if no node can search that far.
+ * @throws {Fault} `chain_unreachable` or `chain_refused` if a later attempt may succeed.
+ */
+export async function searchDeliveries(
+  chain: Chain,
+  { anchor, deployment, runs, fromMs, toMs }: DeliveryQuery,
+  isLast: (event: DeliveryEvent) => boolean = () => false,
+) {
+  const head = await chain.head()
+  const first = await firstBlockSince(chain, fromMs, head.number)
+  const last = toMs === undefined || toMs >= head.timeMs ? head.number : await firstBlockSince(chain, toMs, head.number)
+  if (first === null || last === null) return null
+  const topics = [DELIVERY_SELECTORS, deployment, ...(runs ? [runs] : [])]
+  const events: (DeliveryEvent & { hash: Hex })[] = []
+  for (let [from, range] = [first, FIRST_RANGE]; from <= last; ) {
+    const to = from + range - 1n < last ? from + range - 1n : last
+    try {
+      for (const log of await chain.logs({ address: anchor, topics, from, to })) {
+        const event = readDeliveryEvent(log)
+        if (event) events.push({ ...event, hash: log.hash })
+      }
+      if (events.some(isLast)) break
+      from = to + 1n
+    } catch (error) {
+      const { code, message } = Fault.from(error)
+      if (isPrunedHistoryError({ message })) return null
+      if (RATE_LIMITED.test(message)) throw error
+      // Nodes word a range limit in many ways, and some send only an HTTP status.
+      range = (to - from + 1n) / RANGE_DIVISOR
+      if (range > 0n && (last - from) / range < MAX_REQUESTS) continue
+      if (code === 'chain_refused') return null
+      throw error
+    }
+  }
+  return events
+}
+
+/** Finds the first block at or after `timeMs` by binary search, up to `head`. Returns null if the node has pruned blocks that may be later. */
+async function firstBlockSince(chain: Chain, timeMs: number, head: bigint): Promise<bigint | null> {
+  let [low, high, isPruned] = [0n, head, false]
+  while (low < high) {
+    const middle = (low + high) / 2n
+    const block = await chain.block(middle).catch((error: unknown) => {
+      if (isPrunedHistoryError(Fault.from(error))) return null
+      throw error
+    })
+    if (block && block.timeMs >= timeMs) high = middle
+    else [low, isPruned] = [middle + 1n, block === null]
+  }
+  // The local chain is rolled back with the database, so its pruned blocks hold nothing that the backup lacks.
+  return isPruned && !chain.settings.local ? null : low
+}
