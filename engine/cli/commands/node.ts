@@ -27,7 +27,7 @@ Runs one committee member on your own machine, with your own key, RPC nodes and 
                                          for a Substrate chain, use --rpc polkadot:ID=URL, where ID is its genesis hash
         [--monitor [HOST:]PORT|off]      serve /healthz, /readyz and /metrics, on 127.0.0.1 unless HOST is given; remembered
   start --enclave SOCKET --config FILE   experimental: run in Intel TDX, with a quote from dstack’s guest agent at SOCKET
-                                         it creates its own key, and reads {at, rpc, policy} from the JSON in FILE
+                                         it creates its own key, and reads {at, logUrl, rpc, policy} from the JSON in FILE
   status [--json] [--check]              show the connection, chains, deployments, answers and refusals
                                          with --check, exit with 1 if the node is stopped or not ready
   allow OWNER [--terms HASH]             admit an owner’s deployments; with --terms, admit only the versions whose hash you give

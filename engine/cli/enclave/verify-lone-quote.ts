@@ -53,6 +53,9 @@ const TITLES = {
   format: 'The file is valid evidence',
 }
 
+const DSTACK_VERSION_NOTE =
+  'Accept only a system built from dstack 0.5.12, or 0.6.1 and later. Before them, a request for a public log could reach Docker’s API. This command cannot tell the version from the measurements.'
+
 const NO_EVIDENCE = 'The file is a quote, which is no evidence of a run. To accept a quote, add --quote.'
 
 /** The options of `phat verify` for a quote. Without `quote`, the verdict is never ok, because scripts take that for valid evidence. */
@@ -102,6 +105,7 @@ export async function verifyLoneQuote(file: QuoteFile, options: QuoteOptions): P
     tdx && !hasLog && 'The file has no event log, so the program and the key provider are unknown.',
     policy && KEY_PROVIDER_NOTES[policy.keyProvider.name],
     policy && 'A policy that is copied from a quote trusts whoever made the quote. Reproduce its measurements before you sign it.',
+    boot && DSTACK_VERSION_NOTE,
     policy && EXPERIMENTAL_NOTE,
   ].filter((note) => typeof note === 'string')
   return {

@@ -13,6 +13,7 @@ import { runNode } from '../../host/node/run-node'
 import { readSecrets } from '../../host/node/secrets'
 import { type NodeSettings, readSettings, requireInstallation, saveSettings, withFlags, withStartOptions } from '../../host/node/settings'
 import { readFallbackDir } from '../../host/supervisor/postgres/fallback-dir'
+import { stopForwardingLog } from '../../host/telemetry/forward-log'
 import { checkLogSettings, log, warn } from '../../host/telemetry/log'
 import type { ProbeServer } from '../../host/telemetry/probe-server'
 import { EXIT, UsageError } from '../command'
@@ -34,11 +35,11 @@ export async function start(args: string[]): Promise<number> {
   const lock = lockFolder(folder, 'start')
   let monitor: ProbeServer | undefined
   try {
-    // The operator has no shell, so the log is the only place that shows the address, which an admin must add.
-    if (enclave) log('notice', `The node ${folder.signer.address} starts in an enclave. That is experimental.`)
     const settings = enclave
       ? await enclave.applyEnclaveConfig(folder, enclave.config, process.env)
       : withStartOptions(withFlags(readSettings(folder), values), values.monitor, process.env)
+    // The operator has no shell, so the log is the only place that shows the address, which an admin must add.
+    if (enclave) log('notice', `The node ${folder.signer.address} starts in an enclave. That is experimental.`)
     const claim = await enclave?.requestClaim(enclave.socket, folder)
     const at = requireInstallation(settings)
     const { owners } = readPolicy(folder.paths.policy)
@@ -71,9 +72,15 @@ export async function start(args: string[]): Promise<number> {
     } finally {
       await database.stop()
     }
+  } catch (error) {
+    // The command’s own error output does not reach an enclave’s operator.
+    const { message, remedy } = Fault.from(error)
+    if (enclave) log('error', `The node has stopped: ${message} ${remedy}`)
+    throw error
   } finally {
     monitor?.close()
     lock.release()
+    await stopForwardingLog()
   }
   // Idle connections of libraries would hold the process for a while.
   process.exit(EXIT.ok)

@@ -1,8 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { text } from 'node:stream/consumers'
+import { afterAll, expect, test, vi } from 'vitest'
+import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { serveGuestAgent } from '../../adapters/intel/services.fixture'
+import { stopForwardingLog } from '../telemetry/forward-log'
+import { log } from '../telemetry/log'
 import { applyEnclaveConfig, provideFolder, requestClaim } from './enclave'
 import { readPolicy } from './policy'
 import { saveSettings } from './settings'
@@ -28,10 +32,11 @@ test('a restart keeps the key and the known installations, and takes everything 
 })
 
 test.each<[string, object | string]>([
-  ['only at, rpc and policy', { ...config, allowedHosts: ['127.0.0.1:80'] }],
+  ['only at, logUrl, rpc and policy', { ...config, allowedHosts: ['127.0.0.1:80'] }],
   ['not valid JSON', '{"rpc": https://rpc.example/KEY'],
   ['larger than 64 KiB', ' '.repeat(65_537)],
   ['invalid value at “rpc”', { ...config, rpc: { 'https://rpc.example/KEY': 1 } }],
+  ['invalid value at “logUrl”', { ...config, logUrl: 'https://me:KEY@logs.example' }],
   ['not a chain id', { ...config, rpc: { mainnet: ['https://rpc.example/KEY'] } }],
   ['There is no setting “owner”', { ...config, policy: { owner: OWNER } }],
 ])('a file is refused without quoting a URL: %s', async (problem, content) => {
@@ -52,4 +57,18 @@ test('a node does not start without a TDX quote', async () => {
   await expect(requestClaim(socket, folder)).rejects.toMatchObject({ code: 'enclave_agent' })
   const agent = await serveGuestAgent(socket, () => ({ quote: '0x', events: [] }))
   await expect(requestClaim(socket, folder).finally(agent.close)).rejects.toThrow('has no TDX quote')
+})
+
+test('the log reaches the operator’s URL even if another setting is wrong, and a burst is cut off', async () => {
+  vi.spyOn(console, 'error').mockImplementation(() => {})
+  const lines: string[] = []
+  const server = await startLoopback(async (request, response) => {
+    lines.push(await text(request))
+    response.end()
+  })
+  await expect(apply({ ...config, at: 1, logUrl: server.origin })).rejects.toThrow('invalid value at “at”')
+  for (let n = 0; n < 100; n++) log('error', `Line ${n}`)
+  await stopForwardingLog().finally(server.close)
+  expect(lines).toContain('Line 0\n')
+  expect(lines).toHaveLength(32)
 })

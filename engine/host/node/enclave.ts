@@ -10,6 +10,7 @@ import { parseJson, readBounded } from '../../adapters/nodes/read-json'
 import { type EnclaveClaim, quoteSchema, reportDataOf } from '../../protocol/enclave/claim'
 import { runtimeEventsOf } from '../../protocol/enclave/event-log'
 import { deriveSealingKeyPair } from '../../protocol/sealing/hpke'
+import { forwardLog } from '../telemetry/forward-log'
 import { initFolder, type NodeFolder, openFolder, pathsOf } from './folder'
 import { replacePolicy } from './policy'
 import { type NodeSettings, readSettings, withFlags } from './settings'
@@ -18,7 +19,15 @@ const MAX_CONFIG_BYTES = 65_536
 const MAX_REPLY_BYTES = 4 * 1024 * 1024
 const AGENT_TIMEOUT_MS = 30_000
 
+// `fetch` refuses a URL with a user name or password.
+const logSchema = z.object({
+  logUrl: z
+    .url({ protocol: /^https?$/ })
+    .regex(/^https?:\/\/[^/@]+(?:\/|$)/)
+    .optional(),
+})
 const configSchema = z.strictObject({
+  ...logSchema.shape,
   at: z.string(),
   rpc: z.record(z.string(), z.array(z.string()).min(1)).default({}),
   policy: z.unknown(),
@@ -29,8 +38,8 @@ const replySchema = z.object({ quote: z.string(), event_log: z.string() })
 export const provideFolder = (dir: string): NodeFolder => (existsSync(pathsOf(dir).key) ? openFolder(dir) : initFolder(dir))
 
 /**
- * Takes a node’s installation, RPC URLs and policy from the host’s file. Nothing in it reaches the environment or the arguments, and errors
- * quote no URL, because the log is public. @throws {Fault} `settings_invalid`, `node_policy_invalid`.
+ * Takes a node’s installation, RPC URLs, policy and log URL from the host’s file. Nothing in it reaches the environment or the arguments,
+ * and errors quote no URL, because the log leaves the machine. @throws {Fault} `settings_invalid`, `node_policy_invalid`.
  */
 export async function applyEnclaveConfig(folder: NodeFolder, file: string, env: NodeJS.ProcessEnv): Promise<NodeSettings> {
   const refused = env.PHAT_ALLOW_HOSTS ? 'PHAT_ALLOW_HOSTS' : existsSync(folder.paths.secrets) && folder.paths.secrets
@@ -49,7 +58,7 @@ export async function applyEnclaveConfig(folder: NodeFolder, file: string, env: 
 async function readConfig(file: string) {
   const invalid = (problem: string) =>
     new Fault('settings_invalid', `${file} ${problem}.`, {
-      remedy: 'Write it as {"at": "URL", "rpc": {"eip155:1": ["URL"]}, "policy": {"owners": ["ADDRESS"]}}.',
+      remedy: 'Write it as {"at": "URL", "logUrl": "URL", "rpc": {"eip155:1": ["URL"]}, "policy": {"owners": ["ADDRESS"]}}.',
     })
   const bytes = await buffer(createReadStream(file, { end: MAX_CONFIG_BYTES })).catch(() => undefined)
   if (!bytes) throw invalid('cannot be read')
@@ -61,10 +70,15 @@ async function readConfig(file: string) {
     throw invalid('is not valid JSON')
   }
   if (json.losses.length > 0) throw invalid('repeats a name, or has a number that is too long')
+  // Forwarding starts first, so that the operator learns of mistakes in the other settings.
+  const logUrl = logSchema.safeParse(json.value).data?.logUrl
+  if (logUrl) forwardLog(logUrl)
   const parsed = configSchema.safeParse(json.value)
   if (parsed.success) return parsed.data
   const field = parsed.error.issues[0]?.path[0]
-  throw invalid(field === undefined ? 'is not an object with only at, rpc and policy' : `has an invalid value at “${String(field)}”`)
+  throw invalid(
+    field === undefined ? 'is not an object with only at, logUrl, rpc and policy' : `has an invalid value at “${String(field)}”`,
+  )
 }
 
 /** Asks dstack’s guest agent for a quote of a node’s keys. @throws {Fault} `enclave_agent`, `enclave_log`. */

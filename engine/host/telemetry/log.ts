@@ -28,6 +28,13 @@ function addToBatch(line: string): void {
   isFlushedAtExit = true
 }
 
+let copyLine: ((line: string) => void) | undefined
+
+/** Sets or removes the function that gets a copy of each line. */
+export function copyLogTo(listener: typeof copyLine): void {
+  copyLine = listener
+}
+
 /** Whether the log format is JSON. */
 export const logsJson = (): boolean => process.env.PHAT_LOG_FORMAT === 'json'
 
@@ -43,6 +50,7 @@ export function log(level: Level, message: string, fields: LogFields = {}): void
       ? JSON.stringify({ time: new Date().toISOString(), level, message, ...fields, trace_id: trace })
       : [message, fields.stack].filter(Boolean).join('\n'),
   )
+  copyLine?.(line)
   if (level === 'debug' || level === 'info') {
     addToBatch(line)
     return
