@@ -7,6 +7,7 @@ import { bytesToHex, createTestClient, http } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { readyOperators } from '@/engine/adapters/nodes/ready-operators.fixture'
+import { createStore } from '@/engine/adapters/prisma/store'
 import { verifyEvidence } from '@/engine/analysis/dry-run/verify-evidence'
 import { serveApi } from '@/engine/cli/deploying/api.fixture'
 import { main } from '@/engine/cli/main'
@@ -114,7 +115,8 @@ test('a Ledger can own or approve, and the evidence names the feature', { timeou
 })
 
 test('with too many older nodes, a Ledger can only pause, and the others can still approve', { timeout: 120_000 }, async () => {
-  const { store } = team.engine
+  const store = createStore(team.settings.databaseUrl, { connections: 1 })
+  onTestFinished(() => store.close())
   const [owner, approver, other] = [software(8), ledger(9), software(10)]
   const operators = testOperators('North', 'East', 'South', 'West')
   const terms = termsWith([approver.key, other.key], operators)
