@@ -87,7 +87,7 @@ export function TableWidget({
     >
       {rows.length > 0 && (
         <div ref={frame} className="relative mb-1.5 max-h-76 overflow-auto rounded-2 border border-line-strong bg-field">
-          <table aria-label={title} className="w-full table-fixed border-collapse">
+          <table aria-label={title} className={cx('w-full table-fixed border-collapse', columns.length > 4 && 'min-w-88')}>
             <thead className="sticky top-0 bg-panel text-2xs text-ink-2">
               <tr>
                 <td className="w-5.5" />

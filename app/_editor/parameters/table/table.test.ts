@@ -19,6 +19,7 @@ it('takes its columns from the custom brick, with the instance’s shared values
     ['Threshold', 'decimal', '0.1 %'],
     ['Heartbeat', 'duration', '5 min'],
     ['Decimals', 'number', '8'],
+    ['Max jump', 'decimal', ''],
   ])
 })
 
@@ -62,7 +63,7 @@ describe('adding rows', () => {
     }))
 
   it.each([
-    ['BTC/USD\nSOL/USD,1,1 h,8,extra', 'line 2 has more cells'],
+    ['BTC/USD\nSOL/USD,1,1 h,8,10,extra', 'line 2 has more cells'],
     ['Pair\tThreshold (bps)\nBTC/USD\t50', 'is given in “bps”. Convert it to %'],
     ['Pair\tAddress\nBTC/USD\t0x1', 'no column “Address”'],
     [Array.from({ length: MAX_ROWS }, (_, at) => `C${at}/USD`).join(), `the limit is ${MAX_ROWS}`],

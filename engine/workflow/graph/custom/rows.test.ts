@@ -56,7 +56,7 @@ describe('the ids of a row’s bricks', () => {
       fc.property(fc.uniqueArray(key, { minLength: 1, maxLength: 6 }), fc.constantFrom('feeds', 'f'.repeat(64)), (keys, id) => {
         const all = idsByKey(keys, id)
         const ids = [...all.values()].flat()
-        expect(new Set(ids).size).toBe(4 * keys.length)
+        expect(new Set(ids).size).toBe(5 * keys.length)
         for (const one of ids) expect(one).toMatch(/^[\w-]{1,64}$/)
         for (const [one, own] of idsByKey(keys.slice(1).toReversed(), id)) expect(own).toEqual(all.get(one))
       }),
