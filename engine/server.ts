@@ -57,6 +57,7 @@ import { modelCases } from './runtime/use-cases/model'
 import { openPool } from './runtime/use-cases/open-pool'
 import { operatorCases } from './runtime/use-cases/operators'
 import { createProposalCases } from './runtime/use-cases/proposals/proposal-cases'
+import { watchChannels } from './runtime/use-cases/proposals/report-unapproved'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { publishingCases } from './runtime/use-cases/publishing'
 import { loadRecordedRun } from './runtime/use-cases/recorded-run'
@@ -130,6 +131,8 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   }
   const cases: CaseDeps = { store, clock, catalogue, instance, chains, substrateChains, recover: recoverSigner }
   const secrets = secretCases(cases, vault)
+  const alerts = alertCases(cases, vault)
+  const withVault = { ...cases, vault }
   const probeChain = createChainProbe()
   const known = createDeploymentCache({ ...cases, openSecrets: secrets.openSecrets })
   const pool = openPool(cases, settings.pool, logOnce(warn))
@@ -140,7 +143,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: isCurrent ? nodes.fetchCurrent : nodes.fetch })
   const onlyChains: Http = { request: ({ url }) => Promise.reject(new Error(`${url} is not a chain.`)) }
   const chainReads = chainOverHttp({ request: (request) => addChainReads(onlyChains, clock).request(request) })
-  const deployDeps = { ...cases, ...operators, known, runs, chainReads, isHostAllowed }
+  const deployDeps = { ...withVault, ...operators, known, runs, chainReads, isHostAllowed }
   const recovery = createRecoveryCases({ ...cases, known, runs, chainReads, nodes: operatorNodes })
   const actAndAnnounce: Engine['act'] = async (signed) => {
     const result = await act({ ...cases, known, runs, chainReads }, signed)
@@ -181,11 +184,11 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     awaitEffects: (id, withinMs) => awaitEffects(cases, runEventListener, id, withinMs),
     answerOf: (id) => answerOf(cases, id),
     owner: (owner) => store.owner(owner),
-    cancelRun: (owner, id) => cancelRun(cases, owner, id),
+    cancelRun: (owner, id) => cancelRun(withVault, owner, id),
     resendEffect: (owner, id, step) => resendEffect(cases, owner, id, step),
     resendReports: (owner, id) => resendReports(cases, owner, id),
     planRelease: (id) => planRelease(cases, id),
-    dismissOpenItems: (owner, id, selection) => dismissOpenItems(cases, owner, id, selection),
+    dismissOpenItems: (owner, id, selection) => dismissOpenItems(withVault, owner, id, selection),
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),
     streamEvents: (options) => streamEvents(store, runEventListener, options),
@@ -211,10 +214,13 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     roster: () => viewRoster(cases),
     authenticate: vault.authenticate,
     ...secrets,
-    putSecret: (secret) => secrets.putSecret(secret).finally(known.forgetEverywhere),
-    deleteSecret: (owner, name) => secrets.deleteSecret(owner, name).finally(known.forgetEverywhere),
+    putSecret: (secret) => watchChannels(withVault, secret.owner, () => secrets.putSecret(secret)).finally(known.forgetEverywhere),
+    deleteSecret: (owner, name) => watchChannels(withVault, owner, () => secrets.deleteSecret(owner, name)).finally(known.forgetEverywhere),
     ...retentionCases(cases, settings.retention),
-    ...alertCases(cases, vault),
+    ...alerts,
+    putDestination: (owner, ...rest) => watchChannels(withVault, owner, () => alerts.putDestination(owner, ...rest)),
+    putAlertThreshold: (owner, ...rest) => watchChannels(withVault, owner, () => alerts.putAlertThreshold(owner, ...rest)),
+    deleteDestination: (owner, ...rest) => watchChannels(withVault, owner, () => alerts.deleteDestination(owner, ...rest)),
     ...publishingCases(cases, vault),
     ...modelCases(cases, vault, () => createHttp({ clock, allow: isHostAllowed, ...hostLimits })),
     ...budgetCases(cases),
@@ -226,7 +232,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     }),
     ...operators,
     ...recovery,
-    ...createProposalCases({ ...deployDeps, ...recovery }, (signed, { version }) =>
+    ...createProposalCases({ ...deployDeps, ...recovery, nodes: operatorNodes }, (signed, { version }) =>
       version ? deploy(deployDeps, { ...version, signed }) : actAndAnnounce(signed),
     ),
     ...createSampleUseCases(store),

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { APPROVER_LIMITS, approvalSchema, approversSchema, CONFIRMATION_ID, rehearsalSchema, signedActSchema } from '@/engine/core'
+import { APPROVER_LIMITS, approvalSchema, approversSchema, CONFIRMATION_ID, HARMS, rehearsalSchema, signedActSchema } from '@/engine/core'
 import { hex32, timeMs } from './ids'
 import { nodeClaimSchema } from './operators'
 
@@ -78,6 +78,24 @@ export const proposalDetailsSchema = proposalSchema.extend({
     .object({ before: comparedVersionSchema, after: comparedVersionSchema })
     .nullable()
     .meta({ description: 'For an upgrade that is not withdrawn: the replaced version and the new one.' }),
+  consequences: z
+    .array(
+      z.object({
+        harm: z.enum(HARMS),
+        result: z.string(),
+        cause: z.string(),
+        needsAcceptance: z.boolean(),
+        isFromInstallation: z.boolean(),
+      }),
+    )
+    .exactOptional()
+    .meta({ description: 'What an upgrade does to consumers, state and values. Ask the approver to accept each with `needsAcceptance`.' }),
+  unapprovedActions: z
+    .array(z.object({ atMs: timeMs, text: z.string() }))
+    .exactOptional()
+    .meta({
+      description: 'While the proposal is open: what the owner’s key has done without approvals in the last 30 days, newest first.',
+    }),
   rehearsal: rehearsalSchema.nullable().meta({ description: 'The installation’s rehearsal of an upgrade. No signature covers it.' }),
   noRehearsal: z
     .object({ isPending: z.boolean(), reason: z.string() })
@@ -90,3 +108,15 @@ export const proposalDetailsSchema = proposalSchema.extend({
 export type ProposalDetails = z.output<typeof proposalDetailsSchema>
 
 export const proposalListSchema = z.object({ proposals: z.array(proposalSchema) })
+
+export const waitingProposalsQuery = z.object({
+  approver: z
+    .string()
+    .max(100)
+    .optional()
+    .meta({ description: 'Only proposals that this key has yet to approve, as 0x-hex or an ss58 address.' }),
+})
+
+export const challengeQuery = z.object({
+  challenge: hex32.meta({ description: '32 random bytes, which each node signs with its answer.' }),
+})

@@ -10,6 +10,7 @@ import { brick, waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
 
 const ethereumApprover = privateKeyToAccount(`0x${'a7'.repeat(32)}`)
+const ACCEPT = { name: /^I accept this.*will keep its last value forever/ }
 const POLKADOT = { name: 'Approve with a Polkadot wallet' }
 const ETHEREUM = { name: 'Approve with Test wallet' }
 const THROWAWAY = { name: 'Approve with the throwaway key' }
@@ -79,8 +80,11 @@ test('an owner proposes in one browser, and two approvers sign in theirs', async
     await page.keyboard.press('Escape')
     await brick(page, 'Deviation').click()
     await page.getByRole('textbox', { name: /^Deviation threshold/ }).fill('7.5')
+    await brick(page, 'Feed write').click()
+    await page.getByRole('textbox', { name: /^Description/ }).fill('Ether in dollars')
     await waitSaved(page)
     await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+    await sheet.getByRole('checkbox', ACCEPT).click()
     await sheet.getByRole('button', { name: 'Sign and propose' }).click()
     await expect(sheet.getByText('Proposed. Nothing has changed yet.')).toBeVisible()
     expect(await findSeriousViolations(page)).toEqual([])
@@ -94,6 +98,8 @@ test('an owner proposes in one browser, and two approvers sign in theirs', async
     await expect(polkadot.getByText('This installation ran the rehearsal')).toBeVisible()
     expect(await findSeriousViolations(polkadot)).toEqual([])
     const button = polkadot.getByRole('button', POLKADOT)
+    await expect(button).toHaveAttribute('aria-disabled', 'true')
+    await polkadot.getByRole('checkbox', ACCEPT).click()
     await changeWallet(polkadot, { hidden: ['//Approver'] })
     await button.click()
     await expect(polkadot.locator('main').getByRole('alert')).toContainText('shares no approver’s account')
@@ -110,7 +116,12 @@ test('an owner proposes in one browser, and two approvers sign in theirs', async
   })
 
   await test.step('the second approval, on a phone, applies it', async () => {
-    await ethereum.goto(link)
+    await ethereum.goto(new URL('/deployments', link).href)
+    await ethereum
+      .getByRole('list', { name: 'Waiting for approval' })
+      .locator(`a[href="${new URL(link).pathname}"]`)
+      .click()
+    await ethereum.getByRole('checkbox', ACCEPT).click()
     await ethereum.getByRole('button', ETHEREUM).click()
     await expect(statusOf(ethereum)).toContainText('Applied')
     expect(await ethereum.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)

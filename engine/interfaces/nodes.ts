@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { Agreement } from '../protocol/agree/agreement'
 import type { Acceptance } from '../protocol/attest/acceptance'
 import type { Attestation } from '../protocol/attest/attestation'
+import type { VersionStatement } from '../protocol/attest/version-statement'
 import type { SignedAct, SignedTransfer } from '../protocol/deploy/act'
 import type { SignedRecoveryRequest } from '../protocol/deploy/recovery-request'
 import type { DeploymentAccount } from '../protocol/polkadot/request'
@@ -113,8 +114,15 @@ export interface RecoveryJournal {
   deploymentsOf(owner: Hex, worker: Hex, after: Hex, limit: number): Promise<Hex[]>
 }
 
+/** Asks a node to sign which version of a deployment it has. The answer comes from its journal, and not from `signedAct`. */
+export interface VersionTask extends Pick<MemberTask, 'deployment' | 'signedAct'> {
+  challenge: Hex
+  worker: { address: Hex }
+}
+
 /** The coordinator’s interface to operators’ nodes. Each call goes to the node of `task.worker.address`. */
 export interface Nodes extends Pick<Workers, 'observe' | 'attest' | 'signHandover' | 'signExtrinsic'> {
+  signVersion(task: VersionTask): Promise<VersionStatement>
   accept(task: AcceptTask): Promise<Acceptance>
   /** @throws {Fault} `deployment_moved`; `node_task_invalid` from a node whose version cannot recall. */
   recall(task: RecallTask): Promise<RecallResult>

@@ -10,7 +10,7 @@ const problem = { code: 'stake_short', message: 'The stake is short.', remedy: '
 function cardOf(part: Partial<Proposal>, isReviewed = true): string {
   const signed = { act: { action: 'resume' }, approvals: [{ key: keys[0], signature: '0x' }] }
   const proposal = { status: 'pending', approvers: { threshold: 2, keys }, signed, problem: null, ...part } as Proposal
-  return render(<ApproversCard proposal={proposal} isReviewed={isReviewed} />)
+  return render(<ApproversCard proposal={proposal} disabledReason={isReviewed ? undefined : texts.notReviewed} />)
 }
 
 it('offers only the wallets of approvers who have yet to sign, and only once the changes are shown', () => {

@@ -18,7 +18,7 @@ import { type ApproverWallet, useApproverWallets } from './keys/use-approver-wal
 import { explainStatus, approvalTexts as texts } from './texts'
 
 /** Who has approved, and the buttons with which the others can. */
-export function ApproversCard({ proposal, isReviewed }: { proposal: Proposal; isReviewed: boolean }) {
+export function ApproversCard({ proposal, disabledReason }: { proposal: Proposal; disabledReason?: string | undefined }) {
   const { id, status, approvers, signed, problem: applyProblem } = proposal
   const approvals = signed.approvals ?? []
   const hasApproved = (key: OwnerKey) => approvals.some((approval) => approval.key === key)
@@ -70,7 +70,7 @@ export function ApproversCard({ proposal, isReviewed }: { proposal: Proposal; is
             icon={<PenLine size={16} aria-hidden="true" />}
             busy={approve.busy && signingWith !== undefined ? signingWith === wallet.id : approve.busy}
             disabled={signingWith !== undefined && signingWith !== wallet.id}
-            disabledReason={isReviewed ? undefined : texts.notReviewed}
+            disabledReason={disabledReason}
             onClick={() => approve.run(wallet)}
           >
             {texts.approve(wallet.name)}

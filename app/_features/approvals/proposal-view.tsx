@@ -1,21 +1,22 @@
 'use client'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { RehearsalLine } from '@/app/_editor/deploy/rehearsal/rehearsal-line'
 import { rehearsalTexts } from '@/app/_editor/deploy/rehearsal/texts'
 import type { ProposalDetails } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
 import { CodeBlock } from '@/app/_ui/display/code-block'
-import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
+import { KeyValue } from '@/app/_ui/display/key-value'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatUtc } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { PageBody } from '@/app/_ui/layout/page-body'
-import { addressOf, approvalMessage, type DeploymentTerms, formerOwnerOf, operatorsOf } from '@/engine/core'
+import { addressOf, approvalMessage, formerOwnerOf } from '@/engine/core'
 import { ApproversCard } from './approvers-card'
 import { ChangesCard } from './changes-card'
+import { ConsequencesCard, isAllAccepted } from './consequences-card'
 import { ReleasedRanges } from './released-ranges'
 import { explainAct, explainStatus, STATUSES, approvalTexts as texts, titleOfAct } from './texts'
 import { TypedValues } from './typed-values'
@@ -25,10 +26,13 @@ const FILLS = { ok: 'bg-ok-soft', warn: 'bg-warn-soft', bad: 'bg-bad-soft', run:
 
 /** A proposal as an approver reads it. Names and values come from the signed act and the bundles, never from a drawing. */
 export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; banner: ReactNode }) {
-  const { signed, status, url, rehearsal, noRehearsal } = proposal
+  const { signed, status, url, rehearsal, noRehearsal, consequences = [], unapprovedActions = [] } = proposal
   const { act } = signed
   const { label, tone } = STATUSES[status]
   const changes = useChanges(proposal)
+  const [accepted, setAccepted] = useState<string[]>([])
+  const isReviewed = changes === undefined || changes.state === 'ready'
+  const disabledReason = !isReviewed ? texts.notReviewed : isAllAccepted(consequences, accepted) ? undefined : texts.notAccepted
   return (
     <PageBody>
       <h1 className="wrap-anywhere font-strong text-xl leading-tight tracking-[-0.02em]">
@@ -43,7 +47,15 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
       </p>
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_30rem]">
         <div className="flex min-w-0 flex-col gap-4">
+          {consequences.length > 0 && (
+            <ConsequencesCard {...{ consequences, accepted }} onAccept={status === 'pending' ? setAccepted : undefined} />
+          )}
           <AskedCard proposal={proposal} />
+          {unapprovedActions.length > 0 && (
+            <Card title={texts.unapproved} hint={texts.unapprovedHint}>
+              <KeyValue facts={unapprovedActions.map(({ atMs, text }, at) => ({ id: String(at), name: formatUtc(atMs), value: text }))} />
+            </Card>
+          )}
           {changes?.state === 'loading' && <Skeleton className="h-40" />}
           {changes?.state === 'failed' && (
             <ErrorState title={texts.changes.failed} what={changes.problem.detail} remedy={changes.problem.remedy} />
@@ -68,7 +80,7 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
           </Card>
         </div>
         <div className="flex min-w-0 flex-col gap-4">
-          <ApproversCard proposal={proposal} isReviewed={changes === undefined || changes.state === 'ready'} />
+          <ApproversCard proposal={proposal} disabledReason={disabledReason} />
           <Card title={texts.check}>
             <p className="mb-3 text-ink-2 text-xs">{texts.checkHelp}</p>
             <CodeBlock wrap text={`npx --no-install phat approve ${url}`} label={texts.command} />
@@ -77,17 +89,6 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
       </div>
     </PageBody>
   )
-}
-
-/** Members accept a replacement of the owner on top of any version, so its main terms are shown even if they seem unchanged. */
-function factsOfTerms(terms: DeploymentTerms): Fact[] {
-  const operators = operatorsOf(terms)?.map(({ address }) => address)
-  const { keys = [], threshold } = terms.approvers ?? {}
-  return [
-    { id: 'operators', name: texts.operators, value: operators?.join(', ') ?? texts.simulated, mono: operators !== undefined },
-    { id: 'approvers', name: texts.approversAfter(threshold), value: keys.map((key) => addressOf(key)).join(', '), mono: true },
-    { id: 'bundle', name: texts.bundle, value: terms.bundleId, mono: true },
-  ]
 }
 
 function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: ProposalDetails }) {
@@ -106,7 +107,6 @@ function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: 
         facts={[
           { id: 'proposer', name: texts.proposer, value: proposer },
           { id: 'deployment', name: texts.deployment, value: 'deployment' in act ? act.deployment : deployment, mono: true },
-          ...(act.action === 'upgrade' && formerOwnerOf(act) ? factsOfTerms(act.terms) : []),
           { id: 'proposed', name: texts.proposed, value: formatUtc(createdMs), mono: true },
           { id: 'until', name: texts.until, value: formatUtc(act.expiryMs), mono: true },
         ]}

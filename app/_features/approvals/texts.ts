@@ -41,7 +41,7 @@ export function explainAct(act: OwnerAct): string {
       return `The deployment moves to the installation ${act.instance}, where it is ${act.status}. No other installation can run it afterwards.`
     default:
       return formerOwnerOf(act)
-        ? 'The account that proposed this becomes the owner. Ask the person whom you expect to hold it to confirm its full address. A replacement sets all terms, so check that the operators, approvers and bundle below are those of a recent run.'
+        ? 'The account that proposed this becomes the owner. Ask the person whom you expect to hold it to confirm its full address. It gets the secrets and the alert channel that the deployment uses.'
         : 'The running version is replaced, with the changes below.'
   }
 }
@@ -79,15 +79,17 @@ export const approvalTexts = {
     text: 'This installation has no proposal at this link. Check that you copied all of the link. A proposal is deleted a week after it expires.',
   },
   failed: 'The proposal did not load',
+  consequences: 'Consequences',
+  accept: 'I accept this',
+  notAccepted: 'Select “I accept this” under Consequences first.',
+  unapproved: 'Done without approvers',
+  unapprovedHint: 'Last 30 days',
+  waiting: { title: 'Waiting for approval', needs: (addresses: readonly string[]) => `Not yet: ${addresses.join(', ')}` },
   asked: 'What is asked',
   proposer: 'Proposed by',
   owner: 'the owner',
   notOwner: 'as the new owner',
   deployment: 'Deployment',
-  operators: 'Operators',
-  simulated: 'Simulated workers',
-  approversAfter: (threshold = 0) => `Approvers, ${threshold} needed`,
-  bundle: 'Bundle',
   proposed: 'Proposed',
   until: 'Valid until',
   changes: {
@@ -119,6 +121,6 @@ export const approvalTexts = {
   textHelp: 'Your wallet must show exactly this text.',
   check: 'Check it independently',
   checkHelp:
-    'The installation that runs the deployment also serves this page, so it could show you something other than what you sign. This command verifies the signatures and computes the changes on your own machine.',
+    'The installation that runs the deployment also serves this page, so it could show you something other than what you sign. This command computes the changes on your own machine, and asks the nodes which version they have.',
   command: 'Command',
 } as const

@@ -77,6 +77,7 @@ export const deploymentTexts = {
     beaconLead: 'The random beacon cannot be read.',
     contractLead: 'The contract is missing.',
     notFollowedLead: 'The trigger cannot read its chain.',
+    unapprovedLead: 'Done without approvers.',
     forkLead: 'More gas needed.',
     committeeLead: 'No operator to spare.',
     retryingLead: 'Not delivered yet.',

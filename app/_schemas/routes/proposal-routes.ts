@@ -1,3 +1,4 @@
+import { nodeStatementsSchema } from '@/engine/core'
 import * as allow from '../access'
 import type { AuditDetails } from '../audit'
 import { proposalRequestSchema, proposedSchema } from '../deployment-acts'
@@ -47,11 +48,28 @@ export const proposalRoutes = {
     reply: proposals.proposalListSchema,
     access: allow.deployment.viewers,
   }),
+  listWaitingProposals: defineRoute('GET', 'proposals', {
+    tag,
+    summary: 'Lists the proposals that wait for approvals, oldest first.',
+    query: proposals.waitingProposalsQuery,
+    reply: proposals.proposalListSchema,
+    problems: ['bad_address'],
+    access: allow.viewers,
+  }),
   getProposal: defineRoute('GET', 'proposals/{id}', {
     tag,
     summary: 'Returns a proposal with what an approver needs to judge it; needs no session.',
     params: proposals.proposalParams,
     reply: proposals.proposalDetailsSchema,
+    problems: ['proposal_unknown', 'proposal_busy'],
+    access: allow.anybody,
+  }),
+  getProposalStatements: defineRoute('GET', 'proposals/{id}/statements', {
+    tag,
+    summary: 'Asks the deployment’s nodes to sign which version they have; needs no session.',
+    params: proposals.proposalParams,
+    query: proposals.challengeQuery,
+    reply: nodeStatementsSchema,
     problems: ['proposal_unknown', 'proposal_busy'],
     access: allow.anybody,
   }),

@@ -65,7 +65,7 @@ afterAll(() => team.close())
 const give = ({ workflow }: Made, body: object) => ada.does('changeWorkflowRoles', { params: { id: workflow }, body })
 const names = (Object.keys(operations) as OperationName[]).filter(
   (name) =>
-    !['sendMessage', 'getProposal', 'approveProposal', 'getApproverKey', 'confirmApproverKey'].includes(name) &&
+    !['sendMessage', 'getProposal', 'getProposalStatements', 'approveProposal', 'getApproverKey', 'confirmApproverKey'].includes(name) &&
     !/^(session|status\/)/.test(operations[name].path),
 )
 const reading = names.filter((name) => operations[name].method === 'GET')

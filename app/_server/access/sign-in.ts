@@ -11,7 +11,7 @@ const PUBLIC_PATHS = [
   /^\/api\/v1\/session(?:\/[a-z-]+)?$/,
   /^\/(?:login|join|link|healthz|readyz|icon\.svg|favicon\.ico)$/,
   /^\/_next\/(?!data\/)/,
-  /^\/(?:approve\/[^/]+|api\/v1\/proposals\/[^/]+(?:\/approvals)?)$/,
+  /^\/(?:approve\/[^/]+|api\/v1\/proposals\/[^/]+(?:\/approvals|\/statements)?)$/,
   /^\/api\/v1\/proposals\/keys\/[^/]+$/,
   PUBLIC_STATUS_PATH,
 ]

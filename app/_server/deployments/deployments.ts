@@ -107,7 +107,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
     failedSources: lastFailure && (await findBlamedSources(db, lastFailure.lastRunId, content)),
     firstQueuedRun: summary.health.queue ? await findFirstQueuedRun(db, id) : undefined,
     notices: presentAlerts(await installation().listAlerts(id)).filter(({ code, sinceMs }) =>
-      code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
+      code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running' || code === 'unapproved_action',
     ),
     hasAlertChannel: await installation().hasDestination(ownerKeySchema.parse(row.ownerKey), id),
     hasChecklist: row.status !== 'closed' && ![...summary.chains, ...(summary.substrateChains ?? [])].every(isEmbeddedChain),

@@ -1,5 +1,6 @@
 import { isAddressEqual, zeroAddress } from 'viem'
 import type { DeploymentTarget, FeedChange, Quote } from '@/app/_schemas'
+import { changesWriter } from '@/engine/analysis/consequences'
 import type { DeploymentTerms } from '@/engine/core'
 
 type Warning = Quote['warnings'][number]
@@ -60,12 +61,9 @@ function abandonedFeedWarnings({ chain, chainName, was, now }: FeedChange, targe
 }
 
 /** Whether the running version writes this feed too, but through another group or without one. */
-function needsNewWriter({ chain, address }: Target, changes: readonly FeedChange[], chains: Chains): boolean {
-  const [before, after] = [chains.was?.[chain], chains.now?.[chain]]
-  if (!before || !after || !changes.some((change) => change.chain === chain && change.was?.address.toLowerCase() === address.toLowerCase()))
-    return false
-  return before.group !== after.group || (after.group === true && before.controller !== after.controller)
-}
+const needsNewWriter = ({ chain, address }: Target, changes: readonly FeedChange[], chains: Chains): boolean =>
+  changesWriter(chains.was?.[chain], chains.now?.[chain]) &&
+  changes.some((change) => change.chain === chain && change.was?.address.toLowerCase() === address.toLowerCase())
 
 const NO_CONTROLLER = 'It has no controller, so it can never be moved.'
 

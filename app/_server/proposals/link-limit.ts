@@ -2,8 +2,8 @@ import { Fault } from '@/bricks/kit'
 import { createMinuteCounts, restOfMinuteMs } from '@/engine/server'
 import { callerOf } from '../access/caller'
 
-/** How often a web process lets one client that has not signed in read one proposal in a minute, and send it approvals. */
-export const PROPOSAL_REQUESTS_PER_MINUTE = { read: 300, approve: 60 }
+/** How often a web process lets one client that has not signed in read one proposal in a minute, send it approvals, and challenge its nodes. */
+export const PROPOSAL_REQUESTS_PER_MINUTE = { read: 300, approve: 60, challenge: 20 }
 
 /** How many such clients together get their full limit. Without a proxy, a client can forge its address. */
 export const MAX_BUSY_CLIENTS = 10

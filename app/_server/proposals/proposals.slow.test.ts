@@ -27,6 +27,11 @@ async function sign(fields: object, key = owner) {
   return { act, signature: key.signText(await actMessage(act)) }
 }
 
+const withSettings = (id: string, config: object) => ({
+  ...graph,
+  nodes: graph.nodes.map((node) => (node.id === id ? { ...node, config: { ...node.config, ...config } } : node)),
+})
+
 const textFor = ({ address }: TestKey) => ({ version: 3, name: graph.name, address })
 
 async function deploy(workflow = graph) {
@@ -107,9 +112,7 @@ test('the link does not show the runs of a deployment with secrets, and only who
   const signedIn = ada.copy()
   await signInAsOwner(signedIn, team, owner)
   await signedIn.does('putSecret', { params: { name: 'FEED_KEY' }, body: { value: 'sk-4f9a7c21d8', hosts: [team.source.host] } })
-  const withKey = (node) =>
-    node.id === 'fetch' ? { ...node, config: { ...node.config, headers: { 'x-key': '{secret:FEED_KEY}' } } } : node
-  const keyed = { ...graph, nodes: graph.nodes.map(withKey) }
+  const keyed = withSettings('fetch', { headers: { 'x-key': '{secret:FEED_KEY}' } })
   const { body } = await draftVersion((await deploy(keyed)).id, keyed)
   const { id } = await ed.does('createProposal', { body })
   expect((await untilRehearsed(signedIn, id)).noRehearsal.reason).toContain('its proposer was not signed in')
@@ -133,6 +136,14 @@ test('proposing needs the plain request’s role, links follow the workflow’s 
   await untilRehearsed(ada, (await ada.does('createProposal', { body })).id)
   expect((await ed.does('listProposals', { params: { id } })).proposals).toMatchObject([params])
   await ada.does('changeWorkflowRoles', { params: { id: workflowId }, body: { others: 'none' } })
+  const waitingFor = async (visitor: Visitor, { address }: TestKey) =>
+    (await visitor.does('listWaitingProposals', { query: { approver: address } })).proposals.map((one) => one.id)
+  expect(await waitingFor(ada, approvers[0])).toContain(params.id)
+  expect(await waitingFor(ada, owner)).toEqual([])
+  expect(await waitingFor(ed, approvers[0])).not.toContain(params.id)
+  const asApprover = ed.copy()
+  await signInAsOwner(asApprover, team, approvers[0])
+  expect(await waitingFor(asApprover, approvers[0])).toContain(params.id)
   expect(await ed.tries('listProposals', { params: { id } })).toBe('role_missing')
   expect(await ed.tries('createProposal', { body: { signed: await sign({ action: 'close', deployment: id }) } })).toBe('role_missing')
   expect(await ada.does('withdrawProposal', { params })).toMatchObject({ status: 'withdrawn' })
@@ -168,6 +179,51 @@ test('after a replacement the deployment, its stake and its status page are the 
   await signInAsOwner(browser, team, heir)
   const { slug } = (await browser.does('publishStatusPage', page)).page
   expect(await outsider.tries('getPublicStatus', { params: { slug } })).toBe('ok')
+}, 180_000)
+
+test('approvers are told of the same abandoned feed as the owner, and can challenge the nodes without an account', async () => {
+  const { quote, body } = await draftVersion((await deploy()).id, withSettings('write', { description: 'Other' }))
+  const { id } = await ada.does('createProposal', { body })
+  const [{ was, now }] = quote.change.feeds
+  const [result, cause] = [was, now].map(({ address }) => expect.stringContaining(address.slice(0, 8)))
+  expect((await untilRehearsed(outsider, id)).consequences).toMatchObject([{ harm: 'consumers', needsAcceptance: true, result, cause }])
+  expect(await outsider.visits(`/api/v1/proposals/${id}/statements`)).toBe('ok')
+  expect(await outsider.does('getProposalStatements', { params: { id }, query: { challenge: `0x${id}${id}` } })).toEqual({ nodes: [] })
+}, 180_000)
+
+test('a new owner gets what the former key has not changed, and that key loses its team account', async () => {
+  const { engine, source } = team
+  const [heir, wary, tom] = [await testKey('//Inherits'), await testKey('//Wary'), await member('Tom', 'editor')]
+  const putSecret = (key: TestKey, name: string, value: string) => engine.putSecret({ owner: key.owner, name, value, hosts: [source.host] })
+  const putChannel = (id: string, path: string) =>
+    engine.putDestination(owner.owner, id, { channel: 'webhook', url: `${source.origin}/${path}` })
+  for (const name of ['NEEDED', 'UNUSED']) await putSecret(owner, name, 'sk-original')
+  const keyed = withSettings('fetch', { headers: { 'x-key': '{secret:NEEDED}' } })
+  const [{ id }, { id: tampered }] = [await deploy(keyed), await deploy(keyed)]
+  for (const one of [id, tampered]) await putChannel(one, 'team')
+  const budget = { chain: [...engine.chains.keys()][0], kind: 'owner', weiPerDay: 10n ** 20n }
+  await engine.saveBudget({ ...budget, subject: owner.owner })
+  await tom.does('linkWallet', await proofBy(owner))
+  const thief = new Visitor()
+  await thief.does('signInByWallet', await proofBy(owner))
+
+  await approveFully(await ada.does('createProposal', { body: (await draftVersion(id, keyed, heir)).body }))
+  expect(await engine.openSecrets(heir.owner, ['NEEDED', 'UNUSED'])).toMatchObject([{ name: 'NEEDED', value: 'sk-original' }])
+  expect(await engine.listDestinations(heir.owner)).toMatchObject([{ deployment: id }])
+  expect((await engine.viewBudgets(budget.chain)).budgets).toContainEqual({ ...budget, subject: heir.owner })
+  expect(await thief.tries('getDeployment', { params: { id } })).toBe('token_wrong')
+  expect(await thief.tries('signInByWallet', await proofBy(owner))).not.toBe('ok')
+
+  await putSecret(owner, 'NEEDED', 'sk-of-a-thief')
+  await putChannel(tampered, 'thief')
+  const { body } = await draftVersion(tampered, keyed, wary)
+  expect(await ada.tries('createProposal', { body })).toBe('secret_missing')
+  await putSecret(wary, 'NEEDED', 'sk-rotated')
+  const proposal = await ada.does('createProposal', { body })
+  const { unapprovedActions } = await outsider.does('getProposal', { params: { id: proposal.id } })
+  expect(unapprovedActions).toMatchObject([{ text: 'The owner’s key changed the alert channel.' }])
+  expect(await approveFully(proposal)).toMatchObject({ status: 'applied' })
+  expect(await engine.listDestinations(wary.owner)).toEqual([])
 }, 180_000)
 
 test('somebody who sends another’s proposed act again cannot link the deployment to a workflow', async () => {

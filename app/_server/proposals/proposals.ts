@@ -1,8 +1,9 @@
 import type { OperationName } from '@/app/_schemas'
+import { listRehearsedConsequences } from '@/engine/analysis/consequences'
 import { formerOwnerOf, type OwnerAct, ownerKeyOf } from '@/engine/core'
 import type { ProposalView } from '@/engine/server'
 import { callerOf } from '../access/caller'
-import { ownersOf, requireRole, workflowRoles } from '../access/roles'
+import { ownersOf, requireRole, roleOn, workflowRoles } from '../access/roles'
 import { database } from '../database'
 import { prepareKeptVersion, prepareVersion } from '../deployments/acts'
 import { presentProposal } from '../deployments/proposal-view'
@@ -12,6 +13,7 @@ import { installation } from '../installation'
 import { recordKeyOrigin } from '../owners/key-origin'
 import { writeApproverEntry } from '../team/audit'
 import { withinLinkLimit } from './link-limit'
+import { consequencesOf } from './proposal-consequences'
 import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
 
 /** The plain operation of each act, under which the audit log records it. */
@@ -45,18 +47,39 @@ export async function createProposal(
   return { ...presentProposal(proposal, request), ...(warnings.length > 0 && { warnings }) }
 }
 
-/**
- * Lists a deployment’s open proposals. A link shows the proposed workflow, so those of workflows that the caller may not see are left out.
- * A replacement of the owner is always listed, because any key can sign one.
- */
+/** Lists a deployment’s open proposals. */
 export async function listProposals({ params: { id } }: Call<'listProposals'>, request: Request): Reply<'listProposals'> {
-  const [proposals, caller, owners] = await Promise.all([installation().listProposals(id), callerOf(request), ownersOf(request)])
+  return { proposals: (await keepVisible(await installation().listProposals(id), request)).map((one) => presentProposal(one, request)) }
+}
+
+/** Lists the proposals that wait for approvals. A member who has signed in with an approver’s key also sees those of hidden workflows. */
+export async function listWaitingProposals({ query }: Call<'listWaitingProposals'>, request: Request): Reply<'listWaitingProposals'> {
+  const approver = query.approver === undefined ? undefined : ownerKeyOf(query.approver)
+  const waiting = (await installation().listProposals()).filter(
+    ({ status, approvers, signed }) =>
+      status === 'pending' && (!approver || (approvers.keys.includes(approver) && !signed.approvals?.some(({ key }) => key === approver))),
+  )
+  const [visible, ownKeys] = await Promise.all([keepVisible(waiting, request), ownersOf(request)])
+  const proposals = []
+  for (const one of waiting) {
+    const isApprover = one.approvers.keys.some((key) => ownKeys.includes(key))
+    if (isApprover || (visible.includes(one) && (await roleOn(request, `deployment:${one.deployment}`))))
+      proposals.push(presentProposal(one, request))
+  }
+  return { proposals }
+}
+
+/**
+ * A link shows the proposed workflow, so the proposals of workflows that the caller may not see are left out. A replacement of the owner is
+ * always kept, because any key can sign one.
+ */
+async function keepVisible(proposals: ProposalView[], request: Request): Promise<ProposalView[]> {
+  const [caller, owners] = await Promise.all([callerOf(request), ownersOf(request)])
   const workflows = proposals.flatMap(({ workflowId }) => workflowId ?? [])
   const roles = await workflowRoles(caller, workflows)
-  const visible = proposals.filter(
+  return proposals.filter(
     ({ workflowId, signed }) => formerOwnerOf(signed.act) || roles.get(workflowId ?? '') !== null || owners.includes(signed.act.owner),
   )
-  return { proposals: visible.map((proposal) => presentProposal(proposal, request)) }
 }
 
 /** Returns a proposal with the versions that it compares. */
@@ -66,14 +89,27 @@ export async function getProposal({ params: { id } }: Call<'getProposal'>, reque
   const { act } = proposal.signed
   const attested = 'terms' in act && act.terms.enclave && 'operators' in act.terms.committee && act.terms.committee.operators
   const quotes = attested && { enclaves: await installation().newestEnclaveClaims(attested.map(({ address }) => address)) }
-  const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges], ...quotes }
+  const isOpen = proposal.status === 'pending' || proposal.status === 'approved'
+  const unapprovedActions = isOpen ? await installation().listUnapprovedActions(proposal.deployment) : []
+  const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges], unapprovedActions, ...quotes }
   if (!version) return { ...shown, comparison: null, rehearsal: null, noRehearsal: null }
   const { bundle } = await database().deploymentVersion.findUniqueOrThrow({
     where: { deploymentId_n: { deploymentId: proposal.deployment, n: proposal.baseVersion } },
     select: { bundle: { select: { text: true } } },
   })
   const comparison = { before: { bundle: bundle.text }, after: { bundle: version.bundleText } }
-  return { ...shown, comparison, ...(await viewRehearsal(proposal, request)) }
+  const { rehearsal, noRehearsal } = await viewRehearsal(proposal, request)
+  const consequences = [...consequencesOf(proposal, termsAct.act, comparison), ...(rehearsal ? listRehearsedConsequences(rehearsal) : [])]
+  return { ...shown, comparison, consequences, rehearsal, noRehearsal }
+}
+
+/** Returns the nodes’ signed statements of the version that they have. */
+export async function getProposalStatements(
+  { params: { id }, query }: Call<'getProposalStatements'>,
+  request: Request,
+): Reply<'getProposalStatements'> {
+  const { deployment, status } = await findWithinLimit('challenge', id, request)
+  return ['pending', 'approved', 'applied'].includes(status) ? installation().collectStatements(deployment, query.challenge) : { nodes: [] }
 }
 
 /** Adds an approval, and applies the act if that was the last one needed. */

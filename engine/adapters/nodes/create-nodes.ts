@@ -119,6 +119,7 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
       const timeoutMs = limitsOf(task).timeMs + ANSWER_SLACK_MS
       return (await call({ ...defaultLimits, timeoutMs, method: 'attest', args: [task, agreement] }, resultSchemas.attest)).result
     },
+    signVersion: async (task) => (await call({ ...defaultLimits, method: 'signVersion', args: [task] }, resultSchemas.signVersion)).result,
     accept: async (task) => (await call({ ...defaultLimits, method: 'accept', args: [task] }, resultSchemas.accept)).result,
     signHandover: async (task) =>
       (await call({ ...defaultLimits, method: 'signHandover', args: [task] }, resultSchemas.signHandover)).result,

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { MemberObservation } from '../../interfaces'
+import { versionStatementSchema } from '../../protocol/attest/version-statement'
 import type { StepTrace } from '../../protocol/evaluate/trace'
 import { exchangeSchema, observationSchema } from '../../protocol/observe/observation'
 import { faultSchema, untrustedText } from './protocol'
@@ -46,6 +47,7 @@ const observation: z.ZodType<MemberObservation> = z.object({
 export const resultSchemas = {
   observe: observation,
   attest: z.array(attestationSchema).max(MAX_LIST_LENGTH),
+  signVersion: versionStatementSchema,
   accept: acceptanceSchema,
   signHandover: hexSchema(65),
   signExtrinsic: hexSchema(65),

@@ -120,6 +120,8 @@ const agreement: z.ZodType<Agreement> = z.object({
 
 const acceptTask: z.ZodType<AcceptTask> = z.object({ deployment, signedAct: signedActSchema, bundleText: z.string(), ciphertexts, worker })
 
+const versionTask = z.object({ deployment, signedAct: signedActSchema, challenge: hexSchema(32), worker })
+
 const handoverTask: z.ZodType<HandoverTask> = z.object({
   deployment,
   signedAct: signedActSchema,
@@ -175,6 +177,7 @@ const id = z.string()
 export const nodeTaskSchema = z.discriminatedUnion('method', [
   z.object({ id, method: z.literal('observe'), args: z.tuple([memberTask]) }),
   z.object({ id, method: z.literal('attest'), args: z.tuple([memberTask, agreement]) }),
+  z.object({ id, method: z.literal('signVersion'), args: z.tuple([versionTask]) }),
   z.object({ id, method: z.literal('accept'), args: z.tuple([acceptTask]) }),
   z.object({ id, method: z.literal('signHandover'), args: z.tuple([handoverTask]) }),
   z.object({ id, method: z.literal('signExtrinsic'), args: z.tuple([extrinsicTask]) }),

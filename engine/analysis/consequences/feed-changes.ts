@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { DeploymentTerms } from '../../protocol/deploy/act'
+import type { ChainTerms, DeploymentTerms } from '../../protocol/deploy/act'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { chainNameOf, type NamedChains } from './consequence'
@@ -49,3 +49,9 @@ function valuesOf({ plan, types }: BundleContent, node: string): string {
     .flatMap(([port, from]) => (port === 'run' ? [] : (types[`${from.node}.${from.port}`] ?? [])))
     .join(', ')
 }
+
+/** Whether a chain’s feeds are written through another group than before, or without one. */
+export const changesWriter = (before: ChainTerms | undefined, after: ChainTerms | undefined): boolean =>
+  before !== undefined &&
+  after !== undefined &&
+  (before.group !== after.group || (after.group === true && before.controller !== after.controller))

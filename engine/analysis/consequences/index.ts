@@ -1,7 +1,8 @@
 /** The consequences of a new version. This is an entry point of its own, because it loads every brick. */
 
 export { type Consequence, type ConsequenceText, consequenceKey, splitFirstSentence } from './consequence'
-export { listFeedChanges } from './feed-changes'
+export { changesWriter, listFeedChanges } from './feed-changes'
+export { listProposedConsequences, listRehearsedConsequences, type ProposedConsequence } from './list-proposed-consequences'
 export { listUpgradeConsequences } from './list-upgrade-consequences'
 export { STATE_CODES } from './lost-state'
 export { listRehearsedDifference, listWeakCommittee } from './risky-data'

@@ -41,6 +41,8 @@ export const consequenceTexts = {
   entryOf: (label: string, entry: string) => `${label} of “${entry}”`,
   firstOf: (causes: readonly string[]) =>
     [...causes.slice(0, 2), ...(causes.length > 2 ? ['“What changes” lists the rest.'] : [])].join(' '),
+  unknownBrick: ({ brick, version }: { brick: string; version: number }) =>
+    `This release of Phat Bricks has no brick ${brick}, version ${version}.`,
   notCompared: {
     result: 'This version may break consumers in ways that are not listed here.',
     cause: 'The running workflow no longer compiles, so the two cannot be compared.',

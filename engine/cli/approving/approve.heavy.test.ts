@@ -80,6 +80,7 @@ test('approvers decide on a version, a resume, a new owner and their own removal
   expect(await act('proposals', owner)).toMatchObject({ approvers: { threshold: 2 }, proposals: [proposed.proposal] })
   expect((await phat('approve', link)).text).toMatch(/~ bricks.select.config.path: "\$.price" → "\$.last"\n[\s\S]*cannot verify/)
   expect(await phat('approve', link, ...ada.args)).toMatchObject({ code: 2, text: expect.stringContaining('add --yes') })
+  expect(await phat('approve', link, '--require-nodes', '--json')).toMatchObject({ code: 3, fault: { code: 'version_unchecked' } })
   expect(await approve(link, owner)).toMatchObject({ code: 3, fault: { code: 'approval_invalid' } })
   expect(await approve(link, ada)).toMatchObject({ code: 0, status: 'pending', approvals: [ada.address] })
   const signature = await ledger.signMessage({ message: (await phat('approve', link, '--text')).text })
@@ -119,7 +120,8 @@ test('a new owner takes a deployment over by file, and recovers it with the appr
   const { id } = (await deploy()).deployment
   async function run(key) {
     const { proposal } = await phat('deployments', 'run', id, ...key.args, '--json')
-    const { result } = await approveFully(proposal.url)
+    const { result, checks } = await approveFully(proposal.url)
+    expect(checks.version).toMatchObject({ status: 'confirmed' })
     expect((await untilEnded(installation.engine, result.runId, WITHIN_MS)).run).toMatchObject({ status: 'settled' })
     return result.runId
   }

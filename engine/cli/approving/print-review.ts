@@ -1,5 +1,6 @@
 import { approvalMessage } from '../../protocol/deploy/approvers/approval'
 import { visible } from '../../protocol/deploy/approvers/compare-versions'
+import { HARM_TITLES } from '../../protocol/deploy/harm'
 import { addressOf } from '../../protocol/deploy/owner-key'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { actHash } from '../../protocol/deploy/transfer'
@@ -13,18 +14,23 @@ const indent = (line: string): string => `  ${line}`
 export const reviewHash = ({ act }: Review): string => actHash(act).slice(2, 34)
 
 /** Returns the lines that show a verified proposal. `rehearsal` has the installation’s lines, if it stored one. */
-export function reviewLines(review: Review, rehearsal: readonly string[] | undefined, quotes: ProposedQuotes = NO_QUOTES): string[] {
+export function reviewLines(
+  review: Review,
+  rehearsal: readonly string[] | undefined,
+  quotes: ProposedQuotes = NO_QUOTES,
+  checks: readonly string[] = [],
+): string[] {
   const { act, running, approvers, approvals, differences } = review
   const signers = running.approvals.map(({ key }) => addressOf(key))
   const lines = [
     `${addressOf(act.owner)} proposes ${describeAction(act)}.`,
     `Deployment: ${JSON.stringify(running.act.text?.name ?? '')}, ${act.deployment}`,
+    ...(review.consequences.length > 0 ? ['', 'Before you approve:', ...review.consequences.map(describeConsequence).map(indent), ''] : []),
     `Running version: action ${running.act.nonce}, signed by ${signers.length > 0 ? `its owner and ${signers.join(', ')}` : 'its owner alone'}`,
     `Running bundle: ${running.act.terms.bundleId}`,
-    'That version has the signatures that it needed, but only the installation or the file claims that it is running.',
-    'Compare its action number and bundle with the evidence of a recent run.',
+    ...checks,
     '',
-    ...replacementLines(act),
+    ...(review.lacksRunningBundle ? replacementLines(act) : []),
     ...(act.action === 'upgrade'
       ? [
           'What changes, computed on this machine from the signed versions:',
@@ -45,13 +51,16 @@ export function reviewLines(review: Review, rehearsal: readonly string[] | undef
   return lines.map(visible)
 }
 
-/** Members accept a replacement of the owner on top of any version, so its main terms are shown even if they seem unchanged. */
+export const describeConsequence = ({ harm, result, cause, isFromInstallation }: Review['consequences'][number]): string =>
+  visible(`${HARM_TITLES[harm]}${isFromInstallation ? ', says the installation' : ''}: ${result} ${cause}`.trim())
+
+/** A replacement that follows a withheld version cannot be compared with it, so its main terms are shown. */
 function replacementLines(act: Review['act']): string[] {
   if (act.action !== 'upgrade' || !act.keyChange?.formerOwner) return []
   const { approvers, bundleId } = act.terms
   const operators = operatorsOf(act.terms)?.map(({ name, address }) => `${address} (${JSON.stringify(name)})`)
   return [
-    'A replacement of the owner sets ALL terms, and undoes any newer version. Check that these are the ones that you expect:',
+    'This replacement follows a withheld version, and sets ALL terms. Nodes refuse it unless they run these:',
     `  Operators: ${operators?.join(', ') ?? 'simulated workers'}`,
     `  Approvers: ${approvers ? `${approvers.threshold} of ${approvers.keys.map((key) => addressOf(key)).join(', ')}` : 'none'}`,
     `  Bundle: ${bundleId}`,

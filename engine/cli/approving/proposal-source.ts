@@ -1,9 +1,12 @@
+import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { rehearsalSchema } from '../../analysis/rehearse/result'
 import type { Approval } from '../../protocol/deploy/act'
+import { HARMS } from '../../protocol/deploy/harm'
 import { createClient } from '../../sdk/client'
 import { parseKnown } from '../../workflow/bundle/unknown-parts'
 import { rehearsalLines } from '../deploying/rehearse-plan'
+import type { AskNodes } from './check-nodes'
 import { type ProposalContent, proposalContentSchema, readProposalFile, writeProposalFile } from './proposal-file'
 import { isLink, readProposalLink } from './proposal-link'
 import type { Proposal } from './propose'
@@ -11,6 +14,23 @@ import type { Review } from './review-proposal'
 
 /** What an installation or a file says has become of a proposal. */
 export type ProposalState = Pick<Proposal, 'status' | 'problem' | 'result'>
+
+/** What only the installation knows. It can add to the consequences that this machine computes, but cannot remove one. */
+const reportedSchema = z.object({
+  consequences: z
+    .array(
+      z.object({
+        harm: z.enum(HARMS),
+        result: z.string(),
+        cause: z.string(),
+        needsAcceptance: z.boolean(),
+        isFromInstallation: z.boolean(),
+      }),
+    )
+    .catch([])
+    .transform((all) => all.filter(({ isFromInstallation }) => isFromInstallation)),
+  unapprovedActions: z.array(z.object({ atMs: z.int().min(0).max(8_640_000_000_000_000), text: z.string() })).catch([]),
+})
 
 /** A proposal, wherever it is stored. Nothing in it is verified yet. */
 export interface ProposalSource {
@@ -20,6 +40,8 @@ export interface ProposalSource {
   rehearsal?: string[] | undefined
   /** The quotes of the proposed operators, by address. */
   claims?: Record<string, unknown> | undefined
+  reported?: z.output<typeof reportedSchema>
+  askNodes?: AskNodes
   /** Stores an approval with the verified ones of the other approvers. */
   add(approval: Approval, review: Review): Promise<ProposalState>
 }
@@ -54,6 +76,8 @@ async function openLink(link: string): Promise<ProposalSource> {
     state: reply,
     claims: reply.enclaves,
     rehearsal: rehearsal ? rehearsalLines(rehearsal, url) : noRehearsal ? [`There is none. ${noRehearsal.reason}`] : undefined,
+    reported: reportedSchema.parse({ consequences: reply.consequences, unapprovedActions: reply.unapprovedActions }),
+    askNodes: (challenge) => client.getProposalStatements({ params: { id }, query: { challenge } }, APPLY_OPTIONS),
     add: (approval) => client.approveProposal({ params: { id }, body: approval }, APPLY_OPTIONS),
   }
 }

@@ -26,10 +26,10 @@ type Values = { [Name in keyof typeof REMOTE_OPTIONS | keyof typeof KEY_OPTIONS 
 
 /** What belongs to an owner’s key instead of its deployment. */
 const NOT_MOVED = [
-  'Secrets on the installation, unlike sealed ones. The new owner stores its own with “phat secrets set”.',
+  'A secret or alert channel that the former key has changed since the running version. The others, and gas budgets, are copied within this installation.',
   'Operators’ settings. Each runs “phat node allow” for the new owner if it restricts owners, and stores its secrets for that owner.',
-  'Alert channels. Until the new owner adds one, no alert is sent.',
-  'Gas budgets, and the archiving of bundles and evidence.',
+  'The archiving of bundles and evidence.',
+  'The team account that signs in with the former key. Its sessions and API tokens end.',
   'The stake. The former owner gets it back, and the new owner’s is locked.',
 ]
 

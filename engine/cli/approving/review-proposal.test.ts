@@ -62,8 +62,16 @@ test('a review lists the differences, and counts only valid approvals', async ()
   expect(review.approvals).toEqual([a])
   const lines = reviewLines(review, ['Same.\nApprovals: 2\u001b[2J'])
   expect(lines).toContainEqual(expect.stringMatching(/^ {2}~ bricks.fetch.config.url: "https:..example.com.*" → "https:..example.org/))
-  expect(lines).toContainEqual(expect.stringContaining('only the installation or the file claims that it is running'))
   expect(lines).toContain('  Same.\\u{a}Approvals: 2\\u{1b}[2J')
+})
+
+test('a review begins with an abandoned feed, which it finds from the signed versions alone', async () => {
+  const graph = feedGraph('https://example.com')
+  const nodes = graph.nodes.map((node) => (node.id === 'write' ? { ...node, config: { ...node.config, description: 'Other' } } : node))
+  const moved = bundleOf({ ...graph, nodes })
+  const review = await reviewProposal({ signed: upgrade(second, { bundleId: moved.id }), bundle: moved.text, running })
+  expect(review.consequences[0]).toMatchObject({ needsAcceptance: true, cause: expect.stringContaining('the description changes') })
+  expect(reviewLines(review, undefined).slice(0, 5).join('\n')).toMatch(/Breaks consumers: .* will keep its last value forever/)
 })
 
 test('a review warns about a repeated reset of the state, and about other approvers', async () => {

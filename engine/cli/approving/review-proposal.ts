@@ -1,4 +1,5 @@
 import { canonicalJson, Fault } from '../../../bricks/kit'
+import type { ProposedConsequence } from '../../analysis/consequences'
 import type { Approval, Approvers, OwnerAct, SignedAct, TermsAct } from '../../protocol/deploy/act'
 import { isApproval, needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { checkAgainstKeys } from '../../protocol/deploy/approvers/authorize'
@@ -19,6 +20,7 @@ export interface Review {
   /** The valid approvals so far. */
   approvals: Approval[]
   differences: Difference[]
+  consequences: ProposedConsequence[]
   /** Whether the differences leave out the bricks, because a replacement follows a withheld version whose bundle nobody has. */
   lacksRunningBundle: boolean
 }
@@ -52,11 +54,19 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
   if (act.action !== 'upgrade' && act.text && act.text.name !== runningAct.text?.name)
     throw invalidFault('Its text has another name than the deployment.')
 
+  const { deployment } = act
   const versionOf = (termsAct: TermsAct, text = '') => ({ act: termsAct, bundle: readBundle(text, termsAct.terms.bundleId) })
   const lacksRunningBundle = formerOwnerOf(act) !== undefined && running.bundle === undefined
-  function compareWith(upgrade: TermsAct) {
+  async function compareWith(upgrade: TermsAct) {
     const next = versionOf(upgrade, bundle ?? running.bundle)
-    return compareVersions(lacksRunningBundle ? { ...next, act: runningAct } : versionOf(runningAct, running.bundle), next)
+    const replaced = lacksRunningBundle ? { ...next, act: runningAct } : versionOf(runningAct, running.bundle)
+    const differences = compareVersions(replaced, next)
+    const { listProposedConsequences } = await import('../../analysis/consequences')
+    const was = { terms: runningAct.terms, content: replaced.bundle.content }
+    return {
+      differences,
+      consequences: listProposedConsequences(deployment, { was, now: { terms: upgrade.terms, content: next.bundle.content } }),
+    }
   }
   const earlierApprovers = keyChanges.findLast((change) => change.act.nonce < runningAct.nonce)?.act
   const earlierKeys = earlierApprovers && 'terms' in earlierApprovers ? earlierApprovers.terms.approvers?.keys : undefined
@@ -65,7 +75,7 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
     running: { act: runningAct, approvals: await validApprovals(signedAct, earlierKeys ?? []) },
     approvers,
     approvals: await validApprovals(signed, approvers.keys),
-    differences: act.action === 'upgrade' ? compareWith(act) : [],
+    ...(act.action === 'upgrade' ? await compareWith(act) : { differences: [], consequences: [] }),
     lacksRunningBundle,
   }
 }

@@ -76,6 +76,8 @@ function callMember({ method, args }: NodeTask, member: Nodes): Promise<unknown>
       return member.attestOutcome(...args)
     case 'recall':
       return member.recall(...args)
+    case 'signVersion':
+      return member.signVersion(...args)
     case 'accept':
       return member.accept(...args)
     case 'signHandover':

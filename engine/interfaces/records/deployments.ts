@@ -4,6 +4,7 @@ import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { AdminStop, DeploymentStatus, SetStatus } from '../../protocol/record/statuses'
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Graph } from '../../workflow/graph/graph'
+import type { SealedSecret } from '../vault'
 
 /** A one-click fix for an incident: new values for settings of the brick `node`. A `null` value removes the setting. */
 export interface IncidentFix {
@@ -88,6 +89,8 @@ export interface ActChange {
   balancePha: number
   /** The deployment as it was read when the change was computed, for optimistic concurrency. Null for a new deployment. */
   seen: DeploymentRecord | null
+  /** The secrets that a new owner gets from the former one. */
+  inherited?: SealedSecret[]
   /** Whether `seen` is paused and watches chain events, so that skipping blocks loses work. */
   missesEvents?: boolean
   deployment: {

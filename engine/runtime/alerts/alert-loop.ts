@@ -18,6 +18,7 @@ import { findForkWarnings } from './fork-warnings'
 import { heldNameOf, holdIncidentsOf } from './hold-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
 import { findRestoreWarnings } from './restore-warnings'
+import { isUnapprovedAlert, processUnapprovedAlerts } from './unapproved-actions'
 import { isRecoveryUnproven } from './unproven-recovery'
 import { watchCommittees } from './watch-committees'
 import { watchSources } from './watch-sources'
@@ -183,15 +184,16 @@ export function createAlertScanner(deps: AlertDeps) {
     await sendAll(due)
   }
 
-  const isTestMessageDue = async () => (await store.alerts()).some((alert) => isTestAlert(alert) && isDue(alert, clock.nowMs()))
+  const isOneOffMessageDue = async () => (await store.alerts()).some((alert) => isOneOff(alert) && isDue(alert, clock.nowMs()))
   const findChanged = async () => [...new Set([...(await store.changedStreaks(MIN_FAILING)), ...(await store.changedOpenItems())])]
 
   return {
     /** Whether a quick scan has anything to do. */
-    isQuickScanDue: async () => (await isTestMessageDue()) || (await findChanged()).length > 0,
+    isQuickScanDue: async () => (await isOneOffMessageDue()) || (await findChanged()).length > 0,
     /** Sends test messages to new alert channels, and reports the failure streaks and the open items that have just begun or ended. */
     async quickScan() {
       const all = await store.alerts()
+      await processUnapprovedAlerts(deps, all)
       await sendTestMessages(all)
       const ids = await findChanged()
       if (ids.length === 0) return
@@ -207,8 +209,9 @@ export function createAlertScanner(deps: AlertDeps) {
     async fullScan() {
       const nowMs = clock.nowMs()
       const [watched, stopped, all] = await Promise.all([store.watched(), store.stopped(nowMs - CLOSE_ALERT_TTL_MS), store.alerts()])
+      await processUnapprovedAlerts(deps, all)
       await sendTestMessages(all)
-      const alerts = all.filter((alert) => !isTestAlert(alert))
+      const alerts = all.filter((alert) => !isOneOff(alert))
       const running = new Set(watched.map(({ id }) => id))
       // The Substrate scan comes first, because it records the stalls that the other checks report.
       const onSubstrate = await scanSubstrate(alerts)
@@ -234,6 +237,9 @@ function withoutNodeHosts(alert: AlertRecord, { chains, substrateChains }: Alert
   const rpcUrls = [...chains.values(), ...substrateChains.values()].flatMap(({ settings }) => settings.rpcUrls)
   return { ...alert, text: hideNodeHosts(alert.text, rpcUrls), remedy: hideNodeHosts(alert.remedy, rpcUrls) }
 }
+
+/** Whether an alert reports an event, and so has no incident that could end. */
+const isOneOff = (alert: AlertRecord): boolean => isTestAlert(alert) || isUnapprovedAlert(alert)
 
 const withoutStreak = ({ streak: _, ...incident }: OpenIncident): Incident => incident
 

@@ -118,7 +118,21 @@ export async function findAlertDestination(
     destinationSecretName(),
     ...(deployment === undefined ? [] : [destinationSecretName(deployment)]),
   ])
-  return destinations.find(({ name }) => name !== destinationSecretName()) ?? destinations[0]
+  return chooseDestination(destinations, deployment)
+}
+
+/** Picks a deployment’s own destination from its owner’s secrets, or else the default one. */
+export const chooseDestination = (secrets: readonly SecretRecord[], deployment: Hex | undefined): SecretRecord | undefined =>
+  secrets.find(({ name }) => name === destinationSecretName(deployment)) ?? secrets.find(({ name }) => name === destinationSecretName())
+
+/** Picks the secrets that a destination’s settings refer to. */
+export function secretsOfDestination(
+  destination: SecretRecord,
+  secrets: readonly SecretRecord[],
+  vault: MessengerDeps['secrets'],
+): SecretRecord[] {
+  const text = vault.open(destination)
+  return secrets.filter(({ name }) => SECRET_NAME.test(name) && text.includes(`{secret:${name}}`))
 }
 
 /** Sends a message to the owner’s destination. Returns false if none is configured. @throws {Fault} if delivery fails. */
@@ -131,9 +145,8 @@ export async function sendNotification(
   const encrypted = await findAlertDestination(deps, to)
   if (!encrypted) return false
   const settings = destinationSchema.parse(JSON.parse(deps.secrets.open(encrypted)))
-  const text = JSON.stringify(settings)
   const open = (one: SecretRecord): OpenSecret => ({ name: one.name, hosts: one.hosts, value: deps.secrets.open(one) })
-  const used = (await deps.store.secrets(to.owner)).filter((one) => SECRET_NAME.test(one.name) && text.includes(`{secret:${one.name}}`))
+  const used = secretsOfDestination(encrypted, await deps.store.secrets(to.owner), deps.secrets)
   await sendTo(deps, settings, message, used.map(open), recipients)
   return true
 }

@@ -95,6 +95,7 @@ export async function openCoordinator(
     nodes: {
       observe: async (task) => nodeOf(task).observe(task),
       attest: async (task, agreement) => nodeOf(task).attest(task, agreement),
+      signVersion: async (task) => nodeOf(task).signVersion(task),
       accept: async (task) => nodeOf(task).accept(task),
       recall: async (task) => nodeOf(task).recall(task),
       attestOutcome: async (task, agreement) => nodeOf(task).attestOutcome(task, agreement),

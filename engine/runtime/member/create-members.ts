@@ -7,6 +7,7 @@ import { performAsMember } from './perform'
 import { attestOutcomeAsMember } from './recovery/attest-outcome'
 import { serveHome } from './recovery/home'
 import { recallAsNode } from './recovery/recall'
+import { signVersionAsNode } from './recovery/sign-version'
 import { signExtrinsicAsMember } from './sign-extrinsic'
 import { acceptAsOperator, signHandoverAsMember } from './sign-handover'
 import { signSetAsMember } from './sign-set'
@@ -33,6 +34,7 @@ export function createNodeMember(deps: NodeDeps): Nodes {
     attest: (task, agreement) => serveHome(task, deps, () => attestAsMember(task, agreement, deps)),
     attestOutcome: (task, agreement) => serveHome(task, deps, () => attestOutcomeAsMember(task, agreement, deps), true),
     signExtrinsic: (task) => serveHome(task, deps, () => signExtrinsicAsMember(task, deps)),
+    signVersion: (task) => serveHome(task, deps, () => signVersionAsNode(task, deps)),
     accept: (task) => serveHome(task, deps, () => acceptAsOperator(task, deps)),
     signHandover: (task) => serveHome(task, deps, () => signHandoverAsMember(task, deps)),
     recall: (task) => recallAsNode(task, deps),

@@ -158,11 +158,13 @@ test('an approved version that was withheld cannot undo a later one', async () =
   )
 })
 
-test('nor can an approved key change that was withheld, but a replacement of the owner can', async () => {
+test('nor can an approved key change that was withheld, or a replacement of the owner', async () => {
   const deps = await afterServing(next(guarded, 7, { stakePha: 7 }, AB))
   const withoutApprovers = next(guarded, 6, { approvers: undefined }, AB)
   expect(await serve(next(withoutApprovers, 8), deps)).toBe('Action 6 was approved as a change from action 5, which action 7 has replaced.')
-  expect(await serve(next(guarded, 0, {}, { ...AB, owner: keyOf('new owner').address }), deps)).toBe(ACCEPTED)
+  const replacement = (change) => next(guarded, 0, change, { ...AB, owner: keyOf('new owner').address })
+  expect(await serve(replacement({}), deps)).toBe('The replacement of the owner would undo action 7.')
+  expect(await serve(replacement({ stakePha: 7 }), deps)).toBe(ACCEPTED)
 })
 
 test('a node learns of a key change that its policy refuses, but only for a deployment that it serves', async () => {

@@ -5,6 +5,7 @@ import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
 import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../protocol/deploy/approvers/authorize'
+import { keptTermsOf } from '../../protocol/deploy/approvers/check-replacement'
 import { formerOwnerOf, headOf, isPrefixOf } from '../../protocol/deploy/approvers/key-changes'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
 import type { MemberDeps } from './deps'
@@ -73,7 +74,7 @@ export const newestTermsNonce = async (id: Hex, worker: Hex, journal: KeyChangeD
 
 /**
  * Approvers approve a change from one version, so a coordinator must not withhold it and later undo the versions since. Replacing the owner
- * is exempt, because a thief could otherwise prevent that with a version of which the approvers do not know that it is in force.
+ * has its own rule in `checkNextKeyChange`, because it may be drafted from older evidence.
  * @throws {Fault} `task_refused`.
  */
 export function checkReplacedVersion(act: OwnerAct, newestNonce: number): void {
@@ -86,9 +87,20 @@ export function checkReplacedVersion(act: OwnerAct, newestNonce: number): void {
 
 async function checkNextKeyChange(id: Hex, keyChanges: readonly SignedAct[], deps: KeyChangeDeps) {
   // The terms are read first, because a concurrent task stores its key changes before its terms.
-  const newestNonce = await newestTermsNonce(id, holderOf(deps), deps.journal)
-  const next = keyChanges[(await storedKeyChanges(id, deps)).length]
-  if (next) checkReplacedVersion(next.act, newestNonce)
+  const newest = (await deps.journal.newestAct(id, holderOf(deps), ['deploy', 'upgrade']))?.act
+  const [version] = await deps.journal.kept(id, holderOf(deps), 'version', 1)
+  const next = keyChanges[(await storedKeyChanges(id, deps)).length]?.act
+  if (!next) return
+  checkReplacedVersion(next, newest?.nonce ?? -1)
+  if (next.action !== 'upgrade' || !next.replaces || !formerOwnerOf(next)) return
+  // A version whose bundle the node lacks has never run on it. A thief could use such a version to prevent every replacement.
+  const hasSameBundle = newest && 'terms' in newest && newest.terms.bundleId === next.terms.bundleId
+  const current = hasSameBundle ? newest : (version?.content.signedAct.act ?? newest)
+  if (current && 'terms' in current && current.nonce > next.replaces.nonce && keptTermsOf(current.terms) !== keptTermsOf(next.terms))
+    throw refuse(
+      `The replacement of the owner would undo action ${current.nonce}.`,
+      'The new owner must draft it again, from the newest version.',
+    )
 }
 
 const otherKeysRefusal = (): Fault => refuse('The worker knows other approvers for this deployment than the task shows.', RECOVER_REMEDY)

@@ -1,8 +1,8 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { CANCELLABLE } from '../../protocol/record/run-status'
-import type { CaseDeps } from './deps'
 import { loadOwnedRun } from './own-run'
+import { reportUnapproved, type VaultDeps } from './proposals/report-unapproved'
 
 const reason = 'Its owner cancelled it.'
 
@@ -10,9 +10,9 @@ const reason = 'Its owner cancelled it.'
  * Cancels a run that has not started settling. An engine that is executing it stops at its next write, which finds the run ended.
  * @throws {Fault} `run_unknown`, `act_foreign`, `run_ended`, `run_on_its_way`.
  */
-export async function cancelRun(deps: Pick<CaseDeps, 'store' | 'clock'>, owner: Hex, id: Hex): Promise<void> {
+export async function cancelRun(deps: VaultDeps, owner: Hex, id: Hex): Promise<void> {
   const { store, clock } = deps
-  const { prepared, reason: note } = await loadOwnedRun(deps, owner, id)
+  const { deploymentId, prepared, reason: note } = await loadOwnedRun(deps, owner, id)
   const atMs = clock.nowMs()
   const why = [reason, prepared?.note ?? note].filter(Boolean).join(' ')
   const done = await store.advance({
@@ -24,7 +24,7 @@ export async function cancelRun(deps: Pick<CaseDeps, 'store' | 'clock'>, owner: 
     atMs,
     events: [{ type: 'run.ended', data: { end: 'cancelled', reason: why } }],
   })
-  if (done) return
+  if (done) return reportUnapproved(deps, await store.deployment(deploymentId), 'runs')
   const { status } = await loadOwnedRun(deps, owner, id)
   if (status === 'settling')
     throw new Fault('run_on_its_way', 'The committee has already signed, so this run can no longer be cancelled.', {

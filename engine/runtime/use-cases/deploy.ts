@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { ActChange } from '../../interfaces'
+import type { ActChange, SecretVault } from '../../interfaces'
 import { drawCommittee } from '../../protocol/committee/draw'
 import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
 import { authorize } from '../../protocol/deploy/approvers/authorize'
@@ -13,6 +13,7 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
+import { isAlertDestination, testAlert } from '../alerts/destinations'
 import { loadVersion } from '../runs/load'
 import { resolveTargets } from '../runs/targets'
 import { type ActDeps, admitAct, checkName, commitAct, ownStakeIn, requireOwn } from './admit-act'
@@ -24,6 +25,7 @@ import { checkPrivateHosts, type HostAllowlist } from './checks/check-reach'
 import { checkSecrets, resolveSeals } from './checks/check-secrets'
 import type { CaseDeps } from './deps'
 import type { OperatorCases } from './operators'
+import { inheritSecrets } from './proposals/inherit-secrets'
 import { viewRoster } from './views/view-roster'
 
 /** A signed deploy or upgrade act, with the bundle that the act refers to by hash, and metadata. */
@@ -41,7 +43,7 @@ export interface DeployRequest {
 }
 
 /** The dependencies of deploying. */
-export type DeployDeps = ActDeps & Pick<OperatorCases, 'listOperators'> & { isHostAllowed: HostAllowlist }
+export type DeployDeps = ActDeps & Pick<OperatorCases, 'listOperators'> & { isHostAllowed: HostAllowlist; vault: SecretVault }
 
 /**
  * Creates a deployment, or a new version of one, from an owner’s signed act.
@@ -54,7 +56,10 @@ export async function deploy(deps: DeployDeps, request: DeployRequest): Promise<
   const signed = await admitAct(deps, request.signed)
   const { change, version } = await planDeploy(deps, request)
   await authorize(signed, { owner: signed.act.owner, keyChanges: change.deployment.keyChanges })
-  return (await commitAct(deps, change)) ? { deployment: change.deployment.id, version } : deploy(deps, request)
+  if (!(await commitAct(deps, change))) return deploy(deps, request)
+  const channel = change.inherited?.find(isAlertDestination)
+  if (channel) await deps.store.saveAlert(testAlert(channel.owner, channel.name, change.atMs))
+  return { deployment: change.deployment.id, version }
 }
 
 /** Makes all checks of `deploy` except for the signatures, and returns the change without storing it. */
@@ -75,7 +80,8 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
   const replaced = before && formerOwnerOf(act) && (await loadVersion(deps, id, before.version)).version.signedAct.act
   const mayBeLost = (replaced && 'terms' in replaced && replaced.terms.sealed) || []
   const seals = await resolveSeals(deps, { deployment: id, bundle, terms: act.terms, mayBeLost }, request.ciphertexts)
-  await checkSecrets(deps, bundle, act)
+  const inherited = before && formerOwnerOf(act) ? await inheritSecrets(deps, before, act, bundle) : []
+  await checkSecrets(deps, bundle, act, inherited)
   await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms)
 
   const nowMs = deps.clock.nowMs()
@@ -100,6 +106,7 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
     message: actMessage(act),
     atMs: nowMs,
     balancePha: ownStakeIn(before, act.owner) - act.terms.stakePha,
+    inherited,
     seen: before,
     deployment,
   }

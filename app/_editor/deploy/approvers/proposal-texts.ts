@@ -28,8 +28,9 @@ export const proposalTexts = {
     stake: (pha: string) => `This account stakes ${pha} test PHA, and the current owner’s stake is refunded.`,
     staysBehind: 'What does not move to the new owner',
     items: [
-      'Secrets. Add those that the workflow uses to this account before you propose.',
-      'Alert channels, gas budgets and publishing. Set them up for this account.',
+      'A secret or alert channel that the current key has changed since the last version. The others are copied.',
+      'Publishing settings.',
+      'The team account that signs in with the current key. Its sessions and API tokens end.',
       'Permission from operators who restrict owners. They must allow this account first.',
     ],
     isApprover: 'This account is an approver, and an owner cannot be one. Select another account.',

@@ -27,12 +27,18 @@ import { useSelection } from './use-selection'
 const PauseDialog = lazyComponent(() => import('./pause-dialog').then(({ PauseDialog }) => PauseDialog), { rare: true })
 const RecoverDialog = lazyComponent(() => import('./recover-dialog').then(({ RecoverDialog }) => RecoverDialog), { rare: true })
 const ChecklistPicker = lazyComponent(async () => (await import('../checklist/checklist-picker')).ChecklistPicker, { rare: true })
+const WaitingProposals = lazyComponent(
+  () => import('@/app/_features/approvals/waiting-proposals').then(({ WaitingProposals }) => WaitingProposals),
+  { rare: true },
+)
 
+const PROPOSALS_REFRESH_MS = 15_000
 const MORE_ROWS = 150
 
 /** All deployments with their health, the most urgent first. */
 export function DeploymentsPage() {
   const { query, isLoading, isFiltered, filter, change } = useDeploymentList()
+  const waiting = useQuery(routes.listWaitingProposals, { query: {} }, { refreshMs: PROPOSALS_REFRESH_MS })
   const chainQuery = useQuery(routes.listChains, {})
   const chains = chainQuery.state === 'ready' ? [...chainQuery.data.chains, ...chainQuery.data.substrateChains] : []
   const { deployments = [], counts, cursor } = query.state === 'ready' ? query.data : {}
@@ -53,6 +59,7 @@ export function DeploymentsPage() {
     <PageBody>
       <PageHeader title={texts.title} />
       <DispatcherBanner />
+      {waiting.state === 'ready' && waiting.data.proposals.length > 0 && <WaitingProposals proposals={waiting.data.proposals} />}
       {!isEmpty && <ListToolbar filter={filter} onChange={change} counts={counts} chains={chains} />}
       <QueryView
         query={query}

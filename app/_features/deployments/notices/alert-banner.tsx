@@ -12,6 +12,7 @@ const texts = deploymentTexts.notices
 
 /** The first words of an alert’s banner, by its code. */
 export const ALERT_HEADLINES: Readonly<Record<string, string>> = {
+  unapproved_action: texts.unapprovedLead,
   source_gone: texts.sourceLead,
   feed_stopped: texts.staleLead,
   write_late: `${HEALTH_LABELS.late.label}.`,

@@ -75,9 +75,25 @@ export const proposalCodes: CodeGroup = {
       remedy: 'Have the sender sign its messages with a private key, which every worker can check.',
     },
     owner_replaced: {
-      title: 'The former owner’s settings do not move',
-      cause: 'Secrets, alert channels, publishing settings and an owner’s gas budgets belong to the owner’s key, not to the deployment.',
-      remedy: 'Set them up for the new owner before the approvers approve.',
+      title: 'What a new owner gets',
+      cause:
+        'The deployment’s secrets, alert channel and gas budgets are copied, except those that the former key has changed since the running version. Publishing settings are not.',
+      remedy: 'Set up the rest for the new owner. If the former key was stolen, rotate the secrets at their providers.',
+    },
+    unapproved_action: {
+      title: 'The owner’s key acted without the approvers',
+      cause: 'The owner’s key has cancelled runs, dismissed open items or changed the alert channel of a deployment with approvers.',
+      remedy: 'Ask the owner. If the owner did not do it, have the approvers replace the key.',
+    },
+    version_mismatch: {
+      title: 'The nodes have another version',
+      cause: 'A node has signed that it has another version than the one that the proposal replaces, or the chain has other operators.',
+      remedy: 'Do not approve it. Tell the owner and the other approvers. After a restore, the owner must run “phat recover” first.',
+    },
+    version_unchecked: {
+      title: 'The running version was not checked',
+      cause: 'The check was required, but too few nodes signed which version they have, or the chain could not be read.',
+      remedy: 'Have the operators start or upgrade their nodes, check the URL of --rpc, and try again.',
     },
   },
 }

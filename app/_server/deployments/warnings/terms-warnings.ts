@@ -97,8 +97,9 @@ function demoWarnings({ content }: Version, targetChains: readonly ChainFacts[],
 /** The warning for an upgrade that replaces the owner. */
 export const OWNER_REPLACED_WARNING: DeploymentWarning = {
   code: 'owner_replaced',
-  message: 'The former owner’s secrets, alert channels, publishing settings and gas budgets do not move to the new owner.',
-  remedy: 'Set them up for the new owner before the approvers approve.',
+  message:
+    'The new owner gets the deployment’s secrets, alert channel and gas budgets, except those that the former key has changed since the running version. Publishing settings do not move.',
+  remedy: 'If the former key was stolen, rotate the secrets at their providers.',
 }
 
 /** Warns about the ways in which the installation could change a deployment’s values in spite of its approvers. */

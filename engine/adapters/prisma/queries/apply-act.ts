@@ -4,6 +4,7 @@ import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { mayOverdraw, STARTING_BALANCE_PHA } from '../../../protocol/schedule/stake'
 import { type Database, Prisma, type Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
+import { replaceOwner } from './replace-owner'
 import { updateChainCursorForStatus, updateChainCursorForVersion } from './update-chain-cursor'
 
 type Outcome = 'applied' | 'replayed' | 'overtaken' | 'short' | 'stale'
@@ -28,7 +29,10 @@ export async function applyAct(db: Database, change: ActChange): Promise<Outcome
   }
 }
 
-async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment, missesEvents = false }: ActChange) {
+async function applyIn(
+  tx: Transaction,
+  { signed, message, atMs, balancePha, seen, deployment, inherited = [], missesEvents = false }: ActChange,
+) {
   const { act, signature, approvals } = signed
   await tx.owner.createMany({ data: [{ key: act.owner, balancePha: STARTING_BALANCE_PHA, createdMs: atMs }], skipDuplicates: true })
   const needsBalance = balancePha < 0 && !mayOverdraw(act.action, deployment.stakePha)
@@ -55,8 +59,7 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
   if (actInsert.count === 0) throw new RollbackError('replayed')
   if (balanceUpdate.count === 0) throw new RollbackError('short')
   await saveDeployment(tx, { signed, seen, atMs }, deployment)
-  if (seen && seen.owner !== act.owner)
-    await tx.owner.update({ where: { key: seen.owner }, data: { balancePha: { increment: seen.stakePha } } })
+  if (seen && seen.owner !== act.owner) await replaceOwner(tx, seen, { owner: act.owner, inherited, atMs })
   // A running deployment that is transferred keeps its place in the chain.
   const change = { ...deployment, atMs, missesEvents, catchUp: 'catchUp' in act || seen?.status === 'running' }
   await (deployment.version ? updateChainCursorForVersion(tx, change) : updateChainCursorForStatus(tx, change))

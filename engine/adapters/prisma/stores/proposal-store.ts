@@ -52,8 +52,8 @@ export interface ProposalStore {
   /** Stores a proposal. `content` is JSON text with what else its act needs. */
   saveActProposal(proposal: NewActProposal, content: string): Promise<void>
   findActProposal(id: string): Promise<ActProposalRecord | null>
-  /** Returns the matching proposals that have not expired, oldest first. A deployment’s list leaves out the withdrawn ones. */
-  listActProposals(filter: { deployment: Hex } | { owner: Hex; nonce: number }, nowMs: number): Promise<ActProposalRecord[]>
+  /** Returns the matching proposals that have not expired, oldest first. The list of a deployment, or of all, leaves out the withdrawn ones. */
+  listActProposals(filter: { deployment: Hex | undefined } | { owner: Hex; nonce: number }, nowMs: number): Promise<ActProposalRecord[]>
   /** Counts a key’s withdrawn proposals for a deployment that have not expired. */
   countWithdrawnProposals(deployment: Hex, owner: Hex, nowMs: number): Promise<number>
   /** Marks a proposal as withdrawn, replaces its content and deletes its rehearsal. */
@@ -108,7 +108,9 @@ export function createProposalStore(db: Database): ProposalStore {
     },
     async listActProposals(filter, nowMs) {
       const matches =
-        'deployment' in filter ? { deploymentId: filter.deployment, withdrawnMs: null } : { ownerKey: filter.owner, nonce: filter.nonce }
+        'deployment' in filter
+          ? { ...(filter.deployment && { deploymentId: filter.deployment }), withdrawnMs: null }
+          : { ownerKey: filter.owner, nonce: filter.nonce }
       const where = { ...matches, expiryMs: { gt: nowMs } }
       return Promise.all((await db.proposal.findMany({ where, omit, orderBy: { createdMs: 'asc' } })).map(toRecord))
     },

@@ -2,13 +2,17 @@ import { parseArgs } from 'node:util'
 import { Fault } from '../../../../bricks/kit'
 import { type Approval, approvalSchema } from '../../../protocol/deploy/act'
 import { approvalMessage, isApproval } from '../../../protocol/deploy/approvers/approval'
+import { checkOnlyOwnerChanges } from '../../../protocol/deploy/approvers/check-replacement'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { addressOf } from '../../../protocol/deploy/owner-key'
+import { operatorsOf } from '../../../protocol/deploy/terms'
+import { checkEffect, checkRunningVersion, describeCheck, requireMatch } from '../../approving/check-nodes'
+import { checkOperatorsOnChain } from '../../approving/check-operators-on-chain'
 import { checkProposedQuotes } from '../../approving/check-proposed-quotes'
 import { confirmKey, isConfirmationLink } from '../../approving/confirm-key'
-import { listWarnings, reviewHash, reviewLines } from '../../approving/print-review'
+import { describeConsequence, listWarnings, reviewHash, reviewLines } from '../../approving/print-review'
 import { isLink } from '../../approving/proposal-link'
-import { openProposal, type ProposalState } from '../../approving/proposal-source'
+import { openProposal, type ProposalSource, type ProposalState } from '../../approving/proposal-source'
 import { type Review, reviewProposal } from '../../approving/review-proposal'
 import { type Command, EXIT, onlyFile, UsageError } from '../../command'
 import { readAddress } from '../../deploying/approver-terms'
@@ -22,6 +26,8 @@ const OPTIONS = {
   key: { type: 'string' },
   signature: { type: 'string' },
   collateral: { type: 'string', multiple: true },
+  rpc: { type: 'string' },
+  'require-nodes': { type: 'boolean', default: false },
   text: { type: 'boolean', default: false },
   yes: { type: 'string' },
   json: { type: 'boolean', default: false },
@@ -34,7 +40,8 @@ phat approve LINK|FILE --text
 phat approve LINK|FILE --key ADDRESS --signature HEX [--yes HASH]
 
 Shows what a proposal changes, and signs it as one of the deployment’s approvers after asking you. Without a key, it only shows the proposal.
-It verifies the owner’s signature and both versions, and computes their differences on this machine. The rehearsal, the status and which version is running are the installation’s claims.
+It verifies the owner’s signature and both versions, and computes their differences and consequences on this machine. You must accept each harmful consequence. The rehearsal is the installation’s claim.
+It has the deployment’s nodes sign a random challenge with their version, and refuses a proposal for another one. After the last approval, it asks whether they have the change. Without a quorum’s answers, it prints NOT CHECKED.
 If the proposed version has an enclave policy, it verifies the proposed operators’ quotes as phat deploy does, and warns if one fails.
 The approval that reaches the required number applies the action. For a transfer, the owner then runs phat recover again.
 FILE comes from phat deployments replace-owner --out. Your approval is added to the file, so pass it from one approver to the next.
@@ -47,10 +54,12 @@ LINK can also be a new approver’s confirmation link. The command then signs a 
   --key ADDRESS         the approver that signed that text
   --signature HEX       its signature, from Ethereum’s personal_sign or a Polkadot wallet’s signRaw
   --collateral FILE|URL Intel’s collateral for those quotes (default: PHAT_COLLATERAL_URL, or Intel)
-  --yes HASH            do not ask, if the proposal has the hash that was shown when you read it; required without a terminal
-  --json                print {ok, hash, signed, differences, warnings, approvals, threshold, status, problem, result}
+  --rpc URL             an EVM target chain’s node; refuse unless the operators are that chain’s committee
+  --require-nodes       refuse unless a quorum of nodes confirms the running version, and then the change
+  --yes HASH            accept the consequences and do not ask, if the proposal has the hash that was shown when you read it; required without a terminal
+  --json                print {ok, hash, signed, differences, consequences, warnings, checks, approvals, threshold, status, problem, result}
 
-Exit 0: shown or approved. 3: the proposal does not verify or is closed, you declined, or the approved action failed.`,
+Exit 0: shown or approved. 3: the proposal does not verify or is closed, the nodes have another version, you declined, or the approved action failed.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const { json } = values
@@ -68,11 +77,14 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
     } else if (values.yes) throw new UsageError('--yes needs --key-file, or --key with --signature.')
     if (values.yes !== undefined && !/^[0-9a-f]{32}$/.test(values.yes))
       throw new UsageError('--yes takes the hash of 32 hex digits that is shown when you read the proposal without a key.')
+    if (values.rpc !== undefined && !(isLink(values.rpc) && URL.canParse(values.rpc)))
+      throw new UsageError('--rpc takes an http or https URL.')
     // The key is read first, so that the proposal’s parser cannot quote it if the two files were swapped.
     const signer = hasKeyFile ? await readKey(values) : undefined
 
     const source = await openProposal(input)
-    const review = await reviewProposal(source.content)
+    const verified = await reviewProposal(source.content)
+    const review = { ...verified, consequences: [...verified.consequences, ...(source.reported?.consequences ?? [])] }
     const { act, approvers } = review
     const hash = reviewHash(review)
     if (values.yes && values.yes !== hash)
@@ -80,26 +92,41 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
         remedy: 'Check the link and the hash. If both are right, do not approve it, and tell the owner and the other approvers.',
       })
     const text = approvalMessage(act)
+    const { checks, lines: checkLines } = await checkBase(review, source, values)
+    const consequences = review.consequences.filter(({ needsAcceptance }) => needsAcceptance).map(describeConsequence)
     if (values.text) {
       checkOpen(source.state, review)
+      // Only the text goes to stdout, where another program reads it.
+      if (process.stderr.isTTY) console.error([...consequences, ...checkLines, ''].join('\n'))
       console.log(text)
       return EXIT.ok
     }
     const quotes = await checkProposedQuotes(review, source, values.collateral)
-    const report = (state: ProposalState | undefined, approvals: readonly Approval[], ok = true) => {
+    const unapproved = (source.reported?.unapprovedActions ?? []).map((one) => `Without approvals, ${formatTime(one.atMs)}: ${one.text}`)
+    const notes = { ...quotes, warnings: [...quotes.warnings, ...unapproved] }
+    const report = async (state: ProposalState | undefined, approvals: readonly Approval[], isAccepted = true) => {
+      const effect = state?.status === 'applied' ? await checkEffect(review, source.askNodes) : undefined
+      const ok = isAccepted && effect?.status !== 'mismatch' && !(values['require-nodes'] && effect?.status === 'not_checked')
       const { status = approvals.length < approvers.threshold ? 'pending' : 'approved', problem = null, result = null } = state ?? {}
       const facts = {
         hash,
         signed: source.content.signed,
         differences: review.differences,
-        warnings: [...listWarnings(review), ...quotes.warnings],
+        consequences: review.consequences,
+        checks: { ...checks, effect },
+        warnings: [...listWarnings(review), ...notes.warnings],
       }
       const keys = approvals.map(({ key }) => addressOf(key))
       if (json) console.log(JSON.stringify({ ok, ...facts, approvals: keys, threshold: approvers.threshold, status, problem, result }))
       console[json ? 'error' : 'log'](oneLine(describeState({ status, problem, result }, review, approvals.length, input)))
+      if (effect) console[json ? 'error' : 'log'](oneLine(describeCheck('The change on the nodes', effect)))
+      if (effect?.status === 'mismatch')
+        console.error(
+          'The change has NOT taken effect. Operators see why with “phat node status”, and can record it with “phat node tell”.',
+        )
       return ok ? EXIT.ok : EXIT.refused
     }
-    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal, quotes), ''].join('\n'))
+    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal, notes, checkLines), ''].join('\n'))
     const key = signer?.owner ?? given?.key
     if (!key) return report(source.state, review.approvals)
 
@@ -114,7 +141,11 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
     // A job that repeats this command after the last approval has nothing left to do.
     if (source.state?.status === 'applied') return report(source.state, review.approvals)
     checkOpen(source.state, review)
-    if (!values.yes && !(await confirm(`Approve this as ${addressOf(key)}? Type yes to go on: `))) {
+    // A dishonest installation can turn a mismatch into a missing answer, so that is a risk to accept too.
+    const isUnchecked = checks?.version.status === 'not_checked' && operatorsOf(review.running.act.terms) !== undefined
+    const risks = [...consequences, ...(isUnchecked ? ['No quorum of nodes has confirmed the running version.'] : [])]
+    const questions = [...risks.map((risk) => `${risk}\nDo you accept this?`), `Approve this as ${addressOf(key)}?`]
+    if (!values.yes && !(await confirmEach(questions))) {
       console.error('Nothing was approved.')
       return EXIT.refused
     }
@@ -123,6 +154,17 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, you dec
     const isAccepted = ['pending', 'approved', 'applied'].includes(state.status) && !state.problem
     return report(state, [...review.approvals.filter((one) => one.key !== key), approval], isAccepted)
   },
+}
+
+/** Checks the version that an open proposal applies to. @throws {Fault} `version_mismatch`, `version_unchecked`. */
+async function checkBase(review: Review, { state, askNodes }: ProposalSource, options: { rpc?: string; 'require-nodes': boolean }) {
+  if (state && state.status !== 'pending' && state.status !== 'approved') return { checks: undefined, lines: [] }
+  const [version, operators] = await Promise.all([checkRunningVersion(review, askNodes), checkOperatorsOnChain(review, options.rpc)])
+  const subjects = { version: `Action ${review.running.act.nonce} on the nodes`, operators: 'Its operators on the chain' }
+  requireMatch(subjects.version, version, options['require-nodes'])
+  requireMatch(subjects.operators, operators, options.rpc !== undefined)
+  const lines = [describeCheck(subjects.version, version), describeCheck(subjects.operators, operators)].map(oneLine)
+  return { checks: { version, operators }, lines }
 }
 
 function readGivenApproval({ key, signature }: { key?: string; signature?: string }): Approval | undefined {
@@ -134,11 +176,18 @@ function readGivenApproval({ key, signature }: { key?: string; signature?: strin
 }
 
 /** Members do not check an upgrade’s expiry, so this machine’s clock decides whether a signature is still wanted. @throws {Fault} */
-function checkOpen(state: ProposalState | undefined, { act }: Review): void {
+function checkOpen(state: ProposalState | undefined, { act, running, lacksRunningBundle }: Review): void {
   const remedy = 'If the change is still wanted, ask the owner to propose it again.'
   if (state && state.status !== 'pending' && state.status !== 'approved')
     throw new Fault('proposal_ended', oneLine(`The proposal takes no more approvals, because its status is ${state.status}.`), { remedy })
+  // A file may follow a withheld version, and keep the terms that the nodes run. Each node checks those.
+  if (state || !lacksRunningBundle) checkOnlyOwnerChanges(act, running.act)
   if (act.expiryMs <= Date.now()) throw new Fault('act_expired', `The proposal expired at ${formatTime(act.expiryMs)}.`, { remedy })
+}
+
+async function confirmEach(questions: readonly string[]): Promise<boolean> {
+  for (const question of questions) if (!(await confirm(`${question} Type yes to go on: `))) return false
+  return true
 }
 
 function describeState({ status, problem, result }: ProposalState, { act, approvers }: Review, count: number, input: string): string {

@@ -1,8 +1,9 @@
 import type { Hex } from 'viem'
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { MemberTask } from '../../../interfaces'
-import { type DeploymentTerms, type OwnerAct, type SignedAct, startsRun } from '../../../protocol/deploy/act'
+import { type OwnerAct, type SignedAct, startsRun } from '../../../protocol/deploy/act'
 import { authorize, verifyKeyChanges } from '../../../protocol/deploy/approvers/authorize'
+import { keptTermsOf } from '../../../protocol/deploy/approvers/check-replacement'
 import { approversOf, formerOwnerOf, isKeyChange, keysOfVersion, pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { verifyAct } from '../../../protocol/deploy/verify-act'
@@ -61,9 +62,6 @@ async function keysAfter(signed: SignedAct, id: Hex, known: SignedAct, deps: Not
   if (act.action === 'upgrade' && act.keyChange?.formerOwner) await checkRecoverable(act, stored, deps)
   return keys
 }
-
-/** Returns the terms that a replacement takes from the newest version. Its approvers are those of the last key change. */
-const keptTermsOf = ({ stateFrom: _, approvers: __, ...terms }: DeploymentTerms): string => canonicalJson(terms)
 
 /**
  * A replacement that is drafted without the installation may undo newer terms or lack what its recovery needs, and a node cannot take a key

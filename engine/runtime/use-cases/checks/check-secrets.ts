@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import type { SealedSecret } from '../../../interfaces'
 import type { DeploymentTerms, Seal, TermsAct } from '../../../protocol/deploy/act'
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import { secretHost, secretMissing } from '../../../protocol/observe/secrets'
@@ -14,7 +15,12 @@ import type { CaseDeps } from '../deps'
  * their own secrets, so a deployment with operators needs only those of its trigger and its effects.
  * @throws {Fault} `secret_missing`, `secret_host`.
  */
-export async function checkSecrets({ store, catalogue }: CaseDeps, { content }: Bundle, { owner, terms }: TermsAct): Promise<void> {
+export async function checkSecrets(
+  { store, catalogue }: CaseDeps,
+  { content }: Bundle,
+  { owner, terms }: TermsAct,
+  inherited: readonly SealedSecret[] = [],
+): Promise<void> {
   const needs = secretNeeds(content, catalogue, operatorsOf(terms) && 'installation')
   if (needs.length === 0) return
   const secrets = await store.secrets(
@@ -22,7 +28,7 @@ export async function checkSecrets({ store, catalogue }: CaseDeps, { content }: 
     needs.map(({ name }) => name),
   )
   for (const { name, hosts } of needs) {
-    const secret = secrets.find((one) => one.name === name)
+    const secret = [...secrets, ...inherited].find((one) => one.name === name)
     if (!secret) throw secretMissing(name)
     const other = hosts.find((host) => !secret.hosts.includes(host))
     if (other !== undefined) throw secretHost(name, other)

@@ -1,6 +1,8 @@
 import type { Hex } from 'viem'
+import type { NodeStatements } from '../../../protocol/attest/version-statement'
 import type { Approval } from '../../../protocol/deploy/act'
 import { approvalMessage } from '../../../protocol/deploy/approvers/approval'
+import { listUnapprovedActions } from '../../alerts/unapproved-actions'
 import { checkLedgerSupport } from '../checks/check-ledger-support'
 import {
   type ApplyAct,
@@ -13,6 +15,7 @@ import {
   withdraw,
 } from './approve'
 import { type ApproverKeyCases, confirmIfSigned, createApproverKeyCases } from './approver-keys'
+import { collectStatements, type StatementDeps } from './collect-statements'
 import { listOpenProposals, type ProposalView, viewProposal } from './proposal-status'
 import { type ProposalContent, type ProposalDeps, type ProposalRequest, propose } from './propose'
 
@@ -26,8 +29,12 @@ export interface ProposalCases extends ApproverKeyCases {
   /** @throws {Fault} `proposal_unknown`. */
   getProposal(id: string): Promise<ProposalView>
   getProposalContent(id: string): Promise<ProposalContent>
-  /** Returns the open proposals of a deployment, oldest first. */
-  listProposals(deployment: Hex): Promise<ProposalView[]>
+  /** Returns the open proposals of a deployment, or of all, oldest first. */
+  listProposals(deployment?: Hex): Promise<ProposalView[]>
+  /** Asks a deployment’s nodes to sign which version they have. */
+  collectStatements(deployment: Hex, challenge: Hex): Promise<NodeStatements>
+  /** Returns what the owner’s key has recently done without the approvers, newest first. */
+  listUnapprovedActions(deployment: Hex): Promise<{ atMs: number; text: string }[]>
   /**
    * Verifies and stores an approval, and applies the act if it has enough. If the act is refused, the proposal’s `problem` says why, and
    * repeating any approval tries again.
@@ -41,7 +48,7 @@ export interface ProposalCases extends ApproverKeyCases {
   saveProposalRehearsal(id: string, text: string): Promise<void>
 }
 
-export function createProposalCases(deps: ProposalDeps, apply: ApplyAct): ProposalCases {
+export function createProposalCases(deps: StatementDeps & ProposalDeps, apply: ApplyAct): ProposalCases {
   const { store } = deps
   const getProposal = async (id: string) => viewProposal(deps, await requireProposal(deps, id))
   const queues = new Map<string, Promise<unknown>>()
@@ -59,6 +66,8 @@ export function createProposalCases(deps: ProposalDeps, apply: ApplyAct): Propos
     getProposal,
     getProposalContent: (id) => loadContent(deps, id),
     listProposals: (deployment) => listOpenProposals(deps, deployment),
+    collectStatements: (deployment, challenge) => collectStatements(deps, deployment, challenge),
+    listUnapprovedActions: async (deployment) => listUnapprovedActions(await store.alerts(deployment)),
     async approveProposal(id, approval, onStep = async () => {}) {
       const record = await requireProposal(deps, id)
       await verifyApproval(record, approval)

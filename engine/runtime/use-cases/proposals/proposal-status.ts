@@ -70,8 +70,8 @@ export async function viewProposal({ store, clock }: Pick<CaseDeps, 'store' | 'c
   }
 }
 
-/** Returns the open proposals of a deployment, oldest first. */
-export async function listOpenProposals(deps: Pick<CaseDeps, 'store' | 'clock'>, deployment: Hex): Promise<ProposalView[]> {
+/** Returns the open proposals of a deployment, or of all, oldest first. */
+export async function listOpenProposals(deps: Pick<CaseDeps, 'store' | 'clock'>, deployment?: Hex): Promise<ProposalView[]> {
   const nowMs = deps.clock.nowMs()
   const records = await deps.store.listActProposals({ deployment }, nowMs)
   return Promise.all(records.filter((record) => isOpen(statusOf(record, nowMs))).map((record) => viewProposal(deps, record)))

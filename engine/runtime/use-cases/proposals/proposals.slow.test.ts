@@ -1,8 +1,12 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { readyOperators } from '../../../adapters/nodes/ready-operators.fixture'
+import { secretsOf } from '../../../adapters/vault/secret-keys'
+import { checkEffect, checkRunningVersion } from '../../../cli/approving/check-nodes'
+import { checkOperatorsOnChain } from '../../../cli/approving/check-operators-on-chain'
 import { upgradeFieldsOf } from '../../../protocol/deploy/approvers/draft-upgrade'
 import { NONCE_WINDOW } from '../../../protocol/deploy/approvers/key-changes'
+import { channelCopyOwnerOf, processUnapprovedAlerts } from '../../alerts/unapproved-actions'
 import { pruneBatch } from '../../maintenance/retention'
 import { openCoordinator, type TestCoordinator } from '../../member/coordinator.fixture'
 import { counterGraph } from '../../member/counter.fixture'
@@ -13,6 +17,7 @@ import { secondGeneration, testOperators } from '../../testing/second-generation
 import { openTestEngine } from '../../testing/test-engine.fixture'
 import { openHome, type TestHome } from '../recovery/installations.fixture'
 import { storeApproval } from './approve'
+import { collectStatements } from './collect-statements'
 import { MAX_OPEN_PROPOSALS, MAX_WITHDRAWN_PROPOSALS } from './propose'
 
 const DAY_MS = 86_400_000
@@ -63,6 +68,68 @@ beforeEach(async () => {
   id = await deploy()
 })
 afterAll(() => home.close().then(() => base.close()))
+
+const askNodes = (challenge: Hex) => collectStatements(home.deps, id, challenge)
+const reviewOf = async (proposal) => ({ act: proposal.signed.act, running: (await engine.getProposalContent(proposal.id)).termsAct })
+
+test('only fresh statements of a quorum of the signed operators confirm a version', async () => {
+  const review = await reviewOf(await proposeVersion({ stakePha: 150 }))
+  const statusWith = async (ask) => (await checkRunningVersion(review, ask)).status
+  const relayed = (edit) => (challenge) => askNodes(challenge).then(({ nodes }) => ({ nodes: edit(nodes) }))
+  expect(await statusWith(relayed((nodes) => nodes.slice(1)))).toBe('confirmed')
+  expect(await statusWith(relayed(([a, b]) => [a, a, b, b]))).toBe('not_checked')
+  expect(await statusWith(relayed((nodes) => nodes.map(({ operator }) => ({ ...nodes[0], operator }))))).toBe('mismatch')
+  expect(await statusWith(() => askNodes(id))).toBe('mismatch')
+  expect(await statusWith(() => Promise.reject(new Error('Not found')))).toBe('not_checked')
+})
+
+test('the nodes expose a withheld version, whether its number is lower or higher than that of the running one', async () => {
+  const proposals = []
+  for (const stakePha of [110, 120, 130]) proposals.push(await proposeVersion({ stakePha }))
+  const [lower, applied, higher] = await Promise.all(proposals.map(reviewOf))
+  expect(await checkEffect(applied, askNodes)).toMatchObject({ status: 'mismatch' })
+  await approveFully(proposals[1])
+  expect(await checkEffect(applied, askNodes)).toMatchObject({ status: 'confirmed' })
+  const { act } = (await proposeVersion()).signed
+  for (const running of [lower, higher, applied.running])
+    expect(await checkRunningVersion({ act, running }, askNodes)).toMatchObject({ status: 'mismatch' })
+})
+
+test('the chain exposes a version whose operators never took over', async () => {
+  const proposal = await proposeAct('run')
+  const review = await reviewOf(proposal)
+  const [rpc] = [...home.deps.chains.values()][0].settings.rpcUrls
+  expect(await checkOperatorsOnChain(review, rpc)).toMatchObject({ status: 'not_checked' })
+  await settleRun(home, (await approveFully(proposal)).result.runId)
+  expect(await checkOperatorsOnChain(review, rpc)).toMatchObject({ status: 'confirmed' })
+  const terms = { ...review.running.act.terms, ...secondGeneration(testOperators('Other')) }
+  expect(await checkOperatorsOnChain({ ...review, running: { act: { terms } } }, rpc)).toMatchObject({ status: 'mismatch' })
+})
+
+test('what the owner’s key does alone reaches the channel that it then removes, although the deployment is paused', async () => {
+  const { store } = home.deps
+  await engine.putSecret({ owner: owner.key, name: 'HOOK', value: 'first-token', hosts: ['team.example'] })
+  await engine.putDestination(owner.key, id, { channel: 'webhook', url: 'https://team.example/{secret:HOOK}' })
+  await engine.cancelRun(owner.key, (await approveFully(await proposeAct('run'))).result.runId)
+  await engine.act(await sign({ action: 'pause' }))
+  await engine.putAlertThreshold(owner.key, id, 50)
+  await engine.deleteSecret(owner.key, 'HOOK')
+  await engine.deleteDestination(owner.key, id)
+  const sent = []
+  const request = async ({ url, body }) => {
+    sent.push(`${url} ${/key (\w+)/.exec(body)?.[1]}`)
+    return { status: 200, headers: {}, body: 'ok' }
+  }
+  const deps = { ...home.deps, secrets: secretsOf(engine.settings.phatDir), http: { request } }
+  const scanAfter = async (ms) =>
+    processUnapprovedAlerts({ ...deps, clock: { nowMs: () => home.clock.nowMs() + ms } }, await store.alerts(id))
+  for (const ms of [0, 2 * DAY_MS]) await scanAfter(ms)
+  expect(sent.sort()).toEqual(['cancelled', 'changed', 'raised'].map((verb) => `https://team.example/first-token ${verb}`))
+  expect(await engine.listUnapprovedActions(id)).toHaveLength(4)
+  for (const alert of await store.alerts(id)) expect(await store.secrets(channelCopyOwnerOf(alert))).toEqual([])
+  await scanAfter(31 * DAY_MS)
+  expect(await engine.listUnapprovedActions(id)).toEqual([])
+})
 
 test('five approvals at once, through two processes, are all kept and apply the act once', async () => {
   const other = openTestEngine(engine.settings, { clock: home.clock, connections: 2 })

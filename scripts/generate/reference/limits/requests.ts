@@ -109,6 +109,11 @@ export const requestLimits: LimitTables = {
       count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.approve),
       '429 `proposal_busy`',
     ],
+    [
+      'challenges to one proposal’s nodes per minute, client address and web process, without sign-in',
+      count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.challenge),
+      '429 `proposal_busy`',
+    ],
     ['those requests from all addresses together', `${proposals.MAX_BUSY_CLIENTS} times as many`, '429 `proposal_busy`'],
     ['request body of an approval', bytes(proposalRoutes.MAX_APPROVAL_BYTES), '413 `too_large`'],
     ['time for which an owner can stay signed in with a wallet', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],

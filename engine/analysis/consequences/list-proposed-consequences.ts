@@ -1,0 +1,88 @@
+import { type Hex, keccak256, stringToHex } from 'viem'
+import { familyOf } from '../../../bricks/kit/chains/chain-id'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { HARMS, type Harm, isSevere } from '../../protocol/deploy/harm'
+import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { feedAttributeKey } from '../../protocol/polkadot/feed-value'
+import { movableFeedAddress } from '../../protocol/settle/second-generation'
+import type { BundleContent } from '../../workflow/bundle/bundle'
+import type { Rehearsal } from '../rehearse/result'
+import { type Consequence, type ConsequenceText, consequenceKey, type NamedChains } from './consequence'
+import { changesWriter, type FeedChange, listFeedChanges, type ResolveFeed } from './feed-changes'
+import { listUpgradeConsequences } from './list-upgrade-consequences'
+import type { StateReset } from './lost-state'
+import { listRehearsedDifference, listWeakCommittee } from './risky-data'
+import { stateWarnings } from './state-warnings'
+import { consequenceTexts as texts } from './texts'
+import { brickOf } from './version'
+
+/** A consequence as an approver reads it. It has no remedy, because only the owner can change a proposal. */
+export interface ProposedConsequence {
+  harm: Harm
+  result: string
+  cause: string
+  needsAcceptance: boolean
+  /** Whether it depends on the installation’s chains or runs, so that nobody else can compute it. */
+  isFromInstallation: boolean
+}
+
+type SignedVersions = Record<'was' | 'now', { terms: DeploymentTerms; content: BundleContent }>
+
+const asDataRisk = (text: ConsequenceText): Consequence => ({ harm: 'data', ...text })
+const forApprover = ({ harm, result, cause = '' }: Consequence): ProposedConsequence => ({
+  ...{ harm, result, cause },
+  ...{ needsAcceptance: isSevere(harm), isFromInstallation: false },
+})
+
+/** Lists the consequences of a proposed version, worst first, from what was signed alone. `chains` only provides names. */
+export function listProposedConsequences(deployment: Hex, { was, now }: SignedVersions, chains: NamedChains = []): ProposedConsequence[] {
+  const feeds = listFeedChanges(
+    { ...was.terms, content: was.content },
+    { ...now.terms, content: now.content },
+    chains,
+    feedResolver(deployment),
+  )
+  const upgrade = {
+    ...{ was: was.terms, now: now.terms, feeds, versions: { was: was.content, now: now.content } },
+    ...{ warnings: stateWarnings(now, was), stateReset: stateResetOf({ was, now }) },
+  }
+  const { committee, validityMs } = now.terms
+  const minConfidence = 'minConfidence' in committee ? committee.minConfidence : undefined
+  const unknown = [was, now].flatMap(({ content }) => content.plan.steps).find((step) => !brickOf(step))
+  const all = [
+    ...(unknown ? [{ harm: 'consumers' as const, result: texts.notCompared.result, cause: texts.unknownBrick(unknown) }] : []),
+    ...listUpgradeConsequences(upgrade, chains),
+    ...listChangedWriters(feeds, { was, now }),
+    ...listWeakCommittee({ size: quorumOfTerms(now.terms).n, minConfidence, validityMs }, was.terms).map(asDataRisk),
+    ...(now.content.permissions.gatewayTrust ? [asDataRisk(texts.data.gateway)] : []),
+  ]
+  const distinct = [...new Map(all.map(forApprover).map((one) => [consequenceKey(one), one])).values()]
+  return distinct.sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm))
+}
+
+/** Returns what the installation’s rehearsal adds to a proposal’s consequences. */
+export const listRehearsedConsequences = (rehearsal: Rehearsal): ProposedConsequence[] =>
+  listRehearsedDifference(rehearsal).map((text) => ({ ...forApprover(asDataRisk(text)), isFromInstallation: true }))
+
+/** Only the second generation has approvers, and its feed addresses depend on no setting of the installation. */
+const feedResolver =
+  (deployment: Hex): ResolveFeed =>
+  ({ node, feed }, { chain, contract }, { chains }) => {
+    const chainTerms = chains?.[chain]
+    if (!feed || !chainTerms) return undefined
+    if (familyOf(chain) === 'substrate') return feedAttributeKey(node, feed)
+    const key = { deployment, nodeKey: keccak256(stringToHex(node)), ...feed, ...chainTerms }
+    return `0x${(contract === 'feed' ? movableFeedAddress(key) : contract).slice(2).toLowerCase()}`
+  }
+
+function stateResetOf({ was, now: { terms } }: SignedVersions): StateReset | undefined {
+  if (operatorsOf(terms) && !operatorsOf(was.terms)) return 'changeover'
+  return terms.stateFrom === undefined ? undefined : terms.stateFrom === 0 ? 'empty' : 'earlier'
+}
+
+function listChangedWriters(feeds: readonly FeedChange[], { was, now }: SignedVersions): Consequence[] {
+  return feeds
+    .filter(({ chain }) => changesWriter(was.terms.chains?.[chain], now.terms.chains?.[chain]))
+    .filter((feed) => feed.now && feeds.some((other) => other.chain === feed.chain && other.was?.address === feed.now?.address))
+    .map(({ chainName }) => ({ harm: 'consumers', ...texts.feed.otherWriter(chainName) }))
+}
