@@ -64,6 +64,15 @@ const recoverableSchema = transferActSchema
     home: z.string().meta({ description: 'The id of the installation that the nodes serve it for now.' }),
     existsHere: z.boolean().meta({ description: 'Whether this installation has an outdated copy of it, as after a restore.' }),
     lastRunMs: timeMs.nullable(),
+    isStatusUnknown: z
+      .boolean()
+      .exactOptional()
+      .meta({ description: 'Set if too few nodes can rule out that it was paused or closed. It is then offered as paused.' }),
+    repeatFromMs: timeMs
+      .exactOptional()
+      .meta({ description: 'For a webhook: senders must repeat the messages that were accepted at or after this time.' }),
+    backfillFromMs: timeMs.exactOptional().meta({ description: 'For a chain trigger: the block time from which events are backfilled.' }),
+    lostSeals: z.array(z.string()).exactOptional().meta({ description: 'The sealed secrets that no node has returned.' }),
     missingOperators: z.array(z.string()).meta({ description: 'The names of its operators whose nodes did not answer.' }),
     problem: z
       .object({ code: z.string(), message: z.string(), remedy: z.string() })

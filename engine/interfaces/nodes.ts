@@ -2,10 +2,12 @@ import type { Hex } from 'viem'
 import type { Agreement } from '../protocol/agree/agreement'
 import type { Acceptance } from '../protocol/attest/acceptance'
 import type { Attestation } from '../protocol/attest/attestation'
+import type { KeptCall } from '../protocol/attest/kept-call'
 import type { VersionStatement } from '../protocol/attest/version-statement'
 import type { SignedAct, SignedTransfer } from '../protocol/deploy/act'
 import type { SignedRecoveryRequest } from '../protocol/deploy/recovery-request'
 import type { DeploymentAccount } from '../protocol/polkadot/request'
+import type { SealCiphertexts } from '../protocol/sealing/ciphertexts'
 import type { AcceptTask, MemberTask, StateProof, Workers } from './workers'
 
 /** Asks a node for one page of an owner’s deployments, in the order of their ids and without their states. Any installation may send it. */
@@ -20,12 +22,16 @@ export interface OwnerRecallTask {
  * Asks a node for one deployment with its state. Only the deployment’s home may send it. The node first records `deployment.transfer` and
  * `newestAct`, so a result also confirms a transfer, a pause or a close. Acts that are older than the node’s are not an error.
  */
-export interface DeploymentRecallTask extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct'> {
+export interface DeploymentRecallTask extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct' | 'ciphertexts' | 'watermarkMs'> {
   /** The bundle of `signedAct`, which the node then keeps even if that version has never run. */
   bundleText?: string
   /** With the bundle, for a node that has the feature `state-copies`: what it would otherwise learn from the next run. */
   state?: StateProof
   accounts?: Record<string, DeploymentAccount>
+  /** Asks for a page of calls instead of the state. `before` is the `next` of the previous page. */
+  calls?: { before?: RecordRank }
+  /** Asks for the node’s signature of an expired call instead of the state. */
+  countersign?: KeptCall
   worker: { address: Hex }
 }
 
@@ -40,11 +46,13 @@ export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 }
 
 /** What a node keeps of a deployment. The receiver must verify all of it. */
-export interface RecalledDeployment extends Pick<MemberTask, 'signedAct' | 'newestAct' | 'bundleText'> {
+export interface RecalledDeployment extends Pick<MemberTask, 'signedAct' | 'newestAct' | 'bundleText' | 'ciphertexts' | 'watermarkMs'> {
   /** It always has its origin, and the newest transfer if there is one. */
   deployment: MemberTask['deployment'] & { instance: string }
   /** The newest pause, resume or transfer. It decides the status, which an upgrade does not change. */
   statusAct: SignedAct | null
+  /** Whether the node was stopped while the installation still ran, and so may have missed a pause or a close. */
+  mayHaveMissedActs?: boolean
   /** The act of the manual run with the highest nonce. */
   runAct: SignedAct | null
   /** The due time of a recent run, in Unix ms. It is up to a minute behind the last one. */
@@ -62,7 +70,22 @@ export interface RecallResult {
   deployments: RecalledDeployment[]
   /** The `after` of the next page, or null on the last page. */
   next: Hex | null
+  /** The answers to `calls` and `countersign`. Nodes before 0.4.0 ignore both. */
+  callPage?: CallPage
+  countersignature?: Hex | null
 }
+
+/** Some of the calls that a node has signed for a deployment, newest first. */
+export interface CallPage {
+  calls: KeptCall[]
+  next: RecordRank | null
+  /** On the first page: the runs from whose state a later run has started. */
+  stateWriters: Hex[]
+  /** Since when the node has kept calls, or 0 if it has from the deployment’s start. */
+  sinceMs: number
+}
+
+export type RecordRank = readonly [major: number, minor: number]
 
 /** The content of each kind of record that a node keeps so that its deployments can outlive their installation. */
 export interface RecoveryContent {
@@ -74,6 +97,14 @@ export interface RecoveryContent {
   proposal: Omit<RecalledProposal, 'bundleText'>
   run: { dueMs: number }
   runAct: SignedAct
+  seals: SealCiphertexts[]
+  call: KeptCall
+  callLog: Pick<CallPage, 'sinceMs'>
+  stateWriter: Hex
+  /** The time of each of these three is its rank. */
+  watermark: null
+  contact: null
+  outage: { startedMs: number }
   /** The whole list. Simulated workers keep this kind too. */
   keyChanges: SignedAct[]
   /** The whole list. */
@@ -92,7 +123,7 @@ export interface LatestCall {
 
 export interface RecoveryRecord<Kind extends keyof RecoveryContent> {
   /** Orders a deployment’s records of one kind. A higher rank is newer. */
-  rank: readonly [major: number, minor: number]
+  rank: RecordRank
   /** A version’s owner, an account’s chain or a proposal’s run. Other records have none. */
   name?: string
   content: RecoveryContent[Kind]
@@ -108,8 +139,14 @@ export interface RecoveryJournal {
     record: RecoveryRecord<Kind>,
     atMs: number,
   ): Promise<void>
-  /** Returns up to `limit` records, newest first. */
-  kept<Kind extends keyof RecoveryContent>(deployment: Hex, worker: Hex, kind: Kind, limit: number): Promise<RecoveryRecord<Kind>[]>
+  /** Returns up to `limit` records, newest first. With `before`, it returns only those of a lower rank. */
+  kept<Kind extends keyof RecoveryContent>(
+    deployment: Hex,
+    worker: Hex,
+    kind: Kind,
+    limit: number,
+    before?: RecordRank,
+  ): Promise<RecoveryRecord<Kind>[]>
   /** Returns the ids of an owner’s deployments that have a `version` record and follow `after`, in ascending order. */
   deploymentsOf(owner: Hex, worker: Hex, after: Hex, limit: number): Promise<Hex[]>
 }

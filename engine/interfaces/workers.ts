@@ -44,6 +44,8 @@ export interface MemberTask {
   secrets: SealedSecret[]
   /** The ciphertexts of the terms’ `sealed` secrets, which only the named operators’ nodes can decrypt. */
   ciphertexts?: SealCiphertexts[]
+  /** For nodes: all messages that arrived before this time, or all events of earlier blocks, have been carried out. */
+  watermarkMs?: number
   /** A storage proof of the Substrate event that started the run, for members whose RPC nodes have pruned its block’s state. */
   eventProof?: Hex[]
   /** The admin’s fault-injection setting. Each worker determines for itself whether the setting applies to it. */

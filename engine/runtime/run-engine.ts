@@ -9,6 +9,7 @@ import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
 import { startPauseAdoption } from './recovery/adopt-pauses'
+import { startRecallLoop } from './recovery/calls/recall-loop'
 import { startCopyLoop } from './recovery/copy-loop'
 import { invalidateBudgets } from './runs/budget'
 import { startScheduler } from './scheduler/scheduler'
@@ -60,6 +61,7 @@ export async function runEngine(
   const handovers = startHandoverLoop(deps)
   const copies = startCopyLoop(deps)
   const lostPauses = startPauseAdoption(deps)
+  const recalls = startRecallLoop(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
     deps.store.listen('phat_deployments', (id) => {
@@ -68,6 +70,7 @@ export async function runEngine(
       chainTriggers.kick()
       handovers.kick()
       copies.kick()
+      recalls.kick()
       for (const chain of deps.substrateChains.keys()) watchers.kick(chain)
     }),
     listenForReorgs(deps),
@@ -93,6 +96,7 @@ export async function runEngine(
         handovers.stop(),
         copies.stop(),
         lostPauses.stop(),
+        recalls.stop(),
         dispatcher.stop(),
       ])
       await watchers.stop()

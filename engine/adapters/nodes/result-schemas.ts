@@ -1,11 +1,12 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { MemberObservation } from '../../interfaces'
+import { CALLS_PER_PAGE, keptCallSchema, MAX_KEPT_CALLS } from '../../protocol/attest/kept-call'
 import { versionStatementSchema } from '../../protocol/attest/version-statement'
 import type { StepTrace } from '../../protocol/evaluate/trace'
 import { exchangeSchema, observationSchema } from '../../protocol/observe/observation'
 import { faultSchema, untrustedText } from './protocol'
-import { acceptanceSchema, attestationSchema, jsonValue, recalledDeploymentSchema } from './task-schemas'
+import { acceptanceSchema, attestationSchema, jsonValue, rankSchema, recalledDeploymentSchema } from './task-schemas'
 
 const MAX_STEPS = 2_000
 const MAX_LIST_LENGTH = 10_000
@@ -43,6 +44,13 @@ const observation: z.ZodType<MemberObservation> = z.object({
   clockMs: z.int().min(0).max(8_640_000_000_000_000).exactOptional(),
 })
 
+const callPage = z.object({
+  calls: z.array(keptCallSchema).max(CALLS_PER_PAGE),
+  next: rankSchema.nullable(),
+  stateWriters: z.array(hexSchema(32)).max(MAX_KEPT_CALLS),
+  sinceMs: z.int().min(0),
+})
+
 /** The schema of each method’s result. */
 export const resultSchemas = {
   observe: observation,
@@ -51,6 +59,11 @@ export const resultSchemas = {
   accept: acceptanceSchema,
   signHandover: hexSchema(65),
   signExtrinsic: hexSchema(65),
-  recall: z.object({ deployments: z.array(recalledDeploymentSchema).max(100), next: hexSchema(32).nullable() }),
+  recall: z.object({
+    deployments: z.array(recalledDeploymentSchema).max(100),
+    next: hexSchema(32).nullable(),
+    callPage: callPage.exactOptional(),
+    countersignature: hexSchema(65).nullable().exactOptional(),
+  }),
   attestOutcome: z.array(attestationSchema).max(1),
 }

@@ -3,6 +3,7 @@ import type { Value } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { AcceptTask, ExtrinsicTask, HandoverTask, MemberTask, RecallTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
+import { keptCallSchema } from '../../protocol/attest/kept-call'
 import { sealedDrawSchema } from '../../protocol/committee/epoch-seal'
 import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
 import {
@@ -78,6 +79,8 @@ const stateWitness = z.object({
 })
 
 const ciphertexts = z.array(sealCiphertextsSchema).max(MAX_SEALS).exactOptional()
+const watermarkMs = count.max(8_640_000_000_000_000).exactOptional()
+export const rankSchema = z.tuple([count, count])
 
 const memberTask = z.object({
   run: z.object({ id: hash, triggerKey: z.string(), input: jsonValue, dueMs: z.int(), epoch: z.int(), act: signedActSchema.nullable() }),
@@ -102,6 +105,7 @@ const memberTask = z.object({
   state: z.object({ version: count, values: z.record(z.string(), jsonValue), run: hash.nullable(), proof: stateWitness.nullable() }),
   secrets: z.array(z.never()),
   ciphertexts,
+  watermarkMs,
   eventProof: z.array(hexSchema()).exactOptional(),
   faults: z.null(),
   worker,
@@ -147,6 +151,10 @@ const recallTask: z.ZodType<RecallTask> = z.union([
     bundleText: z.string().exactOptional(),
     state: memberTask.shape.state.exactOptional(),
     accounts: memberTask.shape.prepared.shape.accounts,
+    ciphertexts,
+    watermarkMs,
+    calls: z.object({ before: rankSchema.exactOptional() }).exactOptional(),
+    countersign: keptCallSchema.exactOptional(),
     worker: z.object({ address }),
   }),
 ])
@@ -154,6 +162,9 @@ const recallTask: z.ZodType<RecallTask> = z.union([
 /** What a node returns of a deployment. Its parts are those of the tasks that the node has served. */
 export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newestAct: true, bundleText: true }).extend({
   deployment: deployment.extend({ instance }),
+  ciphertexts,
+  watermarkMs,
+  mayHaveMissedActs: z.boolean().exactOptional(),
   statusAct: signedActSchema.nullable(),
   runAct: signedActSchema.nullable(),
   lastRunMs: count.max(8_640_000_000_000_000).nullable(),

@@ -153,12 +153,12 @@ export function createJournal(workersUrl: string, connections = 2): Journal & Re
         [worker, kind, deployment, ...rank, name, JSON.stringify(content), atMs],
       )
     },
-    async kept(deployment, worker, kind, limit) {
+    async kept(deployment, worker, kind, limit, before = [Number.MAX_SAFE_INTEGER, 0]) {
       const rows = await sql.ask<{ major: string; minor: string; name: string; content: string }>(
         'kept_records',
         `select major, minor, name, content from workers.recovery_record where worker = $1 and kind = $2 and deployment = $3
-         order by major desc, minor desc, created_ms desc limit $4`,
-        [worker, kind, deployment, limit],
+         and (major, minor) < ($5, $6) order by major desc, minor desc, created_ms desc limit $4`,
+        [worker, kind, deployment, limit, ...before],
       )
       return rows.map(({ major, minor, name, content }) => ({ rank: [Number(major), Number(minor)], name, content: JSON.parse(content) }))
     },

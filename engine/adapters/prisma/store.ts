@@ -7,6 +7,7 @@ import { type DatabaseProblem, openHealthCheck } from './health-check'
 import { createLeaderLocks, type LeaderLock } from './leader-lock'
 import { createListener } from './listen'
 import { type Claims, ENGINE_LOCK, joinEngines } from './queries/claim-runs'
+import { createRecallStore, type RecallStore } from './recovery/recall-store'
 import { toHex } from './rows'
 import { createSafeguardStore, type SafeguardStore } from './safeguards/safeguard-store'
 import { openSql } from './sql'
@@ -45,6 +46,7 @@ export type { Claims } from './queries/claim-runs'
 export type { CommitteeMember } from './queries/committee-members'
 export type { SourceCheck } from './queries/source-checks'
 export type * from './queries/start-runs'
+export type { DueRecall, RecoveredCall } from './recovery/recall-store'
 export type * from './stores/alert-store'
 export type { ApproverKeyRecord } from './stores/approver-key-store'
 export type * from './stores/budget-store'
@@ -80,6 +82,7 @@ export interface Store
     ScheduleStore,
     ChainTriggerStore,
     RecoveredStateStore,
+    RecallStore,
     RelayStore,
     SecretStore,
     RetentionStore,
@@ -160,6 +163,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createScheduleStore(db),
     ...createChainTriggerStore(db),
     ...createRecoveredStateStore(db),
+    ...createRecallStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db, sql),
     ...createRetentionStore(db),

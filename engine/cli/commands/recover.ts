@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { Fault } from '../../../bricks/kit'
-import { listLostSettings } from '../../protocol/deploy/after-recovery'
+import { listLostSettings, listRecoveryNotes } from '../../protocol/deploy/after-recovery'
 import { proposalLines } from '../approving/propose'
 import { type Command, EXIT, UsageError } from '../command'
 import { readId } from '../deploying/options'
@@ -18,7 +18,8 @@ export const command: Command = {
   help: `phat recover [ID… | --all] --url URL --key-file KEY
 
 Recovers deployments from their operators’ nodes, onto a new installation or one that was restored from a backup.
-The deployments keep their addresses, signed settings and state, and the nodes stop serving the former installation.
+The deployments keep their addresses, signed settings, seals and state, and the nodes stop serving the former installation.
+Signed calls that were not delivered become open items. For a webhook, it prints from when senders must repeat their messages.
 The output ends with a list of what you must set up again, such as alert channels and status pages.
 Without ids or --all, it only lists this key’s deployments that are missing or outdated on the installation.
 If a deployment has approvers, the command only proposes its transfer. Run it again once they have signed with phat approve.
@@ -49,7 +50,7 @@ Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a depl
     for (const id of ids) {
       const result = await recovery.recover(id, listed)
       results.push(result)
-      if (!values.json) printResult(result, url)
+      if (!values.json) printResult(result, url, listRecoveryNotes(deployments.find((one) => one.id === id) ?? {}))
     }
     const has = (outcome: RecoveryResult['outcome']) => results.some((result) => result.outcome === outcome)
     const code = has('failed') ? EXIT.refused : has('proposed') ? EXIT.proposed : EXIT.ok
@@ -98,7 +99,7 @@ function printList(deployments: RecoveryList['deployments'], owner: string): voi
   console.log('To recover them, run this again with their ids, or with --all. One that has not run for long may have been closed.')
 }
 
-function printResult(result: RecoveryResult, url: string): void {
+function printResult(result: RecoveryResult, url: string, notes: readonly string[]): void {
   const name = result.name === null ? result.id : `“${result.name}”`
   if (result.outcome === 'failed') {
     console.error(oneLine(`${name} was not recovered. ${result.problem.message} ${result.problem.remedy}`))
@@ -114,6 +115,6 @@ function printResult(result: RecoveryResult, url: string): void {
     return
   }
   const headline = result.outcome === 'recovered' ? `Recovered ${name}.` : `${name} needs no recovery.`
-  const lines = [`${headline} It is ${result.status}.`, `${url}/deployments/${result.id}`, ...result.targets.map(formatTarget)]
+  const lines = [`${headline} It is ${result.status}.`, `${url}/deployments/${result.id}`, ...result.targets.map(formatTarget), ...notes]
   console.log(lines.map(oneLine).join('\n'))
 }

@@ -12,6 +12,7 @@ import { createLruCache } from '../../runtime/async/lru-cache'
 import { startPruning } from '../../runtime/maintenance/retention'
 import { createNodeMember } from '../../runtime/member/create-members'
 import type { NodeHost } from '../../runtime/member/deps'
+import { keepOutage } from '../../runtime/member/recovery/contact'
 import { ssrfExemptionFor } from '../start/allowed-addresses'
 import { loadWholeCatalogue } from '../start/load-catalogue'
 import { logOnce } from '../start/log-once'
@@ -79,10 +80,13 @@ export async function runNode({ folder, settings, database, chains, clock, encla
   const journal = createJournal(database.url)
   const store = createStore(database.url, { connections: 1 })
   const installations = openInstallations(folder, settings)
+  const startedMs = clock.nowMs()
   let wasConnected = false
+  let wasServing = false
 
   const node: Omit<NodeHost, 'instance' | 'isGuest' | 'adoptInstallation' | 'journalSinceMs'> = {
     signer,
+    startedMs,
     async admit(admission) {
       try {
         checkAdmission(policy(), admission)
@@ -137,7 +141,10 @@ export async function runNode({ folder, settings, database, chains, clock, encla
     if (isGuest) warn(`${found} is another installation. ${GUEST_NOTE}`)
     if (isConnected && !wasConnected) log('notice', `Connected to ${at} (${found}).`)
     if (fault) warn(`Not connected (${fault.code}): ${fault.message} ${fault.remedy}`)
+    if (wasServing && !isConnected)
+      keepOutage(startedMs, { journal, node, clock }).catch((error: unknown) => warn(Fault.from(error).message))
     wasConnected = isConnected
+    wasServing = isConnected && !isGuest
     activity.update(({ connection, requested }) => ({
       requested: found === undefined || found === connection.instance ? requested : [],
       connection: {

@@ -5,6 +5,7 @@ import type { AdminStop, DeploymentStatus, SetStatus } from '../../protocol/reco
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Graph } from '../../workflow/graph/graph'
 import type { SealedSecret } from '../vault'
+import type { NewRun } from './runs'
 
 /** A one-click fix for an incident: new values for settings of the brick `node`. A `null` value removes the setting. */
 export interface IncidentFix {
@@ -108,6 +109,10 @@ export interface ActChange {
     seals?: { hash: Hex; ciphertexts: SealCiphertexts }[]
     /** What a transfer brings from the nodes. `signedAct` sets the terms of `version`, and `accounts` are by Substrate chain. */
     recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
+    /** The run whose open item reports what a transfer could not bring back. */
+    lostWork?: NewRun | undefined
+    /** The block time from which a transferred deployment’s new chain cursor starts. */
+    backfillFromMs?: number | undefined
     /** The chain and the trigger brick that start the new version’s runs, if it has a chain trigger. */
     wokenBy?: { chain: string; brick: string } | null
     /** The next scheduled time, or null for none. */

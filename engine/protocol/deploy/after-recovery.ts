@@ -1,3 +1,6 @@
+import { describeLostMessages } from '../health/open-items'
+import { formatTime } from './format-time'
+
 /** What a recovered deployment lacks, because only its installation had it. */
 const LOST = [
   'Alert channels and thresholds. Until there is a channel, no alert is sent.',
@@ -5,7 +8,6 @@ const LOST = [
   'Gas budgets. Without one, spending has no limit.',
   'Automatic archiving of bundles and evidence, and its storage.',
   'Saved workflows, and any secrets that the recovered deployments do not use.',
-  'Sealed secrets. Nodes refuse the runs of a deployment whose seals are lost, until you run “phat deploy --seal” again.',
   'Members, API tokens and read-only links, which an admin creates.',
   'The URL in each webhook sender, if this installation has another one.',
 ]
@@ -20,3 +22,26 @@ export const listLostSettings = (recovered: readonly { existsHere: boolean }[]):
     : 'Nodes keep none of the following. Set up again what you used:',
   items: LOST,
 })
+
+/** What an owner must know before senders repeat their messages. */
+export const REPEAT_REMEDY =
+  'Some of them may have run. A repeat runs again unless its message id is known or Dedupe still remembers it, so have them sent in order, and none from earlier.'
+
+interface RecoveryOffer {
+  isStatusUnknown?: boolean
+  repeatFromMs?: number
+  backfillFromMs?: number
+  lostSeals?: readonly string[]
+}
+
+/** Lists what the owner of one recovered deployment must know or do. */
+export const listRecoveryNotes = ({ isStatusUnknown, repeatFromMs, backfillFromMs, lostSeals = [] }: RecoveryOffer): string[] => [
+  ...(isStatusUnknown
+    ? ['It is paused, because its nodes were offline and may have missed a pause or a close. Resume it if it should run.']
+    : []),
+  ...(repeatFromMs === undefined ? [] : [`${describeLostMessages(repeatFromMs)} ${REPEAT_REMEDY}`]),
+  ...(backfillFromMs === undefined
+    ? []
+    : [`Chain events since ${formatTime(backfillFromMs)} are backfilled, within the trigger’s backfill window.`]),
+  ...lostSeals.map((name) => `No node has the sealed secret ${name}. Runs are refused until you run “phat deploy FILE --seal ${name}”.`),
+]

@@ -63,6 +63,8 @@ export interface ActivityFacts {
   /** The active runs, except those that are still in the queue. */
   openRuns: readonly OpenRun[]
   openItems?: Outstanding | null
+  /** From when senders must repeat their messages, while the open item that says so is open. */
+  repeatFromMs?: number | null
   lostSources?: LostSource[]
   /** The earliest due time for which the scheduler has not started a run yet. */
   nextDueMs: number | null

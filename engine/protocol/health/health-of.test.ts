@@ -225,3 +225,7 @@ describe('feeds that fail while others go on', () => {
     expect(health({ feedStreaks, nextDue: every(DAY) }).problem?.message).toBe('BTC/USD is not being updated.')
   })
 })
+
+it('says from when senders must repeat their messages', () => {
+  expect(health({ openItems, repeatFromMs: NOW }).problem.message).toContain(`at or after ${new Date(NOW).toISOString()}`)
+})

@@ -7,7 +7,7 @@ import { type Delay, findDelays } from './find-delays'
 import type { HeldAt } from './held-values'
 import { availabilityAt, postponeWhileIdle, type WriteAvailability } from './idle-writes'
 import { findOfflineOperators } from './offline-operators'
-import { describeOpenItems } from './open-items'
+import { describeLostMessages, describeOpenItems } from './open-items'
 import type { LostSource } from './sources/lost-sources'
 import { THROTTLED_FOR_MS } from './throttling'
 import { describeTriggerProblem } from './trigger-problem'
@@ -188,8 +188,11 @@ function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding 
 const findHold = ([held]: readonly HeldAt[]): Finding | null =>
   held ? { cause: 'value_held', message: 'A value is held, because it is too far from the last written one.', sinceMs: held.sinceMs } : null
 
-const findOpenItems = ({ openItems }: HealthFacts): Finding | null =>
-  openItems ? { cause: 'open_items', message: describeOpenItems(openItems.count), sinceMs: openItems.oldestMs } : null
+function findOpenItems({ openItems, repeatFromMs }: HealthFacts): Finding | null {
+  if (!openItems) return null
+  const lost = repeatFromMs ? ` ${describeLostMessages(repeatFromMs)}` : ''
+  return { cause: 'open_items', message: describeOpenItems(openItems.count) + lost, sinceMs: openItems.oldestMs }
+}
 
 const firstDelay = ([delay]: readonly Delay[]): Finding | null =>
   delay ? { cause: delay.cause, message: delay.message, sinceMs: delay.sinceMs } : null

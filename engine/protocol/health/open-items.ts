@@ -10,3 +10,10 @@ export const formatCapped = (count: number): string => `${count.toLocaleString('
 /** One sentence about a deployment’s open items. It does not quote their reasons, so it may be public. */
 export const describeOpenItems = (count: number): string =>
   `Accepted work was not carried out: ${formatCapped(count)} ${count === 1 ? 'item is' : 'items are'} open.`
+
+/** The key of the open item that tells senders to repeat their messages. */
+export const MESSAGES_LOST = 'messages_lost'
+
+/** Says from when senders must repeat after a recovery or a restore. */
+export const describeLostMessages = (sinceMs: number): string =>
+  `Queued messages were lost. Senders must repeat every message that was accepted at or after ${new Date(sinceMs).toISOString()}.`

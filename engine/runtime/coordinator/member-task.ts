@@ -2,6 +2,7 @@ import { sightingSchema } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
 import { isOperator } from '../../protocol/committee/committee'
 import type { RuntimeDeps } from '../deps'
+import { watermarkOfTask } from '../recovery/watermark'
 import { ciphertextsOfTask, deploymentOfTask, type PreparedRun, type SharedTask } from '../runs/load'
 import { drawOf, stateProof } from '../signer-sets/state-proof'
 
@@ -13,7 +14,7 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
   const { run, deployment, version, bundle, terms } = loaded
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
-  const [carried, draw, newestAct, state, secrets, faults, ciphertexts, eventProof] = await Promise.all([
+  const [carried, draw, newestAct, state, secrets, faults, ciphertexts, eventProof, watermark] = await Promise.all([
     deploymentOfTask(deps, loaded),
     earlier ? earlier.draw : drawOf(deps, { deployment, terms }, epoch, prepared),
     deps.store.newestAct(deployment.id),
@@ -22,6 +23,7 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
     deps.store.workerFaults(),
     ciphertextsOfTask(deps, loaded),
     earlier ? null : loadEventProof(deps, loaded),
+    earlier ? null : watermarkOfTask(deps, loaded),
   ])
   return {
     run: earlier?.run ?? { id, triggerKey, input, dueMs, epoch, act },
@@ -35,6 +37,7 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
     secrets,
     faults,
     ...ciphertexts,
+    ...watermark,
     ...(eventProof && { eventProof }),
   }
 }

@@ -150,7 +150,7 @@ test('a message that fails is an open item, which a later write supersedes only 
   }
 })
 
-test('after a restore, a repeated order is skipped as handled, and the state that came from the nodes is an open item', async () => {
+test('after a restore, a repeated order is skipped as handled', async () => {
   const { owner } = coordinator.installation
   const first = await openHome(coordinator, OPERATORS, owner)
   const queue = await openOrders(OPERATORS, { home: first })
@@ -166,8 +166,7 @@ test('after a restore, a repeated order is skipped as handled, and the state tha
   const runs = await again.finish()
   expect(runs.find(({ id }) => id === run)).toMatchObject({ status: 'skipped', reason: expect.stringContaining('have already handled') })
   expect(await queue.paid()).toEqual([[1, 2, 3]])
-  const items = await openItems(again, restored)
-  expect(items.map((item) => runs[item.run - 1].reason)).toEqual([expect.stringContaining('state came from its nodes')])
+  expect(await openItems(again, restored)).toEqual([])
   await restored.close()
 })
 

@@ -70,7 +70,7 @@ export async function openQueue(coordinator: TestCoordinator, graph: Graph, term
     send: (value: number, { key = String(value), signedMs = clock.nowMs() } = {}) =>
       started(engine.deliver(id, signedMessage(JSON.stringify({ id: key, value: String(value) }), signedMs))),
     /** Runs the queue until it is empty, without waiting for finality. */
-    drain: () => until((all) => all.every(({ turn }) => turn === 'passed')),
+    drain: () => until((all) => all.every(({ turn, endedMs }) => turn === 'passed' || endedMs !== null)),
     /** Runs the queue and follows its transactions until every run has ended. */
     async finish() {
       const watcher = watchChain(deps, chainOf(deps, CHAIN))

@@ -1,5 +1,6 @@
 import type { RetentionStore, Store } from '../../adapters/prisma/store'
 import type { Clock, RetentionRule } from '../../interfaces'
+import { MAX_KEPT_CALLS } from '../../protocol/attest/kept-call'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeDeps } from '../deps'
 import { MAX_KEPT_PROPOSALS } from '../member/recovery/keep'
@@ -74,7 +75,8 @@ export async function pruneJournal(store: RetentionStore, nowMs: number): Promis
   const observations = await store.pruneJournalObservations(nowMs - KEEP_OBSERVATIONS_MS, OBSERVATIONS_PER_BATCH)
   const signatures = await store.pruneJournalSignatures(nowMs - KEEP_SIGNATURES_MS, SIGNATURES_PER_BATCH)
   const records = await store.pruneRecoveryRecords(MAX_KEPT_PROPOSALS, SIGNATURES_PER_BATCH)
-  return observations + signatures + records + (await store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH))
+  const calls = await store.pruneKeptCalls(MAX_KEPT_CALLS, SIGNATURES_PER_BATCH)
+  return observations + signatures + records + calls + (await store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH))
 }
 
 /** Returns a check that a burst of runs is waiting, and has been for less than `MAX_YIELD_MS`. */

@@ -19,6 +19,7 @@ import { checkObservationAge } from './journal-age'
 import { simulatedCrashFault } from './observe'
 import { checkOneCommittee } from './queue/check-queued-start'
 import { checkNoNewerCall, keepLatestCalls } from './queue/latest-calls'
+import { keepCalls } from './recovery/calls'
 import { keepProposal, keepRun } from './recovery/keep'
 import { CHECK_CLOCKS, refuse } from './refuse'
 import { advanceStateLog } from './state-log'
@@ -57,6 +58,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   if (!('node' in deps)) await checkOneCommittee(task, deps)
   if ('node' in deps) await keepRun(task, evaluated, deps).then(() => keepProposal(task, evaluated, deps))
   if ('node' in deps) await keepLatestCalls(task, evaluated, deps)
+  if ('node' in deps) await keepCalls(task, evaluated, standing, deps)
   return standing
 }
 

@@ -20,8 +20,8 @@ const SKEW_MS = 60_000
  */
 export async function checkSighting(task: MemberTask, watch: PlannedWatch, deps: MemberDeps): Promise<void> {
   const { run, signedAct } = task
-  // A resume that catches up reaches back to the signature of the terms. `refetch` still applies the backfill window.
-  const since = 'catchUp' in task.newestAct.act ? signedAct : task.newestAct
+  // A transfer, and a resume that catches up, reach back to the signature of the terms. `refetch` still applies the backfill window.
+  const since = 'catchUp' in task.newestAct.act || task.newestAct.act.action === 'transfer' ? signedAct : task.newestAct
   const { act } = since
   const sighting = readSighting(watch.kind, run.input)
   const { number, timeMs } = sighting.block

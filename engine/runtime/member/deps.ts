@@ -70,6 +70,8 @@ export interface NodeHost {
   signer: Signer
   /** When the journal began, in Unix ms, if the key may have signed before that. Otherwise 0. */
   journalSinceMs: number
+  /** When the node’s process started, in Unix ms. */
+  startedMs?: number
   /** Throws if the operator’s policy does not admit a deployment version. It is called for every task. */
   admit(admission: Admission): Promise<void>
   /** Returns the secrets that the operator has stored for an owner. */

@@ -138,8 +138,9 @@ function createMemoryJournal() {
     async keep(deployment: Hex, worker: Hex, kind: string, record: KeptRecord) {
       listOf(records, deployment, worker, kind).unshift(record)
     },
-    kept: async (deployment: Hex, worker: Hex, kind: string, limit: number) =>
+    kept: async (deployment: Hex, worker: Hex, kind: string, limit: number, before?: KeptRecord['rank']) =>
       listOf(records, deployment, worker, kind)
+        .filter(({ rank }) => !before || (rank[0] - before[0] || rank[1] - before[1]) < 0)
         .toSorted((a, b) => b.rank[0] - a.rank[0] || b.rank[1] - a.rank[1])
         .slice(0, limit),
   }

@@ -4,14 +4,12 @@ import type { DeploymentRecallTask, RecalledDeployment, RecalledProposal, StateP
 import { operatorCards } from '../../protocol/committee/committee'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
-import { lostWorkRun } from '../../protocol/record/lost-work'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, type LoadedVersion } from '../runs/load'
-import { policyOfVersion } from '../runs/policy'
 import { writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
-import { askOperators, stateUnavailableFault } from './ask-operators'
+import { askOperators, nullIfOldNode, stateUnavailableFault } from './ask-operators'
 import { findNextState } from './next-state'
 import { replayProposal } from './replay-proposal'
 import { compareStates, countReports, isOwnersAct, isSameState, type ProvedState, termsNonceOfState, verifyState } from './verify-recalled'
@@ -55,12 +53,6 @@ export async function catchUpState(deps: RuntimeDeps, loaded: LoadedVersion): Pr
   if (await storeNewestState(deps, loaded, sender, recalled)) caughtUp(store).set(deployment.id, key)
 }
 
-/** A node whose version cannot recall has kept nothing. */
-function nullIfOldNode(error: unknown): null {
-  if (Fault.from(error).code === 'node_task_invalid') return null
-  throw error
-}
-
 /** Returns false if another process has stored a state meanwhile. The run then starts from that one. */
 async function storeNewestState(deps: RuntimeDeps, loaded: LoadedVersion, sender: Sender, recalled: readonly RecalledDeployment[]) {
   const { store, recover } = deps
@@ -99,27 +91,7 @@ async function storeNewestState(deps: RuntimeDeps, loaded: LoadedVersion, sender
   // The database decides about its own attested runs, whose reports may never have been delivered.
   const isDisputed = (states.find(({ item }) => item === newest)?.count ?? 0) <= f && (await store.attestations(newest.run)).length > 0
   if (isDisputed) return true
-  await reportUnknownCalls(deps, loaded, newest)
   return store.saveRecoveredState(deployment.id, row.version + 1, newest)
-}
-
-/** A state may count a call as made once it is signed, and nodes do not know which calls were then lost. */
-async function reportUnknownCalls(
-  { store, catalogue, clock }: RuntimeDeps,
-  { bundle, terms, deployment, version }: LoadedVersion,
-  state: ProvedState,
-) {
-  const { queue, writes } = policyOfVersion(catalogue, { bundle, terms })
-  if (!writes.some(({ isFeed, stateStoredAt }) => !isFeed && (queue !== 'none' || stateStoredAt === 'signed'))) return
-  const why = {
-    code: 'state_recovered',
-    reason:
-      'The workflow’s state came from its nodes. This installation lacks the runs that led to it, so it cannot list their undelivered calls.',
-    remedy: 'Compare what your sender has sent since the backup with what your contract has received, and then dismiss this item.',
-  }
-  await store.recordRun(
-    lostWorkRun({ deployment: deployment.id, version: version.n, name: `recovered/${state.run}`, atMs: clock.nowMs() }, why),
-  )
 }
 
 /** Starts from the newest of `states` that the terms allow, and applies the proposals that count. Returns null for the empty state. */

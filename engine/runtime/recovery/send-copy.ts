@@ -5,11 +5,12 @@ import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { RuntimeDeps } from '../deps'
-import { deploymentOfTask, type LoadedVersion, loadVersion } from '../runs/load'
+import { ciphertextsOfTask, deploymentOfTask, type LoadedVersion, loadVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 import { locateState, writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
 import { compareStates, isSameState, termsNonceOfState } from './verify-recalled'
+import { watermarkOfTask } from './watermark'
 
 const RECENT_RUNS = 20
 
@@ -40,7 +41,7 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
 
   // These are read before the node is asked, so that a run in between cannot make it look behind.
   const [state, accounts] = await Promise.all([loadStartingState(deps, loaded), loadAccounts(deps, loaded)])
-  let copy = await send()
+  let copy = await send({ ...(await ciphertextsOfTask(deps, loaded)), ...(await watermarkOfTask(deps, loaded)) })
   // An upgrade does not say whether the deployment is paused, and the node may have missed the act that does.
   const statusAct = newestAct.act.action === 'upgrade' ? await store.newestStatusAct(id) : null
   if (statusAct && (copy.statusAct?.act.nonce ?? -1) < statusAct.act.nonce) copy = await send({ newestAct: statusAct })

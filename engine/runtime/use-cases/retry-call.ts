@@ -9,6 +9,7 @@ import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
+import { recoveredRetryInput } from '../recovery/calls/recovered-retry'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
 import { isLost } from '../runs/lost-call'
@@ -55,8 +56,7 @@ export async function planRetry(
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (status !== 'running') throw notRunning('The deployment is paused.')
   if (retriesEvent(act)) return planEventRetry(deps, await loadVersion(deps, id, version), act)
-  const old = await loadOpenCall(deps, act)
-  const input = await retryInputOf(deps, old, act.slot)
+  const { old, input } = await loadRetry(deps, act)
   await checkVersion(deps, await loadVersion(deps, id, version), old, input)
   const conflict = await findRetryConflict(deps, version, input)
   if (conflict) throw refused(conflict.reason, 'Look at the deployment’s later runs, and try again if the item stays open.')
@@ -65,10 +65,18 @@ export async function planRetry(
   if (!(await isLost(reader, input))) {
     // The wake-up makes the engine record the delivery, which closes the item.
     const atMs = deps.clock.nowMs()
-    await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
+    if (old) await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
+}
+
+/** A call that was recovered from nodes has no `old` run with a committee and an outcome. */
+async function loadRetry(deps: ActDeps, act: RetryAct): Promise<{ old: PreparedRun | null; input: RetryInput }> {
+  const recovered = await recoveredRetryInput(deps, act)
+  if (recovered) return { old: null, input: recovered }
+  const old = await loadOpenCall(deps, act)
+  return { old, input: await retryInputOf(deps, old, act.slot) }
 }
 
 async function loadOpenCall(deps: ActDeps, { deployment, run, slot }: RetryAct): Promise<PreparedRun> {
@@ -96,12 +104,12 @@ async function retryInputOf(deps: ActDeps, old: PreparedRun, slot: number): Prom
 }
 
 /** Checks that the deployment’s newest version, whose committee signs, can make the call. */
-async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: LoadedVersion, old: PreparedRun, input: RetryInput) {
-  const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, {}, old.run.prepared.accounts)
+async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: LoadedVersion, old: PreparedRun | null, input: RetryInput) {
+  const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, {}, old?.run.prepared.accounts)
   requireRetryTarget(bundle, targets, input)
   if (policyOfVersion(deps.catalogue, { bundle, terms }).state === 'guard')
     throw refused('The newest version has Perform once, which makes the call itself if it is due.', 'Dismiss the item.')
-  if (operatorsOf(terms) && !operatorsOf(old.terms))
+  if (operatorsOf(terms) && old && !operatorsOf(old.terms))
     throw refused('Simulated workers signed the call, and operators cannot verify their signatures.', BY_HAND)
   const distrust = explainUntrustedSigners(input, signersOfReport(input, deps.recover), { ...deployment, terms })
   if (distrust) throw refused(distrust, BY_HAND)

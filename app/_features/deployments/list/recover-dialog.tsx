@@ -8,7 +8,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { toast } from '@/app/_ui/overlays/toast'
-import { listLostSettings } from '@/engine/core'
+import { listLostSettings, listRecoveryNotes } from '@/engine/core'
 import { recoverTexts as texts } from './recover-texts'
 import { approversOfOffer, useRecovery } from './use-recovery'
 
@@ -81,6 +81,12 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
                   </span>
                 )}
                 {!(id in results) && <Approvals offer={one} />}
+                {results[id] === null &&
+                  listRecoveryNotes(one).map((note) => (
+                    <p key={note} className="wrap-anywhere mt-1 basis-full text-warn">
+                      {note}
+                    </p>
+                  ))}
                 {problem && (
                   <span role="alert" className="wrap-anywhere basis-full text-warn">
                     {problem.message} {problem.remedy}

@@ -78,10 +78,21 @@ export const queueCodes: CodeGroup = {
         'The deployment was resumed without catching up. Or events were still queued when it was closed, its trigger was changed, or a pause outlasted the backfill window.',
       remedy: 'Look up the events on the chain, handle them in another way if they matter, then dismiss the open item.',
     },
-    state_recovered: {
-      title: 'The state was taken from the nodes',
+    messages_lost: {
+      title: 'Queued messages were lost',
       cause:
-        'After a restore or a recovery, the operators’ nodes had a newer workflow state than this installation. The installation has no record of the runs that led to that state, or of any work that they left unfinished.',
+        'The deployment was recovered or restored. Messages that were accepted but had not run were stored only by the former installation.',
+      remedy: 'Have senders repeat their messages from the time that the open item names, and then dismiss it.',
+    },
+    call_recovered: {
+      title: 'A call was recovered from the nodes',
+      cause: 'The nodes signed this run before a recovery or a restore, and the chain did not show one of its calls.',
+      remedy: 'If the call is still an open item once its report has expired, choose Sign again.',
+    },
+    state_recovered: {
+      title: 'Some calls of lost runs are unknown',
+      cause:
+        'After a restore or a recovery, the nodes could not list all calls. Too few have answered yet, they ran a version before 0.4.0, the calls are older than their last 5,000, or the chain is a Substrate chain.',
       remedy:
         'For the period of the missing runs, compare the messages that your senders sent with what is on the chain. Then dismiss the open item on the deployment’s page.',
     },

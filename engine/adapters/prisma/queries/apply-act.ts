@@ -4,6 +4,7 @@ import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { mayOverdraw, STARTING_BALANCE_PHA } from '../../../protocol/schedule/stake'
 import { type Database, Prisma, type Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
+import { createRunIn } from '../stores/run-store'
 import { replaceOwner } from './replace-owner'
 import { updateChainCursorForStatus, updateChainCursorForVersion } from './update-chain-cursor'
 
@@ -63,6 +64,8 @@ async function applyIn(
   // A running deployment that is transferred keeps its place in the chain.
   const change = { ...deployment, atMs, missesEvents, catchUp: 'catchUp' in act || seen?.status === 'running' }
   await (deployment.version ? updateChainCursorForVersion(tx, change) : updateChainCursorForStatus(tx, change))
+  if (deployment.recalled) await tx.deployment.update({ where: { id: deployment.id }, data: { recallsDue: { increment: 1 } } })
+  if (deployment.lostWork) await createRunIn(tx, deployment.lostWork)
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
 

@@ -36,7 +36,7 @@ export async function updateChainCursorForStatus(tx: Transaction, change: Change
 
 /** Updates the chain cursor for a new version. The cursor is kept if the chain and the trigger brick are the same, and reset otherwise. */
 export async function updateChainCursorForVersion(tx: Transaction, change: Change & ActChange['deployment']): Promise<void> {
-  const { id, version, wokenBy, atMs } = change
+  const { id, version, wokenBy, atMs, backfillFromMs = atMs } = change
   const where = { deploymentId: id }
   const existing = await tx.chainCursor.findUnique({ where })
   if (!existing && !wokenBy) return
@@ -52,7 +52,7 @@ export async function updateChainCursorForVersion(tx: Transaction, change: Chang
   await reportSkipped(tx, change, await dropSightings(tx, id), 'a new version changed the trigger')
   await tx.sighting.deleteMany({ where })
   await tx.chainCursor.deleteMany({ where })
-  if (wokenBy) await tx.chainCursor.create({ data: { ...where, chain: wokenBy.chain, brick: wokenBy.brick, sinceMs: atMs } })
+  if (wokenBy) await tx.chainCursor.create({ data: { ...where, chain: wokenBy.chain, brick: wokenBy.brick, sinceMs: backfillFromMs } })
 }
 
 /** Deletes the queued sightings that expire before `beforeMs`, or all of them. */

@@ -4,7 +4,7 @@ import { type DeploymentTerms, deploymentTermsSchema } from '../../../protocol/d
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import type { Streak } from '../../../protocol/health/failing-feeds'
 import type { IdleRun } from '../../../protocol/health/idle-writes'
-import { MAX_COUNTED } from '../../../protocol/health/open-items'
+import { MAX_COUNTED, MESSAGES_LOST } from '../../../protocol/health/open-items'
 import { lostSourceSchema } from '../../../protocol/health/sources/lost-sources'
 import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
 import type { RunEventData } from '../../../protocol/record/events'
@@ -113,6 +113,7 @@ const activitySchema = z.array(
       z.object({ runId: hex, createdMs: time, phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time }),
     ),
     openItems: outstandingSchema,
+    repeatFromMs: time.nullable(),
     lostSources: z.array(lostSourceSchema),
     queuedRuns: outstandingSchema,
     queuedSightings: z.object({ count: z.int(), untilMs: time, queuedMs: time.nullable() }).nullable(),
@@ -180,7 +181,9 @@ const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'ol
     order by position, key limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedSightings",
   (select jsonb_build_object('count', count(*), 'oldestMs', min(opened_ms)) from (
     select opened_ms from open_item where deployment_id = d.id and closed_ms is null
-    order by run_number, slot limit ${MAX_COUNTED}) counted having count(*) > 0) as "openItems"`
+    order by run_number, slot limit ${MAX_COUNTED}) counted having count(*) > 0) as "openItems",
+  (select min(r.due_ms)::float8 from open_item o join run r on r.id = o.run_id
+    where o.deployment_id = d.id and o.closed_ms is null and o.key = ${MESSAGES_LOST}) as "repeatFromMs"`
 
 /** Implements `HealthStore` in Postgres. */
 export function createHealthStore(db: Database): HealthStore {

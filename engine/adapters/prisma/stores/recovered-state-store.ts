@@ -13,7 +13,7 @@ export interface RecoveredState {
 
 /** Stores states whose runs were executed by another installation, or were lost in a restore. */
 export interface RecoveredStateStore {
-  /** Stores a state as the snapshot `row`. Returns false if that snapshot exists. */
+  /** Stores a state as the snapshot `row`, and requests a recall of the calls that led to it. Returns false if that snapshot exists. */
   saveRecoveredState(deployment: Hex, row: number, state: StateProof & RecoveredState): Promise<boolean>
   /** Returns the proof of the snapshot `row`, or null if a run of this database stored that snapshot. */
   recoveredState(deployment: Hex, row: number): Promise<RecoveredState | null>
@@ -31,7 +31,8 @@ const recoveredSchema = z.object({
 /** Implements `RecoveredStateStore` in Postgres. */
 export const createRecoveredStateStore = (db: Database): RecoveredStateStore => ({
   async saveRecoveredState(deployment, row, { version, values, proof }) {
-    const count = await db.$executeRaw`insert into state (deployment_id, step, version, value, run_id, recovered)
+    const count = await db.$executeRaw`with recall as (update deployment set recalls_due = recalls_due + 1 where id = ${deployment})
+      insert into state (deployment_id, step, version, value, run_id, recovered)
       select ${deployment}, key, ${row}::int, value, ${proof.run}, ${JSON.stringify({ version, proof })}::jsonb
       from jsonb_each(${JSON.stringify(values)}::jsonb)
       where not exists (select from state where deployment_id = ${deployment} and version = ${row}::int) on conflict do nothing`

@@ -50,6 +50,8 @@ export interface RetentionStore {
    * the newest state, and the versions that those need.
    */
   pruneRecoveryRecords(proposals: number, limit: number): Promise<number>
+  /** Deletes all but the newest `calls` calls and state writers that a node keeps for each deployment. */
+  pruneKeptCalls(calls: number, limit: number): Promise<number>
   /** Pins a run so that it is never pruned, or unpins it. Returns `cleared` if its details have already been pruned. */
   pinRun(run: Hex, pinned: boolean): Promise<'done' | 'cleared' | 'unknown'>
   storageFigures(rule: RetentionRule, nowMs: number): Promise<StorageFigures>
@@ -93,7 +95,7 @@ export function createRetentionStore(db: Database): RetentionStore {
         select id from (
           select ctid as id, worker, deployment, kind, major, minor, row_number() over (
             partition by worker, deployment, kind, case when kind = 'account' then name end order by major desc, minor desc, created_ms desc
-          ) as place from workers.recovery_record) r
+          ) as place from workers.recovery_record where kind not in ('call', 'stateWriter')) r
         where case kind
           when 'proposal' then place > ${proposals} or exists (select from workers.recovery_record s
             where (s.worker, s.kind, s.deployment) = (r.worker, 'state', r.deployment) and (s.major, s.minor) > (r.major, r.minor))
@@ -101,6 +103,11 @@ export function createRetentionStore(db: Database): RetentionStore {
             where (p.worker, p.kind, p.deployment) = (r.worker, 'proposal', r.deployment) and p.major <= r.major)
           else place > 1 end
         limit ${limit})`,
+    pruneKeptCalls: (calls, limit) => db.$executeRaw`delete from workers.recovery_record where ctid = any(array(
+        select old.id from workers.recovery_record log, unnest(array['call', 'stateWriter']) as kinds(kind), lateral (
+          select ctid as id from workers.recovery_record r where (r.worker, r.kind, r.deployment) = (log.worker, kinds.kind, log.deployment)
+          order by major desc, minor desc offset ${calls}) old
+        where log.kind = 'callLog' limit ${limit}))`,
     async pinRun(id, pinned) {
       const { count } = await db.run.updateMany({ where: { id, clearedMs: null }, data: { pinned } })
       if (count > 0) return 'done'

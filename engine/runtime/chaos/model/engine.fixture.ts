@@ -14,6 +14,7 @@ import { driveRun } from '../../coordinator/drive'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import type { TestCoordinator } from '../../member/coordinator.fixture'
 import { drawnRun } from '../../member/drive.fixture'
+import { reconcileCalls } from '../../recovery/calls/recall-loop'
 import { closeNonceGap, openAccount } from '../../relayer/open-account'
 import { lowerAddress } from '../../relayer/relay'
 import { ensureTargetReady } from '../../signer-sets/ensure-target'
@@ -87,6 +88,7 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
     const nonces = await store.openNonces(CHAIN, lowerAddress(chain.relayer))
     await watchNonces(deps, chain, head, { nonces, settlements: await store.openSettlements(CHAIN) })
     await watchFinality(deps, chain, await store.openSettlements(CHAIN), head)
+    await reconcileCalls(deps)
   }
 
   async function drive(id: Hex) {

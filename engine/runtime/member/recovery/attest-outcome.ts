@@ -13,6 +13,7 @@ import { checkOneCommittee } from '../queue/check-queued-start'
 import { refuse } from '../refuse'
 import { compareWithLog, positionOf } from '../state-log'
 import { verifyTerms } from '../verify-terms'
+import { keepCalls } from './calls'
 
 /**
  * Signs only the outcome of a stateful run of any age. That proves the state which the run has left to an installation that lacks the
@@ -41,5 +42,7 @@ export async function attestOutcomeAsMember(task: MemberTask, proposal: Agreemen
   const signed = { slot: OUTCOME_SLOT, digest: outcome.outcomeDigest, signature: signer.sign(outcome.outcomeDigest) }
   const standing = await signOnce(task, agreement, [signed], deps)
   if (!('node' in deps)) await checkOneCommittee(task, deps)
+  // The state now counts the run’s calls as made, even if no quorum has signed them.
+  if ('node' in deps) await keepCalls(task, evaluated, standing, deps)
   return standing.filter(({ slot }) => slot === OUTCOME_SLOT)
 }

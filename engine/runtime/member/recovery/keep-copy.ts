@@ -18,7 +18,7 @@ export async function keepCopy(task: DeploymentRecallTask, terms: DeploymentTerm
   const { deployment, signedAct, bundleText, accounts, state } = task
   if (bundleText === undefined) return
   await deps.node.admit({ deployment, terms, bundle: readBundle(bundleText, terms.bundleId) })
-  await keepVersion({ deployment, signedAct, bundleText }, deps)
+  await keepVersion({ ...task, bundleText }, deps)
   if (!accounts && !state) return
   // Superseded terms could name other chains, or let the state go back.
   await checkNewestTerms(deployment, deps.node.signer.address, signedAct, deps)

@@ -3,6 +3,7 @@
 import { canonicalJson } from '../../../../bricks/kit'
 import type { AcceptTask, MemberTask, Prepared, RecoveryContent, RecoveryRecord, StateProof } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
+import { hashCiphertexts } from '../../../protocol/sealing/ciphertexts'
 import { createLruCachePerDeps } from '../../async/lru-cache'
 import { policyOfVersion } from '../../runs/policy'
 import { NO_DRAW } from '../../runs/state'
@@ -19,6 +20,8 @@ export const MAX_KEPT_PROPOSALS = 16
 export const MAX_RECORDS = 100
 const MINUTE_MS = 60_000
 
+type VersionTask = Omit<AcceptTask, 'worker'> & Pick<MemberTask, 'watermarkMs'>
+
 const writes = createLruCachePerDeps<Promise<void>>(5_000)
 
 function keep<Kind extends keyof RecoveryContent>(
@@ -31,19 +34,49 @@ function keep<Kind extends keyof RecoveryContent>(
   return writes(journal).once(`${id}/${kind}/${record.rank}/${record.name}`, write)
 }
 
-/** Keeps a deployment’s origin, terms and bundle. */
-export function keepVersion(task: Omit<AcceptTask, 'worker'>, deps: NodeDeps): Promise<void> {
-  const { signedAct, bundleText } = task
+/** Keeps a deployment’s origin, terms, bundle and seals, and the watermark of its queue. */
+export async function keepVersion(task: VersionTask, deps: NodeDeps): Promise<void> {
+  const { signedAct, bundleText, watermarkMs } = task
   const { transfer: _, instance = deps.node.instance, ...origin } = task.deployment
   const content = { deployment: { ...origin, instance }, signedAct, bundleText }
-  return keep(task, 'version', { rank: [signedAct.act.nonce, 0], name: origin.owner, content }, deps)
+  await Promise.all([
+    keep(task, 'version', { rank: [signedAct.act.nonce, 0], name: origin.owner, content }, deps),
+    watermarkMs && keep(task, 'watermark', { rank: [Math.min(watermarkMs, Math.floor(deps.clock.nowMs())), 0], content: null }, deps),
+    keepSeals(task, deps),
+    startCallLog(task, deps),
+  ])
+}
+
+/** Keeps the ciphertexts for all operators, if they are those that the terms name. One node can then return them. */
+async function keepSeals(task: VersionTask, deps: NodeDeps): Promise<void> {
+  const { act } = task.signedAct
+  const content = (('terms' in act && act.terms.sealed) || []).flatMap(
+    (seal) => task.ciphertexts?.find((one) => one.name === seal.name && hashCiphertexts(task.deployment.id, seal, one) === seal.hash) ?? [],
+  )
+  if (content.length > 0) await keep(task, 'seals', { rank: [act.nonce, content.length], content }, deps)
+}
+
+/** Records since when the node has kept calls. It lacks those from before its upgrade to 0.4.0, and those of earlier operators. */
+function startCallLog(task: VersionTask, deps: NodeDeps): Promise<void> {
+  const { journal, node, clock } = deps
+  const { id, founders } = task.deployment
+  const { address } = node.signer
+  return writes(journal).once(`${id}/callLog`, async () => {
+    const isComplete = founders?.includes(address) && (await journal.kept(id, address, 'run', 1)).length === 0
+    await keep(task, 'callLog', { rank: [0, 0], content: { sinceMs: isComplete ? 0 : clock.nowMs() } }, deps)
+  })
 }
 
 /** Keeps what a run’s task shows of its deployment. Call it after the state log has accepted the task’s state. */
-export async function keepRun(task: MemberTask, { state }: VerifiedTask, deps: NodeDeps): Promise<void> {
+export async function keepRun(task: MemberTask, verified: VerifiedTask, deps: NodeDeps): Promise<void> {
   const { run, deployment, prepared } = task
+  const { state, catalogue } = verified
+  const hasCalls = policyOfVersion(catalogue, verified).writes.some(({ isFeed }) => !isFeed)
+  const writer = hasCalls && state.proof?.kind === 'settle' ? state.proof : null
+  // The call log must start before the first run is recorded.
+  await keepVersion(task, deps)
   await Promise.all([
-    keepVersion(task, deps),
+    writer && keep(task, 'stateWriter', { rank: [writer.signedAct.act.nonce, state.version], content: writer.run }, deps),
     keepAccounts({ deployment, accounts: prepared.accounts, targets: prepared.targets }, deps),
     keep(task, 'run', { rank: [Math.floor(run.dueMs / MINUTE_MS), 0], content: { dueMs: run.dueMs } }, deps),
     run.act && keep(task, 'runAct', { rank: [run.act.act.nonce, 0], content: run.act }, deps),

@@ -7,6 +7,8 @@ import type { NodeDeps } from '../deps'
 import { storeKeyChanges } from '../key-changes'
 import { refuse } from '../refuse'
 import { verifyTerms } from '../verify-terms'
+import { countersignCall, readCalls } from './calls'
+import { keepContact, mayHaveMissedActs } from './contact'
 import { newestTransfer, serveHome } from './home'
 import { MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
 import { keepCopy } from './keep-copy'
@@ -50,14 +52,18 @@ async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Pro
   if (!('terms' in newestAct.act))
     await deps.journal.see(deployment.id, address, { act: newestAct.act.nonce, terms: signedAct.act.nonce }, deps.clock.nowMs())
   await keepCopy(task, terms, deps)
+  await keepContact(deployment.id, deps)
   const found = await readDeployment(deployment.id, deps)
+  if (found && task.calls) return { deployments: [found], next: null, callPage: await readCalls(deployment.id, task.calls.before, deps) }
+  if (found && task.countersign)
+    return { deployments: [], next: null, countersignature: await countersignCall(found, task.countersign, deps) }
   return { deployments: found ? [{ ...found, ...(await readState(deployment.id, deps)) }] : [], next: null }
 }
 
 async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployment | undefined> {
   const { journal } = deps
   const { address } = deps.node.signer
-  const [[version], newestAct, statusAct, transfer, [runAct], [run], accounts] = await Promise.all([
+  const [[version], newestAct, statusAct, transfer, [runAct], [run], accounts, [seals], [watermark]] = await Promise.all([
     journal.kept(id, address, 'version', 1),
     journal.newestAct(id, address),
     journal.newestAct(id, address, ['pause', 'resume', 'transfer']),
@@ -65,6 +71,8 @@ async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployme
     journal.kept(id, address, 'runAct', 1),
     journal.kept(id, address, 'run', 1),
     journal.kept(id, address, 'account', MAX_RECORDS),
+    journal.kept(id, address, 'seals', 1),
+    journal.kept(id, address, 'watermark', 1),
   ])
   if (!version || !newestAct) return undefined
   return {
@@ -72,6 +80,9 @@ async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployme
     deployment: { ...version.content.deployment, ...(transfer && { transfer }) },
     newestAct,
     statusAct,
+    ...(seals && { ciphertexts: seals.content }),
+    ...(watermark && { watermarkMs: watermark.rank[0] }),
+    ...((await mayHaveMissedActs(id, deps)) && { mayHaveMissedActs: true }),
     runAct: runAct?.content ?? null,
     lastRunMs: run?.content.dueMs ?? null,
     accounts: Object.fromEntries(accounts.toReversed().map(({ name, content }) => [name, content])),

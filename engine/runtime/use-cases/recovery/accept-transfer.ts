@@ -22,6 +22,7 @@ import { checkLedgerSupport } from '../checks/check-ledger-support'
 import { checkSecrets } from '../checks/check-secrets'
 import { checkTerms } from '../deploy'
 import type { CaseDeps } from '../deps'
+import { lostWorkOf } from './plan-losses'
 import type { TransferPlan } from './plan-transfer'
 import type { RecallDeps } from './recall-owner'
 
@@ -67,7 +68,7 @@ export async function applyTransfer(
   plan: TransferPlan,
   signed: SignedTransfer,
 ): Promise<{ deployment: Hex; version: number } | null> {
-  const { offer, deployment, bundleText, existing, hasVersion } = plan
+  const { offer, deployment, bundleText, existing, hasVersion, losses } = plan
   const { id, name, terms, signedAct } = offer
   checkSignedTransfer(plan, signed)
   await authorize(signed, deployment)
@@ -100,6 +101,9 @@ export async function applyTransfer(
       ...(hasVersion ? {} : { version: { n, bundleId: bundle.id, bundleText, revision: null, drawing: undefined } }),
       recalled: { instance: deployment.instance, nonce: deployment.nonce, founders: deployment.founders ?? [], signedAct, accounts },
       keyChanges: deployment.keyChanges,
+      seals: losses.seals,
+      lostWork: lostWorkOf(losses, { deployment: id, version: n, name: `recovered/queue/${signed.act.move}`, atMs }),
+      backfillFromMs: offer.backfillFromMs,
       wokenBy: trigger?.watch ?? null,
       nextMs: trigger?.next(atMs) ?? null,
     },

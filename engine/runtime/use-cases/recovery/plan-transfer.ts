@@ -6,6 +6,7 @@ import { actHash, isPausing, termsActRef } from '../../../protocol/deploy/transf
 import { countReports } from '../../recovery/verify-recalled'
 import { loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
+import { type Losses, planLosses } from './plan-losses'
 import type { OwnerRecall } from './recall-owner'
 import type { RecoverableDeployment } from './recovery-cases'
 
@@ -19,6 +20,7 @@ type Copy = Pick<RecalledDeployment, 'deployment' | 'signedAct' | 'newestAct' | 
 export interface TransferPlan extends Pick<Copy, 'deployment' | 'bundleText'> {
   offer: Omit<RecoverableDeployment, 'problem'>
   termsAct: TermsAct
+  losses: Losses
   existing: DeploymentRecord | null
   /** Whether the owner has closed the deployment, and this database has lost that. */
   isClosed: boolean
@@ -79,10 +81,14 @@ export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex)
   const runTimes = answers.flatMap(({ lastRunMs }) => lastRunMs ?? []).sort((a, b) => b - a)
   const { transfer, ...deployment } = latest.deployment
   const [status] = copies.flatMap((copy) => copy.status ?? []).sort((a, b) => b.nonce - a.nonce)
+  const isStatusUnknown = !status?.isPaused && answers.filter((one) => !one.mayHaveMissedActs).length <= toleratedBy(withTerms)
+  const losses = await planLosses(deps, withTerms, termsAct.terms, answers, existing !== null)
   const offer = {
+    ...losses.offer,
+    ...(isStatusUnknown && { isStatusUnknown }),
     ...{ id, signedAct, terms: termsAct.terms, termsAct: termsActRef(termsAct), move: moveOf(latest) + 1 },
     name: (hasVersion ? existing?.name : termsAct.text?.name) ?? 'Untitled',
-    status: status?.isPaused ? 'paused' : 'running',
+    status: status?.isPaused || isStatusUnknown ? 'paused' : 'running',
     home: transfer?.act.instance ?? deployment.instance,
     existsHere: existing !== null,
     // No signature covers this time, so the latest ones are skipped, as many as nodes may lie.
@@ -94,6 +100,7 @@ export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex)
     deployment: { ...withTerms.deployment, ...(transfer && { transfer }) },
     bundleText,
     termsAct,
+    losses,
     existing,
     isClosed,
     hasVersion,

@@ -20,6 +20,14 @@ export interface RecoverableDeployment extends Pick<TransferAct, 'move' | 'terms
   existsHere: boolean
   /** The due time of a recent run, in Unix ms. */
   lastRunMs: number | null
+  /** Set if too few nodes can rule out that it was paused or closed. It is then offered as paused. */
+  isStatusUnknown?: boolean
+  /** For a webhook: senders must repeat the messages that were accepted at or after this time. */
+  repeatFromMs?: number
+  /** For a chain trigger: the block time from which events are backfilled. */
+  backfillFromMs?: number
+  /** The sealed secrets that no node has returned. */
+  lostSeals?: string[]
   /** The names of its operators whose nodes did not answer. */
   missingOperators: string[]
   /** Why a transfer would be refused now, for example because too few operators answered or a secret is missing. */

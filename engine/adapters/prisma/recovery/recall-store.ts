@@ -1,0 +1,102 @@
+import type { Hex } from 'viem'
+import * as z from 'zod'
+import type { NewOpenItem, NewRun } from '../../../interfaces'
+import { keptCallSchema } from '../../../protocol/attest/kept-call'
+import { MESSAGES_LOST } from '../../../protocol/health/open-items'
+import type { Database } from '../client'
+import { hex } from '../column-schemas'
+import { createRunIn } from '../stores/run-store'
+
+const recoveredCallSchema = z.object({ call: keptCallSchema, isCounted: z.boolean() })
+/** A call that nodes have returned. It `isCounted` if the workflow’s state went on from its run. */
+export type RecoveredCall = z.output<typeof recoveredCallSchema>
+
+const dueRecallSchema = z.object({ id: hex, version: z.int(), requests: z.int(), isRestored: z.boolean() })
+/** A deployment whose nodes may have signed runs that this database lacks. */
+export type DueRecall = z.output<typeof dueRecallSchema>
+
+type Slot = { run: Hex; slot: number }
+
+/** Stores what nodes return after a transfer or a restore. `restoredMs` is when the installation was last restored, or 0. */
+export interface RecallStore {
+  dueRecalls(restoredMs: number): Promise<DueRecall[]>
+  /** Marks a recall as done. It stays due if another one has been requested since it was read. */
+  finishRecall(recall: DueRecall, atMs: number): Promise<void>
+  /** Stores a call with the time of its next check on chain, or with null if it needs none. */
+  saveRecoveredCall(recovered: RecoveredCall, checkMs: number | null): Promise<void>
+  recoveredCall(slot: Slot): Promise<RecoveredCall | null>
+  /** Returns the calls whose check is due, the longest due first. */
+  dueRecoveredCalls(nowMs: number, limit: number): Promise<RecoveredCall[]>
+  /** Creates `run` unless it exists, and opens its item. An item that its owner has closed stays closed. */
+  openRecoveredItem(run: NewRun, item: NewOpenItem): Promise<void>
+  /** Removes an item if it is open, so that it can be opened again after a reorg. */
+  withdrawOpenItem(slot: Slot): Promise<void>
+  /** Closes the item of a call that the run `retry` has signed again. */
+  closeRetriedItem(slot: Slot, retry: Hex, atMs: number): Promise<void>
+  /**
+   * Returns the low watermark of a deployment’s queue, up to `untilMs`: the arrival of the oldest message that has not been carried out, or the
+   * block time of the oldest such event. It is null after a restore, until the nodes have returned theirs.
+   */
+  queueWatermark(deployment: Hex, untilMs: number, restoredMs: number): Promise<number | null>
+}
+
+const parseCall = ({ call }: { call: string }): RecoveredCall => recoveredCallSchema.parse(JSON.parse(call))
+const watermarkSchema = z.array(z.object({ ms: z.number() }))
+
+/** Implements `RecallStore` in Postgres. */
+export const createRecallStore = (db: Database): RecallStore => ({
+  dueRecalls: async (restoredMs) =>
+    z.array(dueRecallSchema).parse(
+      await db.$queryRaw`select id, version, recalls_due as requests, coalesce(recalled_ms, created_ms) < ${restoredMs} as "isRestored"
+        from deployment where founders is not null and status <> 'closed' and (recalls_due > 0 or coalesce(recalled_ms, created_ms) < ${restoredMs})`,
+    ),
+  async finishRecall({ id, requests }, atMs) {
+    await db.$executeRaw`update deployment set recalled_ms = ${atMs},
+      recalls_due = case when recalls_due = ${requests} then 0 else recalls_due end where id = ${id}`
+  },
+  async saveRecoveredCall(recovered, checkMs) {
+    const { deployment, run, slot } = recovered.call.report
+    await db.$executeRaw`insert into recovered_call (run_id, slot, deployment_id, call, check_ms)
+      values (${run}, ${slot}, ${deployment}, ${JSON.stringify(recovered)}, ${checkMs})
+      on conflict (run_id, slot) do update set call = excluded.call, check_ms = excluded.check_ms`
+  },
+  async recoveredCall({ run: runId, slot }) {
+    const row = await db.recoveredCall.findUnique({ where: { runId_slot: { runId, slot } } })
+    return row && parseCall(row)
+  },
+  async dueRecoveredCalls(nowMs, take) {
+    const where = { checkMs: { lte: nowMs }, deployment: { status: { not: 'closed' } } }
+    return (await db.recoveredCall.findMany({ where, orderBy: { checkMs: 'asc' }, take })).map(parseCall)
+  },
+  async openRecoveredItem(run, item) {
+    await db.$transaction(async (tx) => {
+      await createRunIn(tx, run)
+      // This scope replaces only the trigger’s item, which would tell the owner to have the same work sent as a new message.
+      await tx.$queryRaw`select set_open_items(id, deployment_id, number, ${JSON.stringify([item])}::jsonb, ${run.atMs}::bigint, null, 'trigger')::text
+        from run where id = ${run.run}`
+    })
+  },
+  async withdrawOpenItem({ run: runId, slot }) {
+    await db.openItem.deleteMany({ where: { runId, slot, closedMs: null } })
+  },
+  async closeRetriedItem({ run: runId, slot }, retryRunId, closedMs) {
+    await db.openItem.updateMany({ where: { runId, slot, closedMs: null }, data: { closedMs, closedAs: 'retried', retryRunId } })
+  },
+  async queueWatermark(id, untilMs, restoredMs) {
+    // An event’s open item does not count, because scanning again from its block would revisit all later events.
+    const rows = await db.$queryRaw`with unfinished as (
+        (select due_ms, input from run where deployment_id = ${id} and status = 'due' and turn is not null and act is null order by created_ms limit 1)
+        union all
+        select due_ms, input from run r where deployment_id = ${id} and status in ('observing', 'attesting', 'settling') and act is null
+          and (turn = 'active' or (turn = 'passed' and not released) or exists (select from effect where run_id = r.id and status = 'pending')))
+      select least(${untilMs}::bigint, case when c.deployment_id is null
+        then least((select min(due_ms) from unfinished), (select min(r.due_ms) from open_item o join run r on r.id = o.run_id
+          where o.deployment_id = d.id and o.closed_ms is null and o.slot = -1 and r.act is null and (r.turn is not null or o.key = ${MESSAGES_LOST})))
+        else least(greatest((c.place #>> '{block,timeMs}')::bigint, c.since_ms), (select min((input #>> '{block,timeMs}')::bigint) from unfinished),
+          (select (input #>> '{block,timeMs}')::bigint from sighting where deployment_id = d.id and input is not null order by position, key limit 1))
+        end)::float8 as ms
+      from deployment d left join chain_cursor c on c.deployment_id = d.id
+      where d.id = ${id} and coalesce(d.recalled_ms, d.created_ms) >= ${restoredMs}`
+    return watermarkSchema.parse(rows)[0]?.ms ?? null
+  },
+})

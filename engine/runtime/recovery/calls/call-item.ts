@@ -1,0 +1,49 @@
+import { familyOf } from '../../../../bricks/kit/chains/chain-id'
+import type { RecoveredCall } from '../../../adapters/prisma/store'
+import type { NewOpenItem, NewRun } from '../../../interfaces'
+import { formatTime } from '../../../protocol/deploy/format-time'
+import { skippedRun } from '../../runs/new-run'
+
+const MAX_SHOWN_WORDS = 6
+const RUN_END = {
+  code: 'call_recovered',
+  reason: 'The nodes signed this run before a recovery or a restore.',
+  remedy: 'Each of its calls is an open item, unless the chain shows that it was delivered.',
+}
+const RETRY_REMEDY =
+  'Once the report has expired, you can have the call signed again. If you have already had its work done another way, dismiss the item.'
+
+/** Builds the open item of a recovered call, and the run that holds it. The run keeps its id, so a copy of its message starts no other. */
+export function describeRecoveredCall(
+  recovered: RecoveredCall,
+  { version, atMs, problem }: { version: number; atMs: number; problem: string | undefined },
+): { run: NewRun; item: NewOpenItem } {
+  const { chain, payload, report, run } = recovered.call
+  const { deployment, slot, receiver, validUntil } = report
+  const obstacle = explainNoRetry(recovered)
+  const result = problem ? `Its delivery cannot be checked: ${problem}` : 'It has not been delivered.'
+  return {
+    run: skippedRun({ ...run, deployment, version, atMs }, RUN_END),
+    item: {
+      ...{ kind: 'call', slot, chain, receiver, validUntilMs: Number(validUntil), canRetry: !obstacle },
+      reason: `The call ${formatCalldata(payload)}, due at ${formatTime(run.dueMs)}, was recovered from the nodes. ${result}`,
+      remedy: obstacle ? `${obstacle} If its work is still missing after the report has expired, have it done another way.` : RETRY_REMEDY,
+    },
+  }
+}
+
+function explainNoRetry({ call: { kind, chain }, isCounted }: RecoveredCall): string | undefined {
+  if (kind === 'repeated') return 'A later run makes this call again if it is due, or replaces its value.'
+  if (kind === 'after_upload') return 'The call depends on an upload that may have been lost.'
+  if (kind === 'stateful' && !isCounted) return 'The workflow may not count this call as made, so another run may do the same work.'
+  return familyOf(chain) === 'evm' ? undefined : 'A recovered call to a Substrate chain cannot be signed again.'
+}
+
+/** Formats calldata as its selector and its first words, with small numbers in decimal. Any other payload is shortened. */
+function formatCalldata(payload: string): string {
+  if (payload.length % 64 !== 10) return payload.length > 138 ? `${payload.slice(0, 138)}…` : payload
+  const words = (payload.slice(10).match(/.{64}/g) ?? []).map((word) =>
+    word.startsWith('0'.repeat(32)) ? BigInt(`0x${word}`).toString() : `0x${word.replace(/^0{24}/, '')}`,
+  )
+  return `${payload.slice(0, 10)}(${words.slice(0, MAX_SHOWN_WORDS).join(', ')}${words.length > MAX_SHOWN_WORDS ? ', …' : ''})`
+}

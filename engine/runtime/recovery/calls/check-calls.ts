@@ -1,0 +1,93 @@
+// The former installation’s transactions can be mined late or reorganised, so a recovered call is followed until its delivery or its expiry
+// is final. Until then, it has an open item whenever the latest block does not show it.
+
+import { Fault } from '../../../../bricks/kit'
+import type { RecoveredCall } from '../../../adapters/prisma/store'
+import { signersOfReport } from '../../../protocol/attest/check-retry'
+import { deliveryOfCall, type KeptCall } from '../../../protocol/attest/kept-call'
+import { operatorCards } from '../../../protocol/committee/committee'
+import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
+import { mapConcurrent } from '../../async/map-concurrent'
+import type { RuntimeDeps } from '../../deps'
+import { destinationOf } from '../../destinations'
+import { loadVersion } from '../../runs/load'
+import { targetReaderOf } from '../../runs/target-reader'
+import { unknownChainFault } from '../../runs/targets'
+import { askOperators } from '../ask-operators'
+import { describeRecoveredCall } from './call-item'
+import { recallTaskOf } from './collect-calls'
+
+const BATCH_SIZE = 100
+const MIN_INTERVAL_MS = 3_000
+const MAX_INTERVAL_MS = 60_000
+/** Hundreds of calls may wait for finality, so each is checked after this fraction of its age. */
+const BACKOFF = 16
+
+/** Checks one batch of recovered calls on chain. Returns whether more may be due. */
+export async function checkRecoveredCalls(deps: RuntimeDeps): Promise<boolean> {
+  const { store, clock } = deps
+  const due = await store.dueRecoveredCalls(clock.nowMs(), BATCH_SIZE)
+  await mapConcurrent(due, async (recovered) => {
+    const { call = recovered.call, isDone } = await checkCall(deps, recovered)
+    const waitMs = Math.min(Math.max((clock.nowMs() - call.run.dueMs) / BACKOFF, MIN_INTERVAL_MS), MAX_INTERVAL_MS)
+    await store.saveRecoveredCall({ ...recovered, call }, isDone ? null : clock.nowMs() + Math.ceil(waitMs))
+  })
+  return due.length === BATCH_SIZE
+}
+
+async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{ call?: KeptCall; isDone: boolean }> {
+  const { store, clock } = deps
+  const { report, signedAct } = recovered.call
+  const [deployment, own] = await Promise.all([store.deployment(report.deployment), store.run(report.run)])
+  if (!deployment || !('terms' in signedAct.act)) return { isDone: true }
+  const { q } = quorumOfTerms(signedAct.act.terms)
+  // A run that has its signatures here follows its own reports. One that was restored or repeated may still get them.
+  if (own && (await store.attestations(own.id)).filter(({ slot }) => slot === report.slot).length >= q) return { isDone: true }
+  if (own?.endedMs === null) return { isDone: false }
+  if (own?.status === 'settled') return { isDone: true }
+
+  const { isDelivered, isFinal, problem } = await readDelivery(deps, recovered.call)
+  if (isDelivered) return store.withdrawOpenItem(report).then(() => ({ isDone: isFinal }))
+  const { run, item } = describeRecoveredCall(recovered, { version: deployment.version, atMs: clock.nowMs(), problem })
+  await store.openRecoveredItem(run, item)
+  if (!isFinal || !item.canRetry || (await store.itemState(report.run, report.slot))?.closedAs !== null) return { isDone: isFinal }
+  let call = withValidSignatures(deps, recovered.call)
+  if (call.signatures.length < q) call = await countersign(deps, call, deployment.version)
+  return { call, isDone: call.signatures.length >= q }
+}
+
+async function readDelivery(deps: RuntimeDeps, call: KeptCall): Promise<{ isDelivered: boolean; isFinal: boolean; problem?: string }> {
+  const { chain, report } = call
+  const delivery = deliveryOfCall(call)
+  try {
+    const reader = targetReaderOf(deps, chain)
+    if (!reader) throw unknownChainFault(chain)
+    const wasDelivered = await reader.wasDelivered(report, delivery)
+    if (wasDelivered !== undefined) return { isDelivered: wasDelivered, isFinal: true }
+    if (await reader.isDelivered(report, delivery)) return { isDelivered: true, isFinal: false }
+    // A chain that mines on demand must be made to show the expiry.
+    await destinationOf(chain).confirmExpiry(deps, report.run, delivery)
+    return { isDelivered: false, isFinal: false }
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error
+    return { isDelivered: false, isFinal: false, problem: error.message }
+  }
+}
+
+/** Returns a call with one valid signature for each of its operators that has given one. */
+export function withValidSignatures({ recover }: Pick<RuntimeDeps, 'recover'>, call: KeptCall): KeptCall {
+  const { act } = call.signedAct
+  const bySigner = new Map(call.signatures.map((one) => [signersOfReport({ ...call, signatures: [one] }, recover)[0], one]))
+  const operators = ('terms' in act && operatorsOf(act.terms)) || []
+  return { ...call, signatures: operators.flatMap(({ address }) => bySigner.get(address) ?? []) }
+}
+
+/** Asks the nodes for the signatures that an expired call lacks, because a signer is offline or its run was interrupted. */
+async function countersign(deps: RuntimeDeps, call: KeptCall, version: number): Promise<KeptCall> {
+  const loaded = await loadVersion(deps, call.report.deployment, version)
+  const task = await recallTaskOf(deps, loaded)
+  const { results } = await askOperators(deps.clock, operatorCards(operatorsOf(loaded.terms) ?? []), ({ address }) =>
+    deps.nodes.recall({ ...task, countersign: call, worker: { address } }),
+  )
+  return withValidSignatures(deps, { ...call, signatures: [...call.signatures, ...results.flatMap((one) => one.countersignature ?? [])] })
+}

@@ -1,0 +1,31 @@
+import { mapConcurrent } from '../../async/map-concurrent'
+import { type PollLoop, startPollLoop } from '../../async/poll-loop'
+import type { RuntimeDeps } from '../../deps'
+import { restoredMsOf } from '../watermark'
+import { checkRecoveredCalls } from './check-calls'
+import { recallCalls } from './recall-calls'
+
+const INTERVAL_MS = 5_000
+
+/** Recalls the calls of transferred and restored deployments, and checks those that are due. Several engines may do so at once. */
+export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
+  await mapConcurrent(await deps.store.dueRecalls(restoredMsOf(deps)), async (due) => {
+    if (!signal?.aborted) await recallCalls(deps, due)
+  })
+  if (!signal?.aborted && (await checkRecoveredCalls(deps))) return reconcileCalls(deps, signal)
+}
+
+/** Starts the loop that makes every call which nodes have signed either a delivery or an open item. */
+export function startRecallLoop(deps: RuntimeDeps): PollLoop {
+  const onError = (message: string) => deps.log(`Recovering calls from nodes: ${message}`)
+  return startPollLoop({ clock: deps.clock, onError, retryMs: INTERVAL_MS }, async ({ signal }) => {
+    // A node may take long to answer, and a shutdown does not wait for it.
+    await new Promise((resolve, reject) => {
+      signal.addEventListener('abort', resolve)
+      reconcileCalls(deps, signal)
+        .then(resolve, reject)
+        .finally(() => signal.removeEventListener('abort', resolve))
+    })
+    return INTERVAL_MS
+  })
+}
