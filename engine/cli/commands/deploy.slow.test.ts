@@ -139,6 +139,22 @@ test('many feeds get a hint to use --group, which an upgrade keeps and cannot re
   expect(await deploy('--group', 'eip155:31337=off')).toMatchObject({ code: 3, fault: { code: 'feed_left' } })
 })
 
+test('release writes a held value at once, and signs nothing if none is held', async () => {
+  const wire = (from: string, to: string) => ({ from: { node: from, port: 'value' }, to: { node: to, port: 'value' } })
+  graph.nodes = [...graph.nodes, { id: 'limit', brick: 'jump-limit', version: 1, config: {}, position: { x: 0, y: 0 } }]
+  graph.wires = [...graph.wires.slice(0, 3), wire('agree', 'limit'), wire('limit', 'write')]
+  const { id } = (await deploy()).deployment
+  const act = (action: string) => phat('deployments', action, id, '--key-file', keyFile, '--json')
+  for (const price of ['4000', '1999.25']) {
+    installation.setPrice(price)
+    await untilEnded(installation.engine, (await act('run')).runId)
+  }
+  const released = await act('release')
+  expect(released).toMatchObject({ code: 0, ranges: [{ min: '999.625', max: '4000' }] })
+  expect((await untilEnded(installation.engine, released.runId)).run.status).toBe('settled')
+  expect(await act('release')).toMatchObject({ code: 0, changed: false })
+})
+
 test('--state-from signs a new version of an unchanged workflow, and is not inherited', async () => {
   expect(await deploy('--state-from', 'empty')).toMatchObject({ code: 3, fault: { code: 'act_unfit' } })
   const { id } = (await deploy()).deployment
