@@ -30,6 +30,7 @@ export type Budget = z.output<typeof budgetSchema>
 /** A chain’s budgets, today’s spending, and the deployments that spent most. */
 export const budgetsSchema = z.object({
   budgets: z.array(budgetSchema),
+  proposedWeiPerDay: weiText.exactOptional().meta({ description: 'A budget for all deployments, proposed while a public chain has none.' }),
   spentWei: weiText,
   spenders: z.array(z.object({ deployment: hex32, name: z.string(), owner: z.string(), wei: weiText })),
 })

@@ -99,7 +99,7 @@ function Payer({ chain: { relayer, symbol }, spent }: { chain: ChainInfo; spent:
       ) : (
         <p className="text-warn text-xs">{texts.none}</p>
       )}
-      {relayer?.low && <p className="mt-1 text-ink-2 text-xs">{relayer.howToFund}</p>}
+      {relayer?.low && <p className="mt-1 break-words text-ink-2 text-xs">{relayer.howToFund}</p>}
     </FactsSection>
   )
 }

@@ -132,9 +132,10 @@ function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children:
           remedy={chain.blockedBy.remedy}
         />
       )}
+      {!chain.local && <BudgetsCard chain={chain} />}
       <BlocksCard chain={chain} onTransaction={setHash} />
       <TransactionsCard chain={chain} onTransaction={setHash} />
-      <BudgetsCard chain={chain} />
+      {chain.local && <BudgetsCard chain={chain} />}
       {chain.samples.length > 0 && <SamplesCard chain={chain} isFoldable />}
       {localCard}
       {hash !== undefined && <TransactionSheet chain={chain} hash={hash} onClose={() => setHash(undefined)} />}

@@ -78,7 +78,10 @@ export const settingTexts = {
     waiting: 'The engine is checking the chain.',
     roles: {
       deployer: { title: 'Deployer', text: 'Pays to deploy the contracts and to check the chain.' },
-      relayer: { title: 'Relayer', text: 'Pays the gas for workflows’ writes.' },
+      relayer: {
+        title: 'Relayer',
+        text: 'Pays the gas for workflows’ writes. The amount covers a feed and 100 updates: 4 days at one an hour.',
+      },
     },
     send: 'Send at least',
     on: (chain: string) => `on ${chain}`,

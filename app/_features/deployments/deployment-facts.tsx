@@ -153,7 +153,7 @@ export function Relayer({ chain: { name, symbol, relayer } }: { chain: ChainInfo
           },
         ]}
       />
-      <p className="mt-1 text-ink-3 text-xs">
+      <p className="break-words mt-1 text-ink-3 text-xs">
         {texts.fund}: {relayer.howToFund}
       </p>
     </FactsSection>

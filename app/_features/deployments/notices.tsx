@@ -90,7 +90,9 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
           notice={notice}
           lostSources={deployment.role === 'viewer' ? undefined : deployment.health.lostSources}
           isShown={
-            SHOWN_ELSEWHERE.has(notice.code) || (lastFailure !== undefined && notice.subject === '' && !(notice.code in ALERT_HEADLINES))
+            SHOWN_ELSEWHERE.has(notice.code) ||
+            (notice.code === 'relayer_low' && chains.some(({ id }) => notice.subject.endsWith(id))) ||
+            (lastFailure !== undefined && notice.subject === '' && !(notice.code in ALERT_HEADLINES))
           }
           workflowId={editableWorkflowId}
         />

@@ -1,9 +1,15 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Budgets, Problem, Quote } from '@/app/_schemas'
 import { handlers } from '@/app/_server/api/handlers'
+import { systemClock } from '@/engine/adapters/clock/system-clock'
+import { createStore } from '@/engine/adapters/prisma/store'
 import { addressOf } from '@/engine/core'
+import { findLowFunds } from '@/engine/runtime/alerts/low-funds'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
+import { budgetCases } from '@/engine/runtime/use-cases/budgets'
+import { database } from '../database'
+import { readGasRunway } from '../estimates/runway/read-runway'
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
@@ -78,4 +84,32 @@ test('a budget that fits nobody is refused', async () => {
   expect(await put({ kind: 'all', of: 'bob', weiPerDay: '1' })).toMatchObject({ code: 'bad_request' })
   expect(await put({ kind: 'all', weiPerDay: '0.1' })).toMatchObject({ code: 'bad_request' })
   expect((await ask<Problem>(view, { params: { chain: 'eip155:5' } })).body.code).toBe('chain_unknown')
+})
+
+test('a relayer’s balance gives its days of gas, and on a public chain an alert and a proposed budget', async () => {
+  const store = createStore(installation.settings.databaseUrl, { connections: 1 })
+  onTestFinished(() => store.close())
+  await database().gasBudget.deleteMany()
+  await database().deployment.updateMany({ data: { status: 'paused' } })
+  const hourly = feedGraph(installation.source.origin, { brick: 'cron', config: { expression: '0 * * * *', timeZone: 'UTC' } })
+  const deploymentId = await deployGraph(installation, hourly, 4, secondGeneration())
+  expect((await readGasRunway(chain))?.perDay).toBeGreaterThan(0n)
+  const [today, wei] = [Math.floor(Date.now() / 86_400_000), 10n ** 18n]
+  await database().deploymentVersion.updateMany({ where: { deploymentId }, data: { createdMs: (today - 3) * 86_400_000 } })
+  await database().spentDay.create({ data: { chain, day: today - 1, deploymentId, wei: String(wei) } })
+  const runway = await readGasRunway(chain)
+  expect(runway).toMatchObject({ perDay: wei, daysLeft: Number(runway?.balance) / 1e18 })
+
+  const depsWith = (balanceWei: () => Promise<bigint>) => ({
+    ...{ store, clock: systemClock, substrateChains: new Map() },
+    chains: new Map([...served().chains].map(([id, one]) => [id, { ...one, balanceWei, settings: { ...one.settings, local: false } }])),
+  })
+  const holding = (balance: bigint) => depsWith(async () => balance)
+  expect((await budgetCases(holding(wei)).viewBudgets(chain)).proposedWei).toBe((31n * wei) / 10n)
+  expect(await findLowFunds(holding(wei), [])).toEqual([])
+  const low = await findLowFunds(holding(wei - 1n), [])
+  expect(low).toMatchObject([{ deploymentId, remedy: expect.stringMatching(new RegExp(`31 ETH to the relayer ${runway?.address}`, 'i')) }])
+  const told = low.map((incident) => ({ ...incident, state: 'told' }))
+  const later = [depsWith(() => Promise.reject(new Error('down'))), holding(wei), holding(31n * wei)]
+  expect(await Promise.all(later.map(async (deps) => (await findLowFunds(deps, told)).length))).toEqual([1, 1, 0])
 })

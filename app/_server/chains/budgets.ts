@@ -13,7 +13,7 @@ type Budgets = RouteResult<typeof routes.getBudgets>
 
 /** Returns the budgets of a chain, with deployment names and today’s spending. */
 async function viewBudgets(chain: string): Promise<Budgets> {
-  const { budgets, spentWei, spenders } = await installation().viewBudgets(chain)
+  const { budgets, spentWei, spenders, proposedWei } = await installation().viewBudgets(chain)
   const ids = budgets.flatMap(({ kind, subject }) => (kind === 'deployment' && subject ? [subject] : []))
   const rows =
     ids.length === 0 ? [] : await database().deployment.findMany({ where: { id: { in: ids } }, select: { id: true, name: true } })
@@ -24,6 +24,7 @@ async function viewBudgets(chain: string): Promise<Budgets> {
       name: rows.find(({ id }) => id === subject)?.name ?? null,
       weiPerDay: weiPerDay.toString(),
     })),
+    ...(proposedWei !== undefined && { proposedWeiPerDay: proposedWei.toString() }),
     spentWei: spentWei.toString(),
     spenders: spenders.map(({ wei, owner, ...who }) => ({ ...who, owner: addressOf(ownerKeyOf(owner)), wei: wei.toString() })),
   }

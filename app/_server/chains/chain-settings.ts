@@ -2,12 +2,11 @@ import * as z from 'zod'
 import type { RouteCall, RouteResult, routes, SubstratePreset } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { type KnownSubstrateChain, SUBSTRATE_CHAINS } from '@/bricks/kit/chains/substrate-chains'
-import { type ChainProfile, type ChainSettingsView, profileOf } from '@/engine/server'
+import { type ChainProfile, type ChainSettingsView, profileOf, symbolOf } from '@/engine/server'
 import { installation } from '../installation'
 import { presets } from './chain-presets'
 import { findChain } from './chain-reads'
 import { checkNoTriggers, checkNoWriters } from './chain-users'
-import { symbolOf } from './chains'
 import { stopIfLocalSubstrate } from './local-substrate'
 
 const preset = ({ id, name, token }: KnownSubstrateChain, isTest: boolean, ...rpcUrls: string[]) => ({ id, name, token, isTest, rpcUrls })

@@ -5,43 +5,25 @@ import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
 import {
   ANCHOR_ADDRESS,
   type Chain,
+  describeTopUp,
   forkGasOf,
   hasAnchorV2,
   isGroupCostly,
   lastMeteringOf,
+  lowBalanceOf,
   minFeedsToGroup,
   readForkRules,
+  symbolOf,
 } from '@/engine/server'
 import { database } from '../database'
 import { installation, isEmbeddedChain } from '../installation'
 import { coinPriceOf } from './coin-prices'
-import { isBalanceLow } from './low-balance'
 import { readMetering } from './read-metering'
 import { samplesOf } from './sample-contracts'
-
-/** Names of the coins that pay gas, where they are not called ETH. */
-const SYMBOLS: Record<string, string> = {
-  'eip155:97': 'tBNB',
-  'eip155:43113': 'AVAX',
-  'eip155:80002': 'POL',
-  'eip155:56': 'BNB',
-  'eip155:100': 'xDAI',
-  'eip155:137': 'POL',
-  'eip155:1284': 'GLMR',
-  'eip155:1285': 'MOVR',
-  'eip155:1287': 'DEV',
-  'eip155:43114': 'AVAX',
-  'eip155:420420417': 'PAS',
-  'eip155:420420418': 'KSM',
-  'eip155:420420419': 'DOT',
-}
 
 /** Pages poll the list of chains, so it checks a chain’s gas schedule less often than a quote does. */
 const SCHEDULE_MAX_AGE_MS = 60_000
 const COMMITTEE_SIZES = Array.from({ length: 31 }, (_, at) => at + 1)
-
-/** Returns the symbol of a chain’s native coin. */
-export const symbolOf = (id: string, local: boolean): string => (local ? 'test ETH' : (SYMBOLS[id] ?? 'ETH'))
 
 /** Lists the target chains with their relayers. It waits up to `priceMs` for a coin price that is not cached yet. */
 export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> {
@@ -83,12 +65,14 @@ async function viewChain(
     chain.isRevive().catch(() => false),
   ])
   const isUp = state.state === 'up'
-  const [gasPriceWei, metering, forkRules, deliveryGas] = await Promise.all([
+  const [gasPriceWei, metering, forkRules, deliveryGas, dailyWei] = await Promise.all([
     isUp ? chain.gasPriceWei().catch(() => null) : null,
     isUp ? readMetering(chain, { maxAgeMs: SCHEDULE_MAX_AGE_MS }) : lastMeteringOf(chain),
     isUp ? readForkRules(chain).catch(() => null) : null,
     account && !local ? readRecentDeliveryGas(id, account.address) : 0,
+    local ? 0n : installation().dailySpending(id),
   ])
+  const load = { metering, gasPriceWei: gasPriceWei ?? 0n, dailyWei, deliveryGas }
   const forkGas = forkRules && forkGasOf(chain.settings, forkRules, gasPriceWei)
   const groupSizes = COMMITTEE_SIZES.map((n) => minFeedsToGroup(metering, n, forkGas?.groupMultiplier ?? gas.deliveryMultiplier))
   return {
@@ -117,8 +101,10 @@ async function viewChain(
       ? {
           address: account.address,
           balanceWei: account.balanceWei === null ? null : account.balanceWei.toString(),
-          low: isBalanceLow(account.balanceWei, gasPriceWei, metering, deliveryGas),
-          howToFund: local ? 'phat start tops this account up with test funds.' : `Send ${symbol} to it on ${name}.`,
+          low: account.balanceWei !== null && (account.balanceWei === 0n || account.balanceWei < lowBalanceOf(load)),
+          howToFund: local
+            ? 'phat start tops this account up with test funds.'
+            : describeTopUp(load, { address: account.address, name, symbol }),
         }
       : null,
   }

@@ -25,11 +25,11 @@ import {
   resolveTargets,
   shareOfWork,
   surchargesOf,
+  symbolOf,
   type Write,
   worksOf,
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
-import { symbolOf } from '../chains/chains'
 import { readMetering } from '../chains/read-metering'
 import { ANSWER_WORK } from '../estimates/answer-work'
 

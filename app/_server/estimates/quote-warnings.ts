@@ -1,7 +1,7 @@
 import { formatEther } from 'viem'
 import type { ChainCost, HostLoad, Quote } from '@/app/_schemas'
 import { quorumOf } from '@/engine/core'
-import { RESERVE_FACTOR } from '../chains/low-balance'
+import { RESERVE_FACTOR } from '@/engine/server'
 
 type Warning = Quote['warnings'][number]
 

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
+import { symbolOf } from '@/engine/server'
 import { hiddenDeployments } from '../access/hidden'
-import { symbolOf } from '../chains/chains'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 

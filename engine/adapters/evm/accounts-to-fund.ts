@@ -1,6 +1,7 @@
 import { type Address, type Hex, hexToBigInt, numberToHex, type PublicClient, size } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { Fault } from '../../../bricks/kit/fault'
+import { usualUpdateOf } from '../../protocol/settle/funding'
 import { creationResources } from '../../protocol/settle/resources'
 import { measureSchedule, scaledSchedule } from '../../protocol/settle/schedule-probe'
 import { checkWork, FEE_LIMIT_FACTOR, relayerWork } from '../../protocol/settle/setup-work'
@@ -140,6 +141,13 @@ export function secondAnchorFunding(options: DeployerOptions & WithChain): Promi
     const [balanceWei, costOf] = await Promise.all([client.getBalance({ address }), readPrices(options, client)])
     return [{ role: 'deployer', address, balanceWei, neededWei: await anchorV2Cost(options, costOf) }]
   })
+}
+
+/** Estimates the fee of one feed update at the current prices. */
+export async function estimateUpdateFee(options: DeployConnection & WithChain): Promise<bigint> {
+  const client = createDeployClient(options)
+  const [gasPriceWei, surcharges] = await Promise.all([client.getGasPrice(), readSurcharges((call) => callOrNull(client, call))])
+  return costWei(usualUpdateOf({ id: options.chain.id }), gasPriceWei, surcharges)
 }
 
 /** Returns the fee of transactions at the current prices, with the safety margin. */

@@ -15,10 +15,11 @@ import {
   surveyChain,
   toChainFault,
 } from '../../adapters/evm'
-import { readBalances } from '../../adapters/evm/accounts-to-fund'
+import { estimateUpdateFee, readBalances } from '../../adapters/evm/accounts-to-fund'
 import { createCaller } from '../../adapters/evm/calls'
 import { findContracts } from '../../adapters/evm/deploy'
 import { createRpc } from '../../adapters/evm/rpc/rpc'
+import { proposeBudget } from '../../protocol/settle/funding'
 import { FUNDED_UPDATES } from '../../protocol/settle/setup-work'
 import { measureDeliveryMultiplier } from '../../runtime/relayer/measure-feed-write'
 
@@ -68,6 +69,7 @@ export async function deployWhenFunded(
     try {
       const contracts = await deployContracts(deployOptions)
       await deploySecondAnchor(deployOptions)
+      await printProposedBudget(deployOptions)
       // Survey again: a new chain’s block production can only be measured once it has some blocks.
       return { ...contracts, settings: settings ?? (await measureSettings(options, true)) }
     } catch (error) {
@@ -115,11 +117,18 @@ async function untilFunded(deployOptions: Parameters<typeof accountsToFund>[0]):
   }
 }
 
+/** The contracts are deployed by now, so a failed estimate only leaves out the amount. */
+async function printProposedBudget(options: Parameters<typeof estimateUpdateFee>[0]): Promise<void> {
+  const feeWei = await estimateUpdateFee(options).catch(() => 0n)
+  const proposal = feeWei > 0n ? ` Proposed: ${formatEther(proposeBudget(feeWei))} a day for all deployments together.` : ''
+  console.error(`Without a gas budget, any owner can spend all of the relayer’s funds. Set one on the Chains page.${proposal}`)
+}
+
 const isUnderfunded = ({ balanceWei, neededWei }: AccountToFund): boolean => balanceWei < neededWei
 
 const ROLE_PURPOSES: Record<AccountToFund['role'], string> = {
   deployer: 'deploys the contracts, once, and pays for phat check-chain',
-  relayer: `writes what workers agree on; enough for a first value and ${FUNDED_UPDATES} updates`,
+  relayer: `writes what workers agree on; enough for a first value and ${FUNDED_UPDATES} updates, or ${Math.floor(FUNDED_UPDATES / 24)} days at one an hour`,
 }
 
 /** Formats one line of the funding request. The amount is rounded up to four significant digits, so that it is easy to type. */

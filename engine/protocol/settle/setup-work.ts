@@ -5,8 +5,8 @@ import { FEED_DELIVERY_GAS, feedMultiplierFor, firstGasToCover } from './gas'
 import type { Work } from './surcharges'
 import { type Metering, repeatWork, sumWork, uploadWork, workOf, worksOf } from './write-cost'
 
-/** The number of feed updates, after the first value, that the relayer’s suggested balance pays for. */
-export const FUNDED_UPDATES = 20
+/** The number of feed updates, after the first value, that the relayer’s suggested balance pays for. Half of it counts as low. */
+export const FUNDED_UPDATES = 100
 /** The fee limit of a setup or a check is this multiple of its estimate, which leaves room for a rising gas price. */
 export const FEE_LIMIT_FACTOR = 2n
 /** The default gas limit of Contract write. The check’s calls need less, but a node may fail to estimate a call that leaves much unused. */

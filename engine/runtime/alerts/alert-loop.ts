@@ -16,6 +16,7 @@ import { feedIncidentsOf } from './feed-incidents'
 import { incidentOf, MIN_FAILING, openItemsIncidentOf } from './find-incidents'
 import { findForkWarnings } from './fork-warnings'
 import { heldNameOf, holdIncidentsOf } from './hold-incidents'
+import { findLowFunds } from './low-funds'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
 import { findRestoreWarnings } from './restore-warnings'
 import { isUnapprovedAlert, processUnapprovedAlerts } from './unapproved-actions'
@@ -219,7 +220,9 @@ export function createAlertScanner(deps: AlertDeps) {
         ...(await findOwnIncidents(watched, { isFullScan: true })),
         ...(await sources.scan(watched, alerts)),
         ...(await scanCommittees(watched, alerts)),
-        ...[...onSubstrate, ...(await chainIncidents(store, nowMs))].filter(({ deploymentId }) => running.has(deploymentId)),
+        ...[...onSubstrate, ...(await findLowFunds(deps, alerts)), ...(await chainIncidents(store, nowMs))].filter(({ deploymentId }) =>
+          running.has(deploymentId),
+        ),
       ]
       const unique = [...new Map(open.map((incident) => [keyOf(incident), incident])).values()]
       await store.recordIncidents(unique, nowMs)

@@ -29,6 +29,8 @@ const EMPTY: BudgetForm = { whose: 'all', of: '', amount: '' }
 export function BudgetsCard({ chain }: { chain: BudgetChain }) {
   const query = useQuery(routes.getBudgets, { params: { chain: chain.id } }, { refreshMs: REFRESH_MS })
   const [initialForm, setInitialForm] = useState<BudgetForm>()
+  const proposed = query.state === 'ready' && query.data.proposedWeiPerDay
+  const newForm = proposed ? { ...EMPTY, amount: formatCoinAmount(proposed, chain.decimals) } : EMPTY
   return (
     <Card
       flush
@@ -36,7 +38,7 @@ export function BudgetsCard({ chain }: { chain: BudgetChain }) {
       hint={texts.hint}
       end={
         <RequireRole least="admin">
-          <Button size="sm" icon={<Plus size={14} aria-hidden="true" />} onClick={() => setInitialForm(EMPTY)}>
+          <Button size="sm" icon={<Plus size={14} aria-hidden="true" />} onClick={() => setInitialForm(newForm)}>
             {texts.add}
           </Button>
         </RequireRole>
@@ -53,7 +55,7 @@ export function BudgetsCard({ chain }: { chain: BudgetChain }) {
 /** The card’s tables, once their data has loaded. */
 export function BudgetTables({
   chain,
-  budgets: { budgets, spentWei, spenders },
+  budgets: { budgets, spentWei, spenders, proposedWeiPerDay },
   onEdit,
 }: {
   chain: BudgetChain
@@ -142,7 +144,10 @@ export function BudgetTables({
   return (
     <>
       {budgets.length === 0 ? (
-        <p className="border-line border-t px-4 py-4 text-ink-2 text-xs">{texts.none}</p>
+        <p className="border-line border-t px-4 py-4 text-ink-2 text-xs">
+          {texts.none}
+          {proposedWeiPerDay && texts.proposed(`${formatCoinAmount(proposedWeiPerDay, chain.decimals)} ${chain.symbol}`)}
+        </p>
       ) : (
         <Table caption={texts.title} columns={columns} rows={budgets} rowKey={({ kind, of }) => `${kind}/${of}`} />
       )}

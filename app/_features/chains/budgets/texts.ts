@@ -4,6 +4,7 @@ export const budgetTexts = {
   hint: 'daily spending limits on this chain (UTC)',
   failed: 'The budgets did not load',
   none: 'No budget is set. The relayer pays for every deployment until it runs out of funds.',
+  proposed: (amount: string) => ` Proposed: ${amount} a day for all deployments together.`,
   add: 'Set a budget',
   acts: 'Actions',
   whose: 'Applies to',

@@ -19,6 +19,7 @@ export const ALERT_HEADLINES: Readonly<Record<string, string>> = {
   run_late: `${HEALTH_LABELS.late.label}.`,
   chain_stalled: texts.stalledLead,
   effect_retrying: texts.retryingLead,
+  relayer_low: texts.lowLead,
   fork_gas_low: texts.forkLead,
   committee_degraded: texts.committeeLead,
 }

@@ -1,7 +1,4 @@
-import { roundUp } from '@/engine/server'
-
-/** The number of days that a suggested top-up pays for. */
-const FUNDED_DAYS = 30n
+import { FUNDED_DAYS, roundUp } from '@/engine/server'
 
 /** What is known about one deployment’s daily spending on a chain. */
 export interface DailySpending {

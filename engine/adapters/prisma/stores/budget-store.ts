@@ -21,6 +21,8 @@ export interface BudgetStore {
   deleteGasBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
   /** Returns what counts against the budgets of a deployment, of its owner and of the whole chain on one day. */
   spentOn(day: number, spender: Spender): Promise<Spent>
+  /** Returns what all deployments spent on a chain on `day` or on the day before, whichever is more. */
+  dailySpending(day: number, chain: string): Promise<bigint>
   /** Charges the installation for transactions of the relayer that have no stored nonce. */
   chargeInstallation(chain: string, wei: bigint, atMs: number): Promise<void>
   /** Returns the deployments that spent the most on a chain on a day, highest first. */
@@ -65,6 +67,15 @@ export function createBudgetStore(db: Database, sql: Sql): BudgetStore {
         [chain, day, deployment, owner],
       )
       return { deployment: BigInt(row?.deployment ?? 0), owner: BigInt(row?.owner ?? 0), all: BigInt(row?.all ?? 0) }
+    },
+    async dailySpending(day, chain) {
+      const [row] = await sql.ask<{ wei: string }>(
+        'daily_spending',
+        `select sum(s.wei)::text as wei from spent_day s join deployment d on d.id = s.deployment_id
+         where s.chain = $1 and s.day between $2::int - 1 and $2::int group by s.day order by sum(s.wei) desc limit 1`,
+        [chain, day],
+      )
+      return BigInt(row?.wei ?? 0)
     },
     async chargeInstallation(chain, wei, atMs) {
       await db.$queryRaw`select count_day(${chain}, ${atMs}::bigint, null, ${String(wei)}::numeric)::text`

@@ -116,7 +116,10 @@ async function checkCommittee(
   const members = membersOf(evidence)
   const { q, n } = quorumOf(members.length)
   // The evidence of a failed run is valid without signatures, and anyone can list a committee’s addresses in one.
-  if (!tail || members.filter((member) => evidence.attestations.some(({ worker, slot }) => worker === member && slot === OUTCOME_SLOT)).length < q)
+  if (
+    !tail ||
+    members.filter((member) => evidence.attestations.some(({ worker, slot }) => worker === member && slot === OUTCOME_SLOT)).length < q
+  )
     return fail('No quorum signed this run. Use the evidence of a run that succeeded.')
   if (!current) return fail(`The deployment has no committee on ${chain}.`)
   if (!earlier) return fail(`The committee on ${chain} was replaced so often that it is unknown whether earlier ones can still write.`)

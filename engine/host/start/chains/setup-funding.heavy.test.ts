@@ -59,6 +59,9 @@ test('under Sepolia’s rules, the requested funds pay for the setup, a check an
   expect(quote.feed.gas / (await send(trial.createFeed))).toBeCloseTo(1, 1)
   expect(quote.signerSet.gas / (await send(trial.registerSet(timeMs)))).toBeCloseTo(1, 1)
   expect(quote.firstValue.gas / (await write(0, 3_500_000n))).toBeCloseTo(1, 1)
-  for (let round = 1; round < FUNDED_UPDATES; round++) await write(round, 450_000n)
-  expect(quote.value.gas / (await write(FUNDED_UPDATES, 450_000n))).toBeCloseTo(1, 1)
+  const sent = 20
+  for (let round = 1; round < sent; round++) await write(round, 450_000n)
+  expect(quote.value.gas / (await write(sent, 450_000n))).toBeCloseTo(1, 1)
+  const remainingWei = BigInt((FUNDED_UPDATES - sent) * quote.value.gas) * (await chain.gasPriceWei())
+  expect(await chain.balanceWei(chain.relayer)).toBeGreaterThan(remainingWei)
 }, 400_000)
