@@ -95,6 +95,7 @@ export function limitsOf({ feed, terms }: Inspection): string[] {
     terms
       ? `The terms are those of a run at ${formatTime(terms.runAtMs)}. A later version of the workflow shows only in newer evidence.`
       : 'A chain does not show the owner, the approvers or the sources. The evidence of a recent run adds them (--evidence).',
+    terms?.approvers && 'The approvers are those that the owner signed. The operators’ nodes enforce them, and the chain does not.',
     'A chain does not show whether different keys belong to different parties, or whether the description is true.',
     kinds.includes('safe') && 'A Safe is recognized by its responses, which another contract could imitate. Its code is not verified.',
     kinds.includes('contract') && 'Who controls an unknown contract is not shown, and --expect does not notice if that changes.',
