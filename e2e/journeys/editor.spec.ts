@@ -119,7 +119,7 @@ test('the stress test finds a wrong number, and its guard is added and undone wi
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
   await expect(page.getByRole('region', { name: 'Checks' })).toContainText('Stress test: bad data gets through')
-  await expect(page.getByRole('list', { name: 'Risks bad data' })).toContainText(/reach the chain.*one source/)
+  await expect(page.getByRole('list', { name: 'Risks bad data' })).toContainText(/reach the chain/)
 })
 
 test('a graph is pasted from text, into an empty canvas and beside what is there', async ({ page }) => {

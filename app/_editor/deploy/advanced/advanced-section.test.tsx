@@ -36,7 +36,7 @@ it('names the confidence in its summary only if it is not the default', () => {
 })
 
 it('cannot be folded over an error, and holds the settings that are not in view', () => {
-  const html = render({}, quoteOf({ owner: { balancePha: 999, stakedPha: 0, known: true } }))
+  const html = render({ stake: '1001' }, quoteOf({ owner: { balancePha: 999, stakedPha: 0, known: true } }))
   expect(html).toMatch(/aria-expanded="true" aria-disabled="true".*needs attention/)
   expect(html).toMatch(/Controller on Local chain.*Take over an existing feed.*Committee.*Regions.*The stake exceeds your balance.*Bundle/)
 })
