@@ -51,6 +51,12 @@ test('an admin stops a deployment whose owner’s key is lost, and its stake is 
     await expect(row).toContainText('Paused by an admin')
   })
 
+  await test.step('the outside monitor refuses a text that is not a URL', async () => {
+    await page.getByLabel('Ping URL').fill('my check')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('The monitor was not changed')).toBeVisible()
+  })
+
   await test.step('its page says so, and it and its run show the workflow', async () => {
     await row.getByRole('link').click()
     await expect(page.getByRole('status').filter({ hasText: 'Paused by an admin.' })).toContainText('Nobody answers for it.')

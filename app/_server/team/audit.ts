@@ -56,7 +56,8 @@ export async function withAuditEntry<Result>(attempt: AuditedRequest, call: unkn
  */
 export async function logRefusal(attempt: AuditedRequest, code: string): Promise<void> {
   const { audit } = operations[attempt.action]
-  if (!audit) return
+  // A token that a restore holds identifies no caller.
+  if (!audit || code === 'restore_unconfirmed') return
   try {
     const { role } = await callerOf(attempt.request)
     if (role !== null || operations[attempt.action].access.needs === 'nothing') await writeEntry(attempt, audit, {}, code)

@@ -294,6 +294,15 @@ test('an owner is told once of each thing that an admin does', async () => {
   expect([told.length, await store.alerts(id)]).toEqual([1, []])
 })
 
+test('an unconfirmed restore alerts the owner of a running deployment once', async () => {
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await store.saveInstance({ id: 'here', rosterSeed: '0x00', rosterSize: 1 }, 0)
+  await client.query('update instance set restore = $1', [{ backupMs: 0, restoredMs: nowMs, state: 'unconfirmed' }])
+  await look(1)
+  await look(1)
+  expect(messages().filter((message) => message.includes('restored from a backup'))).toHaveLength(1)
+})
+
 /** Gives the deployment operators, and returns a function that lets a minute pass in which all but the named ones poll. */
 async function useOperators(...names: string[]) {
   const operators = names.map((name, index) => ({ name, address: numberToHex(index + 1, { size: 20 }) }))

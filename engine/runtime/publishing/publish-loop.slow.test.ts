@@ -201,6 +201,15 @@ test('owners take turns, so older backlogs do not delay a new publication', asyn
   expect(owners.slice(0, 5)).toEqual(['0x01', '0x02', '0x03', '0x04', '0x05'])
 })
 
+test('nothing is uploaded until a restore is confirmed', async () => {
+  await client.query('update instance set restore = $1', [{ backupMs: 0, restoredMs: 1, state: 'unconfirmed' }])
+  const claimPublication = vi.fn(store.claimPublication)
+  await startLoop({ store: { ...store, claimPublication } })
+  expect(claimPublication).not.toHaveBeenCalled()
+  await store.confirmRestore()
+  await expect.poll(() => claimPublication, { timeout: 15_000 }).toHaveBeenCalled()
+})
+
 test('an idle loop queries once an hour', async () => {
   const claimPublication = vi.fn(store.claimPublication)
   await startLoop({ store: { ...store, claimPublication } })
