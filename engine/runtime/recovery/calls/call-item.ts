@@ -1,6 +1,7 @@
 import { familyOf } from '../../../../bricks/kit/chains/chain-id'
 import type { RecoveredCall } from '../../../adapters/prisma/store'
 import type { NewOpenItem, NewRun } from '../../../interfaces'
+import { isRetry } from '../../../protocol/attest/retry'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { skippedRun } from '../../runs/new-run'
 
@@ -12,22 +13,24 @@ const RUN_END = {
 }
 const RETRY_REMEDY =
   'Once the report has expired, you can have the call signed again. If you have already had its work done another way, dismiss the item.'
+const STATELESS_WARNING = 'This workflow keeps no state, so a later run or a repeated message may have done it.'
 
 /** Builds the open item of a recovered call, and the run that holds it. The run keeps its id, so a copy of its message starts no other. */
 export function describeRecoveredCall(
   recovered: RecoveredCall,
   { version, atMs, problem }: { version: number; atMs: number; problem: string | undefined },
 ): { run: NewRun; item: NewOpenItem } {
-  const { chain, payload, report, run } = recovered.call
+  const { chain, payload, report, run, kind } = recovered.call
   const { deployment, slot, receiver, validUntil } = report
   const obstacle = explainNoRetry(recovered)
+  const remedy = kind === 'stateless' && !isRetry(run) ? `${RETRY_REMEDY} ${STATELESS_WARNING}` : RETRY_REMEDY
   const result = problem ? `Its delivery cannot be checked: ${problem}` : 'It has not been delivered.'
   return {
     run: skippedRun({ ...run, deployment, version, atMs }, RUN_END),
     item: {
       ...{ kind: 'call', slot, chain, receiver, validUntilMs: Number(validUntil), canRetry: !obstacle },
       reason: `The call ${formatCalldata(payload)}, due at ${formatTime(run.dueMs)}, was recovered from the nodes. ${result}`,
-      remedy: obstacle ? `${obstacle} If its work is still missing after the report has expired, have it done another way.` : RETRY_REMEDY,
+      remedy: obstacle ? `${obstacle} If its work is still missing after the report has expired, have it done another way.` : remedy,
     },
   }
 }

@@ -23,10 +23,10 @@ const MAX_INTERVAL_MS = 60_000
 /** Hundreds of calls may wait for finality, so each is checked after this fraction of its age. */
 const BACKOFF = 16
 
-/** Checks one batch of recovered calls on chain. Returns whether more may be due. */
-export async function checkRecoveredCalls(deps: RuntimeDeps): Promise<boolean> {
+/** Checks one batch of the recovered calls that are due by `dueMs` on chain. Returns whether there may be more. */
+export async function checkRecoveredCalls(deps: RuntimeDeps, dueMs: number): Promise<boolean> {
   const { store, clock } = deps
-  const due = await store.dueRecoveredCalls(clock.nowMs(), BATCH_SIZE)
+  const due = await store.dueRecoveredCalls(dueMs, BATCH_SIZE)
   await mapConcurrent(due, async (recovered) => {
     const { call = recovered.call, isDone } = await checkCall(deps, recovered)
     const waitMs = Math.min(Math.max((clock.nowMs() - call.run.dueMs) / BACKOFF, MIN_INTERVAL_MS), MAX_INTERVAL_MS)
@@ -44,7 +44,7 @@ async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{
   // A run that has its signatures here follows its own reports. One that was restored or repeated may still get them.
   if (own && (await store.attestations(own.id)).filter(({ slot }) => slot === report.slot).length >= q) return { isDone: true }
   if (own?.endedMs === null) return { isDone: false }
-  if (own?.status === 'settled') return { isDone: true }
+  if (own?.status === 'settled' || (own?.clearedMs && own.status !== 'skipped')) return { isDone: true }
 
   const { isDelivered, isFinal, problem } = await readDelivery(deps, recovered.call)
   if (isDelivered) return store.withdrawOpenItem(report).then(() => ({ isDone: isFinal }))
@@ -62,6 +62,7 @@ async function readDelivery(deps: RuntimeDeps, call: KeptCall): Promise<{ isDeli
   try {
     const reader = targetReaderOf(deps, chain)
     if (!reader) throw unknownChainFault(chain)
+    if (deps.clock.nowMs() <= delivery.validUntilMs) return { isDelivered: await reader.isDelivered(report, delivery), isFinal: false }
     const wasDelivered = await reader.wasDelivered(report, delivery)
     if (wasDelivered !== undefined) return { isDelivered: wasDelivered, isFinal: true }
     if (await reader.isDelivered(report, delivery)) return { isDelivered: true, isFinal: false }

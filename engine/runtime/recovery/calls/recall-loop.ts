@@ -12,7 +12,9 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
   await mapConcurrent(await deps.store.dueRecalls(restoredMsOf(deps)), async (due) => {
     if (!signal?.aborted) await recallCalls(deps, due)
   })
-  if (!signal?.aborted && (await checkRecoveredCalls(deps))) return reconcileCalls(deps, signal)
+  // The time is fixed, so that a pass ends even if a slow chain lets the first calls become due again.
+  const dueMs = deps.clock.nowMs()
+  for (let hasMore = true; hasMore && !signal?.aborted; ) hasMore = await checkRecoveredCalls(deps, dueMs)
 }
 
 /** Starts the loop that makes every call which nodes have signed either a delivery or an open item. */

@@ -27,6 +27,7 @@ import { bundleOf, createOwner, feedGraph, termsOf } from '../../testing/install
 import { placeReceiver } from '../../testing/receivers.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
+import { watchNonces } from '../../tx-monitor/pending-transactions'
 import { openHome, type TestBackup, type TestHome } from './installations.fixture'
 
 const operators = testOperators('North', 'East', 'South', 'West')
@@ -52,6 +53,9 @@ async function startRelayer(home: TestHome) {
   const chain = home.deps.chains.get(CHAIN)
   await openAccount(home.deps, chain)
   await closeNonceGap(home.deps, chain)
+  const { store } = home.deps
+  const pending = { nonces: await store.openNonces(CHAIN, chain.relayer.toLowerCase()), settlements: await store.openSettlements(CHAIN) }
+  await watchNonces(home.deps, chain, await chain.head(), pending)
   await poll(home)
 }
 
