@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { Deployment } from '@/app/_schemas'
+import { type Deployment, deploymentSchema } from '@/app/_schemas'
 import { addressOf, dependsOnOneSource, readBundle, usesDemoData } from '@/engine/core'
 import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -11,7 +11,7 @@ import { readChecklistChain } from './read-chain'
 
 /** Gathers what a deployment’s checklist depends on. Returns undefined if it has none. @throws {Fault} `deployment_unknown`. */
 export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | undefined> {
-  const deployment = await viewDeployment(id)
+  const deployment = deploymentSchema.parse(await viewDeployment(id))
   const [version] = deployment.versions
   if (!deployment.hasChecklist || !version) return undefined
   const { terms } = withTerms(version.signed.act, id)
