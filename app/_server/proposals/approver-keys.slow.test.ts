@@ -134,7 +134,11 @@ test('with too many older nodes, a Ledger can only pause, and the others can sti
 
   const { versions, keyChanges } = await root.does('getDeployment', { params: { id: earlier.id } })
   const { nextNonce } = await root.does('getOwner', { params: { key: owner.key } })
-  const fields = await upgradeFieldsOf({ signedAct: versions[0].signed, keyChanges }, { owner: owner.key, nextNonce }, terms)
+  const fields = await upgradeFieldsOf(
+    { signedAct: versions[0].signed, keyChanges, earlierActs: [] },
+    { owner: owner.key, nextNonce },
+    terms,
+  )
   const upgrade = await sign(owner, { action: 'upgrade', deployment: earlier.id, terms, ...fields })
   expect(await root.tries('createProposal', { body: { signed: upgrade } })).toBe('operators_not_ready')
 
