@@ -154,5 +154,5 @@ export async function withdrawProposal({ params: { id } }: Call<'withdrawProposa
   return presentProposal(await installation().withdrawProposal(id), request)
 }
 
-const findWithinLimit = (kind: 'read' | 'approve', id: string, request: Request): Promise<ProposalView> =>
+const findWithinLimit = (kind: Parameters<typeof withinLinkLimit>[0], id: string, request: Request): Promise<ProposalView> =>
   withinLinkLimit(kind, id, request, installation().getProposal)
