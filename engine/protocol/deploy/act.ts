@@ -266,7 +266,7 @@ export const signedActSchema = z.strictObject({
 export type SignedAct = z.output<typeof signedActSchema>
 
 /** The acts that gave a deployment its approvers and owners, oldest first. Evidence has them, so they keep their released fields. */
-export const keyChangesSchema: z.ZodType<SignedAct[], SignedAct[]> = z
+export const keyChangesSchema: z.ZodType<SignedAct[], z.input<typeof signedActSchema>[]> = z
   .array(signedActSchema.extend({ act: z.discriminatedUnion('action', [...deploymentActSchema.options, retryActSchema]) }))
   .min(1)
   .max(APPROVER_LIMITS.keyChanges)
