@@ -113,6 +113,8 @@ async function deliverFailedRun(queue, members, heard) {
   const signers = failed.prepared.committee.members.map(({ address }) => address)
   const outsider = createWalletClient({ account: privateKeyToAccount(chainKeys.deployer), transport: http(installation.anvil.url) })
   await outsider.sendTransaction({ to: anchor, data: encodeSettle({ report, payload, signers, signatures }), chain: null })
+  // The transaction must be mined before the report expires.
+  await expect.poll(async () => (await pass(0).then(queue.paid))[0]).toContain(101)
   await expire()
   return failed.id
 }
