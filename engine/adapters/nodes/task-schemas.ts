@@ -124,7 +124,7 @@ const agreement: z.ZodType<Agreement> = z.object({
 
 const acceptTask: z.ZodType<AcceptTask> = z.object({ deployment, signedAct: signedActSchema, bundleText: z.string(), ciphertexts, worker })
 
-const versionTask = z.object({ deployment, signedAct: signedActSchema, challenge: hexSchema(32), worker })
+const versionTask = z.object({ deployment, signedAct: signedActSchema, challenge: hash, worker: z.object({ address }) })
 
 const handoverTask: z.ZodType<HandoverTask> = z.object({
   deployment,

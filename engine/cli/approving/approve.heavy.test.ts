@@ -121,7 +121,7 @@ test('a new owner takes a deployment over by file, and recovers it with the appr
   async function run(key) {
     const { proposal } = await phat('deployments', 'run', id, ...key.args, '--json')
     const { result, checks } = await approveFully(proposal.url)
-    expect(checks.version).toMatchObject({ status: 'confirmed' })
+    expect(checks.version, checks.version.detail).toMatchObject({ status: 'confirmed' })
     expect((await untilEnded(installation.engine, result.runId, WITHIN_MS)).run).toMatchObject({ status: 'settled' })
     return result.runId
   }

@@ -72,8 +72,7 @@ async function askQuorum(ask: AskNodes, { deployment, terms, judge, tolerated }:
   if (!ask) return notChecked('Nodes cannot be asked about a file. Each checks it in “phat node tell”.')
   const challenge = toHex(randomBytes(32))
   const reply = await ask(challenge).catch((error: unknown) => Fault.from(error))
-  if (reply instanceof Fault)
-    return notChecked(`The installation did not relay the nodes’ statements (${reply.code}). It may be older than 0.4.0.`)
+  if (reply instanceof Fault) return notChecked(`The installation did not relay the nodes’ statements, which needs 0.4.0. ${reply.message}`)
   const nodes = nodeStatementsSchema.safeParse(reply).data?.nodes ?? []
   const answers = await Promise.all(
     operators.map(async ({ name, address }) => {

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { readyOperators } from '../../../adapters/nodes/ready-operators.fixture'
+import { nodeTaskSchema } from '../../../adapters/nodes/task-schemas'
 import { secretsOf } from '../../../adapters/vault/secret-keys'
 import { checkEffect, checkRunningVersion } from '../../../cli/approving/check-nodes'
 import { checkOperatorsOnChain } from '../../../cli/approving/check-operators-on-chain'
@@ -69,7 +70,9 @@ beforeEach(async () => {
 })
 afterAll(() => home.close().then(() => base.close()))
 
-const askNodes = (challenge: Hex) => collectStatements(home.deps, id, challenge)
+/** Parses the task first, as a node’s transport does. */
+const signVersion = (task) => home.deps.nodes.signVersion(...nodeTaskSchema.parse({ id: '', method: 'signVersion', args: [task] }).args)
+const askNodes = (challenge: Hex) => collectStatements({ ...home.deps, nodes: { ...home.deps.nodes, signVersion } }, id, challenge)
 const reviewOf = async (proposal) => ({ act: proposal.signed.act, running: (await engine.getProposalContent(proposal.id)).termsAct })
 
 test('only fresh statements of a quorum of the signed operators confirm a version', async () => {

@@ -3,6 +3,7 @@ import type { Hex } from 'viem'
 import { readyOperators } from '../../../adapters/nodes/ready-operators.fixture'
 import { createStore } from '../../../adapters/prisma/store'
 import { createTestDatabase } from '../../../adapters/prisma/test-database'
+import { secretsOf } from '../../../adapters/vault/secret-keys'
 import type { Nodes } from '../../../interfaces'
 import type { OwnerAct, SignedTransfer } from '../../../protocol/deploy/act'
 import { STATE_COPIES_FEATURE } from '../../../protocol/deploy/node-features'
@@ -121,7 +122,13 @@ export async function openHome(
     transfer: (signed) => cases.acceptTransfer({ request: request(), signed }),
     proposeTransfer: (signed) =>
       propose(
-        { ...caseDeps, ...cases, listOperators: engine.listOperators, isHostAllowed: () => true },
+        {
+          ...caseDeps,
+          ...cases,
+          listOperators: engine.listOperators,
+          isHostAllowed: () => true,
+          vault: secretsOf(engine.settings.phatDir),
+        },
         { signed, recovery: request(), proposer: null },
       ),
     async recover(id) {
