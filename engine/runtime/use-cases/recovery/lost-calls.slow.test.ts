@@ -84,6 +84,36 @@ async function openOrderQueue() {
   return { first, queue, receiver }
 }
 
+// This comes first, because reverting a snapshot leaves the chain’s time behind the clock.
+test('the chain events of an outage of two hours are backfilled', async () => {
+  const first = await open()
+  const { anvil, node, settings } = base.installation
+  const { emit, receiver } = await openEmitter(anvil.url)
+  const events = wokenGraph('chain-event', { chain: CHAIN, contract: receiver, event: PRICE_SET })
+  const { id } = await openQueue(first, events, onOperators)
+  const reader = readerOf(chainOverHttp(withChainReads({}, { nodes: settings.chains, clock: base.clock })), CHAIN)
+  async function runUntil(home: TestHome, value: number) {
+    await node.finalize()
+    const queue = await openQueue(home, events, {}, id)
+    await vi.waitFor(async () => {
+      await startRelayer(home)
+      await createChainPoller(home.deps, createCachedChainReader(reader)).pollOnce(new Set())
+      await createRunStarter(home.deps, () => reader, CHAIN)()
+      await queue.drain()
+      expect(await latestOf(home, await receiverOf(home, id))).toEqual({ round: value, value: value / 1e8 })
+    }, 40_000)
+  }
+  await base.pass(5_000)
+  await emit(1)
+  await runUntil(first, 1)
+  await emit(2, 3)
+  await base.pass(7_200_000)
+  const next = await open()
+  await next.recover(id)
+  await runUntil(next, 3)
+  expect(await itemsOf(next)).toEqual([])
+})
+
 test.each([
   { way: 'transfer', fault: 'offline', signers: 1 },
   { way: 'transfer', fault: 'lying', signers: 3 },
@@ -228,33 +258,4 @@ test('seals come back, and a deployment is offered as paused if its nodes stoppe
   expect(await offer()).toMatchObject({ status: 'running' })
   await next.recover(id)
   expect(await next.deps.store.ciphertexts(id, seals.sealed)).toEqual(ciphertexts)
-})
-
-test('the chain events of an outage of two hours are backfilled', async () => {
-  const first = await open()
-  const { anvil, node, settings } = base.installation
-  const { emit, receiver } = await openEmitter(anvil.url)
-  const events = wokenGraph('chain-event', { chain: CHAIN, contract: receiver, event: PRICE_SET })
-  const { id } = await openQueue(first, events, onOperators)
-  const reader = readerOf(chainOverHttp(withChainReads({}, { nodes: settings.chains, clock: base.clock })), CHAIN)
-  async function runUntil(home: TestHome, value: number) {
-    await node.finalize()
-    await startRelayer(home)
-    const queue = await openQueue(home, events, {}, id)
-    await vi.waitFor(async () => {
-      await createChainPoller(home.deps, createCachedChainReader(reader)).pollOnce(new Set())
-      await createRunStarter(home.deps, () => reader, CHAIN)()
-      await queue.drain()
-      expect(await latestOf(home, await receiverOf(home, id))).toEqual({ round: value, value: value / 1e8 })
-    }, 40_000)
-  }
-  await base.pass(5_000)
-  await emit(1)
-  await runUntil(first, 1)
-  await emit(2, 3)
-  await base.pass(7_200_000)
-  const next = await open()
-  await next.recover(id)
-  await runUntil(next, 3)
-  expect(await itemsOf(next)).toEqual([])
 })
