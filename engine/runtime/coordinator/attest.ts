@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { RunChange } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { commonCause } from '../../protocol/agree/common-cause'
+import { timesOf } from '../../protocol/agree/observation-times'
 import type { Attestation, Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { isBlockedSkip } from '../../protocol/attest/tail-failures'
@@ -17,6 +18,7 @@ import { endRun, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun, SharedTask } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { statesOf } from '../runs/state'
+import { skipHandledRun } from './already-handled'
 import {
   askMembers,
   countPendingMembers,
@@ -82,6 +84,11 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
     if (signed.size + responses.answers.length >= committee.q) return await conclude(deps, loaded, task, outcome, attested, change)
     invalidateCatchUp(deps, run.deploymentId)
     const ageMs = resumedMs - agreement.nowMs
+    // Observations that had expired before the run was created were made for a former installation, as when events are backfilled.
+    if (run.turn !== null && agreement.nowMs + terms.validityMs < run.createdMs) {
+      await skipHandledRun(deps, loaded, Math.min(...timesOf(agreement.set)), change)
+      return null
+    }
     const why =
       !isFresh && ageMs > terms.validityMs
         ? whyExpiredInOutage(ageMs, terms.validityMs)

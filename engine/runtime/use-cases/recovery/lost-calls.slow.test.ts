@@ -96,10 +96,13 @@ test('the chain events of an outage of two hours are backfilled', async () => {
     await node.finalize()
     const queue = await openQueue(home, events, {}, id)
     await vi.waitFor(async () => {
+      await base.pass(1_000)
       await startRelayer(home)
       await createChainPoller(home.deps, createCachedChainReader(reader)).pollOnce(new Set())
       await createRunStarter(home.deps, () => reader, CHAIN)()
-      await queue.drain()
+      await queue.step()
+      const waiting = (await queue.runs()).filter(({ turn }) => turn !== 'passed')
+      expect(waiting.map(({ status, reason }) => `${status}: ${reason}`).join()).toBe('')
       expect(await latestOf(home, await receiverOf(home, id))).toEqual({ round: value, value: value / 1e8 })
     }, 40_000)
   }
