@@ -1,17 +1,23 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
+import formGraph from '../../../../bricks/form/example.json'
 import { readyOperators } from '../../../adapters/nodes/ready-operators.fixture'
 import { nodeTaskSchema } from '../../../adapters/nodes/task-schemas'
 import { secretsOf } from '../../../adapters/vault/secret-keys'
+import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
 import { checkEffect, checkRunningVersion } from '../../../cli/approving/check-nodes'
 import { checkOperatorsOnChain } from '../../../cli/approving/check-operators-on-chain'
-import { upgradeFieldsOf } from '../../../protocol/deploy/approvers/draft-upgrade'
-import { NONCE_WINDOW } from '../../../protocol/deploy/approvers/key-changes'
+import { upgradeFieldsOf, upgradeFieldsOf } from '../../../protocol/deploy/approvers/draft-upgrade'
+import { NONCE_WINDOW, NONCE_WINDOW } from '../../../protocol/deploy/approvers/key-changes'
+import { actMessage } from '../../../protocol/deploy/message'
+import { runIdOf } from '../../../protocol/observe/witness'
+import { actKey } from '../../../protocol/schedule/due'
 import { channelCopyOwnerOf, processUnapprovedAlerts } from '../../alerts/unapproved-actions'
 import { pruneBatch } from '../../maintenance/retention'
 import { openCoordinator, type TestCoordinator } from '../../member/coordinator.fixture'
-import { counterGraph } from '../../member/counter.fixture'
-import { settleRun } from '../../member/drive.fixture'
+import { counterGraph, latestOf } from '../../member/counter.fixture'
+import { settleRun, tasksOf } from '../../member/drive.fixture'
+import { openAccount } from '../../relayer/open-account'
 import { approvedBy, approversNamed } from '../../testing/approvers.fixture'
 import { bundleOf, createOwner, type TestOwner, termsOf } from '../../testing/installation.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
@@ -38,11 +44,11 @@ async function sign(fields: object, signer: TestOwner = owner) {
   return signer.sign({ instance: home.instance, owner: signer.key, nonce, expiryMs, deployment: id, ...fields })
 }
 
-async function deploy(terms = onOperators) {
-  const all = { ...termsOf(bundleOf(graph), 4), ...terms }
+async function deploy(terms = onOperators, bundle = bundleOf(graph)) {
+  const all = { ...termsOf(bundle, 4), ...terms }
   const { act } = home.installation.owner.deploy(all, graph.name)
   const signed = owner.sign({ ...act, nonce: (await engine.owner(owner.key)).nextNonce })
-  return (await engine.deploy({ signed, bundleText: bundleOf(graph).text, name: graph.name })).deployment
+  return (await engine.deploy({ signed, bundleText: bundle.text, name: graph.name })).deployment
 }
 
 async function proposeVersion(change = {}, signer = owner) {
@@ -249,6 +255,29 @@ test('catching up is part of what the owner and the approvers sign, and needs a 
   await engine.act(await sign({ action: 'pause' }))
   await downgrade(operators[1])
   await expect(proposeAct('resume', { text, catchUp: true })).rejects.toThrow('too old to catch up')
+})
+
+test('a form’s value reaches the chain only as the owner and the approvers signed it', async () => {
+  const text = { version: 2, name: graph.name, address: owner.key }
+  const valuesOf = (value: string) => [{ name: 'nav', type: 'decimal(USD)', value }]
+  expect(await codeOf(proposeAct('run', { text, values: valuesOf('1') }))).toBe('bad_value')
+  id = await deploy(onOperators, bundleOf(formGraph))
+  for (const unfit of [{}, { text, values: valuesOf('1,045') }]) expect(await codeOf(proposeAct('run', unfit))).toBe('bad_value')
+
+  const proposal = await proposeAct('run', { text, values: valuesOf('104.52') })
+  expect(actMessage(proposal.signed.act)).toContain('Field nav, of type "decimal(USD)":\n"104.52"')
+  await approveFully(proposal)
+  const run = runIdOf(id, actKey(proposal.signed.act.nonce))
+  for (const chain of home.deps.chains.values()) await openAccount(home.deps, chain)
+  const [task] = await tasksOf(home.deps, run)
+  const forged = { ...task, run: { ...task.run, input: { ...task.run.input, values: valuesOf('1045.2') } } }
+  await expect(home.deps.nodes.observe(forged)).rejects.toThrow('not those that the owner signed')
+
+  expect(await settleRun(home, run)).toMatchObject({ status: 'settled' })
+  expect(await latestOf(home, task.prepared.targets.feed[0].receiver)).toEqual({ round: 1, value: 104.52 })
+  const evidence = JSON.parse(JSON.stringify(await engine.getEvidence(run)))
+  expect(evidence.features).toEqual(['run-values'])
+  expect(await verifyEvidence(evidence, home.deps.catalogue)).toMatchObject({ ok: true })
 })
 
 test('a newer act or another version outdates a proposal', async () => {
