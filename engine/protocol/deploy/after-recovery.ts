@@ -1,4 +1,3 @@
-import { describeLostMessages } from '../health/open-items'
 import { formatTime } from './format-time'
 
 /** What a recovered deployment lacks, because only its installation had it. */
@@ -22,6 +21,10 @@ export const listLostSettings = (recovered: readonly { existsHere: boolean }[]):
     : 'Nodes keep none of the following. Set up again what you used:',
   items: LOST,
 })
+
+/** Says from when senders must repeat after a recovery or a restore. */
+export const describeLostMessages = (sinceMs: number): string =>
+  `Queued messages were lost. Senders must repeat every message that was accepted at or after ${new Date(sinceMs).toISOString()}.`
 
 /** What an owner must know before senders repeat their messages. */
 export const REPEAT_REMEDY =

@@ -13,7 +13,3 @@ export const describeOpenItems = (count: number): string =>
 
 /** The key of the open item that tells senders to repeat their messages. */
 export const MESSAGES_LOST = 'messages_lost'
-
-/** Says from when senders must repeat after a recovery or a restore. */
-export const describeLostMessages = (sinceMs: number): string =>
-  `Queued messages were lost. Senders must repeat every message that was accepted at or after ${new Date(sinceMs).toISOString()}.`

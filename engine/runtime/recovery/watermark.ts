@@ -1,10 +1,10 @@
 // Nodes never see a queue. So each task tells them its low watermark, before which all accepted messages or events were carried out.
 
 import type { MemberTask, NewRun, RecalledDeployment } from '../../interfaces'
-import { REPEAT_REMEDY } from '../../protocol/deploy/after-recovery'
+import { describeLostMessages, REPEAT_REMEDY } from '../../protocol/deploy/after-recovery'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { maxLifeMs } from '../../protocol/deploy/verify-act'
-import { describeLostMessages, MESSAGES_LOST } from '../../protocol/health/open-items'
+import { MESSAGES_LOST } from '../../protocol/health/open-items'
 import { lostWorkRun, triggerItem } from '../../protocol/record/lost-work'
 import type { RuntimeDeps } from '../deps'
 import type { LoadedVersion } from '../runs/load'
