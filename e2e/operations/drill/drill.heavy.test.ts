@@ -169,7 +169,7 @@ test('the recovered feeds go on with their sealed key, and the orders do not sho
   await untilOnline()
   for (const { proposal } of (await phat(4, 'recover', '--all', ...owner.args)).results) await approve(proposal)
   const { deployments, results } = await phat(0, 'recover', '--all', ...owner.args)
-  expect(results.map(({ outcome, status }) => `${outcome}, ${status}`)).toEqual(['recovered, active', 'recovered, active'])
+  expect(results.map(({ outcome, status }) => `${outcome}, ${status}`)).toEqual(['recovered, running', 'recovered, running'])
   repeatFromMs = deployments.find(({ id }) => id === orders.id).repeatFromMs
   expect(await healthOf(orders)).toMatchObject({ state: 'failing' })
   await untilFeedsShow(52)
