@@ -68,6 +68,10 @@ export function reachOf(sourceGraph: Graph, catalogue: Catalogue): Reach {
     return { label: label || name, ids }
   })
 
+  // A brick that a parameter enables is one value away from running, so it is listed like the others.
+  const parameters = [meta, ...expansion.instances.values()].flatMap((one) => one.parameters ?? [])
+  const optional = new Set(parameters.flatMap(({ settings }) => settings.flatMap(({ node, enables }) => (enables ? node : []))))
+
   const reach: Reach = { hosts: [], reads: [], writes: [], secrets: [], scripts: [], answers: false, gaps: [] }
   if (expansion.graph === sourceGraph && nodes.some(isCustom))
     for (const { message } of expansion.diagnostics) reach.gaps.push({ reason: 'refused', subject: message })
@@ -80,7 +84,8 @@ export function reachOf(sourceGraph: Graph, catalogue: Catalogue): Reach {
       reach.gaps.push({ reason: 'unknown', subject: `${node.id} (${node.brick}, version ${node.version})` })
       continue
     }
-    if (node.disabled) reach.gaps.push({ reason: 'disabled', subject: node.id })
+    const isDisabled = node.disabled === true && !optional.has(node.id)
+    if (isDisabled) reach.gaps.push({ reason: 'disabled', subject: node.id })
     if (brick.needs.includes('script')) reach.scripts.push(node.id)
     const config = z.json().safeParse(readSettings(brick, node.config).data).data
     const declared = config === undefined ? undefined : declaredResources(brick, config)
@@ -93,7 +98,6 @@ export function reachOf(sourceGraph: Graph, catalogue: Catalogue): Reach {
         for (const kind of resourcesChangedBy(brick, config, name, binding)) changedBy[kind].push(label)
     }
     const inputs = nodesByInput.filter(({ ids }) => ids.has(node.id)).map(({ label }) => label)
-    const isDisabled = node.disabled === true
     const add = (kind: keyof DeclaredResources, names: readonly string[], isOpen: boolean) => {
       for (const name of names.length === 0 && isOpen ? [undefined] : names)
         merge(reach[kind], { name, parameters: changedBy[kind], inputs, hosts: [], isDisabled })
