@@ -33,7 +33,7 @@ export function ChecklistCard({ deployment, chains }: { deployment: Deployment; 
       hint={items.length > 0 && texts.open(count('open'))}
       end={
         count('open') < items.length && (
-          <Button size="sm" variant="ghost" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+          <Button size="sm" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
             {texts.closed(count('done'), count('waived'))}
           </Button>
         )

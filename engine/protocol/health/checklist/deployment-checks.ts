@@ -52,7 +52,7 @@ export function checkSources({ sources: { count, lost, isDemo, isSingle, trustsG
       finding(
         'demo',
         'It reads demo data or a local chain.',
-        'In the editor, select each source, and switch off “Demo market” or enter a real URL or chain. Then deploy a new version.',
+        'In the editor, give each source a real URL or chain. In a Price oracle, switch off “Demo market”; your own URLs go under “More settings”. Then deploy a new version.',
       ),
     isSingle &&
       finding(

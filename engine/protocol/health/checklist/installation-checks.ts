@@ -49,7 +49,14 @@ export function checkBudget({ chains }: ChecklistFacts): Check {
       return { ...finding(`zero ${id}`, `A budget of 0 stops its writes on ${name}.`, 'Raise that budget on the Chains page.'), chain: id }
     return budgets.length > 0
       ? []
-      : { ...finding(`none ${id}`, `Nothing limits its daily spending on ${name}.`, 'Set a gas budget on the Chains page.'), chain: id }
+      : {
+          ...finding(
+            `none ${id}`,
+            `Nothing limits its daily spending on ${name}.`,
+            'Set a daily gas budget. The Chains page proposes an amount.',
+          ),
+          chain: id,
+        }
   })
   return { done: 'Its daily spending is limited.', findings }
 }
