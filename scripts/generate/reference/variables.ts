@@ -173,6 +173,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       'The passphrase that encrypts and decrypts a [backup](backup.md), or the file of `phat pack-engine`. Set it for scripts and scheduled jobs, where nobody can type the passphrase at a prompt.',
     ],
     PHAT_URL: ['The installation that `phat deploy`, `deployments`, `recover`, `runs` and `mcp` call, if `--url` is not given.'],
+    CI: ['If this is set, `phat deploy` does not ask about unconfirmed approvers, even at a terminal.', 'not set'],
     PHAT_TOKEN: ['The API token that commands send to the installation, if `--token-file` is not given.'],
     PHAT_KEY_PASSWORD: ['The password of an encrypted [key file](command-line.md#key-files), if `--password-file` is not given.'],
     NODE_TLS_REJECT_UNAUTHORIZED: [
