@@ -62,6 +62,7 @@ export { exceededLimit, missingCapabilities, operatorNeeds } from './protocol/de
 export { intermittentOutputsOf } from './protocol/evaluate/availability'
 export { checklistOf, coversRisks } from './protocol/health/checklist/checklist-of'
 export type { ChecklistChain, ChecklistFacts } from './protocol/health/checklist/facts'
+export { MIN_GAS_DAYS } from './protocol/health/checklist/installation-checks'
 export { ADMIN_ITEMS } from './protocol/health/checklist/items'
 export { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from './protocol/health/engine-outage'
 export { type DeploymentHealth, healthOf } from './protocol/health/health-of'

@@ -14,5 +14,5 @@ test('an outage does not make a balance seem to last longer than the heartbeat a
 })
 
 test('the days are unknown without a balance, or with a deployment that has neither a schedule nor a history', () => {
-  expect([null, 100n, 0n].map((balance) => runwayOf(balance, [gated, webhook]).daysLeft)).toEqual([null, null, 0])
+  expect([null, 1_400n, 100n, 0n].map((balance) => runwayOf(balance, [gated, webhook]).daysLeft)).toEqual([null, null, 1, 0])
 })

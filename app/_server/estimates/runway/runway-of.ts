@@ -1,4 +1,4 @@
-import { FUNDED_DAYS, roundUp } from '@/engine/server'
+import { FUNDED_DAYS, MIN_GAS_DAYS, roundUp } from '@/engine/server'
 
 /** What is known about one deployment’s daily spending on a chain. */
 export interface DailySpending {
@@ -16,7 +16,7 @@ export interface Runway {
   perDay: bigint
   /** Whether `perDay` assumes that every run of a new deployment writes, although some may be skipped. */
   isUpperBound: boolean
-  /** Null if the balance or a deployment’s spending is unknown, and infinite if nothing is spent. */
+  /** Null if the balance or a deployment’s spending is unknown, unless the known spending already makes it short. Infinite if nothing is spent. */
   daysLeft: number | null
   /** What the balance lacks for 30 days of `perDay`, rounded up. Null if the balance is unknown. */
   toSend: bigint | null
@@ -32,7 +32,7 @@ export function runwayOf(balance: bigint | null, deployments: readonly DailySpen
   const missing = FUNDED_DAYS * perDay - balance
   return {
     ...{ perDay, isUpperBound },
-    daysLeft: !expected.includes(null) ? days : balance === 0n ? 0 : null,
+    daysLeft: !expected.includes(null) || days < MIN_GAS_DAYS ? days : balance === 0n ? 0 : null,
     toSend: missing > 0n ? roundUp(missing) : 0n,
   }
 }

@@ -2,7 +2,8 @@ import type { ChecklistChain, ChecklistFacts } from './facts'
 import { type Check, type Finding, finding } from './items'
 
 const DAY_MS = 86_400_000
-const MIN_GAS_DAYS = 14
+/** Gas that lasts fewer days than this is an open item. */
+export const MIN_GAS_DAYS = 14
 /** A balance falls with every write, so it only counts as worse when it passes one of these numbers of days. */
 const GAS_STEPS = [MIN_GAS_DAYS, 7, 3, 1]
 const MAX_BACKUP_DAYS = 7
