@@ -4,7 +4,7 @@ import { Fault } from '../../../bricks/kit/fault'
 import { usualUpdateOf } from '../../protocol/settle/funding'
 import { creationResources } from '../../protocol/settle/resources'
 import { measureSchedule, scaledSchedule } from '../../protocol/settle/schedule-probe'
-import { checkWork, FEE_LIMIT_FACTOR, relayerWork } from '../../protocol/settle/setup-work'
+import { checkWork, FEE_LIMIT_FACTOR, minimumRelayerWork, relayerWork } from '../../protocol/settle/setup-work'
 import { readSurcharges, type Work } from '../../protocol/settle/surcharges'
 import { costWei } from '../../protocol/settle/write-cost'
 import { isRateLimitError } from '../json-rpc/node-limits'
@@ -34,6 +34,8 @@ export interface AccountToFund {
   balanceWei: bigint
   /** The required balance at the current gas price, plus a safety margin. It is 0 for a deployer whose contracts already exist. */
   neededWei: bigint
+  /** A smaller balance with which the setup starts too, although little is left afterwards. */
+  minimumWei?: bigint
 }
 
 const ANCHOR_CREATION = creationResources({ gas: 2_221_000, calldataBytes: 11_100, codeBytes: 9_677, codeUploads: 1, slots: 2 })
@@ -74,9 +76,16 @@ export async function accountsToFund(options: DeployOptions & WithChain & { rela
     // A check starts only if the deployer has its whole fee limit.
     const checkWei =
       found.anchor && found.feedFactory ? 0n : FEE_LIMIT_FACTOR * costOf(checkWork(metering, options.registrars.length, 2).reserved)
+    const contractsWei = anchorWei + factoryWei + anchorV2Wei
     return [
-      { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei + anchorV2Wei + checkWei },
-      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(relayerWork(metering, options.registrars.length)) },
+      { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: contractsWei + checkWei, minimumWei: contractsWei },
+      {
+        role: 'relayer',
+        address: relayer,
+        balanceWei: relayerWei,
+        neededWei: costOf(relayerWork(metering, options.registrars.length)),
+        minimumWei: costOf(minimumRelayerWork(metering)),
+      },
     ]
   })
 }

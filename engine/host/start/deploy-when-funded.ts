@@ -113,7 +113,7 @@ async function untilFunded(deployOptions: Parameters<typeof accountsToFund>[0]):
     await sleepWithHeartbeat()
     // Wait for the amounts that were printed, even if the gas price changes in the meantime.
     const balances = await readBalances(deployOptions, stillUnfunded).catch(() => [])
-    stillUnfunded = stillUnfunded.filter(({ neededWei }, index) => (balances[index] ?? 0n) < neededWei)
+    stillUnfunded = stillUnfunded.filter((account, index) => isUnderfunded({ ...account, balanceWei: balances[index] ?? 0n }))
   }
 }
 
@@ -124,7 +124,7 @@ async function printProposedBudget(options: Parameters<typeof estimateUpdateFee>
   console.error(`Without a gas budget, any owner can spend all of the relayer’s funds. Set one on the Chains page.${proposal}`)
 }
 
-const isUnderfunded = ({ balanceWei, neededWei }: AccountToFund): boolean => balanceWei < neededWei
+const isUnderfunded = ({ balanceWei, neededWei, minimumWei = neededWei }: AccountToFund): boolean => balanceWei < minimumWei
 
 const ROLE_PURPOSES: Record<AccountToFund['role'], string> = {
   deployer: 'deploys the contracts, once, and pays for phat check-chain',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { type ChainSetup, chainSetupSchema, initialChainSetup, type SetupPayment } from './chain-setup'
 import { fundedBudget, reservePayment, spentWei, withPayment } from './setup-budget'
+import { withEstimates } from './setup-funding'
 
 const funded: ChainSetup = {
   ...initialChainSetup,
@@ -29,4 +30,10 @@ test('fees are limited by the requested funds, whatever the account holds', () =
 
 test('progress that was stored without a budget is still valid', () => {
   expect(chainSetupSchema.parse({ step: 'try', accounts: [], problem: null, remedy: null, trial: null }).step).toBe('try')
+})
+
+test('a setup asks for the full amount, but starts with the minimum unless it has run out of funds before', () => {
+  const asked = (balanceWei: bigint, isFirst: boolean) =>
+    withEstimates([{ role: 'relayer', address: '0x01', neededWei: 999n, minimumWei: 200n, balanceWei }], [], isFirst)[0]?.neededWei
+  expect([asked(199n, true), asked(200n, true), asked(200n, false)]).toEqual(['1000', '200', '1000'])
 })

@@ -11,6 +11,8 @@ const REESTIMATE_EVERY_POLLS = 20
 
 type Accounts = ChainSetup['accounts']
 
+const isShort = ({ neededWei, balanceWei }: Accounts[number]) => BigInt(balanceWei) < BigInt(neededWei)
+
 /** Runs one poll of a setup’s funding step, after `polls` earlier ones. Returns true once the accounts are funded and the budget is set. */
 export async function checkFunding(
   connection: DeployConnection,
@@ -18,12 +20,16 @@ export async function checkFunding(
   polls: number,
   estimate: () => Promise<AccountToFund[]>,
 ): Promise<boolean> {
-  const { step, accounts: previous, problem } = progress.now()
+  const { step, accounts: previous, problem, budget } = progress.now()
   if (step !== 'fund') return true
   const hasEstimate = previous.length > 0 && polls % REESTIMATE_EVERY_POLLS !== 0 && problem === null
-  const accounts = hasEstimate ? await withBalances(connection, previous) : withEstimates(await estimate(), previous)
+  const read = hasEstimate ? await withBalances(connection, previous) : undefined
+  // Funds that have just arrived may cover the minimum, which only an estimate has.
+  const isPartlyFunded = read?.some(isShort) && read.some(({ balanceWei }, index) => balanceWei !== previous[index]?.balanceWei)
+  // A setup that has a budget has already run out of funds once, so it needs the full amounts.
+  const accounts = read && !isPartlyFunded ? read : withEstimates(await estimate(), previous, !budget)
   await progress.save({ accounts })
-  if (accounts.some(({ neededWei, balanceWei }) => BigInt(balanceWei) < BigInt(neededWei))) return false
+  if (accounts.some(isShort)) return false
   await progress.save({ step: 'deploy', budget: fundedBudget(progress.now()) })
   return true
 }
@@ -33,12 +39,14 @@ async function withBalances(connection: DeployConnection, previous: Accounts): P
   return previous.map((account, index) => ({ ...account, balanceWei: String(balances[index] ?? 0n) }))
 }
 
-function withEstimates(estimates: readonly AccountToFund[], previous: Accounts): Accounts {
+/** Returns the amounts to ask for. With `acceptsMinimum`, nothing more is asked for once every account has its minimum. */
+export function withEstimates(estimates: readonly AccountToFund[], previous: Accounts, acceptsMinimum: boolean): Accounts {
+  const canStart = acceptsMinimum && estimates.every(({ balanceWei, neededWei, minimumWei = neededWei }) => balanceWei >= minimumWei)
   return estimates.map(({ role, address, neededWei, balanceWei }) => {
     const previousWei = BigInt(previous.find((account) => account.role === role)?.neededWei ?? 0)
     // Keep the amount already shown while it covers 80 % to 300 % of the new estimate, since someone may be about to send it.
     const isCloseEnough = 4n * neededWei <= 5n * previousWei && previousWei <= 3n * neededWei
-    const amountWei = balanceWei >= neededWei ? neededWei : isCloseEnough ? previousWei : roundUp(neededWei)
+    const amountWei = balanceWei >= neededWei ? neededWei : canStart ? balanceWei : isCloseEnough ? previousWei : roundUp(neededWei)
     return { role, address, neededWei: String(amountWei), balanceWei: String(balanceWei) }
   })
 }
