@@ -1,3 +1,5 @@
+import { symlinkSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openDatabase } from '@/engine/adapters/prisma/client'
 import { withQuery } from '@/engine/adapters/prisma/safeguards/query'
@@ -5,6 +7,7 @@ import { markRestored } from '@/engine/adapters/prisma/safeguards/restore-review
 import { ask, backUpTo, migrationsDir, original, plainDatabase, seal } from '@/engine/host/backup/backup.fixture'
 import { restore } from '@/engine/host/backup/restore'
 import { confirmFromShell } from '@/engine/host/backup/review'
+import { checkAccessToken } from '@/engine/host/supervisor/services'
 import { insertTeam } from '../access/stored-team.fixture'
 import { database } from '../database'
 import { findPage } from '../status/find-page'
@@ -44,6 +47,11 @@ test('a restore lists what it revives, and keeps the later pauses and revocation
   expect(kept.text).toMatch(/d-locked.*Kept \(admin\).*Alpine.*ON HOLD/s)
   expect(await withQuery(kept.url, confirmFromShell)).toContain('The restore is confirmed.')
   expect(await withQuery(kept.url, confirmFromShell)).toEqual(['No restore waits for a confirmation.'])
+
+  await ask(url, 'update deployment set updated_ms = 9e12')
+  await backUpTo(file, env, true)
+  await ask(plain.url, `delete from member where id = 'editor'`)
+  expect((await restoreAs('stale', { replaces: plain.url })).text).toMatch(/older than the backup.*editor \(viewer\)/s)
 })
 
 test('a copy on hold starts no engine and accepts no old credential until it is confirmed, and old sessions stay ended', async () => {
@@ -70,4 +78,18 @@ test('a copy on hold starts no engine and accepts no old credential until it is 
   expect(await findPage(slug)).not.toBeNull()
   expect([await ada.tries('listRuns'), await script.tries('listSecrets')]).toEqual(['token_wrong', 'owner_session_missing'])
   expect(JSON.stringify(await root.does('listAudit'))).not.toContain('hush')
+})
+
+test('an installation with members starts only with an access token, which a clone may have in a .env file', async () => {
+  const { at, url } = await original()
+  const start = (env = {}) => checkAccessToken(url, { root: at(''), dev: false }, env)
+  await start()
+  await ask(url, `insert into member (id, name, role, created_ms) values ('a', 'Ann', 'admin', 0)`)
+  await start({ PHAT_ACCESS_TOKEN: 'a'.repeat(16) })
+  writeFileSync(at('.env'), `PHAT_ACCESS_TOKEN=${'a'.repeat(16)}`)
+  await expect(start()).rejects.toThrow('PHAT_ACCESS_TOKEN is not set')
+  // Only a clone has the script that reads the file.
+  symlinkSync(path.resolve(import.meta.dirname, '../../../scripts'), at('scripts'))
+  await start()
+  await expect(start({ PHAT_ACCESS_TOKEN: '' })).rejects.toThrow('PHAT_ACCESS_TOKEN is not set')
 })

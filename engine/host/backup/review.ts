@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { Fault } from '../../../bricks/kit/fault'
-import { keepLaterStops, type ReplacedRows, readReplacedRows } from '../../adapters/prisma/safeguards/later-stops'
+import { keepLaterStops, type ReplacedRows, readLastChangeMs, readReplacedRows } from '../../adapters/prisma/safeguards/later-stops'
 import { type Query, withQuery } from '../../adapters/prisma/safeguards/query'
 import { confirmRestore, hasTable, listRestoreReview, readRestore } from '../../adapters/prisma/safeguards/restore-review'
 import { applyMigrations } from '../../adapters/prisma/schema/migrate'
@@ -10,14 +10,16 @@ import { instanceIn } from './source'
 
 const MAX_LISTED = 20
 
+type Replaced = { rows: ReplacedRows; changedMs: number }
+
 /** Reads the installation that a restore replaces, from its data folder or its database URL. @throws {Fault} `backup_refused`. */
-export async function readReplaced(place: string, instance: string, env: NodeJS.ProcessEnv): Promise<ReplacedRows> {
+export async function readReplaced(place: string, instance: string, env: NodeJS.ProcessEnv): Promise<Replaced> {
   const refuse = (message: string, remedy: string) => new Fault('backup_refused', message, { remedy })
   const remedy = 'Nothing was changed. Name the original’s data folder or Postgres URL, or leave out --replaces.'
   async function read(databaseUrl: string) {
     const owner = await instanceIn(databaseUrl)
     if (owner !== instance) throw refuse(`The backup is of ${instance}, but --replaces names ${owner ?? 'no installation'}.`, remedy)
-    return withQuery(databaseUrl, readReplacedRows)
+    return withQuery(databaseUrl, async (query) => ({ rows: await readReplacedRows(query), changedMs: await readLastChangeMs(query) }))
   }
   if (/^postgres(ql)?:\/\//.test(place)) return read(place)
   const home = path.resolve(place)
@@ -27,9 +29,12 @@ export async function readReplaced(place: string, instance: string, env: NodeJS.
 }
 
 /** Migrates a restored database, applies the later pauses and revocations to it, and describes them. */
-export async function applyReplaced(databaseUrl: string, replaced: ReplacedRows, migrationsDir: string): Promise<string[]> {
+export async function applyReplaced(databaseUrl: string, { rows, changedMs }: Replaced, migrationsDir: string): Promise<string[]> {
+  // Older data lacks the members and tokens that were added since, which would count as revoked.
+  if (changedMs < (await withQuery(databaseUrl, readLastChangeMs)))
+    return ['Warning: the data that --replaces names is older than the backup, so nothing was taken from it.']
   await applyMigrations(databaseUrl, { migrationsDir })
-  const kept = await withQuery(databaseUrl, (query) => keepLaterStops(query, replaced))
+  const kept = await withQuery(databaseUrl, (query) => keepLaterStops(query, rows))
   if (kept.length === 0) return ['The replaced installation has no later pause or revocation.']
   return ['Kept from the replaced installation:', ...kept.map((line) => `  ${line}`)]
 }

@@ -1,17 +1,22 @@
 // The services and one-off steps that the supervisor starts, each with its readiness check.
+import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { promisify } from 'node:util'
+import { hasMembers } from '../../adapters/prisma/schema/database-occupancy'
 import { provideDatabase } from '../start/provide-database'
 import { applyBasePath } from './base-path'
 import { isChainReachable } from './chain/rpc'
 import { startChain } from './chain/start-chain'
 import { type Child, startChild, waitForExit, waitUntilReady } from './child'
 import { savePort } from './data-dir'
+import { StartupError } from './errors'
 import { httpRequest } from './http-request'
 import type { Env, StartOptions } from './options'
 import { startPostgres } from './postgres/start-postgres'
 import type { RunningService } from './restart'
+import { TOKEN_UNSET } from './warnings'
 import type { WatchdogOptions } from './watchdog'
 
 export interface ServiceContext {
@@ -159,6 +164,17 @@ export async function startEngine(context: ServiceContext): Promise<RunningServi
 const NEXT = 'node_modules/next/dist/bin/next'
 /** This script exists only in a clone. An installed package reads no `.env` files. */
 const LOAD_ENV_FILES = './scripts/load-env-files.mjs'
+
+/** Refuses to start an installation with members if its web app would have no access token, which a clone may set in a `.env` file. */
+export async function checkAccessToken(databaseUrl: string, { root, dev }: Pick<StartOptions, 'root' | 'dev'>, env: Env): Promise<void> {
+  if (env.PHAT_ACCESS_TOKEN || !(await hasMembers(databaseUrl))) return
+  if (!existsSync(path.join(root, LOAD_ENV_FILES))) throw new StartupError(TOKEN_UNSET)
+  const webEnv: NodeJS.ProcessEnv = { ...env, NODE_ENV: dev ? 'development' : 'production' }
+  const args = ['--input-type=module', '--eval', `import '${LOAD_ENV_FILES}'; process.exit(process.env.PHAT_ACCESS_TOKEN ? 0 : 1)`]
+  await promisify(execFile)(process.execPath, args, { cwd: root, env: webEnv }).catch(() => {
+    throw new StartupError(TOKEN_UNSET)
+  })
+}
 
 export async function startWeb(context: ServiceContext, port: number): Promise<RunningService> {
   const { options } = context

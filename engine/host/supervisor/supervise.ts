@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { checkDatabaseHealth } from '../../adapters/prisma/health-check'
-import { hasMembers, readDatabaseOccupancy } from '../../adapters/prisma/schema/database-occupancy'
+import { readDatabaseOccupancy } from '../../adapters/prisma/schema/database-occupancy'
 import { releaseMemoryWhenIdle } from '../start/idle-memory'
 import { isChainReachable } from './chain/rpc'
 import { createPortAllocator, lockDataDir, openProcessRegistry, prepareDataDir, restoreMarkerPath } from './data-dir'
@@ -19,7 +19,6 @@ import { recordVariables } from './required-variables'
 import { keepAlive, type RunningService, retryWhenStalled, type SupervisedService } from './restart'
 import * as services from './services'
 import { manageLocalSubstrate } from './substrate/service'
-import { TOKEN_UNSET } from './warnings'
 
 const STOP_SIGNALS: NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']
 
@@ -169,7 +168,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
     const database = (async () => {
       if (options.databaseUrl === undefined) await startService('database', () => services.startDatabase(context))
       await step('migrations', () => services.migrate(context))
-      if (!env.PHAT_ACCESS_TOKEN && (await hasMembers(String(context.env.DATABASE_URL)))) throw new StartupError(TOKEN_UNSET)
+      await services.checkAccessToken(String(context.env.DATABASE_URL), options, env)
     })()
     const plan = options.engine
       ? { setUp: true, localChain: true }

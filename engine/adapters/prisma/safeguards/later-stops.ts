@@ -1,3 +1,4 @@
+import * as z from 'zod'
 import type { Query } from './query'
 import { hasTable } from './restore-review'
 
@@ -91,4 +92,17 @@ export async function keepLaterStops(query: Query, replaced: ReplacedRows): Prom
     if (label && length > 0) lines.push(`${label}: ${length}`)
   }
   return lines
+}
+
+const timesSchema = z.array(z.object({ ms: z.number().nullable() }))
+/** Tables whose rows are never deleted, with the column that says when one last changed. */
+const CHANGE_TIMES = { deployment: 'updated_ms', audit_entry: 'at_ms' }
+
+/** Returns the time of the last change to a deployment or of the last audited action, or 0 if there is none. */
+export async function readLastChangeMs(query: Query): Promise<number> {
+  const times = [0]
+  for (const [table, column] of Object.entries(CHANGE_TIMES))
+    if (await hasTable(query, table))
+      times.push(timesSchema.parse(await query(`select max(${column})::float8 as ms from ${table}`))[0]?.ms ?? 0)
+  return Math.max(...times)
 }
