@@ -9,6 +9,7 @@ import { startNodeDatabase } from '../../host/node/database'
 import { type NodeFolder, openFolder } from '../../host/node/folder'
 import { lockFolder } from '../../host/node/lock'
 import { readPolicy } from '../../host/node/policy'
+import { createRedact } from '../../host/node/redact'
 import { runNode } from '../../host/node/run-node'
 import { readSecrets } from '../../host/node/secrets'
 import { type NodeSettings, readSettings, requireInstallation, saveSettings, withFlags, withStartOptions } from '../../host/node/settings'
@@ -34,10 +35,12 @@ export async function start(args: string[]): Promise<number> {
   const folder = enclave ? enclave.provideFolder(dir) : openFolder(dir)
   const lock = lockFolder(folder, 'start')
   let monitor: ProbeServer | undefined
+  let redact = createRedact({})
   try {
     const settings = enclave
       ? await enclave.applyEnclaveConfig(folder, enclave.config, process.env)
       : withStartOptions(withFlags(readSettings(folder), values), values.monitor, process.env)
+    redact = createRedact(settings.rpc)
     // The operator has no shell, so the log is the only place that shows the address, which an admin must add.
     if (enclave) log('notice', `The node ${folder.signer.address} starts in an enclave. That is experimental.`)
     const claim = await enclave?.requestClaim(enclave.socket, folder)
@@ -75,7 +78,7 @@ export async function start(args: string[]): Promise<number> {
   } catch (error) {
     // The command’s own error output does not reach an enclave’s operator.
     const { message, remedy } = Fault.from(error)
-    if (enclave) log('error', `The node has stopped: ${message} ${remedy}`)
+    if (enclave) log('error', redact(`The node has stopped: ${message} ${remedy}`))
     throw error
   } finally {
     monitor?.close()
