@@ -1,4 +1,10 @@
-import { listProposedConsequences, type ProposedConsequence, sharedTexts, splitFirstSentence } from '@/engine/analysis/consequences'
+import {
+  listProposedConsequences,
+  listReplacementConsequences,
+  type ProposedConsequence,
+  sharedTexts,
+  splitFirstSentence,
+} from '@/engine/analysis/consequences'
 import { harmOf, type OwnerAct, readBundle } from '@/engine/core'
 import { createLruCache, type ProposalView } from '@/engine/server'
 import { termsWarnings } from '../deployments/warnings/terms-warnings'
@@ -26,6 +32,6 @@ export function consequencesOf(
         const words = code === 'demo_data' ? { result: sharedTexts.demoData, cause: first } : { result: first, cause: rest }
         return { harm: harmOf(code), ...words, needsAcceptance: true, isFromInstallation: true }
       })
-    return [...listProposedConsequences(act.deployment, { was, now }, named), ...confirmed]
+    return [...listReplacementConsequences(act, was.terms), ...listProposedConsequences(act.deployment, { was, now }, named), ...confirmed]
   })
 }

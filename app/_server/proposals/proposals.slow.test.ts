@@ -207,7 +207,13 @@ test('a new owner gets what the former key has not changed, and that key loses i
   const thief = new Visitor()
   await thief.does('signInByWallet', await proofBy(owner))
 
-  await approveFully(await ada.does('createProposal', { body: (await draftVersion(id, keyed, heir)).body }))
+  const withUnused = withSettings('fetch', { headers: { 'x-key': '{secret:UNUSED}' } })
+  expect(await ada.tries('createProposal', { body: (await draftVersion(id, withUnused, heir)).body })).toBe('secret_missing')
+  const changed = withSettings('fetch', { headers: { 'x-other': '{secret:NEEDED}' } })
+  const mixed = await ada.does('createProposal', { body: (await draftVersion(id, changed, heir)).body })
+  const [warning] = (await outsider.does('getProposal', { params: { id: mixed.id } })).consequences
+  expect(warning).toMatchObject({ needsAcceptance: true, result: expect.stringContaining('also changes') })
+  expect(await approveFully(mixed)).toMatchObject({ status: 'applied' })
   expect(await engine.openSecrets(heir.owner, ['NEEDED', 'UNUSED'])).toMatchObject([{ name: 'NEEDED', value: 'sk-original' }])
   expect(await engine.listDestinations(heir.owner)).toMatchObject([{ deployment: id }])
   expect((await engine.viewBudgets(budget.chain)).budgets).toContainEqual({ ...budget, subject: heir.owner })

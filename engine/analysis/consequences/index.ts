@@ -2,7 +2,12 @@
 
 export { type Consequence, type ConsequenceText, consequenceKey, splitFirstSentence } from './consequence'
 export { changesWriter, listFeedChanges } from './feed-changes'
-export { listProposedConsequences, listRehearsedConsequences, type ProposedConsequence } from './list-proposed-consequences'
+export {
+  listProposedConsequences,
+  listRehearsedConsequences,
+  listReplacementConsequences,
+  type ProposedConsequence,
+} from './list-proposed-consequences'
 export { listUpgradeConsequences } from './list-upgrade-consequences'
 export { STATE_CODES } from './lost-state'
 export { listRehearsedDifference, listWeakCommittee } from './risky-data'

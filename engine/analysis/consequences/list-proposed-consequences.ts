@@ -1,6 +1,7 @@
 import { type Hex, keccak256, stringToHex } from 'viem'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
-import type { DeploymentTerms } from '../../protocol/deploy/act'
+import type { DeploymentTerms, TermsAct } from '../../protocol/deploy/act'
+import { changesMoreThanOwner } from '../../protocol/deploy/approvers/check-replacement'
 import { HARMS, type Harm, isSevere } from '../../protocol/deploy/harm'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { feedAttributeKey } from '../../protocol/polkadot/feed-value'
@@ -59,6 +60,10 @@ export function listProposedConsequences(deployment: Hex, { was, now }: SignedVe
   const distinct = [...new Map(all.map(forApprover).map((one) => [consequenceKey(one), one])).values()]
   return distinct.sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm))
 }
+
+/** The app and `phat` replace only the owner, but other programs may change more in the same act. Approvers must accept that. */
+export const listReplacementConsequences = (act: TermsAct, replaced: DeploymentTerms): ProposedConsequence[] =>
+  changesMoreThanOwner(act, replaced) ? [{ ...forApprover(asDataRisk(texts.moreThanOwner)), needsAcceptance: true }] : []
 
 /** Returns what the installation’s rehearsal adds to a proposal’s consequences. */
 export const listRehearsedConsequences = (rehearsal: Rehearsal): ProposedConsequence[] =>

@@ -43,6 +43,10 @@ export const consequenceTexts = {
     [...causes.slice(0, 2), ...(causes.length > 2 ? ['“What changes” lists the rest.'] : [])].join(' '),
   unknownBrick: ({ brick, version }: { brick: string; version: number }) =>
     `This release of Phat Bricks has no brick ${brick}, version ${version}.`,
+  moreThanOwner: {
+    result: 'This replacement of the owner also changes the workflow or its terms.',
+    cause: 'A replacement needs no other change, and anyone can propose one. Read all of “What changes”.',
+  },
   notCompared: {
     result: 'This version may break consumers in ways that are not listed here.',
     cause: 'The running workflow no longer compiles, so the two cannot be compared.',

@@ -60,7 +60,7 @@ function replacementLines(act: Review['act']): string[] {
   const { approvers, bundleId } = act.terms
   const operators = operatorsOf(act.terms)?.map(({ name, address }) => `${address} (${JSON.stringify(name)})`)
   return [
-    'This replacement follows a withheld version, and sets ALL terms. Nodes refuse it unless they run these:',
+    'This replacement comes without the running bundle, and sets ALL terms. Approve it only if you expect these:',
     `  Operators: ${operators?.join(', ') ?? 'simulated workers'}`,
     `  Approvers: ${approvers ? `${approvers.threshold} of ${approvers.keys.map((key) => addressOf(key)).join(', ')}` : 'none'}`,
     `  Bundle: ${bundleId}`,

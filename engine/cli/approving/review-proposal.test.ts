@@ -74,6 +74,26 @@ test('a review begins with an abandoned feed, which it finds from the signed ver
   expect(reviewLines(review, undefined).slice(0, 5).join('\n')).toMatch(/Breaks consumers: .* will keep its last value forever/)
 })
 
+test.each([
+  [{}, false],
+  [{ stakePha: 2 }, false],
+  [{ stateFrom: 0 }, true],
+  [{ approvers: approversNamed(1, 'A') }, true],
+])('a replacement of the owner with %j verifies, and has a warning to accept: %s', async (change, isWarned) => {
+  const next = { ...terms, ...change }
+  const fields = upgradeFieldsOf({ ...running, earlierActs: [] }, { owner: heir.key, nextNonce: 0 }, next)
+  const signed = sign({ action: 'upgrade', deployment: id, terms: next, ...fields }, heir)
+  const { consequences } = await reviewProposal({ signed, running })
+  expect(consequences.some(({ result, needsAcceptance }) => needsAcceptance && result.includes('also changes'))).toBe(isWarned)
+})
+
+test('a review survives bricks that this release lacks', async () => {
+  const steps = bundle.content.plan.steps.map((step) => ({ ...step, version: 99 }))
+  const newer = readBundle(canonicalJson({ ...bundle.content, plan: { steps } }))
+  const { consequences } = await reviewProposal({ signed: upgrade(second, { bundleId: newer.id }), bundle: newer.text, running })
+  expect(consequences[0]).toMatchObject({ needsAcceptance: true, cause: expect.stringContaining('has no brick') })
+})
+
 test('a review warns about a repeated reset of the state, and about other approvers', async () => {
   const signed = upgrade(second, { stateFrom: 0, approvers: approversNamed(1, 'A') })
   expect(reviewLines(await reviewProposal({ signed, running }), undefined).filter((line) => line.startsWith('WARNING'))).toEqual([

@@ -61,11 +61,12 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
     const next = versionOf(upgrade, bundle ?? running.bundle)
     const replaced = lacksRunningBundle ? { ...next, act: runningAct } : versionOf(runningAct, running.bundle)
     const differences = compareVersions(replaced, next)
-    const { listProposedConsequences } = await import('../../analysis/consequences')
+    const { listProposedConsequences, listReplacementConsequences } = await import('../../analysis/consequences')
     const was = { terms: runningAct.terms, content: replaced.bundle.content }
+    const now = { terms: upgrade.terms, content: next.bundle.content }
     return {
       differences,
-      consequences: listProposedConsequences(deployment, { was, now: { terms: upgrade.terms, content: next.bundle.content } }),
+      consequences: [...listReplacementConsequences(upgrade, was.terms), ...listProposedConsequences(deployment, { was, now })],
     }
   }
   const earlierApprovers = keyChanges.findLast((change) => change.act.nonce < runningAct.nonce)?.act

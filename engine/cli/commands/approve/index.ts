@@ -2,7 +2,6 @@ import { parseArgs } from 'node:util'
 import { Fault } from '../../../../bricks/kit'
 import { type Approval, approvalSchema } from '../../../protocol/deploy/act'
 import { approvalMessage, isApproval } from '../../../protocol/deploy/approvers/approval'
-import { checkOnlyOwnerChanges } from '../../../protocol/deploy/approvers/check-replacement'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { addressOf } from '../../../protocol/deploy/owner-key'
 import { operatorsOf } from '../../../protocol/deploy/terms'
@@ -176,12 +175,10 @@ function readGivenApproval({ key, signature }: { key?: string; signature?: strin
 }
 
 /** Members do not check an upgrade’s expiry, so this machine’s clock decides whether a signature is still wanted. @throws {Fault} */
-function checkOpen(state: ProposalState | undefined, { act, running, lacksRunningBundle }: Review): void {
+function checkOpen(state: ProposalState | undefined, { act }: Review): void {
   const remedy = 'If the change is still wanted, ask the owner to propose it again.'
   if (state && state.status !== 'pending' && state.status !== 'approved')
     throw new Fault('proposal_ended', oneLine(`The proposal takes no more approvals, because its status is ${state.status}.`), { remedy })
-  // A file may follow a withheld version, and keep the terms that the nodes run. Each node checks those.
-  if (state || !lacksRunningBundle) checkOnlyOwnerChanges(act, running.act)
   if (act.expiryMs <= Date.now()) throw new Fault('act_expired', `The proposal expired at ${formatTime(act.expiryMs)}.`, { remedy })
 }
 

@@ -2,7 +2,6 @@ import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { DeploymentRecord } from '../../../interfaces'
 import { APPROVER_LIMITS, type SignedAct } from '../../../protocol/deploy/act'
 import { checkAgainstKeys, type DeploymentKeys } from '../../../protocol/deploy/approvers/authorize'
-import { checkOnlyOwnerChanges } from '../../../protocol/deploy/approvers/check-replacement'
 import type { UpgradeBase } from '../../../protocol/deploy/approvers/draft-upgrade'
 import { approversOf, formerOwnerOf, isKeyChange, NONCE_WINDOW, nonceLimitOf, pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { termsActRef } from '../../../protocol/deploy/transfer'
@@ -54,7 +53,6 @@ export async function checkKeyChange(
   if (act.replaces && canonicalJson(act.replaces) !== canonicalJson(termsActRef(version.signedAct.act)))
     throw outdatedFault('The deployment has got another version since this one was signed.')
   if (!act.keyChange) return keys
-  checkOnlyOwnerChanges(act, version.signedAct.act)
   const { earlierActs } = act.keyChange
   const sinceNonce = before.keyChanges?.at(-1)?.act.nonce ?? -1
   const missing = (await loadNeededActs(deps, before)).find((one) => one.act.nonce > sinceNonce && !earlierActs.includes(pinOf(one)))

@@ -22,14 +22,18 @@ export async function inheritSecrets(
   { content }: Bundle,
 ): Promise<SealedSecret[]> {
   const { store, vault, catalogue } = deps
-  const { createdMs } = (await loadVersion(deps, before.id, before.version)).version
+  const running = await loadVersion(deps, before.id, before.version)
+  const { createdMs } = running.version
   const [former, own] = [await store.secrets(before.owner), await store.secrets(owner)]
   const isLacking = ({ name }: { name: string }) => !own.some((secret) => secret.name === name)
   const inherited = new Map<string, SealedSecret>()
   const inherit = (name: string, value: string, hosts: readonly string[]) =>
     inherited.set(name, vault.seal(value, { owner, name, hosts: [...hosts] }))
 
+  // A replacement with another workflow must not obtain the former owner’s other secrets by naming them.
+  const inUse = secretNeeds(running.bundle.content, catalogue, operatorsOf(running.terms) && 'installation')
   for (const { name } of secretNeeds(content, catalogue, operatorsOf(terms) && 'installation').filter(isLacking)) {
+    if (!inUse.some((one) => one.name === name)) continue
     const secret = former.find((one) => one.name === name)
     if (secret && secret.updatedMs > createdMs)
       throw new Fault(

@@ -217,12 +217,10 @@ test('simulated workers go on after approvers are added, and after the owner is 
   feed = await receiverOf(base, id)
   count = 1
   await deploy(simulated, await signVersion(simulated, first, graph, drawn))
-  const byHeir = async (change) =>
-    deploy(simulated, approvedBy(await signVersion(simulated, heir, graph, { ...drawn, ...change }), 'A', 'B'))
-  const larger = { committee: { n: 7, minConfidence: 5 } }
-  for (const change of [larger, { stateFrom: 0 }]) await expect(byHeir(change)).rejects.toThrow('also changes')
-  await byHeir({})
-  await byHeir(larger)
+  await deploy(
+    simulated,
+    approvedBy(await signVersion(simulated, heir, graph, { ...drawn, committee: { n: 7, minConfidence: 5 } }), 'A', 'B'),
+  )
   await expectNextCount(simulated, heir)
   expect(await engine.getDeployment(id)).toMatchObject({ owner: heir.key })
 })
