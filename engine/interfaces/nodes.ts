@@ -109,6 +109,8 @@ export interface RecoveryContent {
   keyChanges: SignedAct[]
   /** The whole list. */
   latestCalls: LatestCall[]
+  /** Its rank is the nonce of an act with a form’s values for a feed. */
+  formValues: null
 }
 
 /** The calls in one slot of one version, or the call of one retry, with the time of the newest value that was signed for the same write. */

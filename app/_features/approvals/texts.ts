@@ -33,7 +33,7 @@ export function explainAct(act: OwnerAct): string {
     case 'run':
       return `The deployment runs once, ${act.values ? 'with the values below' : 'outside its schedule'}. It is a real run, with its writes, calls and messages.`
     case 'release':
-      return `Values in these ranges pass the jump limit until ${formatUtc(act.untilMs)}. Compare them with a source of your own.`
+      return `Values in these ranges pass the jump limit until ${formatUtc(act.untilMs)}, and one run may start at once. Compare the ranges with a source of your own.`
     case 'retry':
       if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
       return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`

@@ -213,3 +213,11 @@ test.each([
 ])('an offline replacement is refused with %s', async (_, signedAct, others, reason) => {
   await expect(findOfflineBase({ signedAct, keyChanges }, others)).rejects.toThrow(reason)
 })
+
+test('a release is reviewed only against the version that it names', async () => {
+  const ranges = [{ node: 'limit', name: 'BTC/USD', min: '35', max: '100' }]
+  const review = (termsNonce: number) =>
+    reviewProposal({ signed: sign({ action: 'release', nonce: 9, deployment: id, termsNonce, ranges, untilMs: 0 }), running })
+  expect(reviewLines(await review(second.act.nonce), undefined).join('\n')).toContain('through the jump limit')
+  await expect(review(8)).rejects.toThrow('another version')
+})

@@ -47,7 +47,8 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
   const { approvers } = runningAct.terms
   if (!approvers) throw invalidFault('The running version has no approvers.')
   const named = act.action === 'upgrade' ? act.replaces : act.action === 'transfer' ? act.termsAct : termsActRef(runningAct)
-  if (act.nonce <= runningAct.nonce || canonicalJson(named ?? null) !== canonicalJson(termsActRef(runningAct)))
+  const isOtherRelease = act.action === 'release' && act.termsNonce !== runningAct.nonce
+  if (isOtherRelease || act.nonce <= runningAct.nonce || canonicalJson(named ?? null) !== canonicalJson(termsActRef(runningAct)))
     throw invalidFault('The owner signed it for another version than the one that is shown as running.')
   checkAgainstKeys(signed, { owner: act.owner, keyChanges: isKeyChange(act) ? [...keyChanges, signed] : keyChanges })
   // An approver recognises a deployment by its name. A new version may rename it, which is then listed as a difference.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chooseRanges } from './release-values'
+import { chooseRanges, servesRequest } from './release-values'
 
 const limits = [
   { node: 'a', name: 'BTC / USD', held: { reference: '100', value: '70' } },
@@ -20,3 +20,10 @@ test.each([
   [{ pair: ['WTI=1,5..2'] }, 'has no Jump limit'],
   [{ margin: '100' }, 'below 100'],
 ])('%j is refused', (options, message) => expect(() => choose(options)).toThrow(message))
+
+test('an open proposal serves a repeated command while it covers the held value', () => {
+  const heldAt = (value: string) => [{ node: 'limit', name: 'BTC/USD', held: { reference: '100', value } }]
+  const earlier = { ranges: chooseRanges(heldAt('70'), {}) }
+  expect(['70', '62', '34'].map((value) => servesRequest(earlier, heldAt(value), {}))).toEqual([true, true, false])
+  expect(['50', '10'].map((margin) => servesRequest(earlier, heldAt('70'), { margin }))).toEqual([true, false])
+})

@@ -1,4 +1,4 @@
-import { Fault } from '../../../bricks/kit'
+import { canonicalJson, Fault } from '../../../bricks/kit'
 import { DEFAULT_MARGIN_PERCENT, isReleased, MARGIN_PERCENT, rangeOfJump } from '../../../bricks/kit/numbers/released-range'
 import { RELEASE_LIMITS, type ReleaseAct } from '../../protocol/deploy/act'
 import { formatTime } from '../../protocol/deploy/format-time'
@@ -46,6 +46,24 @@ export function chooseRanges(
   })
 }
 
+/** Whether an earlier release serves a repeated command. Default ranges follow the prices, so it only has to cover the held values. */
+export function servesRequest(earlier: Pick<ReleaseAct, 'ranges'>, limits: ReplyOf<'planRelease'>['limits'], options: Options): boolean {
+  const wanted = chooseRanges(limits, options)
+  if (options.margin !== undefined || options.pair?.some((text) => WITH_RANGE.test(text)))
+    return canonicalJson(earlier.ranges) === canonicalJson(wanted)
+  const isCovered = (id: string) =>
+    limits.some(
+      ({ node, held }) =>
+        node === id &&
+        held &&
+        isReleased(
+          held.value,
+          earlier.ranges.find((range) => range.node === id),
+        ),
+    )
+  return earlier.ranges.length === wanted.length && wanted.every(({ node }) => isCovered(node))
+}
+
 /** Releases held values, or proposes that to the approvers. Returns the exit code. */
 export async function releaseValues(client: Client, signer: Signer, selected: Selected, options: Options): Promise<number> {
   const { id } = selected
@@ -74,7 +92,18 @@ export async function releaseValues(client: Client, signer: Signer, selected: Se
       untilMs,
       ...(values && { values }),
     })
-    if (proposeAct) return printProposed(await proposeAct(), json, { id, ranges, untilMs })
+    if (proposeAct) {
+      for (const proposal of (await client.listProposals({ params: { id } })).proposals) {
+        const { act } = proposal.signed
+        if (act.action !== 'release' || act.untilMs <= Date.now() || !servesRequest(act, limits, options)) continue
+        const isAsLong = Math.abs(act.untilMs - proposal.createdMs - durationMs) <= 2 * MINUTE_MS
+        if (!isAsLong || canonicalJson(act.values ?? null) !== canonicalJson(values ?? null)) continue
+        say('Nothing was signed, because an open proposal already has these ranges:')
+        for (const { name, min, max } of act.ranges) say(`${name}: ${min} to ${max}`)
+        return printProposed(proposal, json, { id, ranges: act.ranges, untilMs: act.untilMs })
+      }
+      return printProposed(await proposeAct(), json, { id, ranges, untilMs })
+    }
     const { runId } = await client.releaseValues(sign()).catch((cause: unknown) => {
       // Signing again after a lost reply could start a second run.
       if (!isTransient(cause)) throw cause

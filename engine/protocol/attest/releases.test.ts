@@ -33,6 +33,7 @@ Account: ${owner}
 Deployment:
 ${deployment.slice(0, 34)}
 ${deployment.slice(34)}
+It can start one run
 Only for the version of act 1
 Brick of range 1: "a"
 Brick of range 2: "b"

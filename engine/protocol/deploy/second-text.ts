@@ -125,6 +125,7 @@ const valueLines = ({ name, type, value }: TypedValue): string[] => [`Field ${na
 const rangeLine = ({ name, min, max }: ReleaseAct['ranges'][number]): string => `${quoted(name).join(' ')}: ${min} to ${max}`
 
 const releaseLines = ({ termsNonce, ranges }: ReleaseAct): string[] => [
+  'It can start one run',
   `Only for the version of act ${termsNonce}`,
   ...ranges.map(({ node }, at) => `Brick of range ${at + 1}: ${quoted(node).join(' ')}`),
 ]

@@ -20,6 +20,7 @@ import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { createIdentityMemo } from './identity-memo'
 import { openNodeSecrets, openSecrets, tokensOf } from './open-secrets'
+import { checkNewestValues } from './queue/check-newest-values'
 import { checkRetriedCall } from './queue/verify-retry'
 import { readSettled } from './read-settled'
 import { keepRun } from './recovery/keep'
@@ -47,6 +48,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   const settled = await readSettled(task, verified, deps)
   const key = `${run.id}/${worker.address}`
   await checkAwaitedChain(key, deps)
+  if ('node' in deps) await checkNewestValues(task, bundle, deps)
   const startedMs = deps.clock.monotonicMs()
   const baseHttp = (await httpWithSecrets(task, verified, deps)).using(tokensOf(task, deps))
   const http = withQueueBudget(baseHttp, bundle.content.limits.timeMs, () => deps.clock.monotonicMs())

@@ -7,6 +7,7 @@ import { stoppedByAdmin } from '../runs/admin-stop'
 import { requireTrigger } from '../runs/bundle-start'
 import { newRun } from '../runs/new-run'
 import { type ActDeps, actReplayedFault, checkName, type DeploymentAct, notRunning, requireAuthorized } from './admit-act'
+import { checkValuesOrder } from './checks/check-values-order'
 import type { CachedDeployment } from './deployment-cache'
 
 /**
@@ -19,6 +20,7 @@ export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: D
   const { id, name, version } = await requireAuthorized(found?.deployment ?? null, signed, runAct)
   checkName(runAct, name)
   const { trigger, exclusive } = checkManualStart(found)
+  await checkValuesOrder(deps, runAct, version)
   const atMs = deps.clock.nowMs()
   const triggerKey = actKey(signed.act.nonce)
   const start = { deployment: id, version, triggerKey, input: inputOfRun(trigger, atMs, runAct), dueMs: atMs, atMs }

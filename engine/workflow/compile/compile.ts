@@ -157,7 +157,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     ...checkUpkeepTarget(resolved, original.meta.targets),
     ...checkReadBeforeCall(validNodes, original.meta.targets),
     ...checkStoppedReference(resolved),
-    ...checkUntrackedWrites(resolved),
+    ...checkUntrackedWrites(resolved, original.meta.targets),
     ...checkOptionalValues(validNodes, loops.of),
     ...checkUnused(resolved),
   )

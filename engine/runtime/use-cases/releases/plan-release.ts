@@ -3,6 +3,7 @@ import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { DeploymentRecord } from '../../../interfaces'
 import { namedHoldersOf } from '../../../protocol/attest/holders'
 import { explainInvalidRelease } from '../../../protocol/attest/releases'
+import { writeTrackersOf } from '../../../protocol/attest/write-trackers'
 import { stateKindOf } from '../../../protocol/delivery/state-kind'
 import type { ReleaseAct } from '../../../protocol/deploy/act'
 import { RELEASES } from '../../../protocol/deploy/features'
@@ -12,6 +13,7 @@ import { inputOfRun, triggerOf } from '../../../protocol/schedule/due'
 import { requireTrigger } from '../../runs/bundle-start'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import { notRunning } from '../admit-act'
+import { checkValuesOrder } from '../checks/check-values-order'
 import type { CaseDeps } from '../deps'
 
 const HOUR_MS = 3_600_000
@@ -39,7 +41,10 @@ export async function planRelease(deps: CaseDeps, id: Hex): Promise<ReleasePlan>
   const heldValues = heldValuesOf(holders, (await store.state(id)).values)
   const held = new Map(heldValues.map(({ node, value, reference }) => [node, { value, reference }]))
   const { delivery, watch, scheduledOnly, form } = requireTrigger(triggerOf(content, catalogue, id))
-  const isRunnable = deployment.status === 'running' && !delivery && !watch && !scheduledOnly
+  // A call that no hold has blocked was already made, and an extra run would pay it again.
+  const blocked = writeTrackersOf(content.plan.steps, catalogue).filter((tracker) => held.has(tracker.id))
+  const repeatsCall = content.settlements.some(({ node, feed }) => !feed && !blocked.some(({ outputs }) => outputs.includes(node)))
+  const isRunnable = deployment.status === 'running' && !repeatsCall && !delivery && !watch && !scheduledOnly
   const values = isRunnable && form && held.size > 0 ? await repeatableValues(deps, loaded) : undefined
   const startsRun = isRunnable && (!form || values !== undefined)
   return {
@@ -88,6 +93,7 @@ export async function checkRelease(deps: CaseDeps, { id, version }: DeploymentRe
   // Repeating a form’s older values would undo their correction.
   if (act.values && canonicalJson(act.values) !== canonicalJson(plan.values ?? null))
     throw unfitFault('The release would repeat values of the form that are no longer held.')
+  await checkValuesOrder(deps, act, version)
   const trigger = requireTrigger(triggerOf(content, deps.catalogue, id))
   return plan.startsRun && (!trigger.form || act.values) ? { input: inputOfRun(trigger, atMs, act) } : undefined
 }

@@ -141,10 +141,22 @@ test('a release runs a form’s held values again, unless they have been correct
   await enter('100')
   await enter('7')
   const mistaken = await feed.draft()
+  const late = feed.sign({ values: mistaken.act.values })
   await enter('70')
+  await expect(feed.send(late)).rejects.toThrow('has newer values')
   await expect(feed.send(mistaken)).rejects.toThrow('no longer held')
   await settle((await feed.send(await feed.draft())).run)
   await expect.poll(feed.onChain).toEqual([70])
+})
+
+test('a release starts no run that would repeat a call beside the limit', async () => {
+  const graph = pairsGraph(1)
+  const config = { mode: 'function', signature: 'pay(uint256 value)', decimalsOf: { value: 8 } }
+  const nodes = [...graph.nodes, { ...limit, id: 'pay', brick: 'contract-write', version: 4, config }]
+  const chain = 'eip155:31337'
+  const targets = { feed0: [{ chain, contract: 'feed' }], pay: [{ chain, contract: `0x${'11'.repeat(20)}` }] }
+  const { id } = await open({ ...graph, nodes, wires: [...graph.wires, wire('agree', 'pay')] }, { ...secondGeneration(OPERATORS), targets })
+  expect(await engine.planRelease(id)).toMatchObject({ startsRun: false })
 })
 
 test('a release applies to a webhook’s next message, ends with its version, and needs upgraded nodes', async () => {

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { catalogue, type Node, workflow } from '../../../analysis/backtest/workflows.fixture'
 import { compile } from '../compile'
 
-function warnedWrites(nodes: Record<string, Node>, wires: string[]) {
+function warnedWrites(nodes: Record<string, Node>, wires: string[], targets = {}) {
   const graph = workflow({ a: ['feed-write'], b: ['feed-write'], ...nodes }, ['agree.value first.value', 'first.value a.value', ...wires])
-  const { compiled, diagnostics } = compile(graph, catalogue)
+  const { compiled, diagnostics } = compile({ ...graph, meta: { ...graph.meta, targets } }, catalogue)
   expect(compiled).toBeTruthy()
   return diagnostics.flatMap(({ code, node }) => (code === 'write_not_tracked' ? node : []))
 }
@@ -13,6 +13,8 @@ test('a write gets a warning if its delivery would count for a brick that it doe
   expect(warnedWrites({ first: ['once'] }, ['agree.value b.value'])).toEqual(['b'])
   const limits: Record<string, Node> = { first: ['jump-limit'], second: ['jump-limit'] }
   expect(warnedWrites(limits, ['agree.value second.value', 'second.value b.value'])).toEqual([])
+  const custom = { b: [{ chain: 'eip155:31337', contract: `0x${'11'.repeat(20)}` }] }
+  expect(warnedWrites(limits, ['agree.value second.value', 'second.value b.value'], custom)).toEqual(['a'])
   const call: Node = ['contract-write', { mode: 'function', signature: 'pay(uint256 value)', decimalsOf: { value: 8 } }]
   expect(warnedWrites({ ...limits, b: call }, ['agree.value second.value', 'second.value b.value'])).toEqual(['a'])
 })

@@ -1,4 +1,6 @@
 import type { Diagnostic } from '../../graph/diagnostic'
+import type { Graph } from '../../graph/graph'
+import { ownEntryOf } from '../../graph/of-node'
 import type { ResolvedNode } from '../resolve'
 import { nodesBefore } from './nodes-before'
 
@@ -6,7 +8,7 @@ import { nodesBefore } from './nodes-before'
  * Warns of a write that does not depend on a brick which tracks what was written. A run’s state is signed and stored as a whole, so the
  * delivery of that write also stores the tracker’s value as written. Code: `write_not_tracked`.
  */
-export function checkUntrackedWrites(nodes: readonly ResolvedNode[]): Diagnostic[] {
+export function checkUntrackedWrites(nodes: readonly ResolvedNode[], targets: Graph['meta']['targets']): Diagnostic[] {
   const trackers = nodes.filter(({ brick }) => brick.state?.afterWrite)
   if (trackers.length === 0) return []
   const writes = nodes.flatMap((write) => (write.brick.kind === 'settle' ? { write, before: nodesBefore(write, nodes) } : []))
@@ -16,10 +18,12 @@ export function checkUntrackedWrites(nodes: readonly ResolvedNode[]): Diagnostic
     nodes.every(({ brick }) => !brick.stateful || brick.state?.reads === 'settled') &&
     writes.some(({ before }) => before.some(({ brick }) => brick.state?.afterWrite))
   if (isStateDropped) return []
+  const isFeed = ({ node, brick }: ResolvedNode) =>
+    brick.settle?.feed && (ownEntryOf(targets, node.id) ?? []).every(({ contract }) => contract === 'feed')
   // A limit’s reference is the last value that was signed for its own feeds, whether or not that arrives. No other delivery changes that.
   const countsWhenSigned = (tracker: ResolvedNode) => {
     const own = writes.filter(({ before }) => before.includes(tracker))
-    return tracker.brick.flow?.hold && own.length > 0 && own.every(({ write }) => write.brick.settle?.feed)
+    return tracker.brick.flow?.hold && own.length > 0 && own.every(({ write }) => isFeed(write))
   }
   const awaitingDelivery = trackers.filter((tracker) => !countsWhenSigned(tracker))
   return writes.flatMap(({ write, before }): Diagnostic[] => {
