@@ -31,6 +31,7 @@ test.each([
   ['webhook call', { end: 'skipped' }, 0],
   ['webhook call', { end: 'skipped', run: { status: 'due' } }, 1],
   ['webhook call', { end: 'skipped', run: { status: 'observing' } }, 1],
+  ['webhook call', { end: 'skipped', run: { status: 'attesting' }, why: { ...why, code: 'already_handled' } }, 1],
   ['webhook notify', { results: '' }, 1],
   ['chain-event call', { why: { code: 'block_replaced' } }, 0],
   ['new-block call', { watch: 'block' }, 0],

@@ -109,7 +109,7 @@ function itemOfTrigger(facts: EndFacts): NewOpenItem | undefined {
 function itemOfUnsignedRun({ run, end, why, policy, watch, hasEffectSteps, isFromBackup }: EndFacts): NewOpenItem | undefined {
   // The next scheduled run or block replaces this one.
   if (!hasOwnInput(run) || (watch === 'block' && run.act === null)) return undefined
-  const isFiltered = end === 'skipped' && run.status !== 'due' && run.status !== 'observing'
+  const isFiltered = end === 'skipped' && run.status !== 'due' && run.status !== 'observing' && why.code !== 'already_handled'
   if (end === 'settled' || end === 'cancelled' || isFiltered || why.code === 'block_replaced') return undefined
   const [write] = policy.writes
   const isForgotten = (policy.state === 'none' || policy.state === 'last_write') && !hasEffectSteps
