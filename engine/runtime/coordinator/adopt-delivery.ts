@@ -99,7 +99,8 @@ async function readSignatures(
   const packed = String(decodeFunctionData({ abi: [settle], data: tx.data }).args.at(-1))
   return (packed.slice(2).match(/.{130}/g) ?? []).flatMap((bytes): Attestation[] => {
     const signature: Hex = `0x${bytes}`
-    const worker = recover(digest, signature)
+    const signer = recover(digest, signature)
+    const worker = run.prepared.committee.members.find(({ address }) => address === signer)?.address
     return worker ? [{ run: run.id, worker, slot, digest, signature }] : []
   })
 }

@@ -17,6 +17,7 @@ import {
   withRun,
   withState,
 } from '../task.fixture'
+import { countersignCall, readCalls } from './calls'
 
 const payout = taskOf('named', payoutBundle)
 const task = withState(payout, 4)
@@ -90,4 +91,24 @@ test.each(['attestOutcome', 'attest'])('%s signs one run for a block number, eve
   const sign = (run) => verdictOf(member[request](run, proposalOf(run)))
   expect(await sign(first)).toBe(ACCEPTED)
   expect(await sign(second)).toBe(`This worker has already signed the same event in run ${first.run.id}.`)
+})
+
+test('a node keeps no call of a second outcome for the same observations', async () => {
+  const deps = nodeDeps()
+  await attestOutcome(task, deps)
+  const signedAct = upgradeOf(payout, 2, { validityMs: payout.signedAct.act.terms.validityMs + 1_000 })
+  expect(await attestOutcome({ ...task, signedAct }, deps)).toBe(ACCEPTED)
+  expect((await readCalls(task.deployment.id, undefined, deps)).calls).toHaveLength(1)
+})
+
+test('a node countersigns its own call whatever its run is bound to, but only after its own clock shows the expiry', async () => {
+  const [first, deps] = [nodeDeps(), nodeDeps()]
+  await attestOutcome(task, first)
+  const { address } = deps.node.signer
+  const [record] = await first.journal.kept(task.deployment.id, address, 'call', 1)
+  await deps.journal.keep(task.deployment.id, address, 'call', record, NOW_MS)
+  await deps.journal.sign(task.run.id, address, word('a set with a release'), [], NOW_MS)
+  deps.chains.get(CHAIN).final = async () => ({ timeMs: NOW_MS + epochMs })
+  expect(await countersignCall(task, record.content, deps)).toBeNull()
+  expect(await countersignCall(task, record.content, { ...deps, clock: nodeDeps(NOW_MS + epochMs).clock })).toMatch(/^0x/)
 })

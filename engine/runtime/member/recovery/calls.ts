@@ -40,6 +40,8 @@ export async function keepCalls(
     const [write] = writePoliciesOf(policy, one)
     if (!write || write.isFeed) continue
     const { chain, anchor, payload, report, digest } = one
+    // The same observations give other calls under other terms, and the journal holds only the first outcome.
+    if (!signed.some((own) => own.digest === digest || own.digest === outcome.outcomeDigest)) continue
     const isRepeated = policy.state === 'guard' || write.isLatestValue
     const hasUpload = stepsBeforeSettlement(catalogue, bundle).length > 0
     const content: KeptCall = {
@@ -87,7 +89,7 @@ export async function countersignCall(
 ): Promise<Hex | null> {
   const { journal, node, clock, recover } = deps
   const { address } = node.signer
-  const { deployment, run, slot, setHash, observedAt } = call.report
+  const { deployment, run, slot, setHash, observedAt, validUntil } = call.report
   // A lost journal may have held another report for this slot, and signing both would be equivocation.
   if (deployment !== id || !('terms' in act) || Number(observedAt) < node.journalSinceMs + MAX_SKEW_MS) return null
   const digest = digestOf(call)
@@ -95,8 +97,14 @@ export async function countersignCall(
   const [own] = await journal.kept(id, address, 'call', 1, [major, minor + 1])
   const signers = signersOfReport(call, recover)
   const isVouchedFor = (operatorsOf(act.terms) ?? []).filter((one) => signers.includes(one.address)).length > quorumOfTerms(act.terms).f
-  if (!isVouchedFor && (!own || digestOf(own.content) !== digest)) return null
+  const isOwn = own !== undefined && digestOf(own.content) === digest
+  if (!isVouchedFor && !isOwn) return null
+  // This signature bypasses the state log, so an RPC node alone must not decide that the report has expired.
+  if (clock.nowMs() <= Number(validUntil)) return null
   if (!(await targetReaderOf(deps, call.chain)?.hasExpired(deliveryOfCall(call)))) return null
-  const { standing } = await journal.sign(run, address, setHash, [{ slot, digest, signature: node.signer.sign(digest) }], clock.nowMs())
+  const sign = (binding: Hex) => journal.sign(run, address, binding, [{ slot, digest, signature: node.signer.sign(digest) }], clock.nowMs())
+  const first = await sign(setHash)
+  // A run with a release is bound to more than its set.
+  const { standing } = isOwn && first.bound !== setHash ? await sign(first.bound) : first
   return standing.find((one) => one.digest === digest)?.signature ?? null
 }
