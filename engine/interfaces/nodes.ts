@@ -22,7 +22,8 @@ export interface OwnerRecallTask {
  * Asks a node for one deployment with its state. Only the deployment’s home may send it. The node first records `deployment.transfer` and
  * `newestAct`, so a result also confirms a transfer, a pause or a close. Acts that are older than the node’s are not an error.
  */
-export interface DeploymentRecallTask extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct' | 'ciphertexts' | 'watermarkMs'> {
+export interface DeploymentRecallTask
+  extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct' | 'ciphertexts' | 'watermarkMs' | 'failedMs'> {
   /** The bundle of `signedAct`, which the node then keeps even if that version has never run. */
   bundleText?: string
   /** With the bundle, for a node that has the feature `state-copies`: what it would otherwise learn from the next run. */
@@ -46,7 +47,8 @@ export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 }
 
 /** What a node keeps of a deployment. The receiver must verify all of it. */
-export interface RecalledDeployment extends Pick<MemberTask, 'signedAct' | 'newestAct' | 'bundleText' | 'ciphertexts' | 'watermarkMs'> {
+export interface RecalledDeployment
+  extends Pick<MemberTask, 'signedAct' | 'newestAct' | 'bundleText' | 'ciphertexts' | 'watermarkMs' | 'failedMs'> {
   /** It always has its origin, and the newest transfer if there is one. */
   deployment: MemberTask['deployment'] & { instance: string }
   /** The newest pause, resume or transfer. It decides the status, which an upgrade does not change. */
@@ -102,7 +104,7 @@ export interface RecoveryContent {
   callLog: Pick<CallPage, 'sinceMs'>
   stateWriter: Hex
   /** The time of each of these three is its rank. */
-  watermark: null
+  watermark: Pick<MemberTask, 'failedMs'>
   contact: null
   outage: { startedMs: number }
   /** The whole list. Simulated workers keep this kind too. */

@@ -44,8 +44,10 @@ export interface MemberTask {
   secrets: SealedSecret[]
   /** The ciphertexts of the terms’ `sealed` secrets, which only the named operators’ nodes can decrypt. */
   ciphertexts?: SealCiphertexts[]
-  /** For nodes: all messages that arrived before this time, or all events of earlier blocks, have been carried out. */
+  /** For nodes: all messages that arrived before this time, or all events of earlier blocks, have been carried out or have failed. */
   watermarkMs?: number
+  /** The arrival times of the oldest messages before the watermark that are open items. */
+  failedMs?: number[]
   /** A storage proof of the Substrate event that started the run, for members whose RPC nodes have pruned its block’s state. */
   eventProof?: Hex[]
   /** The admin’s fault-injection setting. Each worker determines for itself whether the setting applies to it. */

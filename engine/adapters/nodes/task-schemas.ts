@@ -16,6 +16,7 @@ import {
   signedReleasesSchema,
   signedTransferSchema,
 } from '../../protocol/deploy/act'
+import { MAX_FAILED_MESSAGES } from '../../protocol/deploy/after-recovery'
 import { signedRecoveryRequestSchema } from '../../protocol/deploy/recovery-request'
 import { observationSchema, settledReadSchema } from '../../protocol/observe/observation'
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
@@ -79,7 +80,9 @@ const stateWitness = z.object({
 })
 
 const ciphertexts = z.array(sealCiphertextsSchema).max(MAX_SEALS).exactOptional()
-const watermarkMs = count.max(8_640_000_000_000_000).exactOptional()
+const timeMs = count.max(8_640_000_000_000_000)
+const watermarkMs = timeMs.exactOptional()
+const failedMs = z.array(timeMs).max(MAX_FAILED_MESSAGES).exactOptional()
 export const rankSchema = z.tuple([count, count])
 
 const memberTask = z.object({
@@ -106,6 +109,7 @@ const memberTask = z.object({
   secrets: z.array(z.never()),
   ciphertexts,
   watermarkMs,
+  failedMs,
   eventProof: z.array(hexSchema()).exactOptional(),
   faults: z.null(),
   worker,
@@ -153,6 +157,7 @@ const recallTask: z.ZodType<RecallTask> = z.union([
     accounts: memberTask.shape.prepared.shape.accounts,
     ciphertexts,
     watermarkMs,
+    failedMs,
     calls: z.object({ before: rankSchema.exactOptional() }).exactOptional(),
     countersign: keptCallSchema.exactOptional(),
     worker: z.object({ address }),
@@ -164,10 +169,11 @@ export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newes
   deployment: deployment.extend({ instance }),
   ciphertexts,
   watermarkMs,
+  failedMs,
   mayHaveMissedActs: z.boolean().exactOptional(),
   statusAct: signedActSchema.nullable(),
   runAct: signedActSchema.nullable(),
-  lastRunMs: count.max(8_640_000_000_000_000).nullable(),
+  lastRunMs: timeMs.nullable(),
   accounts: z.record(z.string().max(64), deploymentAccountSchema),
   state: memberTask.shape.state.nullable(),
   proposals: z

@@ -30,6 +30,9 @@ export const describeLostMessages = (sinceMs: number): string =>
 export const REPEAT_REMEDY =
   'Some of them may have run. A repeat runs again unless its message id is known or Dedupe still remembers it, so have them sent in order, and none from earlier.'
 
+/** Nodes keep the arrival times of this many failed messages. */
+export const MAX_FAILED_MESSAGES = 20
+
 interface RecoveryOffer {
   isStatusUnknown?: boolean
   repeatFromMs?: number

@@ -34,14 +34,16 @@ export interface RecallStore {
   /** Closes the item of a call that the run `retry` has signed again. */
   closeRetriedItem(slot: Slot, retry: Hex, atMs: number): Promise<void>
   /**
-   * Returns the low watermark of a deployment’s queue, up to `untilMs`: the arrival of the oldest message that has not been carried out, or the
+   * Returns the low watermark of a deployment’s queue, up to `untilMs`: the arrival of the oldest message that is unfinished, or the
    * block time of the oldest such event. It is null after a restore, until the nodes have returned theirs.
    */
   queueWatermark(deployment: Hex, untilMs: number, restoredMs: number): Promise<number | null>
+  /** Returns the arrival times of the oldest messages before `beforeMs` that are open items. Nodes keep failed calls themselves. */
+  failedMessageTimes(deployment: Hex, beforeMs: number, limit: number): Promise<number[]>
 }
 
 const parseCall = ({ call }: { call: string }): RecoveredCall => recoveredCallSchema.parse(JSON.parse(call))
-const watermarkSchema = z.array(z.object({ ms: z.number() }))
+const timesSchema = z.array(z.object({ ms: z.number() }))
 
 /** Implements `RecallStore` in Postgres. */
 export const createRecallStore = (db: Database): RecallStore => ({
@@ -83,7 +85,7 @@ export const createRecallStore = (db: Database): RecallStore => ({
     await db.openItem.updateMany({ where: { runId, slot, closedMs: null }, data: { closedMs, closedAs: 'retried', retryRunId } })
   },
   async queueWatermark(id, untilMs, restoredMs) {
-    // An event’s open item does not count, because scanning again from its block would revisit all later events.
+    // A failed message or event does not count, because repeating from its time would run all later ones again.
     const rows = await db.$queryRaw`with unfinished as (
         (select due_ms, input from run where deployment_id = ${id} and status = 'due' and turn is not null and act is null order by created_ms limit 1)
         union all
@@ -91,12 +93,18 @@ export const createRecallStore = (db: Database): RecallStore => ({
           and (turn = 'active' or (turn = 'passed' and not released) or exists (select from effect where run_id = r.id and status = 'pending')))
       select least(${untilMs}::bigint, case when c.deployment_id is null
         then least((select min(due_ms) from unfinished), (select min(r.due_ms) from open_item o join run r on r.id = o.run_id
-          where o.deployment_id = d.id and o.closed_ms is null and o.slot = -1 and r.act is null and (r.turn is not null or o.key = ${MESSAGES_LOST})))
+          where o.deployment_id = d.id and o.closed_ms is null and o.key = ${MESSAGES_LOST}))
         else least(greatest((c.place #>> '{block,timeMs}')::bigint, c.since_ms), (select min((input #>> '{block,timeMs}')::bigint) from unfinished),
           (select (input #>> '{block,timeMs}')::bigint from sighting where deployment_id = d.id and input is not null order by position, key limit 1))
         end)::float8 as ms
       from deployment d left join chain_cursor c on c.deployment_id = d.id
       where d.id = ${id} and coalesce(d.recalled_ms, d.created_ms) >= ${restoredMs}`
-    return watermarkSchema.parse(rows)[0]?.ms ?? null
+    return timesSchema.parse(rows)[0]?.ms ?? null
+  },
+  async failedMessageTimes(id, beforeMs, limit) {
+    const rows = await db.$queryRaw`select r.due_ms::float8 as ms from open_item o join run r on r.id = o.run_id
+      where o.deployment_id = ${id} and o.closed_ms is null and o.slot = -1 and r.act is null and r.turn is not null and r.due_ms < ${beforeMs}
+      order by o.run_number limit ${limit}`
+    return timesSchema.parse(rows).map(({ ms }) => ms)
   },
 })

@@ -20,7 +20,7 @@ export const MAX_KEPT_PROPOSALS = 16
 export const MAX_RECORDS = 100
 const MINUTE_MS = 60_000
 
-type VersionTask = Omit<AcceptTask, 'worker'> & Pick<MemberTask, 'watermarkMs'>
+type VersionTask = Omit<AcceptTask, 'worker'> & Pick<MemberTask, 'watermarkMs' | 'failedMs'>
 
 const writes = createLruCachePerDeps<Promise<void>>(5_000)
 
@@ -36,12 +36,18 @@ function keep<Kind extends keyof RecoveryContent>(
 
 /** Keeps a deployment’s origin, terms, bundle and seals, and the watermark of its queue. */
 export async function keepVersion(task: VersionTask, deps: NodeDeps): Promise<void> {
-  const { signedAct, bundleText, watermarkMs } = task
+  const { signedAct, bundleText, watermarkMs, failedMs } = task
   const { transfer: _, instance = deps.node.instance, ...origin } = task.deployment
   const content = { deployment: { ...origin, instance }, signedAct, bundleText }
   await Promise.all([
     keep(task, 'version', { rank: [signedAct.act.nonce, 0], name: origin.owner, content }, deps),
-    watermarkMs && keep(task, 'watermark', { rank: [Math.min(watermarkMs, Math.floor(deps.clock.nowMs())), 0], content: null }, deps),
+    watermarkMs &&
+      keep(
+        task,
+        'watermark',
+        { rank: [Math.min(watermarkMs, Math.floor(deps.clock.nowMs())), 0], content: failedMs ? { failedMs } : {} },
+        deps,
+      ),
     keepSeals(task, deps),
     startCallLog(task, deps),
   ])

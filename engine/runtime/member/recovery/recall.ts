@@ -81,7 +81,7 @@ async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployme
     newestAct,
     statusAct,
     ...(seals && { ciphertexts: seals.content }),
-    ...(watermark && { watermarkMs: watermark.rank[0] }),
+    ...(watermark && { watermarkMs: watermark.rank[0], ...watermark.content }),
     ...((await mayHaveMissedActs(id, deps)) && { mayHaveMissedActs: true }),
     runAct: runAct?.content ?? null,
     lastRunMs: run?.content.dueMs ?? null,

@@ -12,7 +12,7 @@ import type { RuntimeDeps } from '../../deps'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import { policyOfVersion } from '../../runs/policy'
 import { catchUpState } from '../catch-up'
-import { lostMessagesRun, lostSinceMs, restoredMsOf } from '../watermark'
+import { describeFailedMessages, lostMessagesRun, lostSinceMs, restoredMsOf } from '../watermark'
 import { collectCalls } from './collect-calls'
 
 const COMPARE_REMEDY = 'Compare what was due in that time with what your contract has received, and then dismiss this item.'
@@ -43,8 +43,9 @@ export async function recallCalls(deps: RuntimeDeps, due: DueRecall): Promise<vo
     const knownUntilMs = ((await store.deployment(due.id))?.createdMs ?? 0) <= backupMs ? backupMs : 0
     await saveCalls(deps, loaded, calls, new Set([newestWriter, ...stateWriters]), knownUntilMs)
     if (hasLostMessages) {
-      const lostMs = lostSinceMs(copies, quorumOfTerms(loaded.terms).f, loaded.version.signedAct)
-      await store.recordRun(lostMessagesRun(place('messages'), Math.max(lostMs, backupMs)))
+      const { f } = quorumOfTerms(loaded.terms)
+      const lostMs = lostSinceMs(copies, f, loaded.version.signedAct)
+      await store.recordRun(lostMessagesRun(place('messages'), Math.max(lostMs, backupMs), describeFailedMessages(copies, f)))
     }
     const unknown = describeUnknownCalls(targets, sinceMs > knownUntilMs ? Math.min(sinceMs, clock.nowMs()) : null)
     if (unknown && policy.state !== 'guard') await report('unknown', unknown, COMPARE_REMEDY)

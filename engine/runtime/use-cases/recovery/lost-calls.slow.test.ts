@@ -3,6 +3,7 @@ import { type Hex, toHex } from 'viem'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { withChainReads } from '../../../adapters/evm'
 import { resultSchemas } from '../../../adapters/nodes/result-schemas'
+import { nodeTaskSchema } from '../../../adapters/nodes/task-schemas'
 import type { RecallResult } from '../../../interfaces'
 import { readerOf } from '../../../protocol/chain-watch/reader'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
@@ -23,6 +24,7 @@ import { observeRun, tasksOf } from '../../member/drive.fixture'
 import { keepOutage } from '../../member/recovery/contact'
 import { reconcileCalls } from '../../recovery/calls/recall-loop'
 import { closeNonceGap, openAccount } from '../../relayer/open-account'
+import { endRun } from '../../runs/finish'
 import { bundleOf, createOwner, feedGraph, termsOf } from '../../testing/installation.fixture'
 import { placeReceiver } from '../../testing/receivers.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
@@ -66,10 +68,13 @@ async function itemsOf({ installation }: TestHome) {
 const callsOf = async (home: TestHome) => (await itemsOf(home)).filter(({ kind }) => kind === 'call')
 const openOrders = async (home: TestHome) => (await callsOf(home)).map(({ reason }) => Number(/\((\d+)\)/.exec(reason)[1]))
 
+const copy = (value) => JSON.parse(JSON.stringify(value))
+const overWire = (method, task) => nodeTaskSchema.parse(copy({ id: '1', method, args: [task] })).args[0]
+
 function changeAnswers(home: TestHome, address: Hex, change: (result: RecallResult) => RecallResult) {
   const node = home.connected.get(address)
   const { recall } = node
-  node.recall = async (task) => resultSchemas.recall.parse(change(await recall(task)))
+  node.recall = async (task) => resultSchemas.recall.parse(copy(change(await recall(overWire('recall', task)))))
 }
 
 /** Deploys Webhook → Dedupe → Contract write, and pays order 1. */
@@ -183,6 +188,28 @@ test.each([
   },
 )
 
+test('a message that had failed is named, and does not make senders repeat the paid ones after it', async () => {
+  const { first, queue } = await openOrderQueue()
+  for (const node of first.connected.values()) {
+    const { observe } = node
+    node.observe = (task) => observe(overWire('observe', task))
+  }
+  const failed = await first.deps.store.run((await queue.send(2)).run)
+  await endRun(first.deps, failed, 'failed', { reason: 'A source was down.' })
+  const paid = await first.deps.store.run((await queue.send(3)).run)
+  await queue.drain()
+  await base.pass(6_000)
+  await queue.send(4)
+  await queue.drain()
+  const next = await open()
+  for (const { address } of operators) changeAnswers(next, address, (result) => result)
+  expect((await next.list()).deployments.find(({ id }) => id === queue.id).repeatFromMs).toBeGreaterThan(paid.dueMs)
+  await next.recover(queue.id)
+  await reconcileCalls(next.deps)
+  const { reason } = (await itemsOf(next)).find(({ key }) => key === 'messages_lost')
+  expect(reason).toContain(`accepted at ${new Date(failed.dueMs).toISOString()} had already failed`)
+})
+
 test('an item says so while too few nodes answer, and if they are too old to keep calls', async () => {
   const { queue } = await openOrderQueue()
   const next = await open()
@@ -224,7 +251,7 @@ test('a node countersigns only an expired call that it knows, or that more opera
   const [{ content }] = await base.nodeJournal.kept(queue.id, worker.address, 'call', 1)
   const ask = async (change = {}) => {
     const countersign = { ...content, report: { ...content.report, ...change } }
-    return (await first.deps.nodes.recall({ deployment, signedAct, newestAct, worker, countersign })).countersignature
+    return (await first.deps.nodes.recall(overWire('recall', { deployment, signedAct, newestAct, worker, countersign }))).countersignature
   }
   expect(await ask()).toBeNull()
   await base.pass(200_000)

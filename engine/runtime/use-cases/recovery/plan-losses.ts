@@ -6,7 +6,7 @@ import { lostWorkRun } from '../../../protocol/record/lost-work'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { hashCiphertexts } from '../../../protocol/sealing/ciphertexts'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
-import { lostMessagesRun, lostSinceMs, recalledWatermark } from '../../recovery/watermark'
+import { describeFailedMessages, lostMessagesRun, lostSinceMs, recalledWatermark } from '../../recovery/watermark'
 import type { CaseDeps } from '../deps'
 import type { RecoverableDeployment } from './recovery-cases'
 
@@ -16,6 +16,8 @@ export interface Losses {
   seals: NonNullable<ActChange['deployment']['seals']>
   /** From about when events are lost, if the nodes have no watermark to backfill from. */
   eventsLostMs?: number
+  /** Names the messages that had failed before `repeatFromMs`. */
+  failures?: string
 }
 
 /** Finds a version’s seals in the nodes’ answers, and the time from which its messages or events may have been lost. */
@@ -38,7 +40,7 @@ export async function planLosses(
   const { f } = quorumOfTerms(terms)
   const { delivery, watch } = triggerOf(readBundle(bundleText, terms.bundleId).content, catalogue, id) ?? {}
   const sinceMs = lostSinceMs(answers, f, signedAct)
-  if (delivery) return { seals, offer: { ...offer, repeatFromMs: sinceMs } }
+  if (delivery) return { seals, offer: { ...offer, repeatFromMs: sinceMs }, failures: describeFailedMessages(answers, f) }
   // A restored deployment has its own cursor, and the next block or threshold check replaces a missed one.
   if (existsHere || (watch?.kind !== 'event' && watch?.kind !== 'substrate-event')) return { seals, offer }
   if (recalledWatermark(answers, f) === undefined) return { seals, offer, eventsLostMs: sinceMs }
@@ -46,8 +48,8 @@ export async function planLosses(
 }
 
 /** Returns the run whose open item reports a transfer’s lost messages or events, if it has any. */
-export function lostWorkOf({ offer: { repeatFromMs }, eventsLostMs }: Losses, place: Parameters<typeof lostWorkRun>[0]) {
-  if (repeatFromMs !== undefined) return lostMessagesRun(place, repeatFromMs)
+export function lostWorkOf({ offer: { repeatFromMs }, eventsLostMs, failures }: Losses, place: Parameters<typeof lostWorkRun>[0]) {
+  if (repeatFromMs !== undefined) return lostMessagesRun(place, repeatFromMs, failures)
   if (eventsLostMs === undefined) return undefined
   return lostWorkRun(place, {
     code: 'events_dropped',
