@@ -107,7 +107,9 @@ function createMemoryJournal() {
     }),
     async sign(run: Hex, worker: Hex, bound: Hex, signed: Pick<Attestation, 'slot' | 'digest' | 'signature'>[]) {
       const standing: Attestation[] = signed.map((one) => ({ ...one, run, worker }))
-      return storeOnce(bindings, `${run}/${worker}`, { run, worker, bound, standing })
+      const stored = storeOnce(bindings, `${run}/${worker}`, { run, worker, bound, standing })
+      if (stored.bound === bound) stored.standing.push(...standing.filter(({ slot }) => !stored.standing.some((one) => one.slot === slot)))
+      return stored
     },
     isSignedByOthers: async (run: Hex, members: Hex[]) =>
       [...bindings.values()].some((one) => one.run === run && !members.includes(one.worker)),
