@@ -16,16 +16,19 @@ interface ChosenCommittee {
 
 /** How the chosen committee is weaker than the running one, or than any committee should be. */
 export function listWeakCommittee(
-  { size, minConfidence = 0, validityMs }: ChosenCommittee,
+  { size, minConfidence, validityMs }: ChosenCommittee,
   running: DeploymentTerms | undefined,
 ): ConsequenceText[] {
   if (size === 0) return []
   const now = quorumOf(size)
-  const was = running && quorumOfTerms(running)
   const policy = running && 'minConfidence' in running.committee ? running.committee : undefined
+  // One installation has the keys of all simulated workers, so fewer operators are not a weaker committee.
+  const was = policy && minConfidence === undefined ? undefined : running && quorumOfTerms(running)
   return [
     ...(was && now.q < was.q ? [texts.smallerCommittee(was, now)] : now.f === 0 ? [texts.tinyCommittee(now.n)] : []),
-    ...(policy && minConfidence > policy.minConfidence ? [texts.lowerConfidence(policy.minConfidence, minConfidence)] : []),
+    ...(policy && minConfidence !== undefined && minConfidence > policy.minConfidence
+      ? [texts.lowerConfidence(policy.minConfidence, minConfidence)]
+      : []),
     // The form rounds the running validity to minutes.
     ...(running && validityMs >= running.validityMs + 60_000 ? [texts.longerValidity(running.validityMs, validityMs)] : []),
   ]

@@ -157,7 +157,7 @@ const HARMFUL: [name: string, upgrade: Upgrade, harm: string, words: RegExp][] =
   ['lost state of a call', { warnings: [lostState] }, 'state', /may go out again.*Dedupe/s],
   ['a renamed average', { was: withBrick('ewma', {}), graph: withBrick('ewma', {}, 'other') }, 'state', /forgets all earlier runs/],
   ['a reset', { form: { state: 'empty' }, warnings: [lostState] }, 'state', /forgets all earlier runs/],
-  ['a changeover', { form: { runBy: 'operators', operators: someOperators(7) } }, 'state', /cannot be undone/],
+  ['a changeover', { form: { runBy: 'operators', operators: someOperators(4) } }, 'state', /cannot be undone/],
   ['a removed guard', { was: bounded }, 'data', /outside the range.*Bound is removed/s],
   ['a bypassed guard', { was: bounded, graph: { ...bounded, wires: [...demo.wires, ...bounded.wires.slice(-1)] } }, 'data', /bypass Bound/],
   ['a wider guard', { was: bounded, graph: withSettings('extra', { max: '' }, bounded) }, 'data', /Max changes from 9000 to none/],
