@@ -15,7 +15,7 @@ import { safeguardTexts } from './texts'
 const texts = safeguardTexts.restore
 
 /** The page on which each kind of access is revoked. The other sections list deployments. */
-const PAGES: Record<string, string> = { members: '/team', tokens: '/team', links: '/team', operators: '/operators' }
+const PAGES: Record<string, string> = { secrets: '/settings', members: '/team', tokens: '/team', links: '/team', operators: '/operators' }
 
 /** Lists what a restore may have revived, and lets an admin confirm it. */
 export function RestoreCard({ backupMs, state, review }: NonNullable<SafeguardsReply['restore']>) {

@@ -23,6 +23,16 @@ const SECTIONS = [
     sql: running('is null'),
   },
   { kind: 'on_nodes', title: 'Active deployments on operators’ nodes', table: 'deployment', sql: running('is not null') },
+  {
+    kind: 'keys',
+    title: 'Owners and approvers, which may have been replaced',
+    table: 'deployment',
+    sql: `select d.name || ': owner ' || d.owner_key || ', approvers ' || string_agg(a.key, ', ' order by a.key) from deployment d
+      join deployment_version v on v.deployment_id = d.id and v.n = d.version
+      cross join jsonb_array_elements_text(v.signed_act #> '{act,terms,approvers,keys}') a(key)
+      where d.status <> 'closed' group by d.id`,
+  },
+  { kind: 'secrets', title: 'Secrets', table: 'secret', sql: `select name || ' (' || left(owner, 10) || ')' from secret` },
   { kind: 'members', title: 'Members', table: 'member', sql: `select name || ' (' || role || ')' from member` },
   { kind: 'tokens', title: 'API tokens', table: 'pass', sql: credentials('token') },
   { kind: 'links', title: 'Read-only links', table: 'pass', sql: credentials('link') },
