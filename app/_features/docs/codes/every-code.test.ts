@@ -18,8 +18,8 @@ const FIELD = /\bcode: ([^,;\n]*)/g
 const CHOICE = /\bcode = .*\? ('[a-z_]+' : '[a-z_]+')/g
 const QUOTED = /'([a-z][a-z\d]*(?:_[a-z]+)*)'/g
 
-/** What zod calls an issue of our own; it never leaves the parser. */
-const FOREIGN = new Set(['custom'])
+/** These are no error codes: zod’s name for an issue of our own, and the kinds of bytecode that `phat inspect` reports. */
+const FOREIGN = new Set(['custom', 'code', 'feed', 'group', 'foreign', 'none'])
 
 const raised = new Map<string, string>()
 for (const file of sources) {

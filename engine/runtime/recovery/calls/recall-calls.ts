@@ -32,7 +32,7 @@ export async function recallCalls(deps: RuntimeDeps, due: DueRecall): Promise<vo
 
   const loss = `${(await store.transferOf(due.id))?.transfer?.act.move ?? 0}/${restoredMsOf(deps)}`
   const place = (name: string) => ({ deployment: due.id, version: due.version, name: `recovered/${name}/${loss}`, atMs: clock.nowMs() })
-  const report = (name: string, reason: string, remedy: string) =>
+  const openItem = (name: string, reason: string, remedy: string) =>
     store.recordRun(lostWorkRun(place(name), { code: 'state_recovered', reason, remedy }))
   try {
     // The state comes first: the run that was in flight may become part of it, and the nodes that confirm this then keep its calls.
@@ -48,11 +48,11 @@ export async function recallCalls(deps: RuntimeDeps, due: DueRecall): Promise<vo
       await store.recordRun(lostMessagesRun(place('messages'), Math.max(lostMs, backupMs), describeFailedMessages(copies, f)))
     }
     const unknown = describeUnknownCalls(targets, sinceMs > knownUntilMs ? Math.min(sinceMs, clock.nowMs()) : null)
-    if (unknown && policy.state !== 'guard') await report('unknown', unknown, COMPARE_REMEDY)
+    if (unknown && policy.state !== 'guard') await openItem('unknown', unknown, COMPARE_REMEDY)
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     const reason = `It is not known yet which calls and messages were lost before the recovery or restore. ${error.message}`
-    return report('pending', reason, `${error.remedy} This item then closes by itself.`)
+    return openItem('pending', reason, `${error.remedy} This item then closes by itself.`)
   }
   await store.withdrawOpenItem({ run: runIdOf(due.id, place('pending').name), slot: -1 })
   await finish()
