@@ -184,7 +184,7 @@ test('each order is paid once, after the sender’s repeats and the owner’s re
   for (const { runNumber, slot } of await lostCalls()) {
     const retry = () => phat(4, 'deployments', 'retry', orders.id, '--item', `${runNumber}/${slot}`, ...owner.args)
     // The installation refuses a retry until the lost report’s expiry is final.
-    await approve((await vi.waitFor(retry, { ...WAIT, interval: 15_000 })).proposal)
+    await approve((await vi.waitFor(retry, { timeout: 480_000, interval: 15_000 })).proposal)
   }
   await expect.poll(outside.paidOrders, WAIT).toEqual(ORDERS)
   expect(await lostCalls()).toEqual([])
