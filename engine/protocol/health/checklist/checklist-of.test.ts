@@ -37,6 +37,7 @@ test.each<[string, string, Change]>([
   ['three operators', 'operators', { operators: { ...ready.operators, count: 3 } }],
   ['a pending handover', 'operators', { operators: { ...ready.operators, pendingChains: ['Ethereum'] } }],
   ['an unconfirmed approver', 'approvers', { approvers: { ...ready.approvers, unconfirmed: ['0x0b'] } }],
+  ['1 of 3 approvers', 'approvers', { approvers: { ...ready.approvers, threshold: 1 } }],
   ['3 of 3 approvers', 'approvers', { approvers: { ...ready.approvers, threshold: 3 } }],
   ['13 days of gas', 'gas', gas(13.9)],
   ['unknown spending', 'gas', gas(null)],

@@ -127,6 +127,12 @@ export function checkApprovers({ approvers, operators }: ChecklistFacts): Check 
     ),
     threshold === count &&
       finding('no-spare', 'Every approver must sign, so one lost key locks the deployment.', 'Name one more approver than must sign.'),
+    threshold === 1 &&
+      finding(
+        'one-approval',
+        'One approver alone can replace the owner, and then change anything.',
+        'Require two approvals, such as 2 of 3.',
+      ),
     !operators && finding('simulated', 'Simulated workers cannot enforce approvals.', 'Name operators, whose nodes check them.'),
   ]
   return { done: `${threshold} of ${count} must approve, and all can sign.`, findings: findings.filter((one) => one !== false) }
