@@ -109,6 +109,13 @@ export type ProposalDetails = z.output<typeof proposalDetailsSchema>
 
 export const proposalListSchema = z.object({ proposals: z.array(proposalSchema) })
 
+const waitingProposalSchema = proposalSchema.extend({
+  title: z.string().meta({ description: 'What the proposal asks for, in a few words.' }),
+  waitingFor: z.array(z.string()).meta({ description: 'The addresses of the approvers who have not signed.' }),
+})
+export type WaitingProposal = z.output<typeof waitingProposalSchema>
+export const waitingProposalsSchema = z.object({ proposals: z.array(waitingProposalSchema) })
+
 export const waitingProposalsQuery = z.object({
   approver: z
     .string()

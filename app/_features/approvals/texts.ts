@@ -6,21 +6,6 @@ import { formerOwnerOf, type OwnerAct } from '@/engine/core'
 const approvals = (n: number) => `${n} more ${n === 1 ? 'approval' : 'approvals'}`
 const AGAIN = 'It changed nothing. The owner can propose it again.'
 
-const ACTIONS: Record<OwnerAct['action'], string> = {
-  deploy: 'Deploy',
-  upgrade: 'New version',
-  pause: 'Pause',
-  resume: 'Resume',
-  close: 'Close',
-  run: 'Run now',
-  retry: 'Sign a call again',
-  release: 'Release held values',
-  transfer: 'Move to this installation',
-}
-
-/** Names what a proposal asks for, in a few words. */
-export const titleOfAct = (act: OwnerAct): string => (formerOwnerOf(act) ? 'New owner' : ACTIONS[act.action])
-
 /** Says in a sentence or two what happens once an act is approved. */
 export function explainAct(act: OwnerAct): string {
   switch (act.action) {
@@ -84,7 +69,6 @@ export const approvalTexts = {
   notAccepted: 'Select “I accept this” under Consequences first.',
   unapproved: 'Done without approvers',
   unapprovedHint: 'Last 30 days',
-  waiting: { title: 'Waiting for approval', needs: (addresses: readonly string[]) => `Not yet: ${addresses.join(', ')}` },
   asked: 'What is asked',
   proposer: 'Proposed by',
   owner: 'the owner',

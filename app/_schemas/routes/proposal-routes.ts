@@ -52,7 +52,7 @@ export const proposalRoutes = {
     tag,
     summary: 'Lists the proposals that wait for approvals, oldest first.',
     query: proposals.waitingProposalsQuery,
-    reply: proposals.proposalListSchema,
+    reply: proposals.waitingProposalsSchema,
     problems: ['bad_address'],
     access: allow.viewers,
   }),

@@ -1,6 +1,7 @@
+import { titleOfAct } from '@/app/_format/act-title'
 import type { OperationName } from '@/app/_schemas'
 import { listRehearsedConsequences } from '@/engine/analysis/consequences'
-import { formerOwnerOf, type OwnerAct, ownerKeyOf } from '@/engine/core'
+import { addressOf, formerOwnerOf, type OwnerAct, ownerKeyOf } from '@/engine/core'
 import type { ProposalView } from '@/engine/server'
 import { callerOf } from '../access/caller'
 import { ownersOf, requireRole, roleOn, workflowRoles } from '../access/roles'
@@ -15,6 +16,9 @@ import { writeApproverEntry } from '../team/audit'
 import { withinLinkLimit } from './link-limit'
 import { consequencesOf } from './proposal-consequences'
 import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
+
+const unsignedKeysOf = ({ approvers, signed }: Pick<ProposalView, 'approvers' | 'signed'>) =>
+  approvers.keys.filter((key) => !signed.approvals?.some((approval) => approval.key === key))
 
 /** The plain operation of each act, under which the audit log records it. */
 const OPERATIONS: Record<OwnerAct['action'], OperationName> = {
@@ -56,15 +60,18 @@ export async function listProposals({ params: { id } }: Call<'listProposals'>, r
 export async function listWaitingProposals({ query }: Call<'listWaitingProposals'>, request: Request): Reply<'listWaitingProposals'> {
   const approver = query.approver === undefined ? undefined : ownerKeyOf(query.approver)
   const waiting = (await installation().listProposals()).filter(
-    ({ status, approvers, signed }) =>
-      status === 'pending' && (!approver || (approvers.keys.includes(approver) && !signed.approvals?.some(({ key }) => key === approver))),
+    (one) => one.status === 'pending' && (!approver || unsignedKeysOf(one).includes(approver)),
   )
   const [visible, ownKeys] = await Promise.all([keepVisible(waiting, request), ownersOf(request)])
   const proposals = []
   for (const one of waiting) {
     const isApprover = one.approvers.keys.some((key) => ownKeys.includes(key))
     if (isApprover || (visible.includes(one) && (await roleOn(request, `deployment:${one.deployment}`))))
-      proposals.push(presentProposal(one, request))
+      proposals.push({
+        ...presentProposal(one, request),
+        title: titleOfAct(one.signed.act),
+        waitingFor: unsignedKeysOf(one).map((key) => addressOf(key)),
+      })
   }
   return { proposals }
 }
