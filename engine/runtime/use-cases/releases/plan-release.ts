@@ -1,15 +1,15 @@
 import type { Hex } from 'viem'
-import { canonicalJson, Fault } from '../../../../bricks/kit'
+import { canonicalJson, Fault, inputPorts } from '../../../../bricks/kit'
 import type { DeploymentRecord } from '../../../interfaces'
 import { namedHoldersOf } from '../../../protocol/attest/holders'
 import { explainInvalidRelease } from '../../../protocol/attest/releases'
-import { writeTrackersOf } from '../../../protocol/attest/write-trackers'
 import { stateKindOf } from '../../../protocol/delivery/state-kind'
 import type { ReleaseAct } from '../../../protocol/deploy/act'
 import { RELEASES } from '../../../protocol/deploy/features'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { heldValuesOf } from '../../../protocol/health/held-values'
 import { inputOfRun, triggerOf } from '../../../protocol/schedule/due'
+import { findBrick } from '../../../workflow/compile/catalogue'
 import { requireTrigger } from '../../runs/bundle-start'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import { notRunning } from '../admit-act'
@@ -41,10 +41,8 @@ export async function planRelease(deps: CaseDeps, id: Hex): Promise<ReleasePlan>
   const heldValues = heldValuesOf(holders, (await store.state(id)).values)
   const held = new Map(heldValues.map(({ node, value, reference }) => [node, { value, reference }]))
   const { delivery, watch, scheduledOnly, form } = requireTrigger(triggerOf(content, catalogue, id))
-  // A call that no hold has blocked was already made, and an extra run would pay it again.
-  const blocked = writeTrackersOf(content.plan.steps, catalogue).filter((tracker) => held.has(tracker.id))
-  const repeatsCall = content.settlements.some(({ node, feed }) => !feed && !blocked.some(({ outputs }) => outputs.includes(node)))
-  const isRunnable = deployment.status === 'running' && !repeatsCall && !delivery && !watch && !scheduledOnly
+  const repeatsOutput = hasUnheldOutput(deps, loaded, held.keys())
+  const isRunnable = deployment.status === 'running' && !repeatsOutput && !delivery && !watch && !scheduledOnly
   const values = isRunnable && form && held.size > 0 ? await repeatableValues(deps, loaded) : undefined
   const startsRun = isRunnable && (!form || values !== undefined)
   return {
@@ -55,6 +53,20 @@ export async function planRelease(deps: CaseDeps, id: Hex): Promise<ReleasePlan>
     // Without a run of its own, a release must last until a daily sender’s next value.
     durationMs: (startsRun ? 6 : 48) * HOUR_MS,
   }
+}
+
+/** Whether a call or an effect can run while these steps hold their values. An extra run would then make it a second time. */
+function hasUnheldOutput({ catalogue }: CaseDeps, { bundle: { content } }: LoadedVersion, held: Iterable<string>): boolean {
+  const { steps } = content.plan
+  const blocked = new Set(held)
+  for (const { id, config, inputs, ...step } of steps) {
+    const brick = findBrick(catalogue, step.brick, step.version)
+    // A brick that joins branches runs without the held one.
+    if (brick && Object.entries(inputs).some(([port, { node }]) => blocked.has(node) && inputPorts(brick, config)[port]?.absent !== 'omit'))
+      blocked.add(id)
+  }
+  const hasCall = content.settlements.some(({ node, feed }) => !feed && !blocked.has(node))
+  return hasCall || steps.some(({ id, kind }) => kind === 'effect' && !blocked.has(id))
 }
 
 /** Returns the values of a form’s newest run, unless a second run with them could repeat a call or count them twice. */

@@ -159,6 +159,14 @@ test('a release starts no run that would repeat a call beside the limit', async 
   expect(await engine.planRelease(id)).toMatchObject({ startsRun: false })
 })
 
+test('a release starts no run that would repeat a message beside the limit', async () => {
+  const graph = pairsGraph(1)
+  const config = { url: `${installation.source.origin}/hook`, message: '{{value}}' }
+  const nodes = [...graph.nodes, { ...limit, id: 'tell', brick: 'notify', version: 2, config }]
+  const { id } = await open({ ...graph, nodes, wires: [...graph.wires, wire('agree', 'tell')] }, secondGeneration(OPERATORS))
+  expect(await engine.planRelease(id)).toMatchObject({ startsRun: false })
+})
+
 test('a release applies to a webhook’s next message, ends with its version, and needs upgraded nodes', async () => {
   const graph = rowGraph(limit, feedWrite)
   const feed = await open(graph, secondGeneration(OPERATORS))
