@@ -6,8 +6,11 @@ import { Fault } from '../../../bricks/kit'
 import type { Chain, RestoreGap, RunRecord, SignedDelivery } from '../../interfaces'
 import { isRetry, retryInputSchema, retryKey } from '../../protocol/attest/retry'
 import { deliverableUntilMs } from '../../protocol/delivery/deliverable-until'
+import { formatTime } from '../../protocol/deploy/format-time'
+import { operatorsOf } from '../../protocol/deploy/terms'
 import { runIdOf } from '../../protocol/observe/witness'
-import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
+import { lostWorkRun } from '../../protocol/record/lost-work'
+import { OLDEST_DUE_MS, triggerOf } from '../../protocol/schedule/due'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { listPastMarks } from '../runs/history/past-marks'
@@ -109,9 +112,25 @@ export async function findFirstDelivery(deps: RuntimeDeps, loaded: LoadedVersion
   const first = found.find(
     ({ run: id, delivered, receiver = target.receiver }) => delivered && id === run.id && receiver === target.receiver,
   )
-  if (!first && !isComplete)
-    deps.log(`No RPC node of ${target.chain} can show whether run ${run.id} repeats one from before the restore.`, { run: run.id })
+  if (!first && !isComplete) await reportUncheckedRepeat(deps, loaded, target.chain)
   return first ?? null
+}
+
+/** Opens one item for each restore and chain if nothing else stops a repeated message’s call. EVM anchors and operators’ nodes do. */
+async function reportUncheckedRepeat(deps: RuntimeDeps, loaded: LoadedVersion & { run: RunRecord }, chain: string): Promise<void> {
+  const { run, terms, bundle, deployment } = loaded
+  deps.log(`No RPC node of ${chain} can show whether run ${run.id} repeats one from before the restore.`, { run: run.id })
+  const gap = deps.gaps?.at(-1)
+  if (!gap || !deps.substrateChains.has(chain) || operatorsOf(terms)) return
+  const hasCall = Object.values(terms.targets).some((list) => list.some((one) => one.chain === chain && one.contract !== 'feed'))
+  if (!hasCall || !triggerOf(bundle.content, deps.catalogue)?.delivery) return
+  const name = `recovered/repeats/${chain}/${gap.toMs}`
+  const why = {
+    code: 'state_recovered',
+    reason: `From run ${run.number} on, a message that its sender repeats can make its call twice. No RPC node of ${chain} can show the calls from ${formatTime(gap.fromMs)} to the restore at ${formatTime(gap.toMs)}.`,
+    remedy: 'Ask senders not to repeat the messages of that time, and look for repeated calls in a block explorer. Then dismiss this item.',
+  }
+  await deps.store.recordRun(lostWorkRun({ deployment: deployment.id, version: run.version, name, atMs: deps.clock.nowMs() }, why))
 }
 
 /** The failure of a retry for which `findFirstDelivery` has no answer. */

@@ -2,12 +2,14 @@ import { compact } from '@polkadot-api/substrate-bindings'
 import fc from 'fast-check'
 import { bytesToHex, concatHex, numberToHex } from 'viem'
 import { expect, test } from 'vitest'
+import { bricks } from '../../../../bricks'
 import { Fault } from '../../../../bricks/kit'
 import { LOCAL_SUBSTRATE_CHAIN as id } from '../../../../bricks/kit/chains/chain-id'
 import { assetHub } from '../../../../bricks/kit/substrate/asset-hub.fixture'
 import { retryKey } from '../../../protocol/attest/retry'
 import { runIdOf } from '../../../protocol/observe/witness'
 import { encodeMark } from '../../../protocol/polkadot/feed-value'
+import { catalogueOf } from '../../../workflow/compile/resolve'
 import { substrateDestination } from '../../destinations/substrate'
 import { findLostRetry } from '../../relayer/lost-deliveries'
 import { isLost } from '../lost-call'
@@ -71,4 +73,28 @@ test.each([
   const run = { id: runOf(number), turn: 'active', triggerKey: 'message', dueMs: FINAL * BLOCK_MS }
   await substrateDestination.deliver(deps, { ...loaded, run }, [{ report: { ...report, payload: '0x' } }])
   expect(queued).toHaveLength(count)
+})
+
+test.each([
+  ['simulated workers', { n: 4 }, 1],
+  ['operators', { operators: [] }, 0],
+])('calls of %s that may repeat pruned ones are sent, with at most one open item', async (_, committee, count) => {
+  const [queued, items] = [[], new Map()]
+  const store = { queueSettlements: async (rows) => queued.push(...rows), recordRun: async (run) => items.set(run.run, run.openItems) }
+  const deps = {
+    ...depsOf([700, 701].map(markOf), FINAL - 256),
+    store,
+    clock: { nowMs: () => 0 },
+    log() {},
+    catalogue: catalogueOf(bricks),
+  }
+  const { version, config } = bricks.find((brick) => brick.id === 'webhook')
+  const bundle = { content: { plan: { steps: [{ part: 'trigger', brick: 'webhook', version, config: config.parse({}) }] } } }
+  const terms = { ...loaded.terms, committee, targets: { pay: [{ chain: id, contract: 'account' }] } }
+  for (const number of [700, 702]) {
+    const run = { id: runOf(number), number, turn: 'active', triggerKey: 'message', dueMs: FINAL * BLOCK_MS }
+    await substrateDestination.deliver(deps, { ...loaded, terms, bundle, run }, [{ report: { ...report, payload: '0x' } }])
+  }
+  expect(queued).toHaveLength(2)
+  expect([...items.values()].flat()).toMatchObject(Array(count).fill({ reason: expect.stringContaining('its call twice') }))
 })
