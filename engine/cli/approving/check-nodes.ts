@@ -38,7 +38,8 @@ const notChecked = (detail: string): NodeCheck => ({ status: 'not_checked', deta
 export function checkRunningVersion({ act, running: { act: base } }: Pick<Review, 'act' | 'running'>, ask: AskNodes): Promise<NodeCheck> {
   const parent = base.action === 'upgrade' ? base.replaces : undefined
   return askQuorum(ask, {
-    ...{ deployment: act.deployment, terms: base.terms, tolerated: 0 },
+    // As many nodes as may lie must not be able to block the version that replaces them.
+    ...{ deployment: act.deployment, terms: base.terms, tolerated: quorumOfTerms(base.terms).f },
     judge({ version }) {
       const nonce = version?.nonce
       // Another approver may have applied the proposal since it was read.

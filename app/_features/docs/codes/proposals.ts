@@ -87,7 +87,8 @@ export const proposalCodes: CodeGroup = {
     },
     version_mismatch: {
       title: 'The nodes have another version',
-      cause: 'A node has signed that it has another version than the one that the proposal replaces, or the chain has other operators.',
+      cause:
+        'More nodes than may be faulty have another version than the one that the proposal replaces, or the chain has other operators.',
       remedy: 'Do not approve it. Tell the owner and the other approvers. After a restore, the owner must run “phat recover” first.',
     },
     version_unchecked: {

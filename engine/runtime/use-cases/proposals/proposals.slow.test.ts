@@ -88,6 +88,7 @@ test('only fresh statements of a quorum of the signed operators confirm a versio
   expect(await statusWith(relayed((nodes) => nodes.slice(1)))).toBe('confirmed')
   expect(await statusWith(relayed(([a, b]) => [a, a, b, b]))).toBe('not_checked')
   expect(await statusWith(relayed((nodes) => nodes.map(({ operator }) => ({ ...nodes[0], operator }))))).toBe('mismatch')
+  expect(await statusWith(relayed(([a, b, { operator }]) => [a, b, { ...a, operator }]))).toBe('not_checked')
   expect(await statusWith(() => askNodes(id))).toBe('mismatch')
   expect(await statusWith(() => Promise.reject(new Error('Not found')))).toBe('not_checked')
 })
