@@ -33,6 +33,8 @@ test('a restored installation settles on a chain that has gone on for two days s
   const { url } = await plainDatabase()
   await backUpTo(at('file'), { PHAT_DIR: phatDir, DATABASE_URL: databaseUrl })
   await restoreFrom(at('file'), { PHAT_DIR: at('new'), DATABASE_URL: url })
+  // The original has recorded its backup, and the copy its restore.
+  for (const one of [url, databaseUrl]) await ask(one, 'update instance set backup_ms = null, restore = null')
   expect(await fingerprint(url)).toEqual(await fingerprint(databaseUrl))
   const backedUpMs = clock.nowMs()
   for (let day = 0; day < 2; day++) {
