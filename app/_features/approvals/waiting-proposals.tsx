@@ -1,4 +1,4 @@
-import type { WaitingProposal } from '@/app/_schemas/proposals'
+import type { WaitingProposal } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { shortenId } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
