@@ -11,7 +11,7 @@ import { feedGraph, pressRun } from '../testing/installation.fixture'
 import { placeReceiver } from '../testing/receivers.fixture'
 import { chainKeys, startSavedChain } from '../testing/saved-chain.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
-import { watchChains } from '../tx-monitor/watch-chains'
+import { startWatchers } from '../testing/watchers.fixture'
 import { CHAIN, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
 import { OPERATORS } from './queue-suite.fixture'
 
@@ -23,11 +23,7 @@ const { anvil } = await startSavedChain({ stateFile: `${stateFile}.other.json`, 
 const chains = [{ ...settings.chains[0], id: OTHER, chainId: 7331, name: 'Other chain', rpcUrls: [anvil.url] }]
 for (const known of [deps.chains, engine.chains]) known.set(OTHER, openChains({ ...settings, chains }, chainKeys.relayer).get(OTHER))
 for (const operator of OPERATORS) at.startNode(operator)
-const watchers = watchChains(deps)
-// Without these kicks, an idle monitor notices a transaction only after 20 s.
-deps.kick = watchers.kick
-await deps.store.listen('phat_chains', watchers.kick)
-await watchers.open()
+const watchers = await startWatchers(deps)
 afterAll(() => watchers.stop().then(anvil.stop).then(at.close))
 
 const limit = { id: 'limit', brick: 'jump-limit', version: 1, config: { percent: '20' } }

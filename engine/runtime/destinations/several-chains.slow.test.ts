@@ -11,7 +11,8 @@ import { drawnRun, settleRun } from '../member/drive.fixture'
 import { deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
 import { chainKeys, minerOf, startSavedChain } from '../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
-import { type ChainWatchers, watchChains } from '../tx-monitor/watch-chains'
+import { startWatchers } from '../testing/watchers.fixture'
+import type { ChainWatchers } from '../tx-monitor/watch-chains'
 
 const [HOME, OTHER] = ['eip155:31337', 'eip155:7331']
 const operators = testOperators('North', 'East', 'South', 'West')
@@ -25,10 +26,7 @@ beforeAll(async () => {
   const chains = [{ ...settings.chains[0], id: OTHER, chainId: 7331, name: 'Other chain', rpcUrls: [anvil.url] }]
   for (const known of [at.deps.chains, engine.chains]) known.set(OTHER, openChains({ ...settings, chains }, chainKeys.relayer).get(OTHER))
   for (const operator of operators) at.startNode(operator)
-  watchers = watchChains(at.deps)
-  // Without a kick, an idle monitor notices a transaction only after 20 s.
-  at.deps.kick = watchers.kick
-  await watchers.open()
+  watchers = await startWatchers(at.deps)
 })
 afterAll(() => watchers.stop().then(anvil.stop).then(at.close))
 

@@ -11,14 +11,12 @@ import { observeRun, tasksOf } from '../../member/drive.fixture'
 import { approvedBy, TWO_OF_THREE } from '../../testing/approvers.fixture'
 import { deployGraph, feedGraph } from '../../testing/installation.fixture'
 import { secondGeneration } from '../../testing/second-generation.fixture'
-import { watchChains } from '../../tx-monitor/watch-chains'
+import { startWatchers } from '../../testing/watchers.fixture'
 
 const { coordinator, watchAlerts, query, pass } = await openQueueSuite(undefined, { finalityLag: 600 })
 const { installation, deps, clock } = coordinator
 const { engine, owner } = installation
-const watchers = watchChains(deps)
-deps.kick = watchers.kick
-await watchers.open()
+const watchers = await startWatchers(deps)
 afterAll(() => watchers.stop().then(coordinator.close))
 const limit = { id: 'limit', brick: 'jump-limit', version: 1, config: { percent: '10' }, position: { x: 0, y: 0 } }
 const wire = (from: string, to: string, port = 'value') => ({ from: { node: from, port }, to: { node: to, port: 'value' } })
