@@ -8,3 +8,6 @@ export const POOL_BOND_WEI = 1000000000000000000n
 
 /** The address of the Pool with a bond of `POOL_BOND_WEI`, on every chain. Other bonds give other addresses. */
 export const POOL_ADDRESS = '0xbfdba5dee3ad2537a4c1df304f78a33d3dadbf35' as const
+
+/** The address of the Safe module SafeCalls on every chain. */
+export const SAFE_CALLS_ADDRESS = '0xd39d170e2df2e6766900d1004bd162b00f955c38' as const

@@ -21,6 +21,7 @@ const INTERFACES: Readonly<Record<string, string>> = {
   Pool: 'IPool',
   Randomness: 'IRandomness',
   Requests: 'IRequests',
+  SafeCalls: 'ISafeCalls',
 }
 
 /** Every generated file and its content, by path relative to engine/contracts. */
@@ -112,6 +113,9 @@ export const POOL_BOND_WEI = ${bondWei}n
 
 /** The address of the Pool with a bond of \`POOL_BOND_WEI\`, on every chain. Other bonds give other addresses. */
 export const POOL_ADDRESS = '${addressOf('Pool', [bondWei, anchor])}' as const
+
+/** The address of the Safe module SafeCalls on every chain. */
+export const SAFE_CALLS_ADDRESS = '${addressOf('SafeCalls', [])}' as const
 `
 }
 

@@ -10,6 +10,7 @@ import {
   poolAbi,
   randomnessAbi,
   requestsAbi,
+  safeCallsAbi,
 } from './abi.gen'
 import { compileStandardJson, standardJsonOf } from './compile'
 
@@ -30,6 +31,7 @@ test.each([
   ['IPool', poolAbi],
   ['IRandomness', randomnessAbi],
   ['IRequests', requestsAbi],
+  ['ISafeCalls', safeCallsAbi],
 ])('the packaged interface %s compiles without a warning to its contract’s ABI', (name, abi) => {
   const compiled = compileStandardJson(standardJsonOf({ name, sources: [`interfaces/${name}.sol`], imports: [] }))
   expect(compiled.map((artifact) => comparable(artifact.abi))).toEqual([comparable(abi)])

@@ -46,6 +46,7 @@ export const RELEASED_UNITS: readonly CompilationUnit[] = [
   { name: 'pool', sources: inSrc('Pool'), imports: inSrc('TypedData') },
   { name: 'answers', sources: inSrc('Beacon', 'Callback', 'Randomness', 'Requests'), imports: inSrc('Movable') },
   { name: 'feed-group', sources: inSrc('FeedGroup'), imports: inSrc('AggregatorV3Interface', 'Feed', 'Movable') },
+  { name: 'safe-calls', sources: inSrc('SafeCalls'), imports: [] },
 ]
 
 /** Contracts that only tests deploy. */
@@ -53,4 +54,5 @@ export const TEST_UNITS: readonly CompilationUnit[] = [
   { name: 'receivers', sources: ['test/Receivers.sol', 'test/SampleFeed.sol'], imports: inSrc('AggregatorV3Interface', 'IPhatReceiver') },
   { name: 'consumers', sources: ['test/Consumers.sol'], imports: [] },
   { name: 'scripted-consumer', sources: ['test/ScriptedConsumer.sol'], imports: [] },
+  { name: 'safe-calls-targets', sources: ['test/SafeCallsTargets.sol'], imports: [] },
 ]
