@@ -31,5 +31,38 @@ export const chainEventConfig = z.object({
   backfillMs: backfillSetting(6 * 3_600_000),
 })
 
+const MAX_ROWS = 20
+const { contract, where, decimals, decimalsOf } = chainEventConfig.shape
+
+/** One row of “More events”: some events of one contract, which share a filter and decimals. */
+const eventRow = z.object({
+  contract: contract.meta({ ...contract.meta(), description: 'Leave it empty for the contract above.' }),
+  events: z.string().max(100_000).default('').meta({
+    title: 'Events',
+    widget: 'code',
+    placeholder: 'AddedOwner(address indexed owner)',
+    description: 'One signature per line, or the contract’s JSON ABI for all its events.',
+  }),
+  where: where.meta({ ...where.meta(), description: 'Applies to each event of this row.' }),
+  decimals: decimals.unwrap().optional().meta({
+    title: 'Decimals',
+    widget: 'number',
+    description: 'If empty, the contract above keeps its decimals, and another contract is read in base units.',
+  }),
+  decimalsOf: decimalsOf.meta({ ...decimalsOf.meta(), advanced: false }),
+})
+
+/** The setting has no default, so that a trigger without it keeps its bundle id. */
+export const moreEventsSetting = z
+  .array(eventRow)
+  .max(MAX_ROWS, `A trigger takes at most ${MAX_ROWS} rows. List a contract’s events in one row, or use a second workflow.`)
+  .optional()
+  .meta({ title: 'More events', widget: 'list', description: 'Further events of this contract or of others on the same chain.' })
+
+export type EventRow = z.output<typeof eventRow>
+
+/** The settings of version 3, which can watch several events. */
+export type SeveralEventsConfig = ChainEventConfig & { moreEvents?: EventRow[] | undefined }
+
 /** Settings of the Chain event brick, with defaults applied. */
 export type ChainEventConfig = z.output<typeof chainEventConfig>

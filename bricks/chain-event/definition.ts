@@ -82,6 +82,21 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
           'The workflow uses the amounts of both tokens of a pool or swap, and one Decimals setting applies to both. The two tokens may have different numbers of decimals.',
         remedy: 'Set the decimals of at least one of the tokens under “Decimals by name”.',
       },
+      too_many_events: {
+        title: 'Too many events in one trigger',
+        cause: 'Chain event watches at most 200 events, counted once for each contract and filter.',
+        remedy: 'List only the events that you need instead of a whole ABI, or split the workflow in two.',
+      },
+      decimals_guessed: {
+        title: 'Decimals apply to a field that may be no amount',
+        cause: 'Several events of Chain event share one Decimals setting, and it scales a field whose name does not suggest an amount.',
+        remedy: 'Set that field’s decimals under “Decimals by name”: 0 for a count, such as the threshold of a Safe.',
+      },
+      event_repeated: {
+        title: 'An event is listed twice',
+        cause: 'Chain event lists one event of one contract with different field names or decimals, or both with and without a filter.',
+        remedy: 'Remove one of the two, or give them the same signature and decimals.',
+      },
       bad_filter: {
         title: 'The event filter is invalid',
         cause: 'A filter of Chain event names a field that the event lacks, cannot be parsed, or matches no value.',
@@ -91,6 +106,10 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
     },
     trigger: {
       ...CHAIN_TRIGGER_SPEC,
+      mergeAdvice: (config, other) =>
+        config.chain === other.chain
+          ? 'To watch both events, add this one under “More events” of the first trigger, and branch with a Switch on its output “event” or “contract”.'
+          : undefined,
       sample: (config, nowMs) => ({
         kind: 'event',
         block: sampleSightedBlock(nowMs),
@@ -115,7 +134,8 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
   })
 }
 
-function checkFields(config: ChainEventConfig, scaled: (config: ChainEventConfig) => ChainEventConfig & Decimals): ConfigIssue[] {
+/** Checks an event’s signature, filter and decimals. */
+export function checkFields(config: ChainEventConfig, scaled: (config: ChainEventConfig) => ChainEventConfig & Decimals): ConfigIssue[] {
   const eventIssues = issuesThrownBy('event', () => filterOf({ ...config, where: {} }).sample())
   if (eventIssues.length > 0) return eventIssues
   const numbers = integerFields(layoutOf(config.event).inputs).map(({ name }) => name)
@@ -135,13 +155,14 @@ function checkFields(config: ChainEventConfig, scaled: (config: ChainEventConfig
   ]
 }
 
-const whereOf = ({ where }: ChainEventConfig): string =>
+/** Describes a filter in words. */
+export const whereOf = ({ where }: Pick<ChainEventConfig, 'where'>): string =>
   Object.entries(where)
     .map(([field, text]) => `${field} ${/^\s*[<>=!]/.test(text) ? '' : '= '}${text.trim().replace(/0x[0-9a-f]{40,}/gi, shortenAbiAddress)}`)
     .join(' and ')
 
 /** Lists the event’s token amounts, each with its filter. */
-function amountsOf(config: ChainEventConfig & Decimals, settings: Readonly<Record<string, unknown>>): TokenAmount[] {
+export function amountsOf(config: ChainEventConfig & Decimals, settings: Readonly<Record<string, unknown>>): TokenAmount[] {
   const { name, inputs } = layoutOf(config.event)
   return pathsOf(inputs).flatMap(({ path, ...part }) =>
     integerFields([part]).flatMap((field) => {

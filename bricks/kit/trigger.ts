@@ -45,6 +45,8 @@ export interface TriggerSpec<Config> {
    * @throws {Fault} for settings that do not compile.
    */
   watch?(config: Config): ChainWatch
+  /** Says how the newest version of this brick can also do the work of a second such trigger, or returns undefined if it cannot. */
+  mergeAdvice?(config: Config, other: Config): string | undefined
 }
 
 /** For a trigger whose manual runs carry values that the owner has typed and signed. */

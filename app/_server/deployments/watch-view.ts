@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { evmAddress, type Watch, watchSchema } from '@/app/_schemas'
 import type { ChainWatch } from '@/bricks/kit'
 import { chainDefaultOf, resolveFinality, shortFinality } from '@/bricks/kit/chains/chain-finality'
+import { contractsOf } from '@/bricks/kit/chains/event-sources'
 import { type ChainPlace, chainPlaceSchema } from '@/engine/server'
 import type { Database } from '../database'
 import { installation } from '../installation'
@@ -43,7 +44,7 @@ export async function viewWatch(
 }
 
 function contractOf(watch: ChainWatch): Watch['contract'] {
-  if (watch.kind === 'event') return watch.address
+  if (watch.kind === 'event') return contractsOf(watch).length === 1 ? watch.address : null
   return watch.kind === 'state' ? (callSchema.safeParse(watch.read.params[0]).data?.to ?? null) : null
 }
 

@@ -42,8 +42,9 @@ export async function quoteWatch(
   const allowed = perMinute * MINUTES_A_DAY
   const mostRunsPerDay = Math.min(triggeredPerDay ?? allowed, allowed)
   const isSteady = watch.kind === 'block' && triggeredPerDay !== undefined
+  const effect = watch.kind === 'event' && watch.more ? 'Events are missed' : 'No run starts'
   const warnings = [
-    ...(problem ? [{ code: problem.code, message: `${problem.message} No run starts until this is fixed.`, remedy: problem.remedy }] : []),
+    ...(problem ? [{ code: problem.code, message: `${problem.message} ${effect} until this is fixed.`, remedy: problem.remedy }] : []),
     ...(loop ? [loop] : []),
     ...requestTriggerWarnings,
     ...pruning,

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { RunSighting } from '@/app/_schemas'
-import { type ChainWatch, Fault, formatCount, plainValues, type Sighting, sightingSchema, subjectOf } from '@/bricks/kit'
+import { type ChainWatch, type EventSource, Fault, formatCount, plainValues, type Sighting, sightingSchema, subjectOf } from '@/bricks/kit'
+import { eventSourceOf } from '@/bricks/kit/chains/event-sources'
 import { beaconOfChain } from '@/bricks/kit/drand/beacons'
 import { readRequestLog } from '@/bricks/kit/requests/read-log'
 import { explainWatchMismatch, isKeyOf } from '@/engine/server'
@@ -90,8 +91,9 @@ function readSighting(trigger: ChainTrigger | undefined, { triggerKey, input }: 
   const { kind, block } = sighting
   const isMatch = isKeyOf(watch, sighting, triggerKey) && matchesWatch(trigger, sighting)
   const wokenBy = triggerKindOf(watch)
+  const source = watch.kind === 'event' && kind === 'event' ? eventSourceOf<EventSource>(watch, sighting.log) : undefined
   // A request trigger’s subtitle is its protocol, which does not name what happened.
-  const what = (isMatch && !wokenBy.protocol && brick.editor?.subtitle?.(config)) || brick.title
+  const what = (isMatch && !wokenBy.protocol && (source?.label ?? brick.editor?.subtitle?.(config))) || brick.title
   const words = `${kind === 'block' ? 'Block' : `${what} in block`} ${formatCount(block.number)}`
   const transaction = kind === 'event' ? sighting.log.transaction : null
   const event = kind === 'substrate-event' && { event: { index: sighting.event.index, extrinsicIndex: sighting.event.extrinsicIndex } }

@@ -25,14 +25,21 @@ interface BaseWatch {
   perMinute: number
 }
 
-/** Watches the events of one contract. All hex strings are lower case. */
-export interface EventWatch extends BaseWatch {
-  kind: 'event'
+/** One event of one contract, with its filter. All hex strings are lower case. */
+export interface EventSource {
   address: Hex
   /** The allowed values of each topic, or null to allow any value. */
   topics: readonly (readonly Hex[] | null)[]
   /** Applies the rest of the filter to a log whose topics match. @throws {Fault} if the log does not fit the event’s signature. */
   passes(log: Pick<SightedLog, 'topics' | 'data'>): boolean
+  /** Names the event and its contract for a run’s page, if the trigger watches several. */
+  label?: string
+}
+
+/** Watches an event of a contract, and any `more` on the same chain. They share one cursor and one queue. */
+export interface EventWatch extends BaseWatch, EventSource {
+  kind: 'event'
+  more?: readonly EventSource[]
   /** Set if the events are requests that the workflow answers. If its contract is not an address, the engine fills in `address`. */
   requests?: RequestSource & { consumers: readonly Hex[] }
   proof?: ProofSpec
@@ -95,9 +102,11 @@ const word = hexSchema(32)
 export const sightedBlockSchema = z.strictObject({ number: z.int().min(0), hash: word, timeMs: z.int().min(0) })
 
 const logSchema = z.strictObject({
+  /** The emitting contract. Only a watch of several events records it. */
+  address: hexSchema(20).exactOptional(),
   transaction: word,
   /**
-   * The zero-based index among the transaction’s events that match the watched address and topics. Unlike the log index within the block,
+   * The zero-based index among the transaction’s events that match its source’s address and topics. Unlike the log index within the block,
    * this index survives a reorg.
    */
   nth: z.int().min(0),

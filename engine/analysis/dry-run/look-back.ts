@@ -1,4 +1,5 @@
 import { type ChainWatch, Fault, type Hex, type Sighting, subjectOf } from '../../../bricks/kit'
+import { contractsOf } from '../../../bricks/kit/chains/event-sources'
 import { findInTransaction, findRecentSightings, type RecentSightings } from '../../protocol/chain-watch/past'
 import { readerOf } from '../../protocol/chain-watch/reader'
 import { evaluate, toDisplayValues } from '../../protocol/evaluate/evaluate'
@@ -82,7 +83,7 @@ function noteOf(watch: ChainWatch, { sightings, searched }: RecentSightings): st
   if (!searched)
     return sightings.length > 0
       ? 'Up to five events of this transaction.'
-      : `The transaction has no such event${watch.kind === 'event' ? ` from ${watch.address}` : ''}.`
+      : `The transaction has no such event${watch.kind === 'event' ? ` from ${contractsOf(watch).join(' or ')}` : ''}.`
   const { from, to, leftOut, error } = searched
   return [
     sightings.length > 0

@@ -1,4 +1,4 @@
-import { type ChainWatch, Fault, readSighting } from '../../../bricks/kit'
+import { type ChainWatch, Fault, readSighting, sightingSchema } from '../../../bricks/kit'
 import { explainWatchMismatch } from '../../protocol/chain-watch/sighting'
 import { type DeliveryGate, triggerOf } from '../../protocol/schedule/due'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -51,7 +51,7 @@ export function whyNotStarted(run: RecordedRun, bundle: Bundle, catalogue: Catal
   if (next.wake && hasOtherSettings)
     throw triggerChangedError('The trigger’s settings changed, and the prices that it polled were never recorded.')
   if (!old.watch || !next.watch) return undefined
-  if (!isEqual(watchTargetOf(old.watch), watchTargetOf(next.watch)))
+  if (!isEqual(watchTargetOf(old.watch, run), watchTargetOf(next.watch, run)))
     throw triggerChangedError('The trigger watches something else than in this run, and that was never recorded.')
   const ignored = whyIgnored(next.watch, run)
   if (ignored === undefined && next.watch.kind === 'state' && hasOtherSettings)
@@ -59,8 +59,11 @@ export function whyNotStarted(run: RecordedRun, bundle: Bundle, catalogue: Catal
   return ignored
 }
 
-function watchTargetOf(watch: ChainWatch) {
-  return [watch.kind, watch.chain, watch.kind === 'event' ? watch.address : null, watch.kind === 'state' ? watch.read : null]
+function watchTargetOf(watch: ChainWatch, { input }: RecordedRun) {
+  // An event that names its contract can be judged by a trigger that watches any contracts.
+  const { data: sighting } = sightingSchema.safeParse(input)
+  const contract = watch.kind === 'event' ? (sighting?.kind === 'event' && sighting.log.address) || watch.address : null
+  return [watch.kind, watch.chain, contract, watch.kind === 'state' ? watch.read : null]
 }
 
 function whyIgnored(watch: ChainWatch, { input }: RecordedRun): string | undefined {

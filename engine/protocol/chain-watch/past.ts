@@ -1,6 +1,6 @@
-import { type ChainWatch, type EventWatch, Fault, type Hex, type SightedBlock, type Sighting } from '../../../bricks/kit'
+import { type ChainWatch, type EventSource, type EventWatch, Fault, type Hex, type SightedBlock, type Sighting } from '../../../bricks/kit'
 import { requireBlock } from './blocks'
-import { eventsOf, hasTopics, type WatchedLog } from './events'
+import { eventsOf, type WatchedLog } from './events'
 import type { ChainReader } from './reader'
 import { createLogSearch } from './search-logs'
 import { findRecentEvents } from './substrate-events'
@@ -30,7 +30,7 @@ export async function findRecentSightings(reader: ChainReader, watch: ChainWatch
 }
 
 /**
- * Returns a transaction’s events of the watched contract and signature. Those that pass the filter come first. @throws {Fault}
+ * Returns a transaction’s events of the watched contracts and signatures. Those that pass the filter come first. @throws {Fault}
  * `transaction_unknown`.
  */
 export async function findInTransaction(reader: ChainReader, watch: EventWatch, transaction: Hex): Promise<RecentSightings> {
@@ -39,10 +39,16 @@ export async function findInTransaction(reader: ChainReader, watch: EventWatch, 
     throw new Fault('transaction_unknown', `The node of ${watch.chain} has no mined transaction ${transaction}.`, {
       remedy: 'Check the hash and the trigger’s chain. Some nodes prune old transactions.',
     })
-  const passes = ({ log }: WatchedLog) => hasTopics(watch, log.topics) && watch.passes(log)
-  const others = eventsOf({ ...watch, topics: watch.topics.slice(0, 1) }, receipt.logs).filter((one) => !passes(one))
-  return { sightings: await withBlocks(reader, [...eventsOf(watch, receipt.logs).filter(passes), ...others]) }
+  const passing = eventsOf(watch, receipt.logs).filter(({ source, log }) => source.passes(log))
+  const unfiltered = { ...withAnyArguments(watch), ...(watch.more && { more: watch.more.map(withAnyArguments) }) }
+  const others = eventsOf(unfiltered, receipt.logs).filter(({ at }) => !passing.some((one) => one.at === at))
+  return { sightings: await withBlocks(reader, [...passing, ...others]) }
 }
+
+const withAnyArguments = <Source extends EventSource>(source: Source): Source => ({
+  ...source,
+  topics: source.topics.map((choices, position) => (position === 0 ? choices : null)),
+})
 
 async function searchBack(reader: ChainReader, watch: EventWatch, head: number): Promise<RecentSightings> {
   let searches = 0
@@ -65,7 +71,7 @@ async function searchBack(reader: ChainReader, watch: EventWatch, head: number):
     // The node served only the older part of the range. Try again with a range that it serves in full.
     if (part.to < to) continue
     for (const event of eventsOf(watch, part.logs.get(watch) ?? []).reverse())
-      if (watch.passes(event.log)) found.push(event)
+      if (event.source.passes(event.log)) found.push(event)
       else searched.leftOut++
     searched.from = from
   }

@@ -72,7 +72,7 @@ export type ChainLog = z.output<typeof logSchema>
  * Sorts and deduplicates logs. Some nodes return an event twice, restart the log index in each transaction, or give two events the same
  * index.
  */
-function sortAndDedupeLogs(logs: ChainLog[] | null): ChainLog[] {
+export function sortAndDedupeLogs(logs: ChainLog[] | null): ChainLog[] {
   const uniqueLogs = new Map((logs ?? []).filter(({ removed }) => !removed).map((log) => [JSON.stringify(log), log]))
   return [...uniqueLogs.values()].sort(
     (a, b) => a.blockNumber - b.blockNumber || a.transactionIndex - b.transactionIndex || a.logIndex - b.logIndex,

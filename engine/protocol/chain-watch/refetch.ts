@@ -1,4 +1,5 @@
-import { type ChainWatch, canonicalJson, Fault, type Hex, type Sighting } from '../../../bricks/kit'
+import { type ChainWatch, canonicalJson, type EventSource, Fault, type Hex, type Sighting } from '../../../bricks/kit'
+import { eventSourceOf } from '../../../bricks/kit/chains/event-sources'
 import { finalBlock, requireBlock } from './blocks'
 import { eventsOf, joinFilters } from './events'
 import type { ChainReader } from './reader'
@@ -51,9 +52,11 @@ async function compareWithChain(reader: ChainReader, watch: ChainWatch, sighting
     return { kind: 'untrue', reason: `${blockLabel} is older than the trigger’s backfill window.` }
 
   if (watch.kind === 'event' && sighting.kind === 'event') {
-    const events = eventsOf(watch, await reader.logs(joinFilters([watch]), { blockHash: block.hash }))
-    const wanted = canonicalJson(sighting.log)
-    if (!events.some(({ log, at }) => at.blockHash === block.hash && canonicalJson(log) === wanted))
+    const source = eventSourceOf<EventSource>(watch, sighting.log) ?? watch
+    const events = eventsOf(watch, await reader.logs(joinFilters([source]), { blockHash: block.hash }))
+    // A sighting that an earlier version queued may have an address although this watch records none, or the reverse.
+    const wanted = canonicalJson({ address: watch.address, ...sighting.log })
+    if (!events.some(({ log, at }) => at.blockHash === block.hash && canonicalJson({ ...log, address: at.address }) === wanted))
       return { kind: 'absent', reason: `${blockLabel} has no such event.` }
   }
   if (sighting.kind === 'substrate-event') {

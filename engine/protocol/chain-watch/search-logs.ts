@@ -1,7 +1,8 @@
-import { type EventWatch, Fault } from '../../../bricks/kit'
+import { type EventSource, type EventWatch, Fault } from '../../../bricks/kit'
+import { eventSourcesOf } from '../../../bricks/kit/chains/event-sources'
 import { joinFilters, topicShapeOf } from './events'
 import { HistoryPruned } from './pruned-history'
-import type { ChainLog, ChainReader } from './reader'
+import { type ChainLog, type ChainReader, sortAndDedupeLogs } from './reader'
 
 const LIMITS = { blocks: 1_000, filters: 200 }
 /** Free RPC plans allow this many blocks in one log search, or half as many. */
@@ -21,6 +22,9 @@ export class FilterRefused extends Fault {
   }
 }
 
+/** One source of a watch. */
+type Wanted = Pick<EventSource, 'address' | 'topics'> & { watch: EventWatch }
+
 /** Searches event logs within a node’s request limits. */
 export interface LogSearch {
   /** The current estimate of how many blocks the node accepts in one request. */
@@ -38,7 +42,7 @@ export function createLogSearch(reader: ChainReader): LogSearch {
   let searchCount = 0
 
   /** Lowers a limit after a failed request. @throws if a smaller request cannot help. */
-  async function lowerLimits(fault: Fault, filters: readonly EventWatch[][], from: number, to: number) {
+  async function lowerLimits(fault: Fault, filters: readonly Wanted[][], from: number, to: number) {
     const blocks = to - from + 1
     // A search over many blocks may also fail with a timeout or a proxy’s error page.
     if (fault.code !== 'rpc_error' && fault.code !== 'http_too_large' && blocks <= FREE_BLOCKS) throw fault
@@ -53,13 +57,18 @@ export function createLogSearch(reader: ChainReader): LogSearch {
     )
       throw singleBlockFault
     else if (filters.length > 1) currentLimits.filters = Math.ceil(filters.length / 2)
-    else throw new FilterRefused(filters.flat(), singleBlockFault)
+    else
+      throw new FilterRefused(
+        filters.flat().map(({ watch }) => watch),
+        singleBlockFault,
+      )
   }
 
   async function find(watches: readonly EventWatch[], from: number, upTo: number) {
-    const logs = new Map<EventWatch, ChainLog[]>()
+    const replies = new Map(watches.map((watch) => [watch, new Set<ChainLog[]>()]))
+    const wanted = watches.flatMap((watch) => eventSourcesOf<EventSource>(watch).map(({ address, topics }) => ({ address, topics, watch })))
     let to = upTo
-    for (const sameShape of groupByKey(watches, topicShapeOf)) {
+    for (const sameShape of groupByKey(wanted, topicShapeOf)) {
       const left = groupByKey(sameShape, ({ address, topics }) => JSON.stringify([address, topics]))
       while (left.length > 0) {
         const filters = left.slice(0, currentLimits.filters)
@@ -67,14 +76,15 @@ export function createLogSearch(reader: ChainReader): LogSearch {
         const found = await reader.logs(joinFilters(filters.flat()), { from, to }).catch(Fault.from)
         if (found instanceof Fault) await lowerLimits(found, filters, from, to)
         else if (found.length === SILENT_LOG_LIMIT && to > from) currentLimits.blocks = Math.ceil((to - from + 1) / 2)
-        else for (const watch of left.splice(0, filters.length).flat()) logs.set(watch, found)
+        else for (const { watch } of left.splice(0, filters.length).flat()) replies.get(watch)?.add(found)
       }
     }
-    for (const [watch, found] of logs)
-      logs.set(
-        watch,
-        found.filter(({ blockNumber }) => blockNumber >= from && blockNumber <= to),
-      )
+    const logs = new Map<EventWatch, ChainLog[]>()
+    for (const [watch, own] of replies) {
+      const found = [...own].flat().filter(({ blockNumber }) => blockNumber >= from && blockNumber <= to)
+      // The sources of one watch may need several requests, whose replies can overlap.
+      logs.set(watch, own.size > 1 ? sortAndDedupeLogs(found) : found)
+    }
     return { to, logs }
   }
 

@@ -1,7 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import { type ChainWatch, canonicalJson, type EventWatch, type Sighting } from '../../../bricks/kit'
-import { hasTopics, isKeyedByRequestId } from './events'
+import { type ChainWatch, canonicalJson, type EventSource, type EventWatch, type Sighting } from '../../../bricks/kit'
+import { eventSourceOf, hasTopics } from '../../../bricks/kit/chains/event-sources'
+import { isKeyedByRequestId } from './events'
 import { isWatchedEvent } from './substrate-events'
 
 /** A plan’s chain trigger. `digest` changes when its settings do. */
@@ -34,7 +35,11 @@ const UNKNOWN_CROSSING_PERIOD_MS = 600_000
  */
 export function nameOf(watch: PlannedWatch, sighting: Sighting): string {
   const name = nameInAnyBlock(watch, sighting)
-  return watch.isIdempotent ? `${name}:${sighting.block.hash}` : name
+  if (watch.isIdempotent) return `${name}:${sighting.block.hash}`
+  if (watch.kind !== 'event' || !watch.more) return name
+  // Each source numbers its own events. The first keeps the names that it has as a trigger’s only source, so adding one repeats nothing.
+  const digest = filterDigest(watch, sighting)
+  return digest === filterDigest(watch) ? name : `${name}:${digest}`
 }
 
 function nameInAnyBlock(watch: PlannedWatch, sighting: Sighting): string {
@@ -55,13 +60,16 @@ export const digestOf = (settings: unknown): string => bytesToHex(sha256(utf8ToB
 
 /** Returns the key of a sighting’s run. In another block it is another run, because a member observes each run only once. */
 export const sightingKey = (watch: PlannedWatch, sighting: Sighting): string =>
-  `${nameInAnyBlock(watch, sighting)}:${sighting.block.hash}${watch.kind === 'event' ? `:${filterDigest(watch)}` : ''}`
+  `${nameInAnyBlock(watch, sighting)}:${sighting.block.hash}${watch.kind === 'event' ? `:${filterDigest(watch, sighting)}` : ''}`
 
 /**
- * Hashes the log filter that found an event. The consumers are left out, so that listing another one does not drop the requests that are
- * queued.
+ * Hashes the log filter that found an event, or else the watch’s first one. A watch’s other sources and a request’s consumers are left out,
+ * so that listing another one does not drop what is queued.
  */
-const filterDigest = ({ address, topics, requests }: EventWatch): string => digestOf(requests ? [address] : [address, topics])
+function filterDigest(watch: EventWatch, sighting?: Sighting): string {
+  const { address, topics } = (sighting?.kind === 'event' && eventSourceOf<EventSource>(watch, sighting.log)) || watch
+  return digestOf(watch.requests ? [address] : [address, topics])
+}
 
 /** Whether `key` is the key of a sighting’s run, with or without the suffix that is added when a later version takes the run over. */
 export const isKeyOf = (watch: PlannedWatch, sighting: Sighting, key: string): boolean =>
@@ -72,8 +80,11 @@ export const isKeyOf = (watch: PlannedWatch, sighting: Sighting, key: string): b
  * not fit the event’s signature.
  */
 export function explainWatchMismatch(watch: ChainWatch, sighting: Sighting): string | undefined {
-  if (watch.kind === 'event' && sighting.kind === 'event')
-    return hasTopics(watch, sighting.log.topics) && watch.passes(sighting.log) ? undefined : 'The event does not pass the trigger’s filter.'
+  if (watch.kind === 'event' && sighting.kind === 'event') {
+    const { log } = sighting
+    const source = eventSourceOf<EventSource>(watch, log)
+    return source && hasTopics(source, log.topics) && source.passes(log) ? undefined : 'The event does not pass the trigger’s filter.'
+  }
   if (watch.kind === 'substrate-event' && sighting.kind === 'substrate-event')
     return isWatchedEvent(watch, sighting.event) && watch.passes(sighting.event)
       ? undefined

@@ -1,4 +1,5 @@
 import { type ChainWatch, Fault, type Host } from '../../../bricks/kit'
+import { contractsOf } from '../../../bricks/kit/chains/event-sources'
 import { finalBlock, requireBlock } from './blocks'
 import { readerOf } from './reader'
 import { findRuntimeChange } from './substrate-events'
@@ -29,15 +30,13 @@ export async function surveyWatch(host: Host['chain'], watch: ChainWatch): Promi
       return problem ? { problem } : {}
     }
     if (watch.kind === 'event') {
-      if ((await host.request({ ...REQUEST_LIMITS, chain, method: 'eth_getCode', params: [watch.address, 'latest'] })) !== '0x') {
-        const problem = await diagnoseSilentWatch(reader, watch, head.number)
-        return problem ? { problem } : {}
-      }
-      return {
-        problem: new Fault('no_contract', `There is no contract at ${watch.address} on ${chain}.`, {
-          remedy: 'Check the trigger’s chain and address.',
-        }),
-      }
+      for (const address of contractsOf(watch))
+        if ((await host.request({ ...REQUEST_LIMITS, chain, method: 'eth_getCode', params: [address, 'latest'] })) === '0x')
+          throw new Fault('no_contract', `There is no contract at ${address} on ${chain}.`, {
+            remedy: 'Check the trigger’s chain and address.',
+          })
+      const problem = await diagnoseSilentWatch(reader, watch, head.number)
+      return problem ? { problem } : {}
     }
     const [earlier, isBeyond] = await Promise.all([
       // The genesis block’s timestamp is arbitrary, and a node may have pruned old blocks.

@@ -44,7 +44,9 @@ it.each([
 
 it('compares the number of indexed fields with recent logs', async () => {
   const emitting = (count: number) =>
-    diagnose('Transfer(address,address,uint256)', { eth_getLogs: [{ ...log, topics: Array(count).fill(word) }] })
+    diagnose('Transfer(address,address,uint256)', {
+      eth_getLogs: [{ ...log, topics: [toEventSelector('Transfer(address,address,uint256)'), ...Array(count - 1).fill(word)] }],
+    })
   expect(await emitting(4)).toMatchObject({ code: 'abi_mismatch' })
   expect(await emitting(3)).toBeUndefined()
 })

@@ -1,5 +1,8 @@
-import { type EventWatch, Fault, type Hex } from '../../../bricks/kit'
+import { type EventSource, type EventWatch, Fault, type Hex } from '../../../bricks/kit'
+import { eventSourcesOf } from '../../../bricks/kit/chains/event-sources'
+import { joinFilters } from './events'
 import type { ChainReader } from './reader'
+import { groupByKey } from './search-logs'
 
 /** The selector of `aggregator()`, with which a price feed’s proxy names the contract behind it. */
 const AGGREGATOR_CALL = '0x245a7bfc'
@@ -19,14 +22,18 @@ const AGGREGATOR_EVENTS: ReadonlySet<string> = new Set([
 /** The largest range that the free plans of node providers search. */
 const RECENT_BLOCKS = 5
 
-/** Returns the reason why an event watch can never fire, if the chain shows one. A request that fails shows no reason. */
+/** Returns the reason why one of a watch’s events can never fire, if the chain shows one. A request that fails shows no reason. */
 export async function diagnoseSilentWatch(reader: ChainReader, watch: EventWatch, head: number): Promise<Fault | undefined> {
-  const results = await Promise.allSettled([findFeedProxy(reader, watch), findIndexedMismatch(reader, watch, head)])
+  const sources = eventSourcesOf<EventSource>(watch)
+  const results = await Promise.allSettled([
+    ...sources.map((source) => findFeedProxy(reader, source)),
+    findIndexedMismatch(reader, sources, head),
+  ])
   return results.map((result) => (result.status === 'fulfilled' ? result.value : undefined)).find(Boolean)
 }
 
 /** A feed’s proxy forwards with ordinary calls instead of `delegatecall`, so events carry the aggregator’s address. */
-async function findFeedProxy(reader: ChainReader, { address, topics }: EventWatch): Promise<Fault | undefined> {
+async function findFeedProxy(reader: ChainReader, { address, topics }: EventSource): Promise<Fault | undefined> {
   if (!topics[0]?.some((topic) => AGGREGATOR_EVENTS.has(topic))) return undefined
   const digits = /^0x0{24}([0-9a-f]{40})$/.exec(await reader.call(address, AGGREGATOR_CALL))?.[1]
   const aggregator: Hex = `0x${digits}`
@@ -37,14 +44,20 @@ async function findFeedProxy(reader: ChainReader, { address, topics }: EventWatc
 }
 
 /** An event’s topic does not depend on which fields are indexed, so a wrong signature matches logs that it cannot decode. */
-async function findIndexedMismatch(reader: ChainReader, { address, topics }: EventWatch, head: number): Promise<Fault | undefined> {
+async function findIndexedMismatch(reader: ChainReader, sources: readonly EventSource[], head: number): Promise<Fault | undefined> {
   const range = { from: Math.max(0, head - RECENT_BLOCKS + 1), to: head }
-  const logs = await reader.logs({ address: [address], topics: topics.slice(0, 1) }, range)
-  const [log] = logs
-  if (!log || logs.some((other) => other.topics.length === topics.length)) return undefined
-  return new Fault(
-    'abi_mismatch',
-    `The contract emits this event with ${log.topics.length - 1} indexed fields, but the signature has ${topics.length - 1}.`,
-    { remedy: 'Mark the same fields as indexed as the contract’s ABI does.' },
-  )
+  const filter = joinFilters(sources)
+  const logs = await reader.logs({ ...filter, topics: filter.topics.slice(0, 1) }, range)
+  for (const emitted of groupByKey(logs, ({ address, topics }) => `${address} ${topics[0]}`)) {
+    const [log] = emitted
+    const listed = sources.filter(({ address, topics }) => address === log?.address && topics[0]?.some((one) => one === log.topics[0]))
+    const [source] = listed
+    if (!log || !source || emitted.some((one) => listed.some(({ topics }) => topics.length === one.topics.length))) continue
+    return new Fault(
+      'abi_mismatch',
+      `The contract emits ${source.label ?? 'this event'} with ${log.topics.length - 1} indexed fields, but the signature has ${source.topics.length - 1}.`,
+      { remedy: 'Mark the same fields as indexed as the contract’s ABI does.' },
+    )
+  }
+  return undefined
 }

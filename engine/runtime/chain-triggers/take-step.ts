@@ -1,4 +1,5 @@
-import { type BlockWatch, type ChainWatch, type EventWatch, Fault, type SightedLog, type StateWatch } from '../../../bricks/kit'
+import { type BlockWatch, type ChainWatch, type EventWatch, Fault, type StateWatch } from '../../../bricks/kit'
+import { mayPassFilter } from '../../../bricks/kit/chains/event-sources'
 import type { QueuedSighting } from '../../adapters/prisma/store'
 import { requireBlock } from '../../protocol/chain-watch/blocks'
 import { eventsOf, isKeyedByRequestId } from '../../protocol/chain-watch/events'
@@ -38,7 +39,7 @@ export async function stepEvents(
   const found = steps.map((step) => ({
     step,
     events: eventsOf(step.watch, searched.logs.get(step.watch) ?? []).filter(
-      ({ at, log }) => at.blockNumber >= step.place.from && mayMatchFilter(step.watch, log),
+      ({ at, log, source }) => at.blockNumber >= step.place.from && mayPassFilter(source, log),
     ),
   }))
   const numbers = new Set(found.flatMap(({ events }) => events.map(({ at }) => at.blockNumber)))
@@ -50,25 +51,13 @@ export async function stepEvents(
     for (const { at, log } of events.filter(({ at: { blockNumber } }) => blockNumber <= end.number)) {
       const block = await requireBlock(cachedReader, at.blockNumber)
       if (block.hash !== at.blockHash) throw blockReplacedFault(cachedReader, block.number)
-      sighted.push(
-        toQueuedSighting(step, { kind: 'event', block, log }, nowMs, [
-          at.transactionIndex,
-          isKeyedByRequestId(step.watch) ? at.logIndex : log.nth,
-        ]),
-      )
+      // `nth` orders only the events of one source.
+      const inTransaction = step.watch.more || isKeyedByRequestId(step.watch) ? at.logIndex : log.nth
+      sighted.push(toQueuedSighting(step, { kind: 'event', block, log }, nowMs, [at.transactionIndex, inTransaction]))
     }
     stepped.push({ step, sighted, place: end.number > step.place.block.number ? { ...step.place, block: end } : step.place })
   }
   return stepped
-}
-
-/** Applies the trigger’s filter to a log. A log that cannot be decoded passes, so that the owner later sees the error as a skipped run. */
-function mayMatchFilter(watch: EventWatch, log: SightedLog): boolean {
-  try {
-    return watch.passes(log)
-  } catch {
-    return true
-  }
 }
 
 /** Returns the retryable fault for a block that contradicts an earlier response, and clears the cached headers. */

@@ -1,4 +1,5 @@
-import type { ChainWatch } from '@/bricks/kit'
+import type { ChainWatch, EventSource } from '@/bricks/kit'
+import { eventSourcesOf } from '@/bricks/kit/chains/event-sources'
 import { type Catalogue, type DryRunOverrides, expandGraph, findBrick, type Graph } from '@/engine/core'
 import type { ChosenChainEvent } from '../../state/dry-run'
 
@@ -20,7 +21,12 @@ export function findChainTrigger(graph: Graph, catalogue: Catalogue): ChainTrigg
       const watch = brick.trigger.watch(brick.config.parse(config))
       if (watch.kind === 'substrate-event')
         return { node: id, kind: watch.kind, subject: JSON.stringify([watch.chain, watch.pallet, watch.names]) }
-      const source = watch.kind === 'event' ? [watch.address, watch.topics[0]] : watch.kind === 'state' ? watch.read : null
+      const source =
+        watch.kind === 'event'
+          ? eventSourcesOf<EventSource>(watch).flatMap(({ address, topics }) => [address, topics[0]])
+          : watch.kind === 'state'
+            ? watch.read
+            : null
       return { node: id, kind: watch.kind, subject: JSON.stringify([watch.chain, source]) }
     } catch {
       // The compiler reports incomplete settings.

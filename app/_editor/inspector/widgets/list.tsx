@@ -45,9 +45,9 @@ export function ListWidget(props: WidgetProps & { Inner: ComponentType<WidgetPro
       </WidgetFrame>
     )
   const fields = field.schema.items ? fieldsOf(field.schema.items) : []
-  // Empty text is not a valid number, toggle or choice, so a new row leaves those fields unset.
+  // Empty text is not a valid number, toggle, table or choice, so a new row leaves those fields unset.
   const textFields = fields.filter(
-    ({ schema }) => schema.type !== 'integer' && schema.type !== 'boolean' && (!schema.enum || schema.default !== undefined),
+    ({ schema }) => !['integer', 'boolean', 'object'].includes(schema.type ?? '') && (!schema.enum || schema.default !== undefined),
   )
   const blank: Json = fields.length > 0 ? Object.fromEntries(textFields.map(({ name, schema }) => [name, textOf(schema.default)])) : ''
   return (

@@ -1,4 +1,5 @@
 import type { ChainWatch } from '../../../../bricks/kit'
+import { contractsOf } from '../../../../bricks/kit/chains/event-sources'
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { Graph } from '../../graph/graph'
 import type { ResolvedNode } from '../resolve'
@@ -17,7 +18,8 @@ export function explainSelfTrigger(watch: ChainWatch, writes: readonly Write[], 
   // An answer goes to the watched contract, but emits no request.
   if (watch.kind === 'event' && watch.requests) return undefined
   const sameChainWrites = writes.filter(({ chain }) => chain === watch.chain)
-  if (watch.kind === 'event' && sameChainWrites.some(({ contracts }) => contracts.some((one) => one.toLowerCase() === watch.address)))
+  const watched = new Set<string>(watch.kind === 'event' ? contractsOf(watch) : [])
+  if (sameChainWrites.some(({ contracts }) => contracts.some((one) => watched.has(one.toLowerCase()))))
     return {
       code: 'wakes_itself',
       message:
