@@ -11,6 +11,7 @@ export { zonesIn } from './analysis/dry-run/verify/time-zones'
 export { finalityWarnings } from './analysis/timing/finality-warnings'
 export { assumePace, measurePace } from './analysis/timing/measure-pace'
 export { pruningWarnings } from './analysis/timing/pruning-warnings'
+export { responseWarnings } from './analysis/timing/response-warnings'
 export { stateNeedsOf } from './analysis/timing/state-needs'
 export { timingOf } from './analysis/timing/timing'
 export type { ChainPace } from './analysis/timing/waits'
@@ -23,12 +24,13 @@ export {
   phatFeedAbi,
   randomnessAbi,
   requestsAbi,
+  safeCallsAbi,
   sampleReceiverAbi,
   sampleTokenAbi,
 } from './contracts/abi.gen'
-export { ANCHOR_ADDRESS } from './contracts/addresses.gen'
+export { ANCHOR_ADDRESS, SAFE_CALLS_ADDRESS } from './contracts/addresses.gen'
 export { CREATE2_PROXY } from './contracts/create2-proxy'
-export { feedDeployed, phatFeedDeployed } from './contracts/deployed.gen'
+export { feedDeployed, phatFeedDeployed, safeCallsDeployed } from './contracts/deployed.gen'
 export { SAMPLE_CONSUMERS, SAMPLE_CONSUMERS_CHAIN } from './contracts/sample-addresses'
 export {
   sampleAnyApiConsumerAbi,
@@ -109,6 +111,11 @@ export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { type AnswerPoint, answerOf, requestContractOf } from './protocol/settle/request-contract'
 export { creationResources } from './protocol/settle/resources'
+export { EXPERIMENTAL_MODULE } from './protocol/settle/safe-grant/exposure'
+export { type AssetFacts, type GrantState, type SafeFacts, safeAbi } from './protocol/settle/safe-grant/facts'
+export { compareGrant } from './protocol/settle/safe-grant/grant-findings'
+export { approvalsOf, listAccounts, listSafeJobs, type SafeJob, type StepAccount, targetsOf } from './protocol/settle/safe-grant/jobs'
+export { type GrantReview, type ReadJob, reviewGrants } from './protocol/settle/safe-grant/review'
 export { groupAddress } from './protocol/settle/second-generation'
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
 export {

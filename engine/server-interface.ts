@@ -19,6 +19,7 @@ import type { Safeguards } from './protocol/health/safeguards'
 import type { OffenceFile } from './protocol/offences/offence-file'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
+import type { WriteProgress } from './protocol/record/write-progress'
 import type { SafeguardCases } from './runtime/health/safeguard-cases'
 import type { GroupGas, planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
@@ -106,6 +107,8 @@ export interface Engine
   awaitEffects(run: Hex, withinMs: number): Promise<boolean>
   /** Computes a run’s response to the sender of its message by executing the workflow’s tail. Returns null if it has none. */
   answerOf(run: Hex): Promise<CallerAnswer | null>
+  /** Says how far the write has come that a run’s response waits for, if there is one. */
+  awaitedWriteOf(run: Hex): Promise<WriteProgress | null>
   owner(owner: Hex): Promise<OwnerAccount>
   /** Cancels one of the owner’s runs, provided that it has not sent anything to a chain yet. */
   cancelRun(owner: Hex, id: Hex): Promise<void>

@@ -38,7 +38,7 @@ import { requestPush } from './runtime/tx-monitor/push-transaction'
 import { act } from './runtime/use-cases/act'
 import { applyAdminOrder } from './runtime/use-cases/admin-stop'
 import { alertCases } from './runtime/use-cases/alerts'
-import { answerOf, awaitEffects } from './runtime/use-cases/await-answer'
+import { answerOf, awaitEffects, awaitedWriteOf } from './runtime/use-cases/await-answer'
 import { budgetCases } from './runtime/use-cases/budgets'
 import { cancelRun } from './runtime/use-cases/cancel'
 import { newestStateVersion } from './runtime/use-cases/checks/check-contracts'
@@ -183,6 +183,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     deliver: (id, message) => deliverWebhook({ ...cases, gate, runs, known }, id, message),
     awaitEffects: (id, withinMs) => awaitEffects(cases, runEventListener, id, withinMs),
     answerOf: (id) => answerOf(cases, id),
+    awaitedWriteOf: (id) => awaitedWriteOf(cases, id),
     owner: (owner) => store.owner(owner),
     cancelRun: (owner, id) => cancelRun(withVault, owner, id),
     resendEffect: (owner, id, step) => resendEffect(cases, owner, id, step),

@@ -108,7 +108,9 @@ export function brickLayoutOf(
   ]
   const isSignal = ({ type }: { type: string }) => type === 'signal'
   const dataIn = inputs.filter((port) => !isSignal(port))
-  const dataOut = outputs.filter((port) => !isSignal(port))
+  // Most writes have no steps after them, so their cards only grow by the result’s values once one of its outputs is wired.
+  const hidesValues = brick?.kind === 'settle' && definition === undefined && used.outputs.length === 0
+  const dataOut = hidesValues ? [] : outputs.filter((port) => !isSignal(port))
   const signalsOut = outputs.filter(isSignal)
   const portRows = Math.max(dataIn.length, dataOut.length)
   const writes = hasKind(brick, 'settle', 'effect')

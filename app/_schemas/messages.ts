@@ -1,11 +1,18 @@
 import * as z from 'zod'
+import { writeProgressSchema } from '@/engine/protocol/record/write-progress'
 import { hex32, timeMs } from './ids'
 
 /**
  * Reply of `POST deployments/{id}/hook`. `repeated`: the message is a duplicate. `skipped`: its run ended immediately because another run
  * was active.
  */
-export const messageSchema = z.object({ id: hex32, runId: hex32, repeated: z.boolean(), skipped: z.boolean() })
+export const messageSchema = z.object({
+  id: hex32,
+  runId: hex32,
+  repeated: z.boolean(),
+  skipped: z.boolean(),
+  write: writeProgressSchema.optional().meta({ description: 'Present if the response waits for a write, and there is none yet.' }),
+})
 
 /**
  * `GET deployments/{id}/messages`: the newest webhook messages and their outcomes. `greeted` marks a ping, by which a sender only checks

@@ -106,6 +106,7 @@ const settlement = z.object({
     .array(z.object({ name: z.string(), type: z.string(), value: z.string() }))
     .optional()
     .meta({ description: 'Present for a Functions or Any API answer: its response values or its error, decoded from `payload`.' }),
+  calls: z.array(z.string()).optional().meta({ description: 'Present for Safe calls: a sentence for each call in `payload`, in order.' }),
   feeds: z.array(groupFeedSchema).optional().meta({ description: 'Present if the receiver is a feed group: the values in `payload`.' }),
   report: reportJsonSchema,
   status: settlementStatusSchema,
@@ -184,6 +185,10 @@ export const runSchema = runSummarySchema.extend({
   effects: z.array(
     z.object({
       step: z.string(),
+      write: z.string().optional().meta({
+        description:
+          'The write that the step follows, so that no committee has signed it. If it equals `step`, the entry is that write’s result.',
+      }),
       status: effectStatusSchema,
       tries: z.int(),
       worker: evmAddress.nullable(),

@@ -1,4 +1,5 @@
 import type { ConfigIssue, InputTypes, WireType } from '../kit'
+import { readFunction } from '../kit/abi/write-signature'
 import type { Shape } from '../kit/codec/shape'
 import { titleOf } from '../kit/type-facts/display'
 import type { CallConfig } from './config'
@@ -97,4 +98,12 @@ function integersIn(path: string, port: string, shape: Shape, given: WireType | 
     default:
       return []
   }
+}
+
+/** Warns of a payable function, because the forwarder never sends coins. */
+export function checkPayable({ mode, signature }: CallConfig): ConfigIssue[] {
+  if (mode !== 'function' || readFunction(signature).abi.stateMutability !== 'payable') return []
+  const message =
+    'This function is payable, but Contract write sends no coins. To send some, use Safe calls. If it needs none, remove “payable” from the signature.'
+  return [{ code: 'payable_unfunded', severity: 'warning', path: 'signature', message }]
 }

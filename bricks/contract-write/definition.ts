@@ -1,19 +1,22 @@
 import { toFunctionSignature } from 'viem'
 import type * as z from 'zod'
 import { type BrickDefinition, formatCount } from '../kit'
-import { checkDecimals } from './check'
+import { readFunction } from '../kit/abi/write-signature'
+import { acceptedTypes, checkShortTexts } from '../kit/abi/write-text'
+import { RESULT_OUTPUTS } from '../kit/definition/write-result'
+import { checkDecimals, checkPayable } from './check'
 import type { CallConfig, contractWriteConfig, version2Config } from './config'
 import { encodeCall, parametersOf } from './encode'
 import { formatSignature } from './format-signature'
-import { acceptedTypes, checkShortTexts } from './short-text'
-import { readFunction } from './signature'
+import { unverifiedInputsOf } from './unverified'
 
 type CallSchema = z.ZodObject<Pick<typeof contractWriteConfig.shape, keyof typeof version2Config.shape>>
 
-/** Checks a call’s decimals and fixed texts. `refusedAs` is the severity of a text that no run can encode. */
+/** Checks a call’s decimals, fixed texts and coins. `refusedAs` is the severity of a text that no run can encode. */
 export const checkCall = (context: Parameters<typeof checkShortTexts>[1] & { config: CallConfig }, refusedAs: 'error' | 'warning') => [
   ...checkDecimals(context.config, context.inputs),
   ...checkShortTexts(parametersOf(context.config), context, refusedAs),
+  ...checkPayable(context.config),
 ]
 
 /** What the versions from 2 on share. */
@@ -44,11 +47,16 @@ export const shared = {
       cause: 'The parameter receives an amount, but has no decimals set, so it is written unscaled.',
       remedy: 'Set the decimals that your contract uses, such as 8 for a price, or 0 if it takes plain integers.',
     },
+    payable_unfunded: {
+      title: 'A payable function gets no coins',
+      cause: 'The function is payable, but Contract write calls it from the deployment’s forwarder, which never sends coins.',
+      remedy: 'Use Safe calls to send coins from your Safe. If the function needs none, remove “payable” from the signature.',
+    },
     id_scaled: {
       title: 'An id with decimals',
       cause:
         'The brick applies decimals to an integer that is probably not an amount. Either its name suggests an id, a tick or a count, or its type is too small for an amount.',
-      remedy: 'Set its decimals to 0 under “Decimals by name”.',
+      remedy: 'Set its decimals to 0 under “Decimals”.',
     },
   },
   settle: {
@@ -57,6 +65,8 @@ export const shared = {
     inside: ({ mode, report }) => (mode === 'function' ? undefined : report),
     decimals: ({ decimalsOf }) => decimalsOf,
     withDecimals: ({ decimalsOf }, port, decimals) => ({ path: 'decimalsOf', value: { ...decimalsOf, [port]: decimals } }),
+    unverifiedInputs: unverifiedInputsOf,
+    resultOutputs: RESULT_OUTPUTS,
     deliveryGas: ({ deliveryGas }) => deliveryGas,
     call: (context) => ({ data: encodeCall(context), deliveryGas: context.config.deliveryGas }),
   },

@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { AgreeRule } from './definition/agree'
+import type { AgreementTraits, AgreeRule } from './definition/agree'
 import type { ConfigIssue } from './definition/config-issue'
 import type { DataTraits } from './definition/data'
 import type { EditorHints } from './definition/editor'
@@ -136,6 +136,7 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   flow?: FlowTraits<z.output<Schema>>
   state?: StateTraits<z.output<Schema>>
   randomness?: RandomnessTraits<z.output<Schema>>
+  agreement?: AgreementTraits
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: one catalogue holds bricks of every config type; the compiler parses each config with the brick’s own schema before any of its functions sees it
@@ -186,5 +187,6 @@ export function inputPorts(brick: Brick, config: unknown): Record<string, InputP
 
 /** Returns a brick’s output types for one config and the types at its inputs. @throws {Fault} if the config yields no valid type. */
 export function outputTypes(brick: Brick, config: unknown, inputs: InputTypes): OutputTypes {
-  return typeof brick.outputs === 'function' ? brick.outputs({ config, inputs }) : brick.outputs
+  const own = typeof brick.outputs === 'function' ? brick.outputs({ config, inputs }) : brick.outputs
+  return brick.settle?.resultOutputs ? { ...own, ...brick.settle.resultOutputs } : own
 }

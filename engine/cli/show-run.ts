@@ -48,7 +48,10 @@ async function describe(run: ReplyOf<'getRun'>): Promise<string[]> {
     ...(run.queued ? ['The run waits in the queue for the deployment’s earlier runs.'] : []),
     ...(run.reason ? [`Reason: ${run.reason}`] : []),
     ...failedDeliveries.map(({ chain, receiver, message, remedy }) => `Delivery to ${receiver} on ${chain} failed: ${message} ${remedy}`),
-    ...effects.map(({ step, status, detail, remedy }) => `Effect ${step}: ${status}. ${detail} ${remedy}`.trim()),
+    ...effects.map(({ step, write, status, detail, remedy }) => {
+      const name = write === step ? `Result of ${step}` : `Effect ${step}${write === undefined ? '' : ` after ${write}`}`
+      return `${name}: ${status}. ${detail} ${remedy}`.trim()
+    }),
     ...(run.messageOnly ? ['The arrival of its messages on the other chain is not checked.'] : []),
     ...(missing ? [describeResend(missing.untilMs)] : []),
     ...(content ? demoDataLines(content, catalogue) : []),

@@ -8,6 +8,7 @@ import type { WorkerCard } from '../protocol/committee/committee'
 import type { SealedDraw } from '../protocol/committee/epoch-seal'
 import type { SignedAct, SignedTransfer } from '../protocol/deploy/act'
 import type { ExtrinsicRequest } from '../protocol/polkadot/request'
+import type { DecidedWrite } from '../protocol/record/write-result'
 import type { SealCiphertexts } from '../protocol/sealing/ciphertexts'
 import type { ChainId } from './chain'
 import type { SignerSetRecord } from './records/deployments'
@@ -63,6 +64,8 @@ export interface EffectTask {
   attestations: Attestation[]
   /** The recipients that earlier attempts have finished with. */
   recipients?: RecipientProgress | null
+  /** For a step after a write: that write’s result, which no signature covers. */
+  decided?: DecidedWrite | undefined
 }
 
 /** The result of one attempt at an effect: a one-line summary for users, or the fault with what a retry needs to know. */

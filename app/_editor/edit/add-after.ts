@@ -56,7 +56,9 @@ export function wiresToNext(
   const at = (port: string): PortRef => ({ node, port })
   const testedPort = brick.kind === 'flow' || brick.kind === 'state' ? testedWireOf(graph, views, node)?.from : undefined
   const isValueChosen = out !== undefined && outputs[out] !== 'signal'
-  const sources = isValueChosen ? [at(out)] : values.length > 0 ? values.map(at) : testedPort ? [testedPort] : asides.map(at)
+  // A failed write has no transaction, so a brick that took it would never run.
+  const chosen = isValueChosen ? out : brick.kind === 'settle' && out === 'failed' ? 'reason' : undefined
+  const sources = chosen !== undefined ? [at(chosen)] : values.length > 0 ? values.map(at) : testedPort ? [testedPort] : asides.map(at)
   // A source fetches its own data. Unless the user chose the output, its optional inputs get only a value that a transform built for them,
   // such as a path.
   const isObserver = next.kind === 'observe' && !isValueChosen

@@ -14,7 +14,7 @@ const texts = runTexts.effects
 interface Props {
   run: Pick<Run, 'id' | 'owner'>
   step: string
-  /** The time of the run’s observations, in Unix ms. */
+  /** When the effect became due, in Unix ms: the time of the run’s observations, or of the result that it follows. */
   observedMs: number
   /** Set if the run’s reports wait for this upload: it is of no use once they have expired. */
   validityMs: number | undefined

@@ -14,7 +14,7 @@ import {
 } from '@/app/_schemas'
 import { type Hex, readSettings } from '@/bricks/kit'
 import { findBrick, foldFailedDeliveries, missingReports, parseRunEvent, readBundle, signedActSchema } from '@/engine/core'
-import { mergeAttestations, mergeEvents, readPacked, unknownRun } from '@/engine/server'
+import { mergeAttestations, mergeEvents, readPacked, SAFE_CALLS_ADDRESS, unknownRun } from '@/engine/server'
 import type { Effect } from '@/prisma/client/client'
 import { hiddenDeployments } from '../access/hidden'
 import { bundleFacts } from '../bundles/bundles'
@@ -51,19 +51,20 @@ const toRunEffect = ({ step, status, tries, worker, detail, remedy, nextMs, upda
 /** A response may hold text from a source, of any length. */
 const MAX_VALUE_LENGTH = 600
 
-/** Decodes the response or error that a settlement carries. Returns undefined unless it is a Functions or Any API answer. */
-function describeAnswer(
+/** Decodes the payload of a settlement whose step has this kind of target. Returns undefined for any other. */
+function describePayload(
+  kind: 'answer' | 'account',
   bundle: { cid: string; text: string },
   { slot, payload }: { slot: number; payload: string },
 ): RunSettlement['answer'] {
   const { settlements, plan } = readBundle(bundle.text, bundle.cid).content
-  const point = settlements.find((one) => one.answer && one.slot === Math.floor(slot / SLOTS_PER_STEP))
+  const point = settlements.find((one) => one[kind] && one.slot === Math.floor(slot / SLOTS_PER_STEP))
   const step = plan.steps.find(({ id }) => id === point?.node)
   const brick = step && findBrick(catalogue, step.brick, step.version)
   const settings = brick && readSettings(brick, step.config)
   const call = settings?.success ? brick?.settle?.describe?.(settings.data, payload) : undefined
-  // The first argument is the request’s id.
-  return call?.args.slice(1).map(({ name, type, value }) => ({
+  // An answer’s first argument is the request’s id.
+  return call?.args.slice(kind === 'answer' ? 1 : 0).map(({ name, type, value }) => ({
     name,
     type,
     value: value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value,
@@ -119,7 +120,6 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
   const trigger = await findChainTrigger(db, version)
   const sighting = await viewSighting(trigger, run)
   const summary = toRunSummary(run)
-  const effects = run.effects.map(toRunEffect)
   const failedDeliveries = foldFailedDeliveries(events)
   const { terms } = withTerms(act, run.deploymentId)
   const facts = (await bundleFacts(db, [version.bundleCid])).get(version.bundleCid)
@@ -131,6 +131,10 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
   )
   const rejected = groupFeeds.flat().find((feed) => feed?.outcome === 'rejected')?.node
   const { content } = readBundle(version.bundle.text, version.bundleCid)
+  const effects = run.effects.map((row) => {
+    const write = content.plan.steps.find(({ id, after }) => after !== undefined && (id === row.step || after === row.step))?.after
+    return { ...toRunEffect(row), ...(write !== undefined && { write }) }
+  })
   const failedStep = isFailureStatus(summary.status)
     ? (rejected ?? failedStepOf(content, { reason: run.reason, slots, effects }))
     : undefined
@@ -176,7 +180,8 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
       anchor: row.anchor,
       receiver: row.receiver,
       payload: row.payload,
-      answer: trigger?.watch.kind === 'event' && trigger.watch.requests ? describeAnswer(version.bundle, row) : undefined,
+      answer: trigger?.watch.kind === 'event' && trigger.watch.requests ? describePayload('answer', version.bundle, row) : undefined,
+      calls: row.receiver === SAFE_CALLS_ADDRESS ? describePayload('account', version.bundle, row)?.map(({ value }) => value) : undefined,
       feeds: groupFeeds[index],
       report: reportJsonSchema.parse(row.report),
       status: settlementStatusSchema.parse(row.status),

@@ -71,9 +71,20 @@ export async function receiveMessage({ method, url, headers, chunks, signal }: M
     const responseHeaders = { ...NO_STORE, 'content-type': answer.contentType, 'x-content-type-options': 'nosniff', 'x-phat-run': run }
     return { status: answer.status, headers: responseHeaders, body: answer.body }
   }
-  const status = repeated ? 200 : receipt.status
+  // The run has started, so an error must not make the sender repeat the message.
+  const write = receipt.answerMs
+    ? await installation()
+        .awaitedWriteOf(run)
+        .catch(() => null)
+    : null
+  // A caller who waits for a write could take 200 for its success.
+  const status = repeated && !write ? 200 : receipt.status
   if (receipt.empty) return { status, headers: NO_STORE, body: '' }
-  return { status, headers: { ...NO_STORE, 'content-type': 'application/json' }, body: JSON.stringify(replyOf(id, outcome)) }
+  return {
+    status,
+    headers: { ...NO_STORE, 'content-type': 'application/json' },
+    body: JSON.stringify({ ...replyOf(id, outcome), ...(write && { write }) }),
+  }
 }
 
 const replyOf = (id: string, { run, repeated, skipped }: WebhookResult): RouteReply<typeof routes.sendMessage> =>

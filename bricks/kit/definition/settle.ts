@@ -1,7 +1,8 @@
 import type { Fault } from '../fault'
 import type { RequestProtocol } from '../requests/protocol'
 import type { PortValues } from '../types/values'
-import type { InputTypes } from './ports'
+import type { AccountContext, AccountItem, SettleAccount } from './account'
+import type { InputTypes, OutputTypes } from './ports'
 import type { SettingChange } from './token-amount'
 
 /** The argument of a settle brick’s `call`. */
@@ -9,6 +10,8 @@ export interface SettleContext<Config> {
   config: Config
   inputs: PortValues
   inputTypes: InputTypes
+  /** The text of each input whose value is fixed. */
+  constants?: Readonly<Record<string, string>>
   /** The median of the times at which the members made their agreed observations, in Unix ms. */
   nowMs: number
   /** `deployment`, `bundle` and `run` are 32-byte ids in 0x-hex. */
@@ -28,6 +31,8 @@ export interface SettleCall {
   refused?: Fault
   /** Set if the call reports a failure to its receiver, as an error answer does. The call is made, and the run does not end as settled. */
   failure?: Fault
+  /** Set if there is nothing to write, as for an empty list. No report is made, and this says why. */
+  nothingDue?: string
 }
 
 /** A call’s name and arguments, for display. */
@@ -52,12 +57,28 @@ export interface SettleSpec<Config> {
   onBehalfOf?(config: Config): `0x${string}` | undefined
   /** Set if the brick answers the request that started the run. Its only target is the contract that the trigger watches. */
   answers?(config: Config): RequestProtocol
+  /** Set if the brick makes its calls from a Safe. Its only target is the Safe module on that chain. @throws {Fault} if `check` has an error. */
+  account?(context: AccountContext<Config>): SettleAccount
+  /** For a brick with an `account`: the items that `call` encodes for these inputs, in the same order. */
+  items?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): AccountItem[]
   /** Describes the data that `call` returned for this config, if it is not EVM call data. */
   describe?(config: Config, data: string): DescribedCall | undefined
   /** Returns, for each numeric input, the number of decimals with which it is converted to an integer. */
   decimals(config: Config): Readonly<Record<string, number>>
   /** Returns the change that writes an input with these decimals, if decimals are set for each input. */
   withDecimals?(config: Config, port: string, decimals: number): SettingChange
+  /**
+   * Returns the inputs that may take an unverified value, which a single worker can choose. Without it, none may. It must never list an
+   * input that is an amount, a recipient, a list of payments or a payment’s id. With `run`, a branch on such a value may decide the write.
+   */
+  unverifiedInputs?(config: Config): readonly string[]
+  /**
+   * Set if steps can follow the write: `RESULT_OUTPUTS`, and any further outputs that have a value once it is delivered. They are part of a
+   * bundle only if they are wired.
+   */
+  resultOutputs?: OutputTypes
+  /** Returns the values of those further outputs for a dry run, which assumes that the whole write is delivered. */
+  assumeDelivered?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): PortValues
   /** Returns the gas that `call` gives the receiver, for checks before any run. */
   deliveryGas(config: Config): number
   call(context: SettleContext<Config>): SettleCall

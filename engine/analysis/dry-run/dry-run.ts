@@ -15,6 +15,7 @@ import { compile } from '../../workflow/compile/compile'
 import { ITEMS_AT_ONCE, mostRunsOf } from '../../workflow/compile/loops'
 import type { Step } from '../../workflow/compile/plan'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
+import { assumeDelivery } from './assume-delivery'
 import { targetsOf, triggerInput } from './dry-defaults'
 import type { DryRunInput } from './dry-input'
 import { type DryRunOutcome, outcomeOf } from './dry-outcome'
@@ -142,7 +143,7 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
   if (end?.part === 'frontier') return { ...agreed, steps: agreedSteps, stoppedAt: end.id, reason: stoppedAfter(end.id) }
 
   const stage = stageOf({ ...stageOptions, kept: {}, worker: undefined })
-  const tail = await evaluateTail({
+  const signed = await evaluateTail({
     bundle,
     catalogue,
     deployment,
@@ -155,6 +156,7 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
     tick: input.tick,
     staging: stage.staging,
   })
+  const tail = await assumeDelivery(signed, { bundle, catalogue, agreement, trigger, staging: stage.staging })
   input.onOutcome?.(tail)
   const allSteps = { ...agreedSteps, ...tracesOf(stage.explained(tail.traces)) }
   // An unfinished workflow that has only sources has nothing to agree on or to write. It succeeds if its last bricks have a value.

@@ -47,7 +47,7 @@ export function checkOverrides(given: DryRunOverrides | undefined, { content }: 
       const { input, ...outputs } = pins ?? {}
       const starts = step.part === 'trigger' && input !== undefined
       if (starts) checked.trigger = plainValue(input)
-      const pinned = starts ? outputs : pins
+      const pinned = starts ? outputs : pins && withoutUnwiredResults(step, pins, content.types, catalogue)
       if (pinned && Object.keys(pinned).length > 0) checked.pins.set(step.id, readOutputs(step, pinned, content.types))
       if (inputs && Object.keys(inputs).length > 0) checked.inputs.set(step.id, readEditedInputs(step, inputs, content.types, catalogue))
     } catch (error) {
@@ -68,6 +68,19 @@ export function reusableOutputs(step: BundleStep, outputs: PortValues | undefine
 
 const valuesOfStep = (values: Readonly<Record<string, PortValues>> | undefined, { id }: BundleStep): PortValues | undefined =>
   values && Object.hasOwn(values, id) ? values[id] : undefined
+
+/** A bundle has only those result outputs of a write that are wired, but a pin may have values for all of them. */
+function withoutUnwiredResults(
+  step: BundleStep,
+  pins: PortValues,
+  types: Readonly<Record<string, string>>,
+  catalogue: Catalogue,
+): PortValues {
+  const results = findBrick(catalogue, step.brick, step.version)?.settle?.resultOutputs ?? {}
+  return Object.fromEntries(
+    Object.entries(pins).filter(([port]) => !Object.hasOwn(results, port) || Object.hasOwn(types, `${step.id}.${port}`)),
+  )
+}
 
 function readOutputs({ id }: BundleStep, outputs: PortValues, types: Readonly<Record<string, string>>): PortValues {
   return read(outputs, (port, value) => {

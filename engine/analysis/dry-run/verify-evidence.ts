@@ -15,6 +15,7 @@ import { checkAgreement, checkReplay, checkReports } from './verify/replayed'
 import { checkAttestations, checkObservations, checkOwner, checkTrigger } from './verify/signed'
 import { type SignerSummary, summarizeSigners } from './verify/signers'
 import { tzdataCaveat } from './verify/time-zones'
+import { checkUnsigned } from './verify/unsigned'
 
 /** One thing that a replay compared. */
 export interface EvidenceCheck {
@@ -31,6 +32,7 @@ export interface EvidenceCheck {
     | 'reports'
     | 'attestations'
     | 'quotes'
+    | 'unsigned'
     | 'file'
   title: string
   ok: boolean
@@ -65,6 +67,7 @@ const TITLES: Record<EvidenceCheck['id'], string> = {
   reports: 'The recomputed reports match',
   attestations: 'A quorum signed every report',
   quotes: 'Nodes whose quotes meet the enclave policy',
+  unsigned: 'The committee did not sign the writes’ results or the steps after them',
   file: 'Nothing else was changed',
 }
 
@@ -145,6 +148,8 @@ export async function replayEvidence(
     tail: null,
   }
   const quoteSteps: Step[] = loadVerifier && involvesQuotes(evidence) ? [['quotes', () => checkQuotes(evidence, loadVerifier)]] : []
+  const hasUnsignedPart = 'unsigned' in evidence || bundle.content.plan.steps.some(({ after }) => after !== undefined)
+  const unsignedSteps: Step[] = hasUnsignedPart ? [['unsigned', checkUnsigned]] : []
   const steps: Step[] = [
     ['owner', checkOwner],
     ['trigger', withTzdataCaveat('trigger', withPastRules(checkTrigger))],
@@ -156,6 +161,7 @@ export async function replayEvidence(
     ['reports', withTzdataCaveat('tail', withPastRules(checkReports))],
     ['attestations', checkSignedOutcome],
     ...quoteSteps,
+    ...unsignedSteps,
     ['file', checkFile],
   ]
   for (const [id, work] of steps) if (!(await check(id, () => work(replay)))) return failed()

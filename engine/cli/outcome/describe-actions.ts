@@ -68,6 +68,11 @@ export function describeWrite({ slot, chain, receiver, payload }: Write, content
   const details = call
     ? call.args.map(({ name, type, value }, index) => `${name || `argument ${index + 1}`} (${type}): ${formatArgument(value)}`)
     : [`data: ${payload}`]
+  if (point?.account && call)
+    return {
+      action: `make ${call.args.length === 1 ? '1 call' : `${call.args.length} calls, in order and all or nothing,`} from the Safe ${point.account.safe} ${onChain}`,
+      details: call.args.map(({ value }, index) => `${index + 1}. ${formatArgument(value)}`),
+    }
   if (point?.call) return { action: `send the call ${point.call.name} ${onChain}`, details }
   if (point?.answer) return { action: `answer the request ${onChain}${isKnown ? `, through the contract ${receiver}` : ''}`, details }
   const action = `call ${call?.name ?? 'a function'} on ${isKnown ? `the contract ${receiver}` : 'your contract'} ${onChain}`
@@ -85,7 +90,9 @@ export function describeActions(tail: TailResult, bundle: Bundle, catalogue: Cat
     const inputs = ownEntryOf(tail.traces, step.id)?.inputs
     if (!effect || !inputs || !due.includes(step.id))
       return writes.filter(({ node }) => node === step.id).map((report) => describeWrite(report, content, catalogue))
-    const { action, content: text } = effect.describe({ config: step.config, inputs, inputTypes: inputTypesOf(step, content.types) })
+    const described = effect.describe({ config: step.config, inputs, inputTypes: inputTypesOf(step, content.types) })
+    const text = described.content
+    const action = step.after === undefined ? described.action : `${described.action}, once the result of ${step.after} is final`
     if (text.length > MAX_CONTENT_LENGTH)
       return [{ action, details: [`The content has ${text.length.toLocaleString('en-US')} characters.`] }]
     return [{ action, details: text === '' ? [] : text.split(/\r\n?|\n/) }]

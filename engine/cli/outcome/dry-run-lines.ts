@@ -1,5 +1,6 @@
 import { splitReason } from '../../../bricks/kit/warning'
 import type { DryRunOutcome } from '../../analysis/dry-run/dry-outcome'
+import { awaitedWrites } from '../../protocol/attest/after-write'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
@@ -33,6 +34,7 @@ export function outcomeLines(run: CompiledDryRun): string[] {
   const actions = tail && stoppedAt === undefined ? describeActions(tail, bundle, catalogue) : []
   return [
     ...actions.flatMap((action) => actionLines('Would', action)),
+    ...assumptionLines(run),
     ...reasonLines(run, actions.length > 0),
     ...sourceErrorLines(result),
     ...(sample
@@ -40,6 +42,12 @@ export function outcomeLines(run: CompiledDryRun): string[] {
       : demoDataLines(bundle.content, catalogue)),
     ...(start ? [`${start.message}${start.kind === 'sample' && !sample ? ' Add --past newest to use a real one.' : ''}`] : []),
   ]
+}
+
+/** Returns what the run has assumed about each write that has steps after it. */
+function assumptionLines({ result, bundle }: CompiledDryRun): string[] {
+  const writes = awaitedWrites(bundle.content, result.report?.slots ?? [])
+  return [...new Set(writes.flatMap((write) => ownEntryOf(result.steps, write)?.reason ?? []))]
 }
 
 function reasonLines(run: CompiledDryRun, hasActions: boolean): string[] {
@@ -78,11 +86,13 @@ function sourceErrorLines({ sourceErrors, ok, sample }: DryRunOutcome): string[]
 }
 
 /** Says how many workers agree, and what each one observed. */
-export function agreementLines({ result, bundle }: CompiledDryRun): string[] {
+export function agreementLines({ result, bundle, catalogue }: CompiledDryRun): string[] {
   const { observations, quorum, committee, stoppedAt } = result
   const { steps } = bundle.content.plan
   const endsBeforeVote = steps.some(({ id, part }) => id === stoppedAt && (part === 'head' || part === 'trigger'))
   if (observations.length === 0 || endsBeforeVote) return []
+  const unverified = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.agreement?.isUnverified)
+  const verdicts = unverified.length > 0 ? { ...VERDICTS, inlier: 'counts' } : VERDICTS
   const rows = observations.map(({ city, judged, values, offPercent, tookMs }) => {
     const observed = Object.entries(values).flatMap(([node, ports]) => {
       const inputs = steps.find(({ id }) => id === node)?.inputs ?? {}
@@ -93,9 +103,14 @@ export function agreementLines({ result, bundle }: CompiledDryRun): string[] {
       })
       return shown.length === 0 ? [] : `${shown.join('; ')}${off && Number(off) !== 0 ? ` (${off} % off)` : ''}`
     })
-    return [`  ${city}`, VERDICTS[judged], tookMs === null ? '' : `${tookMs} ms`, observed.join('; ')]
+    return [`  ${city}`, verdicts[judged], tookMs === null ? '' : `${tookMs} ms`, observed.join('; ')]
   })
-  return [describeQuorum(quorum, committee.n), ...tableLines(rows)]
+  if (unverified.length === 0) return [describeQuorum(quorum, committee.n), ...tableLines(rows)]
+  return [
+    `${quorum.got} of ${committee.n} workers have a result that counts; the quorum is ${quorum.needed}.`,
+    ...tableLines(rows),
+    ...unverified.map(({ id }) => `${id} takes one worker’s value, which the committee does not check. Its receiver must verify it.`),
+  ]
 }
 
 function describeQuorum({ got, needed }: DryRunOutcome['quorum'], n: number): string {

@@ -12,6 +12,7 @@ import { offChainSteps } from '../evaluate/off-chain-steps'
 import { stepsById } from '../evaluate/per-plan'
 import type { Staging } from '../evaluate/staging'
 import { type Hex, hashOf, stateHash } from '../observe/witness'
+import { effectRowsOf } from './after-write'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
 import { type DueCall, groupWrites } from './group-writes'
@@ -94,6 +95,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
       const due = callsOf(step, trace, point, input)
       calls.push(...due.calls)
       reported ??= due.failure
+      if (due.nothingDue) traces[point.node] = { ...trace, state: 'skipped', reason: due.nothingDue, isNothingDue: true }
     } catch (error) {
       traces[point.node] = { ...trace, state: 'fault', fault: Fault.from(error).toJSON() }
     }
@@ -130,11 +132,12 @@ function callsOf(
   trace: StepTrace,
   { slot, feed }: Bundle['content']['settlements'][number],
   input: TailInput,
-): { calls: DueCall[]; failure?: Fault | undefined } {
+): { calls: DueCall[]; failure?: Fault | undefined; nothingDue?: string } {
   const { bundle, catalogue, deployment, run, agreement } = input
   const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: feed ? reportTimeOf(input) : agreement.nowMs })
   if (!call) return { calls: [] }
-  const { data, deliveryGas, refused, failure } = call
+  const { data, deliveryGas, refused, failure, nothingDue } = call
+  if (nothingDue) return { calls: [], nothingDue }
   if (refused && !input.allowLossyCalls) throw refused
   const calls = (ownEntryOf(input.targets, step.id) ?? []).map((target, targetIndex) => ({
     ...{ node: step.id, slot: slot * 256 + targetIndex, targetIndex, target, payload: data },
@@ -176,7 +179,8 @@ function buildOutcome(
   const nextState: Record<string, Value> = stateful ? { ...state.values, ...remembered } : {}
   const stateVersion = stateful ? state.version + 1 : 0
   const nextHash = stateHash(stateVersion, nextState)
-  const effects = dueEffects(bundle, traces).length > 0 ? { effects: effectsHash(bundle.digest, input.agreement.setHash) } : {}
+  const hasEffects = effectRowsOf(bundle, { traces, reports }).length > 0
+  const effects = hasEffects ? { effects: effectsHash(bundle.digest, input.agreement.setHash) } : {}
   const terms = input.termsNonce === undefined ? {} : { termsNonce: input.termsNonce }
   const { kind, ...why } = stopped === undefined ? classify(input, traces, reports) : { kind: 'skip' as const, reason: stopped }
   return {

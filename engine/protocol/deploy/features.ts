@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { DeploymentTerms } from './act'
 
-type Steps = readonly { config: Readonly<Record<string, unknown>> }[]
+type Steps = readonly { config: Readonly<Record<string, unknown>>; after?: string | undefined }[]
 
 const entryTypesSchema = z.object({ types: z.array(z.object({ fixed: z.string().optional() })) })
 
@@ -23,8 +23,8 @@ export interface Feature {
   inTerms?(terms: Partial<DeploymentTerms>): boolean
   /** Whether a run uses it, although its terms do not say so. */
   inRun?(run: RunFacts): boolean
-  /** Whether a brick’s settings use it, although the brick’s version is older. */
-  inConfig?(config: Steps[number]['config']): boolean
+  /** Whether a step’s settings or wires use it, although its brick’s version is older. */
+  inStep?(step: Steps[number]): boolean
   /** The evidence format that implies it. Only features from before `phat.evidence/8` have one, and evidence lists all others. */
   format?: 6 | 7
 }
@@ -63,7 +63,7 @@ export const FEATURES: readonly Feature[] = [
   {
     name: 'big-integers',
     title: 'Substrate entries with a U256',
-    inConfig: ({ entry }) =>
+    inStep: ({ config: { entry } }) =>
       entry !== undefined && entryTypesSchema.safeParse(entry).data?.types.some(({ fixed = '' }) => /^U\d+$/.test(fixed)) === true,
   },
   {
@@ -75,14 +75,14 @@ export const FEATURES: readonly Feature[] = [
   LEDGER_SIGNATURES,
   EVENT_RETRIES,
   RELEASES,
+  { name: 'steps-after-writes', title: 'steps after a write', inStep: ({ after }) => after !== undefined },
 ]
 
 /** Returns the features that terms use. */
 export const featuresOfTerms = (terms: Partial<DeploymentTerms>): Feature[] => FEATURES.filter(({ inTerms }) => inTerms?.(terms))
 
-/** Returns the features that a plan’s settings use. */
-export const featuresOfSteps = (steps: Steps): Feature[] =>
-  FEATURES.filter(({ inConfig }) => inConfig && steps.some(({ config }) => inConfig(config)))
+/** Returns the features that a plan’s steps use. */
+export const featuresOfSteps = (steps: Steps): Feature[] => FEATURES.filter(({ inStep }) => inStep && steps.some(inStep))
 
 /**
  * Returns the lowest evidence format that has the features of a run and of all terms in its file, or 0 if any will do, and the features

@@ -7,6 +7,7 @@ interface Programs {
   catalogue: Catalogue
   head?: Program
   tail?: Program
+  afterWrites?: Map<string, Program>
 }
 
 const prepared = new WeakMap<BundleContent, Programs>()
@@ -36,10 +37,23 @@ export function tailProgram(content: BundleContent, catalogue: Catalogue): Progr
   const programs = programsOf(content, catalogue)
   const { steps } = content.plan
   programs.tail ??= prepare(
-    [...derivedSteps(steps, catalogue), ...steps.filter(({ part }) => part === 'tail')],
+    [...derivedSteps(steps, catalogue), ...steps.filter(({ part, after }) => part === 'tail' && after === undefined)],
     content.types,
     catalogue,
     steps,
   )
   return programs.tail
+}
+
+/** Returns the tail, followed by the steps that wait for the result of `write`. Cached per bundle. */
+export function afterWriteProgram(content: BundleContent, catalogue: Catalogue, write: string): Program {
+  const programs = programsOf(content, catalogue)
+  const { steps } = content.plan
+  programs.afterWrites ??= new Map()
+  const known = programs.afterWrites.get(write)
+  if (known) return known
+  const tail = tailProgram(content, catalogue).map(({ step }) => step)
+  const program = prepare([...tail, ...steps.filter(({ after }) => after === write)], content.types, catalogue, steps)
+  programs.afterWrites.set(write, program)
+  return program
 }

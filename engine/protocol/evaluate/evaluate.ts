@@ -1,6 +1,7 @@
 import { isAgreedTrigger, type PortValues, plainValues, type Value } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
+import { own } from './inputs'
 import type { PreparedStep, Program } from './program'
 import { type EvaluateInput, runStep } from './run-step'
 import type { StepTrace } from './trace'
@@ -46,6 +47,11 @@ class Scheduler {
   private start(index: number): boolean {
     const prepared = this.input.program[index]
     if (!prepared) return false
+    const finished = own(this.input.finished, prepared.step.id)
+    if (finished) {
+      this.traces[index] = finished
+      return true
+    }
     const trace = runStep(prepared, this.input, this.traces, this.remembered)
     if (trace instanceof Promise) {
       trace.then((ended) => {

@@ -29,6 +29,8 @@ export interface EvaluateInput {
   program: Program
   /** Outputs known beforehand, such as the agreed values in the tail. */
   known?: ReadonlyMap<string, PortValues>
+  /** The traces of steps that have already run. They are not run again. */
+  finished?: Readonly<Record<string, StepTrace>>
   host: Partial<Host>
   nowMs: number
   /** The trigger’s input. */

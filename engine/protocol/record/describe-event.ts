@@ -54,10 +54,23 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
     case 'settlement.skipped':
       if (event.data.isRelayed) return description('Delivered by another transaction', slotOf(event.data.slot), 'ok')
       return description(event.data.isAnswered ? 'Already answered' : 'Not sent, written before the restore', slotOf(event.data.slot), 'ok')
+    case 'settlement.reviewed': {
+      const { status, paid, skipped, open, mismatch } = event.data
+      if (status === 'deferred') return description('Not sent, already paid', 'Waiting until those payments are final')
+      if (status === 'due') return description('Items checked', `${count(open.length)} not paid in a final block`, 'warn')
+      const title = status === 'not_due' ? 'Not sent, already paid' : 'Items checked'
+      return description(
+        title,
+        mismatch?.message ?? `${count(paid.length)} paid, ${count(skipped.length)} paid before`,
+        mismatch ? 'bad' : 'ok',
+      )
+    }
     case 'settlement.reorged':
       return description('Block removed by a reorg', count(event.data.block), 'warn')
     case 'settlement.final':
       return description('Final', count(event.data.block), 'ok')
+    case 'write.decided':
+      return description(RESULT_LABELS[event.data.result.kind], event.data.node, event.data.result.kind === 'failed' ? 'bad' : 'ok')
     case 'effect.done':
       return description('Sent', event.data.line ?? event.data.node, 'ok')
     case 'effect.retrying':
@@ -74,6 +87,8 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
       return description(END_LABELS[event.data.end], event.data.code ?? '', END_TONES[event.data.end])
   }
 }
+
+const RESULT_LABELS = { delivered: 'Result: delivered', failed: 'Result: failed', nothing_due: 'Result: nothing was due' } as const
 
 const END_LABELS = {
   settled: 'Run settled',

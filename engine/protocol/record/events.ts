@@ -1,7 +1,9 @@
 import * as z from 'zod'
+import { batchReviewSchema } from './batch-review'
 import { judgementSchema as judgement } from './judgement'
 import { runEndSchema } from './statuses'
 import { unwrittenFeedSchema } from './unwritten-feed'
+import { writeResultSchema } from './write-result'
 
 const member = z.object({
   index: z.int(),
@@ -101,8 +103,11 @@ export const eventDataSchemas = {
     isRelayed: z.literal(true).optional(),
     unwritten: z.array(unwrittenFeedSchema).optional(),
   }),
+  'settlement.reviewed': batchReviewSchema,
   'settlement.final': z.object({ slot: z.int(), hash: z.string(), block: z.int() }),
   'settlement.reorged': z.object({ slot: z.int(), hash: z.string(), block: z.int() }),
+  /** The result of a write that has steps after it. It is stored together with the effects that it makes due. */
+  'write.decided': z.object({ node: z.string(), result: writeResultSchema }),
   /** `line` describes the result. `document` is what an upload to IPFS or Arweave has stored. */
   'effect.done': z.object({
     node: z.string(),

@@ -31,6 +31,7 @@ import { evidenceEnclaveSchema } from '../enclave/claim'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
 import { deploymentAccountSchema } from '../polkadot/request'
+import { unsignedPartSchema } from './evidence-unsigned'
 import { runEndSchema } from './statuses'
 
 /** From format 3 on, the status of a feed write that was not sent, because the run had written that feed before a restore from a backup. */
@@ -253,15 +254,21 @@ const featuredShape = {
   format: z.literal('phat.evidence/8'),
   run: protectedShape.run.extend({ act: signedActSchema.nullable(), releases: signedReleasesSchema.exactOptional() }),
   features: z.array(z.enum(FEATURES.map(({ name }) => name))).min(1),
+  unsigned: unsignedPartSchema.exactOptional(),
 }
 const gasPerFeed = z.int().min(GAS_PER_FEED.min).lt(GAS_PER_FEED.max).exactOptional()
 
 /**
  * Format 8 adds to format 7 the names of the features that a verifier needs, so that a new feature needs no new format. With `group-gas`,
- * a group’s targets say how much gas it reserves.
+ * a group’s targets say how much gas it reserves. With `steps-after-writes`, the file has the part `unsigned`.
  */
 const featuredSchema = z.discriminatedUnion('base', [
-  queuedSchema.options[0].extend({ format: featuredShape.format, features: featuredShape.features, run: featuredShape.run }),
+  queuedSchema.options[0].extend({
+    format: featuredShape.format,
+    features: featuredShape.features,
+    run: featuredShape.run,
+    unsigned: featuredShape.unsigned,
+  }),
   groupedOnEvm.extend({
     ...featuredShape,
     targets: z.record(z.string(), z.array(groupedOnEvm.shape.targets.valueType.element.extend({ gasPerFeed }))),

@@ -1,7 +1,7 @@
 import type { RunEvent } from './events'
 import { foldFailedDeliveries } from './failed-deliveries'
 import { foldMembers } from './fold-members'
-import { foldSettlements, foldSkippedReports } from './fold-settlements'
+import { foldOmittedSlots, foldSettlements, foldSkippedReports } from './fold-settlements'
 import { foldStages, type StageEnds, stageEnds } from './fold-stages'
 import { type EffectView, type RunView, type SettlementView, STAGES, type StatusView } from './run-facts'
 
@@ -15,6 +15,7 @@ export function foldRun(more: readonly RunEvent[], before?: RunView): RunView {
   const failedDeliveries = foldFailedDeliveries(events)
   // A report that lost the race to another transaction leaves nothing for the stages to wait for.
   const overtaken = foldSkippedReports(events).flatMap(({ slot, isAnswered, isRelayed }) => (isAnswered || isRelayed ? [slot] : []))
+  overtaken.push(...foldOmittedSlots(events))
   const isNeeded = ({ slot }: { slot: number }) => !overtaken.includes(slot)
   const needed = settlements.filter(isNeeded)
   const ends = stageEnds(events, needed, failedDeliveries.some(isNeeded), overtaken)
@@ -67,6 +68,7 @@ function foldEffects(events: readonly RunEvent[]): EffectView[] {
     else if (type === 'effect.failed') set('failed', data, data.message, at)
     else if (type === 'effect.retrying') set('retrying', data, data.message, at)
     else if (type === 'effect.resent') set('retrying', data, '', at)
+    else if (type === 'write.decided') byNode.delete(data.node)
   }
   return [...byNode.values()]
 }
@@ -88,7 +90,7 @@ function statusOf(events: readonly RunEvent[], settlements: readonly SettlementV
       const [first, ...rest] = settlements
       if (first) return { kind: 'ended', end, reason, endedMs, settlements: [first, ...rest], code, remedy }
       const hasOnlyEffects = end === 'settled' || code === 'agreement_shortfall'
-      const isSkipped = foldSkippedReports(events).length > 0
+      const isSkipped = foldSkippedReports(events).length + foldOmittedSlots(events).length > 0
       return isSkipped || code === 'effect_failed' || (hasOnlyEffects && events.some(({ type }) => type === 'effect.done'))
         ? { kind: 'ended', end, reason, endedMs, settlements: [], code, remedy }
         : { kind: 'gapped', end, reason }

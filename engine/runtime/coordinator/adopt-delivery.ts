@@ -4,8 +4,8 @@
 import { decodeFunctionData, getAbiItem, type Hex, isHash, toFunctionSelector } from 'viem'
 import { anchorAbi } from '../../contracts/abi.gen'
 import type { RunChange } from '../../interfaces'
+import { effectRowsOf } from '../../protocol/attest/after-write'
 import { type Attestation, OUTCOME_SLOT, type SlotReport } from '../../protocol/attest/attestation'
-import { dueEffects } from '../../protocol/attest/tail-result'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { RuntimeDeps } from '../deps'
 import { askOperators, stateUnavailableFault } from '../recovery/ask-operators'
@@ -69,7 +69,7 @@ export async function adoptDeliveries(
   const failures = slots.flatMap(({ state, report: { slot, chain, receiver } }): NewRunEvent[] =>
     hashes.has(slot) || state === 'failed' ? [] : [{ type: 'settlement.failed', data: { slot, chain, receiver, ...failure } }],
   )
-  const steps = (await store.effects(run.id)).length > 0 ? [] : dueEffects(bundle, outcome.traces)
+  const steps = (await store.effects(run.id)).length > 0 ? [] : effectRowsOf(bundle, outcome)
   const effects = steps.map((step) => ({ step, status: 'failed' as const, detail: UNSIGNED, remedy: UNSIGNED_REMEDY }))
 
   const { states } = statesOf(outcome, run.prepared)

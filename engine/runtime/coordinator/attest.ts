@@ -4,10 +4,10 @@ import type { RunChange } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { commonCause } from '../../protocol/agree/common-cause'
 import { timesOf } from '../../protocol/agree/observation-times'
+import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { Attestation, Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { isBlockedSkip } from '../../protocol/attest/tail-failures'
-import { dueEffects } from '../../protocol/attest/tail-result'
 import { isOperator } from '../../protocol/committee/committee'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { monotonicClock } from '../async/monotonic-clock'
@@ -16,7 +16,9 @@ import { digestsOf } from '../member/attest'
 import { invalidateCatchUp } from '../recovery/catch-up'
 import { endRun, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun, SharedTask } from '../runs/load'
+import { hasOwnInput } from '../runs/open-items'
 import { agreementOf, outcomeOf } from '../runs/outcome'
+import { faultItemsOf } from '../runs/safe/fault-items'
 import { statesOf } from '../runs/state'
 import { skipHandledRun } from './already-handled'
 import {
@@ -189,7 +191,7 @@ async function conclude(
   change: Pick<RunChange, 'attestations' | 'events'>,
 ): Promise<AttestedRun | null> {
   const { run, bundle } = loaded
-  const effects = outcome.kind === 'fail' ? {} : effectsOf(dueEffects(bundle, outcome.traces))
+  const effects = outcome.kind === 'fail' ? {} : effectsOf(effectRowsOf(bundle, outcome))
   const { reason, code, remedy, blockedFeeds } = outcome
   const why = {
     reason,
@@ -197,8 +199,10 @@ async function conclude(
     ...(remedy === undefined ? {} : { remedy }),
     ...(blockedFeeds && { blockedFeeds }),
   }
+  const faults = hasOwnInput(run) ? undefined : faultItemsOf(bundle, outcome)
+  const items = faults?.supersedes.length ? faults : {}
   if (outcome.kind === 'fail') {
-    await endRun(deps, run, 'failed', why, change)
+    await endRun(deps, run, 'failed', why, { ...change, ...items })
     return null
   }
   // A run that skips its write but has effects is `settling` too, because a failed effect fails the run.
@@ -210,6 +214,6 @@ async function conclude(
     ])
     return stored && { ...stored, task: effectTask }
   }
-  await endRun(deps, run, isBlockedSkip(outcome) ? 'failed' : 'skipped', why, { ...change, ...statesOf(outcome, run.prepared) })
+  await endRun(deps, run, isBlockedSkip(outcome) ? 'failed' : 'skipped', why, { ...change, ...items, ...statesOf(outcome, run.prepared) })
   return null
 }

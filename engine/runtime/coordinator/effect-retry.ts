@@ -16,11 +16,11 @@ export const isTransient = ({ retry, code }: FaultData): boolean => retry || cod
 export const shouldTryAnotherWorker = (fault: FaultData): boolean => !isTransient(fault) && !FINAL_CODES.has(fault.code)
 
 /**
- * Returns the retry schedule of a message or upload. `failingSinceMs` is the time of its first failed attempt, and `observedMs` that of the
- * run’s observations.
+ * Returns the retry schedule of a message or upload. `failingSinceMs` is the time of its first failed attempt, and `dueMs` that of the
+ * run’s observations, or of the result of the write that it follows.
  */
-export const effectRetrySchedule = (firstBackoffMs: number, failingSinceMs: number, observedMs: number): RetrySchedule => ({
+export const effectRetrySchedule = (firstBackoffMs: number, failingSinceMs: number, dueMs: number): RetrySchedule => ({
   firstBackoffMs,
   maxBackoffMs: MAX_BACKOFF_MS,
-  deadlineMs: Math.min(failingSinceMs + EFFECT_RETRY_WINDOW_MS, observedMs + MAX_EFFECT_AGE_MS - EXPIRY_MARGIN_MS),
+  deadlineMs: Math.min(failingSinceMs + EFFECT_RETRY_WINDOW_MS, dueMs + MAX_EFFECT_AGE_MS - EXPIRY_MARGIN_MS),
 })

@@ -15,6 +15,8 @@ import type { AttestedRun, PreparedRun } from '../runs/load'
 import { itemsOfEffect } from '../runs/open-items'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { findSupersedingRun } from '../runs/superseded-effect'
+import { dependsOnWrite, isWriteRow, loadResultBefore } from '../runs/write-results'
+import { checkAwaitedWrite } from './await-write'
 import { effectRetrySchedule, isTransient, shouldTryAnotherWorker } from './effect-retry'
 import { memberTask } from './member-task'
 
@@ -37,23 +39,28 @@ export function memberFor(run: Hex, members: readonly WorkerCard[], tries: numbe
 }
 
 /**
- * Step 7 of a run: performs its pending effects that are due. Returns the time at which the run must be claimed again in Unix ms, or null.
- * The schedule of retries is in the database, so no process waits for one.
+ * Step 7 of a run: checks the writes that steps wait for, and performs the pending effects that are due. Returns the time at which the run
+ * must be claimed again in Unix ms, or null. The schedule of retries is in the database, so no process waits for one.
  */
 export async function performEffects(deps: RuntimeDeps, loaded: AttestedRun): Promise<number | null> {
   const { id, retryingSinceMs } = loaded.run
-  const rows = await deps.store.effects(id)
-  if (rows.length === 0) return null
+  const before = await deps.store.effects(id)
+  if (before.length === 0) return null
+  const awaited = before.filter((row) => row.status === 'pending' && isWriteRow(loaded.bundle, row))
+  const checks = await Promise.all(awaited.map(({ step }) => checkAwaitedWrite(deps, loaded, step, ATTESTED_STATUSES)))
+  const isDecided = checks.includes(null)
+  const rows = isDecided ? await deps.store.effects(id) : before
   const { nextMs, isOnlyWaiting } = await attemptDueEffects(deps, loaded, rows)
-  if (retryingSinceMs === null || !isOnlyWaiting) await finishIfSettled(deps, id)
-  return nextMs
+  if (retryingSinceMs === null || isDecided || !isOnlyWaiting) await finishIfSettled(deps, id)
+  const times = [nextMs, ...checks].filter((time) => time !== null)
+  return times.length > 0 ? Math.min(...times) : null
 }
 
 /** Attempts the pending effects among `rows` that are due, and stores the results. `isOnlyWaiting` means that some are pending, but none was due. */
 export async function attemptDueEffects(deps: RuntimeDeps, loaded: AttestedRun, rows: readonly EffectRecord[]) {
   const nowMs = deps.clock.nowMs()
   const isDue = ({ nextMs, updatedMs }: EffectRecord) => nextMs === null || nextMs <= nowMs || updatedMs > nowMs + MAX_CLOCK_SKEW_MS
-  const pending = rows.filter(({ status }) => status === 'pending')
+  const pending = rows.filter((row) => row.status === 'pending' && !isWriteRow(loaded.bundle, row))
   const times = await Promise.all(
     pending.map(async (row) => (isDue(row) ? saveAttempt(deps, loaded, await attempt(deps, loaded, row)) : row.nextMs)),
   )
@@ -100,10 +107,11 @@ interface Attempt {
 }
 
 /** Stores the result of an attempt. Returns the time of the next retry, or null if the effect is done or given up. */
-async function saveAttempt(deps: RuntimeDeps, { run }: PreparedRun, result: Attempt | null): Promise<number | null> {
+async function saveAttempt(deps: RuntimeDeps, { run, bundle }: PreparedRun, result: Attempt | null): Promise<number | null> {
   if (!result) return null
   const { effect, event } = result
-  await advanceRun(deps, { run: run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...itemsOfEffect(run, effect) })
+  const items = itemsOfEffect(run, { ...effect, dependsOnWrite: dependsOnWrite(bundle, effect) })
+  await advanceRun(deps, { run: run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...items })
   return effect.nextMs ?? null
 }
 
@@ -115,7 +123,9 @@ async function attempt(deps: RuntimeDeps, loaded: AttestedRun, row: AttemptedEff
   const { id, prepared } = loaded.run
   const { step } = row
   const agreement = await agreementOf(deps, id)
-  const abortCause = await findAbortCause(deps, loaded, row, agreement.nowMs)
+  const decided = await loadResultBefore(deps, id, loaded.bundle, step)
+  const dueMs = decided?.atMs ?? agreement.nowMs
+  const abortCause = await findAbortCause(deps, loaded, row, dueMs)
   const [attestations, task] = await Promise.all([
     loaded.attestations ?? deps.store.attestations(id),
     loaded.task ?? memberTask(deps, loaded),
@@ -127,7 +137,7 @@ async function attempt(deps: RuntimeDeps, loaded: AttestedRun, row: AttemptedEff
     const performer = isOperator(worker) ? zeroAddress : worker.address
     if (abortCause) return giveUp({ step, tries, recipients, worker: row.worker ?? performer }, abortCause)
     const result = await deps.workers
-      .perform({ ...task, worker }, { step, agreement, attestations, recipients })
+      .perform({ ...task, worker }, { step, agreement, attestations, recipients, decided })
       .catch((error: unknown): EffectResult => ({ ok: false, fault: Fault.from(error).toJSON(), retryAfterMs: 0, recipients: null }))
     if (result.ok) {
       crashAfter('effect.performed')
@@ -144,7 +154,7 @@ async function attempt(deps: RuntimeDeps, loaded: AttestedRun, row: AttemptedEff
     const failure = { step, tries, recipients, worker: performer }
     const nowMs = deps.clock.nowMs()
     const failingSinceMs = Math.min(row.failingSinceMs ?? nowMs, nowMs)
-    const schedule = effectRetrySchedule(deps.timeouts.effectMs, failingSinceMs, agreement.nowMs)
+    const schedule = effectRetrySchedule(deps.timeouts.effectMs, failingSinceMs, dueMs)
     const nextMs = isTransient(fault) ? nextAttemptMs(schedule, { nowMs, tries, retryAfterMs }) : null
     if (nextMs === null) return giveUp(failure, fault)
     const { code, message, remedy } = fault
@@ -172,15 +182,10 @@ async function isBacklogFull(
 type Cause = Pick<FaultData, 'code' | 'message' | 'remedy'>
 
 /** Returns why a pending effect must not be attempted any more. The message begins with the error of the last attempt, if there was one. */
-async function findAbortCause(
-  deps: RuntimeDeps,
-  loaded: PreparedRun,
-  row: AttemptedEffect,
-  observedMs: number,
-): Promise<Cause | undefined> {
+async function findAbortCause(deps: RuntimeDeps, loaded: PreparedRun, row: AttemptedEffect, dueMs: number): Promise<Cause | undefined> {
   const remedy = row.remedy || 'Start a new run.'
   const cause = (code: string, text: string): Cause => ({ code, message: joinSentences([row.detail, text]), remedy })
-  if (deps.clock.nowMs() > observedMs + MAX_EFFECT_AGE_MS) return cause('effect_expired', 'The run is now too old for another attempt.')
+  if (deps.clock.nowMs() > dueMs + MAX_EFFECT_AGE_MS) return cause('effect_expired', 'The run is now too old for another attempt.')
   if (row.tries === 0) return undefined
   const deployment = await deps.store.deployment(loaded.run.deploymentId)
   if (deployment?.operatorStop) return cause('operator_stopped', 'Retries ended because an admin stopped the deployment.')

@@ -1,6 +1,7 @@
 import { type Brick, Fault, type Host, RecipientsFault } from '../../../bricks/kit'
 import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { EffectResult, EffectTask, MemberTask } from '../../interfaces'
+import { evaluateAfterWrite, outputsOfResult } from '../../protocol/attest/after-write'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { quorumOfTerms } from '../../protocol/deploy/terms'
 import { inputTypesOf } from '../../protocol/evaluate/program'
@@ -23,16 +24,19 @@ import { refuse } from './refuse'
  */
 export async function performAsMember(
   task: MemberTask,
-  { step: id, agreement, attestations, recipients }: EffectTask,
+  { step: id, agreement, attestations, recipients, decided }: EffectTask,
   deps: SimulatedDeps,
 ): Promise<EffectResult> {
   const { run, deployment, prepared } = task
   if (injectedFaultOf(task, deps)?.kind === 'crash') throw simulatedCrashFault()
   // The quorum checked that the trigger was fresh when it signed. A retry is limited by the age of the observations instead.
   // The admin may have changed a delivery’s gas since, which is no input of an effect, or the deployment its keys.
-  const evaluated = await evaluateProposal(task, agreement, deps, { graceMs: MAX_EFFECT_AGE_MS, ignoresGas: true, isPast: true })
+  const graceMs = MAX_EFFECT_AGE_MS + Math.max(0, (decided?.atMs ?? 0) - agreement.nowMs)
+  const evaluated = await evaluateProposal(task, agreement, deps, { graceMs, ignoresGas: true, isPast: true })
   const { bundle, catalogue, terms, outcome } = evaluated
-  if (evaluated.agreement.nowMs + MAX_EFFECT_AGE_MS < deps.clock.nowMs()) throw refuse('The effect was due too long ago.')
+  const step = bundle.content.plan.steps.find((one) => one.id === id)
+  const write = decided?.node === step?.after && outcome.reports.some(({ node }) => node === step?.after) ? decided : undefined
+  if ((write?.atMs ?? evaluated.agreement.nowMs) + MAX_EFFECT_AGE_MS < deps.clock.nowMs()) throw refuse('The effect was due too long ago.')
   const members = new Set<string>(prepared.committee.members.map(({ address }) => address))
   const signers = attestations.flatMap(({ slot, signature }) => {
     const signer = slot === OUTCOME_SLOT ? deps.recover(outcome.outcomeDigest, signature) : null
@@ -40,8 +44,8 @@ export async function performAsMember(
   })
   const { q } = quorumOfTerms(terms)
   if (new Set(signers).size < q) throw refuse(`Only ${new Set(signers).size} of ${q} members signed this outcome.`)
-  const trace = outcome.traces[id]
-  const step = bundle.content.plan.steps.find((one) => one.id === id)
+  const signed = { bundle, catalogue, agreement: evaluated.agreement, trigger: run.input, traces: outcome.traces }
+  const trace = (write ? await evaluateAfterWrite(signed, write.node, outputsOfResult(write.result)) : outcome).traces[id]
   const brick = step && findBrick(catalogue, step.brick, step.version)
   if (!step || !brick?.effect || trace?.state !== 'ok' || outcome.kind === 'fail') throw refuse(`The outcome has no effect at ${id}.`)
   const performing = brick.effect.perform({

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { dueEffects } from '../../protocol/attest/tail-result'
+import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { RuntimeDeps } from '../deps'
 import { blockedFeedsAfter } from './blocked-feeds'
 import { judgeEffects } from './effects-verdict'
@@ -19,7 +19,7 @@ export async function countMinedRun(deps: RuntimeDeps, id: Hex): Promise<void> {
   const outcome = await outcomeOf(deps, loaded)
   const slots = (await loadSlotResults(deps, id, outcome.reports)).map(asIfFinal)
   if (slots.some(({ state }) => state !== 'delivered')) return
-  const effects = dueEffects(loaded.bundle, outcome.traces).length > 0 ? await deps.store.effects(id) : []
+  const effects = effectRowsOf(loaded.bundle, outcome).length > 0 ? await deps.store.effects(id) : []
   const mined = { ...outcome, ...settledReason(outcome, slots) }
   const verdict = judgeEffects(mined, effects, [])
   if (!('end' in verdict)) return

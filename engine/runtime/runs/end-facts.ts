@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../../bricks/kit'
 import type { RunChange, RunRecord } from '../../interfaces'
+import { awaitedWrites } from '../../protocol/attest/after-write'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { writesOf } from '../../protocol/attest/group-writes'
 import { sentMsOf } from '../../protocol/attest/report-time'
@@ -7,13 +8,17 @@ import { dueEffects } from '../../protocol/attest/tail-result'
 import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { triggerOf } from '../../protocol/schedule/due'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
+import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { originOfCall } from './call-origin'
 import { loadVersion, type PreparedRun } from './load'
 import type { EndFacts, SignedFacts } from './open-items'
 import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
+import { faultItemsOf } from './safe/fault-items'
 import { loadStateUse } from './state'
+import { dependsOnWrite } from './write-results'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
 
@@ -37,13 +42,14 @@ export async function loadEndFacts(
   const trigger = run.turn === null ? null : triggerOf(content, catalogue)
   const hasEffectSteps = content.plan.steps.some(({ kind }) => kind === 'effect')
   const mayHaveLostEffect = hasEffectSteps && (end === 'failed' || end === 'partly_settled')
+  const effects = mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : []
   const isEventRetry = retriesEvent(run.act?.act)
   // A retried event must not supersede the item of a later event in its block.
   const tieBreakMs = isEventRetry && signed ? 1 : 0
   return {
     ...{ run, end, why, policy, hasEffectSteps },
     watch: trigger?.watch?.kind,
-    effects: mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : [],
+    effects: effects.map((effect) => ({ ...effect, dependsOnWrite: dependsOnWrite(version.bundle, effect) })),
     sentMs: trigger && (!run.act || isEventRetry) && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) - tieBreakMs : undefined,
     isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
     signed: signed && (await loadSignedFacts(deps, signed, change)),
@@ -58,7 +64,18 @@ async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<Ru
     if (origin?.isLatestValue && origin.version === loaded.run.version) latestValueSlots.push(slot)
   }
   const isReserved = slots.some(({ state }) => state !== 'delivered') && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
-  return { outcome, slots, why, isReserved, latestValueSlots, isLastWrite: await isLastWrite(deps, signed, change) }
+  const safeItemKeys = outcome.reports.some(batchOf) ? await deps.store.openItemKeys(loaded.run.deploymentId, SAFE_ITEM_PREFIX) : []
+  return {
+    outcome,
+    slots,
+    why,
+    isReserved,
+    latestValueSlots,
+    safeItemKeys,
+    faults: faultItemsOf(loaded.bundle, outcome),
+    awaitedWrites: awaitedWrites(loaded.bundle.content, outcome.reports),
+    isLastWrite: await isLastWrite(deps, signed, change),
+  }
 }
 
 /** Whether a brick such as Only once passes nothing on after this run. Its state is stored with the end, or was stored earlier. */

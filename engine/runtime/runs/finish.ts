@@ -1,10 +1,12 @@
 import type { Hex } from 'viem'
+import { summarizeItems } from '../../../bricks/kit/safe/summary'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../interfaces'
+import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
-import { dueEffects } from '../../protocol/attest/tail-result'
 import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RunEnd } from '../../protocol/record/statuses'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { findBrick } from '../../workflow/compile/resolve'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
@@ -16,9 +18,11 @@ import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { hasOwnInput, openItemsOf } from './open-items'
 import { cacheSizeOf, outcomeOf } from './outcome'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
-import { failureOf, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
+import { loadReviewedSlots, wakeForReview } from './safe/review-batches'
+import { failureOf, isComplete, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
 import { loadStateUse, statesOf, withoutLateState } from './state'
 import { whyExpired } from './why-expired'
+import { isWriteRow } from './write-results'
 
 /** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
 export interface EndReason {
@@ -70,6 +74,8 @@ export async function endRun(
   return isEnded
 }
 
+const NOTHING_SENT = 'Nothing was sent, because the id of every item had already been used.'
+
 /** Ends a settling run if every report is delivered, failed or expired. Returns false while a report or an effect is still pending. */
 export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boolean> {
   const loaded = await loadRun(deps, id, ['settling'])
@@ -77,13 +83,14 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
   const { run } = loaded
   const outcome = await outcomeOf(deps, loaded)
   if (outcome.reports.length === 0) return finishEffects(deps, { loaded, outcome, slots: [], why: outcome }, outcome)
-  const slots = await loadSlotResults(deps, id, outcome.reports)
-  if (slots.some(({ state }) => state === 'unsent' || state === 'pending')) return false
+  const slots = await loadReviewedSlots(deps, loaded, outcome.reports, 'others')
+  if ((await wakeForReview(deps, loaded, slots)) || slots.some(({ state }) => state === 'unsent' || state === 'pending')) return false
   const delivered = slots.filter(({ state }) => state === 'delivered')
   const stored = await withoutLateState(deps, loaded, outcome)
   const blockedFeeds = blockedFeedsAfter(loaded.bundle, outcome, slots)
-  if (delivered.length === slots.length) {
-    const result = { ...outcome, ...stored, ...settledReason(outcome, delivered), blockedFeeds }
+  if (slots.every(isComplete)) {
+    const ended = delivered.length === 0 ? { ...outcome, kind: 'skip' as const, reason: NOTHING_SENT } : outcome
+    const result = { ...ended, ...stored, ...settledReason(ended, slots), blockedFeeds }
     return finishEffects(deps, { loaded, outcome, slots, why: outcome }, result)
   }
   const policy = policyOfRun(deps.catalogue, loaded)
@@ -136,7 +143,8 @@ export async function finishSingleReport(deps: RuntimeDeps, settlement: Settleme
   if (!loaded || !isPrepared(loaded)) return false
   const outcome = await outcomeOf(deps, loaded)
   const [report, ...others] = outcome.reports
-  if (!report || others.length > 0 || outcome.code !== undefined || dueEffects(loaded.bundle, outcome.traces).length > 0) return false
+  if (!report || others.length > 0 || batchOf(report) || outcome.code !== undefined || effectRowsOf(loaded.bundle, outcome).length > 0)
+    return false
   const slots = [{ report, settlement, state: 'delivered' }] as const
   const states = statesOf(firstAttempt ? outcome : await withoutLateState(deps, loaded, outcome), loaded.run.prepared)
   const why = settledReason(outcome, slots)
@@ -147,12 +155,16 @@ export async function finishSingleReport(deps: RuntimeDeps, settlement: Settleme
 async function finishEffects(deps: RuntimeDeps, signed: SignedRun, outcome: TailResult): Promise<boolean> {
   const { loaded } = signed
   const { run, bundle } = loaded
-  const verdict = verdictOf(deps, loaded, outcome, dueEffects(bundle, outcome.traces).length > 0 ? await deps.store.effects(run.id) : [])
+  const rows = effectRowsOf(bundle, outcome).length > 0 ? await deps.store.effects(run.id) : []
+  const verdict = verdictOf(deps, loaded, outcome, rows)
   if (verdict.kind === 'sending') return false
   if (verdict.kind === 'waiting') {
     const retryingSinceMs = run.retryingSinceMs ?? deps.clock.nowMs()
     const reason = joinSentences(verdict.details)
-    await advanceRun(deps, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...statesToStore(run, outcome) })
+    // The reports have just become final, so the steps after them need not wait for the next check.
+    const isResultDue = run.retryingSinceMs === null && rows.some((row) => row.status === 'pending' && isWriteRow(bundle, row))
+    const wake = isResultDue && { wakeMs: retryingSinceMs }
+    await advanceRun(deps, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...wake, ...statesToStore(run, outcome) })
     return false
   }
   await endByVerdict(deps, signed, outcome, verdict, { unlessEffectPending: true })
@@ -215,12 +227,15 @@ export function settledReason({ reason }: Outcome, delivered: readonly SlotResul
       ? [`${ignored.length} feeds ignored their values, because they already held values that were observed later.`]
       : ignored.map((feed) => `The feed ${feed} ignored this value, because it already held a value that was observed later.`)),
     ...delivered.map((slot) => ('note' in slot && !slot.settlement?.superseded ? (slot.note ?? '') : '')),
+    ...delivered.flatMap(({ review }) =>
+      review && review.paid.length + review.skipped.length > 0 ? summarizeItems(review.paid, review.skipped).summary : [],
+    ),
   ]
   const failures = writes.flatMap((write) => failureOf(write) ?? [])
   const [first] = failures
   if (!first) return { reason: joinSentences([reason, ...notes]) }
   const messages = failures.slice(0, MAX_LISTED_FAILURES).map(({ message }) => message)
-  const count = `${failures.length} of ${writes.length} writes failed.`
+  const count = writes.some(({ review }) => review) ? '' : `${failures.length} of ${writes.length} writes failed.`
   return { reason: joinSentences([...messages, count, reason, ...notes]), code: first.code, remedy: first.remedy }
 }
 

@@ -10,12 +10,15 @@ import { hasValues } from '../../protocol/deploy/act'
 import { hashOf } from '../../protocol/observe/witness'
 import { triggerItem } from '../../protocol/record/lost-work'
 import type { RunEnd } from '../../protocol/record/statuses'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
+import { itemKeysOf } from '../../protocol/settle/safe-batch/item-keys'
 import type { RuntimeDeps } from '../deps'
 import { ruleOf, writePoliciesOf } from './policy'
-import { failureOf, type SlotResult, writeResultsOf } from './slot-results'
+import type { FaultItems } from './safe/fault-items'
+import { failureOf, isComplete, type SlotResult, writeResultsOf } from './slot-results'
 
 type Items = Pick<RunChange, 'openItems' | 'itemScope' | 'supersedes' | 'itemsSentMs'>
-type Effect = Pick<EffectChange, 'status' | 'detail' | 'remedy'>
+type Effect = Pick<EffectChange, 'status' | 'detail' | 'remedy'> & { dependsOnWrite?: boolean }
 interface Why {
   reason: string
   code?: string
@@ -34,6 +37,11 @@ export interface SignedFacts {
   isLastWrite: boolean
   /** The slots of the calls that this version’s next call supersedes. */
   latestValueSlots: readonly number[]
+  /** The keys of the deployment’s open items of Safe jobs. */
+  safeItemKeys?: readonly string[]
+  faults?: FaultItems
+  /** The writes that have steps after them. */
+  awaitedWrites?: readonly string[]
 }
 
 /** Everything that a run’s open items depend on. */
@@ -53,11 +61,13 @@ export interface EndFacts {
 }
 
 /** The failures after which a call may have been made, lacks signatures, or must not be made without its upload. */
-const NOT_RETRYABLE = new Set(['attestation_shortfall', 'call_not_repeated', 'proxy_call_failed', 'upload_failed'])
+const NOT_RETRYABLE = new Set(['attestation_shortfall', 'call_not_repeated', 'proxy_call_failed', 'safe_items_differ', 'upload_failed'])
 const RESTORED_REMEDY = 'The original installation may have carried this out after the backup, so check its receivers before you repeat it.'
 const RETRY_REMEDY = 'Once the report has expired, you can have the call signed again.'
+const NO_STEPS_REMEDY = 'A call that is signed again runs no steps after the write.'
 const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'
 const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
+const MISSED_REMEDY = 'Earlier runs have failed too. This item replaces theirs, so see the list of runs for all that were missed.'
 const LAST_WRITE_REMEDY = 'The workflow writes only once, so no later run makes up for this.'
 
 /** Adds a warning to the remedy of an event from before a restore. The chain shows its writes, but not its messages. */
@@ -77,8 +87,9 @@ export const hasOwnInput = ({ turn, act }: Pick<RunRecord, 'turn' | 'act'>): boo
 export function openItemsOf(facts: EndFacts): Items {
   const { run, signed, effects, sentMs } = facts
   const writes = signed ? itemsOfWrites(facts, signed) : { items: [], supersedes: [] }
-  const own = itemOfTrigger(facts) ?? effects.flatMap((effect) => itemsOfEffect(run, effect).openItems ?? [])[0]
-  const supersedes = [...writes.supersedes, ...(REQUEUED.test(run.triggerKey) ? [eventKey(run)] : [])]
+  const faults = hasOwnInput(run) ? undefined : signed?.faults
+  const own = itemOfTrigger(facts) ?? faults?.openItems[0] ?? effects.flatMap((effect) => itemsOfEffect(run, effect).openItems ?? [])[0]
+  const supersedes = [...writes.supersedes, ...(faults?.supersedes ?? []), ...(REQUEUED.test(run.triggerKey) ? [eventKey(run)] : [])]
   return {
     openItems: [...(own ? [own] : []), ...writes.items],
     // A pending effect may be given up at this very moment, and its item must then stay.
@@ -88,9 +99,11 @@ export function openItemsOf(facts: EndFacts): Items {
   }
 }
 
-/** Returns the item of a queued run whose effect is given up, which can happen long before or after the run’s end. */
-export const itemsOfEffect = ({ turn }: Pick<RunRecord, 'turn'>, { status, detail = '', remedy = '' }: Effect): Items =>
-  turn !== null && status === 'failed' ? { openItems: [triggerItem({ reason: detail, remedy })], itemScope: 'trigger' } : {}
+/** Returns the item of a given-up effect that is a queued run’s or follows a write. That can happen long before or after the run’s end. */
+export const itemsOfEffect = ({ turn }: Pick<RunRecord, 'turn'>, { status, detail = '', remedy = '', dependsOnWrite }: Effect): Items =>
+  (turn !== null || dependsOnWrite) && status === 'failed'
+    ? { openItems: [triggerItem({ reason: detail, remedy })], itemScope: 'trigger' }
+    : {}
 
 const lastWriteItem = ({ reason, remedy }: Why): NewOpenItem =>
   triggerItem({ reason, remedy: [remedy, LAST_WRITE_REMEDY].filter(Boolean).join(' ') })
@@ -131,7 +144,10 @@ function describeRetried({ input }: EndFacts['run']): string {
 }
 
 /** Returns an item for each undelivered write that no later run makes good, and the keys of the earlier items that the writes replace. */
-function itemsOfWrites({ run, policy }: EndFacts, { outcome, slots, why, isReserved, latestValueSlots }: SignedFacts) {
+function itemsOfWrites(
+  { run, policy }: EndFacts,
+  { outcome, slots, why, isReserved, latestValueSlots, awaitedWrites, safeItemKeys = [] }: SignedFacts,
+) {
   const isUnique = hasOwnInput(run)
   const isGuarded = policy.state === 'guard'
   const isStoredOnceSigned = ruleOf(policy, outcome.reports).stateStoredAt === 'signed'
@@ -153,19 +169,24 @@ function itemsOfWrites({ run, policy }: EndFacts, { outcome, slots, why, isReser
       : latestValueSlots.includes(report.slot)
         ? `${callKey(report)}/v${run.version}`
         : undefined
-    return [{ result, isFeed, latestKey, key: latestKey ?? workKeyOf(report) }]
+    const batch = batchOf(report)
+    const ended = { chain: report.chain, hasItem: !isComplete(result), open: result.review?.open, isUnique, isRepeated }
+    const job = batch && itemKeysOf({ ...ended, batch }, safeItemKeys)
+    return [{ result, isFeed, latestKey, job, key: job ? undefined : (latestKey ?? workKeyOf(report)) }]
   })
-  const undelivered = writes.filter(({ result }) => result.state !== 'delivered')
-  const items = undelivered.flatMap(({ result, isFeed, latestKey, key: workKey }): NewOpenItem[] => {
-    if (isGuarded && isRepeated && !isUnique) return []
+  const undelivered = writes.filter(({ result }) => !isComplete(result))
+  const items = undelivered.flatMap(({ result, isFeed, latestKey, job, key: workKey }): NewOpenItem[] => {
+    if (isGuarded && isRepeated && !isUnique && !job) return []
     const { slot, chain, receiver, report } = result.report
     const failure = failureOf(result)
     const { code = '', remedy = '' } = failure ?? why
-    const isLeftToLaterRuns = !isFeed && (isRepeated || isGuarded)
+    const isLeftToLaterRuns = !isFeed && (isRepeated || isGuarded) && !result.review?.mismatch
     const canRetry = !isFeed && !isLeftToLaterRuns && !NOT_RETRYABLE.has(code) && !NOT_RETRYABLE.has(why.code ?? '')
-    const key = isRepeated ? workKey : latestKey
+    const key = job?.key ?? (isRepeated ? workKey : latestKey)
     const laterRemedy = isUnique && !isGuarded ? UNRECORDED_REMEDY : REPEATED_REMEDY
     const advice = [canRetry && !failure ? '' : remedy, isLeftToLaterRuns ? laterRemedy : canRetry ? RETRY_REMEDY : '']
+    if (canRetry && awaitedWrites?.includes(result.report.node)) advice.push(NO_STEPS_REMEDY)
+    if (job?.replacesMissed) advice.push(MISSED_REMEDY)
     const texts = { reason: failure?.message ?? why.reason, remedy: advice.filter(Boolean).join(' ') }
     const target = { slot, chain, receiver, validUntilMs: Number(report.validUntil) }
     return [{ kind: isFeed ? 'feed' : 'call', ...target, ...texts, canRetry, ...(key && { key }) }]
@@ -173,5 +194,5 @@ function itemsOfWrites({ run, policy }: EndFacts, { outcome, slots, why, isReser
   // A feed that ignored the value may hold one that is older than an open item’s.
   const keys = writes.flatMap(({ result, key }) => (result.isIgnored ? [] : (key ?? [])))
   const supersedes = keys.filter((key) => items.some((item) => item.key === key) || !undelivered.some((write) => write.key === key))
-  return { items, supersedes }
+  return { items, supersedes: [...supersedes, ...writes.flatMap(({ job }) => job?.supersedes ?? [])] }
 }

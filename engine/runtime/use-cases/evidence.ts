@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, RunRecord } from '../../interfaces'
+import { awaitedWrites } from '../../protocol/attest/after-write'
 import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
@@ -22,6 +23,7 @@ import {
   writeReport,
 } from '../../protocol/record/evidence'
 import { participantsOf } from '../../protocol/record/evidence-members'
+import { unsignedPartOf } from '../../protocol/record/evidence-unsigned'
 import { foldSkippedReports } from '../../protocol/record/fold-settlements'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { joinRuntimes } from '../../protocol/record/runtimes'
@@ -177,7 +179,11 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const features = needs.features.length > 0 && { features: needs.features }
   const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
-  return evidenceSchema.parse({ ...parts, ...format, ...features, ...quotes, contentHash: `0x${'00'.repeat(32)}` })
+  const awaited = awaitedWrites(bundle.content, parts.reports)
+  const unsigned = awaited.length > 0 && {
+    unsigned: unsignedPartOf(awaited, bundle.content.plan.steps, { effects: await store.effects(id), events: await store.events(id, 0) }),
+  }
+  return evidenceSchema.parse({ ...parts, ...format, ...features, ...quotes, ...unsigned, contentHash: `0x${'00'.repeat(32)}` })
 }
 
 /** @throws {Fault} `run_unknown`, `details_cleared`. */

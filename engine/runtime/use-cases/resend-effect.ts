@@ -7,6 +7,7 @@ import { loadVersion } from '../runs/load'
 import { agreementOf } from '../runs/outcome'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import { findSupersedingRun } from '../runs/superseded-effect'
+import { isWriteRow, loadResultBefore } from '../runs/write-results'
 import type { CaseDeps } from './deps'
 import { loadOwnedRun } from './own-run'
 
@@ -28,11 +29,13 @@ export async function resendEffect(
   if (!effects.some((effect) => effect.step === step && effect.status === 'failed')) throw nothingToResend()
   const atMs = clock.nowMs()
   const observedMs = run.clearedMs === null ? (await agreementOf(deps, id)).nowMs : null
-  if (observedMs === null || atMs > observedMs + MAX_EFFECT_AGE_MS)
+  const version = await loadVersion(deps, run.deploymentId, run.version)
+  // A write’s result can be looked up at any time, and the age of the steps after it counts from then.
+  const dueMs = isWriteRow(version.bundle, { step }) ? atMs : (await loadResultBefore(deps, id, version.bundle, step))?.atMs
+  if (observedMs === null || atMs > (dueMs ?? observedMs) + MAX_EFFECT_AGE_MS)
     throw new Fault('effect_expired', 'The run is more than 24 hours old, so its workers no longer send its messages.', {
       remedy: 'Start a new run.',
     })
-  const version = await loadVersion(deps, run.deploymentId, run.version)
   const newer = await findSupersedingRun(deps, { run, ...version }, step)
   if (newer !== null)
     throw new Fault('effect_superseded', `Run ${newer} writes newer data to the same location, and this run would overwrite it.`, {

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { hexSchema } from '../../../bricks/kit/chains/hex'
 import { requestSourceSchema } from '../../../bricks/kit/requests/protocol'
 
 /** The bundle format this version reads and writes. */
@@ -16,6 +17,8 @@ const stepSchema = z.strictObject({
   inputs: z.record(z.string(), portRef),
   loop: z.string().optional(),
   guards: z.array(z.string()).optional(),
+  /** The write whose result a step of the tail waits for. */
+  after: z.string().optional(),
 })
 
 /** A bundle as parsed JSON: what the id commits to. */
@@ -42,6 +45,8 @@ export const bundleSchema = z.strictObject({
       call: z.strictObject({ chain: z.string(), name: z.string() }).optional(),
       /** Set for an answer: the chain and contract that the trigger watches, which are its only target. */
       answer: requestSourceSchema.extend({ chain: z.string() }).optional(),
+      /** Set for calls from a Safe: its chain, its address and the job’s id. Their only target is the Safe module on that chain. */
+      account: z.strictObject({ chain: z.string(), safe: hexSchema(20), job: hexSchema(32) }).optional(),
     }),
   ),
 })

@@ -1,6 +1,7 @@
 import { formatType, type Usage } from '../../../bricks/kit'
 import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { PortRef } from '../graph/graph'
+import { accountOfNode } from './accounts'
 import { requestSourceOf } from './checks/check-answers'
 import { ITEMS_AT_ONCE, type Loops } from './loops'
 import type { Placement } from './parts'
@@ -8,18 +9,32 @@ import type { BundlePermissions, Compiled, SettlementPoint, Step } from './plan'
 import { type ResolvedNode, typeOf } from './resolve'
 
 /** Builds the plan, types, permissions and limits of a workflow without errors. `resolved` is in run order. */
-export function assemble(resolved: readonly ResolvedNode[], placements: ReadonlyMap<string, Placement>, loops: Loops): Compiled {
+export function assemble(
+  resolved: readonly ResolvedNode[],
+  placements: ReadonlyMap<string, Placement>,
+  loops: Loops,
+  afterWrites: ReadonlyMap<string, string>,
+): Compiled {
   const settles = resolved.filter(({ brick }) => brick.kind === 'settle')
-  const settlements = settles.map(({ node, brick, config = {}, inputTypes }, slot): SettlementPoint => {
+  const settlements = settles.map((settle, slot): SettlementPoint => {
+    const { node, brick, config = {}, inputTypes } = settle
+    const account = accountOfNode(settle)
     const feed = brick.settle?.feed?.(config, inputTypes)
     const call = brick.settle?.extrinsic?.(config)
     const answer = brick.settle?.answers && requestSourceOf(resolved)
     const kind = { ...(feed && { feed }), ...(call && { call }), ...(answer && { answer }) }
-    return { slot, node: node.id, interface: brick.settle?.interface(config) ?? '', ...kind }
+    return {
+      slot,
+      node: node.id,
+      interface: brick.settle?.interface(config) ?? '',
+      ...kind,
+      ...(account && { account: { chain: account.chain, safe: account.safe, job: account.job } }),
+    }
   })
   const feeds = settlements.flatMap(({ feed, node }) => (feed ? [{ node, before: ancestors(node, resolved) }] : []))
   const steps = resolved.map(({ node, brick, config = {}, from }): Step => {
     const loop = loops.of.get(node.id)
+    const after = afterWrites.get(node.id)
     const guards = brick.state?.reads === 'settled' ? feeds.filter(({ before }) => before.has(node.id)).map((feed) => feed.node) : undefined
     return {
       id: node.id,
@@ -31,11 +46,18 @@ export function assemble(resolved: readonly ResolvedNode[], placements: Readonly
       inputs: Object.fromEntries(Object.entries(from).map(([port, ref]): [string, PortRef] => [port, { node: ref.node, port: ref.port }])),
       ...(loop === undefined ? {} : { loop }),
       ...(guards ? { guards } : {}),
+      ...(after === undefined ? {} : { after }),
     }
   })
+  // Released versions of a write had no result outputs, so unwired ones must not change a bundle’s id.
+  const wired = new Set(
+    steps.flatMap(({ after, inputs }) => (after ? Object.values(inputs).map(({ node, port }) => `${node}.${port}`) : [])),
+  )
   const types = Object.fromEntries(
-    resolved.flatMap(({ node, outputs }) =>
-      Object.entries(outputs).map(([port, type]) => [`${node.id}.${port}`, formatType(typeOf(type))]),
+    resolved.flatMap(({ node, brick, outputs }) =>
+      Object.entries(outputs)
+        .filter(([port]) => !brick.settle?.resultOutputs?.[port] || wired.has(`${node.id}.${port}`))
+        .map(([port, type]) => [`${node.id}.${port}`, formatType(typeOf(type))]),
     ),
   )
   return { plan: { steps }, types, permissions: permissionsOf(resolved, settlements), limits: limitsOf(resolved, loops), settlements }

@@ -5,8 +5,11 @@ import { expandGraph } from '../graph/custom/expand'
 import { locateDiagnostics } from '../graph/custom/locate-rows'
 import { type Diagnostic, type Fix, isClean } from '../graph/diagnostic'
 import type { Graph, PortRef, Wire } from '../graph/graph'
+import { checkDisabledWrites, findAfterWrites } from './after-write'
 import { assemble } from './assemble'
+import { checkAccounts } from './checks/check-accounts'
 import { withAnswerChecks } from './checks/check-answers'
+import { checkCallOrder } from './checks/check-call-order'
 import { checkChance } from './checks/check-chance'
 import { checkBeacons } from './checks/check-chance-beacon'
 import { checkFetchedTokens } from './checks/check-fetched-tokens'
@@ -20,6 +23,7 @@ import { checkPlainHttp } from './checks/check-plain-http'
 import { checkReadBeforeCall } from './checks/check-read-before-call'
 import { checkRowTimes } from './checks/check-row-times'
 import { checkScale } from './checks/check-scale'
+import { checkExtraTrigger } from './checks/check-several-triggers'
 import { checkStoppedReference } from './checks/check-stopped-reference'
 import { checkTargets } from './checks/check-targets'
 import { checkTextReaders } from './checks/check-text-readers'
@@ -27,6 +31,7 @@ import { withTokenAmountChecks } from './checks/check-token-amounts'
 import { checkTriggerFit } from './checks/check-trigger-fit'
 import { checkUntrackedWrites } from './checks/check-untracked-writes'
 import { checkUnused, isConstant } from './checks/check-unused'
+import { checkUnverified } from './checks/check-unverified'
 import { checkUpkeepTarget } from './checks/check-upkeep-target'
 import { checkWake } from './checks/check-wake'
 import { checkWakesItself } from './checks/check-wakes-itself'
@@ -129,11 +134,17 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     resolved.push(result.resolved)
     diagnostics.push(...result.diagnostics, ...checkVersion(result.resolved, workflow, catalogue))
   }
-  diagnostics.push(...checkGraphRules(resolved, incoming, deploying))
+  diagnostics.push(...checkGraphRules(resolved, incoming, deploying, catalogue))
   const loops = findLoops(resolved)
   diagnostics.push(...loops.diagnostics)
   const { placements, diagnostics: placementDiagnostics } = placeNodes(resolved, loops.of)
-  diagnostics.push(...placementDiagnostics, ...checkWake(resolved))
+  const afterWrites = findAfterWrites(resolved)
+  diagnostics.push(
+    ...afterWrites.diagnostics,
+    ...checkDisabledWrites(original, catalogue),
+    ...placementDiagnostics.filter(({ node = '' }) => !afterWrites.refused.has(node)),
+    ...checkWake(resolved),
+  )
   // Nodes with errors are left out of the later checks. An invalid schedule, for example, has no due times to sample.
   const invalidNodeIds = new Set(diagnostics.flatMap(({ severity, node }) => (severity === 'error' && node !== undefined ? [node] : [])))
   const validNodes = resolved.filter(({ node }) => !invalidNodeIds.has(node.id))
@@ -156,9 +167,12 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     ...checkTargets(validNodes, original.meta.targets),
     ...checkUpkeepTarget(resolved, original.meta.targets),
     ...checkReadBeforeCall(validNodes, original.meta.targets),
+    ...checkCallOrder(validNodes, afterWrites.of, original.meta.targets),
+    ...checkAccounts(resolved, invalidNodeIds),
     ...checkStoppedReference(resolved),
     ...checkUntrackedWrites(resolved, original.meta.targets),
     ...checkOptionalValues(validNodes, loops.of),
+    ...checkUnverified(resolved, invalidNodeIds),
     ...checkUnused(resolved),
   )
 
@@ -171,7 +185,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     catalogue,
   ).toSorted(compareDiagnostics)
   if (!isClean(sortedDiagnostics) || resolved.length === 0) return { ok: false, diagnostics: sortedDiagnostics, nodes }
-  return { ok: true, diagnostics: sortedDiagnostics, nodes, compiled: assemble(resolved, placements, loops) }
+  return { ok: true, diagnostics: sortedDiagnostics, nodes, compiled: assemble(resolved, placements, loops, afterWrites.of) }
 }
 
 /** Removes fixes that would insert a brick which this installation does not have. */
@@ -240,6 +254,7 @@ function checkGraphRules(
   resolved: readonly ResolvedNode[],
   incoming: ReadonlyMap<string, readonly Wire[]>,
   deploying: boolean,
+  catalogue: Catalogue,
 ): Diagnostic[] {
   const diagnostics: Diagnostic[] = []
   const triggers = resolved.filter(({ brick }) => brick.kind === 'trigger').toSorted((a, b) => compareText(a.node.id, b.node.id))
@@ -251,14 +266,7 @@ function checkGraphRules(
       message: 'This workflow has no trigger. Add one, such as Manual or Cron.',
       fix: { kind: 'add-node', title: 'Add a Manual trigger', brick: 'manual' },
     })
-  for (const { node, brick } of extra)
-    diagnostics.push({
-      severity: 'error',
-      code: 'several_triggers',
-      node: node.id,
-      message: `A workflow can have only one trigger, and this one already has ${trigger?.node.id}. Remove ${brick.title}, or split the workflow in two.`,
-      fix: { kind: 'remove-node', title: `Remove ${brick.title}`, node: node.id },
-    })
+  else diagnostics.push(...extra.map((one) => checkExtraTrigger(trigger, one, catalogue)))
   for (const one of resolved) {
     const { node, brick } = one
     if (brick.kind !== 'trigger' && !incoming.get(node.id)?.length && !isConstant(one))

@@ -27,6 +27,8 @@ export function placeNodes(
 ): { placements: Map<string, Placement>; diagnostics: Diagnostic[] } {
   const placements = new Map<string, Placement>()
   const afterAgree = new Set<string>()
+  // For each node that depends on stored state, the title of a brick that stores it.
+  const stateSources = new Map<string, string>()
   const branchesByNode = new Map<string, RequiredBranches>()
   const branching: Branching = new Map()
   // The nodes and trigger outputs that carry data which only the gateway saw, so that workers cannot verify it.
@@ -46,8 +48,10 @@ export function placeNodes(
     const ownBranches = brick.loop?.end === 'closes' ? new Map([...requiredBranches].filter(([id]) => !loops.has(id))) : requiredBranches
     branchesByNode.set(node.id, ownBranches)
     const isStateful = brick.stateful || brick.state?.reads === 'settled' || brick.kind === 'state'
-    // Stateful bricks run only in the tail, and so must everything downstream of them.
-    if (behindAgree || brick.kind === 'agree' || isStateful) afterAgree.add(node.id)
+    // Stateful bricks and writes run only in the tail, and so must everything downstream of them.
+    if (behindAgree || brick.kind === 'agree' || brick.kind === 'settle' || isStateful) afterAgree.add(node.id)
+    const stateSource = isStateful ? brick.title : sources.map(({ id }) => stateSources.get(id)).find(Boolean)
+    if (stateSource && brick.kind !== 'observe') stateSources.set(node.id, stateSource)
 
     if (brick.kind === 'trigger') {
       // Invalid settings are already an error, which must not cause further ones downstream.
@@ -87,8 +91,12 @@ export function placeNodes(
         report(
           'observe_after_agree',
           node.id,
-          `${brick.title} reads external data after the agreement, so each worker could get a different result. Move it before the Agree brick.`,
+          stateSource
+            ? `${brick.title} depends on the stored state of ${stateSource}. State before a source is not supported, because it is read only after the workers have agreed. Read what ${brick.title} needs from a contract or an API instead.`
+            : `${brick.title} reads external data after the agreement, so each worker could get a different result. Move it before the Agree brick.`,
         )
+      // Its result is not agreed, so the Agree brick that follows it is no second mistake.
+      afterAgree.delete(node.id)
       placements.set(node.id, { part: 'head', agreed: false, derived: false })
       continue
     }

@@ -1,4 +1,4 @@
-import type { BrickKind, Usage } from '../../../bricks/kit'
+import type { BrickKind, SettleAccount, Usage } from '../../../bricks/kit'
 import type { RequestSource } from '../../../bricks/kit/requests/protocol'
 import type { PortRef } from '../graph/graph'
 
@@ -22,6 +22,8 @@ export interface Step {
   loop?: string
   /** For a brick that reads settled values, such as Deviation: the ids of the downstream feed writes whose last value it reads. */
   guards?: string[]
+  /** The id of the write whose result this step waits for. It then runs after the committee has signed, so no signature covers it. */
+  after?: string
 }
 
 /** What a bundle may reach; the owner signs it with the bundle’s id. */
@@ -46,6 +48,8 @@ export interface SettlementPoint {
   call?: { chain: string; name: string }
   /** Present for an answer: the chain and contract that the trigger watches, which are its only target. */
   answer?: RequestSource & { chain: string }
+  /** Present for calls from a Safe. Their only target is the Safe module on that chain. */
+  account?: Pick<SettleAccount, 'chain' | 'safe' | 'job'>
 }
 
 /** The compiled workflow: steps in run order, trigger first. */
@@ -53,7 +57,7 @@ export interface Plan {
   steps: Step[]
 }
 
-/** Everything that goes into a bundle. `types` maps `node.port` of every output to its type string. */
+/** Everything that goes into a bundle. `types` maps `node.port` of every output, except a write’s unwired ones, to its type string. */
 export interface Compiled {
   plan: Plan
   types: Record<string, string>

@@ -39,9 +39,21 @@ export const effectCodes: CodeGroup = {
       cause: 'The secret that signs Arweave uploads is not a private key in a supported format.',
       remedy: 'Store the JSON of an Arweave key file, an Ethereum key as 64 hex digits, or a Solana key in base58.',
     },
+    write_result_unknown: {
+      title: 'The result of a write is unknown',
+      cause:
+        'The steps after a write did not run. Either no final block showed the result within a day of the call’s expiry, or the call was made before a restore, possibly with other values.',
+      remedy: 'Look the call up in a block explorer. If its chain was unreachable, choose Send again on the run’s page to check again.',
+    },
+    response_before_finality: {
+      title: 'The response times out before the write is final',
+      cause: 'Respond follows a write, whose result needs a final block. On this chain, that takes longer than Respond’s “Timeout”.',
+      remedy: 'Have the caller repeat the same message until it gets the response, or send the result with HTTP send.',
+    },
     effect_expired: {
       title: 'The message is too old to send',
-      cause: 'To prevent replays, workers send a run’s messages only for 24 hours after they fetched that run’s data.',
+      cause:
+        'To prevent replays, workers send a run’s messages only for 24 hours after they fetched that run’s data, or after the result of the write that a message follows.',
       remedy: 'Start a new run.',
     },
     effect_superseded: {

@@ -141,6 +141,48 @@ export const workflowCodes: CodeGroup = {
         'This brick outputs a signal when the run should continue, but that signal is not connected. Only the brick’s value is used, so the brick never stops a run.',
       remedy: 'Connect the signal to the “Run” input of the brick that should wait, such as the one that writes.',
     },
+    write_after_write: {
+      title: 'A write waits for another write',
+      cause:
+        'The committee signs all writes of a run at once, and anyone can deliver them in any order. So one cannot depend on another’s result.',
+      remedy: 'List the calls in one Safe calls brick, which makes them in order, all or nothing.',
+    },
+    not_after_write: {
+      title: 'A brick that cannot follow a write',
+      cause: 'Steps after a write run once the committee has signed. They cannot read a source, agree, keep state or stop the run.',
+      remedy: 'Move the brick before the write. Transforms, branches, messages, uploads and Respond can follow it.',
+    },
+    after_two_writes: {
+      title: 'A step waits for two writes',
+      cause: 'Each write has its own result, and a step can follow only one of them.',
+      remedy: 'Give each write its own step, or make both calls in one Safe calls brick.',
+    },
+    both_results: {
+      title: 'A step needs a write to be both delivered and failed',
+      cause: 'Only one of the two happens. “reason” has a value with “failed”, and the other outputs with “delivered”.',
+      remedy: 'Use one step for each result, or join the two branches with a Merge.',
+    },
+    join_after_write: {
+      title: 'A branch is joined with a write’s result',
+      cause: 'The brick runs only once the write has a result. In a run in which the write is not due, its other branch leads nowhere.',
+      remedy: 'Give the other branch its own steps.',
+    },
+    after_disabled_write: {
+      title: 'A step waits for a disabled write',
+      cause: 'The write is never made, so the step would either never run, or announce a call that did not happen.',
+      remedy: 'Enable the write, or disable the steps after it too.',
+    },
+    write_order_accidental: {
+      title: 'Two calls without a fixed order',
+      cause:
+        'The calls can be due in the same run. They are sent in the order of their depth in the graph and then of their ids, so an unrelated brick can swap them. Each is a report of its own, which can fail alone.',
+      remedy: 'If one depends on the other, list both in one Safe calls brick. Independent calls need no change.',
+    },
+    effect_beside_call: {
+      title: 'A message that does not wait for its call',
+      cause: 'The message is sent as soon as the committee has signed, also if the call then reverts or expires.',
+      remedy: 'Connect the write’s “delivered” output to the message’s “run” input, and report a failure from “failed”.',
+    },
     unknown_brick: {
       title: 'Unknown brick',
       cause:
@@ -196,7 +238,8 @@ export const workflowCodes: CodeGroup = {
     several_triggers: {
       title: 'More than one trigger',
       cause: 'A workflow can have only one trigger, because the trigger identifies each run.',
-      remedy: 'Keep one trigger, and create a second workflow for the other.',
+      remedy:
+        'Keep one trigger, and create a second workflow for the other. One Chain event can watch several events of a chain, under “More events”.',
     },
     loop_not_collected: {
       title: 'Loop without Collect',

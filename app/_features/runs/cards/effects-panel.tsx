@@ -3,7 +3,7 @@ import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatUtc, shortenId } from '@/app/_ui/format'
 import { FactsSection } from '@/app/_ui/layout/page-body'
 import { lazyComponent } from '@/app/_ui/lazy-component'
-import type { RunView } from '@/engine/core'
+import { type RunView, UNSIGNED_NOTICE } from '@/engine/core'
 import { operatorTexts } from '../operator-texts'
 import { isRunByOperators } from '../read-run'
 import { runTexts } from '../texts'
@@ -20,7 +20,16 @@ const StoredDocument = lazyComponent(() => import('../evidence/stored-document')
 const StepPath = lazyComponent(() => import('../step-path').then(({ StepPath }) => StepPath), { rare: true })
 
 const texts = runTexts.effects
-const TONES = { pending: 'idle', retrying: 'warn', done: 'ok', failed: 'bad' } as const
+const TONES = {
+  pending: 'idle',
+  retrying: 'warn',
+  done: 'ok',
+  failed: 'bad',
+  undecided: 'idle',
+  delivered: 'ok',
+  undelivered: 'bad',
+  nothing_due: 'idle',
+} as const
 
 type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'signed' | 'bundle'> & Partial<Pick<Run, 'graph'>>
 
@@ -36,16 +45,24 @@ export function EffectsPanel({ view, run }: { view: RunView; run: EffectsRun }) 
   const nameOf = (address: string) =>
     hasOperators ? operatorTexts.installation : (view.members.find((member) => member.address === address)?.city ?? address)
   const documents = new Map(view.events.flatMap(({ type, data }) => (type === 'effect.done' ? [[data.node, data.document] as const] : [])))
+  const results = view.events.flatMap((event) => (event.type === 'write.decided' ? { ...event.data, atMs: event.at } : []))
+  // Each write’s result comes before the steps that follow it.
+  const rankOf = ({ step, write }: Run['effects'][number]) => (write === undefined ? '' : `${write}/${write === step ? '' : step}`)
+  const rows = run.effects.toSorted((a, b) => rankOf(a).localeCompare(rankOf(b), 'en'))
+  const firstUnsigned = rows.find(({ write }) => write !== undefined)?.step
   return (
     <FactsSection title={texts.title} end={hasOperators ? operatorTexts.effectsHint : texts.hint}>
       <ul className="flex flex-col gap-2 text-xs">
-        {run.effects.map(({ step, status, worker, detail, tries, nextAttemptMs }) => {
-          const state = status === 'pending' && tries > 0 ? 'retrying' : status
+        {rows.map(({ step, write, status, worker, detail, tries, nextAttemptMs }) => {
+          const decided = results.find(({ node }) => node === write)
+          const result = write === step && (status === 'pending' ? 'undecided' : status === 'done' && decided?.result.kind)
+          const state = result === 'failed' ? 'undelivered' : result || (status === 'pending' && tries > 0 ? 'retrying' : status)
           const document = documents.get(step)
           // The URI is shortened here, because `StoredDocument` shows it in full below.
           const line = document ? detail.replace(document.uri, shortenId(document.uri, 14, 4)) : detail
           return (
             <li key={step} className="flex flex-col gap-0.5">
+              {step === firstUnsigned && <span className="mb-1 text-ink-2">{UNSIGNED_NOTICE}</span>}
               <span className="flex justify-between gap-2">
                 <span className="min-w-0 break-words font-medium">
                   {hasCustomBricks ? <StepPath graph={run.graph} step={step} /> : step}
@@ -61,7 +78,7 @@ export function EffectsPanel({ view, run }: { view: RunView; run: EffectsRun }) 
                 <ResendEffectButton
                   run={run}
                   step={step}
-                  observedMs={view.agreement?.nowMs ?? run.dueMs}
+                  observedMs={write === step ? Number.POSITIVE_INFINITY : (decided?.atMs ?? view.agreement?.nowMs ?? run.dueMs)}
                   validityMs={heldValidityMs(run, view, step)}
                 />
               )}

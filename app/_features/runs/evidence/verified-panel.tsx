@@ -10,7 +10,7 @@ import type { Verified } from './use-verified'
 
 const texts = runTexts.verified
 /** The four most important checks. The others are shown on request, or if one of them has failed. */
-const PRIMARY_CHECKS: readonly EvidenceLine['id'][] = ['bundle', 'owner', 'attestations', 'reports']
+const PRIMARY_CHECKS: readonly EvidenceLine['id'][] = ['bundle', 'owner', 'attestations', 'reports', 'unsigned']
 
 /** The results of replaying the run from its evidence in the browser. */
 export function VerifiedPanel({ verified }: { verified: Verified }) {

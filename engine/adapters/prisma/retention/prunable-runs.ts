@@ -45,4 +45,4 @@ export const isCounted = Prisma.sql`(r.ended_ms is not null and r.wake_ms is nul
   and coalesce((select judged from agreement where run_id = r.id), r.judged or r.status <> 'refused'))`
 
 /** SQL condition: pruning keeps event `e`, which records the outcome of a run, a settlement or an effect. */
-export const isKeptEvent = Prisma.sql`(e.type = 'run.ended' or e.type like 'settlement.%' or e.type like 'effect.%')`
+export const isKeptEvent = Prisma.sql`(e.type in ('run.ended', 'write.decided') or e.type like 'settlement.%' or e.type like 'effect.%')`
