@@ -50,6 +50,7 @@ import onFailure from './on-failure'
 import once from './once'
 import parseNumber from './parse-number'
 import performOnce from './perform-once'
+import pickOne from './pick-one'
 import previous from './previous'
 import priceMove from './price-move'
 import priceOracle from './price-oracle'
@@ -60,6 +61,7 @@ import regexExtract from './regex-extract'
 import request from './request'
 import respond from './respond'
 import round from './round'
+import safeCalls from './safe-calls'
 import script from './script'
 import sources from './sources'
 import statefulScript from './stateful-script'
@@ -132,6 +134,7 @@ export const bricks = [
   once,
   parseNumber,
   performOnce,
+  pickOne,
   previous,
   priceMove,
   priceOracle,
@@ -142,6 +145,7 @@ export const bricks = [
   request,
   respond,
   round,
+  safeCalls,
   script,
   sources,
   statefulScript,

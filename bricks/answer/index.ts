@@ -1,5 +1,5 @@
 import { defineBrick, formatCount, type InputPort } from '../kit'
-import { acceptsOf } from '../kit/codec/shape'
+import { acceptsOf, isOpaque } from '../kit/codec/shape'
 import { REQUEST_TYPES } from '../kit/requests/protocol'
 import { answerCall } from './call'
 import { checkResponse } from './check'
@@ -61,6 +61,8 @@ export default defineBrick({
       Object.keys(responsePorts(config)).length === 1
         ? { path: 'decimals', value: decimals }
         : { path: 'decimalsOf', value: { ...config.decimalsOf, [port]: decimals } },
+    // Without a declared type, bytes are sent as they are, and a consumer may read them as a number.
+    unverifiedInputs: (config) => declaredTypes(config)?.fields.flatMap(({ name, shape }) => (isOpaque(shape) ? name : [])) ?? [],
     deliveryGas: typicalGas,
     call: answerCall,
   },

@@ -39,6 +39,9 @@ export const byFieldAt = (version: 1 | 2) =>
       },
     },
     agree: agreeByField(version === 1),
+    agreement: {
+      remedy: 'In By field, remove the field that differs or change its “Rule”. For a median or a trimmed mean, raise its “Tolerance”.',
+    },
   })
 
 function checkFields(config: ByFieldConfig, input: WireType | undefined): ConfigIssue[] {

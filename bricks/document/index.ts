@@ -23,4 +23,7 @@ export default defineBrick({
     ],
   },
   agree: agreeOnDocument,
+  agreement: {
+    remedy: 'In Whole document, add fields that change with each request to “Ignore fields”. If numbers differ, raise “Tolerance”.',
+  },
 })

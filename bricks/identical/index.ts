@@ -20,4 +20,8 @@ export default defineBrick({
     rows: () => [{ label: 'Compared', value: 'as canonical JSON' }],
   },
   agree: agreeBy(() => identical),
+  agreement: {
+    remedy:
+      'Identical needs equal values. Select only the part that is the same for every worker, or use Median for numbers. If the receiver verifies the value itself, as with a signed proof, use Pick one.',
+  },
 })

@@ -60,6 +60,7 @@ export default defineBrick({
     ],
   },
   agree: agreeBy(meanTrimmed),
+  agreement: { remedy: 'Raise “Tolerance” in Trimmed mean, or use sources that differ less.' },
 })
 
 /** A mean can have more digits than its inputs, so the type loses its fixed scale. */

@@ -57,4 +57,5 @@ export default defineBrick({
   },
   flow: { isOptional: ({ optional }) => optional === true },
   agree: agreeOnMedian,
+  agreement: { remedy: 'Raise “Tolerance” in Median, or use sources that differ less.' },
 })

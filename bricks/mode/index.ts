@@ -42,6 +42,9 @@ export default defineBrick({
     }
     return agreeBy(mode)(votes, effectiveConfig, policy)
   },
+  agreement: {
+    remedy: 'In Mode, turn on “Ignore case and extra spaces” for text, or lower “Round to” for numbers. Or use sources that differ less.',
+  },
 })
 
 /** The wire’s type decides, so text that looks like a number is still treated as text. */

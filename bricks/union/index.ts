@@ -38,4 +38,5 @@ export default defineBrick({
     ],
   },
   agree: agreeBy(() => union),
+  agreement: { remedy: 'Select only the part of each item that is the same for every worker, or use sources that differ less.' },
 })

@@ -4,11 +4,13 @@ import {
   type ProposedConsequence,
   sharedTexts,
   splitFirstSentence,
+  UNVERIFIED_CODES,
 } from '@/engine/analysis/consequences'
 import { harmOf, type OwnerAct, readBundle } from '@/engine/core'
 import { createLruCache, type ProposalView } from '@/engine/server'
 import { termsWarnings } from '../deployments/warnings/terms-warnings'
 import { installation } from '../installation'
+import { checkDraftGrants, findingWarnings } from '../safe-grants/check-grants'
 
 /** The approver’s page polls, and comparing hundreds of feeds takes a while. */
 const cache = createLruCache<ProposedConsequence[]>(100)
@@ -26,12 +28,29 @@ export function consequencesOf(
     const { chains, substrateChains } = installation()
     const named = [...chains.values(), ...substrateChains.values()].map(({ settings: { id, name, local } }) => ({ id, name, local }))
     const confirmed = termsWarnings(now, was, named)
-      .filter(({ needsConfirmation }) => needsConfirmation)
+      // An approver computes the warnings about unverified values from the signed bundles, so they are already listed.
+      .filter(({ code, needsConfirmation }) => needsConfirmation && !UNVERIFIED_CODES.includes(code))
       .map(({ code, message }) => {
         const [first, rest = ''] = splitFirstSentence(message)
         const words = code === 'demo_data' ? { result: sharedTexts.demoData, cause: first } : { result: first, cause: rest }
         return { harm: harmOf(code), ...words, needsAcceptance: true, isFromInstallation: true }
       })
     return [...listReplacementConsequences(act, was.terms), ...listProposedConsequences(act.deployment, { was, now }, named), ...confirmed]
+  })
+}
+
+/** Lists what the chain says about the Safes of a proposed upgrade. It is not cached, because their owners can change that at any time. */
+export async function safeConsequencesOf({ signed: { act } }: ProposalView, bundle: string): Promise<ProposedConsequence[]> {
+  if (act.action !== 'upgrade') return []
+  const grants = await checkDraftGrants(act.deployment, act.terms, () => readBundle(bundle).content)
+  const balances = grants.reviews.flatMap(({ account, balances }) =>
+    balances.length > 0 ? `The Safe ${account.safe} holds ${balances.join(' and ')}.` : [],
+  )
+  return [
+    ...findingWarnings(grants).map(({ message, needsConfirmation = false }) => ({ message, needsAcceptance: needsConfirmation })),
+    ...[...new Set(balances)].map((message) => ({ message, needsAcceptance: false })),
+  ].map(({ message, needsAcceptance }) => {
+    const [result, cause = ''] = splitFirstSentence(message)
+    return { harm: 'other', result, cause, needsAcceptance, isFromInstallation: true }
   })
 }

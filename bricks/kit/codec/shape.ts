@@ -54,6 +54,10 @@ export function acceptsOf(shape: Shape): string[] {
   return [formatType(wireTypeOf(shape))]
 }
 
+/** Whether a shape is `bytes`, text or a list of them, which can carry a proof. Fixed-size bytes are not: they often hold a recipient or an id. */
+export const isOpaque = (shape: Shape): boolean =>
+  shape.kind === 'list' ? isOpaque(shape.of) : shape.kind === 'text' || (shape.kind === 'bytes' && shape.size === undefined)
+
 const FIELD_NAME = /^[A-Za-z][A-Za-z0-9_]*$/
 
 /**

@@ -28,6 +28,20 @@ export type AgreeOutcome =
 
 /**
  * An agree brick’s consensus function. It must be pure, because the coordinator and the workers each evaluate it. `inputTypes` are the
- * types of the brick’s wires, and the votes are valid values of them.
+ * types of the brick’s wires, and the votes are valid values of them. `run` is the run’s id, from which a rule may break ties.
  */
-export type AgreeRule<Config> = (votes: readonly Vote[], config: Config, policy: QuorumPolicy, inputTypes?: InputTypes) => AgreeOutcome
+export type AgreeRule<Config> = (
+  votes: readonly Vote[],
+  config: Config,
+  policy: QuorumPolicy,
+  inputTypes?: InputTypes,
+  run?: string,
+) => AgreeOutcome
+
+/** What an agree brick declares about its rule. */
+export interface AgreementTraits {
+  /** What to do if enough workers have a value, but the rule finds no quorum. It names only settings that the brick has. */
+  remedy: string
+  /** Set if a single worker can choose the result. It then reaches only the inputs that a write lists in `unverifiedInputs`. */
+  isUnverified?: true
+}

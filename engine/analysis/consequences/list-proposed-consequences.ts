@@ -8,13 +8,15 @@ import { feedAttributeKey } from '../../protocol/polkadot/feed-value'
 import { movableFeedAddress } from '../../protocol/settle/second-generation'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Rehearsal } from '../rehearse/result'
-import { type Consequence, type ConsequenceText, consequenceKey, type NamedChains } from './consequence'
+import { type Consequence, type ConsequenceText, consequenceKey, type NamedChains, splitFirstSentence } from './consequence'
 import { changesWriter, type FeedChange, listFeedChanges, type ResolveFeed } from './feed-changes'
 import { listUpgradeConsequences } from './list-upgrade-consequences'
 import type { StateReset } from './lost-state'
 import { listRehearsedDifference, listWeakCommittee } from './risky-data'
+import { listSafeExposure } from './safe-exposure'
 import { stateWarnings } from './state-warnings'
 import { consequenceTexts as texts } from './texts'
+import { unverifiedWarnings } from './unverified-warnings'
 import { brickOf } from './version'
 
 /** A consequence as an approver reads it. It has no remedy, because only the owner can change a proposal. */
@@ -58,7 +60,16 @@ export function listProposedConsequences(deployment: Hex, { was, now }: SignedVe
     ...(now.content.permissions.gatewayTrust ? [asDataRisk(texts.data.gateway)] : []),
   ]
   const distinct = [...new Map(all.map(forApprover).map((one) => [consequenceKey(one), one])).values()]
-  return distinct.sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm))
+  const unverified = unverifiedWarnings(now.content, was.content).map(({ message }) => {
+    const [result, cause] = splitFirstSentence(message)
+    return { ...forApprover(asDataRisk({ result, cause })), needsAcceptance: true }
+  })
+  const accepted = listSafeExposure(was, chains).map(consequenceKey)
+  const exposure = listSafeExposure(now, chains).map((text) => ({
+    ...forApprover({ harm: 'other', ...text }),
+    needsAcceptance: !accepted.includes(consequenceKey(text)),
+  }))
+  return [...unverified, ...exposure, ...distinct].sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm))
 }
 
 /** The app and `phat` replace only the owner, but other programs may change more in the same act. Approvers must accept that. */

@@ -2,6 +2,7 @@ import { type Fault, formatDuration, type QuorumPolicy } from '../../../bricks/k
 import { splitReason } from '../../../bricks/kit/warning'
 import type { Agreement, Shortfall } from '../../protocol/agree/agreement'
 import { commonCause, headFailures, headlineOf, type WorkerFailure } from '../../protocol/agree/common-cause'
+import { disagreementRemedy } from '../../protocol/agree/disagreement-remedy'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { own } from '../../protocol/evaluate/inputs'
 import type { DryRunResult } from '../../protocol/record/dry-run'
@@ -76,7 +77,7 @@ export function remedyForSkip(steps: DryRunResult['steps']): string {
 
 /** Explains why the members reached no agreement. If more than f share a failure, that is the headline, and `example` is one of them. */
 export function explainShortfall(
-  { code, message }: Shortfall,
+  { code, message, remedy: ifDifferent = disagreementRemedy() }: Shortfall,
   memberResults: readonly MemberResult[],
   steps: readonly BundleStep[],
   policy: QuorumPolicy,
@@ -84,7 +85,7 @@ export function explainShortfall(
 ): { reason: Reason; example: MemberResult | undefined } {
   const failures = memberResults.map(({ traces, observation }) => headFailures(steps, traces, undefined, observation?.body.values))
   const cause = commonCause(failures, policy)
-  const remedy = cause?.remedy ?? remedyFor(memberResults, failures.flat()[0]?.fault, policy, deadlineMs)
+  const remedy = cause?.remedy ?? remedyFor(memberResults, failures.flat()[0]?.fault, policy, deadlineMs) ?? ifDifferent
   return { reason: { code, message: headlineOf(cause, message, policy), remedy }, example: cause && memberResults[cause.example] }
 }
 
@@ -114,13 +115,12 @@ function remedyFor(
   fault: WorkerFailure['fault'] | undefined,
   { f }: QuorumPolicy,
   deadlineMs: number,
-): string {
+): string | undefined {
   const faulty = memberResults.filter(({ profile }) => profile).length
   if (faulty > f)
     return `${faulty} workers are faulty, and this committee tolerates at most ${f}. Inject fewer faults, or use a larger committee.`
   const lateCount = memberResults.filter(({ tookMs }) => tookMs !== null && tookMs > deadlineMs).length
   if (lateCount > f)
     return `${lateCount} workers responded after the deadline of ${formatDuration(deadlineMs)}. Use faster sources, or make fewer requests in sequence.`
-  if (fault) return `${fault.message} ${fault.remedy}`
-  return 'Raise the tolerance of the Agree brick, or use sources that differ less.'
+  return fault && `${fault.message} ${fault.remedy}`
 }

@@ -18,6 +18,7 @@ import {
   type WorkflowFacts,
 } from '../../../bricks/kit'
 import { reachedHosts } from '../../../bricks/kit/definition/permissions'
+import { disagreementRemedy } from '../../protocol/agree/disagreement-remedy'
 import { quorumOf } from '../../protocol/committee/committee'
 import { evaluate } from '../../protocol/evaluate/evaluate'
 import { prepare } from '../../protocol/evaluate/program'
@@ -122,7 +123,7 @@ async function attempt({
     }))
     const verdict = brick.agree(votes, config, quorumOf(votes.length), inputTypes)
     if (verdict.ok) return { ok: true, outputs: verdict.outputs, types: outputs }
-    throw new Fault('agreement_shortfall', verdict.message, { remedy: 'Raise the tolerance, or use sources that differ less.' })
+    throw new Fault('agreement_shortfall', verdict.message, { remedy: disagreementRemedy(brick) })
   }
   if (others.length > 0)
     throw new Fault('bad_input', `${brick.title} takes one set of inputs.`, { remedy: 'Pass one object that maps ports to values.' })

@@ -13,6 +13,7 @@ import { checkVoteSize, explainInvalidVote } from '../observe/vote'
 import { type Hex, hashOf, observationHash } from '../observe/witness'
 import type { Absence, Agreement, IdleValue, Shortfall } from './agreement'
 import { conditionsOf } from './conditions-of'
+import { disagreementRemedy } from './disagreement-remedy'
 import { idleVotersOf, isAgreedIdle } from './idle-votes'
 import { fitsWindow, inlierTime, lowerMedian, MAX_SKEW_MS, type RunWindow, spansOutage, timesOf } from './observation-times'
 
@@ -39,7 +40,6 @@ export interface AgreeInput {
   window?: RunWindow
 }
 
-const DISAGREEMENT_REMEDY = 'Raise the tolerance of the Agree brick, or use sources that differ less.'
 const NO_VALUE_REMEDY = 'The run’s page shows why each worker had no value. Add a fallback source, or use a larger committee.'
 
 export type AgreeResult = { ok: true; agreement: Agreement } | { ok: false; shortfall: Shortfall }
@@ -67,9 +67,9 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
   const isResumed = window !== undefined && spansOutage(wellFormed) && fitsWindow(wellFormed, window)
   const set = isResumed ? wellFormed : withoutSkewed(wellFormed, left)
   const judgements: Record<string, Judgement[]> = {}
-  const shortfallResult = (message: string, got: number, node?: string): AgreeResult => ({
+  const shortfallResult = (message: string, got: number, at?: { node: string; remedy: string }): AgreeResult => ({
     ok: false,
-    shortfall: { code: 'agreement_shortfall', message, need: policy.q, got, judgements, left, ...(node === undefined ? {} : { node }) },
+    shortfall: { code: 'agreement_shortfall', message, need: policy.q, got, judgements, left, ...at },
   })
   if (set.length < policy.q) {
     const skewed = wellFormed.length - set.length
@@ -90,7 +90,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
   const { steps } = bundle.content.plan
   const frontier = steps.filter(({ part }) => part === 'frontier')
   const optional = optionalValuesOf(steps, catalogue)
-  const deferred: { id: string; message: string; got: number; voters: number }[] = []
+  const deferred: { id: string; message: string; got: number; voters: number; remedy: string }[] = []
   const idle: IdleValue[] = []
   for (const step of frontier) {
     const brick = findBrick(catalogue, step.brick, step.version)
@@ -110,7 +110,8 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
     const types = inputTypesOf(step, bundle)
     const votes = allVotes.filter(({ inputs }) => isValidVote(inputs, types))
     const invalidVotes = allVotes.filter((vote) => !votes.includes(vote))
-    const verdict = brick.agree(votes, step.config, policy, types)
+    const verdict = brick.agree(votes, step.config, policy, types, run)
+    const remedy = disagreementRemedy(brick)
     judgements[step.id] = [...verdict.judgements, ...invalidVotes.map(({ worker }) => ({ worker, inlier: false, offPercent: null }))]
     if (verdict.ok) values[step.id] = verdict.outputs
     else if (intermittent && isAgreedIdle(idleVoters, verdict.got, intermittent, policy)) {
@@ -119,20 +120,20 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
       const blocks = outputsOf(steps).filter((output) => intermittent.skipped.has(output))
       idle.push({ node: step.id, got: verdict.got, blocks, message: describeIdle(intermittent, lowerMedian(timesOf(idleVoters))) })
     } else if (optional.has(step.id) || conditionsOf(step.id, steps, catalogue))
-      deferred.push({ id: step.id, voters: votes.length, ...verdict })
-    else return shortfallResult(verdict.message, verdict.got, step.id)
+      deferred.push({ id: step.id, voters: votes.length, remedy, ...verdict })
+    else return shortfallResult(verdict.message, verdict.got, { node: step.id, remedy })
   }
   const absent: Absence[] = []
-  for (const { id, message, got, voters } of deferred) {
+  for (const { id, message, got, voters, remedy: ifDifferent } of deferred) {
     const skipped = optional.get(id)
     // A value that is only used once a condition is met may be missing until then, as the score of a match that has not begun is.
     const mayBeMissing = skipped
       ? deferred.length < frontier.length
       : conditionsOf(id, steps, catalogue)?.every(({ node, port }) => values[node]?.[port] === null)
-    if (!mayBeMissing) return shortfallResult(message, got, id)
+    if (!mayBeMissing) return shortfallResult(message, got, { node: id, remedy: ifDifferent })
     values[id] = {}
     judgements[id] = []
-    const remedy = voters >= policy.q ? DISAGREEMENT_REMEDY : NO_VALUE_REMEDY
+    const remedy = voters >= policy.q ? ifDifferent : NO_VALUE_REMEDY
     if (skipped) absent.push({ node: id, got, blocks: outputsOf(steps).filter((output) => skipped.has(output)), message, remedy })
   }
   return {

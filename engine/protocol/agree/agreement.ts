@@ -47,6 +47,8 @@ export interface Shortfall {
   message: string
   /** The agree brick that fell short; absent when too few members answered at all. */
   node?: string
+  /** That brick’s advice for values that differ. */
+  remedy?: string
   need: number
   got: number
   judgements: Record<string, Judgement[]>

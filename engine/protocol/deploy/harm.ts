@@ -8,7 +8,7 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
   state: ['state_discarded', 'deduplication_changed'],
   data: [
     ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs'],
-    ...['secret_over_http', 'insecure_url', 'group_partial_writes', 'native_events_missed'],
+    ...['secret_over_http', 'insecure_url', 'group_partial_writes', 'native_events_missed', 'receiver_must_verify', 'unverified_state'],
     ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
   ],
 }

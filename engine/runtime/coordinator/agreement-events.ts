@@ -1,6 +1,7 @@
 import type { QuorumPolicy } from '../../../bricks/kit'
 import type { Agreement, Shortfall } from '../../protocol/agree/agreement'
 import { commonCause, headlineOf, type WorkerFailure } from '../../protocol/agree/common-cause'
+import { disagreementRemedy } from '../../protocol/agree/disagreement-remedy'
 import type { WorkerCard } from '../../protocol/committee/committee'
 import { eventDataSchemas, type NewRunEvent } from '../../protocol/record/events'
 import { CHECK_CLOCKS } from '../member/refuse'
@@ -74,8 +75,7 @@ export function whyRefused(refusal: Refusal): EndReason & { code: string } {
 const isDisagreement = ({ node, judgements, need }: Shortfall): boolean => node !== undefined && (judgements[node]?.length ?? 0) >= need
 
 function remedyOf(shortfall: Shortfall): string {
-  if (isDisagreement(shortfall))
-    return 'The run’s page shows how far off each worker was. Raise the tolerance of the Agree brick, or use sources that differ less.'
+  if (isDisagreement(shortfall)) return `The run’s page shows each worker’s value. ${shortfall.remedy ?? disagreementRemedy()}`
   if (shortfall.node !== undefined)
     return 'The run’s page shows why each worker had no value. Add a fallback source, or use a larger committee.'
   return shortfall.left.length > 0 ? CHECK_CLOCKS : 'Check why the members did not respond: their sources may be down or slow.'

@@ -11,6 +11,12 @@ const refusal: Refusal = {
   gapMs: 0,
 }
 
+test('values that differ get the advice of their Agree brick', () => {
+  const judgements = { agree: Array.from({ length: 7 }, (_, at) => ({ worker: `w${at}`, inlier: at === 0, offPercent: null })) }
+  const shortfall = { ...refusal.shortfall, node: 'agree', remedy: 'Identical needs equal values.', judgements }
+  expect(whyRefused({ ...refusal, shortfall }).remedy).toBe('The run’s page shows each worker’s value. Identical needs equal values.')
+})
+
 test('a refused run has the failure that more than f workers share as its reason, and keeps its code', () => {
   const fault = { code: 'call_reverted', message: 'The call reverted: "paused".', remedy: 'Check the contract.' }
   const failing = (count: number) => whyRefused({ ...refusal, failures: Array.from({ length: count }, () => [{ node: 'read', fault }]) })

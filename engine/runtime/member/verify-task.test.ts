@@ -3,8 +3,10 @@ import cron from '../../../bricks/cron'
 import { canonicalJson } from '../../../bricks/kit'
 import { publicKeyOf, pureAddress } from '../../protocol/polkadot/accounts'
 import { actKey, epochMs } from '../../protocol/schedule/due'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { makeBundle, readBundle } from '../../workflow/bundle/make-bundle'
+import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
+import { catalogue, pickedGraph, script } from '../../workflow/compile/unverified.fixture'
 import {
   ACCEPTED,
   admitNothing,
@@ -259,4 +261,18 @@ test.each([
   const verifySince = (journalSinceMs) => verify(task, { ...nodeDeps(), node: { ...nodeDeps().node, journalSinceMs } })
   expect(await verifySince(sinceMs)).toBe(ACCEPTED)
   expect(await verifySince(sinceMs + 1)).toMatch(/^The node’s journal began at/)
+})
+
+test('a member refuses a signed bundle that leads one worker’s value to a feed', async () => {
+  const graph = pickedGraph(
+    [script('decimal'), ['write', 'feed-write']],
+    ['one.value script.text', 'script.value write.value'],
+    'identical',
+  )
+  const { compiled } = compile(graph, catalogue)
+  const steps = compiled.plan.steps.map((step) => (step.id === 'one' ? { ...step, brick: 'pick-one' } : step))
+  const forged = makeBundle({ ...compiled, plan: { steps } })
+  expect(await verify(taskOf('drawn', makeBundle(compiled)))).toBe(ACCEPTED)
+  expect(await verify(taskOf('drawn', forged))).toMatch(/must not reach “value” of Feed write/)
+  expect(await verify(taskOf('named', forged), nodeDeps())).toMatch(/must not reach “value” of Feed write/)
 })

@@ -16,6 +16,7 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import { assertKnownBricks } from '../../workflow/bundle/known-bricks'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
+import { findUnverifiedMisuses, wiredStepsOf } from '../../workflow/compile/unverified'
 import { createLruCache } from '../async/lru-cache'
 import { resolveTargets } from '../runs/targets'
 import { checkCommittee } from './check-committee'
@@ -103,6 +104,9 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const catalogue = await memoizeCatalogue([bundle, deps], async () => {
     const bricks = await deps.bricksOf(bundle)
     if ('node' in deps) assertKnownBricks(bundle, bricks, 'the workflow')
+    // A bundle need not come from the compiler, so this rule is checked again.
+    const [misuse] = findUnverifiedMisuses(wiredStepsOf(bundle.content.plan.steps, bricks))
+    if (misuse) throw refuse(misuse.message, 'Correct the workflow, and deploy a new version.')
     return bricks
   })
   const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps, isPast)

@@ -4,12 +4,28 @@ import type { CodeGroup } from './entry'
 export const trustCodes: CodeGroup = {
   id: 'trust',
   title: 'Consensus rules',
-  text: 'A value that only one machine has seen never reaches a chain, and never decides whether something is written. The compiler enforces this.',
+  text: 'A value that only one machine has seen never reaches a chain, and never decides whether something is written. The compiler enforces this. The exception is Pick one, whose receiver must verify the value.',
   codes: {
     settle_unagreed: {
       title: 'Write without consensus',
       cause: 'The value that is written, or the value that decides whether to write, comes from a single worker.',
       remedy: 'Add an Agree brick, such as Median, between the source and the write.',
+    },
+    unverified_value: {
+      title: 'One worker’s value reaches a feed or a payment',
+      cause:
+        'A single worker can choose the value of Pick one. It reaches an input that needs an agreed value, or decides whether such a write is made.',
+      remedy: 'Use another Agree brick, or pass the value as bytes or a string to a contract that verifies it.',
+    },
+    receiver_must_verify: {
+      title: 'The receiver must verify the value',
+      cause: 'A write, message or upload depends on Pick one, whose value a single dishonest worker can invent.',
+      remedy: 'Confirm the warning only if the receiver checks the value’s signature and age, or if a false value can do no harm.',
+    },
+    unverified_state: {
+      title: 'Stored state comes from one worker',
+      cause: 'A brick stored values from Pick one, and the new version uses that state as if it were agreed.',
+      remedy: 'Give the brick another id, so that it starts without state.',
     },
     gateway_untrusted: {
       title: 'Only the gateway verifies the webhook',
@@ -36,10 +52,11 @@ export const trustCodes: CodeGroup = {
         'Turn off “Skip if not agreed”, or disconnect that brick. To use a second source if the first fails, put Fallback before Median.',
     },
     observe_after_agree: {
-      title: 'Source after consensus',
+      title: 'Source after consensus or stored state',
       cause:
-        'A brick reads external data after an Agree brick. From that point on, only agreed values may be used, so that every worker computes the same report.',
-      remedy: 'Move the source before the Agree brick.',
+        'A brick reads external data after an Agree brick, or after a brick that uses stored state. From that point on, only agreed values may be used, so that every worker computes the same report.',
+      remedy:
+        'Move the source before the Agree brick. A source cannot depend on stored state: read what it needs from a contract or an API.',
     },
     agree_after_agree: {
       title: 'Chained Agree bricks',

@@ -1,6 +1,7 @@
 import { zeroAddress } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
+import { unverifiedWarnings } from '@/engine/analysis/consequences'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
 import { CREATE2_PROXY, isDemoUrl } from '@/engine/server'
 import { catalogue } from '../../catalogue'
@@ -47,6 +48,7 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
     ...demoWarnings(next, targetChains, chains),
     ...chains.flatMap((chain) => (chain.isRevive ? reviveWarnings(next.content, next.terms, chain) : [])),
     ...approverWarnings(next),
+    ...unverifiedWarnings(next.content, running?.content),
   ]
   if (!next.terms.chains) return [...general, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
   return [...general, ...targetChains.flatMap((chain) => settingWarnings(chain, next.terms, (kind) => createsOn(chain.id, kind)))]
