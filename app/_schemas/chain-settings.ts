@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { explainWebSocket } from '@/bricks/kit/http/web-socket'
 import { chainParams } from './chain-activity'
 import { chainId, chainName, evmAddress, evmChainId, hex32, timeMs, weiText } from './ids'
 import { keptStateSchema } from './kept-state'
@@ -6,7 +7,7 @@ import { substratePresetSchema } from './substrate-chains'
 
 /** An RPC URL. It may contain an API key, so responses only show its host. */
 const rpcUrl = z
-  .url({ protocol: /^https?$/, error: 'Enter an RPC URL that starts with https://.' })
+  .url({ protocol: /^https?$/, error: ({ input }) => explainWebSocket(input) ?? 'Enter an RPC URL that starts with https://.' })
   .max(2_000)
   .meta({
     description: 'An RPC URL. The API never returns it. A private address must be listed in PHAT_ALLOW_HOSTS.',

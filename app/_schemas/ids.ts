@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { CHAIN_ID, EVM_CHAIN_ID, SUBSTRATE_CHAIN_ID } from '@/bricks/kit/chains/chain-id'
+import { CHAIN_ID, chainIdError, EVM_CHAIN_ID, SUBSTRATE_CHAIN_ID } from '@/bricks/kit/chains/chain-id'
 import { hexLike, hexSchema } from '@/bricks/kit/chains/hex'
 import { type Graph, graphSchema, parseGraph } from '@/engine/core'
 
@@ -12,11 +12,11 @@ export const hexBytes = hexLike(/^0x(?:[0-9a-fA-F]{2})*$/)
 /** A 20-byte address in 0x-hex; checksum or not. */
 export const evmAddress = hexLike(/^0x[0-9a-fA-F]{40}$/)
 /** A chain of either family in CAIP-2 form. */
-export const chainId = z.string().regex(CHAIN_ID)
+export const chainId = z.string().regex(CHAIN_ID, chainIdError())
 /** An EVM chain in CAIP-2 form. */
-export const evmChainId = z.string().regex(EVM_CHAIN_ID)
+export const evmChainId = z.string().regex(EVM_CHAIN_ID, chainIdError())
 /** A Substrate chain in CAIP-2 form. */
-export const substrateChainId = z.string().regex(SUBSTRATE_CHAIN_ID)
+export const substrateChainId = z.string().regex(SUBSTRATE_CHAIN_ID, chainIdError())
 /** The name that an admin gives a chain. */
 export const chainName = z.string().trim().min(1).max(60)
 /** A content id: CIDv1 in base32. */

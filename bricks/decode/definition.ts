@@ -11,6 +11,7 @@ import {
   passMissing,
 } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
+import { compressionError } from '../kit/codec/compression'
 import { checkTypedBytes, readFields, typedBytesConditions, typedBytesSettings } from '../kit/codec/fields'
 import { checkScaledIds } from '../kit/codec/scaled-ids'
 import { wireTypeOf } from '../kit/codec/shape'
@@ -19,7 +20,7 @@ import { decode, unpaddedText } from './apply'
 
 const config = z.object({
   format: z
-    .enum(['json', 'abi', 'scale', 'utf8', ...TEXT_FORMS, 'ss58'])
+    .enum(['json', 'abi', 'scale', 'utf8', ...TEXT_FORMS, 'ss58'], compressionError)
     .default('json')
     .meta({
       title: 'Format',

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { asOptionalAs, defineBrick, passMissing } from '../kit'
+import { compressionError } from '../kit/codec/compression'
 import { checkScaledIds } from '../kit/codec/scaled-ids'
 import { encode, refusingLoss } from './apply'
 import { encodeBytes32 } from './bytes32'
@@ -10,7 +11,7 @@ const formats = version1.config.shape.format
 
 const config = version1.config.extend({
   format: z
-    .enum([...formats.unwrap().options, 'bytes32'])
+    .enum([...formats.unwrap().options, 'bytes32'], compressionError)
     .default('abi')
     .meta({ ...formats.meta(), description: `${formats.meta()?.description} bytes32: short text, padded to 32 bytes.` }),
 })

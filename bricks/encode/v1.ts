@@ -9,6 +9,7 @@ import {
   orMissing,
   passMissing,
 } from '../kit'
+import { compressionError } from '../kit/codec/compression'
 import { checkTypedBytes, integersIn, readFields, typedBytesSettings } from '../kit/codec/fields'
 import { acceptsOf } from '../kit/codec/shape'
 import { TEXT_FORMS } from '../kit/codec/text-forms'
@@ -17,7 +18,7 @@ import { encodeDescription } from './description'
 
 const config = z.object({
   format: z
-    .enum(['abi', 'scale', 'json', 'utf8', ...TEXT_FORMS])
+    .enum(['abi', 'scale', 'json', 'utf8', ...TEXT_FORMS], compressionError)
     .default('abi')
     .meta({
       title: 'Format',

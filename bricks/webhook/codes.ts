@@ -28,7 +28,7 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
     cause:
       'The workflow reads a chain at the message’s time, and then calls the same chain. Messages that arrive together therefore all read a block from before the first call.',
     remedy:
-      'If the workflow’s calls change the value that it reads, such as a balance that it tops up, set “At block” to finalized. Each message then waits for the previous call.',
+      'If the workflow’s calls change the value that it reads, such as a balance that it tops up, set “At block” of its EVM read to finalized. Each message then waits for the previous call.',
   },
   id_unsigned: {
     title: 'The message ID is not signed',

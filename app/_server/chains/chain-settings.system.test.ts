@@ -71,7 +71,7 @@ test('a node in a private network is asked only where an admin allows it', async
 test('an address that is none of HTTP is refused by a sentence', async () => {
   const { status, body } = await ask<Problem>(survey, { method: 'POST', body: { rpcUrl: 'wss://node.example' } })
   expect(status).toBe(400)
-  expect(body.detail).toContain('Enter an RPC URL that starts with https://.')
+  expect(body.detail).toContain('WebSockets are not supported. Use the provider’s https:// endpoint instead.')
 })
 
 test('a node says what its chain is like', async () => {

@@ -2,6 +2,7 @@ import type { ConfigIssue } from '../definition/config-issue'
 import { keysInFields, keysInUrl, plaintextKeyIssue } from '../http/plaintext-key'
 import { checkUrl, refuseHeader } from '../http/request-parts'
 import { namesSecret } from '../http/secret'
+import { explainWebSocket } from '../http/web-socket'
 import { tryParseUrl } from '../standards/url/url'
 import { HMAC_PARTS } from './hmac-parts'
 import { isPem } from './pem'
@@ -34,7 +35,9 @@ function checkSecret(value: string, title: string, name: string): ConfigIssue[] 
 function checkOauth({ tokenUrl = '', clientId, authValue = '', tokenFields = {}, clientCertificate }: AccessSettings): ConfigIssue[] {
   const isUrl = /^https?:\/\//i.test(tokenUrl) && tryParseUrl(tokenUrl)
   return [
-    ...(isUrl ? checkUrl(tokenUrl, 'tokenUrl') : [incomplete('tokenUrl', 'Enter the full token URL from the API’s documentation.')]),
+    ...(isUrl
+      ? checkUrl(tokenUrl, 'tokenUrl')
+      : [incomplete('tokenUrl', explainWebSocket(tokenUrl) ?? 'Enter the full token URL from the API’s documentation.')]),
     ...(clientId ? [] : [incomplete('clientId', 'Enter the client ID.')]),
     // A certificate alone can authenticate a client (RFC 8705).
     ...(clientCertificate && authValue === '' ? [] : checkSecret(authValue, 'client secret', 'CLIENT_SECRET')),

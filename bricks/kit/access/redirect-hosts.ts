@@ -30,7 +30,8 @@ export function matchesHost(pattern: string, host: string): boolean {
 /** The fault for a redirect to a host that is not approved. */
 export const foreignRedirect = (from: string, to: string): Fault =>
   new Fault('http_redirect', `${from} redirects to ${to}, which this workflow may not reach.`, {
-    remedy: 'Use the redirect’s target URL directly. If that changes, approve its host under “Redirect hosts” in HTTP fetch or Sources.',
+    remedy:
+      'Use the redirect’s target URL directly. If that changes, approve its host under “Redirect hosts” in the newest version of HTTP fetch or Sources.',
   })
 
 /**

@@ -7,6 +7,15 @@ export const SUBSTRATE_CHAIN_ID = /^polkadot:[0-9a-f]{32}$/
 /** A CAIP-2 id of a chain of either family. */
 export const CHAIN_ID = /^(?:eip155:\d{1,18}|polkadot:[0-9a-f]{32})$/
 
+/** Explains the id of a chain of another family, such as `stellar:testnet`. Returns undefined for any other value. */
+export function explainChainFamily(id: unknown): string | undefined {
+  const family = typeof id === 'string' ? /^(?!eip|polkadot:)([-a-z0-9]{3,8}):[-\w]{1,64}$/.exec(id)?.[1] : undefined
+  return family && `The chain family “${family}” is not supported. Only EVM chains (eip155:…) and Substrate chains (polkadot:…) are.`
+}
+
+/** The error option of a chain id’s schema. `otherwise` is the message for a malformed id. */
+export const chainIdError = (otherwise?: string) => ({ error: ({ input }: { input?: unknown }) => explainChainFamily(input) ?? otherwise })
+
 /** The kinds of chain that workflows can read and write. Code that differs by family looks its implementation up under this key. */
 export type ChainFamily = 'evm' | 'substrate'
 

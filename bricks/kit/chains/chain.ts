@@ -5,9 +5,11 @@ import type { ConfigIssue } from '../definition/config-issue'
 import { Fault } from '../fault'
 import type { Host } from '../host'
 import type { Json } from '../json/json'
+import { chainIdError } from './chain-id'
 
 /** A config field for the CAIP-2 id of the EVM chain to read. */
-export const evmChainSetting = () => z.string().regex(/^eip155:[1-9]\d{0,17}$/, 'Use a chain’s CAIP-2 id, such as eip155:1.')
+export const evmChainSetting = () =>
+  z.string().regex(/^eip155:[1-9]\d{0,17}$/, chainIdError('Use an EVM chain’s CAIP-2 id, such as eip155:1.'))
 
 /** A config field for a 20-byte address. It may be empty. */
 export const evmAddressSetting = () => z.string().regex(/^(?:0x[0-9a-fA-F]{40})?$/, 'Use an address: 0x and 40 hexadecimal digits.')

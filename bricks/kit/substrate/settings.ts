@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { LOCAL_SUBSTRATE_CHAIN, SUBSTRATE_CHAIN_ID } from '../chains/chain-id'
+import { chainIdError, LOCAL_SUBSTRATE_CHAIN, SUBSTRATE_CHAIN_ID } from '../chains/chain-id'
 import type { ConfigIssue } from '../definition/config-issue'
 import type { InputPort } from '../definition/ports'
 import { Fault } from '../fault'
@@ -16,7 +16,10 @@ import type { IntegerPart, Scaling } from './wire-form'
 export const substrateSettings = (kinds: readonly EntryKind[]) => ({
   chain: z
     .string()
-    .regex(SUBSTRATE_CHAIN_ID, 'Use a Substrate chain’s CAIP-2 id: polkadot: and the first 32 hex digits of its genesis hash.')
+    .regex(
+      SUBSTRATE_CHAIN_ID,
+      chainIdError('Use a Substrate chain’s CAIP-2 id: polkadot: and the first 32 hex digits of its genesis hash.'),
+    )
     .default(LOCAL_SUBSTRATE_CHAIN)
     .meta({ title: 'Chain', widget: 'substrate-chain' }),
   entry: excerptSchema

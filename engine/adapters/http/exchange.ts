@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { certificateFault } from '../../../bricks/kit/access/certificate-fault'
 import { foreignRedirect, matchesHost } from '../../../bricks/kit/access/redirect-hosts'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../../../bricks/kit/http/redirect'
+import { explainWebSocket } from '../../../bricks/kit/http/web-socket'
 import { tryParseUrl, type Url } from '../../../bricks/kit/standards/url/url'
 import type { WallClock } from '../../interfaces/clock'
 import type { HttpReply, HttpRequest } from '../../interfaces/http'
@@ -108,7 +109,7 @@ function checkUrl(text: string): Url {
       remedy: 'Use a full URL such as https://api.example.com.',
     })
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
-    throw new Fault('http_scheme', `${url.protocol} is not allowed.`, { remedy: 'Use https.' })
+    throw new Fault('http_scheme', `${url.protocol} is not allowed.`, { remedy: explainWebSocket(text) ?? 'Use https.' })
   if (url.username !== '' || url.password !== '')
     throw new Fault('http_credentials', `The URL of ${url.host} contains a user name or password.`, { remedy: 'Remove them from the URL.' })
   return url

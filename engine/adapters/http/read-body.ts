@@ -121,5 +121,5 @@ const badEncoding = (message: string, retry = false, cause?: unknown): Fault =>
 
 const tooLarge = (maxBytes: number): Fault =>
   new Fault('http_too_large', `The response is larger than ${maxBytes.toLocaleString('en-US')} bytes.`, {
-    remedy: 'Request less, for example with a query, or raise “Max response size”.',
+    remedy: 'Request less, for example with a query, or raise “Max response size” if the brick has that setting.',
   })

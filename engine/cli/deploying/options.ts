@@ -1,5 +1,5 @@
 import { isAddress, zeroAddress } from 'viem'
-import { CHAIN_ID, type ChainFamily, familyOf, traitsOf } from '../../../bricks/kit/chains/chain-id'
+import { CHAIN_ID, type ChainFamily, explainChainFamily, familyOf, traitsOf } from '../../../bricks/kit/chains/chain-id'
 import { decodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { type DeploymentTerms, type Operator, operatorListSchema, termsTargetSchema } from '../../protocol/deploy/act'
 import { type OwnerKey, ownerKeyOf } from '../../protocol/deploy/owner-key'
@@ -120,7 +120,10 @@ function readTargets(options: readonly string[]): TermsOverrides['targets'] {
     const [, chain, feed, contract = 'feed'] = /^([^/]+)(?:\/(feed:)?(0x.*))?$/.exec(targetText) ?? []
     const { data } = termsTargetSchema.safeParse({ chain, contract, ...(feed && { feed: true }) })
     if (!data || (contract !== 'feed' && !isAddress(contract)))
-      throw new UsageError(`--target ${node} takes a chain id such as eip155:31337, and optionally /ADDRESS with a valid checksum.`)
+      throw new UsageError(
+        explainChainFamily(chain) ??
+          `--target ${node} takes a chain id such as eip155:31337, and optionally /ADDRESS with a valid checksum.`,
+      )
     targets.set(node, [...(targets.get(node) ?? []), data])
   }
   return targets
@@ -150,7 +153,8 @@ function byChain<Value>(options: readonly string[] | undefined, form: string, re
   for (const option of options ?? []) {
     const [chain, text] = splitPair(option, form)
     const value = CHAIN_ID.test(chain) ? read(text, chain) : undefined
-    if (value === undefined || values.has(chain)) throw new UsageError(`Write ${form} once for a chain, with a value that fits the chain.`)
+    if (value === undefined || values.has(chain))
+      throw new UsageError(explainChainFamily(chain) ?? `Write ${form} once for a chain, with a value that fits the chain.`)
     values.set(chain, value)
   }
   return values

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
-import { substrateChainId } from '../../../bricks/kit/chains/chain-id'
+import { explainChainFamily, substrateChainId } from '../../../bricks/kit/chains/chain-id'
+import { explainWebSocket } from '../../../bricks/kit/http/web-socket'
 import { allowedAddresses } from '../start/allowed-addresses'
 import { readPrivateJson, writePrivateJson } from './files'
 import type { NodeFolder } from './folder'
@@ -52,7 +53,9 @@ export function withFlags(settings: NodeSettings, { at, rpc = [] }: ConnectionFl
     const id = parseChainId(name)
     if (id === undefined || (url !== '' && !httpUrl.safeParse(url).success))
       throw new Fault('settings_invalid', `--rpc number ${index + 1} is not a chain id with an HTTP URL.`, {
-        remedy: name.startsWith('polkadot') ? SUBSTRATE_FLAG_HINT : 'Write it as --rpc eip155:1=https://rpc.example.com/KEY.',
+        remedy: name.startsWith('polkadot')
+          ? SUBSTRATE_FLAG_HINT
+          : (explainChainFamily(name) ?? explainWebSocket(url) ?? 'Write it as --rpc eip155:1=https://rpc.example.com/KEY.'),
       })
     given.set(id, [...new Set([...(given.get(id) ?? []), url])].filter(Boolean))
   }

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { CHAIN_ID } from '../../../bricks/kit/chains/chain-id'
+import { CHAIN_ID, chainIdError } from '../../../bricks/kit/chains/chain-id'
 
 /** The format of a graph without parameters and custom bricks, which every release reads. */
 export const GRAPH_FORMAT = 'phat.graph/1'
@@ -46,13 +46,13 @@ export const graphNodeSchema = z.strictObject({
 export const wireSchema = z.strictObject({ from: portRef, to: portRef })
 
 /**
- * One place where a settle brick may write. `contract` is `feed`, a contract’s address, `call` for an extrinsic on a Substrate chain, or for
- * an answer `requests` (the deployment’s own router) or `randomness`.
+ * One place where a settle brick may write. `contract` is `feed`, a contract’s address, `call` for an extrinsic on a Substrate chain, `safe`
+ * for calls from a Safe, or for an answer `requests` (the deployment’s own router) or `randomness`.
  */
 export const targetSchema = z.strictObject({
-  chain: z.string().regex(CHAIN_ID, 'Use a CAIP-2 chain id such as eip155:31337.'),
+  chain: z.string().regex(CHAIN_ID, chainIdError('Use a CAIP-2 chain id such as eip155:31337.')),
   contract: z.union([
-    z.literal(['feed', 'call', 'requests', 'randomness']),
+    z.literal(['feed', 'call', 'requests', 'randomness', 'safe']),
     z.string().regex(/^0x[0-9a-fA-F]{40}$/, 'Use a 20-byte address.'),
   ]),
 })

@@ -49,7 +49,7 @@ function stopFault(why: StopReason, gas: number, cause: unknown): Fault {
   switch (why) {
     case 'gas':
       return new Fault('script_gas', `The script used up its ${gas.toLocaleString('en-US')} units of work.`, {
-        remedy: 'Look for a loop that never ends, do less work, or raise the limit of work in the brick’s settings.',
+        remedy: 'Look for a loop that never ends, do less work, or raise “Gas limit” in the brick’s settings.',
       })
     case 'time':
       return new Fault('script_timeout', 'The script was stopped by the clock, before its units of work were used up.', {

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { namesSecret, signedAuthSettings } from '@/bricks/kit'
 import { checkAccess } from '@/bricks/kit/access/check-access'
 import { accessSettings, certificateSettings, hmacSettings, oauthSettings, redirectSettings } from '@/bricks/kit/access/settings'
+import { explainWebSocket } from '@/bricks/kit/http/web-socket'
 import { sourceTexts } from '../texts'
 import type { SourceRequest } from './fetch-response'
 
@@ -78,7 +79,7 @@ export function settingsOf(fields: RequestFields): SourceRequest {
 export function checkFields(fields: RequestFields): RequestFields | undefined {
   const settings = settingsOf(fields)
   const { url = '', auth, authName, authValue } = fieldsOf(settings)
-  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) return { url: texts.badUrl }
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) return { url: explainWebSocket(url) ?? texts.badUrl }
   if ((auth === 'header' || auth === 'query') && !authName) return { authName: texts.nameMissing }
   const badMap = MAPS.find((name) => name in settings && linesOf(fields[name]).some((line) => !ENTRY.test(line)))
   if (badMap) return { [badMap]: texts.entryPerLine }

@@ -9,7 +9,7 @@ export const sourceCodes: CodeGroup = {
     http_timeout: {
       title: 'Request timeout',
       cause: 'The source did not send a complete response within the brick’s timeout.',
-      remedy: 'Raise “Timeout”, or add a second source.',
+      remedy: 'Add a second source, or raise “Timeout” if the brick has that setting.',
     },
     rpc_error: {
       title: 'The RPC call failed',

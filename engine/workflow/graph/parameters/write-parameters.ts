@@ -1,5 +1,5 @@
 import { Fault, truncate } from '../../../../bricks/kit'
-import { CHAIN_ID } from '../../../../bricks/kit/chains/chain-id'
+import { CHAIN_ID, explainChainFamily } from '../../../../bricks/kit/chains/chain-id'
 import { SECRET_REFERENCE } from '../../../../bricks/kit/http/secret'
 import { type Binding, type Graph, type GraphNode, MAX_GRAPH_BYTES, type Parameter, type Target, targetSchema } from '../graph'
 import { ownEntryOf } from '../of-node'
@@ -105,6 +105,8 @@ export function explainMisfit({ name, type, label, choices = [], settings }: Par
   const field = settings.map((one) => one.text === undefined && targetFieldOf(one)).find(Boolean)
   const contractRule = [targetSchema.shape.contract.safeParse(value).success, 'an address of 0x and 40 hex digits'] as const
   const [fits, expected] = field === 'contract' ? contractRule : rules[field || type]
+  const family = (field || type) === 'chain' && explainChainFamily(value)
+  if (family) return `“${label}”: ${family}`
   return fits ? undefined : `“${label}” must be ${expected}, not ${truncate(JSON.stringify(value), 60)}.`
 }
 
