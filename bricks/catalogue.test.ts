@@ -53,11 +53,12 @@ describe.each(all.map((brick) => [brick.id, brick] as const))('%s', (id, brick) 
   it('starts with settings that pass its own checks', () => {
     const config = defaultConfig(brick)
     expect(config).toBeDefined()
-    // The address to watch, the consumers, their source code and the call to send have no default.
+    // The address to watch, the consumers, their source code, the call to send and a Safe’s payments have no default.
     const isAsked = ({ code }: { code: string }) =>
       (code === 'address_missing' && brick.trigger?.watch !== undefined) ||
       code === 'no_consumers' ||
       code === 'no_sources' ||
+      (['setting_missing', 'allowance_missing'].includes(code) && brick.settle?.account !== undefined) ||
       code === 'source_missing' ||
       (code === 'entry_not_chosen' && (brick.kind === 'settle' || brick.kind === 'trigger'))
     expect((brick.check?.({ config, inputs: {} }) ?? []).filter((issue) => !isAsked(issue))).toEqual([])
@@ -112,7 +113,7 @@ describe('templates', () => {
   })
   it.each(files)('%s compiles without a warning, except for an open destination, and says what it is for', (file) => {
     const graph = readGraph(path.join(templates, file))
-    expect(problems(graph).filter(({ code, node }) => code !== 'example_default' || node !== 'tell')).toEqual([])
+    expect(problems(graph).filter(({ code, node }) => code !== 'example_default' || !node?.startsWith('tell'))).toEqual([])
     expect(graph.meta.summary.length).toBeGreaterThan(20)
     expect(graph.meta.tags.length).toBeGreaterThan(0)
   })

@@ -22,6 +22,8 @@ export const settlementPointSchema = z.object({
   call: z.object({ chain: z.string(), name: z.string() }).optional(),
   /** Set if the step answers a contract’s request: the chain and contract that the trigger watches, which are its only target. */
   answer: z.object({ chain: z.string(), ...requestSourceSchema.shape }).optional(),
+  /** Set if the step makes calls from a Safe. Its only target is `safe` on that chain. */
+  account: z.object({ chain: z.string(), safe: z.string(), job: z.string() }).optional(),
 })
 
 /** `POST compile`: a graph, and whether it is to be deployed. */

@@ -10,12 +10,12 @@ import {
   trimDecimal,
   type Value,
 } from '../kit'
+import { type Parameter, readFunction, readParameters } from '../kit/abi/write-signature'
+import { withShortText } from '../kit/abi/write-text'
 import { type IntegerRule, type Plain, toPlain } from '../kit/codec/plain'
 import { MAX_DECIMALS, refuseLoss } from '../kit/numbers/amounts'
 import { timeToInteger } from '../kit/type-facts/abi-integer'
 import type { CallConfig } from './config'
-import { withShortText } from './short-text'
-import { type Parameter, readFunction, readParameters } from './signature'
 
 const receiverAbi = parseAbi(['function onReport(bytes metadata, bytes report)'])
 const metadataTypes = [{ type: 'bytes32' }, { type: 'bytes32' }, { type: 'bytes32' }, { type: 'uint64' }] as const

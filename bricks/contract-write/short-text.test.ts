@@ -3,7 +3,7 @@ import { catalogueOf, compile } from '../../engine/core'
 import { anyBrick, workflow } from '../../engine/sdk'
 import { graphSchema } from '../../engine/workflow/graph/graph'
 import { bricks } from '..'
-import { withShortText } from './short-text'
+import { withShortText } from '../kit/abi/write-text'
 
 const convert = (text: string) => withShortText('symbol', { kind: 'bytes', size: 32 }, { kind: 'text' }, text)
 

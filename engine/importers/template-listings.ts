@@ -79,6 +79,8 @@ export const templateListings: readonly TemplateListing[] = [
   { slug: 'large-dot-transfer', topics: ['Polkadot', 'Alerts'], keywords: `substrate whale wallet ${ALERT_WORDS}` },
   { slug: 'governance-vote', topics: ['Alerts'], keywords: `dao proposal voting ${ALERT_WORDS}` },
   { slug: 'conditional-write', topics: ['Weather and insurance'], keywords: 'heatwave parametric' },
+  { slug: 'pay-list', topics: ['Your own data'], keywords: 'payouts payroll airdrop rewards invoices batch gnosis multisig' },
+  { slug: 'harvest', topics: ['DeFi'], keywords: 'vault compound yield strategy delivered failed' },
   { slug: 'stored-report', topics: ['Your own data'], keywords: 'archive upload document notarise notarize timestamp' },
   { slug: 'ipfs-report', topics: ['Your own data'], keywords: 'kubo pinata filebase filecoin pin upload decentralized decentralised' },
   { slug: 'arweave-record', topics: ['Your own data'], keywords: 'turbo ardrive permaweb archive upload decentralized decentralised' },

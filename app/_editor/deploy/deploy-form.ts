@@ -95,7 +95,8 @@ export function initialForm(
   runningGraph?: Graph,
 ): DeployForm {
   const targetsOf = (point: SettlementPoint): TargetDraft[] => {
-    const { node, feed, call, answer } = point
+    const { node, feed, call, answer, account } = point
+    if (account) return [{ chain: account.chain, contract: 'safe' }]
     if (answer) return [{ chain: answer.chain, contract: answer.contract }]
     if (call) return [{ chain: call.chain, contract: 'call' }]
     const sibling = terms && findSiblingFeed(graph, settlements, point, terms.targets)
@@ -111,7 +112,9 @@ export function initialForm(
       !signed?.some(({ chain }) => chain === preset)
     const candidates: readonly TargetDraft[] = signed && !isRetargeted ? signed : graphTargets
     if (candidates === graphTargets && preset !== undefined && !chains.includes(preset)) return []
-    const offeredTargets = candidates.filter(({ chain, contract }) => chains.includes(chain) && !isAnswerContract(contract))
+    const offeredTargets = candidates.filter(
+      ({ chain, contract }) => chains.includes(chain) && !isAnswerContract(contract) && contract !== 'safe',
+    )
     if (offeredTargets.length > 0)
       return offeredTargets.map((target) =>
         feed ? target : { chain: target.chain, contract: target.contract === 'feed' ? '' : target.contract },

@@ -109,6 +109,7 @@ export const deployTexts = {
   feedLive: (amount: string) => `Current value: ${amount}`,
   feedUnknown: 'The chain is not responding',
   receiver: 'Your contract',
+  safe: 'Calls from your Safe',
   committee: 'Committee',
   committeeHint: 'Selected by stake every epoch (24\u00a0h)',
   workers: 'Workers',
@@ -203,6 +204,7 @@ export const deployTexts = {
   sending: 'Deploying…',
   done: 'Deployed',
   doneUpgrade: 'New version deployed',
+  doneSafe: 'Its calls fail unless the Safe has granted them. Its page checks that, and has the setup file.',
   doneText: 'The trigger now starts runs.',
   doneFirstRun: 'The first run has started.',
   firstRun: {

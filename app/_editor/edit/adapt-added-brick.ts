@@ -5,13 +5,19 @@ import { connect } from './nodes'
 
 /**
  * Completes a brick that was just wired, where its defaults cannot work with that wire. A Condition on a boolean tests “is true”. A Max age
- * after a CSV column gets the time of that row. An Answer gets the trigger’s request and protocol.
+ * after a CSV column gets the time of that row. An Answer gets the trigger’s request and protocol. Safe calls after a list pays
+ * each item, and a message after it is its summary.
  */
 export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, NodeView>>, id: string): Graph {
   const nodeOf = (name: string | undefined) => graph.nodes.find((node) => node.id === name)
   const sourceOf = (node: string, port: string) => graph.wires.find(({ to }) => to.node === node && to.port === port)?.from
   const node = nodeOf(id)
   if (node?.brick === 'answer') return withRequest(graph, views, id)
+  if (node?.brick === 'safe-calls') return withList(graph, views, id)
+  if (node?.brick === 'notify' && node.config.message === undefined) {
+    const from = sourceOf(id, 'value')
+    return from?.port === 'summary' && nodeOf(from.node)?.brick === 'safe-calls' ? setNamed(graph, id, 'message', '{{value}}').graph : graph
+  }
   if (node?.brick === 'condition') {
     const left = sourceOf(id, 'left')
     const isBoolean = left && views[left.node]?.outputs[left.port] === 'bool'
@@ -21,6 +27,13 @@ export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, Nod
   if (csv?.brick !== 'csv' || !csv.config.column) return graph
   const dated = csv.config.timeColumn ? graph : setNamed(graph, csv.id, 'timeColumn', 'Date').graph
   return connect(dated, { node: csv.id, port: 'time' }, { node: id, port: 'time' }).graph
+}
+
+function withList(graph: Graph, views: Readonly<Record<string, NodeView>>, id: string): Graph {
+  const wire = graph.wires.find(({ from, to }) => to.node === id && /^(?:json$|list<)/.test(views[from.node]?.outputs[from.port] ?? ''))
+  if (!wire) return graph
+  const unwired = { ...graph, wires: graph.wires.filter((other) => other !== wire) }
+  return connect(setNamed(unwired, id, 'forEach', true).graph, wire.from, { node: id, port: 'items' }).graph
 }
 
 function withRequest(graph: Graph, views: Readonly<Record<string, NodeView>>, id: string): Graph {

@@ -50,7 +50,8 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
       const ids = new Set([...usedIds, ...fix.nodes.map(({ id }) => id)])
       if (fix.nodes.some(({ id }) => usedIds.has(id)) || fix.wires.some(({ from, to }) => !ids.has(from.node) || !ids.has(to.node)))
         return undefined
-      return { graph: { ...graph, nodes: [...graph.nodes, ...fix.nodes], wires: [...graph.wires, ...fix.wires] }, selection: [fix.select] }
+      const kept = graph.wires.filter(({ to }) => !fix.wires.some((wire) => wire.to.node === to.node && wire.to.port === to.port))
+      return { graph: { ...graph, nodes: [...graph.nodes, ...fix.nodes], wires: [...kept, ...fix.wires] }, selection: [fix.select] }
     }
     case 'add-node': {
       const brick = newestBrick(catalogue, fix.brick)

@@ -82,7 +82,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
       {brick.trigger?.watch && !node.disabled && <PastButton className="self-start" />}
       {brick.settle && <TargetFields node={node} brick={brick} />}
       {brick.settle?.feed && <FeedTargets node={node} />}
-      {brick.settle && <ExampleCallView node={node} brick={brick} />}
+      {brick.settle && !brick.settle.account && <ExampleCallView node={node} brick={brick} />}
       {brick.trigger && !brick.trigger.wake && <NextTimes node={node} trigger={brick.trigger} config={brick.config} />}
     </form>
   )

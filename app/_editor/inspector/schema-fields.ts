@@ -124,6 +124,7 @@ const WIDE = new Set<Widget>([
   'secret',
   'source',
   'sources',
+  'calls',
   'toggle',
   'list',
   'map',

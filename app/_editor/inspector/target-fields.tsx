@@ -15,8 +15,8 @@ export function TargetFields({ node, brick }: { node: GraphNode; brick: Brick })
   const chainName = useChainName()
   const target = graph.meta.targets[node.id]?.[0]
   const address = target?.contract.startsWith('0x') ? target.contract : undefined
-  // An answer goes to the contract that its trigger watches, and an extrinsic to the chain in its settings.
-  const isFixed = brick.settle?.answers !== undefined || brick.settle?.extrinsic !== undefined
+  // An answer goes to the contract that its trigger watches, and an extrinsic or a Safe’s calls to the chain in the settings.
+  const isFixed = Boolean(brick.settle?.answers ?? brick.settle?.extrinsic ?? brick.settle?.account)
   const rows: { field: keyof Target; key: string; isEditable: boolean; text: string }[] = [
     { field: 'chain', key: TARGET_CHAIN, isEditable: !isFixed, text: target ? chainName(target.chain) : texts.standard },
     { field: 'contract', key: TARGET_CONTRACT, isEditable: !isFixed && address !== undefined, text: address ?? texts.noContract },

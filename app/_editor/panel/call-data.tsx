@@ -49,7 +49,7 @@ function Calls({ run, report }: { run: CompletedDryRun; report: NonNullable<DryR
           <p className="flex flex-wrap items-baseline gap-x-4 gap-y-1 text-xs">
             <span className="font-strong text-sm">{nameOf(slot.node)}</span>
             <span className="text-ink-3">{chainName(slot.chain)}</span>
-            {traitsOf(slot.chain).hasContracts && <MonoId id={slot.receiver} />}
+            {traitsOf(slot.chain).hasContracts && <MonoId id={slot.safe ?? slot.receiver} />}
             <span className="text-ink-3">{dryRunPanelTexts.calls.validUntil(formatUtc(report.validUntilMs))}</span>
           </p>
           <SimulationOutcome simulation={simulation} slot={slot} />
@@ -133,6 +133,19 @@ function Call({ slot, node }: { slot: Slot; node: GraphNode | undefined }) {
   const prefix = useSs58Prefix()
   const call = readCall(slot, node, catalogue)
   if (!call) return <p className="figures mt-2 text-xs">{slot.interface}</p>
+  if (slot.safe)
+    return (
+      <ol
+        aria-label={texts.safeCalls}
+        className="mt-2 max-w-190 list-decimal rounded-2 border border-line py-1.5 pr-4 pl-9 text-xs leading-relaxed"
+      >
+        {call.args.map(({ name, value }) => (
+          <li key={name} className="wrap-anywhere">
+            {formatArgument(value)}
+          </li>
+        ))}
+      </ol>
+    )
   const rows = call.args.map((arg, index) => ({ ...arg, key: String(index), label: arg.name ?? `arg${index}` }))
   return (
     <div className="mt-2 max-w-190 rounded-2 border border-line">

@@ -123,7 +123,7 @@ interface OutputProps {
 function Output({ title, step, trace, compiled, shownReason, isCompact }: OutputProps) {
   const isWrite = trace.state === 'ok' && step.kind === 'settle'
   const point = compiled.settlements.find(({ node }) => node === step.id)
-  const target = point?.answer ? undefined : (point?.feed?.description ?? point?.call?.name ?? point?.interface)
+  const target = point?.answer || point?.account ? undefined : (point?.feed?.description ?? point?.call?.name ?? point?.interface)
   // An answer’s request is not written. It is shown only if there is no response, as for randomness.
   const hidden =
     point?.answer && Object.keys(step.inputs).some((port) => port !== 'run' && port !== 'request') ? ['run', 'request'] : ['run']

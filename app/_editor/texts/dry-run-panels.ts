@@ -92,6 +92,7 @@ export const dryRunPanelTexts = {
     type: 'Type',
     value: 'Value',
     table: (name: string) => `Arguments of ${name}`,
+    safeCalls: 'Calls from the Safe',
     noArguments: 'The function takes no arguments.',
   },
   openRun: {

@@ -69,7 +69,8 @@ export async function simulateSlot(slot: Slot, context: SimulationContext): Prom
       remedy: 'Choose another target, or add the chain on the Chains page.',
     }
   try {
-    const answer = context.content.settlements.find(({ node }) => node === slot.node)?.answer
+    const { answer, account } = context.content.settlements.find(({ node }) => node === slot.node) ?? {}
+    if (account) return { ...emptyResult, ...(await estimateSafeCalls(slot, chain, context)), to: account.safe, ...UNSIMULATED_SAFE }
     if (answer) return { ...emptyResult, ...(await estimateAnswer(slot, chain, answer.protocol, context)), ...UNSIMULATED_ANSWER }
     return await simulateOnChain(slot, chain, nativeSymbol, context)
   } catch (error) {
@@ -82,6 +83,12 @@ const UNSIMULATED_ANSWER = {
   state: 'not_simulated',
   reason: 'Only a real, open request can be answered. The gas is an estimate for a callback that only stores the result.',
   remedy: 'Check the arguments, then deploy the workflow and send a request from a consumer.',
+} as const
+
+const UNSIMULATED_SAFE = {
+  state: 'not_simulated',
+  reason: 'The Safe accepts these calls only from a deployment that it has granted them to. The gas is an upper limit.',
+  remedy: 'Check the calls, then deploy the workflow to get the Safe’s setup file.',
 } as const
 
 const FROZEN_GROUP = {
@@ -122,6 +129,12 @@ async function estimateAnswer(slot: Slot, chain: Chain, protocol: RequestProtoco
   const deliveryGas = slot.deliveryGas * ((terms?.chains?.[slot.chain] ?? chain.settings.gas).deliveryMultiplier ?? 1)
   const to = requestContractOf(content, terms ?? {}, deployment ?? NO_DEPLOYMENT)
   return { ...priceOf({ generation: 2, isFeed: false, deliveryGas, answer: ANSWER_WORK[protocol] }), ...(to && { to }) }
+}
+
+async function estimateSafeCalls(slot: Slot, chain: Chain, context: SimulationContext) {
+  const priceOf = await readWritePricer(chain, context)
+  const deliveryGas = slot.deliveryGas * ((context.terms?.chains?.[slot.chain] ?? chain.settings.gas).deliveryMultiplier ?? 1)
+  return priceOf({ generation: 2, isFeed: false, deliveryGas })
 }
 
 async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, context: SimulationContext): Promise<SimulatedSlot> {

@@ -40,6 +40,11 @@ export async function checkQuotedTerms(content: BundleContent, terms: QuotedTerm
         'Answering requests needs the second generation of contracts.',
         running ? 'Create a new deployment.' : 'Add chains, with an entry for each target chain.',
       )
+    if (content.settlements.some(({ account }) => account))
+      throw unfitFault(
+        'Calls from a Safe need the second generation of contracts.',
+        running ? 'Create a new deployment.' : 'Add chains, with an entry for each target chain.',
+      )
     if (!operatorsOf(terms) && !targets.some(({ feed }) => feed)) return
     throw unfitFault(
       'Operators and existing feeds need the second generation of contracts.',

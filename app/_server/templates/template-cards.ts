@@ -46,6 +46,8 @@ const CARDS: Record<Group, Record<string, [reads: string, action: string]>> = {
     'earthquake-insurance': ['A day’s earthquakes around Japan', 'Writes the strongest magnitude'],
     'referendum-result': ['Polkadot’s decided referenda', 'Calls your contract with each result'],
     'conditional-write': ['A simulated temperature', 'Calls your contract above 26 degrees'],
+    'pay-list': ['A list of payments from your API', 'Pays each once from a Safe, tells you'],
+    harvest: ['Nothing: it runs once a day', 'Calls harvest(), tells you the result'],
   },
   records: {
     'proof-of-reserve': ['A bitcoin wallet, on two explorers', 'Writes the lower balance'],

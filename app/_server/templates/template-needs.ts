@@ -40,7 +40,10 @@ export function templateNeeds(content: BundleContent, targets: Graph['meta']['ta
       ...new Set(placeholderHostSteps.map(destinationOf)),
       ...(walletKeys.length > 0 ? ['a wallet key'] : []),
       ...(secrets > 0 ? [secrets === 1 ? 'a secret' : `${secrets} secrets`] : []),
-      ...(content.settlements.some(({ node, feed, answer }) => !feed && !answer && !targets[node]?.length) ? ['your contract'] : []),
+      ...(content.settlements.some(({ node, feed, answer, account }) => !feed && !answer && !account && !targets[node]?.length)
+        ? ['your contract']
+        : []),
+      ...(content.settlements.some(({ account }) => account) ? ['a Safe'] : []),
     ],
   }
 }

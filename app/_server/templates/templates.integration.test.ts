@@ -47,6 +47,8 @@ test('few need anything, and they say what', () => {
     'large-transfer': alert,
     'governance-vote': alert,
     'conditional-write': ['your contract'],
+    'pay-list': ['a message destination', 'a Safe'],
+    harvest: ['a message destination', 'your contract'],
     'stored-report': ['a bucket', '2 secrets', 'your contract'],
     'ipfs-report': ['an IPFS node', 'your contract'],
     'arweave-record': ['a wallet key', 'your contract'],

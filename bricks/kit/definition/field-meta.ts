@@ -24,6 +24,7 @@ export type Widget =
   | 'map'
   | 'source'
   | 'sources'
+  | 'calls'
 
 /** The languages of the `code` widget. A `javascript` field holds TypeScript if the brick’s `language` setting is `typescript`. */
 export type CodeLanguage = 'javascript' | 'json' | 'template' | 'graphql'

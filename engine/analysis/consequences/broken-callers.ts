@@ -37,14 +37,20 @@ function consumersOf(content: BundleContent): readonly string[] {
 
 /** Lists what a version sends to anything but a feed. Brick ids do not count, because a contract does not see them. */
 function callsOf({ settlements, plan }: BundleContent, targets: Targets) {
-  return settlements.flatMap(({ node, feed, call, answer, interface: signature }) => {
+  return settlements.flatMap(({ node, feed, call, answer, account, interface: signature }) => {
     const step = plan.steps.find(({ id }) => id === node)
     // An extrinsic’s signature includes the account that it is made for.
     const name = (call && step && brickOf(step)?.settle?.signature(step.config)) || signature
     return (targets[node] ?? [])
       .filter((target) => target.contract !== 'feed' && !target.feed)
       .map(({ chain, contract }) => ({
-        ...{ node, chain, contract: contract.toLowerCase(), isAnswer: answer !== undefined, isExtrinsic: call !== undefined },
+        ...{
+          node,
+          chain,
+          contract: account?.safe ?? contract.toLowerCase(),
+          isAnswer: answer !== undefined,
+          isExtrinsic: call !== undefined,
+        },
         name: feed ? texts.withDecimals(name, feed.decimals) : name,
       }))
   })

@@ -6,6 +6,8 @@ import { type DiscardedState, listDiscardedState } from '../../workflow/upgrade/
 import type { VersionWarning } from './consequence'
 import { catalogue } from './version'
 
+const DEDUPLICATION: readonly DiscardedState['cause'][] = ['deduplication', 'job', 'ids']
+
 /** A version of a deployment, signed or not. */
 interface StatefulVersion {
   content: Pick<BundleContent, 'plan' | 'types' | 'settlements'>
@@ -14,13 +16,13 @@ interface StatefulVersion {
 
 /**
  * Warns about each brick whose state an upgrade discards, if that may repeat a call or release a held value. An owner who signs
- * `stateFrom` has accepted that for the workflow’s state, which does not include a trigger’s message keys.
+ * `stateFrom` has accepted that for the workflow’s state, which includes neither a trigger’s message keys nor a job’s paid ids.
  */
 export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): VersionWarning[] {
   if (!running) return []
   const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
   return listDiscardedState(withCalls(running), withCalls(next), catalogue, { isChangeover })
-    .filter(({ cause }) => cause === 'deduplication' || next.terms.stateFrom === undefined)
+    .filter(({ cause }) => DEDUPLICATION.includes(cause) || next.terms.stateFrom === undefined)
     .map(warningOf)
 }
 
@@ -41,9 +43,8 @@ function warningOf(discarded: DiscardedState): VersionWarning {
   const [change, remedy] = explain(discarded, canHold ? CHECK_VALUE : CHECK_WORK)
   const writes = calls.map((id) => `“${id}”`).join(', ')
   const risk = canHold ? `A value that it would hold may then reach ${writes}.` : `Earlier calls of ${writes} may be repeated.`
-  const isTrigger = step.kind === 'trigger'
   return {
-    code: isTrigger ? 'deduplication_changed' : 'state_discarded',
+    code: DEDUPLICATION.includes(discarded.cause) ? 'deduplication_changed' : 'state_discarded',
     message: `The ${titleOf(step)} brick “${step.id}” ${change}. ${risk}`,
     remedy,
     needsConfirmation: true,
@@ -83,6 +84,13 @@ function explain(discarded: DiscardedState, checkSource: string): [change: strin
       ]
     case 'capacity':
       return ['stores fewer values, so it forgets the oldest', `Keep its size, or ${checkSource}.`]
+    case 'job':
+      return ['gets another chain, Safe or job name, under which no id is paid yet', `Keep those three settings, or ${checkSource}.`]
+    case 'ids':
+      return [
+        'takes its ids from somewhere else, so those that are paid may no longer match',
+        `Check that the same item still has the same id, or ${checkSource}.`,
+      ]
     case 'deduplication':
       return [
         'detects duplicates in another way, so a retry of an earlier message starts a new run, and messages that are still queued become open items',

@@ -1,5 +1,6 @@
 import type { Value } from '../../../bricks/kit'
 import { type ChainFamily, familyOf } from '../../../bricks/kit/chains/chain-id'
+import { SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { Hex } from '../../protocol/observe/witness'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -33,16 +34,17 @@ const PLACEHOLDERS: Record<ChainFamily, (contract: string) => Pick<ResolvedTarge
 
 /**
  * Targets for a dry run: those in the graph’s meta, or else an extrinsic’s own chain or a made-up one, so that call data can be shown. An
- * answer always goes to the contract that the trigger watches.
+ * answer always goes to the contract that the trigger watches, and calls from a Safe to its module.
  */
 export function targetsOf(graph: Graph, { content: { settlements } }: Bundle): Record<string, ResolvedTarget[]> {
   const named = fittingTargets(expandGraph(graph).graph.meta.targets, settlements)
   return Object.fromEntries(
-    settlements.map(({ node, feed, call, answer }) => {
+    settlements.map(({ node, feed, call, answer, account }) => {
       const fallback = call
         ? { chain: call.chain, contract: 'call' }
         : { chain: 'eip155:31337', contract: feed ? 'feed' : PLACEHOLDER_ADDRESS }
-      const wanted = answer ? [answer] : (ownEntryOf(named, node) ?? [fallback])
+      const derived = answer ?? (account && { chain: account.chain, contract: SAFE_CALLS_ADDRESS })
+      const wanted = derived ? [derived] : (ownEntryOf(named, node) ?? [fallback])
       return [node, wanted.map(({ chain, contract }) => ({ chain, ...PLACEHOLDERS[familyOf(chain)](contract), feed: contract === 'feed' }))]
     }),
   )

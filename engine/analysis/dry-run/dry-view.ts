@@ -89,9 +89,15 @@ export function reportOf(tail: TailResult, { setHash, nowMs }: Agreement, bundle
       interface: bundle.content.settlements.find((point) => point.node === node)?.interface ?? '',
       chain,
       receiver,
+      ...safeOf(bundle, node),
       payload,
       deliveryGas: report.deliveryGas,
       digest,
     })),
   }
+}
+
+function safeOf({ content }: Bundle, node: string): { safe?: string } {
+  const account = content.settlements.find((point) => point.node === node)?.account
+  return account ? { safe: account.safe } : {}
 }

@@ -163,8 +163,19 @@ const tells = {
   'governance-vote': 'with 1000000 UNI',
 }
 
+/** What each message after a write says in a dry run, which assumes delivery. */
+const tellsAfter = { 'pay-list': 'Paid 3 items: inv-1041, inv-1042, inv-1043.', harvest: 'Harvested in transaction 0x' }
+
+it.each(Object.entries(tellsAfter))('%s makes one call, and then says so', async (slug, text) => {
+  const committee = { members: dryCommittee('templates', 4), rosterSize: 1000, seed: 'templates' }
+  const result = await dryRun({ graph: graphOf(slug), catalogue, ...committee, ...sampleData, tick: () => 0 })
+  expect(result.report?.slots).toHaveLength(1)
+  expect(result.steps.tell?.reason).toContain(text)
+  expect(result.steps['tell-failed']?.state).not.toBe('ok')
+})
+
 it('leaves no template out', () => {
-  const tried = Object.keys({ ...writes, ...tells }).map((slug) => `${slug}.json`)
+  const tried = Object.keys({ ...writes, ...tells, ...tellsAfter }).map((slug) => `${slug}.json`)
   expect(tried.sort()).toEqual(readdirSync('public/templates').sort())
 })
 

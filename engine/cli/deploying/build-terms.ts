@@ -66,6 +66,7 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
   const approvers = chooseApprovers(choices.approvers, running?.approvers)
   const needsSecondGeneration =
     hasAnswer ||
+    settlements.some(({ account }) => account) ||
     approvers !== undefined ||
     choices.operators !== undefined ||
     choices.controllers.size + choices.keepsAll.size + choices.gasMultipliers.size > 0 ||
@@ -88,9 +89,13 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
 }
 
 function targetsOf(settlement: Settlement, { graph, bundle, choices, running, chains }: TermsInput): TermsTarget[] {
-  const { node, feed, call, answer } = settlement
+  const { node, feed, call, answer, account } = settlement
   const chosen = choices.targets.get(node) ?? (feed && choices.targets.get(outermostId(expandGraph(graph), node)))
-  const fixed = answer ? { chain: answer.chain, contract: answer.contract } : call && { chain: call.chain, contract: 'call' }
+  const fixed = answer
+    ? { chain: answer.chain, contract: answer.contract }
+    : account
+      ? { chain: account.chain, contract: 'safe' }
+      : call && { chain: call.chain, contract: 'call' }
   if (fixed && chosen) throw new UsageError(`The target of ${node} follows from the workflow’s settings. Remove --target ${node}.`)
   if (fixed) return [fixed]
   const signed = running?.targets ?? {}

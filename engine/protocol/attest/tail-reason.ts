@@ -8,7 +8,7 @@ const MAX_LISTED = 5
 export function reasonOf(bundle: Bundle, traces: Record<string, StepTrace>, kind: 'settle' | 'skip'): string {
   const explained = bundle.content.plan.steps.flatMap(({ id, kind: what }) => {
     const trace = what === 'effect' ? undefined : traces[id]
-    return trace?.state === 'ok' && trace.reason ? [trace.reason] : []
+    return (trace?.state === 'ok' || trace?.isNothingDue) && trace.reason ? [trace.reason] : []
   })
   const feeds = bundle.content.settlements.flatMap(({ node, feed }) => (feed ? { node, name: feed.description } : []))
   if (explained.length > MAX_LISTED && feeds.length > MAX_LISTED) return describeDueFeeds(feeds, traces)

@@ -1,6 +1,7 @@
 import type { Hex, InputTypes, SettleCall } from '../../../bricks/kit'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
-import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
+import { constantsOfStep, inputTypesOfStep } from '../../workflow/compile/accounts'
+import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { StepTrace } from '../evaluate/trace'
 import type { Outcome } from './attestation'
 
@@ -14,11 +15,10 @@ export function stopReasonOf(steps: readonly BundleStep[], traces: Traces, catal
 
 const inputTypesCache = new WeakMap<BundleStep, InputTypes>()
 
-function inputTypesAt(step: BundleStep, { content: { types } }: Bundle): InputTypes {
+function inputTypesAt(step: BundleStep, { content }: Bundle): InputTypes {
   const cached = inputTypesCache.get(step)
   if (cached) return cached
-  const wires = Object.entries(step.inputs)
-  const inputTypes = Object.fromEntries(wires.map(([port, ref]) => [port, typeOf(types[`${ref.node}.${ref.port}`] ?? 'json')]))
+  const inputTypes = inputTypesOfStep(step, content)
   inputTypesCache.set(step, inputTypes)
   return inputTypes
 }
@@ -34,6 +34,7 @@ export function callOf(
     config: step.config,
     inputs,
     inputTypes: inputTypesAt(step, bundle),
+    ...(settle.account && { constants: constantsOfStep(step, bundle.content) }),
     nowMs,
     deployment,
     bundle: bundle.digest,

@@ -98,6 +98,7 @@ const CONTRACT_NAMES: Readonly<Record<string, string>> = {
   call: 'an extrinsic',
   requests: 'a router of its own',
   randomness: 'the randomness contract',
+  safe: 'calls from a Safe',
 }
 
 function termLines(terms: DeploymentTerms): string[] {

@@ -10,6 +10,8 @@ export interface StepTrace {
   /** The result for each entry in the step’s settings, such as each market’s price. */
   notes?: Record<string, string>
   fault?: FaultData
+  /** Set for a write that was reached, and skipped because it had nothing to write. */
+  isNothingDue?: true
   /** For a skipped step: the upstream failure that left it without a value. */
   because?: FaultData
   /** The duration in ms, if a clock was supplied. */

@@ -46,6 +46,8 @@ export const dryRunResultSchema = z.object({
           interface: z.string(),
           chain: z.string(),
           receiver: z.string(),
+          /** Present if the receiver is the module that makes calls from this Safe. */
+          safe: z.string().optional(),
           payload: z.string(),
           deliveryGas: z.number(),
           digest: z.string(),

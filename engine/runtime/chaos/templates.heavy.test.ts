@@ -36,7 +36,8 @@ const templates = readdirSync('public/templates')
     graph: graphSchema.parse(JSON.parse(readFileSync(`public/templates/${file}`, 'utf8'))),
   }))
   .map((template) => ({ ...template, content: bundleOf(template.graph).content }))
-  .filter(({ content }) => content.settlements.length > 0)
+  // Steps after a write need a destination, and Safe calls a Safe. Both have models of their own.
+  .filter(({ content }) => content.settlements.length > 0 && !content.plan.steps.some(({ after }) => after))
 
 const targetsOf = ({ settlements }, receiver) =>
   Object.fromEntries(settlements.map(({ node, feed }) => [node, [{ chain: CHAIN, contract: feed ? 'feed' : receiver }]]))

@@ -1,7 +1,7 @@
 import { type Address, type Hex, keccak256, stringToHex, zeroHash } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { type ChainFamily, familyOf } from '../../../bricks/kit/chains/chain-id'
-import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
+import { ANCHOR_ADDRESS, SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
 import type { Chain, ChainId, ChainSettings } from '../../interfaces'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
@@ -105,7 +105,7 @@ export const unknownChainFault = (chain: ChainId): Fault =>
   })
 
 const resolveEvmTarget: Resolver = ({ chain, contract, feed: isInherited }, { point, terms, deployment, settings, setVersion }) => {
-  const { node, feed, call, answer } = point
+  const { node, feed, call, answer, account } = point
   if (!settings) throw unknownChainFault(chain)
   if (call || contract === 'call')
     throw invalidTargetFault(node, chain, 'An EVM chain takes a feed or a contract’s address, and no extrinsic.')
@@ -134,6 +134,15 @@ const resolveEvmTarget: Resolver = ({ chain, contract, feed: isInherited }, { po
     if (!receiver) throw invalidTargetFault(node, chain, 'Answers need the second generation of contracts.')
     return { ...at, receiver, feed: false }
   }
+  if (account) {
+    if (chain !== account.chain || contract !== 'safe' || isInherited)
+      throw invalidTargetFault(node, chain, `Its calls are made from its Safe, so choose “safe” on ${account.chain}.`)
+    if (!chainTerms) throw invalidTargetFault(node, chain, 'Calls from a Safe need the second generation of contracts.')
+    return { ...at, receiver: SAFE_CALLS_ADDRESS, feed: false }
+  }
+  // All writes of a deployment share its forwarder, so another one could use the grant of a Safe calls brick.
+  if (contract === 'safe' || contract.toLowerCase() === SAFE_CALLS_ADDRESS)
+    throw invalidTargetFault(node, chain, 'Only Safe calls can write to the Safe module.')
   if (contract === 'requests' || contract === 'randomness') throw invalidTargetFault(node, chain, `Only Answer can write to “${contract}”.`)
   if (!isFeed) return { ...at, receiver: lower(contract), feed: false }
   if (!feed) {

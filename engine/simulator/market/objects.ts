@@ -10,8 +10,16 @@ export const DEMO_RESERVES_CIDS = [
   'QmTLiwyDGpCZXFq1U75fKiiaf1D2vKXQFzRJqHSe6Wxpms',
 ] as const
 
+/** A fictitious list of payments that are due. */
+const DEMO_PAYOUTS = [
+  { id: 'inv-1041', address: `0x${'a1'.repeat(20)}`, amount: '120' },
+  { id: 'inv-1042', address: `0x${'b2'.repeat(20)}`, amount: '75.5' },
+  { id: 'inv-1043', address: `0x${'c3'.repeat(20)}`, amount: '240' },
+]
+
 /** Returns a constant stored object by name, or undefined for an unknown one. */
 export function objectReply(name: string): RawReply | undefined {
+  if (name === 'payouts.json') return { status: 200, body: { payouts: DEMO_PAYOUTS } }
   return name === 'reserves.json' ? { status: 200, text: DEMO_RESERVES } : undefined
 }
 

@@ -35,6 +35,8 @@ export interface ResolvedNode {
   /** Where each wired input gets its value. */
   from: Record<string, PortRef>
   inputTypes: InputTypes
+  /** The text of each input whose value is fixed. */
+  constants?: Readonly<Record<string, string>>
   outputs: OutputTypes
 }
 
@@ -150,7 +152,7 @@ export function resolveNode(
   for (const { severity = 'error', fix, ...issue } of checkExamples(brick, node.config))
     diagnostics.push({ severity, node: node.id, ...issue, ...(fix ? { fix: fixOf(node.id, fix) } : {}) })
   diagnostics.push(...unknownSettingWarnings)
-  return { resolved: { node, brick, config, inputs, from, inputTypes, outputs }, diagnostics }
+  return { resolved: { node, brick, config, inputs, from, inputTypes, constants, outputs }, diagnostics }
 }
 
 function fixOf(node: string, fix: NonNullable<ConfigIssue['fix']>): Fix {

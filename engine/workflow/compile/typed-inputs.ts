@@ -64,7 +64,10 @@ export function withConstants(graph: Graph, catalogue: Catalogue): WithConstants
 }
 
 /** Returns the text of each input that these wires feed from a Constant, which includes the typed values. */
-export const constantsAt = (wires: readonly Wire[], nodes: ReadonlyMap<string, GraphNode>): Record<string, string> =>
+export const constantsAt = (
+  wires: readonly Wire[],
+  nodes: ReadonlyMap<string, { brick: string; config: Readonly<Record<string, unknown>> }>,
+): Record<string, string> =>
   Object.fromEntries(
     wires.flatMap(({ from, to }) => {
       const source = nodes.get(from.node)

@@ -69,7 +69,7 @@ export const fixSchema = z.discriminatedUnion('kind', [
     kind: z.literal('add-bricks'),
     title,
     nodes: z.array(graphNodeSchema),
-    wires: z.array(wireSchema),
+    wires: z.array(wireSchema).meta({ description: 'Each replaces the wire at its input, if there is one.' }),
     select: node.meta({ description: 'The new brick whose settings the owner has to complete.' }),
   }),
   z.object({

@@ -1,4 +1,5 @@
 import type { BundleContent, BundleStep } from '../bundle/bundle'
+import { accountOf } from '../compile/accounts'
 import { type Catalogue, findBrick } from '../compile/catalogue'
 import { compareInputs, hasSameSettings } from './compare-inputs'
 
@@ -13,7 +14,7 @@ export type StateLoss =
   /** `newId` is the id of the brick that would continue from this state if it had the step’s id. */
   | { cause: 'renamed'; newId: string }
   | { cause: 'replaced'; by: BundleStep }
-  | { cause: 'changeover' | 'removed' | 'keys' | 'input' | 'capacity' | 'deduplication' }
+  | { cause: 'changeover' | 'removed' | 'keys' | 'input' | 'capacity' | 'deduplication' | 'job' | 'ids' }
 
 /** A step of the running version whose state is lost, and the calls that may be repeated as a result, or the writes that a hold protects. */
 export type DiscardedState = StateLoss & { step: BundleStep; calls: string[] }
@@ -68,7 +69,30 @@ export function listDiscardedState(
     return renamed ? { cause: 'renamed', newId: renamed.id } : { cause: 'removed' }
   }
 
+  /** The chain keeps paid ids by Safe and job, so they survive a renamed brick and a changeover. */
+  function lostIds(step: BundleStep): DiscardedState[] {
+    const was = accountOf(running.content, catalogue, step.id)
+    if (!was?.ids) return []
+    const jobOf = ({ content }: VersionSteps, { id }: BundleStep) => {
+      const account = accountOf(content, catalogue, id)
+      return account && `${account.chain}/${account.safe}/${account.job}`
+    }
+    const same = newSteps.find((now) => jobOf(next, now) === jobOf(running, step))
+    if (same) {
+      const is = accountOf(next.content, catalogue, same.id)?.ids
+      const isSame = is?.input === was.ids.input && is.field === was.ids.field && isSameInput(step, same, is.input)
+      return isSame ? [] : [{ step, cause: 'ids', calls: [same.id] }]
+    }
+    const oldJobs = oldSteps.flatMap((old) => jobOf(running, old) ?? [])
+    const calls = newSteps.flatMap((now) => {
+      const job = jobOf(next, now)
+      return next.calls.includes(now.id) && (now.id === step.id || (job !== undefined && !oldJobs.includes(job))) ? now.id : []
+    })
+    return calls.length > 0 ? [{ step, cause: 'job', calls }] : []
+  }
+
   return oldSteps.flatMap((step): DiscardedState[] => {
+    if (brickOf(step)?.settle?.account) return lostIds(step)
     if (step.kind === 'trigger') {
       const now = newSteps.find(({ kind }) => kind === 'trigger')
       const [was, is] = [step, now].map((one) => one && brickOf(one)?.trigger?.delivery?.keyFormat(one.config))

@@ -17,12 +17,12 @@ interface PermissionsSectionProps {
 
 /**
  * Lists what the bundle may read, call and send. The compiler knows all of it, so the list is there before the quote, which only adds
- * details. Writes to feeds and answers are not repeated here, because Targets shows them.
+ * details. Writes to feeds, answers and calls from a Safe are not repeated here, because Targets shows them.
  */
 export function PermissionsSection({ compiled: { permissions, settlements, plan }, quote, chains }: PermissionsSectionProps) {
   const { hosts, chainsRead, secrets = [] } = permissions
   const reads = [...hosts, ...chainsRead.map((id) => withChainNames(id, chains))]
-  const calls = settlements.flatMap((point) => (point.feed || point.answer || point.call ? [] : point.interface))
+  const calls = settlements.flatMap((point) => (point.feed || point.answer || point.call || point.account ? [] : point.interface))
   const extrinsics = settlements.flatMap(({ call }) => (call ? `${call.name} on ${withChainNames(call.chain, chains)}` : []))
   const effects = plan.steps.flatMap(({ kind, brick, version }) =>
     kind === 'effect' ? (findBrick(catalogue, brick, version)?.title ?? brick) : [],

@@ -16,7 +16,7 @@ export function presetForm(
   offered: readonly OfferedChain[],
 ): DeployForm {
   const targets = { ...form.targets }
-  for (const point of settlements.filter(({ answer, call }) => !answer && !call)) {
+  for (const point of settlements.filter(({ answer, call, account }) => !answer && !call && !account)) {
     const drafts = chainsFor(point, offered)
       .filter(({ id }) => preset.chains.includes(id))
       .flatMap(({ id }) => {

@@ -17,6 +17,7 @@ import { AnswerTarget } from '../answer-target'
 import type { OfferedChain } from '../chain-terms'
 import { chainsFor, type DeployForm, type TargetDraft } from '../deploy-form'
 import { feedTexts } from '../feed-texts'
+import { SafeTarget } from '../safe-target'
 import { substrateTexts } from '../substrate/substrate-texts'
 import { Takeover } from '../takeover'
 import { deployTexts } from '../texts'
@@ -71,6 +72,16 @@ export function TargetsSection({
                     isUpgrade={Boolean(quote?.change)}
                   />
                   {target?.check && <CheckResult check={target.check} />}
+                </li>
+              </ul>
+            )
+          }
+          if (point.account) {
+            const { chain, safe } = point.account
+            return (
+              <ul key={point.node} aria-label={`${deployTexts.where}: ${point.node}`} className="rounded-3 border border-line-strong">
+                <li className={ROW}>
+                  <SafeTarget safe={safe} chainName={chains.find(({ id }) => id === chain)?.name ?? chain} />
                 </li>
               </ul>
             )

@@ -32,6 +32,7 @@ function describeTargets({ targets, chains: chainTerms }: DeploymentTerms, chain
     const name = withChainNames(chain, chains)
     if (contract === 'feed') return texts.ownFeeds(all.filter((one) => one.chain === chain && one.contract === 'feed').length, name)
     if (contract === 'call') return texts.extrinsics(chainTerms?.[chain]?.calls ?? [], name)
+    if (contract === 'safe') return texts.safe(name)
     if (contract === 'requests' || contract === 'randomness') return texts.answers[contract](name)
     const existing = feed ? all.filter((one) => one.chain === chain && one.feed).length : 0
     if (existing > MAX_LISTED) return texts.existingFeeds(existing, name)

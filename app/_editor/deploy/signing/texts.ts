@@ -16,6 +16,7 @@ export const signTexts = {
   existingFeeds: (count: number, chain: string) => `It may write to ${count} existing feeds on ${chain}, which the exact text lists.`,
   contract: (address: string, chain: string) => `It may call the contract ${address} on ${chain}.`,
   extrinsics: (calls: readonly string[], chain: string) => `It may send ${listFormat.format(calls)} on ${chain}.`,
+  safe: (chain: string) => `It may make the calls that your Safe on ${chain} grants it.`,
   answers: {
     requests: (chain: string) => `It may answer requests through a router of its own on ${chain}.`,
     randomness: (chain: string) => `It may answer requests for randomness on ${chain}.`,

@@ -24,6 +24,8 @@ const SourcesWidget = lazyComponent(() => import('../../source/list/sources-widg
   fallback: <p className="h-24 font-medium text-ink-2 text-xs">{editorTexts.inspector.source.list}</p>,
 })
 
+const CallsWidget = lazyComponent(() => import('./calls/calls-widget').then((module) => module.CallsWidget), { rare: true })
+
 /** The closed set of widgets that a brick’s settings may name. */
 const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {
   text: TextWidget,
@@ -46,6 +48,7 @@ const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {
   map: MapWidget,
   source: SourceWidget,
   sources: (props) => <SourcesWidget {...props} Inner={WidgetField} />,
+  calls: (props) => <CallsWidget {...props} Inner={WidgetField} />,
   ...SUBSTRATE_WIDGETS,
 }
 

@@ -49,6 +49,8 @@ export function ItemFix(props: FixProps) {
     case 'controller':
       if (has('unknown')) return chainLink(item.findings.find(({ key }) => key.startsWith('unknown'))?.chain)
       return deployment.targets.some(({ answers }) => answers === 'functions') ? deployAgain : <SheetButton {...props} focus="controller" />
+    case 'safe':
+      return <p className="text-ink-2">{texts.safe}</p>
     case 'sources':
       return <Link href={editorHrefOf(deployment)} label={texts.sources} />
     case 'operators':
@@ -111,7 +113,9 @@ function OwnerFix(props: FixProps) {
       </>
     )
   const flags = [
-    ...targets.map(({ node, chain, feed, answers, address }) => (answers ? '' : `--target ${node}=${chain}${feed ? '' : `/${address}`}`)),
+    ...targets.map(({ node, chain, feed, answers, safe, address }) =>
+      answers || safe ? '' : `--target ${node}=${chain}${feed ? '' : `/${address}`}`,
+    ),
     ...deployment.substrateTargets.map(({ node, chain, feed }) => (feed ? `--target ${node}=${chain}` : '')),
     ...targetsOf(deployment).map((chain) => `--controller ${chain}=ADDRESS`),
   ]

@@ -157,6 +157,11 @@ function factsOf(settlement: SettlementView, run: Run | undefined, row: RunSettl
       value: <span className="wrap-anywhere">{value}</span>,
       mono: true,
     })),
+    ...(row?.calls ?? []).map((call, index) => ({
+      id: `call:${index}`,
+      name: texts.listedCall(index + 1),
+      value: <span className="wrap-anywhere">{call}</span>,
+    })),
     run && !row?.feeds && writesSecondGenerationFeed(run, settlement.slot)
       ? { id: 'mark', name: texts.mark, value: texts.newerOnly }
       : {

@@ -1,6 +1,6 @@
 import { keccak256, stringToHex } from 'viem'
 import { type ChainFamily, familyOf } from '../../../../bricks/kit/chains/chain-id'
-import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
+import { ANCHOR_ADDRESS, SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { groupAddress, movableFeedAddress } from '../../../protocol/settle/second-generation'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { assertEqual, type Replay, type TargetCheck, termsIn, throwDifference } from './replay'
@@ -9,16 +9,20 @@ import { checkRequestContract } from './request-contract'
 const ANSWER_RECEIVERS = { functions: 'router', 'any-api': 'operator', vrf: 'randomness contract' } as const
 
 const checkEvmTarget: TargetCheck = ({ at, target, signed, chainTerms, settlement, requestContract }, evidence) => {
-  const { node, feed, answer } = settlement
+  const { node, feed, answer, account } = settlement
   const { chain, contract, feed: isInherited = false } = signed
   const isFeed = contract === 'feed' || isInherited
   if (isFeed && !feed) throwDifference(`${at} is a feed, but brick ${node} does not write one.`)
   if (!answer && (contract === 'requests' || contract === 'randomness'))
     throwDifference(`${at} is “${contract}”, but brick ${node} does not answer requests.`)
+  if (account ? contract !== 'safe' || chain !== account.chain : contract === 'safe' || contract.toLowerCase() === SAFE_CALLS_ADDRESS)
+    throwDifference(
+      `${at} is “${contract}” on ${chain}, but brick ${node} ${account ? `uses a Safe on ${account.chain}` : 'uses no Safe'}.`,
+    )
   const receiver =
     contract === 'feed' && feed
       ? movableFeedAddress({ ...feed, ...chainTerms, deployment: evidence.deployment.id, nodeKey: keccak256(stringToHex(node)) })
-      : ((answer && requestContract) ?? contract)
+      : ((answer && requestContract) ?? (account ? SAFE_CALLS_ADDRESS : contract))
   assertEqual(`${at}.anchor`, target.anchor, ANCHOR_ADDRESS)
   assertEqual(`${at}.receiver`, target.receiver, receiver.toLowerCase())
   assertEqual(`${at}.feed`, target.feed, isFeed)
@@ -27,7 +31,15 @@ const checkEvmTarget: TargetCheck = ({ at, target, signed, chainTerms, settlemen
   assertEqual(`${at}.deliveryMultiplier`, target.deliveryMultiplier ?? 1, isFeed && !group ? 1 : (chainTerms.deliveryMultiplier ?? 1))
   // Format 4 admits version 0, which only Substrate targets have.
   if (target.setVersion < 1) throwDifference(`${at}.setVersion is 0, but signer sets count from 1.`)
-  const kind = answer ? ANSWER_RECEIVERS[answer.protocol] : isInherited ? 'inherited feed' : isFeed ? 'feed' : 'contract'
+  const kind = answer
+    ? ANSWER_RECEIVERS[answer.protocol]
+    : isInherited
+      ? 'inherited feed'
+      : isFeed
+        ? 'feed'
+        : account
+          ? 'Safe module'
+          : 'contract'
   return `${kind} ${target.receiver}${group ? ` in the group ${group}` : ''} on ${chain}, signer set ${target.setVersion}`
 }
 

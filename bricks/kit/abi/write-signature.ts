@@ -1,7 +1,7 @@
 import { type AbiFunction, type AbiParameter, parseAbiItem, parseAbiParameters } from 'viem'
-import { Fault } from '../kit'
-import { readAbiShape } from '../kit/codec/abi'
-import type { Shape } from '../kit/codec/shape'
+import { readAbiShape } from '../codec/abi'
+import type { Shape } from '../codec/shape'
+import { Fault } from '../fault'
 
 /** One encoded parameter: its port name, its ABI type and its shape. */
 export interface Parameter {

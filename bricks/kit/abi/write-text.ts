@@ -1,7 +1,7 @@
-import { type ConfigIssue, Fault, type InputTypes, readValue, truncate, type Value, type WireType } from '../kit'
-import { diagnoseBytes32, encodeShortText } from '../kit/abi/short-text'
-import { acceptsOf, type Shape } from '../kit/codec/shape'
-import type { Parameter } from './signature'
+import { type ConfigIssue, Fault, type InputTypes, readValue, truncate, type Value, type WireType } from '..'
+import { acceptsOf, type Shape } from '../codec/shape'
+import { diagnoseBytes32, encodeShortText } from './short-text'
+import type { Parameter } from './write-signature'
 
 const isBytes32 = (shape: Shape): boolean => shape.kind === 'bytes' && shape.size === 32
 

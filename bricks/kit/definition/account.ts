@@ -1,0 +1,72 @@
+import type { Hex } from '../chains/hex'
+import type { InputTypes } from './ports'
+
+/** A call that a Safe permits, as the module’s `grant` takes it. */
+export interface CallRule {
+  /** Zero permits a payment of coins to any recipient. */
+  to: Hex
+  /** Zero for a plain payment of coins. */
+  selector: Hex
+  maxValue: bigint
+  /** Bit i fixes word i of the arguments. */
+  pinned: number
+  pinnedHash: Hex
+  /** The length of the call data in bytes, or 0 if it varies. */
+  size: number
+  returnsTrue: boolean
+}
+
+/** How much of one asset a job may spend. */
+export interface AccountAllowance {
+  /** A token, or zero for the chain’s coin. */
+  asset: Hex
+  /** In base units. */
+  limit: bigint
+  /** 0 never refills. */
+  periodS: number
+  decimals: number
+}
+
+/** What one rule permits, for display. */
+export interface PermittedCall {
+  /** The function’s name, or `send coins`. */
+  name: string
+  /** The function with its parameter names. A plain payment of coins has none. */
+  signature?: string
+  /** The asset whose allowance the call uses. A function that sends no coins has none, so nothing caps it. */
+  asset?: Hex
+  /** The recipient of a payment, if it is fixed. */
+  recipient?: Hex
+  /** The spender of an approval, which is always fixed. */
+  spender?: Hex
+  /** The arguments that the rule leaves to the quorum. `coins` is the amount that is sent along with a function call. */
+  free: string[]
+}
+
+/** The Safe that a settle brick makes its calls from, and what that Safe must grant. Addresses are in lower case. */
+export interface SettleAccount {
+  chain: string
+  safe: Hex
+  /** The hash of `jobName`. */
+  job: Hex
+  jobName: string
+  rules: CallRule[]
+  /** Describes the rule with the same index. */
+  calls: PermittedCall[]
+  allowances: AccountAllowance[]
+  /** Where the ids come from, which the chain carries out once each: a field of each item in a list, or an input. */
+  ids?: { input: string; field?: string }
+}
+
+/** What the compiler knows of a settle step. `inputs` are the wired ones, and `constants` has the text of those whose value is fixed. */
+export interface AccountContext<Config> {
+  config: Config
+  inputs: InputTypes
+  constants: Readonly<Record<string, string>>
+}
+
+/** One item of a report. Without an id, its key is zero, and every report repeats its calls. */
+export interface AccountItem {
+  id?: string
+  key: Hex
+}

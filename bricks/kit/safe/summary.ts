@@ -1,0 +1,26 @@
+import { truncate } from '../truncate'
+
+/** A summary names at most this many ids of each kind, so that it fits in a chat message. */
+const MAX_NAMED_IDS = 10
+
+/**
+ * Returns the outputs of a delivered report from a Safe: the ids that it paid, those that were paid before, and a sentence about both.
+ *
+ * @example
+ * summarizeItems(['7', '8'], ['6']).summary // => 'Paid 2 items: 7, 8. Skipped 1 item that was already paid: 6.'
+ */
+export function summarizeItems(paid: string[], skipped: string[]): { paid: string[]; skipped: string[]; summary: string } {
+  const count = ({ length }: string[]) => `${length} ${length === 1 ? 'item' : 'items'}`
+  const sentences = [
+    ...(paid.length > 0 ? [`Paid ${count(paid)}: ${listIds(paid)}.`] : []),
+    ...(skipped.length > 0
+      ? [`Skipped ${count(skipped)} that ${skipped.length === 1 ? 'was' : 'were'} already paid: ${listIds(skipped)}.`]
+      : []),
+  ]
+  return { paid, skipped, summary: sentences.join(' ') || 'All calls were made.' }
+}
+
+function listIds(ids: readonly string[]): string {
+  const named = ids.slice(0, MAX_NAMED_IDS).map((id) => truncate(id, 66))
+  return `${named.join(', ')}${ids.length > named.length ? ` and ${ids.length - named.length} more` : ''}`
+}

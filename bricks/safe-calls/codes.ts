@@ -1,0 +1,86 @@
+import type { CodeEntry } from '../kit'
+
+/** The error codes of the Safe calls brick, including those that the compiler reports for it. */
+export const codes: Record<string, CodeEntry> = {
+  safe_unsupported: {
+    title: 'The chain has no Safe',
+    cause: 'Safe lists no contracts on Polkadot Hub or its test network.',
+    remedy: 'Choose another chain, or use Contract write.',
+  },
+  target_variable: {
+    title: 'A contract or spender is not fixed',
+    cause: 'The Safe permits each call for one contract, and each approval for one spender. Only the recipient of a payment can vary.',
+    remedy: 'Enter a fixed address. For several contracts, use one Safe calls brick for each, behind a Switch.',
+  },
+  target_forbidden: {
+    title: 'A call to the Safe or its module',
+    cause: 'A call to the Safe could change its owners, and one to the module would bypass the rules that Safe calls derives.',
+    remedy: 'Call another contract. To make calls from a Safe, use the Safe calls brick.',
+  },
+  function_refused: {
+    title: 'A function that bypasses the allowance',
+    cause: 'Functions such as transferFrom, permit, setApprovalForAll and multicall can move assets that no allowance counts.',
+    remedy: 'Use the actions “Send tokens” and “Approve tokens”, and list each call by itself.',
+  },
+  argument_invalid: {
+    title: 'An argument has no valid source',
+    cause: 'It refers to an item although there is no list, mixes text with a reference, or uses an input whose name or type does not fit.',
+    remedy: 'Give it a fixed value, an input of its own, or a field of the item.',
+  },
+  pin_out_of_range: {
+    title: 'A fixed argument is too long',
+    cause: 'The Safe module can enforce fixed values only within the first 1,024 bytes of a call’s arguments.',
+    remedy: 'Use shorter values, or a function with fewer arguments.',
+  },
+  allowance_missing: {
+    title: 'A call spends without an allowance',
+    cause: 'Every coin or token that a job sends or approves needs a limit.',
+    remedy: 'Enter the most that the call may spend in one period under “Allowance”.',
+  },
+  allowance_invalid: {
+    title: 'An allowance does not fit',
+    cause: 'It is negative, too large to store, or smaller than the fixed amounts of one run. So an unlimited approval is refused too.',
+    remedy: 'Enter what the job needs in one period, in whole tokens or coins.',
+  },
+  job_repeated: {
+    title: 'Two bricks share a job',
+    cause: 'A Safe grants one set of rules to each job, so two bricks with the same chain, Safe and job name would replace each other’s.',
+    remedy: 'Give each brick its own job name, or list all calls in one brick.',
+  },
+  payment_may_repeat: {
+    title: 'A payment without an id can be repeated',
+    cause:
+      'While the Safe lacks its grant or funds, each run signs another payment. Anyone can deliver all of them later, until they expire.',
+    remedy: 'Wire an id to the input Id, or put Perform once before the brick.',
+  },
+  not_a_list: {
+    title: 'The input is not a list',
+    cause: '“For each item of a list” is on, but the value at the input List is an object or a single value.',
+    remedy: 'Put a JSON select before the brick that selects the array, with “Read as” set to JSON.',
+  },
+  item_field_missing: {
+    title: 'An item lacks a field',
+    cause: 'An item of the list has no value in the field that holds its id or an argument. Nothing is paid.',
+    remedy: 'Check the field’s name in the settings, or leave such items out with a List brick’s filter.',
+  },
+  item_id_invalid: {
+    title: 'An id cannot be used',
+    cause: 'An id must be text of up to 200 characters, or a whole number that JSON represents exactly.',
+    remedy: 'Choose another “Id field”, or have the source send its ids as text.',
+  },
+  item_id_repeated: {
+    title: 'Two different items have the same id',
+    cause: 'The chain carries out each id once, so one of them would never be paid. Nothing is paid.',
+    remedy: 'Choose an “Id field” that is unique, or correct the list.',
+  },
+  recipient_invalid: {
+    title: 'A recipient cannot be paid',
+    cause: 'The recipient is the zero address, the Safe itself or the token’s contract. Nothing is paid.',
+    remedy: 'Correct the recipient, or leave the item out with a List brick’s filter.',
+  },
+  too_many_calls: {
+    title: 'The calls do not fit in one report',
+    cause: 'A report holds at most 50 calls and 8,000,000 gas, and is never split. Items that are already paid count too.',
+    remedy: 'Have the API list only recent items, or filter them with a List brick. If gas is the limit, lower the calls’ gas limits.',
+  },
+}

@@ -1,0 +1,87 @@
+import * as z from 'zod'
+import { evmAddressSetting, evmChainSetting } from '../kit'
+import { LOCAL_CHAIN } from '../kit/chains/chain-id'
+import { MAX_DECIMALS } from '../kit/numbers/amounts'
+
+/** The most calls in one report. */
+export const MAX_CALLS = 50
+
+/** The length of each period in seconds. An allowance with 0 never refills. */
+export const PERIODS_S = { hour: 3600, day: 86_400, week: 604_800, '30-days': 2_592_000, never: 0 }
+
+const argument = () => z.string().max(2000).optional()
+const decimals = () => z.int().min(0).max(MAX_DECIMALS)
+
+const callSchema = z.strictObject({
+  action: z
+    .enum(['transfer', 'pay', 'approve', 'function'])
+    .default('transfer')
+    .meta({
+      title: 'Action',
+      widget: 'select',
+      names: { transfer: 'Send tokens', pay: 'Send coins', approve: 'Approve tokens', function: 'Call a function' },
+    }),
+  contract: z.string().max(200).default('').meta({ title: 'Contract', widget: 'contract' }),
+  decimals: decimals().optional().meta({ title: 'Token decimals', widget: 'number', description: 'Most tokens have 18. USDC has 6.' }),
+  to: argument().meta({ title: 'Recipient', widget: 'text' }),
+  amount: argument().meta({ title: 'Amount', widget: 'text' }),
+  signature: z
+    .string()
+    .max(500)
+    .default('')
+    .meta({ title: 'Function', widget: 'abi-function', abi: 'write', placeholder: 'deposit(uint256 assets, address receiver)' }),
+  args: z.record(z.string(), z.string().max(2000)).default({}).meta({ title: 'Arguments', widget: 'map' }),
+  decimalsOf: z
+    .record(z.string(), decimals())
+    .default({})
+    .meta({ title: 'Decimals', widget: 'map', description: 'Per parameter: with 6, 1.5 is sent as 1500000.' }),
+  coins: argument().meta({ title: 'Coins', widget: 'text' }),
+  allowance: z
+    .string()
+    .max(100)
+    .default('')
+    .meta({ title: 'Allowance', widget: 'text', description: 'The most that it may spend in one period. The chain enforces it.' }),
+  gas: z.int().min(21_000).max(5_000_000).optional().meta({ title: 'Gas limit', widget: 'number', unit: 'gas' }),
+})
+
+/** Settings of the Safe calls brick. */
+export const safeCallsConfig = z.object({
+  chain: evmChainSetting().default(LOCAL_CHAIN).meta({ title: 'Chain', widget: 'chain' }),
+  safe: evmAddressSetting().default('').meta({
+    title: 'Safe',
+    widget: 'text',
+    placeholder: '0x…',
+    description: 'The Safe that pays. This brick is experimental and unaudited, so use a dedicated Safe with a small balance.',
+  }),
+  job: z.string().max(100).default('').meta({
+    title: 'Job name',
+    widget: 'text',
+    description: 'The chain keeps paid ids and spending under this name. With another name, every id is paid again.',
+  }),
+  forEach: z.boolean().default(false).meta({ title: 'For each item of a list', widget: 'toggle' }),
+  idField: z.string().max(200).default('').meta({
+    title: 'Id field',
+    widget: 'text',
+    description: 'The field that identifies an item, such as id. Each id is paid once, however often it is listed.',
+  }),
+  calls: z
+    .array(callSchema)
+    .min(1)
+    .max(MAX_CALLS)
+    .prefault([{ action: 'transfer' }])
+    .meta({ title: 'Calls', widget: 'calls', description: 'They run in this order. If one fails, none is made.' }),
+  period: z
+    .enum(['hour', 'day', 'week', '30-days', 'never'])
+    .default('day')
+    .meta({
+      title: 'Allowances refill',
+      widget: 'select',
+      names: { hour: 'Every hour', day: 'Every day', week: 'Every week', '30-days': 'Every 30 days', never: 'Never' },
+    }),
+})
+
+/** Settings of the Safe calls brick, with defaults applied. */
+export type SafeCallsConfig = z.output<typeof safeCallsConfig>
+
+/** One entry of the setting `calls`. */
+export type CallSettings = z.output<typeof callSchema>

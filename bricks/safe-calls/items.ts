@@ -1,0 +1,115 @@
+import { encodeFunctionData, type Hex, zeroAddress, zeroHash } from 'viem'
+import { type AccountItem, Fault, type SettleContext, truncate } from '../kit'
+import type { Plain } from '../kit/codec/plain'
+import { isJsonObject } from '../kit/json/json-fields'
+import { readItemField } from '../kit/safe/argument-source'
+import { lowerHex, type SafeCall } from '../kit/safe/payload'
+import { MAX_CALLS, type SafeCallsConfig } from './config'
+import { gasOf, maxItemsOf } from './gas'
+import { canonicalId, hashName } from './item-id'
+import { ID_PORT, LIST_PORT, type ListedCall, readCalls } from './listed-calls'
+import { fieldOf, inputAt, plainValueOf, type Scope, type Typed, withoutOptional } from './values'
+
+/** An item with its encoded calls. */
+export interface EncodedItem extends AccountItem {
+  calls: SafeCall[]
+}
+
+type Context = Pick<SettleContext<SafeCallsConfig>, 'config' | 'inputs' | 'inputTypes'>
+
+/**
+ * Encodes the calls of each item, in order. An item that is listed twice is kept once. A payment of zero is left out, and so is an item
+ * that has no other call, whose id then stays unused.
+ * @throws {Fault} with the item named.
+ */
+export function encodeItems(context: Context): EncodedItem[] {
+  const { config, inputs, inputTypes } = context
+  const calls = readCalls(config)
+  const byKey = new Map<Hex, EncodedItem>()
+  for (const [index, item] of (config.forEach ? listOf(context) : [undefined]).entries()) {
+    const id = naming(item ? `Item ${index + 1} of the list` : 'The input Id', () => idOf(context, item))
+    const subject = id === undefined ? 'Call' : `Item “${truncate(id, 70)}”, call`
+    const encoded = calls.flatMap((call) =>
+      naming(`${subject} ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes, item }, config)),
+    )
+    const key = id === undefined ? zeroHash : hashName(id)
+    const earlier = byKey.get(key)
+    if (earlier && textOf(earlier.calls) !== textOf(encoded))
+      throw new Fault('item_id_repeated', `The list has the id “${id}” twice, with different content. The second is item ${index + 1}.`, {
+        remedy: 'Each id is paid once. Choose an “Id field” that is unique, or correct the list.',
+      })
+    byKey.set(key, { ...(id !== undefined && { id }), key, calls: encoded })
+  }
+  const items = [...byKey.values()].filter((item) => item.calls.length > 0)
+  refuseTooMany(config, items)
+  return items
+}
+
+const textOf = (calls: readonly SafeCall[]): string => calls.map(({ rule, to, value, data }) => `${rule}/${to}/${value}/${data}`).join()
+
+function listOf({ inputs, inputTypes }: Context): Typed[] {
+  const { value, type } = inputAt(inputs, inputTypes, LIST_PORT)
+  const list = withoutOptional(type)
+  if (Array.isArray(value)) return value.map((item) => ({ value: item, type: list?.kind === 'list' ? list.of : undefined }))
+  const inside = isJsonObject(value)
+    ? Object.keys(value)
+        .sort()
+        .find((key) => Array.isArray(value[key]))
+    : undefined
+  throw new Fault('not_a_list', 'The value at “List” is not a list.', {
+    remedy: `Put a JSON select before this brick that selects the list${inside === undefined ? '' : `, such as $.${truncate(inside, 60)}`}.`,
+  })
+}
+
+function idOf({ config, inputs, inputTypes }: Context, item: Typed | undefined): string | undefined {
+  if (item) return canonicalId(fieldOf(item, readItemField(config.idField)).value)
+  return Object.hasOwn(inputTypes, ID_PORT) ? canonicalId(inputAt(inputs, inputTypes, ID_PORT).value) : undefined
+}
+
+function encodeCall({ index, settings, abi, args, coins }: ListedCall, scope: Scope, { safe }: SafeCallsConfig): SafeCall[] {
+  const values = args.map((argument) => plainValueOf(argument, scope))
+  const value = coins ? BigInt(String(plainValueOf(coins, scope))) : 0n
+  const { action, contract } = settings
+  const [first, amount] = values
+  if (action === 'pay' || action === 'transfer') {
+    if ((action === 'pay' ? value : amount) === 0n) return []
+    refuseRecipient(first, safe, action === 'transfer' ? contract : '')
+  }
+  const data = abi ? encodeFunctionData({ abi: [abi], functionName: abi.name, args: values }) : '0x'
+  return [{ rule: BigInt(index), to: lowerHex(abi ? contract : String(first)), value, data, gas: gasOf(settings) }]
+}
+
+/** Refuses a recipient at which a payment would be lost or pointless. @throws {Fault} `recipient_invalid`. */
+export function refuseRecipient(recipient: Plain | undefined, safe: string, token: string): void {
+  const refused = [
+    [zeroAddress, 'the zero address'],
+    [safe.toLowerCase(), 'the Safe itself'],
+    [token.toLowerCase(), 'the token’s own contract'],
+  ].find(([address]) => address === recipient)
+  if (refused)
+    throw new Fault('recipient_invalid', `The recipient is ${refused[1]}.`, {
+      remedy: 'Correct the recipient, or leave the item out with a List brick’s filter.',
+    })
+}
+
+function refuseTooMany(config: SafeCallsConfig, items: readonly EncodedItem[]): void {
+  const max = maxItemsOf(config)
+  const first = items[max]
+  if (!first) return
+  const limit = max < Math.floor(MAX_CALLS / config.calls.length) ? 'with these gas limits' : `(${MAX_CALLS} calls)`
+  throw new Fault(
+    'too_many_calls',
+    `The list has ${items.length} items, and one report holds ${max} ${limit}. The first that does not fit is “${first.id}”. Nothing is paid.`,
+    { remedy: 'Items that are already paid count too. Have the API list only recent items, or filter them with a List brick.' },
+  )
+}
+
+/** Puts the item and the call before the message of a fault. */
+function naming<Result>(subject: string, work: () => Result): Result {
+  try {
+    return work()
+  } catch (cause) {
+    if (!(cause instanceof Fault)) throw cause
+    throw new Fault(cause.code, `${subject}: ${cause.message}`, { remedy: cause.remedy, cause })
+  }
+}

@@ -1,0 +1,45 @@
+import { type AbiFunction, toFunctionSelector } from 'viem'
+
+/** Functions that move or release assets without using an allowance, or that hide other calls. */
+const UNMETERED = [
+  'transferFrom(address,address,uint256)',
+  'increaseAllowance(address,uint256)',
+  'increaseApproval(address,uint256)',
+  'permit(address,address,uint256,uint256,uint8,bytes32,bytes32)',
+  'permit(address,address,uint256,uint256,bytes)',
+  'permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)',
+  // ERC-721 and ERC-1155.
+  'setApprovalForAll(address,bool)',
+  'safeTransferFrom(address,address,uint256)',
+  'safeTransferFrom(address,address,uint256,bytes)',
+  'safeTransferFrom(address,address,uint256,uint256,bytes)',
+  'safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)',
+  // ERC-223, ERC-677, ERC-777 and ERC-1363.
+  'transfer(address,uint256,bytes)',
+  'transferAndCall(address,uint256)',
+  'transferAndCall(address,uint256,bytes)',
+  'transferFromAndCall(address,address,uint256)',
+  'transferFromAndCall(address,address,uint256,bytes)',
+  'approveAndCall(address,uint256)',
+  'approveAndCall(address,uint256,bytes)',
+  'send(address,uint256,bytes)',
+  'authorizeOperator(address)',
+  'operatorSend(address,address,uint256,bytes,bytes)',
+  // Permit2.
+  'approve(address,address,uint160,uint48)',
+  'transferFrom(address,address,uint160,address)',
+  // Batches.
+  'multicall(bytes[])',
+  'multicall(uint256,bytes[])',
+  'multicall(bytes32,bytes[])',
+  'batch(bytes[],bool)',
+  'multiSend(bytes)',
+]
+
+let selectors: Set<string> | undefined
+
+/** Whether a function bypasses the allowance. It is matched by selector, because that is all a contract sees. */
+export function isUnmetered(abi: AbiFunction): boolean {
+  selectors ??= new Set(UNMETERED.map((signature) => toFunctionSelector(signature)))
+  return selectors.has(toFunctionSelector(abi))
+}

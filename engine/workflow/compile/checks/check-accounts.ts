@@ -1,0 +1,78 @@
+import type { SettleAccount } from '../../../../bricks/kit'
+import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import type { Diagnostic, Fix } from '../../graph/diagnostic'
+import { accountOfNode } from '../accounts'
+import type { ResolvedNode } from '../resolve'
+import { shortestRunIntervalMs } from './check-heartbeats'
+import { nodesBefore } from './nodes-before'
+
+/** Reports are valid for up to an hour by default, so runs that are closer together can have deliverable reports at the same time. */
+const OVERLAP_MS = 3_600_000
+
+/**
+ * Checks the bricks that make calls from a Safe. `nodes` are all nodes, and `invalid` names those with errors. Codes: `job_repeated`,
+ * `target_forbidden`, `payment_may_repeat`.
+ */
+export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>): Diagnostic[] {
+  const writes = nodes.flatMap((write) => {
+    const account = invalid.has(write.node.id) ? undefined : accountOfNode(write)
+    return account ? { write, account } : []
+  })
+  const jobOf = ({ chain, safe, job }: SettleAccount) => `${chain}/${safe}/${job}`
+  return writes.flatMap(({ write, account }) => {
+    const error = (code: string, message: string): Diagnostic[] => [{ severity: 'error', code, node: write.node.id, message }]
+    const twin = writes.find((other) => other.write.node.id < write.node.id && jobOf(other.account) === jobOf(account))
+    if (twin)
+      return error(
+        'job_repeated',
+        `${twin.write.node.id} uses the job “${account.jobName}” of this Safe too. Give each brick its own job name.`,
+      )
+    if (
+      [account.safe, ...account.rules.map(({ to }) => to), ...account.calls.map(({ recipient }) => recipient)].includes(SAFE_CALLS_ADDRESS)
+    )
+      return error('target_forbidden', `${SAFE_CALLS_ADDRESS} is the Safe module, so it cannot be the Safe, a contract or a recipient.`)
+    return account.ids || account.allowances.length === 0 ? [] : checkRepeats(write, nodes, invalid)
+  })
+}
+
+/** A scheduled payment without an id is signed again by each run while it fails, and anyone can deliver all those reports later. */
+function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>): Diagnostic[] {
+  const trigger = nodes.find(({ brick, node }) => brick.kind === 'trigger' && !invalid.has(node.id))
+  if (!trigger?.config || (trigger.brick.trigger?.next(trigger.config, 0) ?? null) === null) return []
+  const before = nodesBefore(write, nodes)
+  if (before.some(({ brick }) => brick.state?.preventsRepeats || brick.state?.writesOnce)) return []
+  const issue = { code: 'payment_may_repeat', node: write.node.id }
+  const read = before.find(({ node, brick, config }) => !invalid.has(node.id) && brick.permissions?.(config).chainsRead?.length)
+  if (read) {
+    const message = `This payment depends on what ${read.node.id} reads, and has no id. A run that does not see the previous payment yet would pay again. Put Perform once before it, or wire an id.`
+    const fix = performOnceFix(write, read, nodes)
+    return [{ severity: 'error', ...issue, message, ...(fix && { fix }) }]
+  }
+  if (shortestRunIntervalMs(trigger.brick, trigger.config, OVERLAP_MS) !== undefined) return []
+  const message =
+    'This payment has no id, and runs are less than an hour apart. While the Safe lacks its grant or funds, the payments pile up, and anyone can deliver all of them later. Wire an id, or run less often.'
+  return [{ severity: 'warning', ...issue, message }]
+}
+
+/** Puts Perform once, with the agreed time of the read’s block, between a write and the signal that it had. */
+function performOnceFix({ node, from }: ResolvedNode, read: ResolvedNode, nodes: readonly ResolvedNode[]): Fix | undefined {
+  const [once, time] = [`${node.id}-once`, `${node.id}-block-time`]
+  const hasBlockTime = read.brick.source?.readsAtTrigger !== undefined && read.outputs.time === 'time'
+  if (!hasBlockTime || nodes.some((other) => other.node.id === once || other.node.id === time)) return undefined
+  const y = Math.max(...nodes.map((other) => other.node.position.y)) + 320
+  return {
+    kind: 'add-bricks',
+    title: 'Add Perform once',
+    nodes: [
+      { id: time, brick: 'identical', version: 1, config: {}, position: { x: node.position.x - 640, y } },
+      { id: once, brick: 'perform-once', version: 1, config: { $inputs: { due: 'true' } }, position: { x: node.position.x - 320, y } },
+    ],
+    wires: [
+      { from: { node: read.node.id, port: 'time' }, to: { node: time, port: 'value' } },
+      { from: { node: time, port: 'value' }, to: { node: once, port: 'time' } },
+      ...(from.run ? [{ from: from.run, to: { node: once, port: 'run' } }] : []),
+      { from: { node: once, port: 'pass' }, to: { node: node.id, port: 'run' } },
+    ],
+    select: once,
+  }
+}
