@@ -21,7 +21,7 @@ import {
   toEventSelector,
 } from 'viem'
 import * as z from 'zod'
-import { anchorAbi, feedAbi, feedGroupAbi, forwarderAbi, poolAbi, randomnessAbi, requestsAbi } from './abi.gen'
+import { anchorAbi, feedAbi, feedGroupAbi, forwarderAbi, poolAbi, randomnessAbi, requestsAbi, safeCallsAbi } from './abi.gen'
 import { CREATE2_PROXY } from './create2-proxy'
 
 /** `amsterdam` is the execution-layer part of Glamsterdam. */
@@ -46,7 +46,7 @@ export type MemoryChain = Awaited<ReturnType<typeof createMemoryChain>>
 /** The default sender. */
 export const SENDER = '0x00000000000000000000000000000000000a11ce'
 const PROXY_CODE = `0x7f${'ff'.repeat(31)}e03601600081602082378035828234f58015156039578182fd5b8082525050506014600cf3` as const
-const ABI = [...anchorAbi, ...feedAbi, ...feedGroupAbi, ...forwarderAbi, ...poolAbi, ...randomnessAbi, ...requestsAbi]
+const ABI = [...anchorAbi, ...feedAbi, ...feedGroupAbi, ...forwarderAbi, ...poolAbi, ...randomnessAbi, ...requestsAbi, ...safeCallsAbi]
 const EVENTS = new Set(ABI.flatMap((item) => (item.type === 'event' ? [toEventSelector(item)] : [])))
 const hex = z.templateLiteral(['0x', z.string()])
 const callParams = z.tuple([z.object({ to: hex, data: hex })], z.unknown())
@@ -144,7 +144,8 @@ export function succeeded(mined: Mined): Extract<Mined, { ok: true }> {
 }
 
 function nameError(data: Hex): string {
-  const { errorName, args } = decodeErrorResult<Abi>({ abi: ABI, data })
+  const { errorName, args, abiItem } = decodeErrorResult<Abi>({ abi: ABI, data })
   if (errorName === 'CallbackFailed') return `${errorName}(${args?.[0]})`
+  if ('inputs' in abiItem && abiItem.inputs[0]?.name === 'item') return `${errorName}(${args?.slice(0, 2)})`
   return errorName === 'Error' ? String(args?.[0]) : errorName
 }
