@@ -26,6 +26,8 @@ export interface BrickLayout {
   kind: BrickKind | 'unknown'
   /** Whether it is an instance of a custom brick. Its ports are shown by their titles. */
   isCustom: boolean
+  /** Set for an agree brick that takes one worker’s value, so that nothing says that the workers agree. */
+  isUnverified?: true | undefined
   rows: readonly BrickRow[]
   /** For a scheduled trigger, returns the next due time after `afterMs`, in Unix ms. It is shown instead of the rows. */
   nextDue?: ((afterMs: number) => number | null) | undefined
@@ -143,6 +145,7 @@ export function brickLayoutOf(
     icon: brick?.icon,
     kind: brick?.kind ?? 'unknown',
     isCustom: definition !== undefined,
+    isUnverified: brick?.agreement?.isUnverified,
     rows,
     nextDue,
     bodyRows,

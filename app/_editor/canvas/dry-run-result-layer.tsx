@@ -41,6 +41,7 @@ export function DryRunResultLayer() {
   const fixes = run.state === 'done' && !outdated ? run.result.reason?.fixes : undefined
   const hasRefusals = run.state === 'done' && !outdated && refusedSources(run).length > 0
   const doubts = run.state === 'done' ? run.result.diagnostics.filter(({ code }) => code === 'doubtful_input') : []
+  const isUnverified = agreed && brickLayouts.get(agreed.node)?.isUnverified
   const { x, y, width, height } = dryRunResultBox(agreed ? 'agreed' : 'refused', zoneOutlines, boxes)
   return (
     <ViewportPortal>
@@ -51,12 +52,14 @@ export function DryRunResultLayer() {
         ) : agreed ? (
           <div className="pl-3">
             <p className="text-ink-3 text-xs">
-              {[texts.agreedValue, rowKeyOf(expandGraph(run.graph), agreed.node)].filter(Boolean).join(' · ')}
+              {[isUnverified ? texts.pickedValue : texts.agreedValue, rowKeyOf(expandGraph(run.graph), agreed.node)]
+                .filter(Boolean)
+                .join(' · ')}
             </p>
             <p data-testid="agreed-value">
               <LargePortValue value={agreed.value} {...format} />
             </p>
-            <p className="text-xs">{outcomeSentence(run.result)}</p>
+            <p className="text-xs">{isUnverified ? texts.mustVerify : outcomeSentence(run.result)}</p>
             {[...new Set(doubts.map(({ message }) => message))].map((message) => (
               <p key={message} className="text-warn text-xs">
                 {message}

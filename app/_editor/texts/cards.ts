@@ -25,6 +25,8 @@ export const cardTexts = {
   agreeOf: (agree: number, n: number, q: number) => `${agree} of ${n} agree, ${q} needed`,
   neededOf: (q: number, n: number) => `${q} of ${n} must agree`,
   agree: (agree: number, q: number) => `${agree} agree, ${q} needed`,
+  answered: (count: number, q: number) => `${count} answer, ${q} needed`,
+  mustAnswer: (q: number) => `${q} must answer`,
   zoneNotes: {
     worker: (n: number) => `runs on ${n} workers`,
     agreed: (q: number) => `one value from at least ${q}`,

@@ -6,6 +6,8 @@ export const dryRunPanelTexts = {
   ...dryRunTexts.dry,
   seenBy: 'Seen by',
   all: (n: number) => `All ${n}`,
+  pickedValue: 'One worker’s value',
+  mustVerify: 'The committee does not check it. Its receiver must verify it.',
   agreedValue: 'Agreed value',
   running: 'Running',
   runningText: (n: number) => `${n} workers are running.`,

@@ -22,7 +22,7 @@ export function BrickBody({ brickLayout, id }: { brickLayout: BrickLayout; id: s
   const agree = brickLayout.kind === 'agree'
   return (
     <div className="border-line border-t px-3 py-1" style={{ height: 2 * SIZE.pad + brickLayout.bodyRows * SIZE.row }}>
-      {agree && <Committee id={id} />}
+      {agree && <Committee id={id} isUnverified={brickLayout.isUnverified} />}
       {brickLayout.nextDue ? (
         <NextRow id={id} nextDue={brickLayout.nextDue} />
       ) : (
@@ -63,25 +63,26 @@ function NotedRow({ id, label, value, note }: Required<BrickRow> & { id: string 
 }
 
 /** The committee and its quorum, as planned or with the dry run’s result. */
-function Committee({ id }: { id: string }) {
+function Committee({ id, isUnverified }: { id: string } & Pick<BrickLayout, 'isUnverified'>) {
   const n = useEditor((state) => state.dry.n)
   const run = useEditor((state) => state.dry.run)
   const hasResult = run.state === 'done' && wasJudged(run.result) && (run.result.judgements[id] || run.result.observations.length > 0)
   const { q, f } = hasResult ? run.result.committee : quorumOf(n)
   const marks = hasResult ? marksOf(run.result) : planWorkers(n, q)
   const { agree } = countQuorum(marks, q)
+  const answered = isUnverified && (hasResult ? cardTexts.answered(agree, q) : cardTexts.mustAnswer(q))
   return (
     <div className="flex h-[63px] flex-col justify-center">
       <WorkerSquares
         workers={marks}
         q={q}
         size="fill"
-        label={hasResult ? cardTexts.agreeOf(agree, marks.length, q) : cardTexts.neededOf(q, n)}
+        label={answered ?? (hasResult ? cardTexts.agreeOf(agree, marks.length, q) : cardTexts.neededOf(q, n))}
         className="[&_li]:h-3"
       />
       <div className="mt-1 flex justify-between gap-2 whitespace-nowrap text-2xs leading-tight">
         <span className={hasResult ? (agree >= q ? 'text-ok' : 'text-bad') : 'text-ink-2'}>
-          {hasResult ? cardTexts.agree(agree, q) : markTexts.quorum.needed(q)}
+          {answered ?? (hasResult ? cardTexts.agree(agree, q) : markTexts.quorum.needed(q))}
         </span>
         <span className="text-ink-3">{(hasResult && outlierNote(run.result)) || markTexts.quorum.spare(f)}</span>
       </div>
