@@ -20,7 +20,19 @@ const computed = (type: string, write: Node, port: string, brick?: string): [Nod
   ['one.value script.text', `script.value write.${port}`],
 ]
 
+const safeCalls = (listed: object, more = {}): Node => [
+  'write',
+  'safe-calls',
+  { safe: `0x${'22'.repeat(20)}`, job: 'Payouts', calls: [{ contract: `0x${'33'.repeat(20)}`, ...listed }], ...more },
+]
+const TRANSFER = { action: 'transfer', decimals: 6, allowance: '1000', ...PAY }
+
 const REFUSED: Case[] = [
+  ['the id of a Safe’s payment', [safeCalls(TRANSFER)], ['one.value write.onceId']],
+  [
+    'the list of a Safe’s payments',
+    ...computed('json', safeCalls({ ...TRANSFER, to: '{{item.to}}' }, { forEach: true, idField: 'id' }), 'items'),
+  ],
   ['a feed, through a Script', ...computed('decimal', FEED, 'value')],
   ['a feed, through stored state', ...computed('decimal', FEED, 'value', 'stateful-script')],
   ['an amount', ...computed('decimal', call('pay(uint256 amount)'), 'amount')],
@@ -56,6 +68,7 @@ it.each(REFUSED)('a bundle that leads it to %s is found in any order of its step
 it.each<Case>([
   ['a string', [call('post(string text)')], ['one.value write.text']],
   ['bytes beside a fixed number', ...computed('bytes', call('verify(uint256 id, bytes proof)', { id: '1' }), 'proof')],
+  ['bytes in a Safe’s call', ...computed('bytes', safeCalls({ action: 'function', signature: 'update(bytes proof)' }), 'proof')],
   ['a list of bytes', ...computed('list<bytes>', call('update(bytes[] proofs)'), 'proofs')],
   [
     'a call that takes only text, through a branch',
