@@ -10,19 +10,19 @@ import { constantOf } from './rules'
 type Context = AccountContext<SafeCallsConfig>
 
 /** Collects the issues of one call. `setting` is a path within the call’s settings, and `attempt` reports a fault there. */
-export interface Report {
-  add(code: string, setting: string, message: string, more?: Pick<ConfigIssue, 'severity' | 'fix'>): void
+export interface Reporter {
+  report(code: string, setting: string, message: string, more?: Pick<ConfigIssue, 'severity' | 'fix'>): void
   attempt<Result>(setting: string, work: () => Result): Result | undefined
 }
 
 /** Checks where each argument of a call comes from, and its value if that is constant. Returns whether all are valid. */
-export function checkArguments(call: ListedCall, context: Context, report: Report): boolean {
+export function checkArguments(call: ListedCall, context: Context, reporter: Reporter): boolean {
   const results = valuesTakenBy(call).map((argument) => {
     const problem = sourceProblem(argument, context.config)
-    if (problem) report.add(problem.code, argument.setting, problem.message)
-    return !problem && report.attempt(argument.setting, () => checkValue(argument, call, context, report)) === true
+    if (problem) reporter.report(problem.code, argument.setting, problem.message)
+    return !problem && reporter.attempt(argument.setting, () => checkValue(argument, call, context, reporter)) === true
   })
-  if (call.settings.action === 'function') checkDecimals(call, context, report)
+  if (call.settings.action === 'function') checkDecimals(call, context, reporter)
   return results.every(Boolean)
 }
 
@@ -40,35 +40,39 @@ function sourceProblem({ source, title, shape }: Argument, { forEach }: SafeCall
     : undefined
 }
 
-function checkValue(argument: Argument, { settings }: ListedCall, context: Context, { add }: Report): true {
+function checkValue(argument: Argument, { settings }: ListedCall, context: Context, { report }: Reporter): true {
   const { setting, source, shape, title } = argument
   const value = constantOf(argument, context)
   const { action, contract } = settings
   if (setting === 'to' && action === 'approve' && value === undefined)
-    add('target_variable', setting, 'The spender must be a fixed address, because an approval outlasts the period and the grant.')
+    report('target_variable', setting, 'The spender must be a fixed address, because an approval outlasts the period and the grant.')
   if (setting === 'to' && value !== undefined) refuseRecipient(value, context.config.safe, action === 'pay' ? '' : contract)
   const isTime = source.from === 'input' && context.inputs[source.port]?.kind === 'time'
   if (isTime && (setting === 'amount' || setting === 'coins'))
-    add('argument_invalid', setting, `“${title}” is wired to a time. Wire an amount.`)
+    report('argument_invalid', setting, `“${title}” is wired to a time. Wire an amount.`)
   const suspect = source.from === 'fixed' && shape.kind === 'bytes' && shape.size === 32 && diagnoseBytes32(source.text)
-  if (suspect) add('bytes32_suspect', setting, `“${title}” is sent as text: ${suspect.advice}`, { severity: 'warning' })
+  if (suspect) report('bytes32_suspect', setting, `“${title}” is sent as text: ${suspect.advice}`, { severity: 'warning' })
   return true
 }
 
-function checkDecimals({ args, index, settings: { decimalsOf, args: given } }: ListedCall, { inputs }: Context, { add }: Report): void {
+function checkDecimals(
+  { args, index, settings: { decimalsOf, args: given } }: ListedCall,
+  { inputs }: Context,
+  { report }: Reporter,
+): void {
   for (const { name, abi, source } of args) {
     const type = source.from === 'input' ? inputs[source.port] : undefined
     const isAmount = /^u?int/.test(abi.type) && type?.kind !== 'time' && (type?.kind === 'price' || looksLikeAmount(abi, name))
     if (!isAmount || Object.hasOwn(decimalsOf, name) || (source.from === 'fixed' && source.text.trim() === '0')) continue
     const message = `“${name}” looks like an amount, but has no decimals, so 25 is sent as 25 base units. Set its decimals, or 0 to send it unscaled.`
     const fix = { title: 'Send it with 18 decimals', path: `calls.${index}.decimalsOf`, value: { ...decimalsOf, [name]: 18 } }
-    add('decimals_unset', `decimalsOf.${name}`, message, { severity: 'warning', fix })
+    report('decimals_unset', `decimalsOf.${name}`, message, { severity: 'warning', fix })
   }
   for (const [setting, entries] of Object.entries({ args: given, decimalsOf }))
     for (const key of Object.keys(entries).filter((path) => !args.some(({ name }) => name === path.split('.')[0]))) {
       const value = Object.fromEntries(Object.entries<string | number>(entries).filter(([other]) => other !== key))
       const fix = { title: `Remove “${key}”`, path: `calls.${index}.${setting}`, value }
-      add('unknown_parameter', 'signature', `The function has no parameter “${key}”, so its setting has no effect.`, {
+      report('unknown_parameter', 'signature', `The function has no parameter “${key}”, so its setting has no effect.`, {
         severity: 'warning',
         fix,
       })

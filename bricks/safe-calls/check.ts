@@ -2,7 +2,7 @@ import { isAddress, maxUint128, toFunctionSelector, zeroAddress } from 'viem'
 import { type AccountContext, type ConfigIssue, checkEvmAddress, Fault, formatCount } from '../kit'
 import { chainName } from '../kit/chains/chain-names'
 import { allowanceOf, allowancesOf } from './account'
-import { checkArguments, checkSharedPorts, type Report } from './check-arguments'
+import { checkArguments, checkSharedPorts, type Reporter } from './check-arguments'
 import type { SafeCallsConfig } from './config'
 import { MAX_REPORT_GAS, reportGas } from './gas'
 import { LIST_PORT, type ListedCall, readableCalls, readCall } from './listed-calls'
@@ -13,6 +13,9 @@ type Context = AccountContext<SafeCallsConfig>
 
 /** Polkadot Hub and its test network, on which Safe lists no contracts. */
 const CHAINS_WITHOUT_SAFE = ['eip155:420420419', 'eip155:420420417']
+
+/** The template’s placeholders. Its job name is refused with a real Safe, because two copies of the template would share their paid ids. */
+const SAMPLE = { safe: `0x${'5afe'.padStart(40, '0')}`, job: 'Sample payouts' }
 
 /** The actions that replace the two functions which the module meters. */
 const TOKEN_ACTIONS: Record<string, string> = { '0xa9059cbb': 'Send tokens', '0x095ea7b3': 'Approve tokens' }
@@ -33,6 +36,8 @@ function checkAccount({ config, inputs }: Context): ConfigIssue[] {
     report('safe_unsupported', 'chain', `Safe has no contracts on ${chainName(chain)}. Choose another chain, or use Contract write.`)
   if (safe === '' || safe === zeroAddress) report('setting_missing', 'safe', 'Enter the address of your Safe.')
   if (job.trim() === '') report('setting_missing', 'job', 'Enter a name for this job, which no other workflow uses with this Safe.')
+  if (job.trim() === SAMPLE.job && safe.toLowerCase() !== SAMPLE.safe)
+    report('setting_missing', 'job', 'This is the template’s job name. Enter one of your own, which no other workflow uses with this Safe.')
   if (forEach && idField.trim() === '')
     report('setting_missing', 'idField', 'Enter the field that identifies an item. If the items are plain values, enter “item”.')
   const list = inputs[LIST_PORT]
@@ -50,14 +55,14 @@ function checkAccount({ config, inputs }: Context): ConfigIssue[] {
 
 function checkCall(index: number, context: Context): ConfigIssue[] {
   const issues: ConfigIssue[] = []
-  const add: Report['add'] = (code, setting, message, more) =>
+  const report: Reporter['report'] = (code, setting, message, more) =>
     void issues.push({ code, path: `calls.${index}.${setting}`, message: `Call ${index + 1}: ${message}`, ...more })
-  const attempt: Report['attempt'] = (setting, work) => {
+  const attempt: Reporter['attempt'] = (setting, work) => {
     try {
       return work()
     } catch (fault) {
       if (!(fault instanceof Fault)) throw fault
-      add(fault.code, setting, `${fault.message} ${fault.remedy}`)
+      report(fault.code, setting, `${fault.message} ${fault.remedy}`)
       return undefined
     }
   }
@@ -67,47 +72,48 @@ function checkCall(index: number, context: Context): ConfigIssue[] {
   const { action, contract, decimals, signature } = settings
   const what = action === 'function' ? 'contract' : 'token'
   if (action !== 'pay') {
-    if (contract === '') add('setting_missing', 'contract', `Enter the address of the ${what}.`)
+    if (contract === '') report('setting_missing', 'contract', `Enter the address of the ${what}.`)
     else if (contract.includes('{{'))
-      add('target_variable', 'contract', `The ${what} must be a fixed address, because the Safe permits each call for one ${what}.`)
+      report('target_variable', 'contract', `The ${what} must be a fixed address, because the Safe permits each call for one ${what}.`)
     else if (!isAddress(contract) || contract === zeroAddress)
-      add('bad_config', 'contract', `This is not the address of a ${what}, or its checksum is invalid. Copy it again.`)
+      report('bad_config', 'contract', `This is not the address of a ${what}, or its checksum is invalid. Copy it again.`)
     else if (contract.toLowerCase() === safe.toLowerCase())
-      add(
+      report(
         'target_forbidden',
         'contract',
         'The Safe cannot be called, because such a call could change its owners. Choose another contract.',
       )
   }
   if ((action === 'transfer' || action === 'approve') && decimals === undefined)
-    add('setting_missing', 'decimals', 'Enter the token’s decimals. If the amounts are already in base units, enter 0.')
+    report('setting_missing', 'decimals', 'Enter the token’s decimals. If the amounts are already in base units, enter 0.')
   if (action === 'function' && signature.trim() === '') {
-    add('setting_missing', 'signature', 'Enter the function, or pick it from the contract’s ABI.')
+    report('setting_missing', 'signature', 'Enter the function, or pick it from the contract’s ABI.')
     return issues
   }
   const call = attempt('signature', () => readCall(settings, index, forEach))
   if (!call) return issues
-  if (action === 'function') checkFunction(call, add)
+  if (action === 'function') checkFunction(call, report)
   const allowance = call.spends && attempt('allowance', () => allowanceOf(call))
-  if (allowance !== undefined && allowance < 0n) add('allowance_invalid', 'allowance', 'The allowance cannot be negative.')
-  if (checkArguments(call, context, { add, attempt })) attempt('signature', () => ruleOf(call, context))
+  if (allowance !== undefined && allowance < 0n) report('allowance_invalid', 'allowance', 'The allowance cannot be negative.')
+  if (checkArguments(call, context, { report, attempt })) attempt('signature', () => ruleOf(call, context))
   if (allowance === 0n && !readableCalls(context.config).some((other) => sharesAllowance(call, other)))
-    add('allowance_missing', 'allowance', 'Enter the most that this call may spend in one period.')
+    report('allowance_missing', 'allowance', 'Enter the most that this call may spend in one period.')
   return issues
 }
 
 const sharesAllowance = (call: ListedCall, other: ListedCall): boolean =>
   other.index !== call.index && other.spends?.asset === call.spends?.asset && /[1-9]/.test(other.settings.allowance)
 
-function checkFunction({ abi, name }: ListedCall, add: Report['add']): void {
+function checkFunction({ abi, name }: ListedCall, report: Reporter['report']): void {
   if (!abi) return
   const selector = toFunctionSelector(abi)
   const action = TOKEN_ACTIONS[selector]
-  if (action) add('function_refused', 'signature', `Choose the action “${action}” instead of calling ${name}, so that it has an allowance.`)
+  if (action)
+    report('function_refused', 'signature', `Choose the action “${action}” instead of calling ${name}, so that it has an allowance.`)
   else if (selector === '0x00000000')
-    add('function_refused', 'signature', `The selector of ${name} is 0x00000000, which the Safe module reserves for payments of coins.`)
+    report('function_refused', 'signature', `The selector of ${name} is 0x00000000, which the Safe module reserves for payments of coins.`)
   else if (isUnmetered(abi))
-    add(
+    report(
       'function_refused',
       'signature',
       `${name} could move assets that no allowance counts. Use “Send tokens” or “Approve tokens”, and list each call by itself.`,

@@ -229,6 +229,7 @@ describe('the settings', () => {
     [{ chain: 'eip155:420420419' }, 'safe_unsupported chain'],
     [{ safe: '' }, 'setting_missing safe'],
     [{ job: ' ' }, 'setting_missing job'],
+    [{ job: 'Sample payouts' }, 'setting_missing job'],
     [{ forEach: true }, 'setting_missing idField'],
     [{ calls: [fn('a()', { gas: 5_000_000 }), fn('b()', { gas: 5_000_000 })] }, 'too_many_calls calls'],
     [{ calls: [transfer, fn('f(bool to)')] }, 'argument_invalid calls.1.args.to'],

@@ -32,6 +32,15 @@ function road(...ids: string[]): Graph {
 const wiresTo = (graph: Graph, id: string) =>
   graph.wires.flatMap(({ from, to }) => (to.node === id ? [`${from.node}.${from.port} → ${to.port}`] : []))
 
+it('gives Safe calls a list to pay, and a message after it the summary', () => {
+  const graph = road('manual', 'http-fetch', 'identical', 'safe-calls', 'notify')
+  expect([wiresTo(graph, 'safe-calls'), wiresTo(graph, 'notify')]).toEqual([
+    ['identical.value → items'],
+    ['safe-calls.summary → value', 'safe-calls.delivered → run'],
+  ])
+  expect(graph.nodes.slice(-2).map(({ config }) => config)).toMatchObject([{ forEach: true }, { message: '{{value}}' }])
+})
+
 describe('a workflow that answers requests', () => {
   it('reads the arguments, and gives Answer both the value and the request', () => {
     const graph = road('request', 'json-select', 'answer')
@@ -137,4 +146,26 @@ it.each([
   const graph = road('cron', source, reader)
   expect(graph.nodes[1]?.config.expect).toBe('text')
   expect(drawn(graph).views[reader]?.inputs.value?.wired).toBe('text')
+})
+
+describe('a brick after a write', () => {
+  const graph = road('manual', 'contract-write')
+  const [, write] = graph.nodes
+  const portsTo = (port?: string) =>
+    wiresToNext(drawn(graph), { node: write.id, ...(port && { port }) }, brickOf('http-send')).map(({ from }) => from.port)
+
+  it('gets the value that goes with its result', () => {
+    expect(portsTo()).toEqual(['transaction', 'delivered'])
+    expect(portsTo('failed')).toEqual(['reason', 'failed'])
+    expect(portsTo('reason')).toEqual(['reason'])
+  })
+
+  it('makes the write’s card show those values, which it otherwise leaves out', () => {
+    const outputsWith = (outputs: string[]) =>
+      brickLayoutOf(write, brickOf('contract-write'), drawn(graph).views[write.id], { inputs: [], outputs }, false)
+        .ports.filter(({ side }) => side === 'right' || side === 'bottom')
+        .map(({ id }) => id)
+    expect(outputsWith([])).toEqual(['delivered', 'failed'])
+    expect(outputsWith(['delivered'])).toEqual(['transaction', 'reason', 'delivered', 'failed'])
+  })
 })

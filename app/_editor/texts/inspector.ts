@@ -52,6 +52,7 @@ export const inspectorTexts = {
     moreSettings: 'More settings',
     fewerSettings: 'Fewer settings',
     inputs: 'Inputs',
+    calls: 'Calls',
     typeValue: 'Connect a wire, or type a value',
     noSettings: 'This brick has no settings.',
     unknown: 'This brick is not available in this installation. It is saved unchanged, and you can move, copy or delete it.',

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { payListGraph, payListSettings, VAULT } from '../../workflow/compile/safe-calls.fixture'
 import type { Graph } from '../../workflow/graph/graph'
 import { payoutGraph, webhookGraph } from '../../workflow/upgrade/payout.fixture'
 import { bundleOf } from '../rehearse/record.fixture'
@@ -62,4 +63,17 @@ it.each(['feed-write', 'notify'])('warns before Only once is rearmed in front of
   }
   expect(stateWarnings(once('again'), once('once'))).toMatchObject([{ code: 'state_discarded', needsConfirmation: true }])
   expect(codesOf(once('once'), once('once'))).toEqual([])
+})
+
+it('warns before paid ids stop counting, but not about what the chain keeps', () => {
+  const paying = (settings = {}, id = 'pay', terms: Partial<DeploymentTerms> = {}) => {
+    const graph: Graph = JSON.parse(
+      JSON.stringify(payListGraph('https://own.test/', { ...payListSettings(), ...settings })).replaceAll('"pay"', `"${id}"`),
+    )
+    return version(graph, { targets: { [id]: [{ chain: 'eip155:31337', contract: 'safe' }] }, ...terms })
+  }
+  for (const change of [{ job: 'other' }, { safe: VAULT }, { chain: 'eip155:1' }, { idField: 'ref' }])
+    for (const id of ['pay', 'renamed']) expect(codesOf(paying(change, id, { stateFrom: 0 }), paying())).toEqual(['deduplication_changed'])
+  expect(codesOf(paying({ period: 'week', idField: 'item.id' }, 'renamed'), paying())).toEqual([])
+  expect(codesOf(paying({}, 'pay', { committee: { operators: [{ name: 'One', address }] } }), paying())).toEqual([])
 })

@@ -23,9 +23,9 @@ const problemsOf = (graph: Graph) => compile(graph, catalogue).diagnostics.map((
 /** Dry-runs a graph whose requests all get `body`, and whose chain read has the pinned outputs `read`. */
 async function run(graph: Graph, { body = null, read }: { body?: Json; read?: Record<string, string | number> } = {}) {
   const http = { request: async () => ({ status: 200, headers: {}, body: JSON.stringify(body), receivedAtMs: NOW_MS }) }
-  const pinned = read ? { ...graph, meta: { ...graph.meta, pins: { read } } } : graph
+  const given = { pins: read ? { read } : {} }
   const committee = { members: dryCommittee('safe', 4), rosterSize: 1000, seed: 'safe' }
-  const result = await dryRun({ graph: pinned, catalogue, ...committee, httpOf: () => http, clock: { nowMs: () => NOW_MS }, tick: () => 0 })
+  const result = await dryRun({ graph, given, catalogue, ...committee, httpOf: () => http, clock: { nowMs: () => NOW_MS }, tick: () => 0 })
   const brick = findBrick(catalogue, 'safe-calls', 1)
   const config = compile(graph, catalogue).compiled?.plan.steps.find(({ id }) => id === 'pay')?.config
   const reports = result.report?.slots.map(

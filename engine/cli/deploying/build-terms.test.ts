@@ -51,6 +51,12 @@ test('every template gets the terms that the deploy sheet would sign with the sh
   }
 })
 
+test('calls from a Safe get their target from the workflow', () => {
+  const { graph, bundle } = load('pay-list.json')
+  expect(termsFor([], { graph, bundle })).toMatchObject({ targets: { pay: [{ chain: LOCAL, contract: 'safe' }] }, chains: { [LOCAL]: {} } })
+  expect(() => termsFor(['--target', `pay=${LOCAL}/${ADDRESS}`], { graph, bundle })).toThrow('follows from the workflow’s settings')
+})
+
 test('an upgrade keeps the terms that are left out, except stateFrom', () => {
   const terms = termsFor([
     '--operator',

@@ -24,7 +24,10 @@ const SourcesWidget = lazyComponent(() => import('../../source/list/sources-widg
   fallback: <p className="h-24 font-medium text-ink-2 text-xs">{editorTexts.inspector.source.list}</p>,
 })
 
-const CallsWidget = lazyComponent(() => import('./calls/calls-widget').then((module) => module.CallsWidget), { rare: true })
+const CallsWidget = lazyComponent(() => import('./calls/calls-widget').then((module) => module.CallsWidget), {
+  rare: true,
+  fallback: <p className="h-24 font-medium text-ink-2 text-xs">{editorTexts.inspector.calls}</p>,
+})
 
 /** The closed set of widgets that a brick’s settings may name. */
 const WIDGETS: Record<Widget, ComponentType<WidgetProps>> = {

@@ -273,11 +273,11 @@ export const ownerCodes: CodeGroup = {
         'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or accept the loss of state in the deploy sheet or with --discard-state.',
     },
     deduplication_changed: {
-      title: 'The upgrade changes how duplicate messages are detected',
+      title: 'The upgrade changes how duplicates are detected',
       cause:
-        'The new version’s Webhook recognises duplicate messages in another way. A retry of a message that has already run starts a second run, and may repeat its calls.',
+        'The new version’s Webhook recognises duplicate messages in another way. A retry of a message that has already run starts a second run, and may repeat its calls. Or Safe calls gets another chain, Safe, job name or id, so paid items may be paid again.',
       remedy:
-        'Keep the Webhook’s settings, or upgrade once the queue is empty and the sender has stopped retrying. To upgrade, accept the change in the deploy sheet or with --discard-state.',
+        'Keep those settings, or upgrade once the queue is empty and the source no longer repeats earlier work. To upgrade, accept the change in the deploy sheet or with --discard-state.',
     },
     carry_unfit: {
       title: 'The state cannot be carried over',

@@ -20,17 +20,17 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
   })
   const jobOf = ({ chain, safe, job }: SettleAccount) => `${chain}/${safe}/${job}`
   return writes.flatMap(({ write, account }) => {
-    const error = (code: string, message: string): Diagnostic[] => [{ severity: 'error', code, node: write.node.id, message }]
+    const refuse = (code: string, message: string): Diagnostic[] => [{ severity: 'error', code, node: write.node.id, message }]
     const twin = writes.find((other) => other.write.node.id < write.node.id && jobOf(other.account) === jobOf(account))
     if (twin)
-      return error(
+      return refuse(
         'job_repeated',
         `${twin.write.node.id} uses the job “${account.jobName}” of this Safe too. Give each brick its own job name.`,
       )
     if (
       [account.safe, ...account.rules.map(({ to }) => to), ...account.calls.map(({ recipient }) => recipient)].includes(SAFE_CALLS_ADDRESS)
     )
-      return error('target_forbidden', `${SAFE_CALLS_ADDRESS} is the Safe module, so it cannot be the Safe, a contract or a recipient.`)
+      return refuse('target_forbidden', `${SAFE_CALLS_ADDRESS} is the Safe module, so it cannot be the Safe, a contract or a recipient.`)
     return account.ids || account.allowances.length === 0 ? [] : checkRepeats(write, nodes, invalid)
   })
 }

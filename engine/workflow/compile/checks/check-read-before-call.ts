@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { Graph } from '../../graph/graph'
 import { ownEntryOf } from '../../graph/of-node'
+import { accountOfNode } from '../accounts'
 import type { ResolvedNode } from '../resolve'
 import { nodesBefore } from './nodes-before'
 
@@ -14,7 +15,10 @@ export function checkReadBeforeCall(nodes: readonly ResolvedNode[], targets: Gra
   const hasMessages = bricks.some(({ trigger }) => trigger?.delivery)
   if (!hasMessages || !bricks.some(({ stateful }) => stateful) || bricks.some(({ state }) => state?.preventsRepeats)) return []
   const reads = nodes.flatMap((write) => {
-    const called = (ownEntryOf(targets, write.node.id) ?? []).flatMap(({ chain, contract }) => (contract === 'feed' ? [] : chain))
+    const account = accountOfNode(write)
+    const called = account
+      ? [account.chain]
+      : (ownEntryOf(targets, write.node.id) ?? []).flatMap(({ chain, contract }) => (contract === 'feed' ? [] : chain))
     return nodesBefore(write, nodes).filter(
       ({ brick, config }) => config && brick.source?.readsAtTrigger?.(config) && called.includes(String(config.chain)),
     )

@@ -1,7 +1,7 @@
 'use client'
 import type { ComponentType } from 'react'
+import * as z from 'zod'
 import { isJsonObject } from '@/bricks/kit/json/json-fields'
-import type { Json } from '@/engine/core'
 import { useFormEnvironment } from '../../form-environment'
 import { fieldsOf } from '../../schema-fields'
 import { WidgetFrame } from '../frame'
@@ -10,12 +10,14 @@ import { nameOf, shownValue, textOf, type WidgetProps } from '../widget'
 import { CallForm } from './call-form'
 import { callTexts as texts } from './texts'
 
+const callsSchema = z.array(z.record(z.string(), z.json()).catch({})).catch([])
+
 /** The ordered calls of a brick that uses a Safe, each with a small form. */
 export function CallsWidget(props: WidgetProps & { Inner: ComponentType<WidgetProps> }) {
   const { field, node, value, defaults, onChange, Inner } = props
   const { diagnostics, seen } = useFormEnvironment()
   const shown = shownValue(props)
-  const calls: Record<string, Json>[] = Array.isArray(shown) ? shown.map((call) => (isJsonObject(call) ? call : {})) : []
+  const calls = callsSchema.parse(shown)
   const [item] = Array.isArray(seen.inputs.items) ? seen.inputs.items : []
   const itemFields = node.config.forEach === true ? Object.keys(isJsonObject(item) ? item : {}) : undefined
   const title = nameOf(field)
