@@ -1,6 +1,7 @@
 import { withInnerIds } from '@/app/_graph/instances'
 import { type Brick, lacksRequiredSetting, readSettings } from '@/bricks/kit'
 import { chainName } from '@/bricks/kit/chains/chain-names'
+import { FAILURE_OUTPUTS } from '@/bricks/kit/definition/write-result'
 import { bypass, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
 import type { Compiled } from '../state/compiled'
 import { cardTexts } from '../texts/cards'
@@ -52,13 +53,14 @@ export function summariseGraph(
       const { node, port } = wire.from
       const source = steps.get(node)
       if (!source || source.brick.kind === 'trigger') continue
-      if (isCondition(source.phrase)) {
+      if (source.brick.kind === 'settle') own.push(texts.on(FAILURE_OUTPUTS.includes(port) ? 'failed' : 'delivered'))
+      else if (isCondition(source.phrase)) {
         if (isSignal(wire)) own.push(port === 'false' ? source.phrase.replace(/^\w+/, 'unless') : source.phrase)
         if (!seen.has(node)) earlier.push(conditionOf(source, seen.add(node)))
       } else if (isSignal(wire) && (signals.length > 1 || hasManySignals(node))) own.push(texts.on(port))
     }
     // Only a brick that merges signals has more than one.
-    return [...earlier, own.join(' or ')].filter(Boolean).join(' and ')
+    return [...earlier, [...new Set(own)].join(' or ')].filter(Boolean).join(' and ')
   }
 
   function describe(step: Step): string[] {

@@ -34,9 +34,11 @@ export interface AfterWrite {
   blocked: { step: string; fault: FaultData }[]
 }
 
-/** Returns the writes among a run’s reports that have steps after them. */
+/** Returns the writes among a run’s reports that an effect waits for. */
 export const awaitedWrites = ({ plan }: Pick<BundleContent, 'plan'>, reports: readonly { node: string }[]): string[] =>
-  [...new Set(plan.steps.flatMap(({ after }) => after ?? []))].filter((write) => reports.some(({ node }) => node === write))
+  [...new Set(plan.steps.flatMap(({ kind, after = [] }) => (kind === 'effect' ? after : [])))].filter((write) =>
+    reports.some(({ node }) => node === write),
+  )
 
 /** Returns the steps that get an effect row once a run is attested: its due effects, and the writes whose results it awaits. */
 export const effectRowsOf = (bundle: Bundle, { traces, reports }: { traces: Traces; reports: readonly { node: string }[] }): string[] => [

@@ -186,9 +186,11 @@ async function findAbortCause(deps: RuntimeDeps, loaded: PreparedRun, row: Attem
   const remedy = row.remedy || 'Start a new run.'
   const cause = (code: string, text: string): Cause => ({ code, message: joinSentences([row.detail, text]), remedy })
   if (deps.clock.nowMs() > dueMs + MAX_EFFECT_AGE_MS) return cause('effect_expired', 'The run is now too old for another attempt.')
-  if (row.tries === 0) return undefined
+  // A step after a write begins long after its run, so an admin may have stopped the deployment before its first attempt.
+  if (row.tries === 0 && !dependsOnWrite(loaded.bundle, row)) return undefined
   const deployment = await deps.store.deployment(loaded.run.deploymentId)
   if (deployment?.operatorStop) return cause('operator_stopped', 'Retries ended because an admin stopped the deployment.')
+  if (row.tries === 0) return undefined
   if (deployment?.status === 'closed') return cause('not_running', 'Retries ended because the deployment was closed.')
   const newer = await findSupersedingRun(deps, loaded, row.step)
   return newer === null
