@@ -17,7 +17,9 @@ import { type Acceptance, count, coversReceiver, originalRun, type Tally, type W
 const MAX_FRESHER_MS = 4_000
 
 /** Returns how often an order may be paid at one receiver: once, and once more for each loss of state that a new copy of it followed. */
-function allowedPayments({ stateLosses }: WebhookSubject, id: number, copies: readonly Acceptance[]): number {
+function allowedPayments({ stateLosses, workflow }: WebhookSubject, id: number, copies: readonly Acceptance[]): number {
+  // The chain remembers the ids that a Safe has paid.
+  if (workflow.safe) return 1
   const losses = stateLosses.filter(
     ({ orders, atMs, waiting }) => orders.has(id) && copies.some((one) => !one.repeated && (one.acceptedMs > atMs || waiting.has(one.run))),
   )

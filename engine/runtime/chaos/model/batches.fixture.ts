@@ -6,9 +6,10 @@ export const SCHEDULED_SEQUENCES = 17
 export const WEBHOOK_SEQUENCES = 12
 const ROUNDS = 10
 const WEBHOOK_WORKFLOWS = [
-  { payrolls: 1, hasDedupe: true },
+  // A Safe pays in place of the forwarder wherever the committee’s contracts allow that.
+  { payrolls: 1, hasDedupe: true, announces: true, prefersSafe: true },
   { payrolls: 2, hasDedupe: true },
-  { payrolls: 2, hasDedupe: false },
+  { payrolls: 2, hasDedupe: false, announces: true },
   { payrolls: 0, hasDedupe: false },
 ]
 

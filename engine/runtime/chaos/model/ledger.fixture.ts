@@ -67,7 +67,8 @@ export function originalRun(subject: WebhookSubject, { run }: ListedItem): Hex {
 /** Whether an item stands for the work at a receiver. A retry is for one receiver alone, even if it ends unsigned. */
 export function coversReceiver(subject: WebhookSubject, item: ListedItem, receiver: Hex): boolean {
   const own = item.receiver ?? subject.retries.get(item.run)?.receiver
-  return !own || own === receiver
+  // The receiver of a Safe’s call is the module.
+  return !own || own === receiver || subject.workflow.safe !== undefined
 }
 
 /** Counts the situations that the sequences have reached. */

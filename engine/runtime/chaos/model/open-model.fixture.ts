@@ -1,8 +1,11 @@
 import type { Hex } from 'viem'
 import { epochMs } from '../../../protocol/schedule/due'
 import { openCoordinator } from '../../member/coordinator.fixture'
+import { openSafe } from '../../testing/safe.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
+import { createRunningClock } from '../../testing/test-clock.fixture'
 import { account } from './accounting.fixture'
+import { createAnnouncements } from './announcements.fixture'
 import { CONFIRMATIONS, openModelChain } from './chain.fixture'
 import { openModelEngine } from './engine.fixture'
 import { count, type Tally, type WebhookSubject } from './ledger.fixture'
@@ -23,14 +26,21 @@ export interface Subjects {
 
 /** Opens an installation, and returns the moves of everyone who takes part in the model. */
 export async function openModel() {
-  const coordinator = await openCoordinator()
+  const clock = createRunningClock()
+  const announcements = createAnnouncements(clock.nowMs)
+  const coordinator = await openCoordinator({}, { clock, sources: announcements.http })
+  const safe = await openSafe(coordinator.installation.anvil.url)
   const tally: Tally = {}
   const chain = await openModelChain(coordinator)
   // The sequences skip several hours, which must not reach the next epoch.
   coordinator.clock.shiftWallClock(epochMs - (coordinator.clock.nowMs() % epochMs))
   const engine = await openModelEngine(coordinator, OPERATORS)
   const scheduler = createScheduler(engine, chain, coordinator.installation.source.origin)
-  const [outsider, send, owner] = [createOutsider(engine, chain), createSender(engine, tally), createWebhookOwner(engine, chain, tally)]
+  const [outsider, send, owner] = [
+    createOutsider(engine, chain),
+    createSender(engine, tally),
+    createWebhookOwner(engine, chain, tally, safe),
+  ]
 
   const signedRuns = async (subject: ScheduledSubject) => new Set((await outsider.collect(subject)).map(({ run }) => run))
 
@@ -91,7 +101,11 @@ export async function openModel() {
       const reports = webhooks.map(async (subject, at) => {
         const { deployment, committee, workflow, log } = subject
         const open = await owner.listItems(subject)
-        const faults = await account(chain, subject, open, counts)
+        const signed = workflow.announces ? await outsider.collect(subject) : []
+        const faults = [
+          ...(await account(chain, subject, open, counts)),
+          ...(await announcements.check(chain, subject, { signed, open }, counts)),
+        ]
         if (faults.length === 0) return []
         const workers = committee.committee ? 'nodes' : `simulated workers of generation ${committee.chains ? 2 : 1}`
         const runs = (await engine.store.runs({ deployment, limit: 1_000 })).toReversed()

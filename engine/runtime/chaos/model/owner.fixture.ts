@@ -1,6 +1,11 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
+import { forwarderAddress } from '../../../protocol/settle/addresses'
+import { accountOf } from '../../../workflow/compile/accounts'
+import { bundleOf } from '../../testing/installation.fixture'
+import type { TestSafe } from '../../testing/safe.fixture'
 import { type WebhookWorkflow, webhookGraph } from '../webhook-graphs.fixture'
 import { CHAIN, type ModelChain } from './chain.fixture'
 import type { ListedItem } from './database.fixture'
@@ -15,10 +20,12 @@ export interface WebhookKind {
   payrolls: number
   hasDedupe: boolean
   isDisturbed: boolean
+  announces?: boolean
+  prefersSafe?: boolean
 }
 
 /** Creates the owner of the webhook subjects. */
-export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally: Tally) {
+export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally: Tally, safe?: TestSafe) {
   const { clock, database } = engine
   let renames = 0
 
@@ -28,7 +35,7 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
   ) {
     const targets = workflow.isFeed
       ? [{ chain: CHAIN, contract: 'feed' as const }]
-      : receivers.map((contract) => ({ chain: CHAIN, contract }))
+      : receivers.map((contract) => ({ chain: CHAIN, contract: workflow.safe ? ('safe' as const) : contract }))
     return engine.deploy(owner, webhookGraph(workflow), { ...committee, targets: { [workflow.write]: targets } }, existing)
   }
 
@@ -100,12 +107,24 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
 
   return {
     listItems,
-    async create({ payrolls, hasDedupe, isDisturbed }: WebhookKind, committee: Partial<DeploymentTerms>): Promise<WebhookSubject> {
+    async create(
+      { payrolls, hasDedupe, isDisturbed, announces = false, prefersSafe }: WebhookKind,
+      committee: Partial<DeploymentTerms>,
+    ): Promise<WebhookSubject> {
       const receivers = await Promise.all(Array.from({ length: payrolls }, chain.placePayroll))
-      const workflow: WebhookWorkflow = { webhook: 'order', write: 'pay', isFeed: payrolls === 0, ...(hasDedupe && { dedupe: 'dedupe' }) }
+      const workflow: WebhookWorkflow = {
+        webhook: 'order',
+        write: 'pay',
+        isFeed: payrolls === 0,
+        announces,
+        ...(hasDedupe && { dedupe: 'dedupe' }),
+      }
+      if (safe && prefersSafe && committee.chains && receivers[0]) workflow.safe = { address: safe.address, payroll: receivers[0] }
       const parts = { owner: engine.createOwner(`webhook ${++renames}`), workflow, committee, receivers }
       const deployment = await deploy(parts)
       const { pay = [] } = (await engine.api().getDeployment(deployment)).targets
+      const account = accountOf(bundleOf(webhookGraph(workflow)).content, engine.deps().catalogue, 'pay')
+      if (account) await safe?.grant(account, forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment }))
       return {
         ...{
           ...parts,
@@ -113,7 +132,7 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
           isDisturbed,
           isPaused: false,
           payroll: receivers.at(-1),
-          receivers: pay.map(({ receiver }) => receiver),
+          receivers: account ? receivers : pay.map(({ receiver }) => receiver),
         },
         ...{ signed: [], accepted: [], stateLosses: [], dismissed: [], log: [] },
         ...{ retries: new Map(), listedRuns: new Set(), interrupted: new Set() },
