@@ -20,7 +20,13 @@ const SOURCES = {
   '0.8.24': ['keystone/KeystoneFeedsConsumer.sol'],
 }
 /** Safe publishes its contracts compiled. These paths are relative to its `build/artifacts/contracts`. */
-const SAFE_ARTIFACTS = ['Safe.sol/Safe.json', 'proxies/SafeProxyFactory.sol/SafeProxyFactory.json']
+const SAFE_ARTIFACTS = [
+  'Safe.sol/Safe.json',
+  'proxies/SafeProxyFactory.sol/SafeProxyFactory.json',
+  'libraries/MultiSendCallOnly.sol/MultiSendCallOnly.json',
+]
+/** The packages of Safe 1.5.0 and 1.4.1, each with the suffix that its contracts’ names get here. */
+const SAFE_PACKAGES = { 'safe-smart-account': '', 'safe-contracts': '141' }
 const PACKAGE_FILES = ['package.json', 'package-lock.json', '.npmrc']
 
 /** @param {string} dir */
@@ -51,12 +57,15 @@ function compile(dir, version, files) {
   })
 }
 
-/** Returns `[name, { abi, bytecode }]`. @param {string} dir @param {string} file */
-function readSafeArtifact(dir, file) {
-  const artifact = path.join(dir, 'node_modules/@safe-global/safe-smart-account/build/artifacts/contracts', file)
-  const { contractName, abi, bytecode } = JSON.parse(readFileSync(artifact, 'utf8'))
-  return [contractName, { abi, bytecode }]
-}
+/** Returns `[name, { abi, bytecode }]` for each of Safe’s contracts. @param {string} dir */
+const readSafeArtifacts = (dir) =>
+  Object.entries(SAFE_PACKAGES).flatMap(([name, suffix]) =>
+    SAFE_ARTIFACTS.map((file) => {
+      const artifact = path.join(dir, 'node_modules/@safe-global', name, 'build/artifacts/contracts', file)
+      const { contractName, abi, bytecode } = JSON.parse(readFileSync(artifact, 'utf8'))
+      return [contractName + suffix, { abi, bytecode }]
+    }),
+  )
 
 const hash = createHash('sha256')
 for (const file of [...PACKAGE_FILES, 'build.mjs']) hash.update(readFileSync(path.join(import.meta.dirname, file)))
@@ -69,7 +78,7 @@ if (!existsSync(result)) {
   try {
     install(dir)
     const contracts = Object.entries(SOURCES).flatMap(([version, files]) => compile(dir, version, files))
-    const safe = SAFE_ARTIFACTS.map((file) => readSafeArtifact(dir, file))
+    const safe = readSafeArtifacts(dir)
     writeFileSync(path.join(dir, 'result.json'), JSON.stringify(Object.fromEntries([...contracts, ...safe])))
     renameSync(path.join(dir, 'result.json'), result)
   } finally {

@@ -15,7 +15,10 @@ export type ConsumerName =
   | 'Operator'
   | 'VRFV2PlusConsumerExample'
 
-export type Consumers = Record<ConsumerName | 'Safe' | 'SafeProxyFactory', { abi: Abi; bytecode: Hex }>
+/** Safe’s contracts in version 1.5.0, and with the suffix in 1.4.1. */
+type SafeName = `${'Safe' | 'SafeProxyFactory' | 'MultiSendCallOnly'}${'' | '141'}`
+
+export type Consumers = Record<ConsumerName | SafeName, { abi: Abi; bytecode: Hex }>
 
 /**
  * Returns Chainlink’s example consumers, compiled from their unchanged sources, and Safe’s published multisig. The first call in a checkout
