@@ -1,6 +1,6 @@
 import { type Hex, keccak256 } from 'viem'
 import { describe, expect, test } from 'vitest'
-import { ANCHOR_ADDRESS, POOL_ADDRESS } from '@/engine/contracts/addresses.gen'
+import { ANCHOR_ADDRESS, POOL_ADDRESS, SAFE_CALLS_ADDRESS } from '@/engine/contracts/addresses.gen'
 import * as creation from '@/engine/contracts/bytecode.gen'
 import * as deployed from '@/engine/contracts/deployed.gen'
 import { handoverDigest, reportDigest, signerSetDigest } from '@/engine/protocol/attest/report-digest'
@@ -93,6 +93,11 @@ test.each([
     '0x055823e7db30ef43006b92bb8487f0605fea4a7923b637a4531d1d6c3f05edc5',
     '0xaced524641b11fb1ed850f9232688a4133e2fcc30197f906673969b004f1f702',
   ],
+  [
+    'safeCalls',
+    '0x45b71a2317e1de9b6608db895108f938061bc6fb5e2f86d26aa4c26cad9cd984',
+    '0x0b09918b022992afee6b02645f16382f334d78f7f28f33f4464b8068745fd10a',
+  ],
 ] as const)('the contract %s keeps its creation code and its runtime code', (name, creationHash, runtimeHash) => {
   expect(keccak256(creationCodes[`${name}Bytecode`])).toBe(creationHash)
   expect(keccak256(runtimeCodes[`${name}Deployed`].code)).toBe(runtimeHash)
@@ -141,6 +146,10 @@ test('pools keep their addresses and the digest for joining', () => {
   expect(POOL_ADDRESS).toBe('0xbfdba5dee3ad2537a4c1df304f78a33d3dadbf35')
   expect(poolAddress(10n ** 17n)).toBe('0x3f2249b73e35bbb42d20e4c09726cfb574f0e0d8')
   expect(joinDigest(join)).toBe('0x9959d15f8e584bc43bbd5eb5ef26e8575e69cf954a4ded2fe3ed2a968d9c3e62')
+})
+
+test('the Safe module keeps its address, under which it stores which ids are paid', () => {
+  expect(SAFE_CALLS_ADDRESS).toBe('0xd39d170e2df2e6766900d1004bd162b00f955c38')
 })
 
 test('routers and the randomness contracts keep their addresses', () => {
