@@ -1,5 +1,6 @@
 import { keccak256 } from 'viem'
 import { describe, expect, test } from 'vitest'
+import { encodeSafePayload } from '../../../bricks/kit/safe/payload'
 import { addressOfKey, recoverSigner, signDigest } from '../observe/signature'
 import { explainInvalidRetry, signersOfReport } from './check-retry'
 import { digestOfReport, withBigints } from './families'
@@ -54,6 +55,16 @@ describe('the target of a retry', () => {
   test('is the one in the old slot, or else the first with the same receiver', () => {
     expect(find(target, target)).toEqual({ node: 'call', slot: 257, targetIndex: 1, target })
     expect(find(target, { ...target, receiver: address('cc') }, target).slot).toBe(256)
+  })
+
+  test('is the brick of the same Safe and job, because all jobs share a receiver', () => {
+    const account = { chain: old.chain, safe: address('5a'), job: id('10') }
+    const payload = encodeSafePayload({ ...account, run: id('01'), rules: [], items: [] })
+    const findJob = (other) =>
+      requireRetryTarget({ content: { settlements: [{ node: 'call', slot: 1, account: other }] } }, { call: [target] }, { ...old, payload })
+    expect(findJob(account).node).toBe('call')
+    for (const change of [{ safe: address('5b') }, { job: id('11') }])
+      expect(() => findJob({ ...account, ...change })).toThrow('no longer calls')
   })
 
   test.each([{ feed: true }, { chain: 'eip155:2' }, { anchor: address('cc') }, { receiver: address('cc') }])(

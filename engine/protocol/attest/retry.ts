@@ -50,9 +50,12 @@ export function bundleOfRun(bundle: Bundle, run: { triggerKey: string }): Bundle
 export function requireRetryTarget(
   { content }: Bundle,
   targets: Readonly<Record<string, readonly ResolvedTarget[]>>,
-  { chain, anchor, report }: { chain: string; anchor: Hex; report: { receiver: Hex; slot: number } },
+  { chain, anchor, payload, report }: { chain: string; anchor: Hex; payload: Hex; report: { receiver: Hex; slot: number } },
 ): { node: string; slot: number; targetIndex: number; target: ResolvedTarget } {
+  // All Safe jobs share a receiver. Their payloads start with a selector, the Safe and the job.
+  const isOfJob = ({ safe, job }: { safe: Hex; job: Hex }) => payload.startsWith(safe.slice(2).padStart(64, '0') + job.slice(2), 10)
   const matches = content.settlements
+    .filter(({ account }) => !account || isOfJob(account))
     .flatMap(({ node, slot }) =>
       (ownEntryOf(targets, node) ?? []).map((target, targetIndex) => ({ node, slot: slot * 256 + targetIndex, targetIndex, target })),
     )

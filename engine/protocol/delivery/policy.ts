@@ -78,10 +78,12 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
   const writes = workflow.writes.map((write): WritePolicy => {
     const reason = reasonOf(write, workflow)
     const isTracked = trackers.some(({ outputs }) => outputs.includes(write.node))
+    // A later payment is no substitute for an earlier one.
+    const isPayment = content.settlements.some(({ node, account }) => account && node === write.node)
     return {
       ...{ ...write, reason, ...DELIVERY_RULES[reason] },
       commitsState: state === 'history' || state === 'guard' || isTracked || reason === 'filtered_feed',
-      isLatestValue: write.isFeed || (state === 'last_write' && traits.gated.has(write.node)),
+      isLatestValue: write.isFeed || (state === 'last_write' && traits.gated.has(write.node) && !isPayment),
       isRepeatedIfLost: write.isFeed && !traits.counted.has(write.node),
     }
   })

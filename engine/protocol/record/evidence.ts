@@ -38,6 +38,8 @@ import { runEndSchema } from './statuses'
 export const WRITTEN_BEFORE_RESTORE = 'written_before_restore'
 /** The status of an answer that was not sent, because another transaction had answered its request. */
 export const ALREADY_ANSWERED = 'already_answered'
+/** The status of a Safe’s batch that was not sent, because the ids of all its items had been used. */
+export const ALREADY_PAID = 'already_paid'
 
 const values = z.record(z.string(), z.record(z.string(), z.json()))
 

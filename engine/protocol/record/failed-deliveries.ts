@@ -25,6 +25,7 @@ export function foldFailedDeliveries(events: readonly RunEvent[]): FailedDeliver
     if (type === 'settlement.signed') targets.set(data.slot, { chain: data.chain, receiver: data.receiver })
     if (type === 'settlement.signed' || type === 'settlement.reorged') failed.delete(data.slot)
     if (type === 'settlement.skipped' && data.isRelayed) failed.delete(data.slot)
+    if (type === 'settlement.reviewed' && data.status === 'not_due') failed.delete(data.slot)
     if (type === 'run.reopened') for (const slot of data.slots) failed.delete(slot)
     if (type === 'settlement.failed') failed.set(data.slot, data)
     if (type === 'settlement.included' && !data.delivered) failed.set(data.slot, unexplained(data.slot, targets.get(data.slot)))

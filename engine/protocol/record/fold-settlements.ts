@@ -1,3 +1,4 @@
+import type { BatchReview } from './batch-review'
 import type { RunEvent, RunEventData } from './events'
 import type { InclusionView, SettlementFacts, SettlementView } from './run-facts'
 
@@ -85,3 +86,17 @@ export function foldSkippedReports(events: readonly RunEvent[]): RunEventData<'s
   }
   return [...skipped.values()]
 }
+
+/** Returns the newest review of each report to the Safe module. A new transaction or a reorg outdates it. */
+export function foldBatchReviews(events: readonly RunEvent[]): BatchReview[] {
+  const reviews = new Map<number, BatchReview>()
+  for (const { type, data } of events) {
+    if (type === 'settlement.reviewed') reviews.set(data.slot, data)
+    if (type === 'settlement.signed' || type === 'settlement.reorged') reviews.delete(data.slot)
+  }
+  return [...reviews.values()]
+}
+
+/** Returns the slots of the reports that are not sent, because other runs have paid all of their items. */
+export const foldOmittedSlots = (events: readonly RunEvent[]): number[] =>
+  foldBatchReviews(events).flatMap(({ slot, status }) => (status === 'not_due' ? slot : []))

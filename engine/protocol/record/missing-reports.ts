@@ -1,6 +1,6 @@
 import type { RunEvent } from './events'
 import { canResend, foldFailedDeliveries } from './failed-deliveries'
-import { foldSettlements, foldSkippedReports } from './fold-settlements'
+import { foldOmittedSlots, foldSettlements, foldSkippedReports } from './fold-settlements'
 
 /** Reports that a committee signed and that were not delivered when their run ended: they reverted, or reached no chain. */
 export interface MissingReports {
@@ -23,6 +23,7 @@ export function missingReports(events: readonly RunEvent[], validityMs: number):
     foldSettlements(events).flatMap((one) => (one.state === 'final' && one.inclusion?.delivered !== false ? [one.slot] : [])),
   )
   for (const { slot } of foldSkippedReports(events)) delivered.add(slot)
+  for (const slot of foldOmittedSlots(events)) delivered.add(slot)
   // The outcome is signed too, under a slot below 0.
   const signed = events.flatMap((event) => (event.type === 'attestation.received' && event.data.slot >= 0 ? [event.data.slot] : []))
   const lost = new Set(failures.flatMap((failure) => (canResend(failure) ? [] : failure.slot)))

@@ -14,7 +14,7 @@ import { hasNewerCall, originOfCall } from '../runs/call-origin'
 import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
+import { failureOf, isComplete, loadSlotResults, pollIntervalMs, type SlotResult } from '../runs/slot-results'
 import { isNextStateUndecided, loadStateUse } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { adoptDeliveries, hasQuorum } from './adopt-delivery'
@@ -31,12 +31,6 @@ const QUEUED_BACKOFF = 32
 /** The failures that do not depend on the receiver, so that a simulation says nothing about them. */
 const UNSENDABLE = new Set(['attestation_shortfall', 'call_not_repeated'])
 
-/** The shortest time between two checks of a report. Public RPC nodes are rate limited. */
-export function pollIntervalMs(deps: RuntimeDeps, { report: { chain } }: SlotResult): number {
-  const { local = false, blockTimeMs = 0 } = (deps.chains.get(chain) ?? deps.substrateChains.get(chain))?.settings ?? {}
-  return local ? 1_000 : Math.max(blockTimeMs, 5_000)
-}
-
 /**
  * Follows the undelivered reports of a run that has ended. It reopens the run if someone else has delivered one, or if one can be retried.
  * Returns the time of the next check in Unix ms, or null if nothing can change any more.
@@ -47,7 +41,7 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
   // Members may have signed any run that has an agreement.
   if (signed.length === 0 && !(await deps.store.agreement(run.id))) return null
   const outcome = await outcomeOf(deps, loaded)
-  const undelivered = (await loadSlotResults(deps, run.id, outcome.reports)).filter(({ state }) => state !== 'delivered')
+  const undelivered = (await loadSlotResults(deps, run.id, outcome.reports)).filter((slot) => !isComplete(slot))
   // This is read first. If a report has expired in a final block, the check below sees every delivery that can ever happen.
   const expiries = await Promise.all(undelivered.map((slot) => checkExpiry(deps, loaded, slot)))
   const { events, isWaiting, isIncomplete } = await checkUndelivered(deps, loaded, undelivered)

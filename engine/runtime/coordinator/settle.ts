@@ -1,5 +1,6 @@
 import type { RunChange } from '../../interfaces'
 import type { Attestation, Outcome } from '../../protocol/attest/attestation'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
 import { unrecordedSinceMs } from '../relayer/written-before-restore'
@@ -10,14 +11,15 @@ import { outcomeOf } from '../runs/outcome'
 import { policyOfRun, ruleOf } from '../runs/policy'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import { isReleasedOnceSigned } from '../runs/release'
-import { failureOf, loadSlotResults, type SlotResult } from '../runs/slot-results'
+import { loadReviewedSlots } from '../runs/safe/review-batches'
+import { failureOf, loadSlotResults, pollIntervalMs, type SlotResult } from '../runs/slot-results'
 import { loadStateUse, statesOf } from '../runs/state'
-import { checkUndelivered, pollIntervalMs } from './follow-reports'
+import { checkUndelivered } from './follow-reports'
 import { reportTimesOf } from './queued-start'
 
 /**
  * Step 6 of a run that has just been attested: moves it to `settling` and stores `change`, which holds the attestations. With a single
- * report, no effects and no restore to consider, its destination may store the settlement in the same transaction.
+ * report that is no Safe’s batch, no effects and no restore to consider, its destination may store the settlement in the same transaction.
  * Returns the run if `settle` must still be called, else null.
  */
 export async function settleAttested(
@@ -42,7 +44,13 @@ export async function settleAttested(
   // Sending may hang, or wait for a feed’s creation, and the next run must not wait for that.
   const isNextRunWaiting = nextRunAfter === 'signed' || nextRunAfter === 'mined'
   // Later runs need these signatures to prove their state, so the signatures are stored before an RPC node can see them.
-  if (!deliverImmediately || !isSimple || isNextRunWaiting || (await loadStateUse(deps, loaded, outcome)) === 'reserved') {
+  if (
+    !deliverImmediately ||
+    !isSimple ||
+    batchOf(report) ||
+    isNextRunWaiting ||
+    (await loadStateUse(deps, loaded, outcome)) === 'reserved'
+  ) {
     const isStored = await advanceRun(deps, { ...transition, run: run.id })
     return isStored ? { ...loaded, run: { ...run, status: 'settling', isReleased }, attestations } : null
   }
@@ -57,7 +65,7 @@ export async function settleAttested(
 export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<number | null> {
   const { id } = loaded.run
   const [outcome, attestations] = await Promise.all([outcomeOf(deps, loaded), loaded.attestations ?? deps.store.attestations(id)])
-  const before = await loadSlotResults(deps, id, outcome.reports)
+  const before = await loadReviewedSlots(deps, loaded, outcome.reports, 'unsent')
   const unsent = before.filter(({ state }) => state === 'unsent')
   const deliver = (chain: string) => {
     const slots = unsent.filter(({ report }) => report.chain === chain)

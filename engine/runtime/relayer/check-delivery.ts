@@ -97,7 +97,7 @@ export async function confirmRevert(
       retry: true,
     })
   if (failure !== true) throw new DeliveryReverts(failure)
-  throw new DeliveryReverts(await describeFailedDelivery(chain, loaded, report, { sent: false, blocks: ['pending', 'latest'] }))
+  throw new DeliveryReverts(await describeFailedDelivery(deps, chain, loaded, report, { sent: false, blocks: ['pending', 'latest'] }))
 }
 
 /** Whether the receiver fails in a call of the anchor’s `settle` or `redeliver`. Null if the node cannot answer, or the anchor itself reverts. */

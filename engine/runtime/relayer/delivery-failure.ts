@@ -1,5 +1,5 @@
 import { isAddressEqual } from 'viem'
-import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
+import { ANCHOR_ADDRESS, SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
 import type { CallBlock, Chain } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
@@ -10,8 +10,12 @@ import { explainFeedWriter } from '../../protocol/settle/explain-feed-writer'
 import { explainRevert } from '../../protocol/settle/explain-revert'
 import { MAX_TRANSACTION_GAS } from '../../protocol/settle/gas'
 import type { Revert } from '../../protocol/settle/revert'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
+import { explainBatchRevert } from '../../protocol/settle/safe-batch/explain'
 import { ownEntryOf } from '../../workflow/graph/of-node'
+import type { RuntimeDeps } from '../deps'
 import type { PreparedRun } from '../runs/load'
+import { loadBatchNames } from '../runs/safe/batch-names'
 import { explainGroupRefusal } from './feed-group'
 import { discardGroupGas } from './group-gas'
 import { measureFeedWrite } from './measure-feed-write'
@@ -25,14 +29,16 @@ const OUT_OF_GAS: Revert = { kind: 'out_of_gas', reason: 'out of gas', data: '0x
 
 /**
  * Describes a delivery that is known to fail. The forwarder copies no return data, so the reason comes from simulating the receiver’s call
- * at each of `blocks` in turn, until it reverts. Never throws: a node that cannot answer only leaves the reason unknown.
+ * at each of `blocks` in turn, until it reverts. A node that cannot answer only leaves the reason unknown.
  */
 export async function describeFailedDelivery(
+  deps: RuntimeDeps,
   chain: Chain,
-  { run, bundle, terms }: PreparedRun,
+  loaded: PreparedRun,
   slotReport: SlotReport,
   { sent, blocks }: { sent: boolean; blocks: readonly CallBlock[] },
 ): Promise<FailedDelivery> {
+  const { run, bundle, terms } = loaded
   const { slot, node, targetIndex, anchor, receiver, payload, report, feeds } = slotReport
   const { deployment } = report
   const isMovableFeed = await writesMovableFeed(chain, run.prepared, slotReport).catch(() => false)
@@ -42,6 +48,8 @@ export async function describeFailedDelivery(
   const target = run.prepared.targets[node]?.[targetIndex]
   const revert = await findRevert(chain, delivery, blocks, target?.feed === true && !isMovableFeed && !feeds)
   const failure = { slot, chain: chain.settings.id, receiver, sent, revert }
+  const batch = batchOf(slotReport)
+  if (batch) return { ...failure, ...explainBatchRevert(revert, batch, await loadBatchNames(deps, loaded, slot), chain.settings.name) }
   const refusal = feeds && (await explainGroupRefusal(chain, terms, slotReport).catch(() => null))
   if (refusal) return { ...failure, ...refusal }
   if (target?.gasPerFeed && (revert.kind === 'out_of_gas' || revert.kind === 'unknown')) discardGroupGas(chain)
@@ -138,6 +146,6 @@ export function describeGasAboveCap(
     message: `The call to ${receiver} must be given ${gas} gas, which is more than a transaction on ${name} can provide.`,
     remedy: feeds
       ? `Deploy a new version with fewer feeds, or a lower deliveryMultiplier for ${name} in its terms.`
-      : `Lower “Gas limit” of Contract write, ${lowerMultiplierHint}. On Ethereum their product must stay below ${cap} (EIP-7825).`,
+      : `Lower “Gas limit” of ${receiver === SAFE_CALLS_ADDRESS ? 'the calls or their number' : 'Contract write'}, ${lowerMultiplierHint}. On Ethereum their product must stay below ${cap} (EIP-7825).`,
   }
 }

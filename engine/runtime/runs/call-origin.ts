@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../interfaces'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
+import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedVersion, loadVersion } from './load'
@@ -15,7 +16,8 @@ interface WriteName {
 export const namedWritesOf = (catalogue: RuntimeDeps['catalogue'], version: Pick<LoadedVersion, 'bundle' | 'terms'>) =>
   policyOfVersion(catalogue, version).writes.map((write) => {
     const contract = ownEntryOf(version.terms.targets, write.node)?.[write.slot % 256]?.contract
-    return { ...write, target: `${write.chain}/${contract?.toLowerCase()}` }
+    const account = version.bundle.content.settlements.find(({ node }) => node === write.node)?.account
+    return { ...write, target: account ? jobKeyOf(account) : `${write.chain}/${contract?.toLowerCase()}` }
   })
 
 /** Returns those of a version’s writes that continue `old`. If its brick was renamed or replaced, any write to its target may do so. */

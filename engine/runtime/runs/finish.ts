@@ -89,8 +89,8 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
   const stored = await withoutLateState(deps, loaded, outcome)
   const blockedFeeds = blockedFeedsAfter(loaded.bundle, outcome, slots)
   if (slots.every(isComplete)) {
-    const ended = delivered.length === 0 ? { ...outcome, kind: 'skip' as const, reason: NOTHING_SENT } : outcome
-    const result = { ...ended, ...stored, ...settledReason(ended, slots), blockedFeeds }
+    const ended = delivered.length === 0 ? { ...stored, kind: 'skip' as const, reason: NOTHING_SENT } : stored
+    const result = { ...outcome, ...ended, ...settledReason(ended, slots), blockedFeeds }
     return finishEffects(deps, { loaded, outcome, slots, why: outcome }, result)
   }
   const policy = policyOfRun(deps.catalogue, loaded)

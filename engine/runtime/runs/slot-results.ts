@@ -1,19 +1,22 @@
 import type { SettlementRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { writesOf } from '../../protocol/attest/group-writes'
+import type { BatchReview } from '../../protocol/record/batch-review'
 import type { RunEventData } from '../../protocol/record/events'
 import { type FailedDelivery, foldFailedDeliveries } from '../../protocol/record/failed-deliveries'
-import { foldSkippedReports } from '../../protocol/record/fold-settlements'
+import { foldBatchReviews, foldSkippedReports } from '../../protocol/record/fold-settlements'
 import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import type { RuntimeDeps } from '../deps'
 
 /**
  * How far one report of a run has come. `unsent`: it needs a transaction. `pending`: its transaction is not final. `failed`: its receiver
  * reverted. `expired`: it can no longer reach its chain. A report that was `delivered` without a transaction has a `note` that says why.
- * A `pending` one has a `failure` if its receiver reverted in a block that is not final.
+ * A `pending` one has a `failure` if its receiver reverted in a block that is not final. `not_due`: other runs have paid all of its items
+ * in final blocks, so it is never sent. Until those are final it is `pending`.
  */
-export type SlotResult = { report: SlotReport; settlement: SettlementRecord | undefined } & (
-  | { state: 'unsent' | 'expired' }
+export type SlotResult = { report: SlotReport; settlement: SettlementRecord | undefined; review?: BatchReview } & (
+  | { state: 'unsent' | 'expired' | 'not_due' }
   | { state: 'pending'; failure?: FailedDelivery }
   | { state: 'delivered'; note?: string; unwritten?: UnwrittenFeed[] | undefined }
   | { state: 'failed'; failure: FailedDelivery }
@@ -22,12 +25,32 @@ export type SlotResult = { report: SlotReport; settlement: SettlementRecord | un
 /** Returns why a report’s receiver reverted, if it did. */
 export const failureOf = (slot: SlotResult): FailedDelivery | undefined => ('failure' in slot ? slot.failure : undefined)
 
+/** Whether a report needs nothing more. */
+export const isComplete = ({ state }: Pick<SlotResult, 'state'>): boolean => state === 'delivered' || state === 'not_due'
+
+/** The shortest time between two checks of a report. Public RPC nodes are rate limited. */
+export function pollIntervalMs(deps: RuntimeDeps, { report: { chain } }: SlotResult): number {
+  const { local = false, blockTimeMs = 0 } = (deps.chains.get(chain) ?? deps.substrateChains.get(chain))?.settings ?? {}
+  return local ? 1_000 : Math.max(blockTimeMs, 5_000)
+}
+
 /**
  * Returns the result of each write of a report, of which a group’s report has several. A feed may have rejected its value, or ignored it
- * because it held a newer one.
+ * because it held a newer one. A complete batch has failed if an item was not paid as it lists it.
  */
 export function writeResultsOf(slot: SlotResult): (SlotResult & { isIgnored: boolean })[] {
-  const { settlement } = slot
+  const { settlement, review } = slot
+  if (review?.mismatch && isComplete(slot)) {
+    const { report } = slot
+    const failure = {
+      slot: report.slot,
+      chain: report.chain,
+      receiver: report.receiver,
+      sent: settlement !== undefined,
+      ...review.mismatch,
+    }
+    return [{ report, settlement, review, state: 'failed', failure, isIgnored: false }]
+  }
   if (!slot.report.feeds) return [{ ...slot, isIgnored: settlement?.superseded === true }]
   const unwritten = slot.state === 'delivered' ? (slot.unwritten ?? settlement?.unwritten) : undefined
   return writesOf(slot.report).map((report) => {
@@ -38,7 +61,7 @@ export function writeResultsOf(slot: SlotResult): (SlotResult & { isIgnored: boo
   })
 }
 
-/** Loads the result of each of a run’s reports. The run’s events are only read if a report is neither pending nor delivered. */
+/** Loads the result of each of a run’s reports. Its events are only read for a batch, or a report that is neither pending nor delivered. */
 export async function loadSlotResults(
   { store, clock }: Pick<RuntimeDeps, 'store' | 'clock'>,
   run: SettlementRecord['run'],
@@ -50,10 +73,11 @@ export async function loadSlotResults(
     const settlement = settlements.find(({ slot }) => slot === report.slot)
     return { report, settlement, state: settlement && progressOf(settlement) }
   })
-  const events = slots.every(({ state }) => state !== undefined) ? [] : await store.events(run, 0)
+  const events = slots.every(({ state, report }) => state !== undefined && !batchOf(report)) ? [] : await store.events(run, 0)
   const failures = foldFailedDeliveries(events)
   const skipped = foldSkippedReports(events)
-  return slots.map(({ report, settlement, state }): SlotResult => {
+  const reviews = foldBatchReviews(events)
+  function resultOf({ report, settlement, state }: (typeof slots)[number], review: BatchReview | undefined): SlotResult {
     if (state) return { report, settlement, state }
     const skipEvent = skipped.find(({ slot }) => slot === report.slot)
     const failure = failures.find(({ slot }) => slot === report.slot)
@@ -70,8 +94,14 @@ export async function loadSlotResults(
         unwritten: skipEvent.unwritten,
         note: describeSkippedReport(skipEvent, settlement !== undefined),
       }
+    if (review?.status === 'deferred') return { report, settlement, state: 'pending' }
+    if (review?.status === 'not_due') return { report, settlement, state: 'not_due' }
     if (failure) return { report, settlement, state: 'failed', failure }
     return { report, settlement, state: isExpired ? 'expired' : 'unsent' }
+  }
+  return slots.map((slot) => {
+    const review = reviews.find((one) => one.slot === slot.report.slot)
+    return { ...resultOf(slot, review), ...(review && { review }) }
   })
 }
 

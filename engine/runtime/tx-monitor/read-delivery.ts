@@ -79,7 +79,7 @@ async function explainMinedFailure(deps: RuntimeDeps, chain: Chain, settlement: 
   // The call ran between the end of the previous block and the end of its own, and either state may hold the cause.
   const previous = await chain.block(blockNumber - 1n).catch(() => null)
   const blocks = [{ hash: blockHash }, ...(previous ? [previous] : []), 'latest' as const]
-  return describeFailedDelivery(chain, found.loaded, found.report, { sent: true, blocks })
+  return describeFailedDelivery(deps, chain, found.loaded, found.report, { sent: true, blocks })
 }
 
 /**

@@ -15,6 +15,7 @@ import { evidenceNeedsOf } from '../../protocol/deploy/features'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
 import {
   ALREADY_ANSWERED,
+  ALREADY_PAID,
   type DrawnCommittee,
   type Evidence,
   evidenceSchema,
@@ -24,7 +25,7 @@ import {
 } from '../../protocol/record/evidence'
 import { participantsOf } from '../../protocol/record/evidence-members'
 import { unsignedPartOf } from '../../protocol/record/evidence-unsigned'
-import { foldSkippedReports } from '../../protocol/record/fold-settlements'
+import { foldBatchReviews, foldSkippedReports } from '../../protocol/record/fold-settlements'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { joinRuntimes } from '../../protocol/record/runtimes'
 import { runEndSchema } from '../../protocol/record/statuses'
@@ -194,12 +195,17 @@ async function loadWholeRun({ store }: CaseDeps, id: Hex) {
   return run
 }
 
-/** Lists the reports that another transaction delivered, or made unnecessary: a feed write before a restore, or another answer. */
+/** Lists the reports that another transaction delivered, or made unnecessary: a feed write before a restore, an answer or a payment. */
 async function skippedSettlements({ store }: CaseDeps, run: Hex) {
-  return foldSkippedReports(await store.events(run, 0)).map(({ slot, chain, hash, isAnswered, isRelayed }) => {
+  const events = await store.events(run, 0)
+  const skipped = foldSkippedReports(events).map(({ slot, chain, hash, isAnswered, isRelayed }) => {
     const status = isRelayed ? 'final' : isAnswered ? ALREADY_ANSWERED : WRITTEN_BEFORE_RESTORE
-    return { slot, chain, status, txHash: hash || null, blockNumber: null, blockHash: null }
+    return { slot, chain, status, txHash: hash || null }
   })
+  const paid = foldBatchReviews(events).flatMap(({ slot, chain, status }) =>
+    status === 'not_due' ? { slot, chain, status: ALREADY_PAID, txHash: null } : [],
+  )
+  return [...skipped, ...paid].map((settlement) => ({ ...settlement, blockNumber: null, blockHash: null }))
 }
 
 async function drawnCommittee(deps: CaseDeps, run: RunRecord, prepared: Prepared, terms: DeploymentTerms): Promise<DrawnCommittee> {

@@ -9,6 +9,7 @@ import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { recoveredRetryInput } from '../recovery/calls/recovered-retry'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
@@ -18,6 +19,7 @@ import { availableSupport } from '../runs/node-presence'
 import { outcomeOf } from '../runs/outcome'
 import { policyOfVersion } from '../runs/policy'
 import { findRetryConflict } from '../runs/retry-conflict'
+import { hasOtherRules } from '../runs/safe/read-module'
 import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
@@ -68,7 +70,18 @@ export async function planRetry(
     if (old) await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
+  await checkRules(deps, input)
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
+}
+
+/** A call can be signed again only once, so that is not spent on a batch that the Safe would refuse. */
+async function checkRules({ chains }: ActDeps, { chain: id, payload, report: { receiver } }: RetryInput): Promise<void> {
+  const [chain, batch] = [chains.get(id), batchOf({ receiver, payload })]
+  if (chain && batch && (await hasOtherRules(chain, batch)))
+    throw refused(
+      'The Safe has granted this job other rules than the call was signed with, so it would fail again.',
+      'If the setup file is still to be executed, do that first. If an upgrade has changed the rules, have the newest version do the work, by listing its items or sending its message again.',
+    )
 }
 
 /** A call that was recovered from nodes has no `old` run with a committee and an outcome. */

@@ -38,6 +38,34 @@ export const settlementCodes: CodeGroup = {
       remedy:
         'The next run can write the feed. If the value came from a message, check the feed, and send the message again if it is still needed.',
     },
+    safe_not_granted: {
+      title: 'The Safe does not permit these calls',
+      cause:
+        'The Safe module is missing or not enabled, or the job is not granted to this deployment with the rules of the run’s version. A freeze, a move and a new version with other calls all have this effect.',
+      remedy: 'Download the setup file from the deployment’s page, and execute it in the Safe’s Transaction Builder.',
+    },
+    safe_over_allowance: {
+      title: 'A payment exceeds the allowance',
+      cause: 'The run’s payments add up to more than is left in the current period, so none of them was made.',
+      remedy: 'Check the amounts. Wait until the allowance refills, or raise it in the brick and execute the new setup file.',
+    },
+    safe_short_of_funds: {
+      title: 'The Safe cannot cover a payment',
+      cause: 'The run’s payments add up to more than the Safe holds, so none of them was made.',
+      remedy: 'Send funds to the Safe. Then choose Send again, or have the call signed again once it has expired.',
+    },
+    safe_call_failed: {
+      title: 'A call from the Safe failed',
+      cause: 'A target reverted, a recipient refused coins, or a token returned false. All other calls of the run were undone.',
+      remedy:
+        'The message names the item and the call. Fix the cause, or filter the item out with List. Before you pay an item by hand, have the Safe call markDone for it, so that no later run pays it again.',
+    },
+    safe_items_differ: {
+      title: 'An item was not paid as listed',
+      cause:
+        'Its id had been used with another recipient, amount or argument, and an id is paid only once. After a restore, a repeated run may also list items that its delivered report did not have.',
+      remedy: 'Find the earlier payment in the Safe’s history, and list anything that is still owed under a new id.',
+    },
     group_frozen: {
       title: 'The feed group is frozen',
       cause:

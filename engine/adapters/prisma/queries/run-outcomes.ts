@@ -37,7 +37,7 @@ const SUSPECT_RUNS = Prisma.sql`select * from (
       where turn is null or (select true from open_item where run_id = newest.id and closed_ms is null limit 1)) suspect
   where version = d.version`
 
-/** The signed reports of those runs that no transaction has delivered. A report that was never sent has only its signatures. */
+/** The signed reports of those runs that no transaction has delivered, and that are still needed. An unsent one has only its signatures. */
 const UNDELIVERED = Prisma.sql`select r.*, signed.slot,
     least(r.ended_ms, case s.status when 'abandoned' then s.updated_ms else s.valid_until_ms end, e.failed_ms) as lost_ms
   from (${SUSPECT_RUNS}) r
@@ -45,7 +45,9 @@ const UNDELIVERED = Prisma.sql`select r.*, signed.slot,
   left join lateral (select * from settlement where run_id = r.id and slot = signed.slot limit 1) s on true
   cross join lateral (select bool_or(type = 'settlement.skipped') as is_skipped, max(at_ms) as failed_ms from event
     where run_id = r.id and type in ('settlement.skipped', 'settlement.failed') and data->'slot' = to_jsonb(signed.slot)) e
-  where s.delivered is not true and e.is_skipped is not true`
+  where s.delivered is not true and e.is_skipped is not true and ((select data->>'status' from event
+    where run_id = r.id and type = 'settlement.reviewed' and data->'slot' = to_jsonb(signed.slot) order by seq desc limit 1)
+    in ('deferred', 'not_due')) is not true`
 
 /** For each slot of those reports, the newest run since then that has delivered it. */
 const NEWEST_DELIVERIES = Prisma.sql`select u.slot, w.number, w.created_ms

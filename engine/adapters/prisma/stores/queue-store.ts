@@ -33,6 +33,8 @@ export interface QueueStore {
   unconcludedRuns(deployment: Hex, version: number, sinceMs: number): Promise<Hex[]>
   /** Returns whether an item may be signed again and how it was closed, or null if the run has no item for that slot. */
   itemState(run: Hex, slot: number): Promise<{ canRetry: boolean; closedAs: string | null; remedy: string } | null>
+  /** Returns the keys of a deployment’s open items that start with `prefix`. */
+  openItemKeys(deployment: Hex, prefix: string): Promise<string[]>
   /** Stores a run that has already ended, whatever the deployment’s status. */
   recordRun(run: NewRun): Promise<void>
 }
@@ -123,6 +125,10 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
   },
   itemState: (runId, slot) =>
     db.openItem.findUnique({ where: { runId_slot: { runId, slot } }, select: { canRetry: true, closedAs: true, remedy: true } }),
+  async openItemKeys(deploymentId, prefix) {
+    const where = { deploymentId, closedMs: null, key: { startsWith: prefix } }
+    return (await db.openItem.findMany({ where, select: { key: true } })).flatMap(({ key }) => key ?? [])
+  },
   async recordRun(run) {
     await db.$transaction((tx) => createRunIn(tx, run))
   },

@@ -8,8 +8,15 @@ import type { StepTrace } from '../../../protocol/evaluate/trace'
 import { openRecording } from '../../../protocol/observe/exchanges'
 import { observe } from '../../../protocol/observe/observe'
 import { isOnBasis } from '../../../protocol/offences/judge-agreement'
-import { ALREADY_ANSWERED, type Evidence, isSecondGeneration, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
+import {
+  ALREADY_ANSWERED,
+  ALREADY_PAID,
+  type Evidence,
+  isSecondGeneration,
+  WRITTEN_BEFORE_RESTORE,
+} from '../../../protocol/record/evidence'
 import { labelIn, operatorsIn } from '../../../protocol/record/evidence-members'
+import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
 import { underRulesOf } from './past-rules'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference } from './replay'
@@ -183,7 +190,8 @@ export async function checkReports(replay: Replay): Promise<string> {
     assertEqual(`reports.${index}`, [found.slot, found.node, found.chain, found.anchor], [rest.slot, rest.node, rest.chain, rest.anchor])
   }
   const { end } = evidence.run
-  const kind = end === null ? undefined : KIND_OF_END[end]
+  const isAllPaid = tail.reports.length > 0 && tail.reports.every((report) => isAlreadyPaid(evidence, report))
+  const kind = end === null || (end === 'skipped' && isAllPaid) ? undefined : KIND_OF_END[end]
   if (kind && kind !== tail.kind) throwDifference(`The file states that the run is ${end}, but its observations give: ${tail.reason}.`)
   checkSettlements(replay, tail)
   if (evidence.reports.length !== tail.reports.length)
@@ -191,6 +199,10 @@ export async function checkReports(replay: Replay): Promise<string> {
   keepWarnings(replay, [tail.traces], 0)
   return tail.reports.length === 0 ? tail.reason : tail.reports.map(({ digest }) => digest).join(', ')
 }
+
+/** Whether the file states that a report was not needed, which is only possible for a batch whose items have ids. */
+const isAlreadyPaid = ({ settlements }: Evidence, report: TailResult['reports'][number]): boolean =>
+  isKeyed(batchOf(report)) && settlements.some(({ slot, status }) => slot === report.slot && status === ALREADY_PAID)
 
 /**
  * A replay does not read the chain, so this only checks that the settlements belong to the run’s reports, and that their number fits how
@@ -204,7 +216,13 @@ function checkSettlements({ evidence, bundle }: Replay, { reports }: TailResult)
     if (!report) throwDifference(`The settlement of slot ${slot} matches no report.`)
     assertEqual(`The chain of the settlement of slot ${slot}`, chain, report?.chain ?? null)
     const isAnswered = status === ALREADY_ANSWERED && bundle.content.settlements.some(({ node, answer }) => answer && node === report?.node)
-    if (status === 'final' || isAnswered || (status === WRITTEN_BEFORE_RESTORE && isSecondGeneration(evidence))) settledSlots.add(slot)
+    if (
+      status === 'final' ||
+      isAnswered ||
+      isAlreadyPaid(evidence, report) ||
+      (status === WRITTEN_BEFORE_RESTORE && isSecondGeneration(evidence))
+    )
+      settledSlots.add(slot)
   }
   const needed = run.end === 'settled' ? reports.length : run.end === 'partly_settled' ? Math.min(reports.length, 1) : 0
   if (settledSlots.size < needed)

@@ -1,7 +1,7 @@
 import { familyOf } from '../../../../bricks/kit/chains/chain-id'
 import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
 import type { Operator } from '../../../protocol/deploy/act'
-import { ALREADY_ANSWERED, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
+import { ALREADY_ANSWERED, ALREADY_PAID, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
 import { operatorsIn } from '../../../protocol/record/evidence-members'
 import type { Replay } from './replay'
 
@@ -29,7 +29,8 @@ const LIMITS = { evm: signerSetCaveat, substrate: proxyCaveat }
 const RESTORED =
   'A report of this file was not sent. The installation states that the run had written that feed before a restore, with a report that the file does not contain.'
 const ANSWERED = 'The answer in this file was not delivered. The installation states that another transaction had answered the request.'
-const UNSENT = { [WRITTEN_BEFORE_RESTORE]: RESTORED, [ALREADY_ANSWERED]: ANSWERED }
+const PAID = 'The Safe’s calls in this file were not made. The installation states that the ids of all their items had been used before.'
+const UNSENT = { [WRITTEN_BEFORE_RESTORE]: RESTORED, [ALREADY_ANSWERED]: ANSWERED, [ALREADY_PAID]: PAID }
 const NAMES = 'The owner chose the names. Compare each address with the one that its operator has published.'
 const OMITTED = 'The installation chooses what the file includes, so a missing signature does not prove that an operator failed.'
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { makeEvidence } from '../../../analysis/dry-run/evidence.fixture'
 import { anchorAbi, feedGroupAbi, phatFeedAbi } from '../../../contracts/abi.gen'
 import { anchorBytecode, feedGroupBytecode, phatFeedBytecode } from '../../../contracts/bytecode.gen'
-import { feedDeployed, feedGroupDeployed, phatFeedDeployed } from '../../../contracts/deployed.gen'
+import { feedDeployed, feedGroupDeployed, phatFeedDeployed, safeCallsDeployed } from '../../../contracts/deployed.gen'
 import { addressesOf, committeeOf, freshId } from '../../../contracts/lab.fixture'
 import { encodeGroupWrite } from '../../../protocol/attest/group-call'
 import { deploymentSaltOf } from '../../../protocol/deploy/deployment-id'
@@ -109,6 +109,7 @@ test('the released code that one key writes fails, and its description cannot fo
 test('imitations of a feed, a group and an anchor fail', async () => {
   expect(await inspect(await lab.withCode(`${feedDeployed.code}00`))).toMatchObject({ exit: 1, code: 'foreign', feed: null })
   expect(await inspect(key)).toMatchObject({ exit: 1, code: 'none' })
+  expect(await inspect(await lab.withCode(safeCallsDeployed.code))).toMatchObject({ exit: 1, code: 'safe_module' })
   const group = await lab.withCode(`${feedGroupDeployed.code}00`)
   expect(await inspect(await lab.createFeed(group))).toMatchObject({ exit: 1, feed: { group: null, writer: { kind: 'contract' } } })
   const anchor = await lab.deploy(anchorAbi, anchorBytecode)

@@ -77,7 +77,7 @@ export const inspectionSchema = z.object({
   chain: z.string(),
   address,
   block: z.object({ number: z.number(), timeMs: z.number() }),
-  code: z.enum(['feed', 'group', 'foreign', 'none']),
+  code: z.enum(['feed', 'group', 'safe_module', 'foreign', 'none']),
   feed: feedSchema.nullable(),
   /** Null without evidence that belongs to the feed. */
   terms: termsSchema.nullable(),

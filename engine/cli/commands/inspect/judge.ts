@@ -8,6 +8,7 @@ const MORE_HISTORY = 'Add --evidence, or use a node that keeps its history and a
 export const NOT_A_FEED = {
   none: 'There is no contract at this address. Check the address and the chain. A feed is created with its first value.',
   group: 'This is a feed group. Inspect one of its feeds instead.',
+  safe_module: 'This is the Safe module of Safe calls, and not a feed. A deployment’s page shows what its Safe has granted.',
   foreign: 'This is not a Phat Bricks feed: its code differs from the released ones. Nothing is known about who can write to it.',
 }
 

@@ -3,13 +3,19 @@ import { matchesCode } from '../../../adapters/evm/deploy'
 import { isRevert } from '../../../adapters/evm/reverts'
 import { readRpcError } from '../../../adapters/evm/rpc/rpc'
 import { feedAbi, feedGroupAbi, phatFeedAbi } from '../../../contracts/abi.gen'
-import { feedDeployed, feedGroupDeployed, phatFeedDeployed } from '../../../contracts/deployed.gen'
+import { feedDeployed, feedGroupDeployed, phatFeedDeployed, safeCallsDeployed } from '../../../contracts/deployed.gen'
 import { type ChainReader, lower, readCode } from './chain-reader'
 import type { Control, InspectedFeed, Inspection } from './inspection'
 import { readAccount } from './read-account'
 
 /** `MOVE_OPEN_S` of Movable.sol. */
 const MOVE_OPEN_MS = 7 * 86_400_000
+
+const OTHER_CODES = new Map<Hex, Inspection['code']>([
+  ['0x', 'none'],
+  [feedGroupDeployed.code, 'group'],
+  [safeCallsDeployed.code, 'safe_module'],
+])
 
 /** What the state of a feed and of its group shows, without any history. */
 export type FeedState = Omit<InspectedFeed, 'writer'> & { writer: Address }
@@ -18,8 +24,7 @@ export type FeedState = Omit<InspectedFeed, 'writer'> & { writer: Address }
 export async function readContracts(reader: ChainReader, address: Address): Promise<{ code: Inspection['code']; feed: FeedState | null }> {
   const { client, blockNumber } = reader
   const code = await readCode(reader, address)
-  if (code !== feedDeployed.code && !matchesCode(code, phatFeedDeployed))
-    return { code: code === '0x' ? 'none' : code === feedGroupDeployed.code ? 'group' : 'foreign', feed: null }
+  if (code !== feedDeployed.code && !matchesCode(code, phatFeedDeployed)) return { code: OTHER_CODES.get(code) ?? 'foreign', feed: null }
   const at = { address, abi: phatFeedAbi, blockNumber }
   const [description, decimals, round] = await Promise.all([
     client.readContract({ ...at, functionName: 'description' }),

@@ -11,6 +11,7 @@ import { mapConcurrent } from '../../async/map-concurrent'
 import type { RuntimeDeps } from '../../deps'
 import { destinationOf } from '../../destinations'
 import { loadVersion } from '../../runs/load'
+import { findPaidByOthers } from '../../runs/safe/review-batches'
 import { targetReaderOf } from '../../runs/target-reader'
 import { unknownChainFault } from '../../runs/targets'
 import { askOperators } from '../ask-operators'
@@ -62,6 +63,8 @@ async function readDelivery(deps: RuntimeDeps, call: KeptCall): Promise<{ isDeli
   try {
     const reader = targetReaderOf(deps, chain)
     if (!reader) throw unknownChainFault(chain)
+    const paid = await findPaidByOthers(deps, { chain, receiver: report.receiver, payload: call.payload })
+    if (paid) return { isDelivered: true, isFinal: paid === 'not_due' }
     if (deps.clock.nowMs() <= delivery.validUntilMs) return { isDelivered: await reader.isDelivered(report, delivery), isFinal: false }
     const wasDelivered = await reader.wasDelivered(report, delivery)
     if (wasDelivered !== undefined) return { isDelivered: wasDelivered, isFinal: true }

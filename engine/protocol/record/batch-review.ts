@@ -1,0 +1,21 @@
+import * as z from 'zod'
+
+/** What the Safe module’s records show about the items of a report whose items have ids. */
+export const batchReviewSchema = z.object({
+  slot: z.int(),
+  chain: z.string(),
+  /**
+   * `deferred`: other runs have paid every item, so the report is not sent while their blocks are not final. `not_due`: they are final.
+   * `due`: an item is unpaid. `delivered`: the report has been delivered.
+   */
+  status: z.enum(['due', 'deferred', 'not_due', 'delivered']),
+  /** The ids that this run has paid, and those that were paid before with the same calls. */
+  paid: z.array(z.string()),
+  skipped: z.array(z.string()),
+  /** The indices of the items that are not known to be paid as listed. */
+  open: z.array(z.int()),
+  /** Set if the report is finished although it has open items. */
+  mismatch: z.object({ code: z.string(), message: z.string(), remedy: z.string() }).optional(),
+})
+
+export type BatchReview = z.output<typeof batchReviewSchema>

@@ -1,0 +1,165 @@
+import { decodeErrorResult, formatUnits, type Hex, zeroAddress, zeroHash } from 'viem'
+import { truncate } from '../../../../bricks/kit'
+import type { SafePayload } from '../../../../bricks/kit/safe/payload'
+import { safeCallsAbi } from '../../../contracts/abi.gen'
+import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import { decodeRevert, type Revert } from '../revert'
+import type { BatchNames } from './batch'
+
+interface Explanation {
+  code: string
+  message: string
+  remedy: string
+}
+
+const MAX_NAMED_ITEMS = 3
+const SETUP_REMEDY = 'Download the setup file from the deployment’s page, and execute it in the Safe’s Transaction Builder.'
+const MORE_GAS = 'Raise the gas of that call in the brick’s settings, and deploy the new version.'
+
+const nameItem = ({ ids }: BatchNames, key: Hex): string => (ids.has(key) ? `“${truncate(ids.get(key) ?? '', 66)}”` : `with the key ${key}`)
+
+const markDoneCall = ({ job }: SafePayload, keys: readonly Hex[]): string =>
+  `have the Safe call markDone(${job}, [${keys.join(', ')}]) on ${SAFE_CALLS_ADDRESS}`
+
+function decodeModuleError(data: Hex) {
+  try {
+    return decodeErrorResult({ abi: safeCallsAbi, data })
+  } catch {
+    // The node has dropped the revert data.
+    return undefined
+  }
+}
+
+type ModuleError = NonNullable<ReturnType<typeof decodeModuleError>>
+type CallError = Extract<ModuleError, { args: readonly [bigint, bigint, ...unknown[]] }>
+
+/** Explains why the Safe module refuses a batch. The result names the item by its id and the call, and replaces the revert’s reason. */
+export function explainBatchRevert(revert: Revert, batch: SafePayload, names: BatchNames, chainName: string) {
+  const { code, cause, remedy, subject } = findCause(revert, batch, names, chainName)
+  const message = `${subject ? `${subject} failed` : 'The calls failed'}, so the Safe made none of this run’s calls: ${cause}.`
+  return { code, message, remedy, revert: { ...revert, reason: cause } } satisfies Explanation & { revert: Revert }
+}
+
+interface Cause extends Omit<Explanation, 'message'> {
+  cause: string
+  subject?: string
+}
+
+const notGranted = (cause: string, remedy = SETUP_REMEDY): Cause => ({ code: 'safe_not_granted', cause, remedy })
+const callFailed = (cause: string, remedy: string): Cause => ({ code: 'safe_call_failed', cause, remedy })
+
+function findCause(revert: Revert, batch: SafePayload, names: BatchNames, chainName: string): Cause {
+  const { safe, job } = batch
+  const jobName = names.account ? `“${names.account.jobName}”` : job
+  if (revert.kind === 'no_code') return notGranted(`the Safe module has not been created on ${chainName}`)
+  const error = decodeModuleError(revert.data)
+  switch (error?.errorName) {
+    case 'NotGranted':
+      return notGranted(`the Safe ${safe} has not granted the job ${jobName} to this deployment, or has revoked it`)
+    case 'RulesDiffer':
+      return notGranted(
+        `the Safe ${safe} has granted the job ${jobName} other rules than this run’s version needs`,
+        `If this is the newest version: ${SETUP_REMEDY} Otherwise have the newest version do this work, because a signed call keeps its rules.`,
+      )
+    case 'SafeRefused':
+    case 'NotAllowed':
+    case 'NoCode':
+    case 'OverAllowance':
+    case 'ShortOfFunds':
+    case 'CallFailed':
+    case 'TokenRefused':
+    case 'NotTrue':
+      return explainCall(error, revert.kind === 'out_of_gas', batch, names)
+    default:
+      return revert.kind === 'out_of_gas'
+        ? {
+            code: 'delivery_out_of_gas',
+            cause: 'they ran out of gas',
+            remedy: 'Raise their gas in the brick’s settings, and deploy again.',
+          }
+        : callFailed(error?.errorName ?? revert.reason, 'Check the Safe’s permissions and balance on the deployment’s page.')
+  }
+}
+
+function explainCall(error: CallError, isOutOfGas: boolean, batch: SafePayload, names: BatchNames): Cause {
+  if (error.errorName === 'SafeRefused' && decodeRevert(error.args[2]).reason === 'GS104')
+    return notGranted(`the Safe ${batch.safe} has not enabled the module`)
+  const [itemIndex, callIndex] = error.args
+  const { key = zeroHash, calls = [] } = batch.items[Number(itemIndex)] ?? {}
+  const { rule = callIndex, to = zeroAddress } = calls[Number(callIndex)] ?? {}
+  const name = names.account?.calls[Number(rule)]?.name
+  const subject = `Call ${rule + 1n}${name ? ` (${name})` : ''} to ${to}${key === zeroHash ? '' : ` for the item ${nameItem(names, key)}`}`
+  const found = isOutOfGas
+    ? { code: 'delivery_out_of_gas', cause: 'it ran out of gas', remedy: MORE_GAS }
+    : causeOfCall(error, batch.safe, names)
+  const leaveOut = key === zeroHash ? '' : ` To leave the item out, or before you pay it by hand, ${markDoneCall(batch, [key])}.`
+  return { ...found, subject, remedy: found.remedy + leaveOut }
+}
+
+function causeOfCall(error: CallError, safe: Hex, names: BatchNames): Cause {
+  switch (error.errorName) {
+    case 'OverAllowance': {
+      const [amount, left] = formatAmounts(names, error.args)
+      return {
+        code: 'safe_over_allowance',
+        cause: `it needs ${amount}, and the allowance has ${left} left after the calls before it`,
+        remedy: 'Check the amount. Wait until the allowance refills, or raise it in the brick and execute the new setup file.',
+      }
+    }
+    case 'ShortOfFunds': {
+      const [amount, balance] = formatAmounts(names, error.args)
+      const cause = `it needs ${amount}, and the Safe has ${balance} left after the calls before it`
+      return { code: 'safe_short_of_funds', cause, remedy: `Send funds to the Safe ${safe}.` }
+    }
+    case 'CallFailed':
+      return error.args[2] === '0x'
+        ? callFailed('its target refused it without a reason, or used up its gas', 'Check that the target accepts this call from the Safe.')
+        : callFailed(`it reverted with “${decodeRevert(error.args[2]).reason}”`, 'Fix the cause in the target contract, or in the data.')
+    case 'SafeRefused':
+      return callFailed(
+        error.args[2] === '0x' ? 'the Safe reverted without a reason' : `the Safe refused it with “${decodeRevert(error.args[2]).reason}”`,
+        'Check the Safe’s module guard, and that the target does not return a very large result.',
+      )
+    case 'TokenRefused':
+      return callFailed('the token returned false or changed nothing', 'Check that it is an ERC-20 token, and has not blocked either side.')
+    case 'NotTrue':
+      return callFailed('it did not return true', 'Fix the cause in the target. If false is no failure, remove “returns (bool)”.')
+    case 'NoCode':
+      return callFailed('that address has no contract', 'Correct the address or the chain in the brick, and deploy the new version.')
+    default:
+      return callFailed('the Safe’s rules do not permit it', 'Check its recipient and amount in the data.')
+  }
+}
+
+function formatAmounts({ account }: BatchNames, [, , asset, needed, left]: readonly [bigint, bigint, Hex, bigint, bigint]) {
+  const decimals = account?.allowances.find((allowance) => allowance.asset === asset.toLowerCase())?.decimals
+  const format = (amount: bigint) => (decimals === undefined ? `${amount} base units` : formatUnits(amount, decimals))
+  return [`${format(needed)} of ${asset === zeroAddress ? 'the chain’s coin' : `the token ${asset.toLowerCase()}`}`, format(left)]
+}
+
+/** Explains the items of a finished batch that were not carried out as it lists them. Returns undefined if there are none. */
+export function explainMismatch(
+  batch: SafePayload,
+  names: BatchNames,
+  unused: readonly Hex[],
+  changed: readonly Hex[],
+): Explanation | undefined {
+  if (unused.length + changed.length === 0) return undefined
+  const list = (keys: readonly Hex[]) => {
+    const named = keys.slice(0, MAX_NAMED_ITEMS).map((key) => nameItem(names, key))
+    const rest = keys.length > named.length ? ` and ${keys.length - named.length} more` : ''
+    return keys.length === 1 ? `The item ${named[0]} was` : `The items ${named.join(', ')}${rest} were`
+  }
+  const parts = [
+    unused.length > 0 && {
+      message: `${list(unused)} not paid, because this run had delivered another list before the restore.`,
+      remedy: 'A later run pays an unpaid item if it is listed again.',
+    },
+    changed.length > 0 && {
+      message: `${list(changed)} skipped, because the same id was used before with another recipient, amount or argument.`,
+      remedy: `Find that payment in the Safe’s history. List anything that is still owed under a new id. If the old id stays in the list, ${markDoneCall(batch, changed.slice(0, MAX_NAMED_ITEMS))}.`,
+    },
+  ].flatMap((part) => part || [])
+  const join = (field: 'message' | 'remedy') => parts.map((part) => part[field]).join(' ')
+  return { code: 'safe_items_differ', message: join('message'), remedy: join('remedy') }
+}

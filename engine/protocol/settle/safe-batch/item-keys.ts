@@ -1,0 +1,58 @@
+// The keys of a Safe job’s open items. A key lists the work that its item stands for, so a later run replaces the item only if it has
+// taken over all of that work. A job that fails every minute then has one item, and an id that has left the list keeps its own.
+
+import { concatHex, type Hex, keccak256 } from 'viem'
+import type { SafePayload } from '../../../../bricks/kit/safe/payload'
+import { hashCalls, isKeyed } from './batch'
+
+/** The start of all these keys. */
+export const SAFE_ITEM_PREFIX = 'safe/'
+
+/** Names a job’s write. All jobs share a receiver, and a job outlives its brick. */
+export const jobKeyOf = ({ chain, safe, job }: { chain: string; safe: Hex; job: Hex }): string =>
+  `${SAFE_ITEM_PREFIX}${chain}/${safe}/${job}`
+
+/** A batch at the end of its run. */
+interface EndedBatch {
+  chain: string
+  batch: SafePayload
+  hasItem: boolean
+  /** The indices of the items that may not be paid as listed. Undefined if the chain could not be read. */
+  open: readonly number[] | undefined
+  /** Whether the run has an input of its own. Its item is then only replaced by a run with the same calls. */
+  isUnique: boolean
+  /** Whether the workflow does not count the batch as made, and so makes it again while it is due. */
+  isRepeated: boolean
+}
+
+/** Ten bytes for each of 50 items fit in the index of open items. */
+const tokenOf = (hash: Hex): string => hash.slice(2, 22)
+
+/**
+ * Returns the key of a batch’s item, and those of `openKeys` that the batch replaces. Returns undefined for the unkeyed calls of a message
+ * or event, which no other run has anything to do with.
+ */
+export function itemKeysOf({ chain, batch, hasItem, open, isUnique, isRepeated }: EndedBatch, openKeys: readonly string[]) {
+  const prefix = `${jobKeyOf({ chain, safe: batch.safe, job: batch.job })}/`
+  if (isKeyed(batch)) {
+    const tokens = batch.items.map(({ key, calls }) => ({ id: tokenOf(key), work: tokenOf(keccak256(concatHex([key, hashCalls(calls)]))) }))
+    const covered = new Set(['', ...tokens.flatMap(({ id, work }) => [id, work])])
+    const own = tokens.flatMap(({ id, work }, index) => (open && !open.includes(index) ? [] : isUnique ? work : id))
+    const start = `${prefix}items/`
+    const isCovered = (key: string) =>
+      key
+        .slice(start.length)
+        .split(',')
+        .every((token) => covered.has(token))
+    return { key: start + own.join(','), supersedes: openKeys.filter((key) => key.startsWith(start) && isCovered(key)) }
+  }
+  if (isUnique) return undefined
+  // A later payment does not make up for a missed one, so only a later failure replaces that item.
+  const [repeated, missed] = [`${prefix}repeated`, `${prefix}missed`]
+  const key = isRepeated ? repeated : missed
+  return {
+    key,
+    supersedes: hasItem && key === missed ? [repeated, missed] : [repeated],
+    replacesMissed: key === missed && openKeys.includes(missed),
+  }
+}

@@ -1,0 +1,24 @@
+import { isRetry, retryInputSchema } from '../../../protocol/attest/retry'
+import type { BatchNames } from '../../../protocol/settle/safe-batch/batch'
+import { accountItemsOf, accountOf } from '../../../workflow/compile/accounts'
+import type { RuntimeDeps } from '../../deps'
+import { isPrepared, type LoadedRun, withVersion } from '../load'
+import { outcomeOf } from '../outcome'
+
+/** Finds the names of the batch in a run’s slot. A payload has only hashes, so the ids come from the run that first signed it. */
+export async function loadBatchNames(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: LoadedRun, slot: number): Promise<BatchNames> {
+  if (isRetry(loaded.run)) {
+    const { report } = retryInputSchema.parse(loaded.run.input)
+    const old = await deps.store.run(report.run)
+    return old ? loadBatchNames(deps, await withVersion(deps, old), report.slot) : { ids: new Map() }
+  }
+  if (!isPrepared(loaded)) return { ids: new Map() }
+  const { content } = loaded.bundle
+  const { reports, traces } = await outcomeOf(deps, loaded)
+  const node = reports.find((report) => report.slot === slot)?.node ?? ''
+  const items = accountItemsOf(content, deps.catalogue, node, traces[node]?.inputs ?? {})
+  return {
+    account: accountOf(content, deps.catalogue, node),
+    ids: new Map(items.flatMap(({ key, id }) => (id === undefined ? [] : [[key, id]]))),
+  }
+}

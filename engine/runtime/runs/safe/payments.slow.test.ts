@@ -1,0 +1,138 @@
+import { encodeAbiParameters, encodeFunctionData, type Hex, hexToBigInt, keccak256, pad, stringToHex, toHex, zeroHash } from 'viem'
+import { afterAll, expect, test, vi } from 'vitest'
+import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
+import { safeCallsAbi } from '../../../contracts/abi.gen'
+import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import { foldRun } from '../../../protocol/record/run-view'
+import { graphOf } from '../../../workflow/compile/safe-calls.fixture'
+import { openSafe } from '../../testing/safe.fixture'
+import { minerOf } from '../../testing/saved-chain.fixture'
+import { senderKey } from '../../testing/webhook.fixture'
+import { openPayments, payeeOf } from './payments.fixture'
+
+const payments = await openPayments()
+afterAll(() => payments.close())
+const { deps, installation } = payments.coordinator
+const miner = minerOf(payments.url)
+const keyOf = (id: string) => keccak256(stringToHex(id))
+
+async function openJob({ isSetUp = true, graph = undefined } = {}) {
+  const safe = await openSafe(payments.url)
+  const job = await payments.deploy(safe, graph?.(safe))
+  if (isSetUp) await job.setUp()
+  const markDone = (id: string) =>
+    safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args: [job.account.job, [keyOf(id)]] }))
+  const paid = (...ids: number[]) => Promise.all(ids.map(async (id) => Number(await safe.tokensOf(payeeOf(id))) / 1e6))
+  return { ...job, safe, markDone, paid }
+}
+
+const isDeferred = ({ events }) => events.some(({ data }) => data.status === 'deferred')
+const isMined = ({ settlements }) => settlements[0]?.status === 'included'
+
+test('a job that keeps failing has one item, which says what is wrong, and closes when a later run pays its ids', async () => {
+  const job = await openJob({ isSetUp: false })
+  const { run: first } = await job.run({ 1: '10' })
+  expect(first).toMatchObject({ status: 'failed', reason: expect.stringContaining('the Safe module has not been created') })
+  await job.setUp()
+  await job.run({ 1: '10', 2: '995' })
+  const [item, ...others] = await job.openItems()
+  expect([item.run, item.can_retry, others]).toEqual([2, true, []])
+  expect(item.reason).toMatch(/^Call 1 \(transfer\) .* for the item “2” failed, .* needs 995 of the token .* allowance has 990 left/)
+  expect(item.remedy).toContain(`markDone(${job.account.job}, [${keyOf('2')}])`)
+
+  const { run: third } = await job.run({ 1: '10' })
+  expect(await job.result(third.id)).toMatchObject({ kind: 'delivered', outputs: { paid: ['1'], skipped: [] } })
+  expect(await job.openItems(), 'the id 2 has left the list unpaid').toMatchObject([{ run: 2 }])
+  await payments.expire()
+  expect(await job.result(first.id)).toMatchObject({ kind: 'nothing_due' })
+
+  const { run: last } = await job.run({ 1: '10', 2: '20' })
+  expect(await job.result(last.id)).toMatchObject({ outputs: { paid: ['2'], skipped: ['1'] } })
+  expect([await job.paid(1, 2), await job.openItems()]).toEqual([[10, 20], []])
+})
+
+test('a list that is already paid costs no gas, waits for finality without looking late, and ends as skipped', async () => {
+  const job = await openJob()
+  await job.until(await job.start({ 1: '10' }), isMined)
+  const second = await job.start({ 1: '10' })
+  await job.until(second, isDeferred)
+  expect(await job.result(second)).toBeUndefined()
+  const [facts] = await deps.store.deploymentActivity([job.queue.id])
+  expect(facts.missingWrites).toEqual([])
+  const { run, settlements, events } = await job.finish(second)
+  expect([run.status, settlements, foldRun(events).status.kind]).toEqual(['skipped', [], 'ended'])
+  expect(await job.result(second)).toMatchObject({ kind: 'nothing_due' })
+  const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(second)))
+  expect(evidence.settlements).toMatchObject([{ status: 'already_paid' }])
+  expect((await verifyEvidence(evidence, deps.catalogue)).checks.filter(({ ok }) => ok === false)).toEqual([])
+  expect([await job.paid(1), await job.openItems()]).toEqual([[10], []])
+})
+
+test('a message whose id looked paid holds up no other, and is sent when a reorg removes that record', async () => {
+  const fields = { payload: 'fields', fields: { value: 'decimal' }, sample: '{"id":"a","value":"1"}' }
+  const hook = { auth: 'ed25519', publicKey: senderKey, idAt: 'body.id', repeats: 'id', ...fields }
+  const call = ({ token }) => ({ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), allowance: '1000' })
+  const graph = (safe) =>
+    graphOf({ in: ['webhook@2', hook], pay: ['safe-calls@1', { safe: safe.address, job: 'orders', calls: [call(safe)] }] }, [
+      'in.value > pay.amount',
+      'in.value > pay.onceId',
+    ])
+  const job = await openJob({ graph })
+  await job.finish((await job.queue.send(1)).run)
+  const id = await miner.snapshot()
+  await job.markDone('7')
+  const { run } = await job.queue.send(7)
+  await job.until(run, (detail) => isDeferred(detail) && detail.run.turn === 'passed')
+  await miner.revert({ id })
+  expect((await job.finish(run)).run.status).toBe('settled')
+  expect(await job.paid(1)).toEqual([8])
+})
+
+test('an id that comes back with another amount is not paid, and is one item until the owner waives it', async () => {
+  const job = await openJob()
+  await job.run({ 1: '10' })
+  const { run } = await job.run({ 1: '12', 2: '5' })
+  expect(run.status).toBe('partly_settled')
+  const summary = expect.stringContaining('“1” was skipped, because the same id was used before')
+  expect(await job.result(run.id)).toMatchObject({ outputs: { paid: ['2'], skipped: [], summary } })
+  await job.run({ 1: '12', 2: '5' })
+  expect(await job.openItems()).toMatchObject([{ run: 3, can_retry: false, reason: summary }])
+  await job.markDone('1')
+  await job.run({ 1: '12', 2: '5' })
+  expect([await job.paid(1, 2), await job.openItems()]).toEqual([[10, 5], []])
+})
+
+test('a report that the anchor counts as delivered is an item if one of its keys is unused, as after a restore', async () => {
+  const job = await openJob()
+  const run = await job.start({ 1: '10', 2: '5' })
+  await job.until(run, isMined)
+  const entry = (key: Hex, slot: bigint) =>
+    hexToBigInt(keccak256(encodeAbiParameters([{ type: 'bytes32' }, { type: 'uint256' }], [pad(key), slot])))
+  const index = toHex(entry(keyOf('2'), entry(job.account.job, entry(job.safe.address, 0n)) + 3n), { size: 32 })
+  await miner.setStorageAt({ address: SAFE_CALLS_ADDRESS, index, value: zeroHash })
+  expect((await job.finish(run)).run.status).toBe('partly_settled')
+  expect(await job.openItems()).toMatchObject([{ reason: expect.stringContaining('The item “2” was not paid') }])
+})
+
+test('a list that cannot be encoded is one item, which the next good run closes', async () => {
+  const job = await openJob()
+  for (const amount of ['0.0000001', '-1']) expect((await job.run({ 1: amount })).run.status).toBe('failed')
+  expect(await job.openItems()).toMatchObject([{ run: 2, reason: expect.stringContaining('pay: ') }])
+  await job.run({ 1: '1' })
+  expect(await job.openItems()).toEqual([])
+})
+
+test('a call is not signed again while the Safe grants other rules, and its retry knows its ids', async () => {
+  const job = await openJob()
+  await job.safe.grant({ ...job.account, rules: [] }, job.forwarder)
+  const { run } = await job.run({ 1: '10' })
+  expect(run.reason).toContain('other rules')
+  await payments.expire()
+  await expect(job.queue.retry(run.id, 0)).rejects.toMatchObject({ code: 'retry_refused', message: expect.stringContaining('other rules') })
+  await job.safe.grant(job.account, job.forwarder)
+  // The API caches what it reads from a chain for a few seconds.
+  const started = await vi.waitFor(() => job.queue.retry(run.id, 0), { timeout: 60_000, interval: 500 })
+  const retry = await job.finish(started.run)
+  expect(retry.run).toMatchObject({ status: 'settled', reason: expect.stringContaining('Paid 1 item: 1.') })
+  expect([await job.paid(1), await job.openItems()]).toEqual([[10], []])
+})
