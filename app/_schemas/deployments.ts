@@ -40,6 +40,7 @@ export const deploymentTargetSchema = z.object({
   forwarder: evmAddress,
   group: evmAddress.optional().meta({ description: 'Present if a feed group writes the feed. The group must then be the feed’s writer.' }),
   answers: requestProtocolSchema.optional().meta({ description: 'Present if the step answers the requests that this contract receives.' }),
+  safe: evmAddress.optional().meta({ description: 'Present if the receiver is the module that makes calls from this Safe.' }),
   isSampleUpkeep: z.literal(true).optional().meta({ description: 'Present if the receiver is the local chain’s sample upkeep.' }),
   feed: z
     .object({
@@ -293,6 +294,7 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   /** Whether the owner has an alert channel for this deployment, or a default channel. */
   hasAlertChannel: z.boolean(),
   hasChecklist: z.boolean().optional(),
+  usesSafe: z.literal(true).optional().meta({ description: 'Present if any of its versions makes calls from a Safe.' }),
   /** Whether a history of values can be replayed through the running version. */
   canBacktest: z.boolean(),
   /** Canonical text of the newest version’s bundle. */

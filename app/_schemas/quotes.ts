@@ -5,6 +5,7 @@ import { deploymentTargetSchema, generationSchema, namedOperatorSchema, substrat
 import { feedAddressSchema } from './feeds'
 import { chainId, contentId, evmAddress, evmChainId, graphInput, hex32, hexBytes, substrateChainId, weiText } from './ids'
 import { ownerSchema } from './owners'
+import { safeGrantSchema } from './safe-grants'
 
 /** `POST quotes`: what a deployment would do, write and cost, before anything is signed. */
 export const quoteRequestSchema = z.object({
@@ -224,6 +225,8 @@ export const quoteSchema = z.object({
   ),
   /** The targets on Substrate chains, which `targets` does not include. */
   substrateTargets: z.array(substrateTargetSchema),
+  /** Present if the version spends from a Safe, or an earlier one still may. The top-level `warnings` include the findings. */
+  safeGrants: z.array(safeGrantSchema).exactOptional(),
   /** With named operators, `eligible` counts those that lack nothing. */
   committee: z.object({ n: z.int(), f: z.int(), q: z.int(), eligible: z.int(), rosterSize: z.int() }),
   reach: reachSchema,

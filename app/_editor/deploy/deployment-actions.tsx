@@ -20,6 +20,7 @@ import type { OwnerAct } from '@/engine/core'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
 import { LostKeyHint } from './lost-key-hint'
+import { RevokeReminder } from './safe/revoke-reminder'
 import { deployTexts } from './texts'
 
 type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'retry' | 'release'>
@@ -130,7 +131,9 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
         text={`${deployTexts.closeText(formatCount(stakePha))}${approvers ? ` ${proposalTexts.note(approvers)}` : ''}`}
         confirm={approvers ? proposalTexts.propose : deployTexts.close}
         onConfirm={() => perform('close')}
-      />
+      >
+        <RevokeReminder />
+      </Dialog>
       {confirming === 'run' && form && (
         <ValuesDialog
           fields={form}

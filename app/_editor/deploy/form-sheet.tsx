@@ -26,6 +26,7 @@ import type { DeployForm, FormContext } from './deploy-form'
 import { operatorTexts } from './operator-texts'
 import { LazyRehearsalLine } from './rehearsal/lazy-rehearsal-line'
 import { useRehearsal } from './rehearsal/use-rehearsal'
+import { SafeSection } from './safe/lazy'
 import { ChangeSection } from './sections/change-section'
 import { Costs } from './sections/costs'
 import { FeedSettingsSection } from './sections/feed-settings-section'
@@ -171,6 +172,7 @@ export function FormSheet(props: FormSheetProps) {
             isStressing={stress.test?.state === 'running'}
             isRehearsing={upgrade !== undefined && rehearsal.status.state === 'running'}
           />
+          {quote?.safeGrants && <SafeSection grants={quote.safeGrants} />}
           <PurposeSection purpose={purpose} chains={chains} feeds={quote?.change?.feeds} />
           {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}
           {isReplacing && (

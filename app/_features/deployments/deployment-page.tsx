@@ -6,6 +6,7 @@ import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
 import { useSession } from '@/app/_client/use-session'
 import { DeploymentActions } from '@/app/_editor/deploy/deployment-actions'
+import { SafeSpenderContext } from '@/app/_editor/deploy/safe/revoke-reminder'
 import { HealthBadge } from '@/app/_features/health/health-badge'
 import { NoAlertChannel } from '@/app/_features/settings/no-alert-channel'
 import { PublishingNotice } from '@/app/_features/settings/publishing/lazy'
@@ -27,6 +28,7 @@ import { deploymentTexts as texts } from './texts'
 const WatchSummary = lazyComponent(() => import('./watch-card').then(({ WatchSummary }) => WatchSummary), { rare: true })
 const OpenItemsCard = lazyComponent(() => import('./open-items/open-items-card').then(({ OpenItemsCard }) => OpenItemsCard), { rare: true })
 const ChecklistCard = lazyComponent(async () => (await import('./checklist/checklist-card')).ChecklistCard, { rare: true })
+const SafeCard = lazyComponent(async () => (await import('./safe-card')).SafeCard, { rare: true })
 
 const REFRESH_MS = 4000
 const CHAIN_MS = 15_000
@@ -49,7 +51,11 @@ export function DeploymentPage({ id }: { id: string }) {
         />
       </PageBody>
     )
-  return <DeploymentBody deployment={query.data} reload={query.retry} banner={<StaleQueryBanner query={query} />} />
+  return (
+    <SafeSpenderContext value={query.data.usesSafe && query.data.id}>
+      <DeploymentBody deployment={query.data} reload={query.retry} banner={<StaleQueryBanner query={query} />} />
+    </SafeSpenderContext>
+  )
 }
 
 function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment; reload: () => void; banner: ReactNode }) {
@@ -94,6 +100,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       {banner}
       <Notices deployment={deployment} chains={evmChains} substrateChains={substrateChains} sources={sources} />
       {!isGuest && <PublishingNotice deployment={deployment} />}
+      {deployment.usesSafe && <SafeCard id={deployment.id} />}
       {deployment.health.openItems && <OpenItemsCard deployment={deployment} chains={allChains} />}
       <Lead deployment={deployment} chains={evmChains} />
       {deployment.hasChecklist && !isGuest && <ChecklistCard deployment={deployment} chains={allChains} />}

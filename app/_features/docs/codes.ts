@@ -14,6 +14,7 @@ import { queueCodes } from './codes/queue'
 import { remoteCodes } from './codes/remote'
 import { requestCodes } from './codes/requests'
 import { runCodes } from './codes/run'
+import { safeGrantCodes } from './codes/safe-grants'
 import { scriptCodes } from './codes/script'
 import { secretCodes } from './codes/secrets'
 import { settingsCodes } from './codes/settings'
@@ -47,6 +48,7 @@ export const codeGroups: readonly CodeGroup[] = [
   chainCodes,
   substrateEntryCodes,
   settlementCodes,
+  safeGrantCodes,
   requestCodes,
   substrateWriteCodes,
   effectCodes,

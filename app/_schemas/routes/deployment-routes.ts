@@ -11,6 +11,7 @@ import * as owners from '../owners'
 import * as quotes from '../quotes'
 import * as requests from '../requests'
 import { defineRoute } from '../route'
+import { safeGrantsSchema } from '../safe-grants'
 
 const signatureProblems = ['act_altered', 'act_expired', 'act_foreign', 'act_replayed', 'bad_signature', 'act_unfit'] as const
 /** The errors of an action that a deployment’s approvers must sign too. */
@@ -110,6 +111,14 @@ export const deploymentRoutes = {
     summary: 'Returns a deployment’s uptime and gas per day, the statistics of its sources, and its incidents.',
     params: deployments.deploymentParams,
     reply: deploymentStatisticsSchema,
+    problems: ['deployment_unknown'],
+    access: allow.deployment.guests,
+  }),
+  getSafeGrants: defineRoute('GET', 'deployments/{id}/safe-grants', {
+    tag: 'Deployments',
+    summary: 'Checks on chain what Safes have granted to a deployment, and returns the Transaction Builder files that change it.',
+    params: deployments.deploymentParams,
+    reply: safeGrantsSchema,
     problems: ['deployment_unknown'],
     access: allow.deployment.guests,
   }),

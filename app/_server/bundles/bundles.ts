@@ -1,7 +1,7 @@
 import type { Brick } from '@/bricks/kit'
 import type { FormField } from '@/bricks/kit/types/form-field'
 import { type BundleContent, findBrick, readBundle, secretNeeds, usesDemoData } from '@/engine/core'
-import { type Trigger, triggerOf } from '@/engine/server'
+import { listAccounts, type StepAccount, type Trigger, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 
@@ -35,6 +35,8 @@ export interface BundleFacts {
   secrets: readonly string[]
   hosts: readonly string[]
   settlements: BundleContent['settlements']
+  /** The Safes that it makes calls from. */
+  accounts: readonly StepAccount[]
 }
 
 const MAX_CACHED_BUNDLES = 10_000
@@ -64,6 +66,7 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
       secrets,
       hosts: content.permissions.hosts,
       settlements: content.settlements,
+      accounts: listAccounts(content, catalogue),
     })
   }
   return new Map(

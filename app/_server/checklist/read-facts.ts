@@ -7,6 +7,7 @@ import { viewDeployment } from '../deployments/deployments'
 import { installation, isEmbeddedChain } from '../installation'
 import { isThrowawayKey } from '../owners/key-origin'
 import { withTerms } from '../queries/deployment-rows'
+import { checkGrants } from '../safe-grants/check-grants'
 import { readChecklistChain } from './read-chain'
 
 /** Gathers what a deployment’s checklist depends on. Returns undefined if it has none. @throws {Fault} `deployment_unknown`. */
@@ -17,15 +18,16 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
   const { terms } = withTerms(version.signed.act, id)
   const { content } = readBundle(deployment.bundle)
   const chainIds = [...deployment.chains, ...(deployment.substrateChains ?? [])].filter((chain) => !isEmbeddedChain(chain))
-  const [chains, isThrowaway, approvers, channel, safeguards] = await Promise.all([
+  const [chains, isThrowaway, approvers, channel, safeguards, safeFindings] = await Promise.all([
     Promise.all(chainIds.map((chain) => readChecklistChain(chain, deployment, terms))),
     isThrowawayKey(deployment.owner),
     readApprovers(deployment),
     readChannel(deployment),
     installation().safeguards(),
+    deployment.usesSafe && readSafeFindings(id),
   ])
   return {
-    ...{ ...safeguards, chains, approvers, channel },
+    ...{ ...safeguards, chains, approvers, channel, safeFindings },
     nowMs: Date.now(),
     versionMs: version.createdMs,
     owner: { key: deployment.owner, isThrowaway },
@@ -38,6 +40,14 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
       trustsGateway: content.permissions.gatewayTrust,
     },
   }
+}
+
+async function readSafeFindings(id: Hex): Promise<ChecklistFacts['safeFindings']> {
+  const { reviews } = await checkGrants(id)
+  if (reviews.length === 0) return undefined
+  return reviews.flatMap(({ account: { chain, safe, job }, findings }) =>
+    findings.map(({ key, message, remedy }) => ({ key: `${key} ${chain} ${safe} ${job}`, severity: 0, message, remedy, chain })),
+  )
 }
 
 function operatorFactsOf({

@@ -21,6 +21,7 @@ import { findFailing } from '../queries/failing'
 import { findFirstQueuedRun } from '../queries/run-rows'
 import { findBlamedSources } from '../queries/run-sources'
 import { findWithUndeployedChanges } from '../queries/workflow-ahead'
+import { usesSafe } from '../safe-grants/check-grants'
 import { findAbandonedFeeds } from './abandoned-feeds'
 import { viewEarlierGroups, viewFeedGroups } from './feed-view'
 import { runtimeWarnings, viewHandovers, viewOperators } from './operator-views'
@@ -111,6 +112,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
     ),
     hasAlertChannel: await installation().hasDestination(ownerKeySchema.parse(row.ownerKey), id),
     hasChecklist: row.status !== 'closed' && ![...summary.chains, ...(summary.substrateChains ?? [])].every(isEmbeddedChain),
+    ...(signedTerms.some(usesSafe) && { usesSafe: true }),
     canBacktest: explainNoBacktest(content, catalogue) === undefined,
     bundle: text,
     graph: (await findVersionGraph(db, id, newest.n)).graph,

@@ -16,9 +16,9 @@ const rowSchema = z.object({ id: hex32, terms: deploymentTermsSchema })
  */
 const HAS_MOVABLE_FEED = `$.act.terms ? (exists(@.chains.* ? (@.controller != "${zeroAddress}")) || exists(@.targets.*[*].feed))`
 
-/** Why a feed does not take a deployment’s values. The message names only what is on a chain, so it may be public. */
+/** Why a feed or a Safe does not take a deployment’s writes. The message names only what is on a chain, so it may be public. */
 interface Blockage {
-  cause: 'feed_not_moved' | 'group_frozen' | 'group_moved'
+  cause: 'feed_not_moved' | 'group_frozen' | 'group_moved' | 'safe_not_granted'
   message: string
 }
 
@@ -81,10 +81,10 @@ async function checkGroup(chain: Chain, group: Address, forwarder: Address): Pro
 const LESSER_CAUSES = ['runs_failing', 'feeds_failing', 'value_held', 'open_items']
 
 /**
- * Marks a deployment as failing if one of its feeds does not take its values. Its runs need not show that: they may be skipped, because the
+ * Marks a deployment as failing if a feed or a Safe does not take its writes. Its runs need not show that: they may be skipped, because the
  * value has not changed, or because another writer keeps it fresh.
  */
-export function withForeignFeed(health: DeploymentHealth, blockage: Blockage | undefined): DeploymentHealth {
+export function withBlockage(health: DeploymentHealth, blockage: Blockage | undefined): DeploymentHealth {
   const hasOtherFailure = health.state === 'failing' && !LESSER_CAUSES.includes(health.problem?.cause ?? '')
   if (!blockage || hasOtherFailure) return health
   return { ...health, state: 'failing', problem: { ...blockage, sinceMs: null } }

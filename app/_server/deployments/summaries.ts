@@ -2,20 +2,27 @@ import type { DeploymentHealth } from '@/app/_schemas'
 import { type Database, database } from '../database'
 import { installation } from '../installation'
 import { toSummaries } from '../queries/deployment-rows'
+import { findUngranted } from '../safe-grants/find-ungranted'
 import { findFailureStreaks, withFailureStreak } from './failure-streaks'
-import { findForeignFeeds, withForeignFeed } from './foreign-feeds'
+import { findForeignFeeds, withBlockage } from './foreign-feeds'
 import { findGasSpent, splitSpending } from './gas-spent'
 import { withOutdatedBricks } from './outdated-bricks'
 
 /** Returns the health of deployments by id. An empty list needs no installation. */
 export async function findHealth(ids: readonly string[]): Promise<ReadonlyMap<string, DeploymentHealth>> {
   if (ids.length === 0) return new Map()
-  const [assessed, foreign, streaks] = await Promise.all([
+  const [assessed, foreign, ungranted, streaks] = await Promise.all([
     installation().deploymentHealth(ids),
     findForeignFeeds(database(), ids),
+    findUngranted(database(), ids),
     findFailureStreaks(database(), ids),
   ])
-  return new Map([...assessed].map(([id, health]) => [id, withForeignFeed(withFailureStreak(health, streaks.get(id)), foreign.get(id))]))
+  return new Map(
+    [...assessed].map(([id, health]) => [
+      id,
+      withBlockage(withFailureStreak(health, streaks.get(id)), foreign.get(id) ?? ungranted.get(id)),
+    ]),
+  )
 }
 
 /** Builds the summaries of deployments, in the order given. Pass `knownHealth` if their health has already been assessed. */

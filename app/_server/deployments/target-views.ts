@@ -31,7 +31,7 @@ export async function viewTargets(
       .filter(({ feed }) => feed).length,
   )
   const gapOf = writeGapsOf(content, catalogue, Date.now())
-  const views = content.settlements.flatMap(({ node, slot, interface: method, feed, answer }) =>
+  const views = content.settlements.flatMap(({ node, slot, interface: method, feed, answer, account }) =>
     (resolved[node] ?? []).map(async (target, index): Promise<DeploymentTarget[]> => {
       const chain = chains.get(target.chain)
       if (!chain) return []
@@ -59,6 +59,7 @@ export async function viewTargets(
           forwarder,
           ...(target.group && { group: target.group }),
           ...(answer && { answers: answer.protocol }),
+          ...(account && { safe: account.safe }),
           ...(chain.settings.local && target.receiver === SAMPLE_CONSUMERS.upkeep.toLowerCase() && { isSampleUpkeep: true }),
           feed: feed && view ? { ...feed, ...view, writeGapMs, ...(staleAtMs !== null && { staleAtMs }) } : null,
         },

@@ -34,6 +34,7 @@ import { OWNER_REPLACED_WARNING, termsWarnings } from '../deployments/warnings/t
 import { installation } from '../installation'
 import { readOwner } from '../owners/owners'
 import { quoteSeals, unprotectedSealWarnings } from '../owners/seals'
+import { checkDraftGrants, exposureWarnings, findingWarnings, presentGrants } from '../safe-grants/check-grants'
 import { countEligible } from '../simulator/network'
 import { budgetWarnings } from './budget-warnings'
 import { assumedCostWarnings, readChainPrices } from './chain-prices'
@@ -119,7 +120,7 @@ export async function quote(
   const mostRunsPerDay = watchQuote?.watch.mostRunsPerDay
   const answered = content.settlements.find(({ answer }) => answer)
   const answerTarget = views.find(({ node }) => node === answered?.node)
-  const [substrate, prices, checked, hasRequestContract, groupGas] = await Promise.all([
+  const [substrate, prices, checked, hasRequestContract, groupGas, grants] = await Promise.all([
     quoteSubstrate({ content, terms, deployment, calls, runsPerDay, mostRunsPerDay, validityMs }, substrateChains),
     readChainPrices(views.map(({ chain }) => chain)),
     Promise.all(
@@ -130,6 +131,7 @@ export async function quote(
     ),
     answerTarget && hasCode(answerTarget),
     engine.groupGas(terms),
+    checkDraftGrants(known, terms, () => content),
   ])
   const checks = checked.map(({ check }) => check)
   const costs = costsOf(
@@ -179,6 +181,7 @@ export async function quote(
       check: checks[index],
     })),
     substrateTargets: substrate.substrateTargets,
+    ...(grants.reviews.length > 0 && { safeGrants: presentGrants(grants) }),
     committee: {
       ...quorumOfTerms(terms),
       eligible: named
@@ -212,6 +215,8 @@ export async function quote(
       ...stateWarnings({ content, terms }, replaced),
       ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
+      ...exposureWarnings(grants),
+      ...findingWarnings(grants),
       ...(watchQuote?.watch.warnings ?? pruning),
       ...overspent.flat(),
       ...(await forkWarnings(content, terms)),
@@ -234,7 +239,7 @@ interface CheckedTarget {
   callGas?: number | null
 }
 
-/** Checks a target that is a contract, and measures the gas of its call. A feed needs no check, because the engine creates it. */
+/** Checks a target that is a contract, and measures the gas of its call. The engine creates feeds, and a Safe has its own check. */
 async function checkContract(
   target: DeploymentTarget,
   content: BundleContent,
@@ -249,7 +254,7 @@ async function checkContract(
       check: await checkAnswerTarget(chain, { ...answer, address: target.address, forwarder: isForwarderKnown ? target.forwarder : null }),
     }
   const gas = deliveryGasOf(content, catalogue, target.node)
-  if (target.feed || !chain || gas === undefined) return {}
+  if (target.feed || target.safe || !chain || gas === undefined) return {}
   const payload = Object.hasOwn(calls, target.node) ? calls[target.node] : undefined
   const deliveryMultiplier = chains && (chains[target.chain]?.deliveryMultiplier ?? 1)
   const call = { ...target, gas, deliveryMultiplier, payload, isForwarderKnown }

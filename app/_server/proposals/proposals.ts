@@ -14,7 +14,7 @@ import { installation } from '../installation'
 import { recordKeyOrigin } from '../owners/key-origin'
 import { writeApproverEntry } from '../team/audit'
 import { withinLinkLimit } from './link-limit'
-import { consequencesOf } from './proposal-consequences'
+import { consequencesOf, safeConsequencesOf } from './proposal-consequences'
 import { startRehearsal, viewRehearsal } from './proposal-rehearsal'
 
 const unsignedKeysOf = ({ approvers, signed }: Pick<ProposalView, 'approvers' | 'signed'>) =>
@@ -106,7 +106,11 @@ export async function getProposal({ params: { id } }: Call<'getProposal'>, reque
   })
   const comparison = { before: { bundle: bundle.text }, after: { bundle: version.bundleText } }
   const { rehearsal, noRehearsal } = await viewRehearsal(proposal, request)
-  const consequences = [...consequencesOf(proposal, termsAct.act, comparison), ...(rehearsal ? listRehearsedConsequences(rehearsal) : [])]
+  const consequences = [
+    ...consequencesOf(proposal, termsAct.act, comparison),
+    ...(isOpen ? await safeConsequencesOf(proposal, version.bundleText) : []),
+    ...(rehearsal ? listRehearsedConsequences(rehearsal) : []),
+  ]
   return { ...shown, comparison, consequences, rehearsal, noRehearsal }
 }
 

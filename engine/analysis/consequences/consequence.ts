@@ -1,4 +1,5 @@
 import type { Harm } from '../../protocol/deploy/harm'
+import type { GrantFile } from '../../protocol/settle/safe-grant/facts'
 import type { BrickRename } from '../../workflow/upgrade/carry-state'
 
 /** The words of a consequence, in the order in which they are shown. */
@@ -23,7 +24,11 @@ export interface Consequence extends ConsequenceText {
   confirmation?: { label: string; missing: string }
   /** Set if many feeds may have the same consequence. `text` words it for all of them. */
   summary?: { feed: NamedFeed; text: (feeds: string) => ConsequenceText }
-  fix?: { kind: 'carry-state'; rename: BrickRename } | { kind: 'validity'; minutes: number } | { kind: 'secrets' }
+  fix?:
+    | { kind: 'carry-state'; rename: BrickRename }
+    | { kind: 'validity'; minutes: number }
+    | { kind: 'secrets' }
+    | { kind: 'safe-file'; file: GrantFile }
 }
 
 /** Identifies a consequence by its words, so that an acknowledgement lapses when any of them changes. */

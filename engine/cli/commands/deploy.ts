@@ -18,6 +18,7 @@ import { readId, readOwner, readTermsOverrides, TERMS_OPTIONS } from '../deployi
 import { printOutcome, printPlan } from '../deploying/print-outcome'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { printRehearsal, rehearsePlan } from '../deploying/rehearse-plan'
+import { printSafeFindings } from '../deploying/safe-grants'
 import { readSealRequest } from '../deploying/seal-secrets'
 import { readRename } from '../deploying/state-options'
 import { ENCLAVE_OPTIONS, readEnclaveChoices } from '../enclave/enclave-options'
@@ -161,6 +162,8 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const rehearsal = isDryRun ? await rehearsePlan(remote.client, graph, result.plan) : null
     if (rehearsal && !json) printRehearsal(rehearsal, remote.url)
     printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
+    if (result.deployment?.usesSafe && !result.proposal && !(isDryRun && result.plan.act))
+      await printSafeFindings(remote.client, result.deployment, json ? [] : result.plan.warnings)
     return result.proposal ? EXIT.proposed : EXIT.ok
   },
 }

@@ -47,6 +47,7 @@ const ACTIONS = [
   'resume',
   'close',
   'checklist',
+  'safe',
   'items',
   'dismiss',
   'release',
@@ -64,6 +65,7 @@ phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
 phat deployments checklist ID|FILE [--key-file KEY] [--waive ITEM --reason TEXT] [--unwaive ITEM]
+phat deployments safe ID|FILE [--key-file KEY] [--out DIR]
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
@@ -77,6 +79,8 @@ The list also says, on standard error, whether deployments on nodes would surviv
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
 release lets held values through their Jump limits, and starts a run if the workflow can be run manually.
 checklist prints the go-live checklist, and exits with 1 while anything on it is open. With --json, it prints {ok, id, items}.
+safe checks on chain what Safes have granted to the deployment, and exits with 1 on any finding. With --json, it prints {ok, id, grants, written}.
+With --out, it writes the files for Safe’s Transaction Builder that apply: setup, move, revoke or approvals. It first checks them against the signed version.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
 retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
@@ -108,7 +112,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
   --alert-channel FILE  with checklist, set and test the deployment’s alert channel. FILE has the Notify brick’s settings, such as {"channel": "slack", "url": "…"}
   --from EVIDENCE       the evidence of the deployment’s newest run
   --keep FILE           a file with signed actions that must stay valid: older evidence, or the output of phat recover --json; repeatable
-  --out FILE            the new file for the proposal
+  --out FILE            the new file for the proposal; with safe, the folder for its files
   --follow              wait until the run ends; the output and the exit code are those of phat runs show
   --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, changed, ranges, untilMs, runId} for release, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
                         An action that is only proposed prints {ok: false, id, changed: false, proposal}, or with --out, file instead of proposal`,
@@ -116,8 +120,8 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [verb = 'list', ...rest] = positionals
     const choice = readItemChoice(verb, values)
-    if (verb !== 'replace-owner' && (values.from ?? values.keep ?? values.out) !== undefined)
-      throw new UsageError('--from, --keep and --out apply only to replace-owner.')
+    if (verb !== 'replace-owner' && (values.from ?? values.keep ?? (verb === 'safe' ? undefined : values.out)) !== undefined)
+      throw new UsageError('--from, --keep and --out apply only to replace-owner. safe also takes --out.')
     if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
     if (verb !== 'release' && (values.pair ?? values.margin ?? values.for) !== undefined)
       throw new UsageError('--pair, --margin and --for apply only to release.')
@@ -137,6 +141,7 @@ If a withheld version changes both the workflow and the approvers, pass it with 
     if (!action || rest.length > 1) throw new UsageError(`Specify list, or else one of ${ACTIONS.join(', ')} with one id, file or link.`)
     if (values.follow && action !== 'run' && action !== 'retry') throw new UsageError('--follow applies only to run and retry.')
     if (action === 'checklist') return runChecklist(rest[0], values)
+    if (action === 'safe') return (await import('../deploying/safe-grants')).runSafe(rest[0], values)
     if (action === 'items' || action === 'dismiss') {
       await manageOpenItems(rest[0], choice, values)
       return EXIT.ok

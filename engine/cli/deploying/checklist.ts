@@ -15,6 +15,7 @@ type Values = { [Name in Option]?: string } & { waive?: string[]; unwaive?: stri
 const UPGRADE = 'phat deploy FILE --deployment ID --key-file KEY'
 const COMMANDS: Partial<Record<ChecklistItemId, string>> = {
   controller: `${UPGRADE} --controller CHAIN=ADDRESS`,
+  safe: 'phat deployments safe ID --out DIR',
   operators: `${UPGRADE} --operator NAME=ADDRESS …`,
   approvers: `${UPGRADE} --approver ADDRESS … --approvals 2`,
   alerts: 'phat deployments checklist ID --key-file KEY --alert-channel FILE',

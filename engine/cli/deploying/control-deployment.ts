@@ -88,6 +88,10 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
   return withRetries(async (): Promise<{ name: string; status: string; changed: boolean } | { proposal: Proposal }> => {
     const { deployment, sign, proposeAct } = await prepareAct(client, signer, action, selected, catchUp ? { catchUp } : undefined)
     const { name, operatorStop } = deployment
+    if (deployment.usesSafe && action !== 'resume' && !changed)
+      console.error(
+        `Warning: this does not revoke what a Safe has granted, so a dishonest quorum could still spend it. For the revoke file: phat deployments safe ${selected.id} --out DIR`,
+      )
     // An admin’s pause does not count as the owner’s. Unless the owner pauses too, the deployment runs again when the admin lifts it.
     if (deployment.status === status && (action === 'close' || (operatorStop?.ownerPaused ?? true))) return { name, status, changed }
     if (action === 'resume' && !catchUp && !changed && deployment.wokenBy?.kind === 'event')

@@ -128,19 +128,21 @@ export function printOutcome(outcome: Outcome, json: boolean): void {
 export function formatTarget(target: ReturnType<typeof targetsOf>[number]): string {
   const { node, chain, kind, address, forwarder, key } = target
   const group = 'group' in target ? `, written by the group ${target.group}` : ''
+  if ('safe' in target) return `${node}: calls from the Safe ${target.safe} on ${chain}, whose job is for the forwarder ${forwarder}`
   const detail = key ? `, key ${key}` : kind === 'contract' ? `, called by ${forwarder}` : group
   return `${node}: ${kind} on ${chain} at ${address ?? 'an account that is being opened'}${detail}`
 }
 
 /** On a Substrate chain, `address` is the deployment’s account and `key` is the feed’s attribute. */
 export const targetsOf = ({ targets, substrateTargets, substrateAccounts }: Deployment) => [
-  ...targets.map(({ node, chain, feed, address, forwarder, group }) => ({
+  ...targets.map(({ node, chain, feed, address, forwarder, group, safe }) => ({
     node,
     chain,
     kind: feed ? 'feed' : 'contract',
     address,
     forwarder,
     ...(group && { group }),
+    ...(safe && { safe }),
     key: null,
   })),
   ...substrateTargets.map(({ node, chain, feed }) => ({

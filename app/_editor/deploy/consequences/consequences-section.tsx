@@ -7,6 +7,7 @@ import { Badge } from '@/app/_ui/display/badge'
 import { docsHref } from '@/app/_ui/docs-href'
 import { type Consequence, consequenceKey } from '@/engine/analysis/consequences'
 import { type Graph, HARM_TITLES, HARMS, isSevere } from '@/engine/core'
+import { SafeFileFix } from '../safe/lazy'
 import { CarryStateButton } from '../sections/carry-state-button'
 import type { PolicyProps } from '../sections/policy-sections'
 import { substrateTexts } from '../substrate/substrate-texts'
@@ -138,6 +139,8 @@ function Fix({ fix, graph, onEdit, change }: Editing & { fix: Consequence['fix']
           {deployTexts.toSettings}
         </TextLink>
       )
+    case 'safe-file':
+      return <SafeFileFix file={fix.file} />
     default:
       return null
   }

@@ -29,7 +29,9 @@ export const listDiagnostics = (graph: Graph, diagnostics: readonly Diagnostic[]
   })
 
 /** Every warning of the quote, whatever its code, and the problems that the quote reports in other fields. */
-export function listQuotedWarnings(quote: Pick<Quote, 'warnings' | 'secrets' | 'costs' | 'substrateCosts' | 'targets'>): Consequence[] {
+export function listQuotedWarnings(
+  quote: Pick<Quote, 'warnings' | 'secrets' | 'costs' | 'substrateCosts' | 'targets' | 'safeGrants'>,
+): Consequence[] {
   const failed = quote.targets.flatMap(({ check }) => (check?.state === 'failed' ? check : []))
   const isListed = ({ code, message }: DeploymentWarning) =>
     ![...REWORDED_CODES, ...CHECKLIST_CODES].includes(code) && !failed.some((check) => check.message === message)
@@ -60,7 +62,10 @@ export function listThrowawayControllers(form: DeployForm, chains: readonly Offe
     .map(({ name }) => ({ harm: 'other', ...texts.throwawayController(name) }))
 }
 
-function fromWarning(warning: DeploymentWarning, { costs, substrateCosts }: Pick<Quote, 'costs' | 'substrateCosts'>): Consequence {
+function fromWarning(
+  warning: DeploymentWarning,
+  { costs, substrateCosts, safeGrants = [] }: Pick<Quote, 'costs' | 'substrateCosts' | 'safeGrants'>,
+): Consequence {
   const { code, message, remedy, chain, needsConfirmation } = warning
   const consequence = { ...fromMessage(code, message), remedy }
   // The remedies of these two name the CLI’s flags.
@@ -74,8 +79,14 @@ function fromWarning(warning: DeploymentWarning, { costs, substrateCosts }: Pick
   }
   const slow =
     code === 'validity_short' ? substrateCosts.find(({ warnings }) => warnings.some((one) => one.message === message)) : undefined
+  const [file] = safeGrants.flatMap(({ findings, files }) =>
+    files.filter(({ kind }) => findings.some((finding) => finding.message === message && finding.file === kind)),
+  )
   return {
     ...consequence,
+    // The sheet’s next section lists what is at stake.
+    ...(code === 'safe_exposure' && { cause: undefined }),
+    ...(file && { fix: { kind: 'safe-file', file } }),
     ...(code === 'demo_data' && { result: sharedTexts.demoData, cause: consequence.result }),
     ...(needsConfirmation && { confirmation: code === 'demo_data' ? texts.confirmDemo : texts.confirmRisk }),
     ...(slow && { fix: { kind: 'validity', minutes: Math.ceil(slow.proposedValidityMs / 60_000) } }),

@@ -22,6 +22,7 @@ export function Done({ id, hasFirstRun, startRun, upgrade, settlements }: DonePr
       <p className="text-ink-2 text-xs">
         {isStarted ? texts.doneFirstRun : startRun ? texts.firstRun.offer : texts.doneText}{' '}
         {settlements.some(({ answer }) => answer) && answerTexts.done}
+        {settlements.some(({ account }) => account) && texts.doneSafe}
       </p>
       {problem && <ErrorState title={texts.firstRun.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
       {startRun && !isStarted && (

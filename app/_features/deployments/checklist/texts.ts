@@ -20,6 +20,7 @@ export const checklistTexts = {
     lapsed: 'Its waiver has lapsed, because this got worse.',
   },
   fixes: {
+    safe: 'The files are under “Safe permissions” on this page.',
     selectWallet: 'Connect a wallet in the top bar, and select its account.',
     deployAgain: 'Deploy again',
     keyFile: 'With a key file. FILE is the editor’s export.',

@@ -1,4 +1,5 @@
 'use client'
+import { RevokeReminder } from '@/app/_editor/deploy/safe/revoke-reminder'
 import type { FeedGroup } from '@/app/_schemas'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { Window } from '@/app/_ui/overlays/window'
@@ -21,6 +22,7 @@ export function FreezeDialog({ onClose, ...props }: Props) {
   const { title, text } = groupTexts[props.action]
   return (
     <Window wide title={title} text={text} onClose={onClose}>
+      {props.action === 'freeze' && <RevokeReminder />}
       <FreezeSteps {...props} />
     </Window>
   )

@@ -17,7 +17,7 @@ export function IntegrationTab({ deployment, chains, substrateChains }: TabProps
       {deployment.hook && <MessageCard deployment={deployment} hook={deployment.hook} />}
       {deployment.wokenBy?.protocol && <ContractCard deployment={deployment} chains={chains} />}
       {deployment.targets
-        .filter((target) => !target.answers && isShown(target))
+        .filter((target) => !target.answers && !target.safe && isShown(target))
         .map((target) => (
           <UseFeedCard
             key={`${target.node}/${target.chain}/${target.address}`}

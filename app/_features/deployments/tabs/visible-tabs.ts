@@ -10,7 +10,7 @@ export function visibleTabs(deployment: Parts, sources: DeploymentStatistics['so
   const isShown: Record<TabName, boolean> = {
     runs: true,
     sources: hasSources || Boolean(watch),
-    integration: targets.length + substrateAccounts.length > 0 || Boolean(hook ?? watch?.protocol),
+    integration: targets.some(({ safe }) => !safe) || substrateAccounts.length > 0 || Boolean(hook ?? watch?.protocol),
     settings: true,
   }
   return (['runs', 'sources', 'integration', 'settings'] as const).filter((tab) => isShown[tab])

@@ -1,4 +1,4 @@
-import { checkAlerts, checkApprovers, checkController, checkOperators, checkOwner, checkSources } from './deployment-checks'
+import { checkAlerts, checkApprovers, checkController, checkOperators, checkOwner, checkSafe, checkSources } from './deployment-checks'
 import type { ChecklistFacts } from './facts'
 import { checkBackup, checkBudget, checkGas, checkMonitor } from './installation-checks'
 import { CHECKLIST_ITEMS, type Check, type ChecklistItemId, type Finding } from './items'
@@ -27,6 +27,7 @@ interface ChecklistItem {
 const CHECKS: Record<ChecklistItemId, [title: string, check: (facts: ChecklistFacts) => Check]> = {
   owner: ['Owner key', checkOwner],
   controller: ['Controller', checkController],
+  safe: ['Safe permissions', checkSafe],
   sources: ['Sources', checkSources],
   operators: ['Operators', checkOperators],
   approvers: ['Approvers', checkApprovers],
@@ -43,7 +44,7 @@ export const coversRisks = (accepted: readonly Risk[], current: readonly Risk[])
 
 /** Computes a deployment’s go-live checklist. An item whose facts are unknown is never done. */
 export function checklistOf(facts: ChecklistFacts, waivers: readonly Waiver[]): ChecklistItem[] {
-  return CHECKLIST_ITEMS.map((id): ChecklistItem => {
+  return CHECKLIST_ITEMS.filter((id) => id !== 'safe' || facts.safeFindings).map((id): ChecklistItem => {
     const [title, check] = CHECKS[id]
     const { done, findings } = check(facts)
     if (findings.length === 0) return { id, title, state: 'done', summary: done, findings, waiver: null }

@@ -46,6 +46,11 @@ export function checkController({ chains }: ChecklistFacts): Check {
   return { done: isNeeded ? 'A controller can take over on each chain.' : 'It has no contract that needs one.', findings }
 }
 
+export const checkSafe = ({ safeFindings = [] }: ChecklistFacts): Check => ({
+  done: 'The Safe grants exactly what the workflow needs. Its module is experimental and unaudited, so keep the balance small.',
+  findings: safeFindings,
+})
+
 export function checkSources({ sources: { count, lost, isDemo, isSingle, trustsGateway } }: ChecklistFacts): Check {
   const findings = [
     isDemo &&

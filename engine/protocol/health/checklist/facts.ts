@@ -1,4 +1,5 @@
 import type { Safeguards } from '../safeguards'
+import type { Finding } from './items'
 
 /** A chain that a deployment writes to, other than the installation’s own. */
 export interface ChecklistChain {
@@ -20,6 +21,8 @@ export interface ChecklistFacts extends Safeguards {
   /** `isThrowaway` is null if it was never recorded. */
   owner: { key: string; isThrowaway: boolean | null }
   chains: ChecklistChain[]
+  /** The findings about what Safes have granted. Absent if no job is in use or left over. */
+  safeFindings?: Finding[] | undefined
   sources: { count: number; lost: number; isDemo: boolean; isSingle: boolean; trustsGateway: boolean }
   /** Null for simulated workers. `pendingChains` are not known to have the operators as their signers. */
   operators: { count: number; offline: string[]; pendingChains: string[]; hasCopies: boolean } | null

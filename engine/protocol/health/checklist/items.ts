@@ -2,6 +2,7 @@
 export const CHECKLIST_ITEMS = [
   'owner',
   'controller',
+  'safe',
   'sources',
   'operators',
   'approvers',

@@ -10,6 +10,7 @@ import * as uploadIpfs from '@/bricks/kit/storage/upload-ipfs'
 import * as readItems from '@/bricks/list/read-items'
 import * as loop from '@/bricks/loop'
 import * as sendMail from '@/bricks/notify/send-mail'
+import * as safeCalls from '@/bricks/safe-calls/config'
 import * as statefulScript from '@/bricks/stateful-script'
 import * as content from '@/bricks/storage-write/content'
 import * as nodeFailover from '@/engine/adapters/evm/rpc/node-failover'
@@ -94,6 +95,11 @@ export const runLimits: LimitTables = {
   ],
   'Chain limits': [
     ['gas of a transaction', count(gas.MAX_TRANSACTION_GAS), 'Ethereum rejects it (EIP-7825)'],
+    [
+      'calls in one report of [Safe calls](contracts.md#payments-and-ordered-calls), including those of items that are already paid',
+      count(safeCalls.MAX_CALLS),
+      '`too_many_calls`. Nothing is paid',
+    ],
     ['length of a contract’s revert reason', count(revert.MAX_REASON_LENGTH, 'characters'), 'truncated'],
     [
       'times that a [chain setup](chains.md#setup-spending-limits) may pay gas for the same transaction',

@@ -1,0 +1,36 @@
+import * as z from 'zod'
+import { evmAddress, evmChainId } from './ids'
+
+const fileKind = z.enum(['setup', 'move', 'revoke', 'approvals'])
+
+const safeFileSchema = z.object({
+  kind: fileKind.meta({
+    description:
+      '`setup` grants the job, and `move` does so if another forwarder has it. `revoke` stops the job. `approvals` zeroes the token approvals that its calls may have left.',
+  }),
+  name: z.string(),
+  text: z.string().meta({ description: 'The JSON that Safe’s Transaction Builder imports.' }),
+})
+export type SafeFile = z.output<typeof safeFileSchema>
+
+/** What a Safe has granted to one job of a deployment, compared with what the workflow needs. */
+export const safeGrantSchema = z.object({
+  node: z.string(),
+  chain: evmChainId,
+  chainName: z.string(),
+  safe: evmAddress,
+  job: z.string().meta({ description: 'The job’s name.' }),
+  forwarder: evmAddress.nullable().meta({ description: 'Null in a quote without an owner.' }),
+  state: z.enum(['granted', 'not_granted', 'left', 'unknown']).meta({
+    description:
+      '`granted`: the Safe permits the workflow’s calls. `left`: the deployment is closed or has dropped the job, but a permission remains. `unknown`: the chain could not be read.',
+  }),
+  findings: z.array(z.object({ code: z.string(), message: z.string(), remedy: z.string(), file: fileKind.optional() })),
+  exposure: z.array(z.string()).meta({ description: 'What a dishonest quorum could do with the grant, in sentences.' }),
+  balances: z.array(z.string()).meta({ description: 'What the Safe holds of the coin and of the job’s tokens, such as “2.5 ETH”.' }),
+  files: z.array(safeFileSchema),
+})
+export type SafeGrant = z.output<typeof safeGrantSchema>
+
+/** `GET deployments/{id}/safe-grants`. */
+export const safeGrantsSchema = z.object({ grants: z.array(safeGrantSchema) })

@@ -1,0 +1,129 @@
+import type { Hex } from 'viem'
+import type { DeploymentWarning, SafeGrant } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { lowerHex } from '@/bricks/kit/safe/payload'
+import { type BundleContent, type DeploymentTerms, operatorsOf, signedActSchema } from '@/engine/core'
+import {
+  ANCHOR_ADDRESS,
+  EXPERIMENTAL_MODULE,
+  forwarderAddress,
+  type GrantReview,
+  listAccounts,
+  listSafeJobs,
+  type ReadJob,
+  reviewGrants,
+  type SafeJob,
+  type StepAccount,
+} from '@/engine/server'
+import { bundleFacts } from '../bundles/bundles'
+import { catalogue } from '../catalogue'
+import { database } from '../database'
+import type { Call, Reply } from '../http/use-case'
+import { installation } from '../installation'
+import { deploymentUnknown } from '../queries/deployment-rows'
+import { readGrantState, readSafeFacts } from './read-safe'
+
+/** The checked jobs of a deployment. `forwarder` is null while it has no id. */
+export interface CheckedGrants {
+  forwarder: Hex | null
+  reviews: GrantReview[]
+}
+
+/** Whether a version makes calls from a Safe. */
+export const usesSafe = ({ targets }: Pick<DeploymentTerms, 'targets'>): boolean =>
+  Object.values(targets).some((list) => list.some(({ contract }) => contract === 'safe'))
+
+/** Calls from a Safe need the second generation, whose anchor has one address on all chains. */
+export const safeForwarderOf = (deployment: Hex): Hex => lowerHex(forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment }))
+
+/** Returns the terms and the accounts of a deployment’s versions, newest first. */
+async function findVersions(id: string): Promise<{ terms: DeploymentTerms; accounts: readonly StepAccount[] }[]> {
+  const rows = await database().deploymentVersion.findMany({
+    where: { deploymentId: id },
+    orderBy: { n: 'desc' },
+    select: { signedAct: true },
+  })
+  const all = rows.map(({ signedAct }) => signedActSchema.parse(signedAct).act).flatMap((act) => ('terms' in act ? act.terms : []))
+  const facts = await bundleFacts(
+    database(),
+    all.filter(usesSafe).map(({ bundleId }) => bundleId),
+  )
+  return all.map((terms) => ({ terms, accounts: facts.get(terms.bundleId)?.accounts ?? [] }))
+}
+
+async function readJob(job: SafeJob, forwarder: Hex | null): Promise<ReadJob> {
+  const chain = installation().chains.get(job.account.chain)
+  if (!chain) return { ...job, chainName: job.account.chain, facts: null }
+  const facts = await Promise.all([readGrantState(chain, job), readSafeFacts(chain, job, forwarder)]).then(
+    ([state, safe]) => ({ ...state, ...safe }),
+    (error: unknown) => {
+      if (error instanceof Fault) return null
+      throw error
+    },
+  )
+  return { ...job, chainName: chain.settings.name, facts }
+}
+
+async function checkJobs(
+  jobs: SafeJob[],
+  id: Hex | null,
+  terms: Pick<DeploymentTerms, 'committee'>,
+  isDraft: boolean,
+): Promise<CheckedGrants> {
+  const forwarder = id && safeForwarderOf(id)
+  const read = await Promise.all(jobs.map((job) => readJob(job, forwarder)))
+  return { forwarder, reviews: reviewGrants(read, { forwarder, isDraft, isSimulated: !operatorsOf(terms), nowMs: Date.now() }) }
+}
+
+/** Checks on chain what Safes have granted to a deployment’s versions. @throws {Fault} `deployment_unknown`. */
+export async function checkGrants(id: Hex): Promise<CheckedGrants> {
+  const [row, [newest, ...older]] = await Promise.all([
+    database().deployment.findUnique({ where: { id }, select: { status: true } }),
+    findVersions(id),
+  ])
+  if (!row || !newest) throw deploymentUnknown(id)
+  const earlier = older.flatMap(({ accounts }) => accounts)
+  const jobs = row.status === 'closed' ? listSafeJobs([], [...newest.accounts, ...earlier]) : listSafeJobs(newest.accounts, earlier)
+  return checkJobs(jobs, id, newest.terms, false)
+}
+
+/** Checks a version that is not in force yet. `id` is that of the deployment that it would create or upgrade. */
+export async function checkDraftGrants(
+  id: Hex | null,
+  terms: Pick<DeploymentTerms, 'committee' | 'targets'>,
+  readContent: () => BundleContent,
+): Promise<CheckedGrants> {
+  const earlier = id === null ? [] : (await findVersions(id)).flatMap(({ accounts }) => accounts)
+  return checkJobs(listSafeJobs(usesSafe(terms) ? listAccounts(readContent(), catalogue) : [], earlier), id, terms, true)
+}
+
+export const presentGrants = ({ forwarder, reviews }: CheckedGrants): SafeGrant[] =>
+  reviews.map(({ account: { node, chain, safe, jobName }, findings, ...review }) => ({
+    ...{ ...review, node, chain, safe, job: jobName, forwarder },
+    findings: findings.map(({ code, message, remedy, file }) => ({ code, message, remedy, ...(file && { file }) })),
+  }))
+
+/** These findings can cost money without any call failing. */
+const CONFIRMED_CODES = ['safe_setting_wrong', 'safe_too_wide', 'safe_job_used', 'safe_job_taken', 'safe_rules_change', 'safe_grant_left']
+
+/** The findings of a draft as warnings. */
+export const findingWarnings = ({ reviews }: CheckedGrants): DeploymentWarning[] =>
+  reviews
+    .flatMap(({ findings }) => findings)
+    .map(({ code, message, remedy }) => ({ code, message, remedy, ...(CONFIRMED_CODES.includes(code) && { needsConfirmation: true }) }))
+
+/** Labels the module, and says what is at stake. Only the local chain, whose coins have no value, needs no confirmation. */
+export const exposureWarnings = ({ reviews }: CheckedGrants): DeploymentWarning[] =>
+  reviews
+    .filter(({ exposure }) => exposure.length > 0)
+    .map(({ account: { chain, safe }, exposure, balances }) => ({
+      code: 'safe_exposure',
+      message: `${EXPERIMENTAL_MODULE} The Safe ${safe} holds ${balances.join(' and ') || 'an unknown amount'}. A dishonest quorum is limited only by the grant. ${exposure.join(' ')}`,
+      remedy: 'Use a dedicated Safe with a small balance.',
+      ...(!installation().chains.get(chain)?.settings.local && { needsConfirmation: true }),
+    }))
+
+/** Returns what Safes have granted to a deployment, with the files that change it. @throws {Fault} `deployment_unknown`. */
+export async function getSafeGrants({ params: { id } }: Call<'getSafeGrants'>): Reply<'getSafeGrants'> {
+  return { grants: presentGrants(await checkGrants(id)) }
+}

@@ -1,0 +1,160 @@
+import {
+  type Address,
+  decodeAbiParameters,
+  decodeFunctionResult,
+  encodeFunctionData,
+  erc20Abi,
+  type Hex,
+  keccak256,
+  padHex,
+  size,
+  slice,
+  stringToHex,
+  zeroAddress,
+  zeroHash,
+} from 'viem'
+import { Fault } from '@/bricks/kit'
+import { lowerHex } from '@/bricks/kit/safe/payload'
+import {
+  type AssetFacts,
+  approvalsOf,
+  type Chain,
+  type GrantState,
+  OTHER_SENDER,
+  SAFE_CALLS_ADDRESS,
+  type SafeFacts,
+  type SafeJob,
+  safeAbi,
+  safeCallsAbi,
+  safeCallsDeployed,
+  symbolOf,
+  targetsOf,
+} from '@/engine/server'
+
+const FALLBACK_HANDLER_SLOT = BigInt(keccak256(stringToHex('fallback_manager.handler.address')))
+/** A token chooses its own symbol, so anything that could read as a sentence or an amount is not shown. */
+const PLAIN_SYMBOL = /^[A-Za-z][\w.+-]{0,11}$/
+
+/** Calls a view. Returns null if the contract does not have it. @throws {Fault} if the chain cannot be read. */
+async function view(chain: Chain, to: Address, data: Hex): Promise<Hex | null> {
+  const result = await chain.tryCall({ from: OTHER_SENDER, to, data })
+  return result.ok && size(result.data) >= 32 ? result.data : null
+}
+
+async function viewWord(chain: Chain, to: Address, data: Hex): Promise<bigint | null> {
+  const reply = await view(chain, to, data)
+  return reply && BigInt(slice(reply, 0, 32))
+}
+
+/** The module always has its views, so a node that says otherwise is behind or faulty. */
+async function viewModule(chain: Chain, data: Hex): Promise<Hex> {
+  const reply = await view(chain, SAFE_CALLS_ADDRESS, data)
+  if (reply) return reply
+  throw new Fault('chain_unreachable', `${chain.settings.name} did not return the Safe module’s state.`, {
+    remedy: 'Try again.',
+    retry: true,
+  })
+}
+
+const askSafe = (chain: Chain, safe: Address, functionName: 'isModuleEnabled' | 'isOwner', account: Address) =>
+  viewWord(chain, safe, encodeFunctionData({ abi: safeAbi, functionName, args: [account] }))
+
+const assetsOf = ({ account, earlier }: SafeJob): Address[] => [
+  ...new Set<Address>([zeroAddress, ...[account, ...earlier].flatMap(({ allowances }) => allowances.map(({ asset }) => asset))]),
+]
+
+/** Reads what a Safe has granted to a job. @throws {Fault} if the chain cannot be read. */
+export async function readGrantState(chain: Chain, safeJob: SafeJob): Promise<GrantState> {
+  const { safe, job } = safeJob.account
+  const abi = safeCallsAbi
+  const [code, enabled, handler] = await Promise.all([
+    chain.code(SAFE_CALLS_ADDRESS),
+    askSafe(chain, safe, 'isModuleEnabled', SAFE_CALLS_ADDRESS),
+    view(chain, safe, encodeFunctionData({ abi: safeAbi, functionName: 'getStorageAt', args: [FALLBACK_HANDLER_SLOT, 1n] })),
+  ])
+  const ofSafe = {
+    isSafe: (enabled === 0n || enabled === 1n) && handler !== null && size(handler) === 96,
+    isEnabled: enabled === 1n,
+    isFallbackHandler: handler?.toLowerCase().endsWith(padHex(SAFE_CALLS_ADDRESS).slice(2)) ?? false,
+  }
+  if (code.toLowerCase() !== safeCallsDeployed.code)
+    return { ...ofSafe, module: code === '0x' ? 'absent' : 'foreign', forwarder: null, rulesHash: null, keysUsed: 0n, allowances: [] }
+  const [grant, allowances] = await Promise.all([
+    viewModule(chain, encodeFunctionData({ abi, functionName: 'grantOf', args: [safe, job] })),
+    Promise.all(
+      assetsOf(safeJob).map(async (asset) => {
+        const data = await viewModule(chain, encodeFunctionData({ abi, functionName: 'allowanceOf', args: [safe, job, asset] }))
+        const { limit, periodS } = decodeFunctionResult({ abi, functionName: 'allowanceOf', data })
+        return { asset, limit, periodS }
+      }),
+    ),
+  ])
+  const [forwarder, rulesHash, keysUsed] = decodeFunctionResult({ abi, functionName: 'grantOf', data: grant })
+  return {
+    ...{ ...ofSafe, module: 'present', keysUsed, allowances },
+    forwarder: forwarder === zeroAddress ? null : lowerHex(forwarder),
+    rulesHash: rulesHash === zeroHash ? null : rulesHash,
+  }
+}
+
+/** Reads a Safe’s balances, its approvals, and the roles of a job’s forwarder and targets. @throws {Fault} if the chain cannot be read. */
+export async function readSafeFacts(chain: Chain, job: SafeJob, forwarder: Address | null): Promise<SafeFacts> {
+  const { account, earlier } = job
+  const { safe } = account
+  const forwarders = forwarder ? [forwarder] : []
+  const tokens = assetsOf(job).filter((asset) => asset !== zeroAddress)
+  const approved = [account, ...earlier].flatMap(approvalsOf).map(({ spender }) => spender)
+  const spenders = [...new Set([...targetsOf(account), ...approved, ...forwarders])]
+  const [balanceWei, assets, approvals, roles, targets] = await Promise.all([
+    chain.balanceWei(safe),
+    Promise.all(tokens.map((token) => readToken(chain, token, safe))),
+    Promise.all(
+      tokens.flatMap((token) =>
+        spenders
+          .filter((spender) => !tokens.includes(spender))
+          .map(async (spender) => {
+            const data = encodeFunctionData({ abi: erc20Abi, functionName: 'allowance', args: [safe, spender] })
+            return { token, spender, amount: (await viewWord(chain, token, data)) ?? 0n }
+          }),
+      ),
+    ),
+    Promise.all(forwarders.flatMap((one) => [askSafe(chain, safe, 'isOwner', one), askSafe(chain, safe, 'isModuleEnabled', one)])),
+    Promise.all(
+      targetsOf(account).map(async (address) => {
+        const [code, isModule] = await Promise.all([chain.code(address), askSafe(chain, safe, 'isModuleEnabled', address)])
+        return { address, hasCode: code !== '0x', isModule: isModule === 1n }
+      }),
+    ),
+  ])
+  const coin = { asset: zeroAddress, symbol: symbolOf(chain.settings.id, chain.settings.local), decimals: 18, balance: balanceWei }
+  return {
+    assets: [coin, ...assets],
+    approvals: approvals.filter(({ amount }) => amount > 0n),
+    isForwarderPrivileged: roles.includes(1n),
+    targets,
+  }
+}
+
+async function readToken(chain: Chain, token: Address, safe: Address): Promise<AssetFacts> {
+  const abi = erc20Abi
+  const [balance, allowance, decimals, symbol] = await Promise.all([
+    viewWord(chain, token, encodeFunctionData({ abi, functionName: 'balanceOf', args: [safe] })),
+    // An ERC-721 collection has `balanceOf` too.
+    viewWord(chain, token, encodeFunctionData({ abi, functionName: 'allowance', args: [safe, token] })),
+    viewWord(chain, token, encodeFunctionData({ abi, functionName: 'decimals' })),
+    view(chain, token, encodeFunctionData({ abi, functionName: 'symbol' })),
+  ])
+  return {
+    asset: token,
+    symbol: symbol && readSymbol(symbol),
+    decimals: decimals !== null && decimals < 256n ? Number(decimals) : null,
+    balance: allowance === null ? null : balance,
+  }
+}
+
+/** Only a string of one word is decoded. Some old tokens return `bytes32`. */
+function readSymbol(reply: Hex): string | null {
+  if (size(reply) !== 96 || BigInt(slice(reply, 0, 32)) !== 32n || BigInt(slice(reply, 32, 64)) > 32n) return null
+  const [symbol] = decodeAbiParameters([{ type: 'string' }], reply)
+  return PLAIN_SYMBOL.test(symbol) ? symbol : null
+}

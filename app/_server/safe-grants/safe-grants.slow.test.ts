@@ -1,0 +1,231 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, maxUint256, stringToHex, zeroAddress } from 'viem'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { checklistSchema, quoteSchema, type SafeGrant, safeGrantsSchema } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { serveApi } from '@/engine/cli/deploying/api.fixture'
+import { main } from '@/engine/cli/main'
+import { safeCallsAbi } from '@/engine/contracts/abi.gen'
+import { SAFE_CALLS_ADDRESS } from '@/engine/contracts/addresses.gen'
+import { minimalSafeAbi } from '@/engine/contracts/test/receivers.gen'
+import type { Graph } from '@/engine/core'
+import { importBatchFile } from '@/engine/protocol/settle/safe-grant/builder.fixture'
+import { openSafe, type TestSafe } from '@/engine/runtime/testing/safe.fixture'
+import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
+import { seededKey } from '@/engine/runtime/testing/seed.fixture'
+import { depositSettings, manualCallsGraph, payListGraph, payListSettings } from '@/engine/workflow/compile/safe-calls.fixture'
+import { installation } from '../installation'
+import { root, serveTeam } from '../team/team.fixture'
+
+const CHAIN = 'eip155:31337'
+
+let team: Awaited<ReturnType<typeof serveTeam>>
+let api: Awaited<ReturnType<typeof serveApi>>
+let keyFile: string
+let safe: TestSafe
+
+beforeAll(async () => {
+  team = await serveTeam()
+  api = await serveApi((_, reply) => reply())
+  keyFile = fileOf('owner.key', seededKey('safe owner').slice(2))
+}, 180_000)
+beforeEach(async () => {
+  vi.stubEnv('PHAT_ACCESS_TOKEN', undefined)
+  safe = await openSafe(team.anvil.url)
+})
+afterAll(async () => {
+  await api.close()
+  await team.close()
+})
+
+function fileOf(name: string, text: string) {
+  writeFileSync(path.join(team.settings.phatDir, name), text, { mode: 0o600 })
+  return path.join(team.settings.phatDir, name)
+}
+
+async function phat(...args: string[]) {
+  const [log, error] = [vi.spyOn(console, 'log').mockClear().mockReturnValue(), vi.spyOn(console, 'error').mockClear().mockReturnValue()]
+  const code = await main([...args, '--url', api.url, '--key-file', keyFile])
+  return { code, out: log.mock.calls.join('\n'), errors: error.mock.calls.join('\n') }
+}
+
+const tryDeploy = (name: string, graph: Graph, ...options: string[]) =>
+  phat('deploy', fileOf('graph.json', JSON.stringify(graph)), '--name', name, '--stake', '100', ...options)
+
+async function deploy(...args: Parameters<typeof tryDeploy>) {
+  const { code, out, errors } = await tryDeploy(...args)
+  expect(code, errors).toBe(0)
+  return { id: /deployments\/(0x\w+)/.exec(out)?.[1] ?? '', errors }
+}
+
+const addresses = () => ({ safe: safe.address, token: safe.token, vault: safe.vault })
+const payList = (changes = {}) => payListGraph(team.source.origin, { ...payListSettings(addresses()), ...changes })
+const deposit = (changes = {}) => manualCallsGraph({ ...depositSettings(addresses()), ...changes }, { amount: '5' })
+const grantsOf = async (id: string) => safeGrantsSchema.parse(await root.does('getSafeGrants', { params: { id } })).grants
+const codesOf = (grants: readonly SafeGrant[]) => grants.flatMap(({ findings }) => findings.map(({ code }) => code))
+const kindsOf = (grants: readonly SafeGrant[]) => grants.flatMap(({ files }) => files.map(({ kind }) => kind))
+const healthOf = async (id: string) => (await root.does('getDeployment', { params: { id } })).health
+const itemOf = async (id: string) =>
+  checklistSchema.parse(await root.does('getChecklist', { params: { id } })).items.find((item) => item.id === 'safe')
+
+async function quote(graph: Graph, deployment?: string) {
+  const terms = { targets: { pay: [{ chain: CHAIN, contract: 'safe' }] }, committee: { n: 7, minConfidence: 3 }, ...secondGeneration() }
+  return quoteSchema.parse(await root.does('quote', { body: { graph, ...terms, deployment } }))
+}
+
+/** Has the Safe execute a file that the command has written, and returns the names of its calls. */
+async function execute(id: string, kind: string) {
+  const { out, errors } = await phat('deployments', 'safe', id, '--json', '--out', path.join(team.settings.phatDir, 'files'))
+  const file = JSON.parse(out || errors).written.find((one: string) => path.basename(one).startsWith(kind))
+  const calls = importBatchFile(readFileSync(file, 'utf8'))
+  await safe.exec(...calls)
+  return calls.map(({ name }) => name)
+}
+
+async function deployGranted(name: string, graph: Graph) {
+  const { id } = await deploy(name, graph)
+  await execute(id, 'setup')
+  return id
+}
+
+const jobOf = (name: string) => keccak256(stringToHex(name))
+const allow = (job: string, asset: Address, limit: bigint, periodS: number) =>
+  safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'allow', args: [jobOf(job), asset, limit, periodS] }))
+const approve = (spender: Address, amount: bigint) =>
+  safe.exec({ to: safe.token, data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [spender, amount] }) })
+const configure = (functionName: 'enableModule' | 'setFallbackHandler', account: Hex) =>
+  safe.exec({ to: safe.address, data: encodeFunctionData({ abi: minimalSafeAbi, functionName, args: [account] }) })
+
+test('a deployment is failing until its setup file is executed, and again after its revoke file', async () => {
+  const { id, errors } = await deploy('First', payList())
+  expect(errors).toMatch(
+    /safe_exposure: The Safe module is experimental and unaudited.* holds 10 \w* ?ETH and 1000 of the token.* simulated workers/,
+  )
+  expect(errors).toMatch(/safe_setup_needed[\s\S]*phat deployments safe 0x/)
+  expect(errors).not.toMatch(/no_code|no contract|function_missing|delivery_reverted/)
+  expect(await healthOf(id)).toMatchObject({ state: 'failing', problem: { cause: 'safe_not_granted' } })
+  expect(await itemOf(id)).toMatchObject({ state: 'open' })
+  expect((await phat('deployments', 'safe', id)).code).toBe(1)
+
+  expect(await execute(id, 'setup')).toEqual([undefined, 'enableModule', 'allow', 'grant'])
+  expect(await grantsOf(id)).toMatchObject([{ state: 'granted', findings: [], files: [{ kind: 'revoke' }] }])
+  expect(await healthOf(id)).toMatchObject({ state: 'healthy' })
+  expect(await itemOf(id)).toMatchObject({ state: 'done' })
+  expect((await phat('deployments', 'safe', id)).code).toBe(0)
+
+  expect(await execute(id, 'revoke')).toEqual(['revoke'])
+  expect(await healthOf(id)).toMatchObject({ problem: { cause: 'safe_not_granted' } })
+  expect((await grantsOf(id))[0]?.findings).toMatchObject([{ message: expect.stringContaining('has revoked') }])
+  expect(await execute(id, 'setup')).toEqual(['allow', 'grant'])
+})
+
+test('anything wider than the workflow needs is a finding, which its file resolves', async () => {
+  const id = await deployGranted('Wider', deposit())
+  await approve(safe.vault, 1_000_000_000n)
+  expect(codesOf(await grantsOf(id))).toEqual([])
+  await allow('deposit', safe.token, 1_000_000_000n, 3_600)
+  await allow('deposit', zeroAddress, 1n, 0)
+  await approve(safe.vault, maxUint256)
+  expect(codesOf(await grantsOf(id))).toEqual(['safe_too_wide', 'safe_too_wide', 'safe_too_wide'])
+  expect(await itemOf(id)).toMatchObject({ state: 'open' })
+  await execute(id, 'setup')
+  expect(await execute(id, 'approvals')).toEqual(['approve'])
+  const [grant] = await grantsOf(id)
+  expect(grant?.findings).toEqual([])
+
+  const forwarder = grant?.forwarder ?? zeroAddress
+  await configure('enableModule', forwarder)
+  await configure('enableModule', safe.vault)
+  await approve(forwarder, 1n)
+  expect((await grantsOf(id))[0]?.findings.map(({ message }) => message)).toEqual([
+    expect.stringContaining('is an owner or a module'),
+    expect.stringContaining(`${safe.vault} is a module`),
+    expect.stringContaining(`${forwarder} is approved`),
+  ])
+})
+
+test('an upgrade names the order of steps, and its setup file takes away the assets and the jobs that it drops', async () => {
+  const id = await deployGranted('Upgraded', payList())
+  const coins = { calls: [{ action: 'pay', allowance: '1' }] }
+  expect(codesOf((await quote(payList(coins), id)).safeGrants ?? [])).toEqual(
+    expect.arrayContaining(['safe_rules_change', 'safe_setup_needed', 'safe_too_wide']),
+  )
+  await deploy('Upgraded', payList(coins))
+  expect(await healthOf(id)).toMatchObject({ problem: { cause: 'safe_not_granted' } })
+  expect(await execute(id, 'setup')).toEqual(['allow', 'allow', 'grant'])
+  expect(codesOf(await grantsOf(id))).toEqual([])
+
+  const renamed = payList({ ...coins, job: 'renamed' })
+  expect((await quote(renamed, id)).warnings).toContainEqual(expect.objectContaining({ code: 'safe_grant_left', needsConfirmation: true }))
+  await deploy('Upgraded', renamed, '--discard-state')
+  expect(await grantsOf(id)).toMatchObject([{ job: 'renamed' }, { job: 'payouts', state: 'left' }])
+  expect(await execute(id, 'setup')).toEqual(['revoke', 'allow', 'grant'])
+  expect(await grantsOf(id)).toMatchObject([{ job: 'renamed', findings: [] }])
+})
+
+test('a closed deployment shows its grant, and then the approval that revoking leaves', async () => {
+  const id = await deployGranted('Closed', deposit())
+  await approve(safe.vault, 5n)
+  expect((await phat('deployments', 'close', id)).errors).toContain('does not revoke')
+  expect(codesOf(await grantsOf(id))).toEqual(['safe_grant_left', 'safe_too_wide'])
+  await execute(id, 'revoke')
+  await execute(id, 'approvals')
+  expect(await grantsOf(id)).toEqual([])
+})
+
+test('a move stops the old forwarder, whose page then offers no file that would revoke the new one', async () => {
+  const old = await deployGranted('Old', payList())
+  await safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args: [jobOf('payouts'), [jobOf('7')]] }))
+  const { id, errors } = await deploy('New', payList())
+  expect(errors).toMatch(/WARNING safe_job_taken[\s\S]*WARNING safe_job_used: .* 1 id on/)
+  await execute(id, 'move')
+  expect(await grantsOf(id)).toMatchObject([{ state: 'granted', findings: [] }])
+  expect(await healthOf(old)).toMatchObject({ problem: { cause: 'safe_not_granted' } })
+  expect(kindsOf(await grantsOf(old))).toEqual(['move'])
+  await phat('deployments', 'close', old)
+  expect(await grantsOf(old)).toEqual([])
+})
+
+test('a wrong Safe, token, scale or target gets no setup file', async () => {
+  const id = await deployGranted('Wrong', payList())
+  const transfer = { action: 'transfer', contract: safe.token, decimals: 6, allowance: '1000' }
+  const check = async (graph: Graph) => {
+    const grants = (await quote(graph, id)).safeGrants?.slice(0, 1) ?? []
+    expect(kindsOf(grants)).not.toContain('setup')
+    return grants[0]?.findings[0]?.message
+  }
+  expect(await check(payList({ calls: [{ ...transfer, decimals: 18 }] }))).toMatch(/has 6 decimals, .* 10\^12 times too large/)
+  expect(await check(payList({ calls: [{ ...transfer, contract: safe.vault }] }))).toContain('is not an ERC-20 token')
+  expect(await check(manualCallsGraph(depositSettings({ ...addresses(), vault: `0x${'12'.repeat(20)}` }), { amount: '5' }))).toContain(
+    'no contract at',
+  )
+  for (const address of [safe.vault, `0x${'12'.repeat(20)}`]) expect(await check(payList({ safe: address }))).toContain('is not a Safe')
+  await configure('setFallbackHandler', SAFE_CALLS_ADDRESS)
+  expect(await check(payList())).toContain('fallback handler')
+})
+
+test('an approver reads what a quorum could take, and what the chain says', async () => {
+  await deploy('Approved', payList(), '--approver', `0x${'a1'.repeat(20)}`, '--approvals', '1')
+  const { out, errors } = await tryDeploy('Approved', deposit({ job: 'payouts' }), '--discard-state', '--json')
+  const { consequences } = await root.does('getProposal', { params: { id: JSON.parse(out || errors).proposal.id } })
+  const told = (text: string, isFromInstallation: boolean, needsAcceptance: boolean) =>
+    expect.objectContaining({ result: expect.stringContaining(text), isFromInstallation, needsAcceptance })
+  expect(consequences).toEqual(
+    expect.arrayContaining([
+      told('A dishonest quorum could use', false, true),
+      told('can no longer be delivered', true, true),
+      told('has not granted', true, false),
+      told('holds 10', true, false),
+    ]),
+  )
+})
+
+test('a failed read is unknown, and leaves only the revoke file', async () => {
+  const id = await deployGranted('Unread', payList())
+  const chain = installation().chains.get(CHAIN)
+  if (!chain) throw new Error('The chain is missing.')
+  vi.spyOn(chain, 'tryCall').mockRejectedValue(new Fault('chain_unreachable', 'The node is down.', { remedy: 'Wait.' }))
+  expect(await grantsOf(id)).toMatchObject([{ state: 'unknown', findings: [{ code: 'safe_unchecked' }], files: [{ kind: 'revoke' }] }])
+  expect(await itemOf(id)).toMatchObject({ state: 'open' })
+})
