@@ -3,6 +3,7 @@ import { compileStandardJson, readSource, standardJsonOf } from './compile'
 import { checkGroupGas } from './group-gas.fixture'
 import { checkGroupModel } from './group-model.fixture'
 import { checkModel } from './model.fixture'
+import { checkSafeModel } from './safe-model.fixture'
 import { type CompilationUnit, RELEASED_UNITS, SECOND_GENERATION } from './units'
 
 /** Compiles a unit with one change to a contract’s source. Returns a function that finds a contract’s creation code. */
@@ -30,11 +31,13 @@ test.each([
   await expect(checkModel(200, { anchor: codeOf('Anchor'), feed: codeOf('Feed') })).rejects.toThrow('Model violated')
 })
 
-function groupMutant(from: string, to: string) {
-  const unit = RELEASED_UNITS.find(({ name }) => name === 'feed-group')
-  if (!unit) throw new Error('The feed group has no compilation unit.')
-  return compileMutant(unit, 'FeedGroup', from, to)('FeedGroup')
+function unitNamed(name: string): CompilationUnit {
+  const unit = RELEASED_UNITS.find((one) => one.name === name)
+  if (!unit) throw new Error(`There is no compilation unit ${name}.`)
+  return unit
 }
+
+const groupMutant = (from: string, to: string) => compileMutant(unitNamed('feed-group'), 'FeedGroup', from, to)('FeedGroup')
 
 test.each([
   ['anyone can write', 'if (msg.sender != writer) revert OnlyWriter();', ''],
@@ -47,6 +50,16 @@ test.each([
   ['a report that writes nothing counts as delivered', 'if (!isAnyAccepted) revert AllRejected();', ''],
 ])('the group’s model test finds the planted fault: %s', async (_, from, to) => {
   await expect(checkGroupModel(40, groupMutant(from, to))).rejects.toThrow('Model violated')
+})
+
+test.each([
+  ['a key can be used twice', 'job.doneBy[item.key].atS != 0', 'job.doneBy[item.key].atS == 1'],
+  ['a revoked job finishes its batch', 'replace the grant.\n                requireGrant(job, rulesHash);', 'replace the grant.'],
+  ['a recipient can re-enter', 'isRunning && wasRunning', 'isRunning && wasRunning && slot == 0'],
+  ['spending is not counted', 'allowance.spent + uint128(amount)', 'uint128(amount)'],
+])('the Safe module’s model test finds the planted fault: %s', async (_, from, to) => {
+  const code = compileMutant(unitNamed('safe-calls'), 'SafeCalls', from, to)('SafeCalls')
+  await expect(checkSafeModel(120, code)).rejects.toThrow('Model violated')
 })
 
 test('the group’s gas test finds a feed that ran out of gas and counts as a rejection', async () => {

@@ -1,12 +1,25 @@
-// What the model in safe-model.fixture.ts does not cover: malformed calls, hostile targets, gas, and the Safe’s own refusals.
+// What the model in safe-model.fixture.ts does not cover: malformed calls, hostile targets, and the Safe’s own refusals.
 
-import { concatHex, encodeFunctionData, type Hex, pad, slice, toFunctionSelector, zeroAddress, zeroHash } from 'viem'
+import {
+  bytesToHex,
+  concatHex,
+  decodeErrorResult,
+  encodeFunctionData,
+  type Hex,
+  keccak256,
+  pad,
+  slice,
+  toFunctionSelector,
+  toHex,
+  zeroAddress,
+  zeroHash,
+} from 'viem'
 import { describe, expect, test } from 'vitest'
 import { encodeSafePayload, type SafeCall } from '../../bricks/kit/safe/payload'
 import { hashCalls } from '../protocol/settle/safe-batch/batch'
 import { safeCallsAbi } from './abi.gen'
 import { ACT, ALICE, BOB, COIN, callOf, createSafeLab, FORWARDER, idOf, pin, REPLY, resultOf, ruleOf } from './safe-lab.fixture'
-import { minimalSafeAbi, scriptedRecipientAbi } from './test/receivers.gen'
+import { depositVaultAbi, minimalSafeAbi, scriptedRecipientAbi } from './test/receivers.gen'
 
 const lab = await createSafeLab()
 const { chain, module, token, vault, tokenCall } = lab
@@ -76,11 +89,41 @@ describe('a rule', () => {
     expect(resultOf(await lab.execute({ ...batch([pay], [callOf(0, ALICE, 1n)]), run: pad('0x01') }))).toBe('ZeroRun')
   })
 
-  isolated('can require that a function returns true, and its target must have code', async () => {
-    const rule = ruleOf(await lab.createRecipient(ACT.returnFalse), 'work()')
-    expect(await attemptOne(rule, rule.selector)).toBe('ok')
-    expect(await attemptOne({ ...rule, returnsTrue: true }, rule.selector)).toBe('NotTrue(0,0)')
-    expect(await attemptOne({ ...rule, to: ALICE }, rule.selector)).toBe('NoCode(0,0)')
+  test.each([
+    [pad('0x01'), 'ok'],
+    [pad('0x00'), 'NotTrue(0,0)'],
+    [pad('0x02'), 'NotTrue(0,0)'],
+    ['0x', 'NotTrue(0,0)'],
+  ] as const)('can require that a function returns true, so that %s gives %s', (data, result) =>
+    chain.isolate(async () => {
+      const rule = ruleOf(await lab.createRecipient(ACT.return, { to: zeroAddress, data }), 'work()')
+      expect([await attemptOne(rule, rule.selector), await attemptOne({ ...rule, returnsTrue: true }, rule.selector)]).toEqual([
+        'ok',
+        result,
+      ])
+    }),
+  )
+
+  isolated('needs a target with code', async () => {
+    expect(await attemptOne(ruleOf(ALICE, 'work()'), toFunctionSelector('work()'))).toBe('NoCode(0,0)')
+  })
+
+  isolated('pins exactly the words of its mask', async () => {
+    const words = Array.from({ length: 33 }, (_, at) => toHex(at + 1, { size: 32 }))
+    const pinnedAt = [0, 2, 31]
+    const pins = { pinned: 2 ** 0 + 2 ** 2 + 2 ** 31, pinnedHash: keccak256(concatHex(words.filter((_, at) => pinnedAt.includes(at)))) }
+    const rule = ruleOf(await lab.createRecipient(ACT.accept), 'work()', pins)
+    for (const at of [0, 1, 2, 3, 30, 31, 32])
+      expect(await attemptOne(rule, concatHex([rule.selector, ...words.with(at, zeroHash)]))).toBe(
+        pinnedAt.includes(at) ? 'NotAllowed(0,0)' : 'ok',
+      )
+  })
+
+  isolated('can let a function take coins, which count towards the allowance', async () => {
+    const data = encodeFunctionData({ abi: depositVaultAbi, functionName: 'stake', args: [safe] })
+    const stake = (value: bigint) => attemptOne(ruleOf(vault, 'stake(address)', { maxValue: 60n }), data, vault, value)
+    expect([await stake(61n), await stake(60n), await stake(41n)]).toEqual(['NotAllowed(0,0)', 'ok', 'OverAllowance(0,0)'])
+    expect(await chain.read({ address: vault, abi: depositVaultAbi, functionName: 'staked', args: [safe] })).toBe(60n)
   })
 })
 
@@ -99,28 +142,19 @@ describe('a token that returns nothing', () => {
   })
 })
 
-describe('with the gas that its shares add up to', () => {
-  async function payAround(middle: SafeCall, rules = [pay]) {
-    await lab.grant(safe, job, FORWARDER, rules)
-    const payload = batch(rules, [callOf(0, ALICE, 1n)], [middle], [callOf(0, BOB, 1n)])
-    return resultOf(await lab.execute(payload, FORWARDER, 3n * 150_000n + 70_000n))
-  }
-
-  isolated('a recipient that burns its gas fails its own call, and cannot starve a later one', async () => {
-    expect(await payAround(callOf(0, await lab.createRecipient(ACT.burnGas), 1n))).toBe('CallFailed(1,0)')
-    expect(await payAround(callOf(0, await lab.createRecipient(ACT.burnGasAndAccept), 1n))).toBe('ok')
-  })
-
-  isolated('a huge result is ignored for a payment, and blamed on its own call for a function', async () => {
-    const bomb = await lab.createRecipient(ACT.returnBomb)
-    await lab.grant(safe, job, FORWARDER, [pay])
-    expect(resultOf(await lab.execute(batch([pay], [callOf(0, bomb, 1n)]), FORWARDER, 260_000n))).toBe('ok')
-    const rule = ruleOf(bomb, 'work()')
-    expect(await payAround({ ...callOf(1, bomb, 0n, rule.selector), gas: 200_000 }, [pay, rule])).toMatch(
-      /^(SafeRefused|CallFailed)\(1,0\)$/,
-    )
-  })
-})
+test.each([0, 4, 416, 417, 2000])('a revert of %i bytes is passed on exactly, up to 416 bytes', (length) =>
+  chain.isolate(async () => {
+    const reason = bytesToHex(Uint8Array.from({ length }, (_, at) => (at % 255) + 1))
+    const rule = ruleOf(await lab.createRecipient(ACT.revert, { to: zeroAddress, data: reason }), 'work()')
+    // This forwarder keeps the module’s revert data.
+    const data = encodeSafePayload(batch([rule], [callOf(0, rule.to, 0n, rule.selector)]))
+    const address = await lab.createRecipient(ACT.call, { to: module, data })
+    await lab.grant(safe, job, address, [rule])
+    await chain.send({ to: address, data: '0x' })
+    const returned = await chain.read({ address, abi: scriptedRecipientAbi, functionName: 'refusal' })
+    expect(decodeErrorResult({ abi: safeCallsAbi, data: returned }).args).toEqual([0n, 0n, reason.slice(0, 2 + 2 * 416)])
+  }),
+)
 
 isolated('a recipient cannot re-enter the Safe’s batch, even with the forwarder’s rights', async () => {
   const inner = lab.viaRelay(module, encodeSafePayload(batch([pay], [callOf(0, BOB, 1n)])))

@@ -14,7 +14,7 @@ import type { CallRule } from '../../bricks/kit/definition/account'
 import { encodeSafePayload, type SafeCall, type SafePayload } from '../../bricks/kit/safe/payload'
 import { safeCallsAbi } from './abi.gen'
 import { safeCallsBytecode } from './bytecode.gen'
-import { createMemoryChain, type Hardfork, type Mined, succeeded } from './memory-chain.fixture'
+import { createMemoryChain, type MemoryChain, type Mined, succeeded } from './memory-chain.fixture'
 import * as targets from './test/receivers.gen'
 
 export const [ALICE, BOB, FORWARDER] = [pad('0xa1a1', { size: 20 }), pad('0xb0b0', { size: 20 }), pad('0xf0f0', { size: 20 })]
@@ -22,7 +22,7 @@ export const COIN = zeroAddress
 export const idOf = (name: string): Hex => keccak256(stringToHex(name))
 
 /** The values of `ScriptedRecipient.Act` and `QuirkyToken.Reply`. */
-export const ACT = { accept: 0, refuse: 1, call: 2, burnGas: 3, burnGasAndAccept: 4, returnBomb: 5, returnFalse: 6 }
+export const ACT = { accept: 0, refuse: 1, call: 2, burnGas: 3, burnGasAndAccept: 4, returnBomb: 5, return: 6, revert: 7, recordGas: 8 }
 export const REPLY = { true: 0, nothing: 1, false: 2, ignore: 3 }
 
 /** A rule with nothing pinned. Without a signature, it permits a payment of coins. */
@@ -48,8 +48,8 @@ export const resultOf = (mined: Mined): string => (mined.ok ? 'ok' : mined.error
 export type SafeLab = Awaited<ReturnType<typeof createSafeLab>>
 
 /** An in-memory chain with the module, a token, a vault, and two Safes that have enabled the module and hold 300 of each asset. */
-export async function createSafeLab({ code = safeCallsBytecode, hardfork = 'prague' }: { code?: Hex; hardfork?: Hardfork } = {}) {
-  const chain = await createMemoryChain({ hardfork })
+export async function createSafeLab({ code = safeCallsBytecode, chain: given }: { code?: Hex; chain?: MemoryChain } = {}) {
+  const chain = given ?? (await createMemoryChain())
   const module = await chain.deploy(code)
   const token = await chain.deploy(targets.quirkyTokenBytecode)
   const vault = await chain.deploy(

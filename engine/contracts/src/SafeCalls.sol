@@ -15,7 +15,7 @@ interface ISafe {
 contract SafeCalls {
     /// A permitted call. A zero `selector` permits a plain payment of coins, and only then does a zero `to` mean any recipient.
     /// A non-zero `size` fixes the length of the calldata. Bit i of `pinned` fixes word i of the arguments, and `pinnedHash` is the hash
-    /// of those words in order. With `returnsTrue`, any other result is a failure.
+    /// of those words in order. With `returnsTrue`, any other result is a failure. A token's `transfer` and `approve` ignore it.
     struct Rule {
         address to;
         bytes4 selector;

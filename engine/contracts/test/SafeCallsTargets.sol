@@ -161,7 +161,8 @@ contract DepositVault {
     }
 }
 
-/// A target that misbehaves in any call or payment. `Call` makes a call of its own, and ignores its failure.
+/// A target that misbehaves in any call or payment. `Call` makes a call of its own, and ignores its failure. `Return` and
+/// `Revert` reply with `data`.
 contract ScriptedRecipient {
     enum Act {
         Accept,
@@ -170,7 +171,9 @@ contract ScriptedRecipient {
         BurnGas,
         BurnGasAndAccept,
         ReturnBomb,
-        ReturnFalse
+        Return,
+        Revert,
+        RecordGas
     }
 
     Act private act;
@@ -178,6 +181,7 @@ contract ScriptedRecipient {
     bytes private data;
     /// The revert data of its last call.
     bytes public refusal;
+    uint256 public gasSeen;
 
     function script(Act act_, address target_, bytes calldata data_) external {
         (act, target, data) = (act_, target_, data_);
@@ -192,13 +196,17 @@ contract ScriptedRecipient {
     }
 
     function perform() private {
+        uint256 left = gasleft();
+        if (act == Act.RecordGas) gasSeen = left;
         require(act != Act.Refuse, "no coins, please");
         if (act == Act.Call) (, refusal) = target.call(data);
         while (act == Act.BurnGas || (act == Act.BurnGasAndAccept && gasleft() > 1000)) {}
-        if (act != Act.ReturnBomb && act != Act.ReturnFalse) return;
-        uint256 size = act == Act.ReturnBomb ? 200_000 : 32;
+        if (act == Act.Revert) revertWith(data);
+        if (act != Act.ReturnBomb && act != Act.Return) return;
+        bytes memory result = data;
+        uint256 size = act == Act.ReturnBomb ? 200_000 : result.length;
         assembly ("memory-safe") {
-            return(mload(64), size)
+            return(add(result, 32), size)
         }
     }
 }

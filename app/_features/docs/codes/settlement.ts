@@ -58,7 +58,7 @@ export const settlementCodes: CodeGroup = {
       title: 'A call from the Safe failed',
       cause: 'A target reverted, a recipient refused coins, or a token returned false. All other calls of the run were undone.',
       remedy:
-        'The message names the item and the call. Fix the cause, or filter the item out with List. Before you pay an item by hand, have the Safe call markDone for it, so that no later run pays it again.',
+        'The message names the item and the call. Fix the cause, or filter the item out with List. To pay an item by hand, first have the Safe call markDone for it. Once that is final, pay only if doneBy shows a run of zero.',
     },
     safe_items_differ: {
       title: 'An item was not paid as listed',

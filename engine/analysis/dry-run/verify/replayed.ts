@@ -215,13 +215,9 @@ function checkSettlements({ evidence, bundle }: Replay, { reports }: TailResult)
     const report = reports.find((one) => one.slot === slot)
     if (!report) throwDifference(`The settlement of slot ${slot} matches no report.`)
     assertEqual(`The chain of the settlement of slot ${slot}`, chain, report?.chain ?? null)
+    const isPaid = report && isAlreadyPaid(evidence, report)
     const isAnswered = status === ALREADY_ANSWERED && bundle.content.settlements.some(({ node, answer }) => answer && node === report?.node)
-    if (
-      status === 'final' ||
-      isAnswered ||
-      isAlreadyPaid(evidence, report) ||
-      (status === WRITTEN_BEFORE_RESTORE && isSecondGeneration(evidence))
-    )
+    if (status === 'final' || isAnswered || isPaid || (status === WRITTEN_BEFORE_RESTORE && isSecondGeneration(evidence)))
       settledSlots.add(slot)
   }
   const needed = run.end === 'settled' ? reports.length : run.end === 'partly_settled' ? Math.min(reports.length, 1) : 0

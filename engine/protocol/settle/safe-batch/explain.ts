@@ -14,7 +14,8 @@ interface Explanation {
 
 const MAX_NAMED_ITEMS = 3
 const SETUP_REMEDY = 'Download the setup file from the deployment’s page, and execute it in the Safe’s Transaction Builder.'
-const MORE_GAS = 'Raise the gas of that call in the brick’s settings, and deploy the new version.'
+const BY_HAND = 'Pay it by hand only once that is final, and doneBy shows a run of zero for its key.'
+const MORE_GAS = 'Raise the gas limit of that call in the brick and deploy the new version, or shorten the list.'
 
 const nameItem = ({ ids }: BatchNames, key: Hex): string => (ids.has(key) ? `“${truncate(ids.get(key) ?? '', 66)}”` : `with the key ${key}`)
 
@@ -75,7 +76,7 @@ function findCause(revert: Revert, batch: SafePayload, names: BatchNames, chainN
         ? {
             code: 'delivery_out_of_gas',
             cause: 'they ran out of gas',
-            remedy: 'Raise their gas in the brick’s settings, and deploy again.',
+            remedy: 'Raise their gas limits in the brick and deploy the new version, or shorten the list.',
           }
         : callFailed(error?.errorName ?? revert.reason, 'Check the Safe’s permissions and balance on the deployment’s page.')
   }
@@ -92,7 +93,7 @@ function explainCall(error: CallError, isOutOfGas: boolean, batch: SafePayload, 
   const found = isOutOfGas
     ? { code: 'delivery_out_of_gas', cause: 'it ran out of gas', remedy: MORE_GAS }
     : causeOfCall(error, batch.safe, names)
-  const leaveOut = key === zeroHash ? '' : ` To leave the item out, or before you pay it by hand, ${markDoneCall(batch, [key])}.`
+  const leaveOut = key === zeroHash ? '' : ` To leave the item out, ${markDoneCall(batch, [key])}. ${BY_HAND}`
   return { ...found, subject, remedy: found.remedy + leaveOut }
 }
 
@@ -113,15 +114,23 @@ function causeOfCall(error: CallError, safe: Hex, names: BatchNames): Cause {
     }
     case 'CallFailed':
       return error.args[2] === '0x'
-        ? callFailed('its target refused it without a reason, or used up its gas', 'Check that the target accepts this call from the Safe.')
+        ? callFailed(
+            'its target refused it without a reason, or used up its gas',
+            'Check that the target accepts this call from the Safe, within the call’s gas limit.',
+          )
         : callFailed(`it reverted with “${decodeRevert(error.args[2]).reason}”`, 'Fix the cause in the target contract, or in the data.')
     case 'SafeRefused':
       return callFailed(
-        error.args[2] === '0x' ? 'the Safe reverted without a reason' : `the Safe refused it with “${decodeRevert(error.args[2]).reason}”`,
-        'Check the Safe’s module guard, and that the target does not return a very large result.',
+        error.args[2] === '0x'
+          ? 'the Safe reverted without a reason, as it does when a target uses up its gas'
+          : `the Safe refused it with “${decodeRevert(error.args[2]).reason}”`,
+        'Check the target, the call’s gas limit, and the Safe’s module guard if it has one.',
       )
     case 'TokenRefused':
-      return callFailed('the token returned false or changed nothing', 'Check that it is an ERC-20 token, and has not blocked either side.')
+      return callFailed(
+        'the token returned false, or its balance or allowance showed no change',
+        'Check that it is an ERC-20 token that has blocked neither side, and that the call’s gas limit also covers reading it.',
+      )
     case 'NotTrue':
       return callFailed('it did not return true', 'Fix the cause in the target. If false is no failure, remove “returns (bool)”.')
     case 'NoCode':

@@ -1,0 +1,49 @@
+import { encodeErrorResult, type Hex, pad, parseAbi, zeroAddress } from 'viem'
+import { expect, test } from 'vitest'
+import { safeCallsAbi } from '../../../contracts/abi.gen'
+import { decodeRevert } from '../revert'
+import { explainBatchRevert } from './explain'
+
+const [safe, token, key] = [pad('0x5a', { size: 20 }), pad('0x70', { size: 20 }), pad('0x07')]
+// The first listed call is left out of this item, as a payment of 0 is.
+const batch = { safe, job: pad('0x01'), run: pad('0x02'), rules: [], items: [{ key, calls: [{ rule: 1n, to: token }] }] }
+const account = { jobName: 'payouts', calls: [{ name: 'send coins' }, { name: 'transfer' }], allowances: [{ asset: token, decimals: 6 }] }
+const names = { account, ids: new Map([[key, 'inv-7']]) }
+const text = (reason: string): Hex => encodeErrorResult({ abi: parseAbi(['error Error(string)']), args: [reason] })
+const revertOf = (errorName, ...args) => decodeRevert(encodeErrorResult({ abi: safeCallsAbi, errorName, args }))
+const explain = (revert, known = names) => explainBatchRevert(revert, batch, known, 'Base')
+
+test.each([
+  [{ kind: 'no_code', reason: '', data: '0x' }, 'has not been created on Base'],
+  [revertOf('NotGranted'), 'has not granted the job “payouts”'],
+  [revertOf('RulesDiffer'), 'other rules'],
+  [revertOf('SafeRefused', 0n, 0n, text('GS104')), 'has not enabled the module'],
+])('a missing permission points to the setup file, and blames no item: %#', (revert, cause) => {
+  const { code, message, remedy } = explain(revert)
+  expect([code, message, remedy]).toEqual(['safe_not_granted', expect.stringContaining(cause), expect.stringContaining('setup file')])
+  expect(message).not.toContain('inv-7')
+})
+
+test.each([
+  [revertOf('OverAllowance', 0n, 0n, token, 1_500_000n, 250_000n), 'safe_over_allowance', /needs 1\.5 of the token .* has 0\.25 left/],
+  [revertOf('ShortOfFunds', 0n, 0n, zeroAddress, 5n, 2n), 'safe_short_of_funds', /5 base units of the chain’s coin/],
+  [revertOf('TokenRefused', 0n, 0n), 'safe_call_failed', /returned false.*gas limit/],
+  [revertOf('CallFailed', 0n, 0n, text('blocked\n')), 'safe_call_failed', /reverted with “blocked”/],
+  [revertOf('CallFailed', 0n, 0n, '0x'), 'safe_call_failed', /without a reason.*gas limit/],
+  [revertOf('SafeRefused', 0n, 0n, '0x'), 'safe_call_failed', /uses up its gas/],
+  [revertOf('SafeRefused', 0n, 0n, text('guard')), 'safe_call_failed', /refused it with “guard”/],
+  [revertOf('NotTrue', 0n, 0n), 'safe_call_failed', /did not return true/],
+  [revertOf('NoCode', 0n, 0n), 'safe_call_failed', /no contract/],
+  [revertOf('NotAllowed', 0n, 0n), 'safe_call_failed', /do not permit/],
+  [{ ...revertOf('TokenRefused', 0n, 0n), kind: 'out_of_gas' }, 'delivery_out_of_gas', /ran out of gas.*shorten the list/],
+])('a failed call is named with its item: %#', (revert, code, cause) => {
+  const explained = explain(revert)
+  expect(explained.code).toBe(code)
+  expect(explained.message).toContain(`Call 2 (transfer) to ${token} for the item “inv-7” failed`)
+  expect(`${explained.message} ${explained.remedy}`).toMatch(cause)
+})
+
+test('an item of a pruned run is named by its key, and a revert without data names none', () => {
+  expect(explain(revertOf('NoCode', 0n, 0n), { ids: new Map() }).message).toContain(`the item with the key ${key}`)
+  expect(explain(decodeRevert(null)).message).toMatch(/^The calls failed, .* without a reason\.$/)
+})

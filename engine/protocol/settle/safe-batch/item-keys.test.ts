@@ -1,0 +1,39 @@
+import fc from 'fast-check'
+import { keccak256, pad, toHex, zeroHash } from 'viem'
+import { expect, test } from 'vitest'
+import { itemKeysOf } from './item-keys'
+
+const to = pad('0xa1', { size: 20 })
+const itemOf = (id: number, value = 1n) => ({ key: id === 0 ? zeroHash : keccak256(toHex(id)), calls: [{ to, value, data: '0x' }] })
+const ended = (items, change = {}, job = pad('0x01')) => ({
+  ...{ chain: 'eip155:1', batch: { safe: to, job, items }, hasItem: true, open: undefined, isUnique: false, isRepeated: false },
+  ...change,
+})
+const replaces = (later, earlier) => {
+  const { key } = itemKeysOf(earlier, [])
+  return itemKeysOf(later, [key]).supersedes.includes(key)
+}
+
+test('a run replaces an item exactly if it lists every id that the item leaves unpaid', () => {
+  const ids = fc.uniqueArray(fc.integer({ min: 1, max: 5 }), { minLength: 1 })
+  fc.assert(
+    fc.property(ids, ids, ids, fc.boolean(), (earlier, unpaid, later, isUnique) => {
+      const open = earlier.flatMap((id, at) => (unpaid.includes(id) ? at : []))
+      const [old, next] = [earlier, later].map((list) => list.map((id) => itemOf(id)))
+      expect(replaces(ended(next), ended(old, { open, isUnique }))).toBe(open.every((at) => later.includes(earlier[at])))
+    }),
+  )
+})
+
+test('another amount replaces the item of a scheduled run but not that of a message, and another job replaces none', () => {
+  const changed = ended([itemOf(1, 2n)])
+  expect([false, true].map((isUnique) => replaces(changed, ended([itemOf(1)], { isUnique })))).toEqual([true, false])
+  expect(replaces(ended([itemOf(1)], {}, pad('0x02')), ended([itemOf(1)]))).toBe(false)
+})
+
+test('without ids, a success replaces only calls that the workflow repeats, and a message has no key', () => {
+  const [failure, success] = [ended([itemOf(0)]), ended([itemOf(0)], { hasItem: false })]
+  expect([replaces(failure, failure), replaces(success, failure)]).toEqual([true, false])
+  expect(replaces(success, { ...failure, isRepeated: true })).toBe(true)
+  expect(itemKeysOf({ ...failure, isUnique: true }, [])).toBeUndefined()
+})
