@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type Brick, type BrickRow, Fault, readSighting } from '../kit'
+import { type Brick, type BrickRow, Fault, readSighting, type Value } from '../kit'
 import { shortenAbiAddress } from '../kit/abi/display'
 import { wireOf } from '../kit/abi/values'
 import { chainName } from '../kit/chains/chain-names'
@@ -65,7 +65,7 @@ export function withMoreEvents(single: ReturnType<typeof chainEventAt>): Brick {
       const shared = sharedPortsOf(context.config)
       return {
         run: true,
-        ...identityPorts(context.config, [listed.layout.name, listed.address, fields, listed.signature]),
+        ...identityPorts<Value>(context.config, [listed.layout.name, listed.address, fields, listed.signature]),
         ...Object.fromEntries(Object.entries(fields).filter(([name]) => Object.hasOwn(shared, name))),
         transaction: log.transaction,
         ...blockValues(block),

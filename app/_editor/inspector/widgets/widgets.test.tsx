@@ -37,6 +37,9 @@ describe('widgets', () => {
   it('are plain text areas until the code editor has been loaded', () => {
     expect(render('formula', 'expression', 'value * 2')).toMatch(/<textarea[^>]*>value \* 2<\/textarea>/)
   })
+  it('give a row of “More events” a text area for an ABI', () => {
+    expect(render('chain-event', 'moreEvents', [{ events: 'Paused()' }])).toMatch(/<textarea[^>]*>Paused\(\)<\/textarea>/)
+  })
   it('warn of a key in plain text', () => {
     expect(render('http-fetch', 'headers', { Authorization: 'Bearer sk_live' })).toContain('Use a secret')
     expect(render('http-fetch', 'authValue', 'sk_live')).toContain('plain text')
