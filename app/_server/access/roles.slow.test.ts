@@ -392,6 +392,7 @@ describe('a read-only link', () => {
         'getVersionDrawing',
         'getFeedValues',
         'getDeploymentStatistics',
+        'getSafeGrants',
         'listAgreedValues',
         'listMessages',
         'listOpenItems',

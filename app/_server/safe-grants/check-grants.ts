@@ -21,6 +21,7 @@ import { database } from '../database'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { deploymentUnknown } from '../queries/deployment-rows'
+import { readCommitteeState } from './read-committee'
 import { readGrantState, readSafeFacts } from './read-safe'
 
 /** The checked jobs of a deployment. `forwarder` is null while it has no id. */
@@ -51,11 +52,15 @@ async function findVersions(id: string): Promise<{ terms: DeploymentTerms; accou
   return all.map((terms) => ({ terms, accounts: facts.get(terms.bundleId)?.accounts ?? [] }))
 }
 
-async function readJob(job: SafeJob, forwarder: Hex | null): Promise<ReadJob> {
+async function readJob(job: SafeJob, id: Hex | null, terms: Pick<DeploymentTerms, 'committee'>): Promise<ReadJob> {
   const chain = installation().chains.get(job.account.chain)
   if (!chain) return { ...job, chainName: job.account.chain, facts: null }
-  const facts = await Promise.all([readGrantState(chain, job), readSafeFacts(chain, job, forwarder)]).then(
-    ([state, safe]) => ({ ...state, ...safe }),
+  const facts = await Promise.all([
+    readGrantState(chain, job),
+    readSafeFacts(chain, job, id && safeForwarderOf(id)),
+    id && job.isInUse ? readCommitteeState(chain, id, terms) : ('own' as const),
+  ]).then(
+    ([state, safe, committee]) => ({ ...state, ...safe, committee }),
     (error: unknown) => {
       if (error instanceof Fault) return null
       throw error
@@ -71,7 +76,7 @@ async function checkJobs(
   isDraft: boolean,
 ): Promise<CheckedGrants> {
   const forwarder = id && safeForwarderOf(id)
-  const read = await Promise.all(jobs.map((job) => readJob(job, forwarder)))
+  const read = await Promise.all(jobs.map((job) => readJob(job, id, terms)))
   return { forwarder, reviews: reviewGrants(read, { forwarder, isDraft, isSimulated: !operatorsOf(terms), nowMs: Date.now() }) }
 }
 

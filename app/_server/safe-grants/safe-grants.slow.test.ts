@@ -1,22 +1,27 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, maxUint256, stringToHex, zeroAddress } from 'viem'
+import { type Address, concatHex, encodeFunctionData, erc20Abi, type Hex, keccak256, maxUint256, stringToHex, zeroAddress } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { checklistSchema, quoteSchema, type SafeGrant, safeGrantsSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { signerOf } from '@/engine/adapters/vault/keys'
 import { serveApi } from '@/engine/cli/deploying/api.fixture'
 import { main } from '@/engine/cli/main'
 import { safeCallsAbi } from '@/engine/contracts/abi.gen'
-import { SAFE_CALLS_ADDRESS } from '@/engine/contracts/addresses.gen'
+import { ANCHOR_ADDRESS, SAFE_CALLS_ADDRESS } from '@/engine/contracts/addresses.gen'
 import { minimalSafeAbi } from '@/engine/contracts/test/receivers.gen'
 import type { Graph } from '@/engine/core'
+import { handoverDigest } from '@/engine/protocol/attest/report-digest'
 import { importBatchFile } from '@/engine/protocol/settle/safe-grant/builder.fixture'
+import { encodeHandOver, encodeOpen } from '@/engine/protocol/settle/second-generation'
+import { signersHash } from '@/engine/protocol/settle/signers'
 import { openSafe, type TestSafe } from '@/engine/runtime/testing/safe.fixture'
-import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
+import { secondGeneration, type TestOperator, testOperators } from '@/engine/runtime/testing/second-generation.fixture'
 import { seededKey } from '@/engine/runtime/testing/seed.fixture'
 import { depositSettings, manualCallsGraph, payListGraph, payListSettings } from '@/engine/workflow/compile/safe-calls.fixture'
 import { installation } from '../installation'
 import { root, serveTeam } from '../team/team.fixture'
+import { readCommitteeState } from './read-committee'
 
 const CHAIN = 'eip155:31337'
 
@@ -69,8 +74,12 @@ const healthOf = async (id: string) => (await root.does('getDeployment', { param
 const itemOf = async (id: string) =>
   checklistSchema.parse(await root.does('getChecklist', { params: { id } })).items.find((item) => item.id === 'safe')
 
-async function quote(graph: Graph, deployment?: string) {
-  const terms = { targets: { pay: [{ chain: CHAIN, contract: 'safe' }] }, committee: { n: 7, minConfidence: 3 }, ...secondGeneration() }
+async function quote(graph: Graph, deployment?: string, operators: readonly TestOperator[] = []) {
+  const terms = {
+    targets: { pay: [{ chain: CHAIN, contract: 'safe' }] },
+    committee: { n: 7, minConfidence: 3 },
+    ...secondGeneration(operators),
+  }
   return quoteSchema.parse(await root.does('quote', { body: { graph, ...terms, deployment } }))
 }
 
@@ -87,6 +96,12 @@ async function deployGranted(name: string, graph: Graph) {
   const { id } = await deploy(name, graph)
   await execute(id, 'setup')
   return id
+}
+
+function chainOf() {
+  const chain = installation().chains.get(CHAIN)
+  if (!chain) throw new Error('The chain is missing.')
+  return chain
 }
 
 const jobOf = (name: string) => keccak256(stringToHex(name))
@@ -221,11 +236,44 @@ test('an approver reads what a quorum could take, and what the chain says', asyn
   )
 })
 
+test('the setup file lets a run deposit, and none is offered for new operators while others could sign', async () => {
+  const id = await deployGranted('Signers', deposit())
+  async function checkChangeover(signers: string) {
+    const grants = (await quote(deposit({ period: 'week' }), id, testOperators('Ada'))).safeGrants ?? []
+    expect(grants[0]?.findings[0]).toMatchObject({ code: 'safe_other_signers', message: expect.stringContaining(signers) })
+    expect(kindsOf(grants)).toEqual(['revoke'])
+  }
+  await checkChangeover('founders')
+  expect((await phat('deployments', 'run', id)).code).toBe(0)
+  await expect.poll(() => team.clock.advance(500).then(() => safe.tokensOf(safe.vault)), { timeout: 60_000 }).toBe(5_000_000n)
+  expect(codesOf(await grantsOf(id))).toEqual([])
+  await checkChangeover('An earlier committee')
+})
+
+test('a committee that the founders registered is foreign, also just after it has handed over to the operators', async () => {
+  const [founders, operators] = [testOperators('Founder'), testOperators('Ada')]
+  const addressesOf = (members: readonly TestOperator[]) => members.map(({ address }) => address)
+  const salt = jobOf('salt')
+  const deployment = keccak256(concatHex([salt, signersHash(addressesOf(founders))]))
+  function handOverTo(members: readonly TestOperator[], version: bigint) {
+    const [signers, times] = [addressesOf(members), { validityMs: 86_400_000n, deadlineMs: 2n ** 60n }]
+    const digest = handoverDigest(
+      { deployment, version, signersHash: signersHash(signers), ...times },
+      { chainId: 31337, anchor: ANCHOR_ADDRESS },
+    )
+    const signatures = founders.map(({ address, key }) => ({ signer: address, signature: signerOf(key).sign(digest) }))
+    return { signers, ...times, authority: { addresses: addressesOf(founders), signatures } }
+  }
+  const stateFor = (members: TestOperator[]) => readCommitteeState(chainOf(), deployment, { committee: { operators: members } })
+  await safe.wallet.send({ to: ANCHOR_ADDRESS, data: encodeOpen(salt, handOverTo(founders, 1n)) })
+  expect([await stateFor(founders), await stateFor(operators)]).toEqual(['own', 'foreign'])
+  await safe.wallet.send({ to: ANCHOR_ADDRESS, data: encodeHandOver(deployment, handOverTo(operators, 2n)) })
+  expect(await stateFor(operators)).toBe('foreign')
+})
+
 test('a failed read is unknown, and leaves only the revoke file', async () => {
   const id = await deployGranted('Unread', payList())
-  const chain = installation().chains.get(CHAIN)
-  if (!chain) throw new Error('The chain is missing.')
-  vi.spyOn(chain, 'tryCall').mockRejectedValue(new Fault('chain_unreachable', 'The node is down.', { remedy: 'Wait.' }))
+  vi.spyOn(chainOf(), 'tryCall').mockRejectedValue(new Fault('chain_unreachable', 'The node is down.', { remedy: 'Wait.' }))
   expect(await grantsOf(id)).toMatchObject([{ state: 'unknown', findings: [{ code: 'safe_unchecked' }], files: [{ kind: 'revoke' }] }])
   expect(await itemOf(id)).toMatchObject({ state: 'open' })
 })

@@ -54,6 +54,13 @@ export const safeGrantCodes: CodeGroup = {
       cause: 'A token has other decimals than its setting or is not an ERC-20 token, or a call’s target has no code.',
       remedy: 'Correct the setting, and deploy again. No setup file is offered until then.',
     },
+    safe_other_signers: {
+      title: 'Others can sign for the forwarder',
+      cause:
+        'On the Safe’s chain, an earlier or unknown committee can sign for the deployment, or its founders can still register one. It would get whatever the Safe grants.',
+      remedy:
+        'Wait for the handover, after which the setup file is offered. If the committee is unknown, revoke the job and create a new deployment.',
+    },
     safe_empty: {
       title: 'The Safe has none of an asset',
       cause: 'The workflow spends a coin or token of which the Safe’s balance is 0.',

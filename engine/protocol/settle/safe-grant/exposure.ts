@@ -1,11 +1,19 @@
 import { zeroAddress } from 'viem'
-import type { SettleAccount } from '../../../../bricks/kit'
+import type { PermittedCall, SettleAccount } from '../../../../bricks/kit'
 import { type AssetFacts, formatAsset, formatPeriod } from './facts'
 
 export const EXPERIMENTAL_MODULE = 'The Safe module is experimental and unaudited, and a bug in it could empty the Safe.'
 
 const list = (names: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction') =>
   new Intl.ListFormat('en-GB', { type }).format(new Set(names))
+
+const isTokenCall = ({ asset }: PermittedCall): boolean => asset !== undefined && asset !== zeroAddress
+
+/** Whether a function has a free argument that could name its beneficiary. Bytes, text, lists and tuples can all contain an address. */
+const mayNameAnyAddress = ({ signature = '', free }: PermittedCall): boolean =>
+  [...signature.matchAll(/[( ]([^ (]+) ([^ ,)]+)[,)]/g)].some(
+    ([, type = '', name = '']) => free.includes(name) && !/^(u?int\d*|bool)$/.test(type),
+  )
 
 /** Says what a dishonest quorum could do once an account is granted as derived. `assets` only provides symbols and true decimals. */
 export function describeExposure(account: SettleAccount, isSimulated: boolean, assets: readonly AssetFacts[] = []): string[] {
@@ -14,9 +22,10 @@ export function describeExposure(account: SettleAccount, isSimulated: boolean, a
     const { asset, limit, periodS } = allowance
     const format = (amount: bigint) => formatAsset(amount, allowance, assets)
     const uses = calls.flatMap((call, index) => (call.asset === asset ? { ...call, to: rules[index]?.to ?? zeroAddress } : []))
-    const payees = uses.map(
-      ({ recipient, spender, signature, to }) => recipient ?? spender ?? (asset === zeroAddress && signature ? to : ''),
-    )
+    const payees = uses.map((call) => {
+      if (call.spender) return calls.some((other) => !isTokenCall(other) && mayNameAnyAddress(other)) ? '' : call.spender
+      return call.recipient ?? (asset === zeroAddress && call.signature && !mayNameAnyAddress(call) ? call.to : '')
+    })
     const whom = payees.includes('') ? 'any address' : list(payees, 'disjunction')
     const refill = periodS === 0 ? '' : `, and so ${format(2n * limit)} around a refill`
     const spenders = uses.flatMap(({ spender }) => spender ?? [])
@@ -29,8 +38,9 @@ export function describeExposure(account: SettleAccount, isSimulated: boolean, a
         : []),
     ]
   })
-  const uncapped = calls.flatMap(({ name, signature, asset, free }, index) => {
-    if (signature === undefined || (asset !== undefined && asset !== zeroAddress)) return []
+  const uncapped = calls.flatMap((call, index) => {
+    const { name, signature, free } = call
+    if (signature === undefined || isTokenCall(call)) return []
     const choice = free.length > 0 ? `, with any ${list(free)}` : ''
     return `It could call ${name} on ${rules[index]?.to} as often as it likes${choice}. No allowance caps the tokens that this moves.`
   })

@@ -43,6 +43,15 @@ export interface SafeFacts {
   targets: { address: Address; hasCode: boolean; isModule: boolean }[]
 }
 
+/**
+ * Who can sign for the forwarder on a chain. `own`: only the version’s committee. `earlier`: one that it replaces. `foreign`: one that the
+ * installation does not know. `founders`: none is registered yet, and founders who are not the operators could register any.
+ */
+export type CommitteeState = 'own' | 'earlier' | 'foreign' | 'founders'
+
+/** Everything that is read about one job. */
+export type JobFacts = GrantState & SafeFacts & { committee: CommitteeState }
+
 /** The files for Safe’s Transaction Builder. */
 export type GrantFileKind = 'setup' | 'move' | 'revoke' | 'approvals'
 

@@ -89,3 +89,18 @@ test('the exposure names the allowance, its double, who gains, and what nothing 
     'It could omit, repeat or reorder the permitted calls.',
   ])
 })
+
+test.each([
+  ['deposit(uint256 amount)', VAULT],
+  ['deposit(uint256 amount, address receiver)', 'any address'],
+  ['deposit((uint256 amount, address receiver) order)', 'any address'],
+  ['deposit(bytes data, uint256 amount)', 'any address'],
+])('an approval and coins for %s, with free arguments, benefit %s', (signature, payee) => {
+  const calls = [
+    { action: 'approve', contract: TOKEN, decimals: 6, to: VAULT, allowance: '1000' },
+    { action: 'function', contract: VAULT, signature, coins: '1', allowance: '1' },
+  ]
+  const account = accountOf(payListGraph('https://example.com/payouts', { safe: SAFE, job: 'free', forEach: true, idField: 'id', calls }))
+  const spending = describeExposure(account, false).filter((sentence) => sentence.startsWith('It could spend'))
+  expect(spending.map((sentence) => sentence.split('benefit of ')[1])).toEqual([`${payee}.`, `${payee}.`])
+})

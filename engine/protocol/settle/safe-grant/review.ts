@@ -1,16 +1,16 @@
 import type { Address } from 'viem'
 import { formatBatchFile, type SafeTransaction } from './batch-file'
 import { describeExposure } from './exposure'
-import { formatAsset, type GrantFile, type GrantFileKind, type GrantFinding, type GrantState, type SafeFacts } from './facts'
+import { formatAsset, type GrantFile, type GrantFileKind, type GrantFinding, type GrantState, type JobFacts, type SafeFacts } from './facts'
 import { compareGrant } from './grant-findings'
 import { approvalsOf, isSameApproval, isSameSafe, rulesHashOf, type SafeJob, type StepAccount } from './jobs'
-import { describeApprovals, findBypasses, findEmptyBalances, findWrongSettings } from './safe-findings'
+import { describeApprovals, findBypasses, findEmptyBalances, findOtherSigners, findWrongSettings } from './safe-findings'
 import { revokeTransaction, setupTransactions, zeroApprovalTransaction } from './transactions'
 
 /** A job with what its chain says. `facts` is null if any read failed. */
 export interface ReadJob extends SafeJob {
   chainName: string
-  facts: (GrantState & SafeFacts) | null
+  facts: JobFacts | null
 }
 
 /** The deployment whose jobs are reviewed. */
@@ -71,20 +71,18 @@ const judgeUnread = ({ account, chainName }: ReadJob): Judgement => ({
   ],
 })
 
-function judgeJobInUse(job: ReadJob, facts: GrantState & SafeFacts, onSafe: readonly ReadJob[], context: ReviewContext): Judgement {
+function judgeJobInUse(job: ReadJob, facts: JobFacts, onSafe: readonly ReadJob[], context: ReviewContext): Judgement {
   const { account } = job
   const { forwarder } = context
   const differences = compareGrant(account, forwarder, facts, facts.assets)
   const state = differences.some(({ blocks }) => blocks) ? 'not_granted' : 'granted'
   if (differences.some(({ code }) => code === 'safe_invalid')) return { state, findings: differences, transactions: {} }
-  const wrong = findWrongSettings(account, facts)
+  const obstacles = [...findWrongSettings(account, facts), ...findOtherSigners(facts.committee)]
   const approvals = facts.approvals.filter((approval) => state !== 'granted' || !isExpected(approval, onSafe))
   const findings = [
-    ...wrong,
-    // A wrong token or scale would be granted too, so the advice to execute a file is left out with the file.
-    ...differences
-      .filter(({ code }) => wrong.length === 0 || code === 'safe_too_wide')
-      .map((one) => (wrong.length > 0 ? withoutFile(one) : one)),
+    ...obstacles,
+    // A setup file would grant a wrong token or scale, or grant to the wrong signers.
+    ...(obstacles.length > 0 ? differences.map(withoutFile) : differences),
     ...(context.isDraft ? listDraftFindings(job, facts) : []),
     ...findBypasses(facts, forwarder),
     ...describeApprovals(approvals, facts),
@@ -101,7 +99,7 @@ function judgeJobInUse(job: ReadJob, facts: GrantState & SafeFacts, onSafe: read
 
 const withoutFile = ({ file: _, ...finding }: GrantFinding): GrantFinding => ({
   ...finding,
-  remedy: 'Correct the workflow first. Its setup file then sets the allowance.',
+  remedy: 'No file is offered for this while a setting is wrong, or others can sign for the forwarder.',
 })
 
 /** Whether a job in use may make this approval itself, within its allowance. */
@@ -135,7 +133,7 @@ function listDraftFindings({ account, earlier: [running] }: ReadJob, { keysUsed 
   ]
 }
 
-function judgeDroppedJob(job: ReadJob, facts: GrantState & SafeFacts, onSafe: readonly ReadJob[], { forwarder }: ReviewContext): Judgement {
+function judgeDroppedJob(job: ReadJob, facts: JobFacts, onSafe: readonly ReadJob[], { forwarder }: ReviewContext): Judgement {
   const { account, earlier } = job
   const made = [account, ...earlier].flatMap(approvalsOf)
   // The approvals of a job that has moved belong to its new deployment.

@@ -1,6 +1,6 @@
 import type { Address } from 'viem'
 import type { SettleAccount } from '../../../../bricks/kit'
-import { formatAsset, type GrantFinding, nameAsset, type SafeFacts } from './facts'
+import { type CommitteeState, formatAsset, type GrantFinding, nameAsset, type SafeFacts } from './facts'
 
 /** Finds the tokens and contracts that are not what an account’s settings say. No setup file is offered until they are corrected. */
 export function findWrongSettings({ allowances }: SettleAccount, { assets, targets }: SafeFacts): GrantFinding[] {
@@ -21,6 +21,28 @@ export function findWrongSettings({ allowances }: SettleAccount, { assets, targe
     .filter(({ address, hasCode }) => !hasCode && !allowances.some(({ asset }) => asset === address))
     .map(({ address }) => wrong(`code ${address}`, `There is no contract at ${address}, so a call to it fails.`, checkAddress))
   return [...tokens, ...contracts]
+}
+
+const OTHER_SIGNERS = {
+  earlier: [
+    'An earlier committee can still sign for the forwarder on this chain.',
+    'Wait until the handover to this version’s operators is on chain, and the earlier committee’s reports have expired.',
+  ],
+  founders: [
+    'No committee is registered on this chain yet, so the deployment’s founders could register any. They are not this version’s operators.',
+    'Once this version is signed, wait until its operators are registered there. The founders must be online for that.',
+  ],
+  foreign: [
+    'A committee that this installation does not know can sign for the forwarder on this chain.',
+    'After a restore or a recovery, check again after the next run. Otherwise revoke the job if it is granted, and create a new deployment.',
+  ],
+} as const
+
+/** Reports signers other than the version’s committee, who would get whatever is granted to the forwarder. */
+export function findOtherSigners(committee: CommitteeState): GrantFinding[] {
+  if (committee === 'own') return []
+  const [message, remedy] = OTHER_SIGNERS[committee]
+  return [{ code: 'safe_other_signers', key: `signers ${committee}`, message, remedy }]
 }
 
 /** Finds the accounts through which a quorum could control the Safe without the module’s limits. */

@@ -1,0 +1,58 @@
+import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
+import * as z from 'zod'
+import { evmAddress } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { type DeploymentTerms, operatorsOf } from '@/engine/core'
+import { ANCHOR_ADDRESS, anchorAbi as abi, type Chain, type CommitteeState, signersHash } from '@/engine/server'
+import { database } from '../database'
+
+/** `MAX_VALIDITY_MS` of the anchor: the longest that a replaced committee can still sign. */
+const MAX_VALIDITY_MS = 86_400_000
+/** With more handovers than this in a day, a committee that can still sign may be hidden behind them. */
+const MAX_SETS = 20
+
+const membersSchema = z.array(z.object({ address: evmAddress }))
+const hashOf = (members: readonly { address: Hex }[]): Hex => signersHash(members.map(({ address }) => address))
+
+/** Reads who can sign for a deployment’s forwarder on a chain, and compares that with `terms`. @throws {Fault} if the chain cannot be read. */
+export async function readCommitteeState(chain: Chain, id: Hex, terms: Pick<DeploymentTerms, 'committee'>): Promise<CommitteeState> {
+  const sets = await readAcceptedSets(chain, id)
+  if (!sets) return 'foreign'
+  const operators = operatorsOf(terms)
+  if (sets.length === 0) {
+    // A new deployment’s founders are its operators. With simulated workers, the installation holds the keys of both.
+    const row = operators && (await database().deployment.findUnique({ where: { id }, select: { founders: true } }))
+    return !operators || !row || signersHash(evmAddress.array().parse(row.founders)) === hashOf(operators) ? 'own' : 'founders'
+  }
+  const others = sets.filter(({ hash }) => !operators || hash !== hashOf(operators))
+  if (others.length === 0) return 'own'
+  // A drawn set is stored before it is registered, so the database is read after the chain.
+  const stored = await database().signerSet.findMany({
+    where: { deploymentId: id, chain: chain.settings.id, version: { in: others.map(({ version }) => version) } },
+    select: { members: true },
+  })
+  const known = stored.map(({ members }) => hashOf(membersSchema.parse(members)))
+  if (!others.every(({ hash }) => known.includes(hash))) return 'foreign'
+  return operators ? 'earlier' : 'own'
+}
+
+/** Returns the sets whose reports the anchor accepts, or null if there are too many to read. */
+async function readAcceptedSets(chain: Chain, id: Hex): Promise<{ version: number; hash: Hex }[] | null> {
+  const call = (data: Hex) => chain.call({ to: ANCHOR_ADDRESS, data })
+  const current = await call(encodeFunctionData({ abi, functionName: 'currentVersion', args: [id] }))
+  const newest = current ? Number(decodeFunctionResult({ abi, functionName: 'currentVersion', data: current })) : 0
+  const accepted = []
+  for (let version = newest; version > 0; version--) {
+    if (newest - version >= MAX_SETS) return null
+    const data = await call(encodeFunctionData({ abi, functionName: 'setOf', args: [id, BigInt(version)] }))
+    const set = data && decodeFunctionResult({ abi, functionName: 'setOf', data })
+    if (!set?.registeredAtMs)
+      throw new Fault('not_mined_yet', `${chain.settings.name} does not show committee ${version} yet.`, {
+        remedy: 'Try again.',
+        retry: true,
+      })
+    if (set.expiresAtMs === 0n || set.expiresAtMs >= Date.now()) accepted.push({ version, hash: set.signersHash })
+    if (Number(set.registeredAtMs) + MAX_VALIDITY_MS < Date.now()) break
+  }
+  return accepted
+}
