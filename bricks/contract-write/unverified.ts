@@ -1,15 +1,12 @@
-import { toFunctionSignature } from 'viem'
+import { trustsItsBytes } from '../kit/abi/trusted-bytes'
 import { readFunction } from '../kit/abi/write-signature'
 import { isOpaque } from '../kit/codec/shape'
 import type { CallConfig } from './config'
 import { parametersOf } from './encode'
 
-/** The functions of a feed group and a request router, which trust their bytes. They are refused at any target, since a bundle has none. */
-const TRUSTING_FUNCTIONS = ['write(bytes,uint64)', 'answer(bytes32,bytes,bytes)']
-
 /** Returns the inputs that may be unverified. A branch may decide only a call that has such parameters and no others, so no amount. */
 export function unverifiedInputsOf(config: CallConfig): string[] {
-  if (config.mode === 'function' && TRUSTING_FUNCTIONS.includes(toFunctionSignature(readFunction(config.signature).abi))) return []
+  if (config.mode === 'function' && trustsItsBytes(readFunction(config.signature).abi)) return []
   const parameters = parametersOf(config)
   const names = parameters.filter(({ shape }) => isOpaque(shape)).map(({ name }) => name)
   return names.length > 0 && names.length === parameters.length ? ['run', ...names] : names

@@ -40,6 +40,25 @@ const REFUSED: Case[] = [
   ['a bytes32, which may be a recipient', [call('bridge(bytes32 to)')], ['one.value write.to']],
   ['the entries of a feed group', ...computed('bytes', call('write(bytes entries, uint64 at)', { at: '1' }), 'entries')],
   [
+    'a token call that a smart account executes',
+    ...computed('bytes', call('execute(address to, uint256 value, bytes data)', { to: PAY.to, value: '0' }), 'data'),
+  ],
+  ['the calls of a batch', ...computed('list<bytes>', call('multicall(bytes[] calls)'), 'calls')],
+  [
+    'a report that its receiver trusts',
+    ...computed('bytes', call('onReport(bytes metadata, bytes report)', { metadata: '0x00' }), 'report'),
+  ],
+  [
+    'a fixed payment, through a held memo',
+    [
+      script('decimal'),
+      ['jump', 'jump-limit'],
+      ['memo', 'script', { code: 'function main() {}', inputs: { n: 'decimal' }, output: 'text' }],
+      call('pay(address to, uint256 amount, string memo)', PAY),
+    ],
+    ['one.value script.text', 'script.value jump.value', 'jump.value memo.n', 'memo.value write.memo'],
+  ],
+  [
     'amounts, through a loop',
     [script('list<decimal>'), ['loop', 'loop'], ['collect', 'collect'], call('pay(uint256[] amounts)')],
     ['one.value script.text', 'script.value loop.value', 'loop.item collect.value', 'collect.value write.amounts'],

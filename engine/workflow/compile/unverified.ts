@@ -32,7 +32,7 @@ export const wiredStepsOf = (steps: readonly Pick<Step, 'id' | 'brick' | 'versio
     return brick ? [{ id, brick, config, from: inputs }] : []
   })
 
-const isBranch = ({ kind, loop, flow }: Brick): boolean => (kind === 'flow' && !loop) || flow?.withheldOutputs !== undefined
+const isBranch = ({ kind, loop, flow }: Brick): boolean => (kind === 'flow' && !loop) || (flow?.withheldOutputs ?? flow?.hold) !== undefined
 
 /**
  * Taint analysis: returns the bricks that depend on an unverified value. Every wire passes the taint on and no brick removes it, which also
@@ -71,7 +71,7 @@ export function findUnverifiedMisuses(nodes: readonly Wired[]): Misuse[] {
       const taint = taints.get(node)
       if (!taint) return []
       if (port !== 'run' && !allowed.includes(port)) {
-        const message = `A single worker can choose the value of ${taint.origin}, so it must not reach “${port}” of ${title}. Use another Agree brick, such as Median or Identical, or pass the value as bytes or a string to a contract that verifies it.`
+        const message = `A single worker can choose the value of ${taint.origin}, so it must not reach “${port}” of ${title}. Use another Agree brick, such as Median or Identical, or pass the value as bytes or a string to a function that verifies it, not to one that executes or trusts it.`
         return [{ node: id, port, message }]
       }
       return (port === 'run' || taint.decides) && !mayDecide ? [{ node: id, port, message: decision(taint, `“${port}”`) }] : []
