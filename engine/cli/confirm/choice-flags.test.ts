@@ -44,3 +44,7 @@ test('an option applies to the source before it, or to all if it comes first', (
   const { sources } = readArguments(['--unit', 'USD', 'a', '--value', 'x', 'b', '--no-unit'])
   expect(sources.map(({ choices }) => choices)).toEqual([{ unit: 'USD', value: 'x' }, { unit: '' }])
 })
+
+test('a WebSocket URL is refused, instead of being read as a file', () => {
+  expect(() => readArguments(['https://api.example.com', 'wss://stream.example.com'])).toThrow('WebSockets are not supported')
+})

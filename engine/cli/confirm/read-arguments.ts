@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { compareDecimals, Fault, isDecimal, readDecimal } from '../../../bricks/kit'
 import { parseDurations } from '../../../bricks/kit/fixes/durations'
 import { tryOpeningHours } from '../../../bricks/kit/hours/parse'
+import { explainWebSocket } from '../../../bricks/kit/http/web-socket'
 import { canonicalDecimal } from '../../../bricks/kit/numbers/decimal'
 import { COMBINATIONS, type Combination, type Guards, MAX_SOURCES, type SourceChoices } from '../../workflow/source'
 import { UsageError } from '../command'
@@ -61,6 +62,8 @@ export function readArguments(args: string[]) {
 }
 
 function readSource(name: string, flags: readonly Flag[]): SourceArgument {
+  const unsupported = explainWebSocket(name)
+  if (unsupported) throw new UsageError(unsupported)
   const last = (option: string) => flags.findLast((each) => each.name === option || each.name === `no-${option}`)
   const [combine, maxAge, range, hours] = [last('combine')?.value, last('max-age'), last('range'), last('opening-hours')]
   const known = COMBINATIONS.find((each) => each === combine)
