@@ -69,8 +69,8 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       ...(next === undefined ? {} : { pause: { ran: dryRunPlan.wanted, next } }),
     })
     const describeFailure = result.report ? texts.errorAnswer : texts.refused
-    const said =
-      next !== undefined ? texts.paused : result.ok ? texts.done(result.quorum.got) : describeFailure(result.reason?.message ?? '')
+    const done = result.unverified ? texts.picked : texts.done(result.quorum.got)
+    const said = next !== undefined ? texts.paused : result.ok ? done : describeFailure(result.reason?.message ?? '')
     announce(sample ? `${editorTexts.dry.sampleData} ${said}` : said)
   } catch (error) {
     if (stop.signal.aborted) return

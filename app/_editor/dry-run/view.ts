@@ -66,7 +66,7 @@ export function observedOf({ values }: Observation): unknown {
 }
 
 /** What happened to the committee, in one sentence: who was left out, who was late. */
-export function outcomeSentence({ observations, quorum, sample }: DryRunOutcome): string {
+export function outcomeSentence({ observations, quorum, sample, unverified }: DryRunOutcome): string {
   const texts = editorTexts.dry.outcome
   const cities = (how: Observation['judged']) => observations.filter(({ judged }) => judged === how).map(({ city }) => city)
   const parts = [
@@ -76,7 +76,7 @@ export function outcomeSentence({ observations, quorum, sample }: DryRunOutcome)
     [[...cities('crashed'), ...cities('abstained')], texts.silent],
   ] as const
   const others = parts.flatMap(([names, how]) => (names.length > 0 ? [`${list(names)} ${how}`] : []))
-  const first = `${sample ? `${editorTexts.dry.sampleData} ` : ''}${texts.agree(quorum.got, observations.length, quorum.needed)}`
+  const first = `${sample ? `${editorTexts.dry.sampleData} ` : ''}${(unverified ? texts.counted : texts.agree)(quorum.got, observations.length, quorum.needed)}`
   return others.length > 0 ? `${first} ${capitalise(others.join(', '))}.` : first
 }
 

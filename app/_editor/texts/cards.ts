@@ -25,7 +25,7 @@ export const cardTexts = {
   agreeOf: (agree: number, n: number, q: number) => `${agree} of ${n} agree, ${q} needed`,
   neededOf: (q: number, n: number) => `${q} of ${n} must agree`,
   agree: (agree: number, q: number) => `${agree} agree, ${q} needed`,
-  answered: (count: number, q: number) => `${count} answer, ${q} needed`,
+  answered: (count: number, q: number) => `${count} answered, ${q} needed`,
   mustAnswer: (q: number) => `${q} must answer`,
   zoneNotes: {
     worker: (n: number) => `runs on ${n} workers`,

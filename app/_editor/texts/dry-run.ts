@@ -17,6 +17,7 @@ export const dryRunTexts = {
     notJudged: 'Not evaluated yet',
     outcome: {
       agree: (got: number, n: number, needed: number) => `${got} of ${n} agree, ${needed} needed.`,
+      counted: (got: number, n: number, needed: number) => `${got} of ${n} have a value, ${needed} needed. One worker’s is taken.`,
       leftOut: 'excluded',
       late: 'late',
       twoAnswers: 'excluded for signing twice',
@@ -29,6 +30,7 @@ export const dryRunTexts = {
       stopped: 'Dry run stopped.',
       paused: 'Dry run paused.',
       done: (got: number) => `Dry run done, ${got} agree.`,
+      picked: 'Dry run done, with one worker’s value.',
       errorAnswer: (why: string) => `Dry run ended with an error answer. ${why}`,
       refused: (why: string) => `Dry run refused. ${why}`,
       failed: (why: string) => `Dry run did not start. ${why}`,

@@ -37,6 +37,12 @@ describe('a run in words', () => {
       'done',
     ])
   })
+  it('does not say that the workers agree on one worker’s value', () => {
+    const events = sampleRuns.settled.map((event) =>
+      event.type === 'agreement.reached' ? { ...event, data: { ...event.data, judgements: {}, unverified: ['median'] } } : event,
+    )
+    expect(stageWords(events)[2]).toBe('6 answered')
+  })
   it('says what was missing where a run stopped, and that the rest was not needed', () => {
     expect(stageWords(sampleRuns.refused).slice(2)).toEqual(['4 agree, 5 needed', 'not needed', 'not needed', 'not needed'])
   })

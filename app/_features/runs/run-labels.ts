@@ -87,7 +87,7 @@ function agreeStageLabel({ members, agreement, refusal }: RunView): string | und
   const deviations = inliers.flatMap(({ sight }) => (sight.state === 'in' ? Object.values(sight.off) : [])).filter((off) => off !== null)
   const maxDeviation = deviations.map((off) => off.replace('-', '')).sort((a, b) => Number(b) - Number(a))[0]
   return maxDeviation === undefined
-    ? `${inliers.length} agree`
+    ? `${inliers.length} ${agreement.unverified ? 'answered' : 'agree'}`
     : `${inliers.length} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
 }
 

@@ -108,6 +108,8 @@ export const runTexts = {
     heard: (heard: number, n: number) => `${heard} of ${n} workers responded.`,
     drawing: 'The committee is drawn when the run starts.',
     squares: (agree: number, q: number) => `${agree} agree, ${q} needed`,
+    unverified: 'One worker’s value',
+    answered: (count: number, q: number) => `${count} answered, ${q} needed`,
     open: (heard: number, q: number) => `${heard} responded, ${q} must agree`,
     spare: (f: number) => `${f} may fail`,
   },

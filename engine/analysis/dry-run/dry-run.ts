@@ -139,7 +139,8 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
   const agreedSteps = { ...markPinned(headSteps, bundle, given), ...tracesOf(absent) }
   const quorum = { needed: policy.q, got: observations.filter(({ judged: how }) => how === 'inlier').length }
   const diagnostics = [...base.diagnostics, ...absenceWarnings(agreement)]
-  const agreed = { ...observedResult, diagnostics, quorum, agreed: presentAll(agreement.values) }
+  const { unverified } = agreement
+  const agreed = { ...observedResult, diagnostics, quorum, agreed: presentAll(agreement.values), ...(unverified && { unverified }) }
   if (end?.part === 'frontier') return { ...agreed, steps: agreedSteps, stoppedAt: end.id, reason: stoppedAfter(end.id) }
 
   const stage = stageOf({ ...stageOptions, kept: {}, worker: undefined })

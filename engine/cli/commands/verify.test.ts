@@ -9,6 +9,7 @@ import { wrongWorkFile } from '../../protocol/offences/offence-file'
 import { sealEvidence } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
 import { detailsCleared } from '../../runtime/use-cases/retention-settings'
+import { call, pickedGraph } from '../../workflow/compile/unverified.fixture'
 import { EXIT } from '../command'
 import { MAX_FILE_BYTES } from '../read-graph'
 import { command as offences } from './offences'
@@ -92,6 +93,28 @@ test('a file that is longer than any exported evidence is refused unread', async
     truncateSync(file, MAX_FILE_BYTES + 1)
     await expect(command.run([file])).rejects.toMatchObject({ code: 'file_too_large', message: expect.stringContaining('512 MiB') })
   } finally {
+    rmSync(dir, { recursive: true })
+  }
+})
+
+test('evidence of one worker’s value says that the committee did not check it', async () => {
+  const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-verify-'))
+  const file = path.join(dir, 'evidence.json')
+  const evidence = await makeEvidence({}, undefined, {
+    graph: pickedGraph([call('verify(string proof)')], ['one.value write.proof']),
+    terms: {
+      chains: { 'eip155:31337': { controller: zeroAddress } },
+      targets: { write: [{ chain: 'eip155:31337', contract: `0x${'11'.repeat(20)}` }] },
+    },
+    answer: ({ index }) => `{"proof":"proof ${index}"}`,
+  })
+  writeFileSync(file, JSON.stringify(evidence))
+  const said = vi.spyOn(console, 'log').mockReturnValue()
+  try {
+    expect(await command.run([file])).toBe(EXIT.ok)
+    expect(said.mock.calls.join('\n')).toContain('one takes one worker’s value, which the committee does not check.')
+  } finally {
+    said.mockRestore()
     rmSync(dir, { recursive: true })
   }
 })

@@ -14,7 +14,7 @@ import { readBundle } from '../../workflow/bundle/make-bundle'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { findBareQuote, findQuote, type QuoteFile } from '../enclave/find-quote'
 import type { QuoteOptions } from '../enclave/verify-lone-quote'
-import { actionLines, demoDataLines, describeActions } from '../outcome/describe-actions'
+import { actionLines, demoDataLines, describeActions, unverifiedLines } from '../outcome/describe-actions'
 import { parsePlain, readBytes } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
 import { type BundleSummary, bundleLines, isBundle, verifyBundle } from '../verify-bundle'
@@ -214,5 +214,10 @@ function outcomeLines({ tail, evidence, catalogue }: Replay): string[] {
   const bundle = readBundle(evidence.bundle.text, evidence.bundle.id)
   const actions = tail ? describeActions(tail, bundle, catalogue).flatMap((action) => actionLines('The committee agreed to', action)) : []
   const nothing = `The run had nothing to write or send.${tail ? ` ${tail.reason}` : ''}`
-  return [...(actions.length > 0 ? actions : [nothing]), ...demoDataLines(bundle.content, catalogue), '']
+  return [
+    ...(actions.length > 0 ? actions : [nothing]),
+    ...unverifiedLines(bundle.content, catalogue),
+    ...demoDataLines(bundle.content, catalogue),
+    '',
+  ]
 }

@@ -111,3 +111,9 @@ export function demoDataLines(content: BundleContent, catalogue: Catalogue): str
   const source = content.permissions.hosts.find(isDemoHost) ?? 'the demo beacon'
   return [`This run uses generated demo data from ${source}, which is not a real source.`]
 }
+
+/** Returns a line for each agree brick that takes a single worker’s value. */
+export const unverifiedLines = ({ plan }: BundleContent, catalogue: Catalogue): string[] =>
+  plan.steps
+    .filter(({ brick, version }) => findBrick(catalogue, brick, version)?.agreement?.isUnverified)
+    .map(({ id }) => `${id} takes one worker’s value, which the committee does not check. Its receiver must verify it.`)

@@ -6,7 +6,7 @@ import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { tableLines } from '../terminal/print-table'
-import { actionLines, demoDataLines, describeActions } from './describe-actions'
+import { actionLines, demoDataLines, describeActions, unverifiedLines } from './describe-actions'
 import { formatWireValue } from './format-value'
 
 /** The dry run of a workflow that compiles. */
@@ -91,7 +91,7 @@ export function agreementLines({ result, bundle, catalogue }: CompiledDryRun): s
   const { steps } = bundle.content.plan
   const endsBeforeVote = steps.some(({ id, part }) => id === stoppedAt && (part === 'head' || part === 'trigger'))
   if (observations.length === 0 || endsBeforeVote) return []
-  const unverified = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.agreement?.isUnverified)
+  const unverified = unverifiedLines(bundle.content, catalogue)
   const verdicts = unverified.length > 0 ? { ...VERDICTS, inlier: 'counts' } : VERDICTS
   const rows = observations.map(({ city, judged, values, offPercent, tookMs }) => {
     const observed = Object.entries(values).flatMap(([node, ports]) => {
@@ -109,7 +109,7 @@ export function agreementLines({ result, bundle, catalogue }: CompiledDryRun): s
   return [
     `${quorum.got} of ${committee.n} workers have a result that counts; the quorum is ${quorum.needed}.`,
     ...tableLines(rows),
-    ...unverified.map(({ id }) => `${id} takes one worker’s value, which the committee does not check. Its receiver must verify it.`),
+    ...unverified,
   ]
 }
 

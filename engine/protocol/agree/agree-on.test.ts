@@ -17,7 +17,7 @@ const NOW = 1_795_357_920_000
 const run = hashOf('test', 'run')
 const basis = { inputHash: inputHash({ pressedAtMs: NOW }), stateHash: stateHash(0, {}) }
 
-const bundleWith = (median: Record<string, string>) => {
+const bundleWith = (median: Record<string, string>, brick = 'median') => {
   const position = { x: 0, y: 0 }
   const graph = graphSchema.parse({
     format: 'phat.graph/1',
@@ -26,7 +26,7 @@ const bundleWith = (median: Record<string, string>) => {
       { id: 'press', brick: 'manual', version: 1, config: {}, position },
       { id: 'fetch', brick: 'http-fetch', version: 1, config: { url: 'https://api.example.com/price' }, position },
       { id: 'pick', brick: 'json-select', version: 1, config: { path: '$.price', as: 'decimal' }, position },
-      { id: 'agree', brick: 'median', version: 1, config: median, position },
+      { id: 'agree', brick, version: 1, config: median, position },
     ],
     wires: [
       { from: { node: 'press', port: 'run' }, to: { node: 'fetch', port: 'run' } },
@@ -251,4 +251,9 @@ describe('an Agree brick without values', () => {
     expect(judge(withoutValues(7), { bundle: answering('any-api') }).ok).toBe(false)
     expect(judge(withoutValues(7)).ok).toBe(false)
   })
+})
+
+it('names the bricks whose value is a single worker’s', () => {
+  expect(agreed(honest, { bundle: bundleWith({}, 'pick-one') }).unverified).toEqual(['agree'])
+  expect(agreed(honest)).not.toHaveProperty('unverified')
 })

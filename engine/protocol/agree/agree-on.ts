@@ -92,6 +92,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
   const optional = optionalValuesOf(steps, catalogue)
   const deferred: { id: string; message: string; got: number; voters: number; remedy: string }[] = []
   const idle: IdleValue[] = []
+  const unverified: string[] = []
   for (const step of frontier) {
     const brick = findBrick(catalogue, step.brick, step.version)
     if (!brick?.agree) throw missingBrick(step)
@@ -113,6 +114,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
     const verdict = brick.agree(votes, step.config, policy, types, run)
     const remedy = disagreementRemedy(brick)
     judgements[step.id] = [...verdict.judgements, ...invalidVotes.map(({ worker }) => ({ worker, inlier: false, offPercent: null }))]
+    if (verdict.ok && brick.agreement?.isUnverified) unverified.push(step.id)
     if (verdict.ok) values[step.id] = verdict.outputs
     else if (intermittent && isAgreedIdle(idleVoters, verdict.got, intermittent, policy)) {
       values[step.id] = {}
@@ -144,6 +146,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
       setHash: setHashOf(set),
       nowMs: isResumed ? inlierTime(set, judgements, policy.q) : lowerMedian(timesOf(set)),
       values,
+      ...(unverified.length > 0 && { unverified }),
       ...(absent.length > 0 && { absent }),
       ...(idle.length > 0 && { idle }),
       settled: sharedBasis.settled,

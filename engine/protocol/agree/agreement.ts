@@ -27,6 +27,8 @@ export interface Agreement {
   nowMs: number
   /** Agree brick → its outputs. */
   values: Record<string, PortValues>
+  /** Set if some values are a single worker’s: their agree bricks. */
+  unverified?: string[]
   /** Set if optional values have no quorum. Their bricks have no outputs, and judge no member. */
   absent?: Absence[]
   /** Set if values are idle. Their bricks have no outputs, and no outliers. */

@@ -31,7 +31,11 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
     case 'observation.rejected':
       return description(`${nameOf(event.data.worker)} left out`, event.data.reason, 'bad')
     case 'agreement.reached':
-      return description('Agreement reached', `${inliersOf(event.data)} of ${event.data.members.length}`, 'ok')
+      return description(
+        event.data.unverified ? 'One worker’s value taken' : 'Agreement reached',
+        `${inliersOf(event.data)} of ${event.data.members.length}`,
+        'ok',
+      )
     case 'agreement.refused':
       return description('No agreement', `${event.data.got} of ${event.data.need} needed`, 'bad')
     case 'attestation.received':

@@ -97,6 +97,8 @@ export const dryRunResultSchema = z.object({
   quorum: z.object({ needed: z.number(), got: z.number() }),
   /** Agree step → the agreed values. */
   agreed: z.record(z.string(), portValues),
+  /** The agree steps whose value is a single worker’s. */
+  unverified: z.array(z.string()).optional(),
   judgements: z.record(z.string(), z.array(judgementSchema)),
   /** Steps of the tail, and those of the head as the first inlier saw them. */
   steps: z.record(z.string(), traceViewSchema),

@@ -66,6 +66,8 @@ export const eventDataSchemas = {
     values: z.record(z.string(), z.record(z.string(), z.json())),
     judgements: z.record(z.string(), z.array(judgement)),
     settled: z.record(z.string(), z.object({ amount: z.string(), updatedAtMs: z.int() }).nullable()),
+    /** The agree bricks whose value is a single worker’s. */
+    unverified: z.array(z.string()).exactOptional(),
   }),
   'agreement.refused': z.object({
     code: z.string(),

@@ -20,9 +20,17 @@ import {
 import { whyChanged } from './outage'
 
 /** Builds the `agreement.reached` run event. */
-export function agreementReachedEvent({ setHash, nowMs, set, values, judgements, settled }: Agreement): NewRunEvent {
+export function agreementReachedEvent({ setHash, nowMs, set, values, judgements, settled, unverified }: Agreement): NewRunEvent {
   const members = set.map(({ body }) => body.worker)
-  const data = eventDataSchemas['agreement.reached'].parse({ setHash, nowMs, members, values, judgements, settled })
+  const data = eventDataSchemas['agreement.reached'].parse({
+    setHash,
+    nowMs,
+    members,
+    values,
+    judgements,
+    settled,
+    ...(unverified && { unverified }),
+  })
   return { type: 'agreement.reached', data }
 }
 

@@ -36,11 +36,13 @@ export function AgreedCard({
   const isLeftOut = hasSeveral && agreement !== undefined && valueText === undefined
   // Below one of several values, the run’s reason would seem to be about that value.
   const isExplainedAbove = status.kind === 'ended' && (status.end === 'refused' || (hasSeveral && status.end !== 'settled'))
+  const isUnverified = brick !== undefined && agreement?.unverified?.includes(brick)
+  const describeCount = isUnverified ? runTexts.agreed.answered : runTexts.agreed.squares
   return (
     <div className="flex min-w-0 flex-col gap-3 p-4 xl:h-full">
       <p className="flex items-center gap-2 text-ink-3 text-xs">
         <ZoneMark zone="agreed" />
-        {runTexts.agreed.title}
+        {isUnverified ? runTexts.agreed.unverified : runTexts.agreed.title}
         {unit !== undefined && `, ${unit}`}
       </p>
       {hasSeveral && <BrickSelect view={view} brick={brick} onChange={onBrickChange} />}
@@ -65,10 +67,10 @@ export function AgreedCard({
           className="mt-auto pt-2"
           workers={memberMarkers(view, brick)}
           q={committee.q}
-          label={runTexts.agreed.squares(countInAgreedSet(view), committee.q)}
+          label={describeCount(countInAgreedSet(view), committee.q)}
           agreeCaption={
             agreement || refusal
-              ? runTexts.agreed.squares(countInAgreedSet(view), committee.q)
+              ? describeCount(countInAgreedSet(view), committee.q)
               : runTexts.agreed.open(countResponses(view), committee.q)
           }
           spareCaption={runTexts.agreed.spare(committee.f)}
