@@ -36,6 +36,6 @@ export function allowancesOf(calls: readonly ListedCall[], { period }: SafeCalls
   return [...byAsset.values()]
 }
 
-/** Returns a call’s own allowance in base units. @throws {Fault} `not_a_number`, `digits_lost`. */
+/** Returns what a call adds to its asset’s allowance, in base units. @throws {Fault} `not_a_number`, `digits_lost`. */
 export const allowanceOf = ({ settings: { allowance }, spends }: ListedCall): bigint =>
   allowance.trim() === '' ? 0n : toBaseUnits('Allowance', allowance, spends?.decimals)

@@ -3,8 +3,9 @@ import { type AccountContext, type ConfigIssue, checkEvmAddress, Fault, formatCo
 import { chainName } from '../kit/chains/chain-names'
 import { allowanceOf, allowancesOf } from './account'
 import { checkArguments, checkSharedPorts, type Reporter } from './check-arguments'
+import { checkRules } from './check-rules'
 import type { SafeCallsConfig } from './config'
-import { MAX_REPORT_GAS, reportGas } from './gas'
+import { itemsThatFit, MAX_REPORT_GAS, reportGas } from './gas'
 import { LIST_PORT, type ListedCall, readableCalls, readCall } from './listed-calls'
 import { constantOf, ruleOf } from './rules'
 import { isUnmetered } from './unmetered'
@@ -25,7 +26,12 @@ export function checkSafeCalls(context: Context): ConfigIssue[] {
   const { config } = context
   const issues = config.calls.flatMap((_, index) => checkCall(index, context))
   const isValid = issues.every(({ severity }) => severity === 'warning')
-  return [...checkAccount(context), ...issues, ...checkSharedPorts(config), ...(isValid ? checkAllowances(context) : [])]
+  return [
+    ...checkAccount(context),
+    ...issues,
+    ...checkSharedPorts(config),
+    ...(isValid ? [...checkAllowances(context), ...checkRules(context)] : []),
+  ]
 }
 
 function checkAccount({ config, inputs }: Context): ConfigIssue[] {
@@ -43,6 +49,9 @@ function checkAccount({ config, inputs }: Context): ConfigIssue[] {
   const list = inputs[LIST_PORT]
   if (forEach && list && list.kind !== 'list' && list.kind !== 'json')
     issues.push({ code: 'not_a_list', port: LIST_PORT, message: '“List” takes a list, or JSON that holds an array.' })
+  const fit = itemsThatFit(config)
+  if (forEach && (config.maxItems ?? 0) > fit)
+    report('too_many_calls', 'maxItems', `One report holds at most ${fit} items with these calls.`)
   const gas = reportGas(config, 1)
   if (gas > MAX_REPORT_GAS)
     report(
@@ -97,7 +106,7 @@ function checkCall(index: number, context: Context): ConfigIssue[] {
   if (allowance !== undefined && allowance < 0n) report('allowance_invalid', 'allowance', 'The allowance cannot be negative.')
   if (checkArguments(call, context, { report, attempt })) attempt('signature', () => ruleOf(call, context))
   if (allowance === 0n && !readableCalls(context.config).some((other) => sharesAllowance(call, other)))
-    report('allowance_missing', 'allowance', 'Enter the most that this call may spend in one period.')
+    report('allowance_missing', 'allowance', 'Enter how much of this asset the job may spend in one period.')
   return issues
 }
 

@@ -35,12 +35,18 @@ export const codes: Record<string, CodeEntry> = {
   allowance_missing: {
     title: 'A call spends without an allowance',
     cause: 'Every coin or token that a job sends or approves needs a limit.',
-    remedy: 'Enter the most that the call may spend in one period under “Allowance”.',
+    remedy: 'Enter an “Allowance”. Those of all calls that spend the same asset add up to one limit.',
   },
   allowance_invalid: {
     title: 'An allowance does not fit',
     cause: 'It is negative, too large to store, or smaller than the fixed amounts of one run. So an unlimited approval is refused too.',
     remedy: 'Enter what the job needs in one period, in whole tokens or coins.',
+  },
+  rule_too_wide: {
+    title: 'The Safe enforces less than the settings suggest',
+    cause:
+      'A rule fixes an argument as a whole or not at all, and an allowance covers an asset, not a call. A dishonest quorum could use the difference.',
+    remedy: 'Make the whole argument fixed, or move the call to another brick with its own job name. Keep the Safe’s balance small.',
   },
   job_repeated: {
     title: 'Two bricks share a job',
@@ -80,7 +86,9 @@ export const codes: Record<string, CodeEntry> = {
   },
   too_many_calls: {
     title: 'The calls do not fit in one report',
-    cause: 'A report holds at most 50 calls and 8,000,000 gas, and is never split. Items that are already paid count too.',
-    remedy: 'Have the API list only recent items, or filter them with a List brick. If gas is the limit, lower the calls’ gas limits.',
+    cause:
+      'A report holds at most “Max items” items, 50 calls and 9,000,000 gas, and is never split. Items that are already paid count too.',
+    remedy:
+      'Raise “Max items”, have the API list only recent items, or filter them with a List brick. If gas is the limit, lower the calls’ gas limits.',
   },
 }

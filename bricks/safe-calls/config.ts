@@ -40,7 +40,11 @@ const callSchema = z.strictObject({
     .string()
     .max(100)
     .default('')
-    .meta({ title: 'Allowance', widget: 'text', description: 'The most that it may spend in one period. The chain enforces it.' }),
+    .meta({
+      title: 'Allowance',
+      widget: 'text',
+      description: 'The most to spend in one period. The chain enforces the sum for each asset.',
+    }),
   gas: z.int().min(21_000).max(5_000_000).optional().meta({ title: 'Gas limit', widget: 'number', unit: 'gas' }),
 })
 
@@ -63,6 +67,12 @@ export const safeCallsConfig = z.object({
     title: 'Id field',
     widget: 'text',
     description: 'The field that identifies an item, such as id. Each id is paid once, however often it is listed.',
+  }),
+  maxItems: z.int().min(1).max(MAX_CALLS).optional().meta({
+    title: 'Max items',
+    widget: 'number',
+    placeholder: 'Automatic',
+    description: 'A longer list fails, and paid items count too. If empty, it is 16 for one token transfer per item.',
   }),
   calls: z
     .array(callSchema)

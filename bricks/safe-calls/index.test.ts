@@ -47,7 +47,7 @@ describe('the report', () => {
     expect(encodeFunctionData({ abi: safeCallsAbi, functionName: 'execute', args: [safe, job, run, rules, items] })).toBe(data)
     expect({ safe, job, run }).toEqual({ safe: SAFE, job: hashName('payouts'), run: RUN })
     const sent = encodeFunctionData({ abi: parseAbi(['function transfer(address, uint256)']), args: [ADA, 1_500_000n] })
-    expect(items).toEqual([{ key: hashName('1'), calls: [{ rule: 0n, to: TOKEN, value: 0n, data: sent, gas: 155_000 }] }])
+    expect(items).toEqual([{ key: hashName('1'), calls: [{ rule: 0n, to: TOKEN, value: 0n, data: sent, gas: 177_904 }] }])
   })
   it('keeps the order of items and calls, and reads JSON as an API sends it', () => {
     const list = parseLossless(
@@ -97,12 +97,13 @@ describe('the report', () => {
       undefined,
     ])
   })
-  it('holds 50 token transfers within the gas that it declares', () => {
+  it('holds 16 token transfers by default and 50 at most, within the gas that it declares', () => {
     const items = Array.from({ length: 51 }, (_, id) => ({ id, to: ADA, amount: 1 }))
-    expect(payList(items.slice(1)).deliveryGas).toBe(settle.deliveryGas(configOf(LIST)))
-    expect(faultOf(() => payList(items))).toMatch(/^too_many_calls: .*51 items.*holds 50.*“50”.*already paid count too/)
-    const heavy = { ...LIST, calls: [fn('work(uint256 id)', { gas: 1_000_000 })] }
-    expect(faultOf(() => payList(items.slice(0, 8), heavy))).toMatch(/holds 7 with these gas limits/)
+    const longest = { ...LIST, maxItems: 50 }
+    expect(payList(items.slice(0, 16)).deliveryGas).toBe(settle.deliveryGas(configOf(LIST)))
+    expect(payList(items.slice(1), longest).deliveryGas).toBe(settle.deliveryGas(configOf(longest)))
+    expect(faultOf(() => payList(items.slice(0, 17)))).toMatch(/^too_many_calls: .*holds 16.*Raise “Max items” to at most 50/)
+    expect(faultOf(() => payList(items, longest))).toMatch(/^too_many_calls: .*51 items.*holds 50.*“50”.*already paid count too. Have/)
   })
   it.each<[Value, RegExp]>([
     [{ to: ADA, amount: 1 }, /^item_field_missing: Item 2 of the list: .*“id”.*has: amount, to/],
@@ -216,7 +217,9 @@ describe('the account', () => {
     )
   })
   it('takes an unverified value only as bytes or text', () => {
-    expect(settle.unverifiedInputs?.(configOf({ calls: [transfer, fn('update(bytes proof, bytes32 key)')] }))).toEqual(['proof'])
+    expect(
+      settle.unverifiedInputs?.(configOf({ calls: [transfer, fn('update(bytes proof, bytes32 key)'), fn('onReport(bytes a, bytes b)')] })),
+    ).toEqual(['proof'])
   })
 })
 
@@ -228,6 +231,11 @@ describe('the settings', () => {
   it.each<[object, string]>([
     [{ chain: 'eip155:420420419' }, 'safe_unsupported chain'],
     [{ safe: '' }, 'setting_missing safe'],
+    [{ ...LIST, maxItems: 26, calls: [transfer, transfer] }, 'too_many_calls maxItems'],
+    [{ calls: [transfer, { ...transfer, to: ADA }] }, 'rule_too_wide calls.1.allowance'],
+    [{ calls: [transfer, fn('wrap(address to)', { contract: TOKEN })] }, 'rule_too_wide calls.1.signature'],
+    [{ calls: [fn('swap((address to, uint8 fee) order)')] }, 'rule_too_wide calls.0.args.order'],
+    [{ calls: [fn('f(bytes a, string b)', { args: { b: 'x' } })] }, 'rule_too_wide calls.0.args.b'],
     [{ job: ' ' }, 'setting_missing job'],
     [{ job: 'Sample payouts' }, 'setting_missing job'],
     [{ forEach: true }, 'setting_missing idField'],
@@ -262,6 +270,7 @@ describe('the settings', () => {
     'wycpnbqcyf()',
     'approve(address a, address b, uint160 c, uint48 d)',
     'multicall(bytes[] a)',
+    'transferShares(address a, uint256 b)',
   ])('%s is refused', (signature) => expect(issuesOf({ calls: [fn(signature)] })).toEqual(['function_refused calls.0.signature']))
   it('accepts an approval of 0 without an allowance of its own before another', () => {
     const approve = { ...transfer, action: 'approve', to: VAULT }

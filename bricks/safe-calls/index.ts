@@ -1,4 +1,5 @@
 import { defineBrick, truncate } from '../kit'
+import { trustsItsBytes } from '../kit/abi/trusted-bytes'
 import { chainName } from '../kit/chains/chain-names'
 import { isOpaque } from '../kit/codec/shape'
 import { RESULT_OUTPUTS } from '../kit/definition/write-result'
@@ -39,7 +40,7 @@ export default defineBrick({
   icon: 'vault',
   needs: [],
   config: safeCallsConfig,
-  settingConditions: { idField: { forEach: ['true'] } },
+  settingConditions: { idField: { forEach: ['true'] }, maxItems: { forEach: ['true'] } },
   inputs: inputsOf,
   outputs: {},
   check: ({ constants = {}, ...context }) => checkSafeCalls({ ...context, constants }),
@@ -72,7 +73,9 @@ export default defineBrick({
     unverifiedInputs(config) {
       const wired = wiredArguments(config)
       return [...new Set(wired.map(({ port }) => port))].filter((port) =>
-        wired.every((one) => one.port !== port || isOpaque(one.argument.shape)),
+        wired.every(
+          ({ port: other, argument, call: { abi } }) => other !== port || (isOpaque(argument.shape) && !(abi && trustsItsBytes(abi))),
+        ),
       )
     },
     resultOutputs: { ...RESULT_OUTPUTS, paid: 'list<text>', skipped: 'list<text>', summary: 'text' },

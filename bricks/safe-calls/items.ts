@@ -4,8 +4,8 @@ import type { Plain } from '../kit/codec/plain'
 import { isJsonObject } from '../kit/json/json-fields'
 import { readItemField } from '../kit/safe/argument-source'
 import { lowerHex, type SafeCall } from '../kit/safe/payload'
-import { MAX_CALLS, type SafeCallsConfig } from './config'
-import { gasOf, maxItemsOf } from './gas'
+import type { SafeCallsConfig } from './config'
+import { gasOf, itemsThatFit, maxItemsOf } from './gas'
 import { canonicalId, hashName } from './item-id'
 import { ID_PORT, LIST_PORT, type ListedCall, readCalls } from './listed-calls'
 import { fieldOf, inputAt, plainValueOf, type Scope, type Typed, withoutOptional } from './values'
@@ -96,11 +96,13 @@ function refuseTooMany(config: SafeCallsConfig, items: readonly EncodedItem[]): 
   const max = maxItemsOf(config)
   const first = items[max]
   if (!first) return
-  const limit = max < Math.floor(MAX_CALLS / config.calls.length) ? 'with these gas limits' : `(${MAX_CALLS} calls)`
+  const fit = itemsThatFit(config)
   throw new Fault(
     'too_many_calls',
-    `The list has ${items.length} items, and one report holds ${max} ${limit}. The first that does not fit is “${first.id}”. Nothing is paid.`,
-    { remedy: 'Items that are already paid count too. Have the API list only recent items, or filter them with a List brick.' },
+    `The list has ${items.length} items, and one report holds ${max}. The first that does not fit is “${first.id}”. Nothing is paid.`,
+    {
+      remedy: `Items that are already paid count too. ${fit > max ? `Raise “Max items” to at most ${fit}, have` : 'Have'} the API list only recent items, or filter them with a List brick.`,
+    },
   )
 }
 

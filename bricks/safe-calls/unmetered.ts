@@ -25,10 +25,23 @@ const UNMETERED = [
   'send(address,uint256,bytes)',
   'authorizeOperator(address)',
   'operatorSend(address,address,uint256,bytes,bytes)',
+  // ERC-6909.
+  'transfer(address,uint256,uint256)',
+  'transferFrom(address,address,uint256,uint256)',
+  'approve(address,uint256,uint256)',
+  'setOperator(address,bool)',
+  // stETH and DAI.
+  'transferShares(address,uint256)',
+  'transferSharesFrom(address,address,uint256)',
+  'push(address,uint256)',
+  'pull(address,uint256)',
+  'move(address,address,uint256)',
   // Permit2.
   'approve(address,address,uint160,uint48)',
   'transferFrom(address,address,uint160,address)',
-  // Batches.
+  // Batches, and Uniswap’s Universal Router.
+  'execute(bytes,bytes[])',
+  'execute(bytes,bytes[],uint256)',
   'multicall(bytes[])',
   'multicall(uint256,bytes[])',
   'multicall(bytes32,bytes[])',
