@@ -22,6 +22,7 @@ const SOURCES = {
 /** Safe publishes its contracts compiled. These paths are relative to its `build/artifacts/contracts`. */
 const SAFE_ARTIFACTS = [
   'Safe.sol/Safe.json',
+  'SafeL2.sol/SafeL2.json',
   'proxies/SafeProxyFactory.sol/SafeProxyFactory.json',
   'libraries/MultiSendCallOnly.sol/MultiSendCallOnly.json',
 ]

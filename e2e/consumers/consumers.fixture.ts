@@ -16,7 +16,7 @@ export type ConsumerName =
   | 'VRFV2PlusConsumerExample'
 
 /** Safe’s contracts in version 1.5.0, and with the suffix in 1.4.1. */
-type SafeName = `${'Safe' | 'SafeProxyFactory' | 'MultiSendCallOnly'}${'' | '141'}`
+type SafeName = `${'Safe' | 'SafeL2' | 'SafeProxyFactory' | 'MultiSendCallOnly'}${'' | '141'}`
 
 export type Consumers = Record<ConsumerName | SafeName, { abi: Abi; bytecode: Hex }>
 

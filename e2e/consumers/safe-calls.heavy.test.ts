@@ -152,7 +152,7 @@ describe.each([
 
   test('the default gas is enough for the longest list, of new recipients', async () => {
     const safe = await openPublishedSafe(suffix)
-    const job = await payments.deploy(safe)
+    const job = await payments.deploy(safe, payments.listGraph(safe, { maxItems: 50 }))
     await job.setUp()
     const { run } = await job.run(Object.fromEntries(Array.from({ length: 50 }, (_, id) => [id, '1'])))
     expect([run.status, await safe.tokensOf(safe.address)]).toEqual(['settled', 950_000_000n])

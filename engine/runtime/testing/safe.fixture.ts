@@ -33,14 +33,14 @@ export interface OwnerCall {
 }
 
 /** What a job is granted. `settle.account` of a brick returns such an object. */
-export interface TestGrant {
+interface TestGrant {
   job: Hex
   rules: ContractFunctionArgs<typeof safeCallsAbi, 'nonpayable', 'grant'>[2]
   allowances: readonly { asset: Address; limit: bigint; periodS: number }[]
 }
 
 /** Sends transactions from `SAFE_OWNER` to anvil, and waits for each. @throws if one reverts. */
-export async function openOwnerWallet(url: string) {
+async function openOwnerWallet(url: string) {
   const miner = minerOf(url)
   await miner.impersonateAccount({ address: SAFE_OWNER })
   await miner.setBalance({ address: SAFE_OWNER, value: parseEther('1000') })
@@ -63,7 +63,7 @@ export async function openOwnerWallet(url: string) {
 type OwnerWallet = Awaited<ReturnType<typeof openOwnerWallet>>
 
 /** A Safe’s address, and how its owners make it send calls. */
-export interface SafeAccount {
+interface SafeAccount {
   address: Address
   exec(...calls: readonly OwnerCall[]): Promise<void>
 }

@@ -44,11 +44,11 @@ export async function openPayments() {
     return settlement.blockNumber !== null && settlement.blockNumber > (await chainOf(deps, CHAIN).final()).number
   }
 
+  const listGraph = ({ address, token }: TestSafe, settings = {}) =>
+    payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings })
+
   /** Deploys a workflow whose brick `pay` uses a Safe. By default it pays the API’s list. */
-  async function deploy(
-    safe: TestSafe,
-    graph: Graph = payListGraph(api.origin, payListSettings({ safe: safe.address, token: safe.token })),
-  ) {
+  async function deploy(safe: TestSafe, graph: Graph = listGraph(safe)) {
     const queue = await openQueue(coordinator, graph, {
       ...secondGeneration(OPERATORS),
       targets: { pay: [{ chain: CHAIN, contract: 'safe' }] },
@@ -107,7 +107,7 @@ export async function openPayments() {
   }
 
   return {
-    ...{ coordinator, deploy, finalize },
+    ...{ coordinator, deploy, listGraph },
     url: installation.anvil.url,
     /** Lets all reports expire in a final block. */
     expire: () => suite.pass(5 * MINUTE_MS).then(finalize),

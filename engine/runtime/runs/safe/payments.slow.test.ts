@@ -88,6 +88,19 @@ test('a message whose id looked paid holds up no other, and is sent when a reorg
   expect(await job.paid(1)).toEqual([8])
 })
 
+test('a workflow whose state waits for the delivery sends a paid batch, and still announces nothing', async () => {
+  const call = ({ token }) => ({ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), amount: '3', allowance: '1000' })
+  const pay = (safe) => ['safe-calls@1', { safe: safe.address, job: 'bonus', calls: [call(safe)], $inputs: { onceId: 'a' } }]
+  const graph = (safe) =>
+    graphOf({ start: ['manual@1'], count: ['counter@1'], pay: pay(safe) }, ['start.run > count.run', 'start.run > pay.run'])
+  const job = await openJob({ graph })
+  await job.run()
+  const { run, settlements } = await job.run()
+  expect([run.status, settlements.length, await job.paid(1)]).toEqual(['settled', 1, [3]])
+  expect(await job.result(run.id)).toMatchObject({ kind: 'nothing_due' })
+  expect((await deps.store.state(job.queue.id)).run).toBe(run.id)
+})
+
 test('an id that comes back with another amount is not paid, and is one item until the owner waives it', async () => {
   const job = await openJob()
   await job.run({ 1: '10' })
