@@ -7,12 +7,23 @@ import { catalogueOf } from '@/engine/core'
 import { createSketch } from '@/engine/importers/sketch'
 import { startEngineInProcess } from '@/engine/runtime/testing/in-process-workers.fixture'
 import { deployGraph, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { ACCEPTING, placeReceiver, revertingWith } from '@/engine/runtime/testing/receivers.fixture'
 import { openTestEngine } from '@/engine/runtime/testing/test-engine.fixture'
 import { senderKey, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import { toResponse } from '../http/problem'
 import { acquireSlot } from '../jobs/lanes'
 import { serveInstallation } from '../testing/installed.fixture'
 import { receiveMessage } from './messages'
+
+const post = (id: string, message: ReturnType<typeof signedMessage>) =>
+  receiveMessage({
+    method: 'POST',
+    url: new URL(`http://127.0.0.1/api/v1/deployments/${id}/hook`),
+    headers: { ...message.headers, host: '127.0.0.1' },
+    async *chunks() {
+      yield Buffer.from(message.body)
+    },
+  }).then(toResponse)
 
 test('a caller gets the agreed document, which is also sent on, once; without an answer it gets the run', async () => {
   const got: string[] = []
@@ -36,15 +47,7 @@ test('a caller gets the agreed document, which is also sent on, once; without an
   sketch.add('respond', { status: 201, withinMs: 50_000 }, { body })
   sketch.add('http-send', { method: 'PUT', url: receiver.origin }, { body })
   const id = await deployGraph({ ...installation, engine }, sketch.finish('Answers'), 4)
-  const send = (message: ReturnType<typeof signedMessage>) =>
-    receiveMessage({
-      method: 'POST',
-      url: new URL(`http://127.0.0.1/api/v1/deployments/${id}/hook`),
-      headers: { ...message.headers, host: '127.0.0.1' },
-      async *chunks() {
-        yield Buffer.from(message.body)
-      },
-    }).then(toResponse)
+  const send = (message: ReturnType<typeof signedMessage>) => post(id, message)
 
   const message = signedMessage('{"n":1}')
   for (const reply of [await send(message), await send(message)])
@@ -68,4 +71,32 @@ test('a caller gets the agreed document, which is also sent on, once; without an
   installation.setPrice('x'.repeat(100_000))
   const unanswered = await send(signedMessage('{"n":2}'))
   expect([unanswered.status, await unanswered.json()]).toMatchObject([202, { id }])
+}, 180_000)
+
+test('a caller who waits for a write gets its transaction, or else where the write is, which never reads as a success', async () => {
+  const installation = await serveInstallation()
+  onTestFinished(installation.close)
+  async function deployPaying(code: `0x${string}`, withinMs: number) {
+    const sketch = createSketch(catalogueOf(bricks))
+    const hook = sketch.add('webhook', { auth: 'ed25519', publicKey: senderKey })
+    const write = sketch.add('contract-write', { signature: 'pay()' }, { run: hook.port('run') })
+    sketch.add('respond', { withinMs }, { body: write.port('transaction') })
+    const targets = { 'contract-write': [{ chain: 'eip155:31337', contract: (await placeReceiver(installation, code)).address }] }
+    return deployGraph(installation, sketch.finish('Pays'), 4, { targets })
+  }
+  const message = signedMessage('{"n":1}')
+
+  const paid = await post(await deployPaying(ACCEPTING, 55_000), message)
+  const { settlements } = await installation.engine.getRun(paid.headers.get('x-phat-run') as `0x${string}`)
+  expect([paid.status, await paid.text()]).toEqual([200, settlements[0].txHash])
+
+  const locked = await deployPaying(revertingWith('vault is locked'), 1_000)
+  const first = await post(locked, message)
+  await untilEnded(installation.engine, (await first.json()).runId)
+  const repeated = await post(locked, message)
+  expect([first.status, repeated.status, await repeated.json()]).toMatchObject([
+    202,
+    202,
+    { repeated: true, write: { state: 'reverting', reason: expect.stringContaining('vault is locked') } },
+  ])
 }, 180_000)
