@@ -54,8 +54,8 @@ export function WorkflowPanel() {
       <Facts
         title={texts.writes}
         lines={compiled?.settlements.map(
-          ({ node, interface: signature, call }) =>
-            `${brickLayouts.get(outermostId(expandGraph(graph), node))?.title ?? node}: ${call?.name ?? signature}`,
+          ({ node, interface: signature, call, account }) =>
+            `${brickLayouts.get(outermostId(expandGraph(graph), node))?.title ?? node}: ${account?.safe ?? call?.name ?? signature}`,
         )}
         none={compiled ? texts.writesNothing : texts.incomplete}
       />

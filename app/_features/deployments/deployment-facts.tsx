@@ -78,8 +78,10 @@ export function Permissions({
   const texts = deploymentTexts.permissions
   const reads = [...permissions.hosts, ...permissions.chainsRead.map((id) => chainName(id, chains))]
   const calls = new Map<string, { call: string; name: string; count: number }>()
-  for (const { chain, interface: call, chainName: name } of targets)
+  for (const { chain, interface: signature, safe, chainName: name } of targets) {
+    const call = safe ? texts.safeCalls(safe) : signature
     calls.set(`${chain} ${call}`, { call, name, count: (calls.get(`${chain} ${call}`)?.count ?? 0) + 1 })
+  }
   return (
     <FactsSection title={texts.title}>
       <p className="text-ink-3 text-xs">{texts.reads}</p>

@@ -159,6 +159,7 @@ export const deploymentTexts = {
     writes: 'Allowed contract calls',
     extrinsics: 'Allowed extrinsics',
     feedUpdate: 'feed update',
+    safeCalls: (safe: string) => `calls from the Safe ${safe}`,
     times: (count: number) => (count === 1 ? '' : `, ${count} targets`),
     secrets: 'Secrets',
     gateway: 'The workflow trusts the gateway for its trigger.',

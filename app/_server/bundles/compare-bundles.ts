@@ -65,6 +65,7 @@ function itemsOf({ content, targets }: BundleWithTargets, catalogue: Catalogue):
 
 /** Names what a settle step calls. An extrinsic’s name includes the account that it is made for and an XCM message’s destination. */
 function describeWrite(point: BundleContent['settlements'][number], { plan }: BundleContent, catalogue: Catalogue): string {
+  if (point.account) return `calls from the Safe ${point.account.safe}`
   const step = point.call && plan.steps.find(({ id }) => id === point.node)
   const signature = step && findBrick(catalogue, step.brick, step.version)?.settle?.signature(step.config)
   return signature ?? `${point.feed ? 'feed.' : ''}${point.interface}`

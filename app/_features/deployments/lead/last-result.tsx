@@ -61,8 +61,12 @@ export function Result({ deployment, run }: { deployment: Deployment; run: RunSu
         <ul className="flex min-w-0 flex-col gap-2 md:max-w-1/2">
           {calls.map((target) => (
             <li key={`${target.node}/${target.slot}/${target.chain}`}>
-              <Mono className="wrap-anywhere block">{'address' in target ? target.interface : target.call}</Mono>
-              {'address' in target && <MonoId id={target.address} head={10} tail={8} />}{' '}
+              {'address' in target && target.safe ? (
+                <p>{texts.safe}</p>
+              ) : (
+                <Mono className="wrap-anywhere block">{'address' in target ? target.interface : target.call}</Mono>
+              )}
+              {'address' in target && <MonoId id={target.safe ?? target.address} head={10} tail={8} />}{' '}
               <span className="text-ink-3">{target.chainName}</span>
             </li>
           ))}

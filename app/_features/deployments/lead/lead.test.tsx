@@ -46,5 +46,6 @@ test('a deployment without a feed leads with its last call or message', () => {
   expect(result({ targets }, run)).toMatch(/Last call.*>50<.*View run 7.*pay\(uint256\)/)
   expect(result({ targets }, { ...run, offChain: true })).toContain('Last message')
   expect(result({ targets })).toContain('Waiting for the first call')
+  expect(result({ targets: [{ ...targets[0], safe: `0x${'5a'.repeat(20)}` }] })).toMatch(/Calls from the Safe.*0x5a5a/)
   expect(result({})).toContain('Waiting for the first message')
 })

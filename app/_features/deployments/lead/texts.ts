@@ -10,6 +10,7 @@ export const leadTexts = {
   last: { call: 'Last call', message: 'Last message' },
   failed: 'The last result did not load',
   agreed: 'Agreed value',
+  safe: 'Calls from the Safe',
   run: (number: string) => `View run ${number}`,
   waitingFor: { value: 'Waiting for the first value', call: 'Waiting for the first call', message: 'Waiting for the first message' },
   none: { value: 'No value was written', call: 'No call was made', message: 'No message was sent' },
