@@ -116,6 +116,7 @@ export const runTexts = {
   saw: {
     title: 'Each worker’s value',
     agreed: 'agreed',
+    picked: 'picked',
     within: 'within tolerance',
     limit: (limit: string) => `limit ${limit}\u00a0%`,
     silent: (seconds: string) => `no response within ${seconds}`,

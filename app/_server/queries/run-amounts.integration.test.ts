@@ -32,6 +32,7 @@ afterAll(() => end?.())
 async function runWith(
   number: number,
   values: Record<string, Record<string, string | string[] | boolean | typeof price>> | undefined,
+  unverified?: string[],
 ): Promise<RunSummaryRow> {
   const id = `0x${number.toString(16).padStart(2, '0').repeat(32)}`
   const run = { id, number, deploymentId: DEPLOYMENT, version: 1, status: 'settled' as const, reason: '' }
@@ -43,7 +44,7 @@ async function runWith(
       dueMs: 1,
       epoch: 1,
       createdMs: 1,
-      ...(values ? { agreement: { create: { setHash: '0x', agreement: { values }, createdMs: 1 } } } : {}),
+      ...(values ? { agreement: { create: { setHash: '0x', agreement: { values, unverified }, createdMs: 1 } } } : {}),
     },
   })
   return { ...run, deploymentName: 'Feed', dueMs: 1, createdMs: 1, endedMs: null, lastSeq: 0 }
@@ -56,8 +57,10 @@ test('a run’s summary carries the agreed number, of a price or a decimal, and 
     await runWith(3, { same: { value: 'home' } }),
     await runWith(4, undefined),
     await runWith(5, { all: { value: ['1', '2'] }, median: { value: '-0.5' } }),
+    await runWith(99, { pick: { value: '7' } }, ['pick']),
   ]
-  expect((await withAmounts(database(), runs)).map(({ amount }) => amount)).toEqual(['3482.24', '4.2', undefined, undefined, '-0.5'])
+  const amounts = (await withAmounts(database(), runs)).map(({ amount }) => amount)
+  expect(amounts).toEqual(['3482.24', '4.2', undefined, undefined, '-0.5', undefined])
 })
 
 test('a summary says if its number is one of several', async () => {

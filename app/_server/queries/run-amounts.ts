@@ -14,13 +14,16 @@ const NUMBERS = `strict $.values.*.* ? ${IS_NUMBER}`
 /** Selects one short element for each brick that has such a value. */
 const NUMERIC_BRICKS = `strict $.values.* ? (exists(@.* ? ${IS_NUMBER})).type()`
 
-/** Adds the agreed number to each run that has one. Postgres extracts it, so observations and long values never reach this process. */
+/**
+ * Adds the agreed number to each run that has one. Postgres extracts it, so observations and long values never reach this process. A run
+ * that takes one worker’s value gets none, because lists would present that value as agreed.
+ */
 export async function withAmounts(db: Database, runs: readonly RunSummaryRow[]): Promise<RunSummaryRow[]> {
   if (runs.length === 0) return []
   const rows = rowSchema.array().parse(
     await db.$queryRaw`select run_id, jsonb_path_query_array(agreement, ${NUMBERS}::jsonpath, silent => true) as outputs,
         jsonb_array_length(jsonb_path_query_array(agreement, ${NUMERIC_BRICKS}::jsonpath, silent => true)) as count
-      from agreement where run_id = any(${runs.map(({ id }) => id)})`,
+      from agreement where run_id = any(${runs.map(({ id }) => id)}) and agreement -> 'unverified' is null`,
   )
   const amounts = new Map(
     rows.flatMap(({ run_id, outputs, count }) =>

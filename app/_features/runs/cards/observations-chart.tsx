@@ -48,12 +48,13 @@ export function ObservationsChart({
   const deviationLimit = limit === undefined ? undefined : Number(limit)
   const scale = chartScale(deviationsOf(numeric, 'in'), deviationsOf(numeric, 'out'), deviationLimit)
   const hasAxis = numeric.length > 0
+  const isUnverified = view.agreement?.unverified?.some((node) => node === brick) ?? false
   const height = TOP + rows.length * ROW_HEIGHT
   return (
     <div className="min-w-0">
       <div className="mb-2 flex flex-wrap items-baseline justify-between gap-x-4 gap-y-1">
         <h2 className="font-strong text-sm">{hasOperators ? operatorTexts.values : runTexts.saw.title}</h2>
-        {hasAxis && <ObservationsLegend limit={limit} />}
+        {hasAxis && <ObservationsLegend limit={limit} isUnverified={isUnverified} />}
       </div>
       {!hasAxis && (
         <dl className="grid grid-cols-[6.25rem_minmax(0,1fr)] gap-y-1.5 text-xs max-sm:grid-cols-[5rem_minmax(0,1fr)]">

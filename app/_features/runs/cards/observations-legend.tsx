@@ -1,12 +1,12 @@
 import { runTexts } from '../texts'
 
 /** What the marks of the chart mean. */
-export function ObservationsLegend({ limit }: { limit: string | undefined }) {
+export function ObservationsLegend({ limit, isUnverified }: { limit: string | undefined; isUnverified: boolean }) {
   return (
     <ul className="flex flex-wrap items-center gap-x-4 text-ink-3 text-xs">
       <li className="flex items-center gap-2">
         <span aria-hidden="true" className="h-3 w-px bg-accent" />
-        {runTexts.saw.agreed}
+        {isUnverified ? runTexts.saw.picked : runTexts.saw.agreed}
       </li>
       {limit !== undefined && (
         <>
