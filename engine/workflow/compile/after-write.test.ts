@@ -60,6 +60,17 @@ test('disabling a write does not make the message after it unconditional', () =>
   expect(compile(disabling('harvest', 'tell'), catalogue).ok).toBe(true)
 })
 
+test('disabling a brick between a write and a message is refused, unless the message still waits', () => {
+  const nodes = { text: brick('constant', { type: 'text', value: 'Harvested' }), pass: brick('when-present'), tell }
+  const bypassing = (wires) => {
+    const graph = harvestGraph(nodes, `start.run>text.run pass.value>tell.body ${wires}`)
+    const lines = found({ ...graph, nodes: graph.nodes.map((node) => ({ ...node, disabled: node.id === 'pass' })) })
+    return lines.filter((line) => line.startsWith('error'))
+  }
+  expect(bypassing('text.value>pass.value harvest.delivered>pass.run')).toEqual(['error after_disabled_write at tell'])
+  expect(bypassing('harvest.transaction>pass.value')).toEqual([])
+})
+
 test('two different calls warn of their order, unless they exclude each other or go to different chains', () => {
   const both = harvestGraph({ next: call('compound()') }, 'start.run>next.run')
   expect(found(both)).toEqual(['warning write_order_accidental at next'])

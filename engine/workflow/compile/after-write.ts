@@ -97,26 +97,27 @@ function whyRefused({ brick, config }: ResolvedNode, write: string): Pick<Diagno
 }
 
 /**
- * Reports enabled bricks that wait for a disabled write. A disabled brick passes its inputs on, so they would announce a call that is never
- * made. Code: `after_disabled_write`.
+ * Reports enabled bricks that no longer wait for their write, because it or a brick in between is disabled. A disabled brick passes one
+ * input on, so they would announce a call that may never be made. Code: `after_disabled_write`.
  */
-export function checkDisabledWrites({ nodes, wires }: Graph, catalogue: Catalogue): Diagnostic[] {
-  const disabled = nodes.filter((node) => node.disabled)
-  const isDisabled = (id: string) => disabled.some((node) => node.id === id)
-  return disabled.flatMap(({ id, brick, version }) => {
+export function checkDisabledWrites({ nodes, wires }: Graph, catalogue: Catalogue, waiting: AfterWrites['of']): Diagnostic[] {
+  const disabled = new Set(nodes.flatMap((node) => (node.disabled ? node.id : [])))
+  return (disabled.size > 0 ? nodes : []).flatMap(({ id, brick, version }) => {
     const outputs = findBrick(catalogue, brick, version)?.settle?.resultOutputs ?? {}
-    const reached = new Set(wires.flatMap(({ from, to }) => (from.node === id && Object.hasOwn(outputs, from.port) ? to.node : [])))
-    for (const node of reached) if (isDisabled(node)) for (const { from, to } of wires) if (from.node === node) reached.add(to.node)
-    return nodes
-      .filter((node) => reached.has(node.id) && !node.disabled)
-      .map(
-        (node): Diagnostic => ({
-          severity: 'error',
-          code: 'after_disabled_write',
-          node: node.id,
-          message: `This brick waits for the result of ${id}, which is disabled. Enable that write, or disable this brick too.`,
-          fix: { kind: 'enable-node', title: `Enable ${id}`, node: id },
-        }),
-      )
+    /** Maps each brick that the write’s result reaches through disabled ones to the brick before it. */
+    const reached = new Map<string, string>()
+    for (const { from, to } of wires) if (from.node === id && Object.hasOwn(outputs, from.port)) reached.set(to.node, id)
+    for (const node of reached.keys())
+      if (disabled.has(node)) for (const { from, to } of wires) if (from.node === node) reached.set(to.node, node)
+    return [...reached].flatMap(([node, before]): Diagnostic[] => {
+      const cause = disabled.has(id) ? id : before
+      if (disabled.has(node) || !disabled.has(cause) || waiting.get(node) === id) return []
+      const message =
+        cause === id
+          ? `This brick waits for the result of ${id}, which is disabled. Enable that write, or disable this brick too.`
+          : `This brick no longer waits for the result of ${id}, because ${cause} is disabled. Enable it, or connect this brick to ${id}.`
+      const fix = { kind: 'enable-node', title: `Enable ${cause}`, node: cause } as const
+      return [{ severity: 'error', code: 'after_disabled_write', node, message, fix }]
+    })
   })
 }

@@ -141,7 +141,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
   const afterWrites = findAfterWrites(resolved)
   diagnostics.push(
     ...afterWrites.diagnostics,
-    ...checkDisabledWrites(original, catalogue),
+    ...checkDisabledWrites(original, catalogue, afterWrites.of),
     ...placementDiagnostics.filter(({ node = '' }) => !afterWrites.refused.has(node)),
     ...checkWake(resolved),
   )

@@ -169,8 +169,9 @@ export const workflowCodes: CodeGroup = {
     },
     after_disabled_write: {
       title: 'A step waits for a disabled write',
-      cause: 'The write is never made, so the step would either never run, or announce a call that did not happen.',
-      remedy: 'Enable the write, or disable the steps after it too.',
+      cause:
+        'The write, or a brick between it and the step, is disabled. The step would either never run, or announce a call that did not happen.',
+      remedy: 'Enable that brick, or disable the steps after it too.',
     },
     write_order_accidental: {
       title: 'Two calls without a fixed order',
