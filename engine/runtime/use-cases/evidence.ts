@@ -180,7 +180,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const features = needs.features.length > 0 && { features: needs.features }
   const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
-  const awaited = awaitedWrites(bundle.content, parts.reports)
+  const awaited = awaitedWrites(bundleOfRun(bundle, run).content, parts.reports)
   const unsigned = awaited.length > 0 && {
     unsigned: unsignedPartOf(awaited, bundle.content.plan.steps, { effects: await store.effects(id), events: await store.events(id, 0) }),
   }
