@@ -14,7 +14,7 @@ import { finishByEffects, finishIfSettled, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
 import { itemsOfEffect } from '../runs/open-items'
 import { agreementOf, outcomeOf } from '../runs/outcome'
-import { findSupersedingRun } from '../runs/superseded-effect'
+import { countRunsAhead, findSupersedingRun } from '../runs/superseded-effect'
 import { dependsOnWrite, isWriteRow, loadResultBefore } from '../runs/write-results'
 import { checkAwaitedWrite } from './await-write'
 import { effectRetrySchedule, isTransient, shouldTryAnotherWorker } from './effect-retry'
@@ -26,6 +26,8 @@ export const ATTESTED_STATUSES: readonly RunStatus[] = ['settling', 'settled', '
 export const MAX_SLEEP_MS = 9 * 60_000
 /** An attempt that was stored further in the future than this shows that the clock has been set back. */
 const MAX_CLOCK_SKEW_MS = 60_000
+/** An effect that waits for older runs is checked again after this long for each of them. */
+const TURN_MS = 250
 const BACKLOG_FULL = `Retries ended because ${MAX_RETRYING_EFFECTS} earlier messages of this deployment are still being retried.`
 
 /** Builds the pending effect rows of a run, to be stored in the transaction that makes them due. */
@@ -62,7 +64,11 @@ export async function attemptDueEffects(deps: RuntimeDeps, loaded: AttestedRun, 
   const isDue = ({ nextMs, updatedMs }: EffectRecord) => nextMs === null || nextMs <= nowMs || updatedMs > nowMs + MAX_CLOCK_SKEW_MS
   const pending = rows.filter((row) => row.status === 'pending' && !isWriteRow(loaded.bundle, row))
   const times = await Promise.all(
-    pending.map(async (row) => (isDue(row) ? saveAttempt(deps, loaded, await attempt(deps, loaded, row)) : row.nextMs)),
+    pending.map(async (row) => {
+      if (!isDue(row)) return row.nextMs
+      const ahead = row.tries === 0 ? await countRunsAhead(deps, loaded, row.step) : 0
+      return ahead > 0 ? deps.clock.nowMs() + ahead * TURN_MS : saveAttempt(deps, loaded, await attempt(deps, loaded, row))
+    }),
   )
   const left = times.filter((time) => time !== null)
   const nextMs = left.length > 0 ? Math.min(...left, deps.clock.nowMs() + MAX_SLEEP_MS) : null
@@ -186,16 +192,16 @@ async function findAbortCause(deps: RuntimeDeps, loaded: PreparedRun, row: Attem
   const remedy = row.remedy || 'Start a new run.'
   const cause = (code: string, text: string): Cause => ({ code, message: joinSentences([row.detail, text]), remedy })
   if (deps.clock.nowMs() > dueMs + MAX_EFFECT_AGE_MS) return cause('effect_expired', 'The run is now too old for another attempt.')
-  // A step after a write begins long after its run, so an admin may have stopped the deployment before its first attempt.
+  // A step after a write begins long after its run, so an admin or a newer run may have come before its first attempt.
   if (row.tries === 0 && !dependsOnWrite(loaded.bundle, row)) return undefined
   const deployment = await deps.store.deployment(loaded.run.deploymentId)
   if (deployment?.operatorStop) return cause('operator_stopped', 'Retries ended because an admin stopped the deployment.')
-  if (row.tries === 0) return undefined
-  if (deployment?.status === 'closed') return cause('not_running', 'Retries ended because the deployment was closed.')
-  const newer = await findSupersedingRun(deps, loaded, row.step)
-  return newer === null
-    ? undefined
-    : cause('effect_superseded', `Retries ended because run ${newer} writes newer data to the same address.`)
+  const isFirst = row.tries === 0
+  if (!isFirst && deployment?.status === 'closed') return cause('not_running', 'Retries ended because the deployment was closed.')
+  const newer = await findSupersedingRun(deps, loaded, row.step, isFirst)
+  if (newer === null) return undefined
+  const ended = isFirst ? 'It was not sent,' : 'Retries ended'
+  return cause('effect_superseded', `${ended} because run ${newer} writes newer data to the same address.`)
 }
 
 /** Builds the last attempt of an effect, which marks it as failed. */

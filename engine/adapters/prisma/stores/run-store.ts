@@ -51,8 +51,13 @@ export interface RunStore {
   agreement(run: Hex): Promise<Agreement | null>
   attestations(run: Hex): Promise<Attestation[]>
   effects(run: Hex): Promise<EffectRecord[]>
-  /** Returns the number of a newer run of the same deployment whose effect at `step` is pending or done, or null. */
-  newerRunWithEffect(run: Pick<RunRecord, 'deploymentId' | 'number'>, step: string): Promise<number | null>
+  /**
+   * Returns the number of a newer run of the same deployment whose effect at `step` is pending or done, or null. With `isAttempted`, an
+   * effect that waits for its first attempt does not count.
+   */
+  newerRunWithEffect(run: Pick<RunRecord, 'deploymentId' | 'number'>, step: string, isAttempted?: boolean): Promise<number | null>
+  /** Among the previous `limit` runs, counts those that have yet to attempt `step`, or are settling and await the result of `write`. */
+  countRunsAhead(run: Pick<RunRecord, 'deploymentId' | 'number'>, steps: { step: string; write: string }, limit: number): Promise<number>
   /** Counts a deployment’s effects that are being retried and first failed before `beforeMs`. It stops counting at `limit`. */
   countRetryingEffects(deployment: Hex, beforeMs: number, limit: number): Promise<number>
   /** Returns the snapshot of the given version, or the newest one. */
@@ -223,9 +228,20 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         updatedMs: Number(updatedMs),
       }))
     },
-    async newerRunWithEffect({ deploymentId, number }, step) {
-      const where = { deploymentId, number: { gt: number }, effects: { some: { step, status: { not: 'failed' } } } }
+    async newerRunWithEffect({ deploymentId, number }, step, isAttempted = false) {
+      const some = { step, status: { not: 'failed' }, ...(isAttempted && { OR: [{ status: 'done' }, { tries: { gt: 0 } }] }) }
+      const where = { deploymentId, number: { gt: number }, effects: { some } }
       return (await db.run.findFirst({ where, select: { number: true }, orderBy: { number: 'asc' } }))?.number ?? null
+    },
+    async countRunsAhead({ deploymentId, number }, { step, write }, limit) {
+      const [row] = await sql.ask<{ runs: number }>(
+        'count_runs_ahead',
+        `select count(*)::int as runs from run r where deployment_id = $1 and number < $2 and number >= $2 - $5::int
+           and (select true from effect e where e.run_id = r.id and e.status = 'pending' and e.tries = 0
+             and (e.step = $3 or (e.step = $4 and r.status = 'settling')) limit 1)`,
+        [deploymentId, number, step, write, limit],
+      )
+      return row?.runs ?? 0
     },
     countRetryingEffects: (deploymentId, beforeMs, limit) =>
       db.effect.count({ where: { failingSinceMs: { lt: beforeMs }, run: { deploymentId } }, take: limit }),
