@@ -4,9 +4,9 @@ import { foldWriteResults } from './fold-write-results'
 
 /** How far a write has come, for a webhook’s caller who has got no response. */
 export const writeProgressSchema = z.object({
-  state: z.enum(['waiting', 'sent', 'mined', 'reverting', 'delivered', 'failed', 'nothing_due', 'not_signed']).meta({
+  state: z.enum(['waiting', 'sent', 'mined', 'reverting', 'delivered', 'failed', 'nothing_due', 'not_signed', 'unknown']).meta({
     description:
-      'The first four can still change. `nothing_due`: other runs have done the work. `not_signed`: the run failed, or did not reach the write.',
+      'The first four can still change. `nothing_due`: other runs have done the work. `not_signed`: the run failed, or did not reach the write. `unknown`: the call may have been made, so do not send a new message.',
   }),
   transaction: z.string().optional(),
   reason: z.string().optional(),
@@ -19,6 +19,8 @@ export function writeProgressOf(
   events: readonly RunEvent[],
   run: { isAttested: boolean; reason: string },
 ): WriteProgress {
+  if (events.some((event) => event.type === 'run.ended' && event.data.code === 'already_handled'))
+    return { state: 'unknown', reason: run.reason }
   if (!write)
     return run.isAttested || events.some(({ type }) => type === 'run.ended')
       ? { state: 'not_signed', reason: run.reason }
@@ -26,6 +28,11 @@ export function writeProgressOf(
   const result = foldWriteResults(events).find(({ node }) => node === write.node)?.result
   if (result?.kind === 'delivered') return { state: 'delivered', ...(result.transaction && { transaction: result.transaction }) }
   if (result) return { state: result.kind, reason: result.reason }
+  // The engine has given up on the result, unless the owner has asked it to check again.
+  const last = events.findLast(
+    (event) => (event.type === 'effect.failed' || event.type === 'effect.resent') && event.data.node === write.node,
+  )
+  if (last?.type === 'effect.failed') return { state: 'unknown', reason: last.data.message }
   let progress: WriteProgress = { state: 'waiting' }
   for (const { type, data } of events) {
     if (!('slot' in data) || Math.floor(data.slot / 256) !== write.slot) continue

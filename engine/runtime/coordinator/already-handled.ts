@@ -1,4 +1,5 @@
 import type { RunChange } from '../../interfaces'
+import { awaitedWrites } from '../../protocol/attest/after-write'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { endRun } from '../runs/finish'
@@ -7,18 +8,33 @@ import { targetReaderOf } from '../runs/target-reader'
 
 /**
  * Skips a queued run that its members observed at `observedMs`, before a restore, a recovery or a crash lost the record of it. They may never have
- * signed it, so it is an open item unless the chain shows all of its writes.
+ * signed it, so it is an open item unless the chain shows all of its writes, and no step follows them.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
   const isWritten = await isWrittenSince(deps, loaded, observedMs)
   const handled = 'The nodes have already handled this message, before a restore, a recovery or an outage.'
+  // The steps after a write wait for finality, so the former installation may have stopped before them.
+  const { content } = loaded.bundle
+  const hasStepsAfter = awaitedWrites(content, content.settlements).length > 0
+  const whyWritten = hasStepsAfter
+    ? {
+        reason: `${handled} Its writes are on chain, but the steps after them may not have run.`,
+        remedy: 'Ask the receivers of those messages, and then dismiss this item. Do not send it as a new message.',
+      }
+    : { reason: handled, remedy: 'No action is needed: nothing is written or sent twice.' }
   const why = isWritten
-    ? { reason: handled, remedy: 'No action is needed: nothing is written or sent twice.' }
+    ? whyWritten
     : {
         reason: `${handled} The chain does not show that it was carried out.`,
         remedy: 'Check its receivers. If it is missing, send it as a new message.',
       }
-  await endRun(deps, loaded.run, 'skipped', { ...why, code: 'already_handled' }, { ...change, ...(isWritten && { openItems: [] }) })
+  await endRun(
+    deps,
+    loaded.run,
+    'skipped',
+    { ...why, code: 'already_handled' },
+    { ...change, ...(isWritten && !hasStepsAfter && { openItems: [] }) },
+  )
 }
 
 /** Whether the chain shows all writes of a run that was observed at `observedMs`. Returns false if it cannot be read. */
