@@ -134,7 +134,7 @@ async function estimateAnswer(slot: Slot, chain: Chain, protocol: RequestProtoco
 async function estimateSafeCalls(slot: Slot, chain: Chain, context: SimulationContext) {
   const priceOf = await readWritePricer(chain, context)
   const deliveryGas = slot.deliveryGas * ((context.terms?.chains?.[slot.chain] ?? chain.settings.gas).deliveryMultiplier ?? 1)
-  return priceOf({ generation: 2, isFeed: false, deliveryGas })
+  return priceOf({ generation: 2, isFeed: false, deliveryGas, safeGas: slot.deliveryGas })
 }
 
 async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, context: SimulationContext): Promise<SimulatedSlot> {

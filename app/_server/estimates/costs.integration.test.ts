@@ -2,10 +2,11 @@ import { expect, test } from 'vitest'
 import type { ChainInfo, DeploymentTarget } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { Graph } from '@/engine/core'
-import { mapSchedule, PRAGUE_SCHEDULE } from '@/engine/protocol/settle/gas-schedule'
+import { GLAMSTERDAM_SCHEDULE, mapSchedule, PRAGUE_SCHEDULE } from '@/engine/protocol/settle/gas-schedule'
 import { bundleOf, feedGraph } from '@/engine/runtime/testing/installation.fixture'
 import type { Chain } from '@/engine/server'
 import { NO_SURCHARGES, surchargesOf } from '@/engine/server'
+import { payListGraph } from '@/engine/workflow/compile/safe-calls.fixture'
 import { costsOf } from './costs'
 
 const chain = (id: string, gasPriceWei: string | null, coinUsd: string | null = null): ChainInfo => ({
@@ -53,6 +54,19 @@ test('the first write pays for its feed and its committee too, and a month for a
 test('a new version that keeps its feed pays for a committee and a value', () => {
   const [cost] = costsOf({ ...writing, isUpgrade: true, targets: [target('eip155:1', 'empty')] }, [chain('eip155:1', '1')])
   expect(cost?.gasPerFirstWrite).toBe(130_000 + 125_000)
+})
+
+test.each([
+  ['before', PRAGUE_SCHEDULE, 132_000],
+  ['after', GLAMSTERDAM_SCHEDULE, 410_000],
+])('a Safe’s list is quoted with all of its 16 items %s Glamsterdam, and has no minimum', (_, schedule, measuredPerItem) => {
+  const graph = payListGraph('https://api.example.com')
+  graph.nodes[0] = { ...graph.nodes[0], brick: 'cron', config: { expression: '0 * * * *' } }
+  const safe = { content: bundleOf(graph).content, targets: [{ node: 'pay', chain: 'eip155:1', feed: null }] }
+  const [cost] = costsOf({ ...writing, ...safe, meterings: new Map([['eip155:1', { schedule }]]) }, [chain('eip155:1', '1')])
+  expect(cost?.gasPerWrite).toBeGreaterThan(16 * measuredPerItem)
+  expect(cost?.gasPerWrite).toBeLessThan(2 * 16 * measuredPerItem)
+  expect(cost?.weiPerMonthAtLeast).toBeNull()
 })
 
 test('without a schedule there is no month, and without a price of gas no amount', () => {

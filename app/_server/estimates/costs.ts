@@ -165,13 +165,14 @@ const multipliedGasOf = (node: string, chain: PricedChain, { content, chains }: 
 
 function writeOf(target: Target, chain: PricedChain, inputs: CostInputs): Write {
   const { node, feed, callGas } = target
-  const { n, chains } = inputs
+  const { n, chains, content } = inputs
   const terms = chains?.[chain.id]
-  const answer = answerAt(target, inputs)
+  const { answer, account } = content.settlements.find((point) => point.node === node) ?? {}
   return {
     ...{ n, callGas, isFeed: Boolean(feed), generation: chains ? 2 : 1 },
     keepsAll: keepsAllOf(target, terms),
     deliveryGas: multipliedGasOf(node, chain, inputs),
+    safeGas: account && deliveryGasOf(content, catalogue, node),
     answer: answer && ANSWER_WORK[answer.protocol],
   }
 }

@@ -37,8 +37,9 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
   const canStop = plan.steps.some((step) => brickOf(step)?.flow?.stopsRun)
 
   const skips = new Map<string, number>()
-  for (const { node, feed } of settlements) {
-    if (waiting.has(node)) continue
+  for (const { node, feed, account } of settlements) {
+    // A Safe’s list may be empty, or paid already.
+    if (waiting.has(node) || account) continue
     const write = steps.get(node)
     const gate = write && gateOf(write)
     const heartbeat = gate && brickOf(gate)?.flow?.heartbeat?.(gate.config)

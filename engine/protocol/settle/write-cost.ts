@@ -19,6 +19,8 @@ import { type Surcharges, surchargeWei, type Work } from './surcharges'
 const RESERVE_FACTOR = (64 / 63) ** 2
 /** A feed’s entry in a group’s report has 42 bytes. */
 const ENTRY_CALLDATA_GAS = 42 * 16
+/** A Safe’s payment to a new account stores as much as one new slot for each such part of its gas limit. */
+const SAFE_GAS_PER_SLOT = 36_000
 
 /** The second-generation contracts whose code is the same for every deployment. */
 export type SharedCode = 'feed' | 'group'
@@ -42,6 +44,8 @@ export interface Write extends FeedKind {
   deliveryGas: number
   /** The gas that the contract used in a simulation on this chain. The contract is assumed to store at least one value. */
   callGas?: number | null | undefined
+  /** For calls from a Safe, which cannot be simulated before they are granted: their gas limit without the `deliveryMultiplier`. */
+  safeGas?: number | undefined
   /** The resources and compressed bytes that an answer to a request needs beyond those of a call. */
   answer?: { later: Resources; first: Resources; bytes: number } | undefined
 }
@@ -67,7 +71,9 @@ const chargedGas = ({ id }: Metering, usedGas: number, leastLimit: number): numb
  * one. The anchor requires that all of `deliveryGas` is left, so a chain that charges for unused gas can charge more than a write uses.
  */
 export function worksOf(metering: Metering, write: Write): Record<'feed' | 'signerSet' | 'firstValue' | 'value', Work> {
-  const { n, generation, isFeed, deliveryGas, callGas, answer } = write
+  const { n, generation, isFeed, deliveryGas, safeGas, answer } = write
+  const slots = (safeGas ?? 0) / SAFE_GAS_PER_SLOT
+  const callGas = safeGas === undefined ? write.callGas : gasOn(metering, { gas: safeGas, newSlots: slots, writes: slots })
   // A call fills a new storage slot for replay protection, which costs as much as a round of a feed with full history.
   const kind = { generation, keepsAll: generation === 2 && (!isFeed || write.keepsAll) }
   const [used, bytes] = [resourcesOf(n, kind), firstBytes(n, kind)]
