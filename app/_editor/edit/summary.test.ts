@@ -81,3 +81,8 @@ it.each(readdirSync(TEMPLATES).filter((file) => file.endsWith('.json')))('leaves
     for (const part of phrase?.split(/eip155:\d+/) ?? []) expect(summary).toContain(part)
   }
 })
+
+it('names a write once, however many messages follow it', () => {
+  const graph = graphSchema.parse(JSON.parse(readFileSync(`${TEMPLATES}/harvest.json`, 'utf8')))
+  expect(say(graph)).toMatch(/Then they call harvest[^“]*“delivered” and notify [^“]*“failed”\.$/)
+})

@@ -110,16 +110,20 @@ function stepsOf(graph: Graph, catalogue: Catalogue): ReadonlyMap<string, Step> 
   return steps
 }
 
-/** One branch for each step that no other step follows: that step and all steps before it, in run order. */
+/**
+ * One branch for each step that no other step follows: that step and all steps before it, in run order. The steps after one write share a
+ * branch, because the summary would otherwise read as if that write happened twice.
+ */
 function branchesOf(steps: readonly Step[]): Step[][] {
   const followed = new Set(steps.flatMap(({ inputs }) => inputs.map(({ from }) => from.node)))
-  return steps
-    .filter(({ id }) => !followed.has(id))
-    .map((last) => {
-      const needed = new Set([last.id])
-      for (const { id, inputs } of steps.toReversed()) if (needed.has(id)) for (const { from } of inputs) needed.add(from.node)
-      return steps.filter(({ id }) => needed.has(id))
-    })
+  const branches = new Map<string, ReadonlySet<string>>()
+  for (const last of steps.filter(({ id }) => !followed.has(id))) {
+    const needed = new Set([last.id])
+    for (const { id, inputs } of steps.toReversed()) if (needed.has(id)) for (const { from } of inputs) needed.add(from.node)
+    const { id: key } = steps.find(({ id, brick }) => needed.has(id) && brick.kind === 'settle') ?? last
+    branches.set(key, new Set([...(branches.get(key) ?? []), ...needed]))
+  }
+  return [...branches.values()].map((ids) => steps.filter(({ id }) => ids.has(id)))
 }
 
 function countRepeats(phrases: readonly string[]): string[] {

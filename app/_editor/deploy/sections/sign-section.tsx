@@ -20,7 +20,9 @@ import { Done } from './done'
 export function SignSection({ deploying, chains }: { deploying: Deploying; chains: readonly OfferedChain[] }) {
   const { account, act, missing, willStartRun, approversInForce } = deploying
   if (!account) return null
-  const signNote = approversInForce ? proposalTexts.note(approversInForce) : deployTexts.signNote
+  const targets = act && 'terms' in act ? Object.values(act.terms.targets).flat() : []
+  const ownNote = targets.some(({ contract }) => contract === 'safe') ? deployTexts.signNoteSafe : deployTexts.signNote
+  const signNote = approversInForce ? proposalTexts.note(approversInForce) : ownNote
   const note = willStartRun ? `${signNote} ${deployTexts.signFirstRun}` : signNote
   return (
     <SheetSection title={signTexts.title}>
