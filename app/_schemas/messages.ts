@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { writeProgressSchema } from '@/engine/protocol/record/write-progress'
+import { writeProgressSchema } from '@/engine/core'
 import { hex32, timeMs } from './ids'
 
 /**

@@ -7,9 +7,9 @@ import { evaluate, type StepTrace } from '../evaluate/evaluate'
 import { own } from '../evaluate/inputs'
 import { offChainSteps } from '../evaluate/off-chain-steps'
 import type { Staging } from '../evaluate/staging'
-import type { WriteResult } from '../record/write-result'
 import { whyBlocked } from './tail-failures'
 import { dueEffects } from './tail-result'
+import type { WriteResult } from './write-result'
 
 type Traces = Readonly<Record<string, StepTrace>>
 

@@ -1,9 +1,9 @@
 import * as z from 'zod'
+import { writeResultSchema } from '../attest/write-result'
 import { batchReviewSchema } from './batch-review'
 import { judgementSchema as judgement } from './judgement'
 import { runEndSchema } from './statuses'
 import { unwrittenFeedSchema } from './unwritten-feed'
-import { writeResultSchema } from './write-result'
 
 const member = z.object({
   index: z.int(),

@@ -1,9 +1,9 @@
 import * as z from 'zod'
 import type { BundleStep } from '../../workflow/bundle/bundle'
+import { UNSIGNED_NOTICE, writeResultSchema } from '../attest/write-result'
 import type { RunEvent } from './events'
 import { foldWriteResults } from './fold-write-results'
 import { effectStatusSchema } from './statuses'
-import { UNSIGNED_NOTICE, writeResultSchema } from './write-result'
 
 /** The part of evidence that no committee signs: the results of the run’s writes, and the effects that followed each. */
 export const unsignedPartSchema = z.strictObject({

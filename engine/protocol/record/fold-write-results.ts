@@ -1,5 +1,5 @@
+import type { DecidedWrite } from '../attest/write-result'
 import type { RunEvent } from './events'
-import type { DecidedWrite } from './write-result'
 
 /** Returns the result of each of a run’s writes that has one. If two engines have stored one at the same moment, the first counts. */
 export function foldWriteResults(events: readonly RunEvent[]): DecidedWrite[] {

@@ -1,6 +1,6 @@
 import { isHash } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { WriteResult } from '../../protocol/record/write-result'
+import type { WriteResult } from '../../protocol/attest/write-result'
 import { readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { type AfterWrite, evaluateAfterWrite, outputsOfResult } from '../../protocol/attest/after-write'
+import type { DecidedWrite, WriteResult } from '../../protocol/attest/write-result'
 import { foldWriteResults } from '../../protocol/record/fold-write-results'
-import type { DecidedWrite, WriteResult } from '../../protocol/record/write-result'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { RuntimeDeps } from '../deps'
 import type { PreparedRun } from './load'

@@ -1,5 +1,5 @@
 import { awaitedWrites } from '../../../protocol/attest/after-write'
-import { describeWriteResult } from '../../../protocol/record/write-result'
+import { describeWriteResult } from '../../../protocol/attest/write-result'
 import { type Replay, throwDifference } from './replay'
 
 /** Lists what the file states about the steps after writes. No signature covers it, so only its fit with the signed reports is checked. */

@@ -1,6 +1,6 @@
 import { summarizeItems } from '../../../../bricks/kit/safe/summary'
+import type { WriteResult } from '../../../protocol/attest/write-result'
 import type { BatchReview } from '../../../protocol/record/batch-review'
-import type { WriteResult } from '../../../protocol/record/write-result'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import type { SlotResult } from '../slot-results'
@@ -40,5 +40,5 @@ const USED_BY_OTHERS = 'Other runs have used the ids of all items.'
 
 const nothingDue = ({ mismatch }: BatchReview): WriteResult => ({
   kind: 'nothing_due',
-  reason: mismatch?.message ?? 'Every item had already been paid.',
+  reason: mismatch?.message ?? 'Every item had already been paid or marked as done.',
 })
