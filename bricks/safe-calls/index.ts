@@ -11,7 +11,7 @@ import { codes } from './codes'
 import { type SafeCallsConfig, safeCallsConfig } from './config'
 import { describeCalls } from './describe'
 import { maxItemsOf, reportGas } from './gas'
-import { encodeItems } from './items'
+import { encodeItems, listedKeys } from './items'
 import { inputsOf, readableCalls, wiredArguments } from './listed-calls'
 
 const ACTION_NAMES = { transfer: 'send tokens', pay: 'send coins', approve: 'approve' }
@@ -63,6 +63,7 @@ export default defineBrick({
     signature: () => EXECUTE_SIGNATURE,
     account: accountOf,
     items: (context) => encodeItems(context).map(({ calls: _, ...item }) => item),
+    listedKeys,
     describe: describeCalls,
     decimals: (config) =>
       Object.fromEntries(

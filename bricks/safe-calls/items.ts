@@ -45,6 +45,24 @@ export function encodeItems(context: Context): EncodedItem[] {
   return items
 }
 
+/** Returns the key of each listed id, whether or not its item can be encoded. It is undefined for an item without a valid id. */
+export function listedKeys(context: Context): (Hex | undefined)[] {
+  const items: (Typed | undefined)[] = context.config.forEach ? (unlessFault(() => listOf(context)) ?? []) : [undefined]
+  return items.flatMap((item) => {
+    const id = unlessFault(() => idOf(context, item))
+    return id !== undefined ? [hashName(id)] : item ? [undefined] : []
+  })
+}
+
+function unlessFault<Result>(work: () => Result): Result | undefined {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof Fault) return undefined
+    throw error
+  }
+}
+
 const textOf = (calls: readonly SafeCall[]): string => calls.map(({ rule, to, value, data }) => `${rule}/${to}/${value}/${data}`).join()
 
 function listOf({ inputs, inputTypes }: Context): Typed[] {

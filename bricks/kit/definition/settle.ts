@@ -61,6 +61,8 @@ export interface SettleSpec<Config> {
   account?(context: AccountContext<Config>): SettleAccount
   /** For a brick with an `account`: the items that `call` encodes for these inputs, in the same order. */
   items?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): AccountItem[]
+  /** For such a brick: the key of each id in these inputs, even if `call` would throw. It is undefined for an item without a valid id. */
+  listedKeys?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): (`0x${string}` | undefined)[]
   /** Describes the data that `call` returned for this config, if it is not EVM call data. */
   describe?(config: Config, data: string): DescribedCall | undefined
   /** Returns, for each numeric input, the number of decimals with which it is converted to an integer. */

@@ -8,7 +8,6 @@ import { dueEffects } from '../../protocol/attest/tail-result'
 import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { triggerOf } from '../../protocol/schedule/due'
-import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
@@ -64,7 +63,8 @@ async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<Ru
     if (origin?.isLatestValue && origin.version === loaded.run.version) latestValueSlots.push(slot)
   }
   const isReserved = slots.some(({ state }) => state !== 'delivered') && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
-  const safeItemKeys = outcome.reports.some(batchOf) ? await deps.store.openItemKeys(loaded.run.deploymentId, SAFE_ITEM_PREFIX) : []
+  const hasSafe = loaded.bundle.content.settlements.some(({ account }) => account)
+  const safeItemKeys = hasSafe ? await deps.store.openItemKeys(loaded.run.deploymentId, SAFE_ITEM_PREFIX) : []
   return {
     outcome,
     slots,
@@ -72,7 +72,7 @@ async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<Ru
     isReserved,
     latestValueSlots,
     safeItemKeys,
-    faults: faultItemsOf(loaded.bundle, outcome),
+    faults: faultItemsOf(loaded.bundle, deps.catalogue, outcome, safeItemKeys),
     awaitedWrites: awaitedWrites(loaded.bundle.content, outcome.reports),
     isLastWrite: await isLastWrite(deps, signed, change),
   }

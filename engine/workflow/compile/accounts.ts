@@ -1,4 +1,4 @@
-import type { AccountItem, InputTypes, PortValues, SettleAccount } from '../../../bricks/kit'
+import type { AccountItem, Hex, InputTypes, PortValues, SettleAccount } from '../../../bricks/kit'
 import { type Catalogue, findBrick } from './catalogue'
 import type { Step } from './plan'
 import { typeOf } from './port-fit'
@@ -42,4 +42,11 @@ export function accountItemsOf(content: Content, catalogue: Catalogue, node: str
   const step = content.plan.steps.find(({ id }) => id === node)
   const settle = step && findBrick(catalogue, step.brick, step.version)?.settle
   return (step && settle?.items?.({ config: step.config, inputs, inputTypes: inputTypesOfStep(step, content) })) ?? []
+}
+
+/** Returns the key of each id in such a step’s inputs, even if they cannot be encoded. It is undefined for an item without a valid id. */
+export function listedKeysOf(content: Content, catalogue: Catalogue, node: string, inputs: PortValues): (Hex | undefined)[] {
+  const step = content.plan.steps.find(({ id }) => id === node)
+  const settle = step && findBrick(catalogue, step.brick, step.version)?.settle
+  return (step && settle?.listedKeys?.({ config: step.config, inputs, inputTypes: inputTypesOfStep(step, content) })) ?? []
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { keccak256, pad, toHex, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
-import { itemKeysOf } from './item-keys'
+import { faultKeysOf, itemKeysOf } from './item-keys'
 
 const to = pad('0xa1', { size: 20 })
 const itemOf = (id: number, value = 1n) => ({ key: id === 0 ? zeroHash : keccak256(toHex(id)), calls: [{ to, value, data: '0x' }] })
@@ -36,4 +36,20 @@ test('without ids, a success replaces only calls that the workflow repeats, and 
   expect([replaces(failure, failure), replaces(success, failure)]).toEqual([true, false])
   expect(replaces(success, { ...failure, isRepeated: true })).toBe(true)
   expect(itemKeysOf({ ...failure, isUnique: true }, [])).toBeUndefined()
+})
+
+test('a list that could not be encoded is replaced only by one with all its ids, and never by a success if its key cannot list them', () => {
+  const keysOf = (ids: (number | undefined)[]) => ids.map((id) => (id === undefined ? id : keccak256(toHex(id))))
+  const replacedBy = (earlier, later) => {
+    const { key } = faultKeysOf('job', keysOf(earlier), true, [])
+    return [false, true].filter((hasFailed) => faultKeysOf('job', keysOf(later), hasFailed, [key]).supersedes.includes(key))
+  }
+  const long = Array.from({ length: 500 }, (_, id) => id)
+  expect([replacedBy([1, 2], [3, 2, 1]), replacedBy([], [3])]).toEqual([
+    [false, true],
+    [false, true],
+  ])
+  expect([replacedBy([1, 2], [2, 3]), replacedBy([1], []), replacedBy([1, undefined], [1])]).toEqual([[], [], []])
+  expect([replacedBy([1, undefined], [1, undefined]), replacedBy(long, long)]).toEqual([[true], [true]])
+  expect(faultKeysOf('job', keysOf(long), true, []).key.length).toBeLessThan(1100)
 })

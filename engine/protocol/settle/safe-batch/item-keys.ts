@@ -27,6 +27,36 @@ interface EndedBatch {
 
 /** Ten bytes for each of 50 items fit in the index of open items. */
 const tokenOf = (hash: Hex): string => hash.slice(2, 22)
+const MAX_TOKENS = 50
+
+/** Stands for the ids that a key cannot list. No run can show that it has paid those. */
+const UNLISTED = '?'
+
+const coveredKeys = (openKeys: readonly string[], start: string, covered: ReadonlySet<string>): string[] =>
+  openKeys.filter(
+    (key) =>
+      key.startsWith(start) &&
+      key
+        .slice(start.length)
+        .split(',')
+        .every((token) => covered.has(token)),
+  )
+
+/**
+ * Returns the key of the item for a list that could not be encoded, and those of such items in `openKeys` that a run with this list
+ * replaces. `listed` has undefined for an item without a valid id. With `needsOwner`, only another failure replaces the item.
+ */
+export function faultKeysOf(jobKey: string, listed: readonly (Hex | undefined)[], hasItem: boolean, openKeys: readonly string[]) {
+  const start = `${jobKey}/fault/`
+  const tokens = [...new Set(listed.flatMap((key) => (key ? tokenOf(key) : [])))]
+  const needsOwner = hasItem && (tokens.length > MAX_TOKENS || listed.includes(undefined))
+  const unlisted = needsOwner ? [UNLISTED] : []
+  return {
+    key: start + [...tokens.slice(0, MAX_TOKENS), ...unlisted].join(','),
+    supersedes: coveredKeys(openKeys, start, new Set(['', ...tokens, ...unlisted])),
+    needsOwner,
+  }
+}
 
 /**
  * Returns the key of a batch’s item, and those of `openKeys` that the batch replaces. Returns undefined for the unkeyed calls of a message
@@ -39,12 +69,7 @@ export function itemKeysOf({ chain, batch, hasItem, open, isUnique, isRepeated }
     const covered = new Set(['', ...tokens.flatMap(({ id, work }) => [id, work])])
     const own = tokens.flatMap(({ id, work }, index) => (open && !open.includes(index) ? [] : isUnique ? work : id))
     const start = `${prefix}items/`
-    const isCovered = (key: string) =>
-      key
-        .slice(start.length)
-        .split(',')
-        .every((token) => covered.has(token))
-    return { key: start + own.join(','), supersedes: openKeys.filter((key) => key.startsWith(start) && isCovered(key)) }
+    return { key: start + own.join(','), supersedes: coveredKeys(openKeys, start, covered) }
   }
   if (isUnique) return undefined
   // A later payment does not make up for a missed one, so only a later failure replaces that item.

@@ -1,8 +1,10 @@
 import type { NewOpenItem } from '../../../interfaces'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import { triggerItem } from '../../../protocol/record/lost-work'
-import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { faultKeysOf, jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import type { Bundle } from '../../../workflow/bundle/bundle'
+import { listedKeysOf } from '../../../workflow/compile/accounts'
+import type { Catalogue } from '../../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 
 /** The item that a run’s Safe steps open by failing before they have a report, and the earlier such items that they replace. */
@@ -11,17 +13,32 @@ export interface FaultItems {
   supersedes: string[]
 }
 
+const RELIST_REMEDY = 'This item closes when a later run lists all of this run’s ids. Otherwise, check that they are paid, and dismiss it.'
+const DISMISS_REMEDY = 'No later run closes this item. Check that everything in this run’s list is paid, and then dismiss it.'
+
 /**
- * Returns the item of a scheduled run whose payments could not be encoded, for example because the list is too long. The next run reads the
- * same list, so it is no remedy until it gets past that step.
+ * Returns the item of a scheduled run whose payments could not be encoded, for example because the list is too long. None of its ids was
+ * paid, and an API that lists only recent ones may drop them, so only a run that lists them all replaces the item.
  */
-export function faultItemsOf({ content }: Bundle, { traces }: Pick<TailResult, 'traces'>): FaultItems {
-  const steps = content.settlements.flatMap(({ node, account }) =>
-    account ? [{ node, key: `${jobKeyOf(account)}/fault`, trace: ownEntryOf(traces, node) }] : [],
-  )
-  const [failed] = steps.flatMap(({ node, key, trace }) =>
-    trace?.fault ? [{ ...triggerItem({ reason: `${node}: ${trace.fault.message}`, remedy: trace.fault.remedy }), key }] : [],
-  )
-  const replaced = steps.filter(({ key, trace }) => trace?.state === 'ok' || trace?.isNothingDue || key === failed?.key)
-  return { openItems: failed ? [failed] : [], supersedes: replaced.map(({ key }) => key) }
+export function faultItemsOf(
+  { content }: Bundle,
+  catalogue: Catalogue,
+  { traces }: Pick<TailResult, 'traces'>,
+  openKeys: readonly string[],
+): FaultItems {
+  const steps = content.settlements.flatMap(({ node, account }) => {
+    const trace = ownEntryOf(traces, node)
+    if (!account || !trace || !(trace.fault || trace.state === 'ok' || trace.isNothingDue)) return []
+    return [{ node, jobKey: jobKeyOf(account), fault: trace.fault, listed: listedKeysOf(content, catalogue, node, trace.inputs) }]
+  })
+  const supersedes = steps.flatMap(({ jobKey, fault, listed }) => (fault ? [] : faultKeysOf(jobKey, listed, false, openKeys).supersedes))
+  const [failed, ...others] = steps.flatMap(({ fault, ...step }) => (fault ? [{ ...step, fault }] : []))
+  if (!failed) return { openItems: [], supersedes }
+  // A run has one such item, whose key cannot list the ids of other jobs.
+  const listed = others.length > 0 ? [...failed.listed, undefined] : failed.listed
+  const own = faultKeysOf(failed.jobKey, listed, true, openKeys)
+  const reason = [failed, ...others].map(({ node, fault }) => `${node}: ${fault.message}`).join(' ')
+  const closing = own.needsOwner ? [DISMISS_REMEDY] : listed.length > 0 ? [RELIST_REMEDY] : []
+  const item = triggerItem({ reason, remedy: [failed.fault.remedy, ...closing].join(' ') })
+  return { openItems: [{ ...item, key: own.key }], supersedes: [...supersedes, ...own.supersedes] }
 }

@@ -127,10 +127,12 @@ test('a report that the anchor counts as delivered is an item if one of its keys
   expect(await job.openItems()).toMatchObject([{ reason: expect.stringContaining('The item “2” was not paid') }])
 })
 
-test('a list that cannot be encoded is one item, which the next good run closes', async () => {
+test('a list that cannot be encoded is one item, which only a run with its ids closes', async () => {
   const job = await openJob()
   for (const amount of ['0.0000001', '-1']) expect((await job.run({ 1: amount })).run.status).toBe('failed')
   expect(await job.openItems()).toMatchObject([{ run: 2, reason: expect.stringContaining('pay: ') }])
+  await job.run({})
+  expect(await job.openItems(), 'the id 1 has left the list unpaid').toMatchObject([{ run: 2 }])
   await job.run({ 1: '1' })
   expect(await job.openItems()).toEqual([])
 })
