@@ -180,6 +180,15 @@ describe('the compiler', () => {
     expect(problemsOf(startedBy(hourly, { a: pay('one'), b: pay('two') }))).not.toContain('error job_repeated')
     expect(problemsOf(startedBy(hourly, { a: pay('one', SAFE_CALLS_ADDRESS) }))).toEqual(['error target_forbidden'])
   })
+  it('refuses a top-up without an id that each block would repeat', () => {
+    const read: Nodes[string] = ['evm-read@4', { chain: 'eip155:31337', mode: 'balance', account: ADA, finality: 'latest' }]
+    const start: Nodes[string] = ['new-block@2', { chain: 'eip155:31337', everyBlocks: 2 }]
+    withPerformOnce(
+      graphOf({ start, read, agree: ['identical@1'], low: ['condition@2', { operator: 'lt', right: '1' }], pay: pay('one') }, [
+        ...['start.run > read.run', 'read.value > agree.value', 'agree.value > low.left', 'low.true > pay.run'],
+      ]),
+    )
+  })
   it('warns of a payment without an id only if its reports can overlap', () => {
     expect(problemsOf(startedBy(['cron@1', { expression: '*/5 * * * *' }], { a: pay('one') }))).toEqual(['warning payment_may_repeat'])
     expect(problemsOf(startedBy(hourly, { a: pay('one') }))).toEqual([])

@@ -38,7 +38,10 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
 /** A scheduled payment without an id is signed again by each run while it fails, and anyone can deliver all those reports later. */
 function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>): Diagnostic[] {
   const trigger = nodes.find(({ brick, node }) => brick.kind === 'trigger' && !invalid.has(node.id))
-  if (!trigger?.config || (trigger.brick.trigger?.next(trigger.config, 0) ?? null) === null) return []
+  if (!trigger?.config) return []
+  const isScheduled = (trigger.brick.trigger?.next(trigger.config, 0) ?? null) !== null
+  // A block, like a due time, brings no work of its own, so each run finds the same payment due.
+  if (!isScheduled && trigger.brick.trigger?.watch?.(trigger.config).kind !== 'block') return []
   const before = nodesBefore(write, nodes)
   if (before.some(({ brick }) => brick.state?.preventsRepeats || brick.state?.writesOnce)) return []
   const issue = { code: 'payment_may_repeat', node: write.node.id }
@@ -48,7 +51,7 @@ function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], inval
     const fix = performOnceFix(write, read, nodes)
     return [{ severity: 'error', ...issue, message, ...(fix && { fix }) }]
   }
-  if (shortestRunIntervalMs(trigger.brick, trigger.config, OVERLAP_MS) !== undefined) return []
+  if (!isScheduled || shortestRunIntervalMs(trigger.brick, trigger.config, OVERLAP_MS) !== undefined) return []
   const message =
     'This payment has no id, and runs are less than an hour apart. While the Safe lacks its grant or funds, the payments pile up, and anyone can deliver all of them later. Wire an id, or run less often.'
   return [{ severity: 'warning', ...issue, message }]
