@@ -1,11 +1,13 @@
-import type { AccountContext, ConfigIssue } from '../kit'
+import type { AccountContext, ConfigIssue, WireType } from '../kit'
 import { diagnoseBytes32 } from '../kit/abi/short-text'
 import { looksLikeAmount } from '../kit/abi/token-amounts'
 import { acceptedTypes } from '../kit/abi/write-text'
+import type { Shape } from '../kit/codec/shape'
 import type { SafeCallsConfig } from './config'
 import { refuseRecipient } from './items'
 import { type Argument, isArgumentPort, type ListedCall, valuesTakenBy, wiredArguments } from './listed-calls'
 import { constantOf } from './rules'
+import { withoutOptional } from './values'
 
 type Context = AccountContext<SafeCallsConfig>
 
@@ -35,7 +37,7 @@ function sourceProblem({ source, title, shape }: Argument, { forEach }: SafeCall
       ? undefined
       : invalid(`Give the input of “${title}” a name of letters and digits, other than run, items and onceId.`)
   if (source.text.trim() === '' && shape.kind !== 'text') return { code: 'setting_missing', message: `Enter a value for “${title}”.` }
-  return source.text.includes('{{') && shape.kind !== 'list' && shape.kind !== 'record'
+  return source.text.includes('{{')
     ? invalid(`“${title}” mixes text with a reference. Use one value, one {{input}} or one {{item.field}}.`)
     : undefined
 }
@@ -55,24 +57,48 @@ function checkValue(argument: Argument, { settings }: ListedCall, context: Conte
   return true
 }
 
+/** An integer within an argument. `path` is its key in `decimalsOf`, such as `order.amount`. */
+interface IntegerPart {
+  path: string
+  bits: number
+  type: WireType | undefined
+}
+
+function integersIn(path: string, shape: Shape, given: WireType | undefined): IntegerPart[] {
+  const type = withoutOptional(given)
+  if (shape.kind === 'list') return integersIn(path, shape.of, type?.kind === 'list' ? type.of : undefined)
+  if (shape.kind === 'record')
+    return shape.fields.flatMap(({ name, shape: part }) =>
+      integersIn(`${path}.${name}`, part, type?.kind === 'record' ? type.fields[name] : undefined),
+    )
+  return shape.kind === 'integer' ? [{ path, bits: shape.bits, type }] : []
+}
+
 function checkDecimals(
   { args, index, settings: { decimalsOf, args: given } }: ListedCall,
   { inputs }: Context,
   { report }: Reporter,
 ): void {
-  for (const { name, abi, source } of args) {
-    const type = source.from === 'input' ? inputs[source.port] : undefined
-    const isAmount = /^u?int/.test(abi.type) && type?.kind !== 'time' && (type?.kind === 'price' || looksLikeAmount(abi, name))
-    if (!isAmount || Object.hasOwn(decimalsOf, name) || (source.from === 'fixed' && source.text.trim() === '0')) continue
-    const message = `“${name}” looks like an amount, but has no decimals, so 25 is sent as 25 base units. Set its decimals, or 0 to send it unscaled.`
-    const fix = { title: 'Send it with 18 decimals', path: `calls.${index}.decimalsOf`, value: { ...decimalsOf, [name]: 18 } }
-    report('decimals_unset', `decimalsOf.${name}`, message, { severity: 'warning', fix })
+  const integers = args.flatMap(({ name, shape, source }) =>
+    integersIn(name, shape, source.from === 'input' ? inputs[source.port] : undefined).map((integer) => ({ ...integer, source })),
+  )
+  for (const { path, bits, type, source } of integers) {
+    const name = path.slice(path.lastIndexOf('.') + 1)
+    const isAmount = type?.kind !== 'time' && (type?.kind === 'price' || looksLikeAmount({ type: `uint${bits}` }, name))
+    if (!isAmount || Object.hasOwn(decimalsOf, path) || (source.from === 'fixed' && source.text.trim() === '0')) continue
+    const message = `“${path}” looks like an amount, but has no decimals, so 25 is sent as 25 base units. Set its decimals, or 0 to send it unscaled.`
+    const fix = { title: 'Send it with 18 decimals', path: `calls.${index}.decimalsOf`, value: { ...decimalsOf, [path]: 18 } }
+    report('decimals_unset', name === path ? `decimalsOf.${name}` : 'decimalsOf', message, { severity: 'warning', fix })
   }
-  for (const [setting, entries] of Object.entries({ args: given, decimalsOf }))
-    for (const key of Object.keys(entries).filter((path) => !args.some(({ name }) => name === path.split('.')[0]))) {
+  const settings = [
+    { setting: 'args', entries: given, noun: 'parameter', known: args.map(({ name }) => name) },
+    { setting: 'decimalsOf', entries: decimalsOf, noun: 'integer', known: integers.map(({ path }) => path) },
+  ]
+  for (const { setting, entries, noun, known } of settings)
+    for (const key of Object.keys(entries).filter((path) => !known.includes(path))) {
       const value = Object.fromEntries(Object.entries<string | number>(entries).filter(([other]) => other !== key))
       const fix = { title: `Remove “${key}”`, path: `calls.${index}.${setting}`, value }
-      report('unknown_parameter', 'signature', `The function has no parameter “${key}”, so its setting has no effect.`, {
+      report('unknown_parameter', 'signature', `The function has no ${noun} “${key}”, so its setting has no effect.`, {
         severity: 'warning',
         fix,
       })

@@ -94,7 +94,7 @@ function checkCall(index: number, context: Context): ConfigIssue[] {
       )
   }
   if ((action === 'transfer' || action === 'approve') && decimals === undefined)
-    report('setting_missing', 'decimals', 'Enter the token’s decimals. If the amounts are already in base units, enter 0.')
+    report('setting_missing', 'decimals', 'Enter the token’s decimals. Amounts are in whole tokens, not in base units.')
   if (action === 'function' && signature.trim() === '') {
     report('setting_missing', 'signature', 'Enter the function, or pick it from the contract’s ABI.')
     return issues

@@ -121,6 +121,11 @@ describe('the report', () => {
   ])('fails for the item %j, and names it', (item, expected) => {
     expect(faultOf(() => payList([{ id: 1, to: ADA, amount: 1 }, item]))).toMatch(expected)
   })
+  it('lists the keys of a list that it cannot encode', () => {
+    const keysOf = (items: Value) =>
+      settle.listedKeys?.({ config: configOf(LIST), inputs: { items }, inputTypes: typesOf({ items: 'json' }) })
+    expect([keysOf([{ id: 1, amount: -1 }, { to: ADA }]), keysOf({})]).toEqual([[hashName('1'), undefined], []])
+  })
   it('says how to reach a list inside an object', () => {
     expect(faultOf(() => payList({ count: 0, payouts: [] }))).toMatch(/^not_a_list: .*\$\.payouts/)
   })
@@ -259,6 +264,10 @@ describe('the settings', () => {
     [fn('topUp() payable'), 'allowance_missing calls.0.allowance'],
     [fn('f('), 'bad_signature calls.0.signature'],
     [fn('deposit(uint256 assets)'), 'decimals_unset calls.0.decimalsOf.assets'],
+    [fn('f((uint256 amount, uint24 fee)[] orders)'), 'decimals_unset calls.0.decimalsOf'],
+    [fn('f((uint256 size) order)', { decimalsOf: { 'order.sise': 6 } }), 'unknown_parameter calls.0.signature'],
+    [fn('f((uint256 size) order)', { decimalsOf: { order: 6 } }), 'unknown_parameter calls.0.signature'],
+    [fn('f((string memo) order)', { args: { order: '{"memo":"{{item.id}}"}' } }), 'argument_invalid calls.0.args.order'],
     [fn('f(bool a)', { args: { b: 'true' } }), 'unknown_parameter calls.0.signature'],
     [fn('f(uint8[32] a, bool b)', { args: { b: 'true' } }), 'pin_out_of_range calls.0.signature'],
   ])('the call %j is %s', (call, issue) => expect(issuesOf({ calls: [call] })).toEqual([issue]))

@@ -4,17 +4,18 @@ import { truncate } from '../truncate'
 const MAX_NAMED_IDS = 10
 
 /**
- * Returns the outputs of a delivered report from a Safe: the ids that it paid, those that were paid before, and a sentence about both.
+ * Returns the outputs of a delivered report from a Safe: the ids that it paid, those that it skipped, and a sentence about both. A skipped
+ * id may be unpaid, because the owner can mark one as done to leave it out.
  *
  * @example
- * summarizeItems(['7', '8'], ['6']).summary // => 'Paid 2 items: 7, 8. Skipped 1 item that was already paid: 6.'
+ * summarizeItems(['7', '8'], ['6']).summary // => 'Paid 2 items: 7, 8. Skipped 1 item that was already paid or marked as done: 6.'
  */
 export function summarizeItems(paid: string[], skipped: string[]): { paid: string[]; skipped: string[]; summary: string } {
   const count = ({ length }: string[]) => `${length} ${length === 1 ? 'item' : 'items'}`
   const sentences = [
     ...(paid.length > 0 ? [`Paid ${count(paid)}: ${listIds(paid)}.`] : []),
     ...(skipped.length > 0
-      ? [`Skipped ${count(skipped)} that ${skipped.length === 1 ? 'was' : 'were'} already paid: ${listIds(skipped)}.`]
+      ? [`Skipped ${count(skipped)} that ${skipped.length === 1 ? 'was' : 'were'} already paid or marked as done: ${listIds(skipped)}.`]
       : []),
   ]
   return { paid, skipped, summary: sentences.join(' ') || 'All calls were made.' }
