@@ -114,7 +114,15 @@ export { creationResources } from './protocol/settle/resources'
 export { EXPERIMENTAL_MODULE } from './protocol/settle/safe-grant/exposure'
 export { type AssetFacts, type CommitteeState, type GrantState, type SafeFacts, safeAbi } from './protocol/settle/safe-grant/facts'
 export { compareGrant } from './protocol/settle/safe-grant/grant-findings'
-export { approvalsOf, listAccounts, listSafeJobs, type SafeJob, type StepAccount, targetsOf } from './protocol/settle/safe-grant/jobs'
+export {
+  approvalsOf,
+  functionTargetsOf,
+  listAccounts,
+  listSafeJobs,
+  type SafeJob,
+  type StepAccount,
+  targetsOf,
+} from './protocol/settle/safe-grant/jobs'
 export { type GrantReview, type ReadJob, reviewGrants } from './protocol/settle/safe-grant/review'
 export { groupAddress } from './protocol/settle/second-generation'
 export { signersHash } from './protocol/settle/signers'

@@ -21,9 +21,9 @@ export const safeGrantSchema = z.object({
   safe: evmAddress,
   job: z.string().meta({ description: 'The job’s name.' }),
   forwarder: evmAddress.nullable().meta({ description: 'Null in a quote without an owner.' }),
-  state: z.enum(['granted', 'not_granted', 'left', 'unknown']).meta({
+  state: z.enum(['granted', 'needs_review', 'not_granted', 'left', 'unknown']).meta({
     description:
-      '`granted`: the Safe permits the workflow’s calls. `left`: the deployment is closed or has dropped the job, but a permission remains. `unknown`: the chain could not be read.',
+      '`granted`: the Safe permits exactly the workflow’s calls. `needs_review`: it permits them, but an allowance, approval, setting or signer is not as it should be. `left`: the deployment is closed or has dropped the job, but a permission remains. `unknown`: the chain could not be read.',
   }),
   findings: z.array(z.object({ code: z.string(), message: z.string(), remedy: z.string(), file: fileKind.optional() })),
   exposure: z.array(z.string()).meta({ description: 'What a dishonest quorum could do with the grant, in sentences.' }),

@@ -15,6 +15,7 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   group_moved: 'Only the group’s controller can move it back to this deployment.',
   feed_not_moved: 'Only the feed’s controller can move it to this deployment. See the Integration tab.',
   safe_not_granted: '“Safe permissions” on the deployment’s page says why, and has the file that grants them.',
+  safe_allowance_differs: '“Safe permissions” on the deployment’s page shows both, and has the file that corrects it.',
   runs_failing: 'Open the last run to see the reason.',
   feeds_failing: 'Open the last run to see the reason.',
   backlog_full: 'Senders must send them again. An admin can add engines, or raise PHAT_MAX_BACKLOG.',

@@ -18,7 +18,7 @@ const HAS_MOVABLE_FEED = `$.act.terms ? (exists(@.chains.* ? (@.controller != "$
 
 /** Why a feed or a Safe does not take a deployment’s writes. The message names only what is on a chain, so it may be public. */
 interface Blockage {
-  cause: 'feed_not_moved' | 'group_frozen' | 'group_moved' | 'safe_not_granted'
+  cause: 'feed_not_moved' | 'group_frozen' | 'group_moved' | 'safe_not_granted' | 'safe_allowance_differs'
   message: string
 }
 
@@ -87,5 +87,7 @@ const LESSER_CAUSES = ['runs_failing', 'feeds_failing', 'value_held', 'open_item
 export function withBlockage(health: DeploymentHealth, blockage: Blockage | undefined): DeploymentHealth {
   const hasOtherFailure = health.state === 'failing' && !LESSER_CAUSES.includes(health.problem?.cause ?? '')
   if (!blockage || hasOtherFailure) return health
+  // Another allowance need not stop any write, so it hides no other problem.
+  if (blockage.cause === 'safe_allowance_differs' && health.state !== 'healthy') return health
   return { ...health, state: 'failing', problem: { ...blockage, sinceMs: null } }
 }

@@ -22,7 +22,7 @@ import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { deploymentUnknown } from '../queries/deployment-rows'
 import { readCommitteeState } from './read-committee'
-import { readGrantState, readSafeFacts } from './read-safe'
+import { countReads, readGrantState, readSafeFacts } from './read-safe'
 
 /** The checked jobs of a deployment. `forwarder` is null while it has no id. */
 export interface CheckedGrants {
@@ -69,6 +69,9 @@ async function readJob(job: SafeJob, id: Hex | null, terms: Pick<DeploymentTerms
   return { ...job, chainName: chain.settings.name, facts }
 }
 
+/** The most RPC calls of one check. A job with one token needs about 25, and one with 20 tokens and 20 spenders about 600. */
+const MAX_READS = 2_000
+
 async function checkJobs(
   jobs: SafeJob[],
   id: Hex | null,
@@ -76,9 +79,20 @@ async function checkJobs(
   isDraft: boolean,
 ): Promise<CheckedGrants> {
   const forwarder = id && safeForwarderOf(id)
-  const read = await Promise.all(jobs.map((job) => readJob(job, id, terms)))
+  let readsLeft = MAX_READS
+  const read = await Promise.all(
+    jobs.map(async (job): Promise<ReadJob> => {
+      readsLeft -= countReads(job)
+      if (readsLeft >= 0) return readJob(job, id, terms)
+      const chainName = installation().chains.get(job.account.chain)?.settings.name ?? job.account.chain
+      return { ...job, chainName, facts: null, isOverReadLimit: true }
+    }),
+  )
   return { forwarder, reviews: reviewGrants(read, { forwarder, isDraft, isSimulated: !operatorsOf(terms), nowMs: Date.now() }) }
 }
+
+/** Concurrent callers share one check, because anyone with a read-only link can ask for it. */
+const pendingChecks = new Map<string, Promise<CheckedGrants>>()
 
 /** Checks on chain what Safes have granted to a deployment’s versions. @throws {Fault} `deployment_unknown`. */
 export async function checkGrants(id: Hex): Promise<CheckedGrants> {
@@ -89,7 +103,10 @@ export async function checkGrants(id: Hex): Promise<CheckedGrants> {
   if (!row || !newest) throw deploymentUnknown(id)
   const earlier = older.flatMap(({ accounts }) => accounts)
   const jobs = row.status === 'closed' ? listSafeJobs([], [...newest.accounts, ...earlier]) : listSafeJobs(newest.accounts, earlier)
-  return checkJobs(jobs, id, newest.terms, false)
+  const key = `${id} ${older.length} ${row.status}`
+  const check = pendingChecks.get(key) ?? checkJobs(jobs, id, newest.terms, false).finally(() => pendingChecks.delete(key))
+  pendingChecks.set(key, check)
+  return check
 }
 
 /** Checks a version that is not in force yet. `id` is that of the deployment that it would create or upgrade. */

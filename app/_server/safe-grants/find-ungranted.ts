@@ -12,9 +12,9 @@ const rowSchema = z.object({ id: hex32, bundle: z.string() })
 const USES_SAFE = '$.act.terms.targets.*[*] ? (@.contract == "safe")'
 
 /** The message names only what is on a chain, so it may be public. */
-type Ungranted = { cause: 'safe_not_granted'; message: string }
+type Ungranted = { cause: 'safe_not_granted' | 'safe_allowance_differs'; message: string }
 
-/** Finds the running deployments whose Safe does not permit their calls. No run needs to have failed for that. */
+/** Finds the running deployments whose Safe does not permit their calls, or has other allowances. No run needs to have failed for that. */
 export async function findUngranted(db: Database, ids: readonly string[]): Promise<Map<string, Ungranted>> {
   const rows = rowSchema.array().parse(
     await db.$queryRaw`select d.id, v.bundle_cid as bundle
@@ -30,7 +30,9 @@ export async function findUngranted(db: Database, ids: readonly string[]): Promi
       (facts.get(bundle)?.accounts ?? []).map(async (account) => (await check(id, account)).map((problem) => [id, problem] as const)),
     ),
   )
-  return new Map(found.flat())
+  // A deployment’s last entry wins, so missing grants come last.
+  const isMissing = ({ cause }: Ungranted) => Number(cause === 'safe_not_granted')
+  return new Map(found.flat().sort(([, a], [, b]) => isMissing(a) - isMissing(b)))
 }
 
 async function check(id: `0x${string}`, account: StepAccount): Promise<Ungranted[]> {
@@ -40,8 +42,12 @@ async function check(id: `0x${string}`, account: StepAccount): Promise<Ungranted
   const subject = `The Safe ${account.safe} on ${chain.settings.name}`
   try {
     const state = await readGrantState(chain, { account, isInUse: true, earlier: [] })
-    const isBlocked = compareGrant(account, safeForwarderOf(id), state).some(({ blocks }) => blocks)
-    return isBlocked ? [{ cause: 'safe_not_granted', message: `${subject} does not permit this deployment’s calls.` }] : []
+    const differences = compareGrant(account, safeForwarderOf(id), state)
+    if (differences.some(({ blocks }) => blocks))
+      return [{ cause: 'safe_not_granted', message: `${subject} does not permit this deployment’s calls.` }]
+    return differences.length > 0
+      ? [{ cause: 'safe_allowance_differs', message: `${subject} has granted another allowance than the workflow sets.` }]
+      : []
   } catch (error) {
     // So is a chain that does not respond. The deployment’s page and its checklist show the grant as unknown meanwhile.
     if (error instanceof Fault) return []

@@ -19,6 +19,7 @@ import {
   type AssetFacts,
   approvalsOf,
   type Chain,
+  functionTargetsOf,
   type GrantState,
   OTHER_SENDER,
   SAFE_CALLS_ADDRESS,
@@ -63,6 +64,15 @@ const assetsOf = ({ account, earlier }: SafeJob): Address[] => [
   ...new Set<Address>([zeroAddress, ...[account, ...earlier].flatMap(({ allowances }) => allowances.map(({ asset }) => asset))]),
 ]
 
+/** The contracts that could use an approval. One may be among the job’s tokens too, as a vault with shares is. */
+const spendersOf = ({ account, earlier }: SafeJob): Address[] => [
+  ...new Set([...functionTargetsOf(account), ...[account, ...earlier].flatMap(approvalsOf).map(({ spender }) => spender)]),
+]
+
+/** Estimates the RPC calls that the check of a job makes. Most are for approvals, one for each pair of a token and a spender. */
+export const countReads = (job: SafeJob): number =>
+  10 + assetsOf(job).length * (6 + spendersOf(job).length) + 2 * targetsOf(job.account).length
+
 /** Reads what a Safe has granted to a job. @throws {Fault} if the chain cannot be read. */
 export async function readGrantState(chain: Chain, safeJob: SafeJob): Promise<GrantState> {
   const { safe, job } = safeJob.account
@@ -99,19 +109,18 @@ export async function readGrantState(chain: Chain, safeJob: SafeJob): Promise<Gr
 
 /** Reads a Safe’s balances, its approvals, and the roles of a job’s forwarder and targets. @throws {Fault} if the chain cannot be read. */
 export async function readSafeFacts(chain: Chain, job: SafeJob, forwarder: Address | null): Promise<SafeFacts> {
-  const { account, earlier } = job
+  const { account } = job
   const { safe } = account
   const forwarders = forwarder ? [forwarder] : []
   const tokens = assetsOf(job).filter((asset) => asset !== zeroAddress)
-  const approved = [account, ...earlier].flatMap(approvalsOf).map(({ spender }) => spender)
-  const spenders = [...new Set([...targetsOf(account), ...approved, ...forwarders])]
+  const spenders = [...new Set([...spendersOf(job), ...forwarders])]
   const [balanceWei, assets, approvals, roles, targets] = await Promise.all([
     chain.balanceWei(safe),
     Promise.all(tokens.map((token) => readToken(chain, token, safe))),
     Promise.all(
       tokens.flatMap((token) =>
         spenders
-          .filter((spender) => !tokens.includes(spender))
+          .filter((spender) => spender !== token)
           .map(async (spender) => {
             const data = encodeFunctionData({ abi: erc20Abi, functionName: 'allowance', args: [safe, spender] })
             return { token, spender, amount: (await viewWord(chain, token, data)) ?? 0n }

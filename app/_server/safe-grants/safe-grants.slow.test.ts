@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { type Address, concatHex, encodeFunctionData, erc20Abi, type Hex, keccak256, maxUint256, stringToHex, zeroAddress } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { checklistSchema, quoteSchema, type SafeGrant, safeGrantsSchema } from '@/app/_schemas'
+import { checklistSchema, hex32, quoteSchema, type SafeGrant, safeGrantsSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { signerOf } from '@/engine/adapters/vault/keys'
 import { serveApi } from '@/engine/cli/deploying/api.fixture'
@@ -21,6 +21,7 @@ import { seededKey } from '@/engine/runtime/testing/seed.fixture'
 import { depositSettings, manualCallsGraph, payListGraph, payListSettings } from '@/engine/workflow/compile/safe-calls.fixture'
 import { installation } from '../installation'
 import { root, serveTeam } from '../team/team.fixture'
+import { checkGrants } from './check-grants'
 import { readCommitteeState } from './read-committee'
 
 const CHAIN = 'eip155:31337'
@@ -143,6 +144,9 @@ test('anything wider than the workflow needs is a finding, which its file resolv
   await allow('deposit', zeroAddress, 1n, 0)
   await approve(safe.vault, maxUint256)
   expect(codesOf(await grantsOf(id))).toEqual(['safe_too_wide', 'safe_too_wide', 'safe_too_wide'])
+  const [wider] = await grantsOf(id)
+  expect([wider?.state, wider?.exposure[0]]).toEqual(['needs_review', expect.stringContaining('could take more')])
+  expect(await healthOf(id)).toMatchObject({ state: 'failing', problem: { cause: 'safe_allowance_differs' } })
   expect(await itemOf(id)).toMatchObject({ state: 'open' })
   await execute(id, 'setup')
   expect(await execute(id, 'approvals')).toEqual(['approve'])
@@ -158,6 +162,34 @@ test('anything wider than the workflow needs is a finding, which its file resolv
     expect.stringContaining(`${safe.vault} is a module`),
     expect.stringContaining(`${forwarder} is approved`),
   ])
+})
+
+test('an approval is found if its spender is one of the job’s tokens too', async () => {
+  await approve(safe.vault, maxUint256)
+  const calls = [
+    { action: 'approve', contract: safe.token, decimals: 6, to: safe.vault, allowance: '1' },
+    { action: 'transfer', contract: safe.vault, decimals: 6, allowance: '1' },
+  ]
+  expect(codesOf((await quote(payList({ calls }))).safeGrants ?? [])).toContain('safe_too_wide')
+})
+
+test('a check makes a limited number of reads, which concurrent callers share', async () => {
+  const { id } = await deploy('Shared', payList())
+  const reads = vi.spyOn(chainOf(), 'tryCall')
+  await checkGrants(hex32.parse(id))
+  const once = reads.mock.calls.length
+  await Promise.all([1, 2, 3].map(() => checkGrants(hex32.parse(id))))
+  expect(reads.mock.calls.length).toBeLessThan(4 * once)
+
+  const addressOf = (n: number) => `0x${String(n).padStart(40, '1')}`
+  const calls = Array.from({ length: 45 }, (_, n) => ({
+    ...{ action: 'approve', contract: addressOf(100 + n), decimals: 6, to: addressOf(200 + n), allowance: '1' },
+  }))
+  reads.mockClear()
+  const [grant] = (await quote(payList({ calls }))).safeGrants ?? []
+  expect([grant?.state, grant?.findings[0]?.message]).toEqual(['unknown', expect.stringContaining('too many')])
+  expect(reads).not.toHaveBeenCalled()
+  reads.mockRestore()
 })
 
 test('an upgrade names the order of steps, and its setup file takes away the assets and the jobs that it drops', async () => {

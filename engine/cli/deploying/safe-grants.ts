@@ -6,7 +6,7 @@ import { loadWholeCatalogue } from '../../host/start/load-catalogue'
 import { forwarderAddress } from '../../protocol/settle/addresses'
 import { EXPERIMENTAL_MODULE } from '../../protocol/settle/safe-grant/exposure'
 import { listAccounts } from '../../protocol/settle/safe-grant/jobs'
-import { grantsOnlyWhatIsNeeded } from '../../protocol/settle/safe-grant/verify-file'
+import { grantsOnlyWhatIsNeeded, revokesJob } from '../../protocol/settle/safe-grant/verify-file'
 import type { Client, ReplyOf } from '../../sdk/client'
 import { EXIT, UsageError } from '../command'
 import { connect, type REMOTE_OPTIONS } from '../remote'
@@ -19,7 +19,7 @@ import { type KEY_OPTIONS, readKey } from './read-key'
 type Values = { [Name in keyof typeof REMOTE_OPTIONS | keyof typeof KEY_OPTIONS | 'name' | 'out']?: string } & { json: boolean }
 type Grant = ReplyOf<'getSafeGrants'>['grants'][number]
 
-const STATES = { granted: 'granted', not_granted: 'NOT granted', left: 'no longer used', unknown: 'unknown' }
+const STATES = { granted: 'granted', needs_review: 'NEEDS review', not_granted: 'NOT granted', left: 'no longer used', unknown: 'unknown' }
 const commandFor = (id: string) => `phat deployments safe ${id} --out DIR`
 
 /** `phat deployments safe`: prints what Safes have granted, writes the files that change it, and returns the exit code. */
@@ -64,7 +64,11 @@ async function writeFiles(client: Client, id: `0x${string}`, grants: readonly Gr
   const accounts = listAccounts(bundle.content, await loadWholeCatalogue())
   const forwarder = forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment: id })
   const files = grants.flatMap((grant) => grant.files)
-  if (!files.every(({ name, text }) => /^[\w-]+\.json$/.test(name) && grantsOnlyWhatIsNeeded(text, accounts, forwarder)))
+  const isSound = ({ kind, name, text }: Grant['files'][number], { job }: Grant) =>
+    /^[\w-]+\.json$/.test(name) &&
+    name.startsWith(`${kind}-`) &&
+    (kind === 'revoke' ? revokesJob(text, job) : grantsOnlyWhatIsNeeded(text, kind === 'approvals' ? [] : accounts, forwarder))
+  if (!grants.every((grant) => grant.files.every((file) => isSound(file, grant))))
     throw new Fault(
       'safe_file_refused',
       'The installation returned a file that does not match the signed workflow, so nothing was written.',

@@ -4,7 +4,7 @@ import { Badge } from '@/app/_ui/display/badge'
 import { MonoId } from '@/app/_ui/display/mono'
 import { safeTexts as texts } from './texts'
 
-const TONES = { granted: 'ok', not_granted: 'warn', left: 'bad', unknown: 'warn' } as const
+const TONES = { granted: 'ok', needs_review: 'warn', not_granted: 'warn', left: 'bad', unknown: 'warn' } as const
 
 /** A grant’s state, its Safe and what that holds. */
 export function GrantFacts({ grant: { state, safe, job, chainName, forwarder, balances } }: { grant: SafeGrant }) {

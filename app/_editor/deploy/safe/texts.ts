@@ -9,7 +9,7 @@ export const safeTexts = {
   forwarder: 'Forwarder',
   balance: 'Balance',
   unknown: 'unknown',
-  states: { granted: 'Granted', not_granted: 'Not granted', left: 'Still granted', unknown: 'Unknown' },
+  states: { granted: 'Granted', needs_review: 'Needs review', not_granted: 'Not granted', left: 'Still granted', unknown: 'Unknown' },
   exposure: 'What a dishonest quorum could do',
   files: {
     setup: 'Download setup file',

@@ -9,7 +9,7 @@ import { importBatchFile } from './builder.fixture'
 import { describeExposure } from './exposure'
 import { listAccounts } from './jobs'
 import { allowTransaction, revokeTransaction, setupTransactions, zeroApprovalTransaction } from './transactions'
-import { grantsOnlyWhatIsNeeded } from './verify-file'
+import { grantsOnlyWhatIsNeeded, revokesJob } from './verify-file'
 
 const FORWARDER = `0x${'f0'.repeat(20)}` as const
 const STRANGER = `0x${'ee'.repeat(20)}` as const
@@ -74,6 +74,12 @@ test('a file is accepted only if it grants what the signed version needs, or tak
   expect(isAccepted([{ to: TOKEN, data: '0x12345678' }])).toBe(false)
 })
 
+test('a revoke file is accepted only if it revokes its job, and does nothing else', () => {
+  const revoke = revokeTransaction(deposit.job)
+  const files = [[revoke], [], [revokeTransaction(payList.job)], [revoke, ...setupTransactions(deposit, FORWARDER, UNTOUCHED)]]
+  expect(files.map((transactions) => revokesJob(fileOf(transactions), deposit.jobName))).toEqual([true, false, false, false])
+})
+
 test('the exposure names the allowance, its double, who gains, and what nothing caps', () => {
   const usdc = [{ asset: TOKEN, symbol: 'USDC', decimals: 6, balance: 0n }]
   expect(describeExposure(payList, true, usdc)).toEqual([
@@ -95,6 +101,8 @@ test.each([
   ['deposit(uint256 amount, address receiver)', 'any address'],
   ['deposit((uint256 amount, address receiver) order)', 'any address'],
   ['deposit(bytes data, uint256 amount)', 'any address'],
+  ['addFunds(uint256 id, uint96 amount)', 'any address'],
+  ['swap(uint256 amount, uint256 amountOutMin)', 'any address'],
 ])('an approval and coins for %s, with free arguments, benefit %s', (signature, payee) => {
   const calls = [
     { action: 'approve', contract: TOKEN, decimals: 6, to: VAULT, allowance: '1000' },
@@ -103,4 +111,17 @@ test.each([
   const account = accountOf(payListGraph('https://example.com/payouts', { safe: SAFE, job: 'free', forEach: true, idField: 'id', calls }))
   const spending = describeExposure(account, false).filter((sentence) => sentence.startsWith('It could spend'))
   expect(spending.map((sentence) => sentence.split('benefit of ')[1])).toEqual([`${payee}.`, `${payee}.`])
+})
+
+test.each([
+  [{ action: 'function', contract: VAULT, signature: 'deposit() payable', coins: '1' }, 'any address'],
+  [{ action: 'transfer', contract: TOKEN, decimals: 6, to: VAULT }, 'any address'],
+  [{ action: 'transfer', contract: TOKEN, decimals: 6, to: STRANGER }, STRANGER],
+])('beside a function that passes a contract’s funds on, %j benefits %s', (payment, payee) => {
+  const calls = [
+    { ...payment, allowance: '1' },
+    { action: 'function', contract: VAULT, signature: 'sweep(address receiver)' },
+  ]
+  const account = accountOf(payListGraph('https://example.com/payouts', { safe: SAFE, job: 'free', forEach: true, idField: 'id', calls }))
+  expect(describeExposure(account, false)[0]).toContain(`benefit of ${payee}.`)
 })

@@ -1,5 +1,5 @@
-import { type Address, encodeAbiParameters, getAbiItem, type Hex, keccak256 } from 'viem'
-import type { SettleAccount } from '../../../../bricks/kit'
+import { type Address, encodeAbiParameters, getAbiItem, type Hex, keccak256, zeroAddress } from 'viem'
+import type { PermittedCall, SettleAccount } from '../../../../bricks/kit'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { accountOf } from '../../../workflow/compile/accounts'
@@ -59,3 +59,10 @@ export const isSameApproval = (a: Approval, b: Approval): boolean => a.token ===
 export const targetsOf = ({ rules, calls }: SettleAccount): Address[] => [
   ...new Set(rules.filter((_, index) => calls[index]?.signature !== undefined).map(({ to }) => to)),
 ]
+
+/** Whether a call is a token’s `transfer` or `approve`, which the module meters. */
+export const isTokenCall = ({ asset }: PermittedCall): boolean => asset !== undefined && asset !== zeroAddress
+
+/** The contracts on which an account may call other functions than those two. */
+export const functionTargetsOf = ({ rules, calls }: SettleAccount): Address[] =>
+  calls.flatMap((call, index) => (call.signature === undefined || isTokenCall(call) ? [] : (rules[index]?.to ?? [])))

@@ -7,10 +7,11 @@ import { approvalsOf, isSameApproval, isSameSafe, rulesHashOf, type SafeJob, typ
 import { describeApprovals, findBypasses, findEmptyBalances, findOtherSigners, findWrongSettings } from './safe-findings'
 import { revokeTransaction, setupTransactions, zeroApprovalTransaction } from './transactions'
 
-/** A job with what its chain says. `facts` is null if any read failed. */
+/** A job with what its chain says. `facts` is null if any read failed, or if the check had no reads left for it. */
 export interface ReadJob extends SafeJob {
   chainName: string
   facts: JobFacts | null
+  isOverReadLimit?: true
 }
 
 /** The deployment whose jobs are reviewed. */
@@ -27,7 +28,7 @@ export interface ReviewContext {
 export interface GrantReview {
   account: StepAccount
   chainName: string
-  state: 'granted' | 'not_granted' | 'left' | 'unknown'
+  state: 'granted' | 'needs_review' | 'not_granted' | 'left' | 'unknown'
   findings: GrantFinding[]
   exposure: string[]
   balances: string[]
@@ -51,22 +52,29 @@ export function reviewGrants(jobs: readonly ReadJob[], context: ReviewContext): 
     const assets = facts?.assets ?? []
     return {
       ...{ account, chainName, state, findings },
-      exposure: isInUse ? describeExposure(account, context.isSimulated, assets) : [],
+      exposure: isInUse
+        ? [...(findings.some(widensGrant) ? [WIDER_GRANT] : []), ...describeExposure(account, context.isSimulated, assets)]
+        : [],
       balances: assets.flatMap(({ asset, balance }) => (balance === null ? [] : formatAsset(balance, { asset }, assets))),
       files: FILE_KINDS.flatMap((kind) => (all[kind]?.length ? toFile(kind, account, all[kind], context) : [])),
     }
   })
 }
 
-const judgeUnread = ({ account, chainName }: ReadJob): Judgement => ({
+const WIDER_GRANT = 'It could take more than this list says, until the warnings about what the Safe permits now are resolved.'
+
+/** Other rules than the version’s may permit anything, and stay usable by a quorum although the workflow’s calls fail. */
+const widensGrant = ({ code, key }: GrantFinding): boolean => code === 'safe_too_wide' || key === 'rules'
+
+const judgeUnread = ({ account, chainName, isOverReadLimit }: ReadJob): Judgement => ({
   state: 'unknown',
   transactions: {},
   findings: [
     {
       code: 'safe_unchecked',
       key: 'unknown',
-      message: `What the Safe ${account.safe} has granted to “${account.jobName}” is unknown, because ${chainName} could not be read.`,
-      remedy: 'Check the chain’s RPC nodes on the Chains page.',
+      message: `What the Safe ${account.safe} has granted to “${account.jobName}” is unknown, because ${isOverReadLimit ? 'the deployment has too many jobs, tokens and contracts to check' : `${chainName} could not be read`}.`,
+      remedy: isOverReadLimit ? 'Divide its calls among several new deployments.' : 'Check the chain’s RPC nodes on the Chains page.',
     },
   ],
 })
@@ -75,17 +83,18 @@ function judgeJobInUse(job: ReadJob, facts: JobFacts, onSafe: readonly ReadJob[]
   const { account } = job
   const { forwarder } = context
   const differences = compareGrant(account, forwarder, facts, facts.assets)
-  const state = differences.some(({ blocks }) => blocks) ? 'not_granted' : 'granted'
-  if (differences.some(({ code }) => code === 'safe_invalid')) return { state, findings: differences, transactions: {} }
+  const isBlocked = differences.some(({ blocks }) => blocks)
+  if (differences.some(({ code }) => code === 'safe_invalid')) return { state: 'not_granted', findings: differences, transactions: {} }
   const obstacles = [...findWrongSettings(account, facts), ...findOtherSigners(facts.committee)]
-  const approvals = facts.approvals.filter((approval) => state !== 'granted' || !isExpected(approval, onSafe))
+  const approvals = facts.approvals.filter((approval) => isBlocked || !isExpected(approval, onSafe))
+  const excesses = [...findBypasses(facts, forwarder), ...describeApprovals(approvals, facts)]
+  const state = isBlocked ? 'not_granted' : [...obstacles, ...differences, ...excesses].length > 0 ? 'needs_review' : 'granted'
   const findings = [
     ...obstacles,
     // A setup file would grant a wrong token or scale, or grant to the wrong signers.
     ...(obstacles.length > 0 ? differences.map(withoutFile) : differences),
     ...(context.isDraft ? listDraftFindings(job, facts) : []),
-    ...findBypasses(facts, forwarder),
-    ...describeApprovals(approvals, facts),
+    ...excesses,
     ...findEmptyBalances(account, facts),
   ]
   const dropped = onSafe.filter((other) => !other.isInUse && other.facts?.forwarder === forwarder)

@@ -1,4 +1,4 @@
-import { type Address, isAddress, isHex } from 'viem'
+import { type Address, isAddress, isHex, keccak256, stringToBytes } from 'viem'
 import * as z from 'zod'
 import type { SettleAccount } from '../../../../bricks/kit'
 import { type SafeTransaction, toBuilderTransaction } from './batch-file'
@@ -21,6 +21,12 @@ export function grantsOnlyWhatIsNeeded(text: string, accounts: readonly SettleAc
   return file.transactions.every((given) =>
     [...needed, ...narrowingLike(given)].some((known) => JSON.stringify(toBuilderTransaction(known)) === JSON.stringify(given)),
   )
+}
+
+/** Whether a file revokes the job of this name, and does nothing else. */
+export function revokesJob(text: string, jobName: string): boolean {
+  const expected = toBuilderTransaction(revokeTransaction(keccak256(stringToBytes(jobName))))
+  return JSON.stringify(fileSchema.safeParse(JSON.parse(text)).data?.transactions) === JSON.stringify([expected])
 }
 
 /** Builds the transactions that take a permission away, with the job, asset or spender that `given` names. */
