@@ -10,6 +10,7 @@ import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { isBlockedSkip } from '../../protocol/attest/tail-failures'
 import { isOperator } from '../../protocol/committee/committee'
 import type { NewRunEvent } from '../../protocol/record/events'
+import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
 import { digestsOf } from '../member/attest'
@@ -199,8 +200,10 @@ async function conclude(
     ...(remedy === undefined ? {} : { remedy }),
     ...(blockedFeeds && { blockedFeeds }),
   }
-  const faults = hasOwnInput(run) ? undefined : faultItemsOf(bundle, outcome)
-  const items = faults?.supersedes.length ? faults : {}
+  const hasFaultItems = !hasOwnInput(run) && bundle.content.settlements.some(({ account }) => account)
+  const items = hasFaultItems
+    ? faultItemsOf(bundle, deps.catalogue, outcome, await deps.store.openItemKeys(run.deploymentId, SAFE_ITEM_PREFIX))
+    : {}
   if (outcome.kind === 'fail') {
     await endRun(deps, run, 'failed', why, { ...change, ...items })
     return null
