@@ -15,6 +15,7 @@ import { handoverDigest } from '@/engine/protocol/attest/report-digest'
 import { importBatchFile } from '@/engine/protocol/settle/safe-grant/builder.fixture'
 import { encodeHandOver, encodeOpen } from '@/engine/protocol/settle/second-generation'
 import { signersHash } from '@/engine/protocol/settle/signers'
+import { untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { openSafe, type TestSafe } from '@/engine/runtime/testing/safe.fixture'
 import { secondGeneration, type TestOperator, testOperators } from '@/engine/runtime/testing/second-generation.fixture'
 import { seededKey } from '@/engine/runtime/testing/seed.fixture'
@@ -276,8 +277,9 @@ test('the setup file lets a run deposit, and none is offered for new operators w
     expect(kindsOf(grants)).toEqual(['revoke'])
   }
   await checkChangeover('founders')
-  expect((await phat('deployments', 'run', id)).code).toBe(0)
-  await expect.poll(() => team.clock.advance(500).then(() => safe.tokensOf(safe.vault)), { timeout: 60_000 }).toBe(5_000_000n)
+  const { runId } = JSON.parse((await phat('deployments', 'run', id, '--json')).out)
+  const { run } = await untilEnded(team.engine, runId, 90_000)
+  expect([run.status, await safe.tokensOf(safe.vault)], run.reason).toEqual(['settled', 5_000_000n])
   expect(codesOf(await grantsOf(id))).toEqual([])
   await checkChangeover('An earlier committee')
 })
