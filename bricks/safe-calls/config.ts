@@ -36,15 +36,11 @@ const callSchema = z.strictObject({
     .default({})
     .meta({ title: 'Decimals', widget: 'map', description: 'Per parameter: with 6, 1.5 is sent as 1500000.' }),
   coins: argument().meta({ title: 'Coins', widget: 'text' }),
-  allowance: z
-    .string()
-    .max(100)
-    .default('')
-    .meta({
-      title: 'Allowance',
-      widget: 'text',
-      description: 'The most to spend in one period. The chain enforces the sum for each asset.',
-    }),
+  allowance: z.string().max(100).default('').meta({
+    title: 'Allowance',
+    widget: 'text',
+    description: 'The most to spend in one period. The chain enforces the sum for each asset.',
+  }),
   gas: z.int().min(21_000).max(5_000_000).optional().meta({ title: 'Gas limit', widget: 'number', unit: 'gas' }),
 })
 
