@@ -191,6 +191,7 @@ describe('the compiler', () => {
   })
   it('warns of a payment without an id only if its reports can overlap', () => {
     expect(problemsOf(startedBy(['cron@1', { expression: '*/5 * * * *' }], { a: pay('one') }))).toEqual(['warning payment_may_repeat'])
+    expect(problemsOf(startedBy(['new-block@2', { chain: 'eip155:31337' }], { a: pay('one') }))).toEqual(['warning payment_may_repeat'])
     expect(problemsOf(startedBy(hourly, { a: pay('one') }))).toEqual([])
     expect(problemsOf(startedBy(['manual@1'], { a: pay('one') }))).toEqual([])
   })

@@ -45,15 +45,16 @@ function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], inval
   const before = nodesBefore(write, nodes)
   if (before.some(({ brick }) => brick.state?.preventsRepeats || brick.state?.writesOnce)) return []
   const issue = { code: 'payment_may_repeat', node: write.node.id }
-  const read = before.find(({ node, brick, config }) => !invalid.has(node.id) && brick.permissions?.(config).chainsRead?.length)
+  // New block reads a chain too, but nothing that a payment changes.
+  const sources = isScheduled ? before : before.filter((one) => one !== trigger)
+  const read = sources.find(({ node, brick, config }) => !invalid.has(node.id) && brick.permissions?.(config).chainsRead?.length)
   if (read) {
     const message = `This payment depends on what ${read.node.id} reads, and has no id. A run that does not see the previous payment yet would pay again. Put Perform once before it, or wire an id.`
     const fix = performOnceFix(write, read, nodes)
     return [{ severity: 'error', ...issue, message, ...(fix && { fix }) }]
   }
-  if (!isScheduled || shortestRunIntervalMs(trigger.brick, trigger.config, OVERLAP_MS) !== undefined) return []
-  const message =
-    'This payment has no id, and runs are less than an hour apart. While the Safe lacks its grant or funds, the payments pile up, and anyone can deliver all of them later. Wire an id, or run less often.'
+  if (isScheduled && shortestRunIntervalMs(trigger.brick, trigger.config, OVERLAP_MS) !== undefined) return []
+  const message = `This payment has no id, and runs ${isScheduled ? 'are' : 'may be'} less than an hour apart. While the Safe lacks its grant or funds, the payments pile up, and anyone can deliver all of them later. Wire an id, or run less often.`
   return [{ severity: 'warning', ...issue, message }]
 }
 
