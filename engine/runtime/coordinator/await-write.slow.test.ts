@@ -189,7 +189,7 @@ test('a PUT does not replace that of a newer run, and opens an item instead', as
   expect(await itemsOf(older)).toMatchObject([{ reason: expect.stringContaining('writes newer data') }])
 })
 
-test('an engine that is killed after each of its writes still announces the result', async () => {
+test('an engine that is killed after each of its writes still announces the result, and stores it once', async () => {
   const run = await order()
   await step()
   await step()
@@ -199,6 +199,7 @@ test('an engine that is killed after each of its writes still announces the resu
   await finish()
   expect(kills).toBeGreaterThan(1)
   expect([...new Set(received), await statusOf(run)]).toEqual([`/paid ${await hashOf(run)}`, 'settled'])
+  expect((await engine.store.events(run, 0)).filter(({ type }) => type === 'write.decided')).toHaveLength(1)
 })
 
 test('a result that stays unknown and a message that is given up become open items, which Send again closes', async () => {
