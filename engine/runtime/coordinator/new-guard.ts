@@ -7,7 +7,7 @@ import { advanceRun } from '../runs/advance'
 import { deliveryOf, stateReservedFault } from '../runs/delivered'
 import { isPrepared, type LoadedRun, type LoadedVersion, loadRun, type PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { failureOf, loadSlotResults } from '../runs/slot-results'
+import { failureOf, loadSlotResults } from '../runs/results/slot-results'
 import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
 

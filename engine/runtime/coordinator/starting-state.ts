@@ -11,7 +11,7 @@ import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered
 import { isPrepared, type LoadedRun, type LoadedVersion, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { hasWrite, policyOfRun, policyOfVersion } from '../runs/policy'
-import { failureOf, loadSlotResults } from '../runs/slot-results'
+import { failureOf, loadSlotResults } from '../runs/results/slot-results'
 import { loadStateUse, locateState, type StateLocation, statesOf, writerOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { completeStateProof, hasQuorum } from './adopt-delivery'

@@ -8,7 +8,7 @@ import { type EndReason, endUndelivered, joinSentences } from '../runs/finish'
 import type { AttestedRun } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
-import { loadSlotResults } from '../runs/slot-results'
+import { loadSlotResults } from '../runs/results/slot-results'
 import { attemptDueEffects, giveUp } from './effect'
 
 const NOT_SETTLED = 'Nothing was written on chain.'

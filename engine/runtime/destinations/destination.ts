@@ -6,7 +6,7 @@ import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { RuntimeDeps } from '../deps'
 import type { LoadedRun, PreparedRun } from '../runs/load'
-import type { SlotResult } from '../runs/slot-results'
+import type { SlotResult } from '../runs/results/slot-results'
 import type { ChainWatchers } from '../tx-monitor/watch-chains'
 
 /** What a run’s targets on one chain depend on besides the terms. */

@@ -2,7 +2,7 @@ import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
 import { findDeliveryHash, isDeliveredBy, type RunRef } from '../runs/evm-delivery'
 import type { PreparedRun } from '../runs/load'
-import type { SlotResult } from '../runs/slot-results'
+import type { SlotResult } from '../runs/results/slot-results'
 import { findLostRetry } from './lost-deliveries'
 import { isRetryDelivered, lostRetryExpiryMs } from './written-before-restore'
 

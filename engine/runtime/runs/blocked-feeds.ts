@@ -1,6 +1,6 @@
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { type SlotResult, writeResultsOf } from './slot-results'
+import { type SlotResult, writeResultsOf } from './results/slot-results'
 
 /**
  * Adds the feeds that rejected their value to those that a run’s tail has blocked. Returns undefined unless these are the run’s only

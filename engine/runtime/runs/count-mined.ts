@@ -6,7 +6,7 @@ import { judgeEffects } from './effects-verdict'
 import { joinSentences, settledReason } from './finish'
 import { isPrepared, loadRun } from './load'
 import { outcomeOf } from './outcome'
-import { loadSlotResults, type SlotResult } from './slot-results'
+import { loadSlotResults, type SlotResult } from './results/slot-results'
 
 /**
  * Counts a run in its deployment’s failure streaks once all of its reports are mined and delivered, because its end may be many minutes

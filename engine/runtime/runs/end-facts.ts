@@ -15,9 +15,9 @@ import { originOfCall } from './call-origin'
 import { loadVersion, type PreparedRun } from './load'
 import type { EndFacts, SignedFacts } from './open-items'
 import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
+import { dependsOnWrite } from './results/write-results'
 import { faultItemsOf } from './safe/fault-items'
 import { loadStateUse } from './state'
-import { dependsOnWrite } from './write-results'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
 

@@ -18,11 +18,11 @@ import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { hasOwnInput, openItemsOf } from './open-items'
 import { cacheSizeOf, outcomeOf } from './outcome'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
+import { failureOf, isComplete, loadSlotResults, type SlotResult, writeResultsOf } from './results/slot-results'
+import { isWriteRow } from './results/write-results'
 import { loadReviewedSlots, wakeForReview } from './safe/review-batches'
-import { failureOf, isComplete, loadSlotResults, type SlotResult, writeResultsOf } from './slot-results'
 import { loadStateUse, statesOf, withoutLateState } from './state'
 import { whyExpired } from './why-expired'
-import { isWriteRow } from './write-results'
 
 /** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
 export interface EndReason {

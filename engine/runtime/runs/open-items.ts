@@ -14,8 +14,8 @@ import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { itemKeysOf } from '../../protocol/settle/safe-batch/item-keys'
 import type { RuntimeDeps } from '../deps'
 import { ruleOf, writePoliciesOf } from './policy'
+import { failureOf, isComplete, type SlotResult, writeResultsOf } from './results/slot-results'
 import type { FaultItems } from './safe/fault-items'
-import { failureOf, isComplete, type SlotResult, writeResultsOf } from './slot-results'
 
 type Items = Pick<RunChange, 'openItems' | 'itemScope' | 'supersedes' | 'itemsSentMs'>
 type Effect = Pick<EffectChange, 'status' | 'detail' | 'remedy'> & { dependsOnWrite?: boolean }

@@ -6,7 +6,7 @@ import { isPrepared, loadRun, type PreparedRun } from './load'
 import { outcomeOf } from './outcome'
 import { policyOfRun } from './policy'
 import { decideRelease } from './release'
-import { loadSlotResults } from './slot-results'
+import { loadSlotResults } from './results/slot-results'
 import { statesOf, withoutLateState } from './state'
 
 /** How often a run looks in the database whether its transactions are mined. */

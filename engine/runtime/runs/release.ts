@@ -3,7 +3,7 @@
 import type { SlotReport } from '../../protocol/attest/attestation'
 import type { DeliveryPolicy } from '../../protocol/delivery/policy'
 import { hasWrite, ruleOf, writePoliciesOf } from './policy'
-import type { SlotResult } from './slot-results'
+import type { SlotResult } from './results/slot-results'
 
 /**
  * Whether a run is released together with its signatures. A stateless run blocks no run of its own version, but its calls must hold back a

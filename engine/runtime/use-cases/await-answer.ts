@@ -5,7 +5,7 @@ import { type WriteProgress, writeProgressOf } from '../../protocol/record/write
 import { findBrick } from '../../workflow/compile/resolve'
 import { isPrepared, type LoadedRun, withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { loadResultBefore, stepsAfter } from '../runs/write-results'
+import { loadResultBefore, stepsAfter } from '../runs/results/write-results'
 import type { CaseDeps } from './deps'
 import { type RunEventListener, streamEvents } from './stream-events'
 

@@ -3,7 +3,7 @@ import type { WriteResult } from '../../../protocol/attest/write-result'
 import type { BatchReview } from '../../../protocol/record/batch-review'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { chainOf, type RuntimeDeps } from '../../deps'
-import type { SlotResult } from '../slot-results'
+import type { SlotResult } from '../results/slot-results'
 import { readItems } from './read-module'
 import { statusByOthers } from './review-batches'
 

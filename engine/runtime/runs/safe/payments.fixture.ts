@@ -10,7 +10,7 @@ import { setupTransactions } from '../../../protocol/settle/safe-grant/transacti
 import { accountOf } from '../../../workflow/compile/accounts'
 import { payListGraph, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
 import type { Graph } from '../../../workflow/graph/graph'
-import { decideWrite } from '../../coordinator/decide-write'
+import { decideWrite } from '../../coordinator/after-write/decide-write'
 import { CHAIN, openQueue } from '../../coordinator/queue.fixture'
 import { MINUTE_MS, OPERATORS, openQueueSuite } from '../../coordinator/queue-suite.fixture'
 import { chainOf } from '../../deps'

@@ -8,7 +8,7 @@ import { chainOf, type RuntimeDeps } from '../../deps'
 import { advanceRun } from '../advance'
 import type { PreparedRun } from '../load'
 import { policyOfRun, ruleOf } from '../policy'
-import { loadSlotResults, pollIntervalMs, type SlotResult } from '../slot-results'
+import { loadSlotResults, pollIntervalMs, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
 import { type ItemReading, readItems } from './read-module'
 

@@ -1,11 +1,11 @@
 import type { Hex } from 'viem'
-import { type AfterWrite, evaluateAfterWrite, outputsOfResult } from '../../protocol/attest/after-write'
-import type { DecidedWrite, WriteResult } from '../../protocol/attest/write-result'
-import { foldWriteResults } from '../../protocol/record/fold-write-results'
-import type { Bundle } from '../../workflow/bundle/bundle'
-import type { RuntimeDeps } from '../deps'
-import type { PreparedRun } from './load'
-import { agreementOf, outcomeOf } from './outcome'
+import { type AfterWrite, evaluateAfterWrite, outputsOfResult } from '../../../protocol/attest/after-write'
+import type { DecidedWrite, WriteResult } from '../../../protocol/attest/write-result'
+import { foldWriteResults } from '../../../protocol/record/fold-write-results'
+import type { Bundle } from '../../../workflow/bundle/bundle'
+import type { RuntimeDeps } from '../../deps'
+import type { PreparedRun } from '../load'
+import { agreementOf, outcomeOf } from '../outcome'
 
 /** Whether an effect row stands for the awaited result of a write, instead of a message or upload. */
 export const isWriteRow = ({ content }: Pick<Bundle, 'content'>, { step }: { step: string }): boolean =>

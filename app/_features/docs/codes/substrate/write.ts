@@ -1,4 +1,4 @@
-import type { CodeGroup } from './entry'
+import type { CodeGroup } from '../entry'
 
 /** Errors in writing to a Substrate chain. */
 export const substrateWriteCodes: CodeGroup = {

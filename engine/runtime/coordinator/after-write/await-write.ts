@@ -2,17 +2,17 @@
 // status, until one transaction replaces it with the write’s result and the rows of the effects that this makes due.
 
 import { zeroAddress } from 'viem'
-import { Fault, type FaultData } from '../../../bricks/kit'
-import type { EffectChange, RunStatus } from '../../interfaces'
-import { describeWriteResult, type WriteResult } from '../../protocol/attest/write-result'
-import type { NewRunEvent } from '../../protocol/record/events'
-import type { RuntimeDeps } from '../deps'
-import { advanceRun } from '../runs/advance'
-import type { AttestedRun } from '../runs/load'
-import { itemsOfEffect } from '../runs/open-items'
-import { outcomeOf } from '../runs/outcome'
-import { loadSlotResults } from '../runs/slot-results'
-import { stepsAfter } from '../runs/write-results'
+import { Fault, type FaultData } from '../../../../bricks/kit'
+import type { EffectChange, RunStatus } from '../../../interfaces'
+import { describeWriteResult, type WriteResult } from '../../../protocol/attest/write-result'
+import type { NewRunEvent } from '../../../protocol/record/events'
+import type { RuntimeDeps } from '../../deps'
+import { advanceRun } from '../../runs/advance'
+import type { AttestedRun } from '../../runs/load'
+import { itemsOfEffect } from '../../runs/open-items'
+import { outcomeOf } from '../../runs/outcome'
+import { loadSlotResults } from '../../runs/results/slot-results'
+import { stepsAfter } from '../../runs/results/write-results'
 import { decideWrite } from './decide-write'
 
 /** A write that has no result this long after its expiry becomes an open item. */

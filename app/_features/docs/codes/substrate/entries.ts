@@ -1,4 +1,4 @@
-import type { CodeGroup } from './entry'
+import type { CodeGroup } from '../entry'
 
 /** Errors of the bricks whose ports come from a Substrate runtime’s metadata. */
 export const substrateEntryCodes: CodeGroup = {

@@ -1,13 +1,13 @@
-import type { SettlementRecord } from '../../interfaces'
-import type { SlotReport } from '../../protocol/attest/attestation'
-import { writesOf } from '../../protocol/attest/group-writes'
-import type { BatchReview } from '../../protocol/record/batch-review'
-import type { RunEventData } from '../../protocol/record/events'
-import { type FailedDelivery, foldFailedDeliveries } from '../../protocol/record/failed-deliveries'
-import { foldBatchReviews, foldSkippedReports } from '../../protocol/record/fold-settlements'
-import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
-import { batchOf } from '../../protocol/settle/safe-batch/batch'
-import type { RuntimeDeps } from '../deps'
+import type { SettlementRecord } from '../../../interfaces'
+import type { SlotReport } from '../../../protocol/attest/attestation'
+import { writesOf } from '../../../protocol/attest/group-writes'
+import type { BatchReview } from '../../../protocol/record/batch-review'
+import type { RunEventData } from '../../../protocol/record/events'
+import { type FailedDelivery, foldFailedDeliveries } from '../../../protocol/record/failed-deliveries'
+import { foldBatchReviews, foldSkippedReports } from '../../../protocol/record/fold-settlements'
+import type { UnwrittenFeed } from '../../../protocol/record/unwritten-feed'
+import { batchOf } from '../../../protocol/settle/safe-batch/batch'
+import type { RuntimeDeps } from '../../deps'
 
 /**
  * How far one report of a run has come. `unsent`: it needs a transaction. `pending`: its transaction is not final. `failed`: its receiver
