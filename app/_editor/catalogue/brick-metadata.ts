@@ -1,4 +1,4 @@
-import { type Brick, type BrickKind, type InputPort, type OutputTypes, omittedExamples } from '@/bricks/kit'
+import { type Brick, type BrickKind, type InputPort, type OutputTypes, omittedExamples, outputTypes } from '@/bricks/kit'
 import type { GraphNode } from '@/engine/core'
 
 /** A brick’s palette entry and default ports. It is plain data that comes with the page, so the palette needs no brick definitions. */
@@ -24,7 +24,7 @@ export function brickMetadataOf(brick: Brick): BrickMetadata {
   const { id, version, kind, title, summary, keywords, icon, config, inputs, outputs } = brick
   const examples = exampleValues(brick, {})
   const { success, data } = config.safeParse({})
-  const outputPorts = typeof outputs === 'function' ? (success ? attempt(() => outputs({ config: data, inputs: {} })) : undefined) : outputs
+  const outputPorts = success || typeof outputs !== 'function' ? attempt(() => outputTypes(brick, data, {})) : undefined
   return {
     ...{ id, version, kind, title, summary, icon },
     ...(keywords === undefined ? {} : { keywords }),

@@ -9,7 +9,7 @@ export const runCodes: CodeGroup = {
     agreement_shortfall: {
       title: 'Consensus not reached',
       cause:
-        'A run needs a minimum number of workers (the quorum) whose values match by the Agree brick’s rule. Too few workers got such values before the deadline. If many workers failed in the same way, the run’s error message names the brick and its error.',
+        'A run needs a minimum number of workers (the quorum) whose values match by the Agree brick’s rule, such as its tolerance. Too few workers got such values before the deadline. If many workers failed in the same way, the run’s error message names the brick and its error.',
       remedy:
         'If a brick failed, follow the solution for its error. If the values differ, the run’s page shows by how much. The error says what to change in the Agree brick that you use. You can also wait for the next run, add sources, or use a larger committee.',
     },
