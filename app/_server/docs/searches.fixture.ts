@@ -48,7 +48,7 @@ export const searches: Readonly<Record<string, readonly string[]>> = {
   'export workflow json': ['editor#share-export-and-import'],
   'webhook trigger': ['bricks/webhook', 'api#webhooks'],
   'key rotation': ['trust#keys', 'chains#relayer-key-and-remote-signer'],
-  'reverse proxy tls': ['proxy'],
+  'reverse proxy tls': ['install#reverse-proxy'],
   'feed not updating': ['troubleshooting#the-feed-is-stale-or-not-updating'],
   'if else branch': ['bricks/condition', 'bricks/switch'],
 }

@@ -1,6 +1,6 @@
 /** The pages of the manual in reading order. Each is a file in `docs/`, whose first heading must equal its title. */
 export const manualPages = [
-  { id: 'install', group: 'start', title: 'Installation', icon: 'box', text: 'Install with npm, Docker or systemd.' },
+  { id: 'install', group: 'start', title: 'Installation', icon: 'box', text: 'Install with npm, Docker or systemd, and add HTTPS.' },
   { id: 'getting-started', group: 'start', title: 'Getting started', icon: 'hand', text: 'Build, test and deploy your first workflow.' },
   { id: 'troubleshooting', group: 'start', title: 'Troubleshooting', icon: 'filter', text: 'Common problems and their solutions.' },
 
@@ -38,10 +38,10 @@ export const manualPages = [
     icon: 'activity',
     text: 'Open items, alerts, pausing and status pages.',
   },
+  { id: 'approvers', group: 'guides', title: 'Approvers', icon: 'signature', text: 'Require several signatures to change a deployment.' },
 
   { id: 'chains', group: 'operate', title: 'Chains', icon: 'link', text: 'Supported chains, RPC nodes, fees and the relayer.' },
   { id: 'team', group: 'operate', title: 'Team', icon: 'shield-check', text: 'Accounts, roles, API tokens and the audit log.' },
-  { id: 'proxy', group: 'operate', title: 'Reverse proxy', icon: 'globe', text: 'HTTPS with nginx, Caddy or Traefik, and base paths.' },
   {
     id: 'monitoring',
     group: 'operate',
@@ -50,9 +50,8 @@ export const manualPages = [
     text: 'Probes, Prometheus metrics, logs and data retention.',
   },
   { id: 'backup', group: 'operate', title: 'Backup', icon: 'database', text: 'Back up to one encrypted file, and restore it.' },
-  { id: 'upgrading', group: 'operate', title: 'Upgrading', icon: 'history', text: 'Upgrade steps, rollback and release notes.' },
-  { id: 'scaling', group: 'operate', title: 'Scaling', icon: 'split', text: 'Add threads and engines, fail over, and use Temporal.' },
-  { id: 'kubernetes', group: 'operate', title: 'Kubernetes', icon: 'box', text: 'The Helm chart, autoscaling and upgrades.' },
+  { id: 'upgrading', group: 'operate', title: 'Upgrading', icon: 'history', text: 'What to do for each version, and how to roll back.' },
+  { id: 'scaling', group: 'operate', title: 'Scaling', icon: 'split', text: 'More engines, failover, Kubernetes and Temporal.' },
   { id: 'nodes', group: 'operate', title: 'Run a node', icon: 'radio', text: 'Become an operator, or choose and replace operators.' },
 
   { id: 'concepts', group: 'concepts', title: 'Concepts', icon: 'layers', text: 'A glossary of the product’s terms.' },
@@ -83,11 +82,18 @@ export const manualPages = [
   },
   { id: 'limits', group: 'reference', title: 'Limits', icon: 'ruler', text: 'Maximum sizes, rates and durations.' },
   {
+    id: 'known-limitations',
+    group: 'reference',
+    title: 'Known limitations',
+    icon: 'list',
+    text: 'What can go wrong, and how to work around it.',
+  },
+  {
     id: 'figures',
     group: 'reference',
     title: 'Benchmarks and test coverage',
     icon: 'sigma',
-    text: 'Gas costs, throughput, and what has been tested.',
+    text: 'Delays, gas costs, throughput, and what has been tested.',
   },
 ] as const
 
