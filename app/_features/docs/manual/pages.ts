@@ -38,7 +38,7 @@ export const manualPages = [
     icon: 'activity',
     text: 'Open items, alerts, pausing and status pages.',
   },
-  { id: 'approvers', group: 'guides', title: 'Approvers', icon: 'signature', text: 'Require several signatures to change a deployment.' },
+  { id: 'approvers', group: 'guides', title: 'Approvers', icon: 'signature', text: 'Require several keys to change a deployment.' },
 
   { id: 'chains', group: 'operate', title: 'Chains', icon: 'link', text: 'Supported chains, RPC nodes, fees and the relayer.' },
   { id: 'team', group: 'operate', title: 'Team', icon: 'shield-check', text: 'Accounts, roles, API tokens and the audit log.' },
@@ -86,7 +86,7 @@ export const manualPages = [
     group: 'reference',
     title: 'Known limitations',
     icon: 'list',
-    text: 'What can go wrong, and how to work around it.',
+    text: 'Known faults and gaps, each with a workaround.',
   },
   {
     id: 'figures',
