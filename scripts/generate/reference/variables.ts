@@ -7,7 +7,7 @@ import { DEFAULT_NETWORK_BLOCK_MS } from '@/engine/runtime/simulator/pace'
 export const variableTables: Record<string, Record<string, [description: string, byDefault?: string]>> = {
   'Host, port and access token': {
     PORT: ['The web app’s port. 0 picks a free port.', '3000'],
-    BASE_PATH: ['The [path prefix](proxy.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
+    BASE_PATH: ['The [path prefix](install.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
     HOST: ['The address on which the web app listens. Any address other than loopback requires `PHAT_ACCESS_TOKEN`.', '127.0.0.1'],
     PHAT_MONITOR_URL: [
       'The ping URL of an [outside monitor](monitoring.md#outside-monitor). Set the variable for every engine.',
