@@ -13,6 +13,7 @@ import type {
   SubstrateChain,
   Workers,
 } from '../interfaces'
+import type { VerifyQuote } from '../protocol/enclave/check-enclave'
 import type { BlockTag, LaggingNode } from '../protocol/health/nodes-behind'
 import type { Catalogue } from '../workflow/compile/resolve'
 
@@ -56,6 +57,8 @@ export interface RuntimeDeps {
   /** The keys that sign a deployment’s first signer set. */
   registrars: readonly Signer[]
   recover: RecoverSigner
+  /** Loads the verifier of enclaves’ quotes, which only terms with an enclave policy need. */
+  loadQuoteVerifier(): Promise<VerifyQuote>
   catalogue: Catalogue
   roster: { seed: string; size: number }
   /** The periods whose data was lost by restoring the database from a backup, oldest first. */

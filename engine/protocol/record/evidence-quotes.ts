@@ -15,6 +15,17 @@ export function policyIn({ deployment: { signedAct } }: Evidence): EnclavePolicy
 
 export const enclavesIn = (evidence: Evidence): EvidenceEnclave[] | undefined => ('enclaves' in evidence ? evidence.enclaves : undefined)
 
+/** Checks that a node’s stored quote meets a policy. @throws {Fault} `enclave_missing`, `enclave_collateral`, and those of `checkEnclave`. */
+export function checkStoredQuote({ operator, claim, collateral }: EvidenceEnclave, policy: EnclavePolicy, verifyQuote: VerifyQuote) {
+  if (!claim) throw new Fault('enclave_missing', 'The installation had no quote of this node.', { remedy: 'Ask its operator why.' })
+  if (!collateral)
+    throw new Fault('enclave_collateral', 'The installation had not been able to fetch Intel’s collateral for this quote yet.', {
+      remedy: 'Download the evidence again later. If that does not help, its admin finds the reason in the engine’s log.',
+    })
+  const verified = verifyQuote(claim.quote, collateral, 'issued')
+  return { verified, program: checkEnclave(verified, operator, claim, policy) }
+}
+
 type QuotedRun = Pick<Evidence, 'committee' | 'observations' | 'agreement' | 'attestations'> & { enclaves?: readonly EvidenceEnclave[] }
 
 /**
@@ -30,13 +41,7 @@ export function judgeQuotes(run: QuotedRun, policy: EnclavePolicy, verifyQuote: 
   let outdated = 0
   for (const { operator, claim, collateral } of enclaves)
     try {
-      if (!claim) throw new Fault('enclave_missing', 'The installation had no quote of this node.', { remedy: 'Ask its operator why.' })
-      if (!collateral)
-        throw new Fault('enclave_collateral', 'The installation had not been able to fetch Intel’s collateral for this quote yet.', {
-          remedy: 'Download the evidence again later. If that does not help, its admin finds the reason in the engine’s log.',
-        })
-      const verified = verifyQuote(claim.quote, collateral, 'issued')
-      const program = checkEnclave(verified, operator, claim, policy)
+      const { verified, program } = checkStoredQuote({ operator, claim, collateral }, policy, verifyQuote)
       const finding = `Program ${program}, in a TDX machine that Intel rated ${describeRating(verified)}, reported the key of`
       const name = operatorsIn(run)?.find(({ address }) => address === operator)?.name ?? operator
       namesByFinding.set(finding, [...(namesByFinding.get(finding) ?? []), name])

@@ -9,6 +9,7 @@ import { createStore } from '../../adapters/prisma/store'
 import { openVault, recoverSigner } from '../../adapters/vault'
 import { signerOf } from '../../adapters/vault/keys'
 import { loadBricksOf } from '../../host/start/load-catalogue'
+import { loadQuoteVerifier } from '../../host/start/load-verifier'
 import { openSubstrateChains } from '../../host/start/open-chains'
 import type { Http, Journal, Nodes, RecoveryJournal, Workers } from '../../interfaces'
 import { chainOfUrl } from '../../protocol/observe/chain-reads'
@@ -106,6 +107,7 @@ export async function openCoordinator(
     substrateRelayer: signerOf(vault.relayerKey()),
     roster: { seed: vault.rosterSeed, size: vault.rosterSize },
     timeouts: defaultTimeouts,
+    loadQuoteVerifier,
     sent: new Map(),
     kick: () => {},
     log: () => {},
