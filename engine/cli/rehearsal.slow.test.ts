@@ -77,6 +77,7 @@ beforeEach(() => {
 
 test('a deployment without runs has nothing to compare', async () => {
   expect((await deploy(stricter, '--dry-run')).text).toContain('Rehearsal: The deployment has no finished runs yet')
+  expect((await deploy(stricter, '--dry-run', '--strict')).code).toBe(3)
 })
 
 test('an upgrade that changes 3 of 10 runs names exactly those, and requests nothing', async () => {
@@ -106,6 +107,17 @@ test('an upgrade that changes 3 of 10 runs names exactly those, and requests not
   expect(source.asked).toHaveLength(requests)
 })
 
+test('--strict passes only if no run differs and the rehearsal covers the whole upgrade', async () => {
+  const strict = (next: Graph, ...args: string[]) => deploy(next, '--dry-run', '--strict', ...args)
+  expect(await strict(graph)).toMatchObject({ code: 0, text: expect.stringContaining('No changes') })
+  expect(await strict(configure(graph, 'guard', { percent: '1.1' }))).toMatchObject({ code: 0, text: expect.stringContaining('the same') })
+  expect(await strict(stricter)).toMatchObject({ code: 1, text: expect.stringContaining('--strict. 3 of the last 10 runs') })
+  const moved = configure(graph, 'fetcha', { url: `${installation.source.origin}/new` })
+  expect(await strict(moved)).toMatchObject({ code: 3, text: expect.stringContaining('--strict. Cannot tell') })
+  expect(await strict(graph, '--validity', '5')).toMatchObject({ code: 3, text: expect.stringContaining('has a caveat: The validity') })
+  expect(await deploy(stricter, '--strict')).toMatchObject({ code: 2, text: expect.stringContaining('--strict needs --dry-run') })
+})
+
 test('pruned and oversized recordings cannot be told', async () => {
   const db = database()
   await db.run.update({ where: { id: runs[0] ?? '' }, data: { clearedMs: 1 } })
@@ -130,4 +142,5 @@ test.each([
   const { code, text } = await deploy(stricter, '--dry-run')
   expect([code, text]).toEqual([0, expect.stringMatching(/The rehearsal failed[\s\S]*Dry run: nothing was signed/)])
   expect((await deploy(stricter, '--dry-run', '--json')).rehearsal).toMatchObject({ ok: false, message: expect.stringContaining(message) })
+  expect((await deploy(stricter, '--dry-run', '--strict')).code).toBe(3)
 })

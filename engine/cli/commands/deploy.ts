@@ -17,7 +17,7 @@ import { loadWorkflow, setParameters } from '../deploying/load-workflow'
 import { readId, readOwner, readTermsOverrides, TERMS_OPTIONS } from '../deploying/options'
 import { printOutcome, printPlan } from '../deploying/print-outcome'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
-import { printRehearsal, rehearsePlan } from '../deploying/rehearse-plan'
+import { printRehearsal, rehearsePlan, strictExitCode } from '../deploying/rehearse-plan'
 import { printSafeFindings } from '../deploying/safe-grants'
 import { readSealRequest } from '../deploying/seal-secrets'
 import { readRename } from '../deploying/state-options'
@@ -42,6 +42,7 @@ const OPTIONS = {
   'discard-state': { type: 'boolean', default: false },
   'require-confirmed': { type: 'boolean', default: false },
   'dry-run': { type: 'boolean', default: false },
+  strict: { type: 'boolean', default: false },
   owner: { type: 'string' },
   json: { type: 'boolean', default: false },
 } as const
@@ -60,6 +61,8 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --key-type TYPE                sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE           the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --dry-run                      print the changes, rehearse an upgrade over the last 100 runs, and change nothing
+  --strict                       with --dry-run: exit with 1 if a rehearsed run differs
+                                 Otherwise exit with 3 if the rehearsal fails, has no runs, cannot tell for a run, or has a caveat
   --owner ADDRESS                the owner’s address; a dry run can use it instead of --key-file
   --json                         print {ok, action, dryRun, name, owner, bundleId, deployment, timing, changes, warnings, diagnostics}
   --set NAME=VALUE               set a parameter of the workflow or of a shipped template; repeatable
@@ -121,6 +124,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')
     if (values.owner !== undefined && (!isDryRun || values['key-file'] !== undefined))
       throw new UsageError('--owner replaces --key-file, and only with --dry-run.')
+    if (values.strict && !isDryRun) throw new UsageError('--strict needs --dry-run, because only a dry run rehearses an upgrade.')
     if (values.name !== undefined && !/^.{1,120}$/.test(values.name.trim())) throw new UsageError('--name takes 1 to 120 characters.')
     const remote = connect(values)
     // The key is read first. If the key file and the workflow file were swapped, this fails before the workflow parser can quote the key in
@@ -164,6 +168,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
     if (result.deployment?.usesSafe && !result.proposal && !(isDryRun && result.plan.act))
       await printSafeFindings(remote.client, result.deployment, json ? [] : result.plan.warnings)
+    if (values.strict && rehearsal) return strictExitCode(rehearsal)
     return result.proposal ? EXIT.proposed : EXIT.ok
   },
 }

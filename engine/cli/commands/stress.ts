@@ -21,7 +21,7 @@ import { readPast, readRecording } from './dry-run'
 
 /** `phat stress`: corrupts the replies of a dry run, and reports which corruptions reach the chain. */
 export const command: Command = {
-  help: `phat stress FILE [--http-replay FILE] [--past newest|HASH] [--no-pins] [--json]
+  help: `phat stress FILE [--http-replay FILE] [--past newest|HASH] [--no-pins] [--strict] [--json]
 
 Runs the workflow in FILE once. It then repeats that run many times, each time with one source’s response corrupted. It also tries these cases while another source is down.
 The corruptions are: field missing,
@@ -33,6 +33,7 @@ Only the first run uses the network. Nothing is written, and no message is sent.
 --http-replay  take the first run’s responses from recorded exchanges, as in “phat dry-run”
 --past         start a chain trigger with a real event instead of a sample, as in “phat dry-run”
 --no-pins      ignore the trigger’s pinned outputs. Pinned outputs of other bricks are always ignored
+--strict       also exit with 3 if the test is incomplete, for example because a source did not respond
 --json         print {verdict, summary, incomplete, tried, same, refused, reached: [{source, corruption, value, …}], …}
 PHAT_SECRET_NAME in the environment is the value of {secret:NAME}.
 Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow does not compile. 3: the test has no result. Either the first run failed, wrote nothing or read no field, or the date in a response cannot be read.`,
@@ -40,7 +41,13 @@ Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow 
     const { values, positionals } = parseArgs({
       args,
       allowPositionals: true,
-      options: { 'http-replay': { type: 'string' }, past: { type: 'string' }, 'no-pins': { type: 'boolean' }, json: { type: 'boolean' } },
+      options: {
+        'http-replay': { type: 'string' },
+        past: { type: 'string' },
+        'no-pins': { type: 'boolean' },
+        strict: { type: 'boolean' },
+        json: { type: 'boolean' },
+      },
     })
     const past = readPast(values.past)
     const parsed = await loadWorkflow(onlyFile(positionals, 'workflow file'))
@@ -67,7 +74,7 @@ Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow 
     if (values.json) console.log(JSON.stringify(result))
     else printResult(result)
     if (result.verdict === 'reached' || result.diagnostics) return EXIT.different
-    return result.verdict === 'inconclusive' ? EXIT.refused : EXIT.ok
+    return result.verdict === 'inconclusive' || (values.strict && result.incomplete) ? EXIT.refused : EXIT.ok
   },
 }
 

@@ -2,6 +2,7 @@ import { countRuns, describeOutcome, groupCannotTell, summarizeRehearsal } from 
 import { type DifferentRun, type Rehearsal, type RunEnding, rehearsalSchema } from '../../analysis/rehearse/result'
 import { ApiError, type Client } from '../../sdk/client'
 import type { Graph } from '../../workflow/graph/graph'
+import { EXIT } from '../command'
 import { oneLine } from '../terminal/safe-console'
 import type { Plan } from './plan-deployment'
 
@@ -29,6 +30,19 @@ export async function rehearsePlan(client: Client, graph: Graph, { act }: Plan):
     if (!isOlder) return { ok: false, code, message, remedy }
     return { ok: false, code, message: 'The installation does not support rehearsals.', remedy: USE_SAME_VERSION }
   }
+}
+
+/** Returns the exit code of a dry run with `--strict`, which succeeds only if the rehearsal shows that nothing changes. It prints why not. */
+export function strictExitCode(rehearsal: PlanRehearsal): number {
+  const fail = (code: number, reason: string) => {
+    console.error(oneLine(`The dry run fails because of --strict. ${reason}`))
+    return code
+  }
+  if (!rehearsal.ok) return fail(EXIT.refused, `The rehearsal failed: ${rehearsal.message}`)
+  const { counts, notes } = rehearsal
+  if (counts.different > 0) return fail(EXIT.different, summarizeRehearsal(rehearsal))
+  if (counts.total === 0 || counts.cannotTell > 0) return fail(EXIT.refused, summarizeRehearsal(rehearsal))
+  return notes[0] ? fail(EXIT.refused, `The rehearsal has a caveat: ${notes[0].message}`) : EXIT.ok
 }
 
 /** Prints a rehearsal. `url` is the installation’s, for links to runs. */
