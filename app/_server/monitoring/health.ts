@@ -4,6 +4,7 @@ import { splitByFamily } from '@/bricks/kit/chains/chain-id'
 import packageJson from '@/package.json'
 import { problemOf } from '../http/problem'
 import { installation, isLocal } from '../installation'
+import { chainStatusesOf } from './chain-statuses'
 import { checkDiskSpace, type DiskSpace } from './disk-space'
 
 type ComponentStatus = Health['database']
@@ -27,7 +28,7 @@ export async function getHealth(): Promise<Health> {
     const engine = restore && report.restore?.isHeld ? restore : engineOf(report)
     const dispatcher = report.dispatcher && dispatcherOf(report.dispatcher.problem)
     const disk = diskOf(diskSpace)
-    const allChains = chainsOf(report)
+    const allChains = chainStatusesOf(report)
     const { evm: chains, substrate: substrateChains } = splitByFamily(allChains)
     const parts = [database, engine, dispatcher ?? UP, disk, ...allChains]
     const state = !report.database ? 'down' : parts.every((part) => part.state === 'up') ? 'up' : 'degraded'
@@ -51,24 +52,6 @@ export async function getHealth(): Promise<Health> {
     const disk = diskOf({ freeBytes: null, problem: null })
     return { ...base, state: 'down', instance: null, database, engine: { ...part, lastSeenMs: null }, chains: [], disk }
   }
-}
-
-/** A chain is down while it is stalled, its nodes are behind, or a transaction is stuck. A read-only chain is listed only while it is down. */
-function chainsOf({
-  chains,
-  stalls,
-  lags,
-  blockingNonces,
-}: Awaited<ReturnType<ReturnType<typeof installation>['health']>>): Health['chains'] {
-  const parts = new Map(chains.map(({ id, name }) => [id, { id, name, ...UP }]))
-  for (const { id, name } of chains) {
-    const blocking = blockingNonces.find(({ chain }) => chain === id)
-    if (blocking) parts.set(id, { id, name, ...down(blocking.message, blocking.remedy) })
-  }
-  for (const { id, name, problem, remedy } of [...stalls, ...lags]) parts.set(id, { id, name, ...down(problem, remedy) })
-  for (const { id, name, problem } of chains)
-    if (problem !== undefined) parts.set(id, { id, name, ...down(problem, 'Check the log of phat start, or the chain’s RPC URL.') })
-  return [...parts.values()]
 }
 
 function engineOf({ database, engines }: { database: boolean; engines: number }): ComponentStatus {

@@ -2,6 +2,7 @@ import { Counter, Gauge, Registry } from 'prom-client'
 import { deploymentStatusSchema, runEndSchema, runStatusSchema } from '@/engine/protocol/record/statuses'
 import { type Engine, isOnline } from '@/engine/server'
 import packageJson from '@/package.json'
+import { chainStatusesOf } from './chain-statuses'
 import type { DiskSpace } from './disk-space'
 
 type EngineResult<Case extends 'health' | 'deploymentHealth' | 'tallies' | 'relayers'> = Awaited<ReturnType<Engine[Case]>>
@@ -61,6 +62,7 @@ function componentMetrics({ health, relayers = [], diskSpace }: MetricsData): Me
   const balances = relayers.flatMap(({ chain, balanceWei }): Sample[] =>
     balanceWei === null ? [] : [[{ chain }, Number(balanceWei) / WEI_PER_COIN]],
   )
+  const chainsUp = (health ? chainStatusesOf(health) : []).map(({ id, state }): Sample => [{ chain: id }, state === 'up' ? 1 : 0])
   // A chain that is only read is listed while it is stalled.
   const stalledIds = new Set(health?.stalls.map(({ id }) => id))
   const chainIds = new Set([...(health?.chains.map(({ id }) => id) ?? []), ...stalledIds])
@@ -68,7 +70,7 @@ function componentMetrics({ health, relayers = [], diskSpace }: MetricsData): Me
   return [
     ['phat_build_info', 'The version of the web app.', [[{ version: packageJson.version }, 1]]],
     ['phat_part_up', '1 while a component is healthy.', Object.entries(up).map(([part, works]) => [{ part }, works ? 1 : 0])],
-    ['phat_chain_up', '1 while a chain responds.', health?.chains.map(({ id, head }) => [{ chain: id }, head === null ? 0 : 1]) ?? []],
+    ['phat_chain_up', '1 while the health check lists a chain as up.', chainsUp],
     ['phat_chain_stalled', '1 while a chain responds but shows no new block.', stalled],
     ['phat_engines', 'Running engines.', health?.database ? health.engines : []],
     ['phat_disk_free_bytes', 'Free space on the disk of the data folder.', diskSpace?.freeBytes ?? []],
