@@ -16,6 +16,9 @@ import { sourceOf } from './nodes/brick-outcome'
 /** Half the drawn width of a ribbon (a wire with one strand per worker) and of a single wire, px. */
 const WIRE_HALF_WIDTH = { ribbon: 12, wire: 1 }
 
+/** The room that the longest caption of a zone takes, px. */
+const CAPTION_SIZE = { width: 240, height: 28 }
+
 /** Above this many bricks, labels are hidden during a drag. */
 const MAX_BRICKS_FOR_LIVE_LABELS = 30
 
@@ -36,7 +39,10 @@ export function LabelsLayer() {
       {
         wires: new Map(edges.flatMap(({ id, data }) => (data ? [[id, data.points] as const] : []))),
         edges: zoneOutlines.flatMap(({ outlines }) => outlines.flatMap((outline) => linesOf([...outline, ...outline.slice(0, 1)]))),
-        boxes: nodes.map(({ position, data: { brickLayout } }) => ({ ...position, width: brickLayout.width, height: brickLayout.height })),
+        boxes: [
+          ...nodes.map(({ position, data: { brickLayout } }) => ({ ...position, width: brickLayout.width, height: brickLayout.height })),
+          ...zoneOutlines.map(({ caption }) => ({ ...caption, ...CAPTION_SIZE })),
+        ],
       },
     )
   }, [run, seenBy, prefix, isZoomedOut, isDeferred, edges, nodes, zoneOutlines])
