@@ -44,6 +44,10 @@ export const runSummarySchema = z.object({
     .literal(true)
     .optional()
     .meta({ description: 'Present if all of the run’s deliveries are messages to another chain. Their arrival is not checked.' }),
+  nothingToWrite: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'In lists: present if the run was skipped only because it had nothing to write or send.' }),
   usesDemoData: z.literal(true).optional().meta({ description: 'Present if the version that ran reads generated data from any source.' }),
   lastSeq: z.int(),
 })

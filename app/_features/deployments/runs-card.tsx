@@ -1,6 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { ProblemState, QueryView } from '@/app/_client/query-view'
+import { foldIdleRuns } from '@/app/_features/runs/fold-idle-runs'
 import { RunTable } from '@/app/_features/runs/run-table'
 import { useRuns } from '@/app/_features/runs/use-runs'
 import type { Deployment } from '@/app/_schemas'
@@ -18,14 +19,14 @@ const SampleRequestButton = lazyComponent(
   { rare: true },
 )
 
-/** The number of runs shown at first. It is small, so that the cards below need little scrolling. */
-const FIRST_RUNS = 6
+/** The number of rows shown at first. It is small, so that the cards below need little scrolling. */
+const FIRST_ROWS = 6
 
 /** A deployment’s newest runs, and older ones on request. */
 export function RunsCard({ deployment }: { deployment: Deployment }) {
   const { query, items, more, loading, problem } = useRuns({ deployment: deployment.id, limit: 50 })
   const [isExpanded, setExpanded] = useState(false)
-  const runs = isExpanded ? items : items.slice(0, FIRST_RUNS)
+  const runs = isExpanded ? items : foldIdleRuns(items).slice(0, FIRST_ROWS).flat()
   const showOlder = runs.length < items.length ? () => setExpanded(true) : more
   const { status, role, targets, nextDueMs } = deployment
   const upkeep = status === 'running' && role !== 'viewer' && targets.find(({ isSampleUpkeep }) => isSampleUpkeep)

@@ -20,3 +20,16 @@ it('has one column on a phone, with the deployment, state, reason and value', ()
   expect(html.match(/<td/g)).toHaveLength(1)
   expect(html).toMatch(/Feed.*Settled.*The heartbeat was due.*3,441\.31/)
 })
+
+it('folds consecutive runs that had nothing to write into the newest of each deployment, and no other run', () => {
+  const skipped = (number: number, deployment: string, isIdle = true): RunSummary => ({
+    ...{ ...run(number, '1'), status: 'skipped', deploymentId: `0x${deployment.repeat(64)}` },
+    ...(isIdle && { nothingToWrite: true }),
+  })
+  const runs = [skipped(9, 'a'), skipped(8, 'b'), skipped(7, 'a'), skipped(6, 'a'), skipped(5, 'a', false), skipped(4, 'a', false)]
+  runs.push(skipped(3, 'a'), skipped(2, 'a'), run(1, '1'))
+  const rowsOf = (isFiltered: boolean) =>
+    renderToStaticMarkup(<RunTable runs={runs} isFiltered={isFiltered} />).match(/(?<=\/runs\/0x)\d|\d earlier runs?/g)
+  expect(rowsOf(false)).toEqual(['9', '2 earlier runs', '8', '5', '4', '3', '1 earlier run', '1'])
+  expect(rowsOf(true)).toEqual([...'987654321'])
+})

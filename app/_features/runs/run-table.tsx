@@ -1,3 +1,6 @@
+'use client'
+import { ChevronDown, ChevronRight } from 'lucide-react'
+import { useState } from 'react'
 import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { RunSummary } from '@/app/_schemas'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
@@ -10,6 +13,7 @@ import { lazyComponent } from '@/app/_ui/lazy-component'
 import { useIsPhone } from '@/app/_ui/use-media-query'
 import { CANCELLABLE, type OwnerKey } from '@/engine/core'
 import { formatRunSeconds } from './figures'
+import { foldIdleRuns } from './fold-idle-runs'
 import { capitaliseReason } from './reason-text'
 import { labelOfSummary } from './status-labels'
 import { runTexts } from './texts'
@@ -25,13 +29,16 @@ interface RunTableProps {
   showDeployment?: boolean
   /** The owner of all listed runs, who can cancel those that have not been sent to a chain. */
   owner?: OwnerKey
+  /** Whether the list leaves out some runs, so that neighbours in it need not be consecutive. They are then not folded. */
+  isFiltered?: boolean
 }
 
 type Row = { run: RunSummary }
 
 /** Runs with why each settled or not. On a phone, one column holds all details. */
-export function RunTable({ runs, showDeployment = false, owner }: RunTableProps) {
+export function RunTable({ runs, showDeployment = false, owner, isFiltered = false }: RunTableProps) {
   const isPhone = useIsPhone()
+  const { rows, toggleOf } = useFoldedRuns(runs, isFiltered)
   const amounts = formatAmounts(runs)
   const amountOf = ({ id, agreedValues }: RunSummary) =>
     amounts.has(id) ? (
@@ -57,6 +64,7 @@ export function RunTable({ runs, showDeployment = false, owner }: RunTableProps)
           </span>
         </div>
         <Reason run={run} />
+        {toggleOf(run)}
         <div className="flex items-center gap-2 text-2xs">
           <TimeAgo atMs={run.dueMs} className="figures mr-auto shrink-0 text-ink-3" />
           {run.usesDemoData && <DemoDataBadge />}
@@ -78,7 +86,17 @@ export function RunTable({ runs, showDeployment = false, owner }: RunTableProps)
         </span>
       ),
     },
-    { id: 'why', head: texts.why, className: 'min-w-52', cell: (run) => <Reason run={run} /> },
+    {
+      id: 'why',
+      head: texts.why,
+      className: 'min-w-52',
+      cell: (run) => (
+        <>
+          <Reason run={run} />
+          {toggleOf(run)}
+        </>
+      ),
+    },
     { id: 'value', head: texts.value, numeric: true, cell: (run) => amountOf(run) ?? <span className="text-ink-3">–</span> },
     { id: 'due', head: texts.due, numeric: true, cell: ({ dueMs }) => <TimeAgo atMs={dueMs} /> },
     {
@@ -88,7 +106,34 @@ export function RunTable({ runs, showDeployment = false, owner }: RunTableProps)
       cell: (run) => (run.endedMs === null ? cancelButton(run) : formatRunSeconds(run.endedMs - run.createdMs)),
     },
   ]
-  return <Table caption={texts.caption} columns={isPhone ? [stacked] : columns} rows={runs} rowKey={({ id }) => id} />
+  return <Table caption={texts.caption} columns={isPhone ? [stacked] : columns} rows={rows} rowKey={({ id }) => id} />
+}
+
+/** Returns the runs that have a row, and the button with which a row shows or hides the runs that are folded into it. */
+function useFoldedRuns(runs: readonly RunSummary[], isFiltered: boolean) {
+  // The state holds all runs of an open group, because its first and last run change as the list is refreshed.
+  const [openIds, setOpenIds] = useState<ReadonlySet<string>>(new Set())
+  const groups = isFiltered ? [] : foldIdleRuns(runs).filter((group) => group.length > 1)
+  const isOpen = (group: readonly RunSummary[]) => group.some(({ id }) => openIds.has(id))
+  const hidden = new Set(groups.flatMap((group) => (isOpen(group) ? [] : group.slice(1))))
+  const toggleOf = (run: RunSummary) => {
+    const group = groups.find(([shown]) => shown === run)
+    if (!group) return null
+    const ids = group.map(({ id }) => id)
+    const Chevron = isOpen(group) ? ChevronDown : ChevronRight
+    return (
+      <button
+        type="button"
+        aria-expanded={isOpen(group)}
+        onClick={() => setOpenIds(new Set(isOpen(group) ? [...openIds].filter((id) => !ids.includes(id)) : [...openIds, ...ids]))}
+        className="flex min-h-6 cursor-pointer items-center gap-1 rounded-1 text-left text-accent hover:underline"
+      >
+        <Chevron size={14} aria-hidden="true" className="shrink-0" />
+        {texts.folded(group.length - 1)}
+      </button>
+    )
+  }
+  return { rows: runs.filter((run) => !hidden.has(run)), toggleOf }
 }
 
 const RunLink = ({ run }: Row) => (

@@ -56,7 +56,7 @@ export function RunsPage() {
         {() => (
           <>
             <Card flush>
-              <RunTable runs={runs} showDeployment />
+              <RunTable runs={runs} showDeployment isFiltered={status !== undefined} />
             </Card>
             <MoreButton pages={list} label={texts.more} failed={texts.failed} />
           </>

@@ -14,6 +14,7 @@ export const runTexts = {
     took: 'Duration',
     value: 'Value',
     more: 'Older runs',
+    folded: (count: number) => `${count === 1 ? '1 earlier run' : `${count.toLocaleString('en-US')} earlier runs`} had nothing to write`,
     filter: 'Show',
     all: 'All states',
     emptyTitle: 'No runs yet',

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { database } from '../database'
 import { useTestDatabase } from '../test-api'
+import { findIdleRuns } from './idle-runs'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
 
 const OWNER = `0x${'01'.repeat(32)}`
@@ -69,6 +70,20 @@ test('a summary says if its number is one of several', async () => {
     await runWith(7, { eth: { value: price }, rain: { value: '4.2' } }),
   ]
   expect((await withAmounts(database(), runs)).map(({ agreedValues }) => agreedValues)).toEqual([undefined, 2])
+})
+
+test('a skipped run counts as idle only if it reached agreement, and left no code, message or open item', async () => {
+  const db = database()
+  const runs = []
+  for (const number of [10, 11, 12, 13, 14]) runs.push({ ...(await runWith(number, number === 11 ? undefined : {})), status: 'skipped' })
+  const [idle, , overtaken, alerted, lost] = runs.map(({ id }) => id)
+  const ended = { seq: 1, type: 'run.ended', atMs: 1 }
+  await db.event.create({ data: { ...ended, runId: idle, data: { end: 'skipped', reason: 'moved 0.1 %' } } })
+  await db.event.create({ data: { ...ended, runId: overtaken, data: { end: 'skipped', reason: '', code: 'run_overtaken' } } })
+  await db.effect.create({ data: { runId: alerted, step: 'notify', status: 'done', createdMs: 1 } })
+  const item = { slot: -1, deploymentId: DEPLOYMENT, runNumber: 14, kind: 'trigger', reason: '', remedy: '', openedMs: 1 }
+  await db.openItem.create({ data: { ...item, runId: lost } })
+  expect([...(await findIdleRuns(db, [...runs, await runWith(15, {})]))]).toEqual([idle])
 })
 
 test('no runs ask nothing of the database', async () => {

@@ -3,6 +3,7 @@ import { type RunStatus, runStatusSchema } from '@/app/_schemas'
 import { Prisma } from '@/prisma/client/client'
 import type { Database } from '../database'
 import { findDemoRuns } from './demo-runs'
+import { findIdleRuns } from './idle-runs'
 import { findMessageOnly } from './message-only'
 import { findRetriedCalls } from './retried-calls'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
@@ -53,13 +54,19 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
 
 /** Builds the summaries of several runs, with each one’s agreed number and the chain activity that triggered it. */
 export async function toRunSummaries(db: Database, rows: readonly RunRow[]): Promise<RunSummaryRow[]> {
-  const [messageOnly, retried, demo] = await Promise.all([findMessageOnly(db, rows), findRetriedCalls(db, rows), findDemoRuns(db, rows)])
+  const [messageOnly, retried, demo, idle] = await Promise.all([
+    findMessageOnly(db, rows),
+    findRetriedCalls(db, rows),
+    findDemoRuns(db, rows),
+    findIdleRuns(db, rows),
+  ])
   const summaries = rows.map(
     (row): RunSummaryRow => ({
       ...toRunSummary(row),
       retryOf: retried.get(row.id),
       ...(messageOnly.has(row.id) && { messageOnly: true }),
       ...(demo.has(row.id) && { usesDemoData: true }),
+      ...(idle.has(row.id) && { nothingToWrite: true }),
     }),
   )
   return withSightings(db, await withAmounts(db, summaries))
