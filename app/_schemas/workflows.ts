@@ -142,6 +142,7 @@ export const templateSummarySchema = z.object({
     .enum(['prices', 'data', 'outcomes', 'records', 'alerts', 'chainlink'])
     .optional()
     .meta({ description: 'The job under which a shipped template is listed.' }),
+  icon: z.string().optional().meta({ description: 'The name of its card’s icon in Lucide.' }),
   reads: z.string().optional().meta({ description: 'What it reads, in a few words.' }),
   action: z.string().optional().meta({ description: 'What it writes or sends, in a few words.' }),
   /** Further search words. */

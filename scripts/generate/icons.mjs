@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 
-/** The icons that pages, the guide and custom bricks ask `BrickIcon` for. A brick’s own icon needs no entry. */
+/** The icons that pages, templates, the guide and custom bricks ask `BrickIcon` for. A brick’s own icon needs no entry. */
 const APP_ICONS = [
   ...['activity', 'bell', 'blocks', 'box', 'braces', 'calculator', 'candlestick-chart', 'clock', 'cloud-rain', 'cloud-sun'],
   ...['code', 'coins', 'database', 'dices', 'filter', 'gauge', 'git-merge', 'globe', 'hand', 'hash', 'history', 'key-round'],
   ...['landmark', 'layers', 'link', 'list', 'merge', 'plug', 'radio', 'ruler', 'scale', 'send', 'shield-check', 'shuffle'],
   ...['sigma', 'signature', 'split', 'table', 'timer', 'trophy', 'upload', 'waypoints'],
+  ...['bitcoin', 'euro', 'image', 'play', 'thermometer'],
 ]
 
 const LUCIDE_ICONS = path.resolve(import.meta.dirname, '../../node_modules/lucide-react/dist/esm/icons')

@@ -35,9 +35,9 @@ export function TemplateGroupsSkeleton() {
           <div className={gridClass(true)}>
             {range(4).map((card) => (
               <div key={card} className="flex flex-col gap-2 rounded-3 border border-line bg-raised p-3">
+                <Skeleton className="size-6.5" />
                 <Skeleton className="my-0.5 h-4 w-1/2" />
-                <Skeleton className="h-3 w-4/5" />
-                <Skeleton className="mb-0.5 h-3 w-3/5" />
+                <Skeleton className="mb-0.5 h-3 w-4/5" />
               </div>
             ))}
           </div>

@@ -13,7 +13,7 @@ const template = (name: string, rest: Partial<TemplateSummary>): TemplateSummary
   ...rest,
 })
 const templates = [
-  template('Demo', { group: 'prices', data: 'demo', reads: 'Simulated prices', action: 'Updates a feed' }),
+  template('Demo', { group: 'prices', data: 'demo', icon: 'euro', reads: 'Simulated prices', action: 'Updates a feed' }),
   template('Whale', { group: 'alerts', needs: ['a node', 'a destination'] }),
   ...['Ether', 'Euro', 'Gold'].map((name) => template(name, { group: 'prices' })),
   template('Rates', { group: 'prices', topics: ['Finance'], brickIds: ['http-fetch'] }),
@@ -26,13 +26,13 @@ const htmlOf = (query: string) =>
 const textOf = (query: string) => htmlOf(query).replace(/(<[^>]+>)+/g, ' ')
 
 test('templates are grouped by job with the demo first, four at a time, and empty groups are left out', () => {
-  expect(textOf('')).toMatch(/Put a price on chain Show all 5 Demo .* Gold Get an alert Whale .* Added on this installation Ours/)
+  expect(textOf('')).toMatch(/Put a price on chain Show all 5 Demo data Demo .* Gold Get an alert Whale Added on this installation Ours/)
   expect(textOf('')).not.toMatch(/Rates|Chainlink|Clear filter/)
 })
 
-test('a card says what is read, what happens and what it needs, without a price', () => {
-  expect(textOf('')).toContain('Demo Demo data Reads Simulated prices Then Updates a feed')
-  expect(textOf('')).toContain('Whale Needs a node and a destination')
+test('a card has an icon, a name and one line, without a price', () => {
+  expect(textOf('')).toContain('Demo data Demo Updates a feed Ether')
+  expect(htmlOf('')).toContain('lucide-euro')
   expect(textOf('')).toContain('Ours About Ours. By Ada Remove from templates')
   expect(textOf('')).not.toContain('$')
 })

@@ -125,10 +125,7 @@ export const templateTexts = {
   withBrick: (title: string) => `With ${title}`,
   shown: (count: number, all: number) =>
     count === all ? (all === 1 ? '1 template' : `${all} templates`) : `${count} of ${all === 1 ? '1 template' : `${all} templates`}`,
-  reads: 'Reads',
-  action: 'Then',
-  needs: 'Needs',
-  by: 'By',
+  by: (name: string) => `By ${name}`,
   data: { demo: 'Demo data', local: 'Local chain' },
   remove: 'Remove from templates',
   removing: (name: string) => `Remove from templates: ${name}`,

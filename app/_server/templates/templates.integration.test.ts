@@ -2,6 +2,7 @@ import { beforeAll, expect, test } from 'vitest'
 import { formatTemplateCost } from '@/app/_editor/template-form/template-cost'
 import { brickTitles } from '@/app/_features/workflows/brick-titles'
 import { filterTemplates } from '@/app/_features/workflows/filter-templates'
+import { hasBrickIcon } from '@/app/_graph/marks/brick-icon'
 import type { TemplateSummary } from '@/app/_schemas'
 import { handlers } from '@/app/_server/api/handlers'
 import { templateListings } from '@/engine/server'
@@ -22,16 +23,18 @@ test('every template has its place, a cost unless it writes to a Substrate chain
   expect(templates.filter((template) => 'graph' in template)).toEqual([])
 })
 
-test('every template has a job and a short card, and the demo leads the first group', () => {
+test('every template has a job, an icon and a short card, and the demo leads the first group', () => {
   expect(templates[0]).toMatchObject({ slug: 'eth-usd-demo', group: 'prices' })
   expect(new Set(templates.map(({ group }) => group)).size).toBe(6)
-  for (const { slug, group, reads, action } of templates) {
+  for (const { slug, group, icon, reads, action } of templates) {
+    expect(hasBrickIcon(icon), slug).toBe(true)
     expect(group, slug).toBeDefined()
     for (const words of [reads, action]) expect(words, slug).toMatch(/^.{10,40}$/)
   }
 })
 
-test('few need anything, and they say what', () => {
+test('few need anything, and their form says what', () => {
+  expect(templates.filter(({ needs, parameters }) => needs.length > 0 && parameters.length === 0).map(({ slug }) => slug)).toEqual([])
   const assetHub = 'an RPC node for Polkadot Asset Hub'
   const alert = ['an RPC node for Ethereum', 'a message destination']
   expect(Object.fromEntries(templates.flatMap(({ slug, needs }) => (needs.length > 0 ? [[slug, needs]] : [])))).toEqual({
