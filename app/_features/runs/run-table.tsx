@@ -119,7 +119,7 @@ function useFoldedRuns(runs: readonly RunSummary[], isFiltered: boolean) {
   const toggleOf = (run: RunSummary) => {
     const group = groups.find(([shown]) => shown === run)
     if (!group) return null
-    const ids = group.map(({ id }) => id)
+    const ids: string[] = group.map(({ id }) => id)
     const Chevron = isOpen(group) ? ChevronDown : ChevronRight
     return (
       <button
