@@ -83,6 +83,13 @@ export interface Prepared {
 /** A queued run’s place: it is `waiting` behind earlier runs, is `active`, or has `passed` its turn on to the next. */
 export type Turn = 'waiting' | 'active' | 'passed'
 
+/** A webhook message that was signed for the Feed write `node`, or that a gate filtered out before it. */
+export interface FeedMessage {
+  node: string
+  sentMs: number
+  isFiltered: boolean
+}
+
 /** Accepted work that was not carried out: a whole trigger, or one report. */
 export interface NewOpenItem {
   kind: 'trigger' | 'call' | 'feed'

@@ -26,9 +26,9 @@ export const queueCodes: CodeGroup = {
     message_late: {
       title: 'The message arrived after a newer one',
       cause:
-        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message. The message cannot be ignored if the workflow also adds every message to a total in another feed. Nodes that run an earlier release cannot ignore it either.',
+        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message, and behind Deviation its run is cancelled. The message cannot be ignored if the workflow also adds every message to a total in another feed, or if Deviation filtered the newer message out and this one has other work, such as a call. Nodes that run an earlier release cannot ignore it either.',
       remedy:
-        'Ask the sender to send the content again as a new message, or dismiss the late message on the deployment’s page. To accept late messages, write the two feeds in separate workflows.',
+        'If the deployment’s page lists the message as an open item, ask the sender to send the content again as a new message, or dismiss it. To accept late messages, write the feed in a workflow of its own.',
     },
     open_items: {
       title: 'Accepted work was not carried out',

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { NewRun, RunRecord } from '../../../interfaces'
+import type { FeedMessage, NewRun, RunRecord } from '../../../interfaces'
 import type { NeighbourTimes } from '../../../protocol/attest/report-time'
 import type { Database } from '../client'
 import { toHex } from '../rows'
@@ -23,6 +23,10 @@ export interface QueueStore {
   unminedSettlements(deployment: Hex, chains: readonly string[]): Promise<{ count: number; sinceMs: number | null }>
   /** Returns the report times around a message that was sent at `sentMs`, and when the newest signed message was sent. */
   neighbourTimes(deployment: Hex, sentMs: number): Promise<NeighbourTimes & { newestSentMs: number | null }>
+  /** Returns the newest message of each of a deployment’s feeds. */
+  feedMessages(deployment: Hex): Promise<FeedMessage[]>
+  /** Stores each message as its feed’s newest, unless that one was sent later. */
+  saveFeedMessages(deployment: Hex, messages: readonly FeedMessage[]): Promise<void>
   /** Returns the block number of the newest signed event, or null if there is none or its run has been pruned. */
   newestSentBlock(deployment: Hex): Promise<number | null>
   /** Returns the newest queued run that has signed a report for a workflow with a feed and is not final, with its `sentMs`. */
@@ -77,6 +81,23 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
       [deployment, sentMs],
     )
     return { beforeMs: orNull(row?.before), afterMs: orNull(row?.after), newestSentMs: orNull(row?.newest) }
+  },
+  feedMessages: (deployment) =>
+    sql.ask<FeedMessage>(
+      'feed_messages',
+      'select node, sent_ms::float8 as "sentMs", is_filtered as "isFiltered" from feed_message where deployment_id = $1',
+      [deployment],
+    ),
+  async saveFeedMessages(deployment, messages) {
+    if (messages.length === 0) return
+    await sql.ask(
+      'save_feed_messages',
+      `insert into feed_message as kept (deployment_id, node, sent_ms, is_filtered)
+       select $1, m.* from json_to_recordset($2::json) as m(node text, "sentMs" bigint, "isFiltered" boolean)
+       on conflict (deployment_id, node) do update set sent_ms = excluded.sent_ms, is_filtered = excluded.is_filtered
+         where kept.sent_ms <= excluded.sent_ms`,
+      [deployment, JSON.stringify(messages)],
+    )
   },
   async newestSentBlock(deployment) {
     const [row] = await sql.ask<{ block: bigint | null }>(

@@ -1,0 +1,93 @@
+// A feed ignores a late message because the report of a newer one has a later time. A message that Deviation filters out has no report, so
+// the engine remembers each feed’s newest message itself. A late one then ends before it is signed, because anyone could deliver its report.
+
+import type { FeedMessage } from '../../interfaces'
+import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { writesOf } from '../../protocol/attest/group-writes'
+import { sentMsOf } from '../../protocol/attest/report-time'
+import { isRetry } from '../../protocol/attest/retry'
+import { dueEffects } from '../../protocol/attest/tail-result'
+import { triggerItem } from '../../protocol/record/lost-work'
+import { triggerOf } from '../../protocol/schedule/due'
+import { findBrick } from '../../workflow/compile/resolve'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import type { RuntimeDeps } from '../deps'
+import { type EndReason, endRun } from '../runs/finish'
+import type { PreparedRun } from '../runs/load'
+import { policyOfRun } from '../runs/policy'
+
+const NOT_WRITTEN: EndReason = {
+  code: 'message_late',
+  reason: 'This message arrived after a newer one, so its value was not written.',
+  remedy: 'No action is needed: the newer message replaces it.',
+}
+const NOT_CARRIED_OUT: EndReason = {
+  code: 'message_late',
+  reason:
+    'This message arrived after a newer one that Deviation filtered out. It would set a feed back, so none of its work was carried out.',
+  remedy: 'Have it sent as a new message if it is still needed. To accept late messages, write that feed in a workflow of its own.',
+}
+
+/** Returns what a run’s message does to each feed that it writes or that a gate keeps it from. It is empty if their order does not matter. */
+function feedMessagesOf({ catalogue }: RuntimeDeps, loaded: PreparedRun, { reports, traces }: TailResult): FeedMessage[] {
+  const { run, bundle } = loaded
+  if (run.turn === null || isRetry(run)) return []
+  const { plan, settlements } = bundle.content
+  const gates = plan.steps.filter(({ brick, version, guards }) => guards?.length && findBrick(catalogue, brick, version)?.flow?.gate)
+  // An earlier version may have had a gate.
+  if (gates.length === 0 && run.version === 1) return []
+  const trigger = triggerOf(bundle.content, catalogue)
+  const { feedOrder } = policyOfRun(catalogue, loaded)
+  // Events run in order, and one cannot be retried behind a gate that has seen a later one.
+  if (!trigger?.delivery || (feedOrder !== 'sent' && feedOrder !== 'mixed')) return []
+  const written = new Set(reports.flatMap(writesOf).map(({ node }) => node))
+  const filtered = new Set(
+    gates.flatMap(({ id, guards = [] }) => {
+      const trace = ownEntryOf(traces, id)
+      return trace?.state === 'ok' && !trace.outputs.pass ? guards : []
+    }),
+  )
+  const sentMs = sentMsOf(trigger, run)
+  return settlements.flatMap(({ node, feed }) =>
+    feed && (written.has(node) || filtered.has(node)) ? [{ node, sentMs, isFiltered: !written.has(node) }] : [],
+  )
+}
+
+/** Records the message of a run that a quorum has signed. Call it before the run lets the next one start. It is idempotent. */
+export async function recordFeedMessages(deps: RuntimeDeps, loaded: PreparedRun, outcome: TailResult): Promise<void> {
+  await deps.store.saveFeedMessages(loaded.run.deploymentId, feedMessagesOf(deps, loaded, outcome))
+}
+
+/**
+ * Cancels a run that would write a feed which has seen a newer message, and returns whether it did. The run is not `skipped`, because evidence
+ * must show that verdict with signatures. A run that has other work too goes on if the newer message was written, because the feed then
+ * ignores it. Otherwise it becomes an open item.
+ */
+export async function cancelLateMessage(deps: RuntimeDeps, loaded: PreparedRun, outcome: TailResult): Promise<boolean> {
+  const { run } = loaded
+  const own = feedMessagesOf(deps, loaded, outcome)
+  if (own.every(({ isFiltered }) => isFiltered)) return false
+  const newer = (await deps.store.feedMessages(run.deploymentId)).filter((newest) =>
+    own.some(({ node, sentMs, isFiltered }) => node === newest.node && !isFiltered && sentMs < newest.sentMs),
+  )
+  if (newer.length === 0) return false
+  const losesWork = hasOtherWork(deps, loaded, outcome, newer)
+  if (losesWork && !newer.some(({ isFiltered }) => isFiltered)) return false
+  await deps.store.saveFeedMessages(
+    run.deploymentId,
+    own.filter(({ isFiltered }) => isFiltered),
+  )
+  if (losesWork) await endRun(deps, run, 'cancelled', NOT_CARRIED_OUT, { openItems: [triggerItem(NOT_CARRIED_OUT)] })
+  else await endRun(deps, run, 'cancelled', NOT_WRITTEN)
+  return true
+}
+
+/** Whether a run does more than write `feeds`. Its state counts too, unless that only decides when a feed takes the newest message. */
+function hasOtherWork({ catalogue }: RuntimeDeps, loaded: PreparedRun, outcome: TailResult, feeds: readonly FeedMessage[]): boolean {
+  const { bundle } = loaded
+  const { state, feedOrder, writes } = policyOfRun(catalogue, loaded)
+  const onlyWritesFeeds = writes.every(({ isFeed }) => isFeed) && !bundle.content.plan.steps.some(({ kind }) => kind === 'effect')
+  const isStateNeeded = state !== 'none' && state !== 'last_write' && !(onlyWritesFeeds && feedOrder === 'sent')
+  const hasOtherWrite = outcome.reports.flatMap(writesOf).some((write) => !feeds.some(({ node }) => node === write.node))
+  return isStateNeeded || hasOtherWrite || outcome.code !== undefined || dueEffects(bundle, outcome.traces).length > 0
+}
