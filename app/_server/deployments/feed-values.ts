@@ -7,6 +7,7 @@ import { createLruCache, feedAttributeKey } from '@/engine/server'
 import { bundleTexts } from '../bundles/bundles'
 import { type Database, database } from '../database'
 import { installation } from '../installation'
+import { DELIVERED_WRITES } from '../queries/delivered-writes'
 import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
 import { readFeed } from '../queries/feed-state'
 import { versionFeedsOf } from '../queries/feed-write'
@@ -72,9 +73,9 @@ async function findQuietFeeds(
 async function loadValues(db: Database, id: Hex, runs: readonly string[], node: string | undefined): Promise<WrittenValue[]> {
   if (runs.length === 0) return []
   const rows = rowSchema.array().parse(
-    await db.$queryRaw`select s.run_id, r.version, r.due_ms, s.slot, s.chain, s.receiver, s.payload, s.unwritten
-      from settlement s join run r on r.id = s.run_id
-      where s.run_id = any(${[...runs]}) and s.delivered and not s.superseded order by r.created_ms desc`,
+    await db.$queryRaw`select r.id as run_id, r.version, r.due_ms, s.slot, s.chain, s.receiver, s.payload, s.unwritten
+      from run r cross join lateral ${DELIVERED_WRITES} as s
+      where r.id = any(${[...runs]}) order by r.created_ms desc`,
   )
   const versions = await loadVersions(db, id, [...new Set(rows.map(({ version }) => version))])
   return rows.flatMap(({ run_id: runId, version, due_ms: atMs, chain, ...report }): WrittenValue[] => {

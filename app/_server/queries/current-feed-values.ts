@@ -4,6 +4,7 @@ import { type DeploymentTerms, deploymentTermsSchema, unwrittenFeedSchema } from
 import { groupedFeedsOf } from '@/engine/server'
 import { bundleFacts } from '../bundles/bundles'
 import type { Database } from '../database'
+import { DELIVERED_WRITES } from './delivered-writes'
 import { SLOTS_PER_STEP, versionFeedsOf } from './feed-write'
 
 const rowSchema = z.object({
@@ -57,18 +58,18 @@ export async function findCurrentFeedValues(
         ${feeds.map(({ pattern }) => pattern)}::text[]) as wanted(id, n, first_slot, pattern)
       cross join unnest(array['settled', 'partly_settled', 'settling']) as ended(status)
       cross join lateral (
-        select run.*, written.* from (
+        select r.*, written.* from (
           select id, deployment_id, version, due_ms, created_ms from run
           where deployment_id = wanted.id and status = ended.status order by created_ms desc limit ${MAX_SEARCHED_RUNS}
-        ) as run
+        ) as r
         cross join lateral (
-          select slot, receiver, payload, unwritten from settlement
-          where run_id = run.id and delivered and not superseded and slot >= wanted.first_slot and slot < wanted.first_slot + ${SLOTS_PER_STEP}::int
-            and (length(payload) = ${SINGLE_WRITE_LENGTH}::int
+          select slot, receiver, payload, unwritten from ${DELIVERED_WRITES} as s
+          where slot >= wanted.first_slot and slot < wanted.first_slot + ${SLOTS_PER_STEP}::int
+            and (length(payload) = ${SINGLE_WRITE_LENGTH}::int and unwritten is null
               or (payload ~ wanted.pattern and coalesce(jsonb_path_query_array(unwritten, '$[*].feed')::text, '') !~ wanted.pattern))
           order by slot limit 1
         ) as written
-        order by run.created_ms desc limit 1
+        order by r.created_ms desc limit 1
       ) as r
       join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
       order by r.created_ms desc`,

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { Database } from '../database'
+import { DELIVERED_WRITES } from './delivered-writes'
 
 /** The number of runs of each status that are searched around the time of a feed’s value. */
 const MAX_RUNS_PER_FEED = 50
@@ -27,19 +28,19 @@ export async function findLastWriteRuns(db: Database, deployment: string, feeds:
       ${feeds.map(({ updatedAtMs }) => BigInt(updatedAtMs + MAX_CLOCK_LAG_MS))}::bigint[]) as wanted(chain, receiver, entry, until_ms)
     cross join unnest(array['settled', 'partly_settled', 'settling']) as ended(status)
     cross join lateral (
-      select run.id from (
+      select r.id from (
         select id, created_ms from run
         where deployment_id = ${deployment} and status = ended.status and created_ms <= wanted.until_ms
         order by created_ms desc limit ${MAX_RUNS_PER_FEED}
-      ) as run
+      ) as r
       cross join lateral (
-        select from settlement
-        where run_id = run.id and delivered and not superseded and chain = wanted.chain and lower(receiver) = wanted.receiver
-          and (wanted.entry is null or (strpos(payload, wanted.entry) > 0
+        select from ${DELIVERED_WRITES} as s
+        where chain = wanted.chain and lower(receiver) = wanted.receiver
+          and (wanted.entry is null and unwritten is null or (strpos(payload, wanted.entry) > 0
             and strpos(coalesce(jsonb_path_query_array(unwritten, '$[*].feed')::text, ''), wanted.entry) = 0))
         limit 1
       ) as written
-      order by run.created_ms desc limit 1
+      order by r.created_ms desc limit 1
     ) as found`
   return z
     .array(z.object({ id: z.string() }))

@@ -4,6 +4,7 @@ import { evmAddress, type FeedProof, feedProofSchema, hex32, hexBytes } from '@/
 import { type FeedWrite, storedFeedWrites, unwrittenFeedSchema } from '@/engine/core'
 import { mergeAttestations, readPacked } from '@/engine/server'
 import type { Database } from '../database'
+import { DELIVERED_WRITES } from '../queries/delivered-writes'
 import { findLastWriteRuns } from '../queries/last-writes'
 import { findRuns } from '../queries/run-rows'
 import type { ListedFeed } from './public-feeds'
@@ -56,9 +57,8 @@ async function loadWrites(db: Database, runs: readonly string[], feeds: readonly
   const reports = writeSchema.array().parse(
     await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload, s.unwritten,
         s.report ->> 'validUntil' as "validUntil"
-      from settlement s join run r on r.id = s.run_id
-      where s.run_id = any(${[...runs]}) and s.delivered and not s.superseded and r.cleared_ms is null
-        and lower(s.receiver) = any(${[...receivers]})
+      from run r cross join lateral ${DELIVERED_WRITES} as s
+      where r.id = any(${[...runs]}) and r.cleared_ms is null and lower(s.receiver) = any(${[...receivers]})
       order by r.number desc`,
   )
   return reports.map(withValues).filter(({ values }) => values.size > 0)
@@ -71,26 +71,29 @@ export const findShownWrite = (writes: readonly DeliveredReport[], { feed, recei
     return signed && String(signed.answer) === feed.value?.answer && matchesTime(signed, write, feed)
   })
 
-const preparedSchema = z.object({ committee: z.object({ members: z.array(z.object({ address: evmAddress })) }) })
+const proofRowSchema = z.object({
+  anchor: z.string(),
+  report: z.unknown(),
+  committee: z.object({ q: z.int(), members: z.array(z.object({ address: evmAddress })) }),
+})
 
-/** Loads the report of a write with its committee and signatures. Returns null if the run has been pruned in the meantime. */
+/**
+ * Loads the report of a write with its committee and signatures. Returns null if the run has been pruned in the meantime, or if an outsider
+ * delivered the report with signatures that the engine has never seen.
+ */
 export async function loadProof(db: Database, { run: runId, slot, number, payload }: DeliveredReport): Promise<FeedProof | null> {
-  const [settlement, attestations] = await Promise.all([
-    db.settlement.findUnique({
-      where: { runId_slot: { runId, slot } },
-      select: { anchor: true, report: true, run: { select: { prepared: true } } },
-    }),
+  const [rows, attestations] = await Promise.all([
+    db.$queryRaw`select s.anchor, s.report, r.prepared -> 'committee' as committee from run r cross join lateral ${DELIVERED_WRITES} as s
+      where r.id = ${runId} and s.slot = ${slot} and r.prepared is not null`,
     db.attestation.findMany({ where: { runId, slot }, select: { worker: true, slot: true, signature: true } }),
   ])
-  if (!settlement?.run.prepared) return null
-  return feedProofSchema.parse({
-    runNumber: number,
-    anchor: settlement.anchor,
-    payload,
-    report: settlement.report,
-    members: preparedSchema.parse(settlement.run.prepared).committee.members.map(({ address }) => address),
-    signatures: mergeAttestations(attestations, await readPacked(db, runId))
-      .filter((one) => one.slot === slot)
-      .map(({ signature }) => signature),
-  })
+  const [row] = proofRowSchema.array().parse(rows)
+  if (!row) return null
+  const { anchor, report, committee } = row
+  const signatures = mergeAttestations(attestations, await readPacked(db, runId))
+    .filter((one) => one.slot === slot)
+    .map(({ signature }) => signature)
+  if (signatures.length < committee.q) return null
+  const members = committee.members.map(({ address }) => address)
+  return feedProofSchema.parse({ runNumber: number, anchor, payload, report, members, signatures })
 }

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { placedReportShape } from '../attest/report-schema'
 import { writeResultSchema } from '../attest/write-result'
 import { batchReviewSchema } from './batch-review'
 import { judgementSchema as judgement } from './judgement'
@@ -103,6 +104,8 @@ export const eventDataSchemas = {
     hash: z.string(),
     isAnswered: z.literal(true).optional(),
     isRelayed: z.literal(true).optional(),
+    /** The values that another transaction delivered to feeds, and their report. The engine may have no settlement that holds them. */
+    feedReport: z.object({ anchor: z.string(), payload: z.string(), report: placedReportShape.report }).optional(),
     unwritten: z.array(unwrittenFeedSchema).optional(),
   }),
   'settlement.reviewed': batchReviewSchema,

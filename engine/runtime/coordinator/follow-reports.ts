@@ -2,6 +2,8 @@
 // until the chain shows that it was delivered or can no longer be.
 
 import { backoffDelayMs, Fault } from '../../../bricks/kit'
+import type { SlotReport } from '../../protocol/attest/attestation'
+import { withDecimalStrings } from '../../protocol/attest/families'
 import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
 import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
@@ -104,15 +106,11 @@ export async function checkUndelivered(deps: RuntimeDeps, loaded: PreparedRun, s
   const findings: Findings = { events: [], isWaiting: false, isIncomplete: false }
   const retried: number[] = []
   for (const slot of slots.filter(({ report }) => targetReaderOf(deps, report.chain))) {
-    const { slot: number, chain, receiver } = slot.report
+    const { slot: number, chain } = slot.report
     try {
       const hash = slot.state === 'pending' ? null : await destinationOf(chain).findDelivery(deps, loaded, slot)
       const retry = hash === null ? await decideRetry(deps, loaded, slot) : 'never'
-      if (hash !== null) {
-        const unwritten = slot.report.feeds && (await destinationOf(chain).findUnwritten?.(deps, loaded, slot.report, hash))
-        const data = { slot: number, chain, receiver, hash, isRelayed: true as const, ...(unwritten?.length && { unwritten }) }
-        findings.events.push({ type: 'settlement.skipped', data })
-      }
+      if (hash !== null) findings.events.push(await relayedEventOf(deps, loaded, slot.report, hash))
       if (retry === 'now') retried.push(number)
       findings.isWaiting ||= retry === 'later'
     } catch (error) {
@@ -123,6 +121,16 @@ export async function checkUndelivered(deps: RuntimeDeps, loaded: PreparedRun, s
   const reopens = retried.length > 0 || (findings.events.length > 0 && loaded.run.endedMs !== null)
   if (reopens) findings.events.push({ type: 'run.reopened', data: { slots: retried, isAutomatic: true } })
   return findings
+}
+
+/** Returns the event that records a report’s delivery by someone else’s transaction `hash`. */
+async function relayedEventOf(deps: RuntimeDeps, loaded: PreparedRun, delivered: SlotReport, hash: string): Promise<NewRunEvent> {
+  const { slot, chain, receiver, anchor, payload, report } = delivered
+  const data = { slot, chain, receiver, hash, isRelayed: true as const }
+  if (!deliveryOf(delivered, loaded.run.prepared).isFeed) return { type: 'settlement.skipped', data }
+  const unwritten = await destinationOf(chain).findUnwritten?.(deps, loaded, delivered, hash)
+  const feedReport = { anchor, payload, report: withDecimalStrings(report) }
+  return { type: 'settlement.skipped', data: { ...data, feedReport, ...(unwritten?.length && { unwritten }) } }
 }
 
 /**

@@ -56,7 +56,7 @@ export interface Destination {
    * empty string if the hash cannot be found, or null if there is no such delivery.
    */
   findDelivery(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult): Promise<string | null>
-  /** Finds the feeds that did not take their values from a group’s report, which `findDelivery` has found in the transaction `hash`. */
+  /** Finds the feeds that did not take their values from a report to a feed or a group, which `findDelivery` has found in the transaction `hash`. */
   findUnwritten?(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport, hash: string): Promise<UnwrittenFeed[]>
   /** Whether an undelivered call can no longer be executed. Later runs wait for that, so it may act to bring it about. */
   confirmExpiry(deps: RuntimeDeps, run: Hex, delivery: SignedDelivery): Promise<boolean>

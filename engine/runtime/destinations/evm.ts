@@ -13,7 +13,7 @@ import { checkFeedWrite } from '../relayer/check-feed-write'
 import { describeExpiredSet, describeGasAboveCap } from '../relayer/delivery-failure'
 import { findDelivery } from '../relayer/find-delivery'
 import { writesMovableFeed } from '../relayer/movable-feed'
-import { relay, TIMED_OUT } from '../relayer/relay'
+import { lowerAddress, relay, TIMED_OUT } from '../relayer/relay'
 import { send } from '../relayer/send'
 import { findWriteBeforeRestore } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
@@ -91,7 +91,10 @@ export const evmDestination: Destination = {
 
   async findUnwritten(deps, { terms }, report, hash) {
     const chain = chainOf(deps, report.chain)
-    return findUnwrittenFeeds(chain, terms, report, isHash(hash) ? await chain.receipt(hash) : null)
+    const receipt = isHash(hash) ? await chain.receipt(hash) : null
+    if (report.feeds) return findUnwrittenFeeds(chain, terms, report, receipt)
+    // A feed emits an event for every value that it stores.
+    return receipt?.logs.every(({ address }) => lowerAddress(address) !== report.receiver) ? [{ feed: report.receiver }] : []
   },
 
   async confirmExpiry(deps, run, { chain: id, validUntilMs }) {
