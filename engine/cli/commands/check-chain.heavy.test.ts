@@ -115,7 +115,9 @@ test('passes on Hardhat’s node with both generations, and tests no replacement
   const trapped = await checkAsJson('424242', '--yes')
   expect(trapped).toMatchObject({ code: EXIT.refused, ok: false })
   expect(problemsOf(trapped)).toContainEqual(['call', expect.stringContaining('greater than the cap (16777216)')])
+  expect(problemsOf(trapped)).toContainEqual(['relayer', expect.stringContaining('too little for one feed update')])
 
+  await hardhat.setBalance({ address: privateKeyToAddress(vault.keys.relayer), value: parseEther('1') })
   await hardhat.setBlockGasLimit({ gasLimit: 2n ** 24n })
   const instant = await checkAsJson('424242', '--yes')
   expect(problemsOf(instant)).toEqual([['replacement', expect.stringMatching(/Nonce too high/)]])

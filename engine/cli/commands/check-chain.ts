@@ -16,7 +16,7 @@ const MAX_TIMEOUT_SECONDS = 86_400
 
 const help = `Usage: phat check-chain CHAIN [--yes] [--max-cost AMOUNT] [--timeout SECONDS] [--json]
 
-Tests an EVM chain of the installation with real transactions. It tests a feed, a contract call, a revert and an event. It also tests replacing a pending transaction, and waits for finality. It states the cost and asks before it sends anything. The deployer pays. The report has no API key or private key, so you can paste it into a bug report.
+Tests an EVM chain of the installation with real transactions. It tests a feed, a contract call, a revert and an event. It also tests replacing a pending transaction, and waits for finality. It then tries each RPC node by itself, and the relayer’s balance and signer. It states the cost and asks before it sends anything. The deployer pays. The report has no API key or private key, so you can paste it into a bug report.
 The installation must be running, and its deployments are not affected. Ctrl-C stops the check once its pending transaction is mined or cancelled.
 
   CHAIN              the chain’s id, number or name
@@ -25,7 +25,7 @@ The installation must be running, and its deployments are not affected. Ctrl-C s
   --timeout SECONDS  how long to wait for finality (default: ${DEFAULT_TIMEOUT_SECONDS})
   --json             print {ok, version, chain, name, clients, settings, generation, account, limitWei, spentWei, steps}, and fault after a failure
 
-The exit code is 0 if every step passed, or if the only step that could not be tested was replacing a pending transaction.
+The exit code is 0 if every step passed, or if the only steps that could not be tested were replacing a pending transaction and signing for a relayer whose key or signer is not configured here.
 
 Environment: the same as for the engine. The database and the chain of “phat start” are found through PHAT_DIR.`
 
@@ -43,7 +43,8 @@ export const command: Command = {
     return withRunningInstallation(async (settings, store) => {
       const accounts = selectChainAccounts(await openGasAccounts(settings, store), positionals[0] ?? '', 'CHAIN')
       const deployer = accounts.find(({ role }) => role === 'deployer')
-      if (!deployer)
+      const relayer = accounts.find(({ role }) => role === 'relayer')?.chain
+      if (!deployer || !relayer)
         throw new Fault('settings_invalid', 'The deployer is also the relayer, whose nonces only the engine may choose.', {
           remedy: 'Give the relayer a key of its own.',
         })
@@ -58,7 +59,7 @@ export const command: Command = {
       const stop = new AbortController()
       void lock.lost.then(() => stop.abort())
       const report = await checkChain({
-        ...{ chain, fetch, maxCostWei, finalityTimeoutMs: timeoutS * 1_000, signal: stop.signal, onProgress: console.error },
+        ...{ chain, relayer, fetch, maxCostWei, finalityTimeoutMs: timeoutS * 1_000, signal: stop.signal, onProgress: console.error },
         registrars: openVault(settings.phatDir).registrars(),
         async confirm(cost) {
           await confirmCost(chain, cost, values.yes)

@@ -16,7 +16,7 @@ export interface GasAccount {
   role: 'relayer' | 'deployer' | 'spare'
   /** A chain client that signs with this account. */
   chain: Chain
-  /** The `fetch` of that client, which applies the SSRF guard to URLs that were entered in the app. */
+  /** The `fetch` for single nodes. It skips none, and applies the SSRF guard to URLs that were entered in the app. */
   fetch: typeof fetch
 }
 
@@ -47,7 +47,7 @@ export async function openGasAccounts(settings: EngineSettings, store: Store): P
     return [...addresses].map((address): GasAccount => {
       const payer = payers.find((one) => one.address === address) ?? payerWithoutKey(address)
       const role = address === relayer ? 'relayer' : address === deployer.address ? 'deployer' : 'spare'
-      return { role, chain: createEvmChain({ settings: chain, payer, fetch: nodes.fetch }), fetch: nodes.fetch }
+      return { role, chain: createEvmChain({ settings: chain, payer, fetch: nodes.fetch }), fetch: nodes.fetchIgnoringCooldown }
     })
   })
 }

@@ -1,8 +1,9 @@
 import { createTestClient, http, isHex, parseEther, parseGwei, parseTransaction, publicActions } from 'viem'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { expect, type TestContext, test, vi } from 'vitest'
-import { createEvmChain, deployContracts, deployProxied, fundLocal, secondAnchor } from '../../../../adapters/evm'
-import { type Answer, refuse, startPublicNode } from '../../../../adapters/evm/public-node.fixture'
+import { Fault } from '../../../../../bricks/kit'
+import { createEvmChain, deployContracts, deployProxied, fundLocal, remotePayer, secondAnchor } from '../../../../adapters/evm'
+import { type Answer, refuse, servePublicNode, startPublicNode } from '../../../../adapters/evm/public-node.fixture'
 import { signerOf } from '../../../../adapters/vault'
 import { firstChain } from '../../settings'
 import { emptyTransfer } from './check-account'
@@ -13,11 +14,12 @@ import { type CheckReport, formatCheckReport } from './check-report'
 vi.setConfig({ maxConcurrency: 12, testTimeout: 300_000 })
 
 const API_KEY = 'k3y-0123456789abcdef'
+const finalityLag = { noneBecause: 'Only the check’s own transactions mine blocks.' }
 const registrars = [signerOf(generatePrivateKey())]
 
 /** Deploys both generations to a new anvil, and puts a front with these answers before it. */
 async function chainBehind({ onTestFinished }: TestContext, answers: Record<string, Answer> = {}) {
-  const node = await startPublicNode({ finalityLag: { noneBecause: 'Only the check’s own transactions mine blocks.' } }, answers)
+  const node = await startPublicNode({ finalityLag }, answers)
   onTestFinished(node.close)
   const deployerKey = generatePrivateKey()
   const address = privateKeyToAddress(deployerKey)
@@ -40,7 +42,7 @@ async function chainBehind({ onTestFinished }: TestContext, answers: Record<stri
     const beforeWei = await anvil.getBalance({ address })
     let statedWei = 0n
     const report = await checkChain({
-      ...{ chain, fetch, registrars, finalityTimeoutMs: 60_000, signal: new AbortController().signal, onProgress() {} },
+      ...{ chain, relayer: chain, fetch, registrars, finalityTimeoutMs: 60_000, signal: new AbortController().signal, onProgress() {} },
       confirm: async ({ limitWei }) => {
         statedWei = limitWei
       },
@@ -53,7 +55,14 @@ async function chainBehind({ onTestFinished }: TestContext, answers: Record<stri
     for (const secret of [API_KEY, deployerKey.slice(2)]) expect(JSON.stringify(report) + formatCheckReport(report)).not.toContain(secret)
     return report
   }
-  return { check, chain, anvil }
+
+  /** Puts another front before the same chain, and returns its URL. */
+  async function addFront(own: Record<string, Answer>): Promise<string> {
+    const front = await servePublicNode({ ...node.anvil, stop: async () => {} }, finalityLag, own)
+    onTestFinished(front.close)
+    return `${front.url}/v2/${API_KEY}`
+  }
+  return { check, chain, anvil, addFront, deployerKey }
 }
 
 /** Lists the steps that did not pass, each with its status and detail. */
@@ -178,6 +187,41 @@ test.concurrent('a stop while the nonce gap is open closes the gap first', async
   const stop = new AbortController()
   const { check } = await chainBehind(context, { eth_sendRawTransaction: onSecondOfNonce(() => stop.abort()) })
   const report = await check({ signal: stop.signal })
-  expect(problemsOf(report)).toEqual({ finality: 'not_tested: The check was stopped.' })
+  const stopped = 'not_tested: The check was stopped.'
+  expect(problemsOf(report)).toEqual({ finality: stopped, failover: stopped, relayer: stopped, signer: stopped })
   expect(report).toMatchObject({ ok: false, fault: { code: 'chain_check_incomplete' } })
+})
+
+test.concurrent('a working node hides no broken one', async (context) => {
+  const { check, chain, addFront, deployerKey } = await chainBehind(context)
+  const others = await Promise.all([
+    addFront({}),
+    addFront({ eth_chainId: refuse('the key has expired'), eth_getCode: refuse('the key has expired') }),
+    addFront({ eth_getLogs: () => [] }),
+    addFront({ eth_sendRawTransaction: refuse('this endpoint is read-only') }),
+    addFront({ eth_getBlockByNumber: ([tag], pass) => (tag === 'finalized' ? pass(['0x1', false]) : undefined) }),
+  ])
+  const settings = { ...chain.settings, rpcUrls: [...chain.settings.rpcUrls, ...others] }
+  const report = await check({ chain: createEvmChain({ settings, relayerKey: deployerKey }), finalityTimeoutMs: 5_000 })
+  expect(problemsOf(report)).toEqual({
+    failover: matching(/^failed: Node 3: .*expired.* Node 4: eth_getLogs .* Node 5: .*read-only.* Node 6: .*not final/),
+  })
+})
+
+test.concurrent('an empty relayer and a signer that refuses fail the check, although the deployer pays for it', async (context) => {
+  const { check, chain, addFront } = await chainBehind(context)
+  const address = privateKeyToAddress(generatePrivateKey())
+  const payer = remotePayer(await addFront({ eth_signTransaction: refuse('no such key') }), address)
+  expect(problemsOf(await check({ relayer: createEvmChain({ settings: chain.settings, payer }) }))).toEqual({
+    relayer: matching(new RegExp(`^failed: The relayer has 0 .*too little.* Send .* to the relayer ${address}`)),
+    signer: matching(/^failed: The signer at .*no such key.*PHAT_RELAYER_ADDRESS/),
+  })
+})
+
+test.concurrent('a relayer whose key is elsewhere leaves the signer untested, and the check passes', async (context) => {
+  const { check, chain } = await chainBehind(context)
+  const sign = () => Promise.reject(new Fault('settings_invalid', 'The key is not here.', { remedy: 'Set it.' }))
+  const report = await check({ relayer: { ...chain, sign } })
+  expect(problemsOf(report)).toEqual({ signer: 'not_tested: The key is not here. Set it.' })
+  expect(report.ok).toBe(true)
 })

@@ -10,13 +10,18 @@ import { type CheckCost, estimateCheckCost } from './check-cost'
 import { checkCall, checkEvent, checkFeed, checkRevert } from './check-deliveries'
 import { describeFailure, NotTested, throwIfStopped } from './check-fault'
 import { checkFinality } from './check-finality'
+import { checkBalance, checkSigner } from './check-relayer'
 import { checkReplacement } from './check-replacement'
 import { type CheckReport, type StepName, type StepResult, toCheckReport } from './check-report'
+import { checkRpcNodes } from './check-rpc-nodes'
 
 /** Options of `checkChain`. */
 export interface ChainCheckOptions {
   /** The client of the account that pays. Nothing else may send from that account during the check, so it must not be the relayer. */
   chain: Chain
+  /** The relayer’s client. It signs once, and sends nothing. */
+  relayer: Chain
+  /** Calls single nodes, so it must not skip one that has just failed. */
   fetch: typeof fetch
   registrars: readonly Signer[]
   /** Replaces the estimated cost limit. */
@@ -31,11 +36,12 @@ export interface ChainCheckOptions {
 
 /**
  * Tries a chain’s whole path with a trial deployment on its newest anchor: a feed, a call, a revert, an event, a replacement and finality.
- * A failed step is a result, and the steps that do not depend on it still run.
+ * It then tries each RPC node, and the relayer’s balance and signer. A failed step is a result, and the steps that do not depend
+ * on it still run.
  * @throws whatever `confirm` throws. Nothing has been sent then.
  */
 export async function checkChain(options: ChainCheckOptions): Promise<CheckReport> {
-  const { chain, fetch, signal, onProgress } = options
+  const { chain, relayer, fetch, finalityTimeoutMs, signal, onProgress } = options
   const { settings } = chain
   const steps: StepResult[] = []
   let account: CheckAccount | undefined
@@ -72,9 +78,13 @@ export async function checkChain(options: ChainCheckOptions): Promise<CheckRepor
     write = await checkFeed(context)
     return `The feed ${trial.feed} returns the value ${TRIAL_VALUE} that was written to it.`
   })
-  const stepAfterFeed = (name: StepName, work: (write: Receipt) => Promise<string>) =>
+  const stepUnlessStopped = (name: StepName, work: () => Promise<string>) =>
     step(name, async () => {
       throwIfStopped(signal)
+      return work()
+    })
+  const stepAfterFeed = (name: StepName, work: (write: Receipt) => Promise<string>) =>
+    stepUnlessStopped(name, async () => {
       if (!write) throw new NotTested('It needs the feed.')
       return work(write)
     })
@@ -86,7 +96,11 @@ export async function checkChain(options: ChainCheckOptions): Promise<CheckRepor
     await context.account.cancelPending()
     return 'The account has no pending transaction.'
   })
-  await stepAfterFeed('finality', (receipt) => checkFinality(chain, receipt, { timeoutMs: options.finalityTimeoutMs, signal, onProgress }))
+  await stepAfterFeed('finality', (receipt) => checkFinality(chain, receipt, { timeoutMs: finalityTimeoutMs, signal, onProgress }))
+  const isFinal = steps.some(({ name, status }) => name === 'finality' && status === 'passed')
+  await stepUnlessStopped('failover', () => checkRpcNodes(context, { fetch, write, isFinal, finalityTimeoutMs }))
+  await stepUnlessStopped('relayer', () => checkBalance(relayer))
+  await stepUnlessStopped('signer', () => checkSigner(relayer))
   return toCheckReport({ chain, clients, steps, generation: trial.generation, cost })
 }
 

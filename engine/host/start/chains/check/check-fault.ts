@@ -5,6 +5,7 @@ import { TransactionRejected } from '../../../../protocol/settle/rejections/reje
 const EXPLAINED_CODES = new Set([
   ...['chain_id_mismatch', 'finality_tag_unsupported', 'contract_mismatch', 'http_refused_address'],
   ...['fee_above_cap', 'fee_kind_unsupported', 'chain_check_too_expensive'],
+  ...['signer_unreachable', 'signer_refused', 'signer_wrong'],
 ])
 
 /** Describes why a step failed, with a remedy only if the cause is known. */

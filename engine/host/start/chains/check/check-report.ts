@@ -10,7 +10,18 @@ import { checkFault } from './check-fault'
 import { describeFinality } from './check-finality'
 import { feeWeiOf } from './check-spending'
 
-export type StepName = 'node' | 'feed' | 'call' | 'revert' | 'event' | 'replacement' | 'cleanup' | 'finality'
+export type StepName =
+  | 'node'
+  | 'feed'
+  | 'call'
+  | 'revert'
+  | 'event'
+  | 'replacement'
+  | 'cleanup'
+  | 'finality'
+  | 'failover'
+  | 'relayer'
+  | 'signer'
 
 /** The outcome of one step of a chain check. */
 export interface StepResult {
@@ -35,7 +46,7 @@ export type CheckReport = ReturnType<typeof toCheckReport>
 
 const MAX_CLIENT_LENGTH = 200
 
-/** Builds the report. `ok` means that every step passed, except for a replacement that could not be tested. */
+/** Builds the report. `ok` means that every step passed, except for a replacement or a signer that could not be tested. */
 export function toCheckReport({ chain: { settings, relayer }, clients, steps, generation, cost }: Findings) {
   const { id, name, rpcUrls, blockTimeMs, finality, fees, gas } = settings
   const clean = (text: string) => redactApiKeys(text, rpcUrls).replace(/\s+/g, ' ')
@@ -70,7 +81,7 @@ export function toCheckReport({ chain: { settings, relayer }, clients, steps, ge
 function faultOf(chainName: string, steps: readonly StepResult[]): Fault | undefined {
   const failed = steps.filter(({ status }) => status === 'failed').map(({ name }) => name)
   if (failed.length > 0) return checkFault(`The check of ${chainName} failed at: ${failed.join(', ')}.`)
-  if (steps.every(({ name, status }) => status === 'passed' || name === 'replacement')) return undefined
+  if (steps.every(({ name, status }) => status === 'passed' || name === 'replacement' || name === 'signer')) return undefined
   return new Fault('chain_check_incomplete', `The check of ${chainName} did not run to its end.`, { remedy: 'Run it again.' })
 }
 
