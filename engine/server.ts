@@ -18,6 +18,7 @@ import { ssrfExemptionFor } from './host/start/allowed-addresses'
 import { withReadCache } from './host/start/chains/cached-chain'
 import { createChainUseCases } from './host/start/chains/chain-use-cases'
 import { type ChainAccess, followChains, syncChainClients, syncSubstrateClients } from './host/start/chains/follow-chains'
+import { withLearnedTip } from './host/start/chains/learned-tip'
 import { createNodeFetch } from './host/start/chains/node-fetch'
 import { createSampleUseCases } from './host/start/chains/sample-use-cases'
 import type { KnownChains } from './host/start/chains/stored-chains'
@@ -115,7 +116,9 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const setChains = ({ chains: evmSettings, substrateChains: substrateSettings, readable }: KnownChains) => {
     nodes.registerChains(readable)
     syncSubstrateClients(substrateChains, substrateSettings, nodes.fetch)
-    syncChainClients(chains, evmSettings, (chain) => withReadCache(createEvmChain({ settings: chain, relayerKey, fetch: nodes.fetch })))
+    syncChainClients(chains, evmSettings, (chain) =>
+      withReadCache(withLearnedTip(createEvmChain({ settings: chain, relayerKey, fetch: nodes.fetch }), store)),
+    )
   }
   setChains(followed.now())
   followed.onChange(setChains)

@@ -154,6 +154,6 @@ export interface Chain {
   gasRules(): Promise<{ blockGasLimit: number | null; glamsterdamMs: number | null }>
   /** Returns the fee that `sign` would offer now. @throws {Fault} `fee_above_cap`. */
   offer(): Promise<GasOffer>
-  /** Returns the expected price per unit of gas (base fee plus tip), for cost estimates. */
-  gasPriceWei(): Promise<bigint>
+  /** Returns the expected price per unit of gas (base fee plus tip), for cost estimates. The tip counts as at least `minTipWei`. */
+  gasPriceWei(minTipWei?: bigint): Promise<bigint>
 }

@@ -65,9 +65,9 @@ export function createSender(settings: SenderSettings, rpc: PublicClient, accoun
     return { head: market.head, maxFeePerGasWei: offerFees(settings, market).maxFeePerGasWei, tipWei: market.tipWei }
   }
 
-  async function gasPriceWei(): Promise<bigint> {
+  async function gasPriceWei(minTipWei = 0n): Promise<bigint> {
     const { baseFeeWei, tipWei } = await readCachedMarket()
-    return baseFeeWei + tipWei
+    return baseFeeWei + (tipWei < minTipWei ? minTipWei : tipWei)
   }
 
   async function estimateGas({ to, data, value }: Pick<Unpriced, 'to' | 'data'> & { value?: bigint }): Promise<bigint> {

@@ -28,7 +28,9 @@ async function scanChain({ store, clock }: Deps, chain: Chain, alerts: readonly 
   if (writers.length === 0) return []
   const subject = `${SUBJECT_PREFIX}funds ${id}`
   const open = alerts.filter((alert) => alert.subject === subject && (alert.state === 'new' || alert.state === 'told'))
-  const funds = await waitAtMost(clock, NODE_WAIT_MS, Promise.all([chain.balanceWei(address), chain.gasPriceWei()])).catch(() => undefined)
+  const minTipWei = await store.learnedTip(id)
+  const reading = Promise.all([chain.balanceWei(address), chain.gasPriceWei(minTipWei)])
+  const funds = await waitAtMost(clock, NODE_WAIT_MS, reading).catch(() => undefined)
   // An outage is reported elsewhere, and does not end this alert.
   if (!funds) return open
   const [balanceWei, gasPriceWei] = funds

@@ -18,7 +18,7 @@ export interface ChainRecord {
   settings: Json
   /** The digest of the settings-file entry that was last imported into this row. Null if the chain did not come from a settings file. */
   takenFrom: string | null
-  /** The progress of the engine that is setting the chain up. */
+  /** What engines record about the chain: the progress of its setup, and the minimum tip that they have learned. */
   setup: Json
 }
 
@@ -30,6 +30,12 @@ export interface ChainStore {
   saveChain(chain: ChainRecord, atMs: number): Promise<void>
   /** Updates a chain if it is still in state `from`, and notifies all processes. Returns false if it is in another state. */
   changeChain(id: ChainId, from: ChainState, change: Partial<Omit<ChainRecord, 'id' | 'takenFrom'>>, atMs: number): Promise<boolean>
+  /** Returns the minimum tip that a chain’s nodes last named in a rejection, or 0. */
+  learnedTip(id: ChainId): Promise<bigint>
+  /** Stores that tip, and notifies nobody. The first chain gets a row if it has none. */
+  saveLearnedTip(id: ChainId, tipWei: bigint, atMs: number): Promise<void>
+  /** Deletes that tip if it is higher than one that a node has accepted. */
+  forgetLearnedTip(id: ChainId, acceptedWei: bigint): Promise<void>
   /** Records the relayer’s account on Substrate chains, for processes that do not have its key. */
   saveSubstrateRelayerAccount(account: Hex): Promise<void>
   substrateRelayerAccount(): Promise<Hex | null>
@@ -61,6 +67,19 @@ export function createChainStore(db: Database): ChainStore {
         await tx.chain.upsert({ where: { id }, create: { ...data, id, createdMs: atMs }, update: data })
         await notifyChange(tx, id)
       })
+    },
+    async learnedTip(id) {
+      const rows = await db.$queryRaw`select coalesce(setup->>'learnedTipWei', '0') as wei from chain where id = ${id}`
+      return z.array(z.object({ wei: z.coerce.bigint() })).parse(rows)[0]?.wei ?? 0n
+    },
+    async saveLearnedTip(id, tipWei, atMs) {
+      await db.$executeRaw`insert into chain (id, state, settings, setup, created_ms, updated_ms)
+        values (${id}, 'ready', '{}', jsonb_build_object('learnedTipWei', ${String(tipWei)}::text), ${atMs}, ${atMs})
+        on conflict (id) do update set setup = coalesce(chain.setup, '{}') || excluded.setup`
+    },
+    async forgetLearnedTip(id, acceptedWei) {
+      await db.$executeRaw`update chain set setup = setup - 'learnedTipWei'
+        where id = ${id} and (setup->>'learnedTipWei')::numeric > ${String(acceptedWei)}::numeric`
     },
     async saveSubstrateRelayerAccount(account) {
       await db.$executeRaw`update instance set substrate_relayer = ${account}`

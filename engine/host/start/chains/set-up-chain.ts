@@ -18,6 +18,7 @@ import { createPause, type Pause } from '../../../runtime/async/pause'
 import type { RelayerOn } from '../relayers'
 import { type ChainSetup, initialChainSetup, withSecondGenerationSetup } from './chain-setup'
 import type { FollowedChains } from './follow-chains'
+import { onNamedTip } from './learned-tip'
 import { checkFunding } from './setup-funding'
 import { loadSetupProgress, readSetup, type SetupProgress } from './setup-progress'
 import { smokeTestChain } from './smoke-test-chain'
@@ -25,7 +26,7 @@ import { type StoredChain, settingsOf, settingsToJson } from './stored-chains'
 
 /** The dependencies needed to set up a chain. */
 export interface SetUpDeps {
-  store: Pick<Store, 'chainRecords' | 'changeChain' | 'tryLead' | 'chargeInstallation'>
+  store: Pick<Store, 'chainRecords' | 'changeChain' | 'tryLead' | 'chargeInstallation' | 'saveLearnedTip'>
   clock: Clock
   keys: { deployer: Hex; pauser: Hex }
   relayerOn: RelayerOn
@@ -173,13 +174,18 @@ async function addChain(
   // Keep a finality tag that an earlier survey detected, because a node may fail a single request for that tag.
   const finality = survey.isOnDemand || settings.finality.tag === 'latest' ? found : settings.finality
   await progress.save({ step: 'try' })
-  const chain = createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch })
+  let minTipWei: bigint | undefined
+  const chain = onNamedTip(createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch }), (tipWei) => {
+    minTipWei = tipWei
+  })
   const { hash: trial, deliveryMultiplier } = await smokeTestChain(chain, registrars, progress)
   const gas = { ...settings.gas, ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }) }
   const done: ChainSetup = { ...progress.now(), step: 'done', problem: null, remedy: null, trial }
   const ready = settingsToJson({ ...stored.settings, ...contracts, gas, blockTimeMs, finality })
   const setup = withSecondGenerationSetup(done, obstacle ? stoppedBy(obstacle) : undefined)
   await store.changeChain(settings.id, 'adding', { state: 'ready', settings: ready, setup }, clock.nowMs())
+  // The chain’s first quote needs the tip too. It is stored last, because each step of the setup replaces the column that holds it.
+  if (minTipWei !== undefined) await store.saveLearnedTip(settings.id, minTipWei, clock.nowMs())
   return true
 }
 
