@@ -5,7 +5,8 @@ import { paceSettings } from './settings'
 const DEFAULTS = {
   always: {
     name: 'Chain default',
-    description: '“Chain default” waits for the finality on the chain’s page: about 15 minutes on Ethereum. The local chain has no wait.',
+    description:
+      '“Chain default” waits for the finality on the chain’s page: at least 13 minutes on Ethereum. The local chain has no wait.',
   },
   confirmations: {
     name: 'Request default',

@@ -20,7 +20,7 @@ export const paceSettings = () => ({
       widget: 'select',
       names: { usual: 'Chain default', finalized: 'Finalized block', safe: 'Safe block', confirmations: 'Confirmations' },
       description:
-        'By default, a run starts immediately on the local chain, and after finalization on others: about 15 minutes on Ethereum.',
+        'By default, a run starts immediately on the local chain, and after finalization on others: at least 13 minutes on Ethereum.',
     }),
   confirmations: z
     .int()

@@ -57,7 +57,7 @@ export const queueCodes: CodeGroup = {
       title: 'The old report can still be delivered',
       cause:
         'A contract call can be signed again only when a final block shows that its first signed report has expired. Otherwise the call could be executed twice.',
-      remedy: 'Try again when a block from after the report’s expiry is final. On Ethereum that takes about 15 minutes.',
+      remedy: 'Try again when a block from after the report’s expiry is final. On Ethereum that takes at least 13 minutes.',
     },
     retry_refused: {
       title: 'The item cannot be retried',
