@@ -3,6 +3,7 @@ import {
   compareDecimals,
   decimalLiteral,
   Fault,
+  isDecimal,
   isLosslessNumber,
   isPrice,
   readDecimal,
@@ -13,6 +14,7 @@ import {
   withName,
 } from '../kit'
 import { withoutSs58 } from '../kit/chains/ss58-setting'
+import { shortenDecimal } from '../kit/numbers/shorten-decimal'
 import { parseCalendar } from '../kit/time/calendar'
 import { isSameValue } from '../kit/types/same-value'
 
@@ -90,10 +92,22 @@ export function compareValues(
     ss58 && !isOrder(operator)
       ? decide(withoutSs58(left), operator, withoutSs58(right), anySpelling)
       : decide(left, operator, right, anySpelling)
+  const [shownLeft, shownRight] = showSides(left, right)
   return {
     holds,
-    reason: `${withName(inputName?.('left'), show(left))} ${holds ? sign : opposite} ${withName(inputName?.('right'), show(right))}`,
+    reason: `${withName(inputName?.('left'), shownLeft)} ${holds ? sign : opposite} ${withName(inputName?.('right'), shownRight)}`,
   }
+}
+
+/** A quotient has 36 decimals, of which a reason shows this many, unless the two sides need more to differ. */
+const SHOWN_DECIMALS = 8
+
+function showSides(left: Value, right: Value): [string, string] {
+  const [a, b] = [amountOf(left), amountOf(right)]
+  if (!isDecimal(a) || !isDecimal(b)) return [show(left), show(right)]
+  const shortA = shortenDecimal(a, b, SHOWN_DECIMALS)
+  const mark = (short: string, full: string) => (short === full ? full : `${short}…`)
+  return [mark(shortA, a), mark(shortenDecimal(b, shortA, SHOWN_DECIMALS), b)]
 }
 
 function decide(left: Value, operator: Operator, right: Value, anySpelling: boolean): boolean {

@@ -11,6 +11,7 @@ import {
   subtract,
   writeDecimal,
 } from '../kit'
+import { shortenDecimal } from '../kit/numbers/shorten-decimal'
 
 /** Whether a value passes. The reason is formatted on demand, because that takes longer than the decision. */
 export interface Verdict {
@@ -103,7 +104,7 @@ class Comparison implements Verdict {
   reason(name?: string): string {
     const { base, scaled, untilHeartbeatMs } = this
     const { percent, heartbeatMs } = this.thresholds
-    const figure = base.coefficient === 0n ? 'away from 0' : `${shortenPercent(writeDecimal(divide(scaled, base, 4)))}\u00a0%`
+    const figure = base.coefficient === 0n ? 'away from 0' : `${formatMove(scaled, base, percent)}\u00a0%`
     const subject = name === undefined ? '' : `${name} `
     if (this.moved) return `${subject}moved ${figure}${base.coefficient === 0n ? '' : ` (threshold ${percent}\u00a0%)`}`
     if (this.last.isUnwritten) return 'the last value that passed was not written to the feed'
@@ -114,10 +115,11 @@ class Comparison implements Verdict {
   }
 }
 
-/** Truncates a percentage to two decimals, unless that would make it zero. */
-function shortenPercent(percent: string): string {
-  const found = /^(\d+\.\d{2})\d*$/.exec(percent)?.[1]
-  return found === undefined || Number(found) === 0 ? percent : String(Number(found))
+/** Writes a move in percent with two decimals, or with as many as it takes to tell it from zero and from the threshold. */
+function formatMove(scaled: Exact, base: Exact, threshold: string): string {
+  // More decimals would make a huge move overflow, and so change the brick’s result.
+  const coarse = writeDecimal(divide(scaled, base, 4))
+  return shortenDecimal(coarse.length > 20 ? coarse : writeDecimal(divide(scaled, base, 18)), threshold, 2)
 }
 
 /** Whole minutes above one minute, rounded up; whole seconds below. */

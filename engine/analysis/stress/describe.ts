@@ -1,5 +1,6 @@
-import { truncate } from '../../../bricks/kit'
+import { pathName } from '../../../bricks/kit/json/path-name'
 import { groupBy } from '../../protocol/agree/group-by'
+import { excerpt } from '../rehearse/excerpt'
 import type { Finding, Guard, StressResult } from './result'
 
 /** Findings that one guard stops, or those for which no guard was found. */
@@ -31,11 +32,12 @@ export function summarizeStress({ verdict, tried, reached, reason }: Omit<Stress
 
 const MAX_VALUE_LENGTH = 60
 
-/** Where a finding’s reply was corrupted and what came of it, such as “$.price: feed gets 0 instead of 3000”. */
+/** Where a finding’s reply was corrupted and what came of it, such as “price: feed gets 0 instead of 3000”. */
 export function describeFinding({ field, down, node, value, expected }: Finding): string {
-  const shorten = (text: string) => (text.length > MAX_VALUE_LENGTH ? `${truncate(text, MAX_VALUE_LENGTH - 1)}…` : text)
-  const where = [field, down && `with ${down} down`].filter(Boolean).join(' ')
-  const effect = `${where && `${where}: `}${node} ${value === '' ? 'runs' : `gets ${shorten(value)}`}`
+  const where = [field?.replace(/(?<=^|, )\$[^,]*/, (path) => pathName(path) || 'the response'), down && `with ${down} down`]
+    .filter(Boolean)
+    .join(' ')
+  const effect = `${where && `${where}: `}${node} ${value === '' ? 'runs' : `gets ${excerpt(value, expected ?? value, MAX_VALUE_LENGTH)}`}`
   if (expected === null) return `${effect}, which it does not in the clean run`
-  return expected === value ? `${effect} as if the data were current` : `${effect} instead of ${shorten(expected)}`
+  return expected === value ? `${effect} as if the data were current` : `${effect} instead of ${excerpt(expected, value, MAX_VALUE_LENGTH)}`
 }
