@@ -60,12 +60,12 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
       return description(event.data.isAnswered ? 'Already answered' : 'Not sent, written before the restore', slotOf(event.data.slot), 'ok')
     case 'settlement.reviewed': {
       const { status, paid, skipped, open, mismatch } = event.data
-      if (status === 'deferred') return description('Not sent, already paid', 'Waiting until those payments are final')
+      if (status === 'deferred') return description(NOTHING_TO_PAY, 'Waiting until that is final')
       if (status === 'due') return description('Items checked', `${count(open.length)} not paid in a final block`, 'warn')
-      const title = status === 'not_due' ? 'Not sent, already paid' : 'Items checked'
+      const title = status === 'not_due' ? NOTHING_TO_PAY : 'Items checked'
       return description(
         title,
-        mismatch?.message ?? `${count(paid.length)} paid, ${count(skipped.length)} paid before`,
+        mismatch?.message ?? `${count(paid.length)} paid, ${count(skipped.length)} already paid or marked as done`,
         mismatch ? 'bad' : 'ok',
       )
     }
@@ -91,6 +91,9 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
       return description(END_LABELS[event.data.end], event.data.code ?? '', END_TONES[event.data.end])
   }
 }
+
+/** The Safe’s module does not tell an id that was paid from one that its owner marked as done. */
+const NOTHING_TO_PAY = 'Not sent, already paid or marked as done'
 
 const RESULT_LABELS = { delivered: 'Result: delivered', failed: 'Result: failed', nothing_due: 'Result: nothing was due' } as const
 
