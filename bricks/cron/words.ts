@@ -9,6 +9,9 @@ export function describeSchedule(expression: string): string {
     if (every !== undefined) return `every ${every} minutes`
     if (/^\d+$/.test(minute)) return minute === '0' ? 'every hour' : `every hour at minute ${minute}`
   }
+  const everyHours = /^\*\/(2|3|4|6|8|12)$/.exec(hour)?.[1]
+  if (everyHours !== undefined && /^\d+$/.test(minute))
+    return `every day at 00:${minute.padStart(2, '0')} and then every ${everyHours} hours`
   if (/^\d+$/.test(minute) && /^\d+$/.test(hour)) return `every day at ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`
   return `at ${expression}`
 }

@@ -68,7 +68,7 @@ export const dedupeAt = (version: 1 | 2) =>
         { label: 'History size', value: `${keep} values` },
       ],
     },
-    execute({ config, inputs, state, remember, explain }) {
+    execute({ config, inputs, inputName, state, remember, explain }) {
       const { value } = inputs
       if (value === undefined) throw new Fault('input_missing', 'No value arrived at Dedupe.', { remedy: 'Wire a value to it.' })
       const identity = plainValue(config.path === '' ? withoutTime(value) : selected(value, config.path))
@@ -79,7 +79,7 @@ export const dedupeAt = (version: 1 | 2) =>
       const seen = known.success ? known.data.seen : []
       const isNew = !seen.includes(key) && !seen.includes(exactKey)
       remember({ seen: [...seen.filter((each) => each !== key && each !== exactKey), key].slice(-config.keep) })
-      explain(isNew ? 'not seen before' : 'seen before')
+      explain(`${inputName?.('value') ?? 'the value'} ${isNew ? 'is new' : 'was seen before'}`)
       return isNew ? { value, isNew, pass: true } : { isNew, repeated: true }
     },
   })

@@ -15,9 +15,9 @@ const passed = async (config: Record<string, unknown>, ...values: Value[]) =>
 
 it('lets a value pass the first time, and not again', async () => {
   expect((await run({}, 'a', 'b', 'a')).map(({ outputs, reasons }) => ({ ...outputs, reasons }))).toEqual([
-    { value: 'a', isNew: true, pass: true, reasons: ['not seen before'] },
-    { value: 'b', isNew: true, pass: true, reasons: ['not seen before'] },
-    { isNew: false, repeated: true, reasons: ['seen before'] },
+    { value: 'a', isNew: true, pass: true, reasons: ['the value is new'] },
+    { value: 'b', isNew: true, pass: true, reasons: ['the value is new'] },
+    { isNew: false, repeated: true, reasons: ['the value was seen before'] },
   ])
 })
 

@@ -76,7 +76,7 @@ export const deviationAt = (version: number, rules: Rules) =>
       },
     },
     summaryPhrase: ({ percent, heartbeatMs, strict, direction = 'either' }) =>
-      `if it ${DIRECTIONS[direction].verb} by ${strict ? 'more than ' : ''}${percent}\u00a0% or ${formatDuration(heartbeatMs)} passed`,
+      `if it ${DIRECTIONS[direction].verb} ${Number(percent) === 0 ? 'at all' : `by ${strict ? 'more than ' : ''}${percent}\u00a0%`} or ${formatDuration(heartbeatMs)} passed`,
     editor: {
       autoWireHints: { aside: ['due'], always: true },
       subtitle: ({ heartbeatMs }) => `Or every ${formatDuration(heartbeatMs)}`,

@@ -1,6 +1,7 @@
 import { defineBrick, formatType, type InputTypes, keysOfPath, type WireType } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
 import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
+import { pathName } from '../kit/json/path-name'
 import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkSettings } from './check'
 import { checkedSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
@@ -56,9 +57,9 @@ const jsonSelect = defineBrick({
   data: {
     // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
     itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
-    outputName: ({ path }) => path,
+    outputName: ({ path }) => pathName(path),
   },
-  summaryPhrase: ({ path }) => `select ${path}`,
+  summaryPhrase: ({ path }) => `select ${pathName(path) || 'the whole response'}`,
   editor: {
     subtitle: ({ path }) => path,
     rows: (config) => [

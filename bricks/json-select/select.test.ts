@@ -27,6 +27,11 @@ it.each([
   await expect(select(json, path)).rejects.toThrow(message)
 })
 
+it('names the fields beside a missing one', async () => {
+  const remedy = expect.stringContaining('The fields there are “bid”, “ask”.')
+  await expect(select('{"data":[{"bid":1,"ask":2}]}', '$.data[0].last')).rejects.toMatchObject({ remedy })
+})
+
 it.each([
   ['[{"w":[{"v":1}]},{"w":[]}]', '$[*].w[*].v', {}, ['1']],
   ['{"ETH":[[1],[2]],"last":7}', '$.*[*][0]', {}, ['1', '2']],

@@ -1,5 +1,9 @@
 import { compilePath, Fault, type Json, type PathMatch, type PortValues, parseLossless, type Value } from '../kit'
+import { find } from '../kit/confirmed/source'
+import { quoteList } from '../kit/documents/quote-list'
+import { isJsonObject } from '../kit/json/json-fields'
 import { formatLocation, type PathGap } from '../kit/json/json-path-gaps'
+import { keysOf } from '../kit/json/key-order'
 import type { Reading } from '../kit/releases/reader-rules'
 import type { CheckedSelectConfig } from './config'
 import { convert } from './convert'
@@ -27,9 +31,9 @@ export function select(json: Json, config: CheckedSelectConfig, reading: Reading
   )
   const entries = found.filter((entry) => isGap(entry) || !totals.has(entry))
   const isList = entries.some((entry) => !('gap' in entry) || entry.gap !== 'path')
-  if (!isList) return { value: withoutMatch(entries, config, explain) }
+  if (!isList) return { value: withoutMatch(json, entries, config, explain) }
   const values = config.take === 'all' ? allValues(entries, config, explain) : candidates(entries, config, explain)
-  return values.length === 0 ? { value: withoutMatch(entries, config, explain) } : selectFromMatches(values, config, reading)
+  return values.length === 0 ? { value: withoutMatch(json, entries, config, explain) } : selectFromMatches(values, config, reading)
 }
 
 const isGap = (entry: Entry): entry is PathGap => 'gap' in entry
@@ -69,7 +73,7 @@ function candidates(entries: readonly Entry[], config: CheckedSelectConfig, expl
   return matches
 }
 
-function withoutMatch(entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Value {
+function withoutMatch(json: Json, entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Value {
   const absent = entries.find(isGap)
   const isAll = config.take === 'all'
   if (config.ifNone === 'default') {
@@ -82,7 +86,7 @@ function withoutMatch(entries: readonly Entry[], config: CheckedSelectConfig, ex
   }
   if (absent)
     throw new Fault('path_missing', `Nothing matches “${config.path}”: there is no ${absent.at}.`, {
-      remedy: 'Compare the path with the response. The source may have changed its format or returned an error.',
+      remedy: `${listFields(json, absent)}Compare the path with the response. The source may have changed its format or returned an error.`,
     })
   const why = config.path.includes('?')
     ? 'no item passes the filter'
@@ -93,6 +97,13 @@ function withoutMatch(entries: readonly Entry[], config: CheckedSelectConfig, ex
     remedy: 'Compare the path with the response. If no match is normal for this source, set “If nothing matches”.',
     fixes: isAll ? [{ title: 'Output an empty list', settings: { ifNone: 'empty' } }] : [],
   })
+}
+
+/** Names the fields beside a missing one. They are in the remedy, because the fault’s message is part of a released result. */
+function listFields(json: Json, { parent }: PathGap): string {
+  const value = parent && find({ tree: json }, parent).value
+  const fields = isJsonObject(value) ? quoteList(keysOf(value)) : ''
+  return fields && `The fields there are ${fields}. `
 }
 
 function itemMissing(missing: readonly Entry[], count: number): Fault {

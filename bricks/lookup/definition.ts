@@ -99,7 +99,7 @@ export const defineLookup = (version: 1 | 2) =>
       const find: typeof findEntry = version > 1 || config.ss58 ? findEntry : findExactEntry
       const found =
         inputs.table === undefined ? find(config.table, key, config.ss58) : textOf(config, find(objectAt(inputs.table), key, config.ss58))
-      explain(found === undefined ? `“${shortenKey(key)}” is not in the table` : `found “${shortenKey(key)}”`)
+      explain(`“${shortenKey(key)}” is ${found === undefined ? 'not ' : ''}in the table`)
       if (found !== undefined) return { value: readValue(type, found, nowMs), found: true }
       if (config.missing === 'default') return { value: readValue(type, config.otherwise, nowMs), found: false }
       throw new Fault('not_found', `The table has no “${shortenKey(key)}”.`, { remedy: 'Add the key to the table, or set a default.' })

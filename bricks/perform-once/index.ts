@@ -50,11 +50,15 @@ export default defineBrick({
     const writtenByMs = storedState === 'passed' ? nowMs : storedState && Math.min(storedState.writtenByMs, nowMs)
     if (due && (writtenByMs === undefined || time > writtenByMs)) {
       remember('passed')
-      explain('due')
+      explain('the call is due')
       return { pass: true }
     }
     if (writtenByMs !== undefined) remember({ writtenByMs })
-    explain(due ? 'due, but in a block that may be older than the previous write; a later run checks a newer block' : 'not due')
+    explain(
+      due
+        ? 'the call is due in a block that may be older than the previous write, so a later run checks a newer block'
+        : 'the call is not due',
+    )
     return {}
   },
 })

@@ -58,6 +58,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
     },
     summaryPhrase: (config) =>
       `read ${config.pair} from ${formatMarketCount(marketsOf(config).length)}${config.demo ? ' (demo)' : ''}${viaSuffix(config)}`,
+    data: { outputName: ({ pair }) => pair },
     editor: {
       subtitle: (config) => `${formatMarketCount(marketsOf(config).length)}${config.demo ? ' · demo' : ''}${viaSuffix(config)}`,
       rows: (config) =>

@@ -17,6 +17,7 @@ export const defineScript = (version: 1 | 2) =>
     needs: ['script'],
     config: scriptConfig,
     ...scriptDefinition,
+    flow: { explainsCost: true },
     summaryPhrase: ({ language }) => `run ${language === 'typescript' ? 'TypeScript' : 'JavaScript'}`,
     codes: {
       bad_script: {

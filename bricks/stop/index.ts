@@ -21,7 +21,7 @@ export default defineBrick({
   inputs: {},
   outputs: {},
   flow: { stopsRun: true },
-  summaryPhrase: ({ reason }) => `stop, because “${reason}”`,
+  summaryPhrase: ({ reason }) => `stop, because “${reason.replace(/\.$/, '')}”`,
   editor: {
     subtitle: ({ reason }) => reason,
     rows: ({ reason }) => [{ label: 'Reason', value: reason }],

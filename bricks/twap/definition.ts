@@ -60,7 +60,9 @@ export function recordAndAverage(
   remember(history)
   const result = average(history, config.windowMs, config.digits)
   const full = result.coveredMs >= config.windowMs
-  explain(`averaged over ${formatDuration(result.coveredMs)}${full ? '' : ` of ${formatDuration(config.windowMs)}`}`)
+  const window = formatDuration(config.windowMs)
+  if (result.coveredMs === 0) explain(`the ${window} average starts with this value`)
+  else explain(`averaged over ${formatDuration(result.coveredMs)}${full ? '' : ` of ${window}`}`)
   const coverageOutputs = { covered: String(result.coveredMs), full }
   return full || config.untilFull === 'average'
     ? { value: withAmount(value, writeDecimal(result.amount)), ...coverageOutputs }

@@ -89,7 +89,7 @@ test('a source that fails gives a Functions consumer an error, and the run names
   await ask()
   expect(await ended(1)).toMatchObject({
     status: 'partly_settled',
-    reason: expect.stringMatching(/price: There is no \$\.time.*4 of 4 workers/),
+    reason: expect.stringMatching(/price: The response has no field “time”.*4 of 4 workers/),
   })
   expect(await calls()).toBe(1)
 })

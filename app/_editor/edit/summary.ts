@@ -57,7 +57,10 @@ export function summariseGraph(
       else if (isCondition(source.phrase)) {
         if (isSignal(wire)) own.push(port === 'false' ? source.phrase.replace(/^\w+/, 'unless') : source.phrase)
         if (!seen.has(node)) earlier.push(conditionOf(source, seen.add(node)))
-      } else if (isSignal(wire) && (signals.length > 1 || hasManySignals(node))) own.push(texts.on(port))
+      } else if (isSignal(wire) && (signals.length > 1 || hasManySignals(node))) {
+        // “Continue if it is new” already says when the next step runs.
+        if (signals.length > 1 || port !== 'pass' || !source.phrase.startsWith('continue')) own.push(texts.on(port))
+      }
     }
     // Only a brick that merges signals has more than one.
     return [...earlier, [...new Set(own)].join(' or ')].filter(Boolean).join(' and ')

@@ -4,6 +4,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
 import { NumberValue } from '@/app/_ui/display/number-value'
 import { formatDuration } from '@/bricks/kit'
+import { rewordFault } from '@/engine/core'
 import type { Combination, Guards, SourceChoices } from '@/engine/workflow/source'
 import { describeConfirmed } from './describe-confirmed'
 import { Notice } from './notice'
@@ -83,7 +84,7 @@ export function Summary({
             )
           }
         >
-          <p>{fault.message}</p>
+          <p>{rewordFault(fault.message)}</p>
           <p className="text-ink-2">{fault.remedy}</p>
         </Notice>
       )}

@@ -13,6 +13,8 @@ export interface PathGap {
   /** The path of the value that is absent, such as `$.data[1].balance`. */
   at: string
   problem?: UndecidedField['problem']
+  /** For a missing name or index: the location of the value that lacks it. */
+  parent?: Location
 }
 
 type Entry = JSONPathNode | PathGap
@@ -57,7 +59,7 @@ function step(segment: Segment, node: JSONPathNode, kind: 'path' | 'item'): Entr
   return results.flatMap(({ selector, found }): Entry[] => {
     if (found.length > 0) return found
     const key = selector instanceof NameSelector ? selector.name : selector instanceof IndexSelector ? selector.index : undefined
-    if (key !== undefined) return [{ gap, at: formatLocation([...node.location, key]) }]
+    if (key !== undefined) return [{ gap, at: formatLocation([...node.location, key]), parent: node.location }]
     // An empty list, or a filter without a match, is no gap.
     return isContainer(node.value) ? [] : [{ gap, at: `${formatLocation(node.location)}[*]` }]
   })

@@ -5,6 +5,7 @@ import { commonCause, headFailures, headlineOf, type WorkerFailure } from '../..
 import { disagreementRemedy } from '../../protocol/agree/disagreement-remedy'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { own } from '../../protocol/evaluate/inputs'
+import { rewordFault } from '../../protocol/evaluate/reword-fault'
 import type { DryRunResult } from '../../protocol/record/dry-run'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
@@ -122,5 +123,5 @@ function remedyFor(
   const lateCount = memberResults.filter(({ tookMs }) => tookMs !== null && tookMs > deadlineMs).length
   if (lateCount > f)
     return `${lateCount} workers responded after the deadline of ${formatDuration(deadlineMs)}. Use faster sources, or make fewer requests in sequence.`
-  return fault && `${fault.message} ${fault.remedy}`
+  return fault && `${rewordFault(fault.message)} ${fault.remedy}`
 }

@@ -1,7 +1,8 @@
-import type { PortValues } from '../../../bricks/kit'
+import type { FaultData, PortValues } from '../../../bricks/kit'
 import type { Agreement, Shortfall } from '../../protocol/agree/agreement'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { type StepTrace, toDisplayValues } from '../../protocol/evaluate/evaluate'
+import { rewordFault } from '../../protocol/evaluate/reword-fault'
 import type { DryRunResult, TraceView } from '../../protocol/record/dry-run'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { isEquivocating, type MemberResult } from './observe-as-member'
@@ -57,14 +58,19 @@ export const presentAll = (values: Record<string, PortValues>): Record<string, R
 export const tracesOf = (traces: Record<string, StepTrace>): Record<string, TraceView> =>
   Object.fromEntries(Object.entries(traces).map(([node, trace]) => [node, traceViewOf(node, trace)]))
 
+const faultViewOf = (node: string, { fixes, ...fault }: FaultData) => ({
+  ...fault,
+  message: rewordFault(fault.message),
+  ...(fixes && { fixes: fixes.map((fix) => ({ kind: 'set-settings', node, ...fix })) }),
+})
+
 const traceViewOf = (node: string, { ms, items, ...trace }: StepTrace): TraceView =>
   ({
     ...trace,
     inputs: toDisplayValues(trace.inputs),
     outputs: toDisplayValues(trace.outputs),
-    ...(trace.fault?.fixes
-      ? { fault: { ...trace.fault, fixes: trace.fault.fixes.map((fix) => ({ kind: 'set-settings', node, ...fix })) } }
-      : {}),
+    ...(trace.reason && { reason: rewordFault(trace.reason) }),
+    ...(trace.fault && { fault: faultViewOf(node, trace.fault) }),
     ...(ms === undefined ? {} : { ms: Math.round(ms * 10) / 10 }),
     ...(items ? { items: items.map(({ ms: _, ...item }) => traceViewOf(node, item)) } : {}),
   }) as TraceView

@@ -1,4 +1,5 @@
 import { canonicalJson, plainValues } from '../../../bricks/kit'
+import { rewordFault } from '../../protocol/evaluate/reword-fault'
 import type { StepTrace } from '../../protocol/evaluate/trace'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -20,7 +21,7 @@ const NOT_REACHED = constant('Not reached')
 function resultOfTrace(trace: StepTrace | undefined): StepResult {
   if (!trace) return NOT_REACHED
   if (trace.state === 'skipped') return constant('Skipped')
-  if (trace.fault) return { key: trace.fault.code, text: `Failed: ${trace.fault.message}` }
+  if (trace.fault) return { key: trace.fault.code, text: `Failed: ${rewordFault(trace.fault.message)}` }
   const key = canonicalJson(trace.items?.map(({ outputs }) => plainValues(outputs)) ?? plainValues(trace.outputs))
   return { key, text: trace.reason ?? (key === '{}' ? 'Ran' : key) }
 }

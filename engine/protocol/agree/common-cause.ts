@@ -2,6 +2,7 @@ import { type FaultData, type QuorumPolicy, truncate } from '../../../bricks/kit
 import { repairRemedyOf } from '../../../bricks/kit/sources/repair-remedy'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { own } from '../evaluate/inputs'
+import { rewordFault } from '../evaluate/reword-fault'
 import { rootFailures, type StepFailure } from '../evaluate/root-failures'
 import type { StepTrace } from '../evaluate/trace'
 import { groupBy } from './group-by'
@@ -85,7 +86,7 @@ export function commonCause(
     const text = (sameCode.length > 0 ? sharedText(textsOf('message'), f) : undefined) ?? 'The error differs from worker to worker'
     const node = group[0]?.node
     return {
-      message: `${node === undefined ? '' : `${node}: `}${text.replace(/\.$/, '')} (${group.length} of ${n} workers).`,
+      message: `${node === undefined ? '' : `${node}: `}${rewordFault(text).replace(/\.$/, '')} (${group.length} of ${n} workers).`,
       remedy: identicalText(textsOf('remedy'), f),
     }
   })

@@ -204,7 +204,7 @@ function classify(
   const { steps } = bundle.content.plan
   const goAhead = (kind: 'settle' | 'skip') => ({
     kind,
-    ...withBlockedOutputs(bundle, traces, values, withIdleReason(bundle, reasonOf(bundle, traces, kind), idle), absent, idle),
+    ...withBlockedOutputs(bundle, traces, values, withIdleReason(bundle, reasonOf(bundle, traces, kind, catalogue), idle), absent, idle),
   })
   const kind = kindOf(bundle, traces, reports.length > 0, undefined)
   if (kind !== 'fail') return goAhead(kind)

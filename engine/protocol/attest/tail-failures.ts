@@ -3,9 +3,11 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Absence, Agreement, IdleValue } from '../agree/agreement'
 import { own } from '../evaluate/inputs'
 import { outputsOf } from '../evaluate/outputs-of'
+import { rewordFault } from '../evaluate/reword-fault'
 import { rootFailures, type StepFailure } from '../evaluate/root-failures'
 import type { StepTrace } from '../evaluate/trace'
 import type { Outcome } from './attestation'
+import { isUnconditional } from './tail-reason'
 
 type Traces = Readonly<Record<string, StepTrace>>
 type Why = Pick<Outcome, 'reason' | 'code' | 'remedy' | 'blockedFeeds'>
@@ -33,7 +35,7 @@ export function withBlockedOutputs(
 ): Why {
   const blocked = whyBlocked(bundle, traces, { values, absent, idle }, outputsOf(bundle.content.plan.steps))
   if (!blocked) return { reason }
-  const text = `Part of the workflow failed. ${blocked.reason} The rest went ahead: ${reason}`
+  const text = `Part of the workflow failed. ${blocked.reason} The rest went ahead${isUnconditional(reason) ? '.' : `: ${reason}`}`
   return { ...blocked, reason: text, ...blockedFeedsOf(bundle, traces, absent) }
 }
 
@@ -91,7 +93,7 @@ function blockedFeedsOf({ content }: Bundle, traces: Traces, absent: readonly Ab
 export function whyReported({ code, message, remedy }: FaultData, traces: Traces): Pick<Outcome, 'reason' | 'code' | 'remedy'> {
   const failures = Object.entries(traces).flatMap(([node, { fault }]) => (fault ? [{ node, fault }] : []))
   const unnamed = failures.filter(({ fault }) => !message.includes(fault.message))
-  return { reason: `${message} ${describe(unnamed)}`.trim(), code, remedy: codeAndRemedy(failures).remedy ?? remedy }
+  return { reason: `${rewordFault(message)} ${describe(unnamed)}`.trim(), code, remedy: codeAndRemedy(failures).remedy ?? remedy }
 }
 
 function codeAndRemedy(failures: readonly StepFailure[]): Pick<Outcome, 'code' | 'remedy'> {
@@ -118,6 +120,6 @@ function missingValues({ content: { plan } }: Bundle, traces: Traces, values: Ag
 }
 
 function describe(failures: readonly StepFailure[]): string {
-  const listed = failures.slice(0, MAX_LISTED).map(({ node, fault }) => `${node}: ${fault.message}`)
+  const listed = failures.slice(0, MAX_LISTED).map(({ node, fault }) => `${node}: ${rewordFault(fault.message)}`)
   return [...listed, ...(failures.length > MAX_LISTED ? [`${failures.length - MAX_LISTED} more failed.`] : [])].join(' ')
 }

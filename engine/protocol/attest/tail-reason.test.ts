@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
+import { bricks } from '../../../bricks'
+import { catalogueOf } from '../../workflow/compile/resolve'
 import { reasonOf } from './tail-reason'
+
+const catalogue = catalogueOf(bricks)
 
 test.each([
   [2, 1, 'moved; still'],
@@ -17,5 +21,13 @@ test.each([
     [`gate-${name}`, { state: 'ok', reason: at < due ? 'moved' : 'still' }],
     [name, { state: at < due ? 'ok' : 'skipped' }],
   ])
-  expect(reasonOf({ content }, Object.fromEntries(traces), due > 0 ? 'settle' : 'skip')).toBe(reason)
+  expect(reasonOf({ content }, Object.fromEntries(traces), due > 0 ? 'settle' : 'skip', catalogue)).toBe(reason)
+})
+
+test('a script’s gas is no reason to write, and a Safe is not said to be written to in every run', () => {
+  const plan = { steps: [{ id: 'sum', kind: 'transform', brick: 'script', version: 1 }] }
+  const traces = { sum: { state: 'ok', reason: '9 of 100 gas used' } }
+  const reasonFor = (point: object) => reasonOf({ content: { plan, settlements: [point] } }, traces, 'settle', catalogue)
+  expect(reasonFor({})).toBe('Every run writes.')
+  expect(reasonFor({ account: {} })).toBe('Each run makes the Safe’s calls that are still open.')
 })

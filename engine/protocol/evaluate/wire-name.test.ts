@@ -41,12 +41,29 @@ it.each([
   ['due', 'upkeepNeeded'],
   ['gold', 'Gold'],
   ['limit', 'Gold'],
-  ['pick', '$.rate'],
+  ['pick', 'rate'],
   ['agreed', 'change'],
   ['cycle', undefined],
   ['absent', undefined],
 ])('names the value of %s %s', (node, name) => {
   expect(wireName({ node, port: 'value' }, steps, catalogue)).toBe(name)
+})
+
+it.each([
+  ['list', '', 'the value'],
+  ['list-2', '', 'the value'],
+  ['rain', '', 'rain'],
+  ['list', 'Rain in Nairobi', 'Rain in Nairobi'],
+])('never names a value by a brick’s type: %s for the feed “%s” is “%s”', (id, description, name) => {
+  const from = (node: string) => ({ value: { node, port: 'value' } })
+  const plan: BundleStep[] = [
+    { ...head, id, brick: 'list' },
+    { ...head, id: 'bound', brick: 'bound', config: { outside: 'clamp' }, inputs: from(id) },
+    median('median', 'bound', 'value'),
+    { ...head, id: 'deviation', brick: 'deviation', kind: 'state', inputs: from('median') },
+    { ...head, id: 'feed', brick: 'feed-write', kind: 'settle', config: { description }, inputs: from('deviation') },
+  ]
+  expect(wireName({ node: 'median', port: 'value' }, plan, catalogue)).toBe(name)
 })
 
 it('names the field of an event, even if it is called value', () => {

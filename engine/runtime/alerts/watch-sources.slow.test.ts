@@ -59,7 +59,7 @@ test.each(['sources', 'list'] as const)('%s: the owner is told which source has 
   prices = { renamed: 2650, p1: 2651, p2: 2652 }
   await runForThreeMinutes()
   expect(messages.slice(1)).toEqual([expect.stringContaining(`Alert: Gold\n${a} no longer counts`)])
-  expect(messages[1]).toMatch(/source_changed.*\$\.p0.*2 of 3 sources are left, and 2 are needed.*Compare responses/)
+  expect(messages[1]).toMatch(/source_changed.*no field “p0”.*2 of 3 sources are left, and 2 are needed.*Compare responses/)
   expect(await shownHealth()).toBe('degraded')
   const restarted = watchSources({ store, catalogue, clock })
   expect(await restarted.scan(await store.watched(), [])).toMatchObject([{ code: 'source_gone' }])

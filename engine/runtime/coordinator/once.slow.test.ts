@@ -66,7 +66,7 @@ test('a Median may lack its value until the condition is met, but not afterwards
     'fetch.body>score.json fetch.body>status.json score.value>median.value status.value>same.value median.value>gate.value ' +
       'same.value>gate.condition gate.value>write.value',
   )
-  expect(await play('SCHEDULED', null)).toBe('skipped: Not finished. score: $.home has no value (4 of 4 workers).')
+  expect(await play('SCHEDULED', null)).toBe('skipped: Not finished. score: The field “home” has no value (4 of 4 workers).')
   expect(await play('FINISHED', null)).toMatch(/^refused: .*has no value/)
   expect(await play('FINISHED', 2)).toMatch(/^settled/)
 })

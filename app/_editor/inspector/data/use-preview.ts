@@ -1,7 +1,7 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { type Brick, canonicalJson, type Json, parseLossless, type WorkflowFacts } from '@/bricks/kit'
-import { type Fix, type GraphNode, isCustom, tryBrick } from '@/engine/core'
+import { type Fix, type GraphNode, isCustom, rewordFault, tryBrick } from '@/engine/core'
 import { isWithin } from './preview-json'
 
 /** The output of a brick for its last input and its current settings. */
@@ -56,7 +56,7 @@ export function usePreview(
           ? { state: 'ok', outputs: JSON.parse(canonicalJson(outcome.outputs)), reason: outcome.reason }
           : {
               state: 'failed',
-              message: outcome.fault.message,
+              message: rewordFault(outcome.fault.message),
               remedy: outcome.fault.remedy,
               fixes: outcome.fault.fixes?.map((fix) => ({ kind: 'set-settings', node: id, ...fix })),
             },

@@ -1,5 +1,6 @@
 'use client'
 import type { FaultData } from '@/bricks/kit'
+import { rewordFault } from '@/engine/core'
 import { describeConfirmed } from '../describe-confirmed'
 import { Notice } from '../notice'
 import { PaneFrame, ResponsePane } from '../response/response-pane'
@@ -30,7 +31,7 @@ export function Departure({ fault }: { fault: FaultData | undefined }) {
   return (
     <Notice tone="warn" title={texts.departs}>
       <p>
-        {fault.message} <span className="text-ink-2">{texts.advice}</span>
+        {rewordFault(fault.message)} <span className="text-ink-2">{texts.advice}</span>
       </p>
     </Notice>
   )

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { rewordFault } from '../../evaluate/reword-fault'
 import { MAX_SOURCE_WAIT_MS } from './max-wait'
 import type { PlannedSource } from './source-plan'
 import { countLeft, type SourceResult } from './source-results'
@@ -108,6 +109,6 @@ export function findLostSources(sources: readonly PlannedSource[], streaks: read
   return found.map(({ source, failure, message, sinceMs }) => {
     const { step, entry, name } = source
     const lost: LostSource = { ...failure, node: step.node, entry: entry?.id, name, sinceMs, counts: countLeft(source, failing) }
-    return { source, message, lost }
+    return { source, message: message && rewordFault(message), lost }
   })
 }
