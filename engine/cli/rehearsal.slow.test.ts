@@ -3,6 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { database } from '@/app/_server/database'
+import { installation as loadInstallation } from '@/app/_server/installation'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { configure, graphOf } from '../analysis/rehearse/record.fixture'
 import { MAX_RECORDING_BYTES } from '../analysis/rehearse/rehearse'
@@ -118,6 +119,10 @@ test('--strict passes only if no run differs and the rehearsal covers the whole 
   expect(await deploy(stricter, '--strict')).toMatchObject({ code: 2, text: expect.stringContaining('--strict needs --dry-run') })
 })
 
+test('the recording of a run has the gas that its delivery used', async () => {
+  expect(await loadInstallation().getRecordedRun(runs[0] ?? '0x')).toMatchObject({ deliveries: [{ gasUsed: expect.any(Number) }] })
+})
+
 test('pruned and oversized recordings cannot be told', async () => {
   const db = database()
   await db.run.update({ where: { id: runs[0] ?? '' }, data: { clearedMs: 1 } })
@@ -143,4 +148,12 @@ test.each([
   expect([code, text]).toEqual([0, expect.stringMatching(/The rehearsal failed[\s\S]*Dry run: nothing was signed/)])
   expect((await deploy(stricter, '--dry-run', '--json')).rehearsal).toMatchObject({ ok: false, message: expect.stringContaining(message) })
   expect((await deploy(stricter, '--dry-run', '--strict')).code).toBe(3)
+})
+
+test('after an upgrade, earlier runs are compared with the running version', async () => {
+  expect((await deploy(stricter, '--json')).deployment.version).toBe(2)
+  expect(await rehearse(stricter)).toMatchObject({ counts: { same: 8, different: 0 }, notes: [] })
+  expect((await rehearse(graph)).runs.filter(({ verdict }) => verdict === 'different')).toMatchObject(
+    Array(3).fill({ reason: 'Skip → Write' }),
+  )
 })

@@ -19,7 +19,7 @@ import { hasRecordingOver } from '../runs/run-size'
 export async function performRehearsal({ deployment, body: { graph, ...given } }: JobNamed<'rehearsal'>): Promise<Rehearsal> {
   const db = database()
   const engine = installation()
-  const { text, act } = newestVersionOf(await findDeployment(db, deployment))
+  const { n, text, act } = newestVersionOf(await findDeployment(db, deployment))
   const { stateFrom: _, ...currentTerms } = act.terms
   const { targets = currentTerms.targets, committee = currentTerms.committee, validityMs = currentTerms.validityMs, ...optional } = given
   const terms = { ...currentTerms, ...optional, targets, committee, validityMs }
@@ -30,13 +30,14 @@ export async function performRehearsal({ deployment, body: { graph, ...given } }
   const bundle = bundleToDeploy(graph)
   // Targets that cannot be resolved are refused even if the deployment has no runs.
   resolveTargets(bundle.content, terms, deployment, engine.chains)
+  const versions = { running: { number: n, bundle: readBundle(text), terms: act.terms }, next: { bundle, terms } }
   const rehearsal = await rehearse({
-    running: { bundle: readBundle(text), terms: act.terms },
-    next: { bundle, terms },
+    ...versions,
     catalogue,
     runs: await listFinishedRuns(deployment),
     load: async ({ id }) => ((await hasRecordingOver(db, id, MAX_RECORDING_BYTES)) ? 'too_large' : engine.getRecordedRun(id)),
-    targetsFor: ({ accounts }) => resolveTargets(bundle.content, terms, deployment, engine.chains, {}, accounts),
+    targetsFor: ({ accounts }, name) =>
+      resolveTargets(versions[name].bundle.content, versions[name].terms, deployment, engine.chains, {}, accounts),
     finalityOf: (chain) => chainDefaultOf(engine.chains.get(chain)?.settings),
     tick: () => performance.now(),
   })

@@ -20,8 +20,15 @@ export const countRuns = (count: number): string => `${count} ${count === 1 ? 'r
  * The result of a rehearsal in one line.
  * @example summarizeRehearsal(rehearsal) // => '3 of the last 100 runs would have ended differently. Cannot tell for 2.'
  */
-export function summarizeRehearsal({ counts: { total, same, different, cannotTell } }: Pick<Rehearsal, 'counts'>): string {
-  if (total === 0) return 'The deployment has no finished runs yet, so there is nothing to compare.'
+export function summarizeRehearsal({ counts }: Pick<Rehearsal, 'counts'>): string {
+  const { total, leftOut = 0 } = counts
+  if (leftOut === 0)
+    return total === 0 ? 'The deployment has no finished runs yet, so there is nothing to compare.' : summarizeVerdicts(counts)
+  const omitted = `The rehearsal leaves out ${countRuns(leftOut)} from before the last upgrade, which the running version cannot replay.`
+  return `${total === 0 ? 'There is nothing to compare.' : summarizeVerdicts(counts)} ${omitted}`
+}
+
+function summarizeVerdicts({ total, same, different, cannotTell }: Rehearsal['counts']): string {
   const last = total === 1 ? 'last run' : `last ${total} runs`
   if (same === total) return `The ${last} would have ended the same.`
   if (cannotTell === total) return `Cannot tell how the ${last} would have ended.`

@@ -1,6 +1,10 @@
+import { encodeFunctionData, parseAbi } from 'viem'
 import { expect, test } from 'vitest'
+import { GAS_PER_FEED } from '../../protocol/attest/group-call'
+import { leastAnchorGas } from '../../protocol/settle/glamsterdam/warning'
 import { summarizeRehearsal } from './describe'
 import {
+  addressOf,
   configure,
   feedGraph,
   graphOf,
@@ -14,8 +18,10 @@ import {
   SOURCE,
   SOURCE_WIRES,
   TERMS,
+  targetsOf,
   verdictOn,
 } from './record.fixture'
+import type { Targets } from './recorded-run'
 
 const alertWith = (config: Record<string, string | string[]>) =>
   graphOf({ ...SOURCE, tell: ['notify', { message: 'At {{value}}', ...config }] }, `${SOURCE_WIRES} agree.value>tell.value`)
@@ -61,10 +67,53 @@ test('an outvoted liar does not hide a difference', async () => {
   expect(await verdictOn(recording, configure(feedGraph, 'pick', { path: '$.bid' }))).toMatchObject({ reason: 'Writes another value' })
 })
 
-test('each run is compared with the version that made it', async () => {
-  const earlier = await record(configure(feedGraph, 'pick', { path: '$.bid' }), priced(100))
-  const { runs } = await rehearseOver([await record(feedGraph, priced(100)), earlier], feedGraph)
-  expect(runs.map(({ verdict }) => verdict)).toEqual(['same', 'different'])
+test('a run of an earlier version is compared with the running version', async () => {
+  const bids = configure(feedGraph, 'pick', { path: '$.bid' })
+  const refused = await record(configure(feedGraph, 'pick', { path: '$.last' }), priced(100))
+  const recordings = [await record(feedGraph, priced(100)), await record(bids, priced(100)), refused]
+  expect(await rehearseOver(recordings, feedGraph)).toMatchObject({ counts: { total: 3, same: 3 }, notes: [] })
+  const rollback = { before: { actions: [{ text: '100' }] }, after: { actions: [{ text: '99' }] }, firstDifference: { node: 'pick' } }
+  expect((await rehearseOver(recordings, bids)).runs).toMatchObject([rollback, rollback, rollback])
+})
+
+test('a run that the running version cannot replay is left out, and the summary says so', async () => {
+  const earlier = await record(configure(feedGraph, 'fetch', { url: 'https://b.example/price' }), priced(100))
+  expect(summarizeRehearsal(await rehearseOver([await record(feedGraph, priced(100)), earlier], feedGraph))).toBe(
+    'The last run would have ended the same. The rehearsal leaves out 1 run from before the last upgrade, which the running version cannot replay.',
+  )
+  const { counts, runs } = await rehearseOver([earlier], feedGraph, { upgradedTo: feedGraph })
+  expect([counts.leftOut, runs, summarizeRehearsal({ counts })]).toEqual([1, [], expect.stringContaining('nothing to compare')])
+})
+
+test.each([
+  [50_000, [60_000, 20_000, 190_000], /probably too little\. .* write used about 60,000 gas, and its new limit is 50,000/],
+  [70_000, [60_000, 20_000, 190_000], /less gas\. .* least to spare, write used about 60,000 gas, and its new limit is 70,000/],
+  [50_000, [190_000], /Too few deliveries/],
+  [50_000, [210_000, 210_000], /Too few deliveries/],
+])('a gas limit lowered to %i is compared with deliveries that used %j', async (deliveryGas, used, message) => {
+  const graph = graphOf(
+    { ...SOURCE, write: ['contract-write', { mode: 'function', signature: 'set(uint256 price)', deliveryGas: 200_000 }] },
+    `${SOURCE_WIRES} agree.value>write.price`,
+  )
+  const run = await record(graph, priced(100))
+  const [target] = run.targets.write ?? []
+  const payload = encodeFunctionData({ abi: parseAbi(['function set(uint256)']), args: [100n] })
+  const recordings = used.map((gas) => ({
+    ...run,
+    deliveries: target ? [{ ...target, payload, deliveryGas: 200_000, gasUsed: gas + leastAnchorGas(3) }] : [],
+  }))
+  expect((await rehearseOver(recordings, graph)).notes).toEqual([])
+  const { notes } = await rehearseOver(recordings, configure(graph, 'write', { deliveryGas }))
+  expect(notes).toEqual([{ topic: 'gas', message: expect.stringMatching(message) }])
+})
+
+test('the gas that the coordinator chose for a feed group is no lower limit', async () => {
+  const grouped = (targets: Targets, more = {}) => ({
+    write: (targets.write ?? []).map((target) => ({ ...target, group: addressOf('group'), ...more })),
+  })
+  const run = await record(feedGraph, { ...priced(100), retarget: (targets) => grouped(targets, { gasPerFeed: GAS_PER_FEED.max - 1 }) })
+  const rehearsal = await rehearseOver([run], feedGraph, { targetsFor: ({ bundle }) => grouped(targetsOf(bundle)) })
+  expect(rehearsal).toMatchObject({ counts: { same: 1 }, notes: [] })
 })
 
 test.each([

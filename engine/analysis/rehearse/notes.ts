@@ -4,16 +4,18 @@ import { ownEntryOf } from '../../workflow/graph/of-node'
 import { statefulSteps, stepsUsingState } from './carry-over'
 import { hasSameTrigger } from './check-trigger'
 import { countRuns } from './describe'
+import { describeLowerLimits, type LowerLimit } from './lower-gas'
 import type { RecordedRun, Targets, Version } from './recorded-run'
 import { type Execution, isEqual } from './reproduce'
 import type { Note } from './result'
 
 /** A difference or problem that the verdict “same” does not reveal. */
-export type Caveat = Extract<Note['topic'], 'state' | 'gas' | 'delivery' | 'failure'>
+export type Caveat = Extract<Note['topic'], 'state' | 'delivery' | 'failure'>
 
-/** Lists the caveats of a run that both versions end the same. */
+/** Lists the caveats of a run that both versions end the same. `original` is what the version that made the run computed. */
 export function caveatsOf(
   run: RecordedRun,
+  { tail: original }: Execution,
   { tail: old }: Execution,
   { tail: next, bundle, agreement }: Execution,
   targets: Targets,
@@ -23,13 +25,9 @@ export function caveatsOf(
   const hasOtherState = stepsUsingState(bundle, targets, agreement, catalogue).some(
     ({ id }) => !isEqual(ownEntryOf(old.state, id), ownEntryOf(next.state, id)),
   )
-  const hasLessGas = next.reports.some(({ chain, receiver, report }) =>
-    old.reports.every((one) => one.chain !== chain || one.receiver !== receiver || one.report.deliveryGas > report.deliveryGas),
-  )
-  const isUndelivered = old.code === undefined && run.end !== 'settled' && run.end !== 'skipped'
+  const isUndelivered = original !== undefined && original.code === undefined && run.end !== 'settled' && run.end !== 'skipped'
   return [
     ...when(hasOtherState, 'state' as const),
-    ...when(hasLessGas, 'gas' as const),
     ...when(isUndelivered, 'delivery' as const),
     ...when(old.code !== undefined, 'failure' as const),
   ]
@@ -39,7 +37,6 @@ const when = <T>(condition: boolean, value: T): T[] => (condition ? [value] : []
 
 const CAVEATS: readonly [Caveat, (runs: string) => string][] = [
   ['state', (runs) => `${runs} would have ended the same but stored another state, which could have changed later runs.`],
-  ['gas', (runs) => `${runs} would have written with less gas. The rehearsal does not check that it is enough.`],
   ['delivery', (runs) => `${runs} failed or stopped after the workflow had decided. The rehearsal does not repeat deliveries.`],
 ]
 
@@ -48,8 +45,16 @@ const committeeOf = ({ terms: { committee } }: Version) =>
     ? committee.operators.map(({ address }) => address)
     : { ...committee, regions: committee.regions?.toSorted() ?? [] }
 
-/** Lists what the verdicts do not cover: changes to the trigger and the terms, and the caveats of all `total` runs. */
-export function listNotes(running: Version, next: Version, caveats: readonly Caveat[], total: number, catalogue: Catalogue): Note[] {
+/** What the verdict on one run does not reveal. */
+export interface Remarks {
+  caveats: Caveat[]
+  lowerLimits: LowerLimit[]
+}
+
+/** Lists what the verdicts do not cover: changes to the trigger and the terms, and the remarks on all `total` runs. */
+export function listNotes(running: Version, next: Version, remarks: readonly Remarks[], total: number, catalogue: Catalogue): Note[] {
+  const caveats = remarks.flatMap((run) => run.caveats)
+  const lowered = remarks.map((run) => run.lowerLimits).filter(({ length }) => length > 0)
   const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
   const resetsState = statefulSteps(next.bundle, catalogue).length > 0 && (isChangeover || next.terms.stateFrom !== undefined)
   return [
@@ -74,6 +79,7 @@ export function listNotes(running: Version, next: Version, caveats: readonly Cav
       topic: 'failure',
       message: 'Every run has a failure or is refused in both versions, so the upgrade would not have repaired any of them.',
     }),
+    ...when<Note>(lowered.length > 0, { topic: 'gas', message: describeLowerLimits(lowered) }),
     ...CAVEATS.flatMap(([topic, describe]) => {
       const count = caveats.filter((caveat) => caveat === topic).length
       return when(count > 0, { topic, message: describe(countRuns(count)) })

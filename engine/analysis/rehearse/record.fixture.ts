@@ -72,7 +72,7 @@ export function bundleOf(graph: Graph): Bundle {
 }
 
 /** As on a chain, a feed’s address follows from its step’s id and its settings, and a contract’s does not. */
-const targetsOf = ({ content }: Bundle): Targets =>
+export const targetsOf = ({ content }: Bundle): Targets =>
   Object.fromEntries(
     content.settlements.map(({ node, feed, call }) => {
       const place = call
@@ -91,15 +91,16 @@ interface RecordOptions {
   state?: Record<string, Value>
   /** The last value of every feed. */
   feed?: SettledRead
+  retarget?(targets: Targets): Targets
 }
 
 /** Makes a run of four members with the engine’s stages, and returns what an installation would store. */
 export async function record(
   graph: Graph,
-  { respond, absent = 0, lies = [], state: values, feed = null }: RecordOptions = {},
+  { respond, absent = 0, lies = [], state: values, feed = null, retarget }: RecordOptions = {},
 ): Promise<RecordedRun> {
   const bundle = bundleOf(graph)
-  const targets = targetsOf(bundle)
+  const targets = retarget?.(targetsOf(bundle)) ?? targetsOf(bundle)
   const state = { version: values ? 1 : 0, values: values ?? {} }
   const trigger = triggerInput(bundle, catalogue, SAMPLE_NOW_MS)
   const shared = { bundle, catalogue, run: hashOf('test', 'run'), trigger, state }
@@ -143,24 +144,33 @@ export async function record(
     attestations: tail
       ? [tail.outcomeDigest, ...tail.reports.map(({ digest }) => digest)].map((digest) => ({ worker: addressOf(0), digest }))
       : [],
+    deliveries: [],
   }
 }
 
-/** Rehearses a graph over recordings, which are numbered from 1. The first one’s version is the running one. */
+/** Rehearses a graph over recordings, which are numbered from 1. The first one’s version is the running one, unless `upgradedTo` has replaced it. */
 export function rehearseOver(
   recordings: readonly LoadedRecording[],
   graph: Graph,
-  { terms = TERMS, ...input }: Partial<RehearsalInput> & { terms?: Version['terms'] } = {},
+  { terms = TERMS, upgradedTo, ...input }: Partial<RehearsalInput> & { terms?: Version['terms']; upgradedTo?: Graph } = {},
 ) {
   const bundle = bundleOf(graph)
   const [first] = recordings
+  const running = upgradedTo ? bundleOf(upgradedTo) : typeof first === 'object' ? first.bundle : bundle
+  const versionOf = (run: LoadedRecording) => (typeof run === 'object' && run.bundle.id !== running.id ? 1 : 2)
   return rehearse({
-    running: { bundle: typeof first === 'object' ? first.bundle : bundle, terms: TERMS },
+    running: { number: 2, bundle: running, terms: TERMS },
     next: { bundle, terms },
     catalogue,
-    runs: recordings.map((_, index) => ({ id: hashOf('test', index), number: index + 1, version: 1, dueMs: 0, status: 'settled' })),
+    runs: recordings.map((run, index) => ({
+      id: hashOf('test', index),
+      number: index + 1,
+      version: versionOf(run),
+      dueMs: 0,
+      status: 'settled',
+    })),
     load: async ({ number }) => recordings[number - 1] ?? 'pruned',
-    targetsFor: () => targetsOf(bundle),
+    targetsFor: (_, version) => targetsOf(version === 'next' ? bundle : running),
     finalityOf: () => ({ tag: 'finalized', confirmations: 0 }),
     tick: () => 0,
     ...input,

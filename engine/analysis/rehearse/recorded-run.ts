@@ -37,6 +37,8 @@ export interface RecordedRun {
   /** Null if the run ended without an agreement. */
   agreement: Pick<Agreement, 'set' | 'setHash' | 'values'> | null
   attestations: readonly Pick<Attestation, 'worker' | 'digest'>[]
+  /** The reports that their receivers accepted. `deliveryGas` was the receiver’s limit, and `gasUsed` is that of the whole transaction. */
+  deliveries: readonly { chain: string; receiver: Hex; payload: Hex; deliveryGas: number; gasUsed: number }[]
 }
 
 /** A version of a deployment. */

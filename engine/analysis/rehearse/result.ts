@@ -72,7 +72,14 @@ const noteSchema = z.object({
 /** How a new version would have ended a deployment’s last finished runs. */
 export const rehearsalSchema = z.object({
   bundleId: z.string(),
-  counts: z.object({ total: z.int(), same: z.int(), different: z.int(), cannotTell: z.int() }),
+  counts: z.object({
+    total: z.int(),
+    same: z.int(),
+    different: z.int(),
+    cannotTell: z.int(),
+    /** Runs of earlier versions that the running version cannot replay. They are in neither `total` nor `runs`. */
+    leftOut: z.int().optional(),
+  }),
   notes: z.array(noteSchema),
   /** Newest first. */
   runs: z.array(rehearsedRunSchema),

@@ -16,9 +16,10 @@ export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex): P
   if (!run || run.clearedMs !== null) return 'pruned'
   const { prepared, deploymentId: deployment, dueMs, reason, input } = run
   if (!prepared || isRetry(run)) return 'no_recording'
-  const [{ bundle, terms, version }, state] = await Promise.all([
+  const [{ bundle, terms, version }, state, settlements] = await Promise.all([
     loadVersion(deps, deployment, run.version),
     loadState(store, deployment, prepared),
+    store.settlements(id),
   ])
   return {
     id,
@@ -39,5 +40,8 @@ export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex): P
     observations,
     agreement,
     attestations,
+    deliveries: settlements.flatMap(({ chain, receiver, payload, report: { deliveryGas }, delivered, gasUsed }) =>
+      delivered && gasUsed !== null ? { chain, receiver, payload, deliveryGas, gasUsed: Number(gasUsed) } : [],
+    ),
   }
 }

@@ -23,7 +23,7 @@ export function RunComparison({ run, isOpenAtFirst }: { run: DifferentRun; isOpe
       </summary>
       <div className="flex flex-col gap-3 pb-3 md:pl-5.5">
         <div className={COLUMNS}>
-          <RunOutcome title={texts.before(run.version)} ending={run.before} stepText={step?.before} among={among} />
+          <RunOutcome title={texts.before} ending={run.before} stepText={step?.before} among={among} />
           <RunOutcome title={texts.after} ending={run.after} stepText={step?.after} among={among} />
         </div>
         {step && (

@@ -15,7 +15,7 @@ export const rehearsalTexts = {
   notCovered: 'Caveats',
   run: (number: number) => `Run #${number}`,
   openRun: (number: number) => `Open run #${number}`,
-  before: (version: number) => `Before: version ${version}`,
+  before: 'Before: running version',
   after: 'After: new version',
   to: (target: string) => `to ${target}`,
   unchanged: 'unchanged',

@@ -10,7 +10,7 @@ import { chooseDeliveryMultiplier, maxCallGasOf, STORAGE_PRICE_FACTOR } from './
 /** What a first-generation feed’s first write, and the answer to a typical request, need under Glamsterdam. */
 const NEEDED_GAS = { feed: 223_000, answer: 1_200_000 }
 /** The least that either anchor uses for a call before the fork. The rest of a receipt’s gas is taken to be the receiver’s. */
-const ANCHOR_GAS = { base: 67_000, perSignature: 5_200 }
+export const leastAnchorGas = (signatures: number): number => 67_000 + 5_200 * signatures
 const MAX_NAMED = 3
 
 type Terms = Pick<DeploymentTerms, 'targets' | 'chains' | 'committee'>
@@ -43,7 +43,7 @@ export function forkWarningOf(
   catalogue: Catalogue,
 ): { code: string; message: string; remedy: string } | undefined {
   const { id, name, glamsterdamMs } = chain
-  const anchorGas = ANCHOR_GAS.base + ANCHOR_GAS.perSignature * quorumOfTerms(terms).q
+  const anchorGas = leastAnchorGas(quorumOfTerms(terms).q)
   const short = unraisedWritesOf(terms, chain).filter(({ node, index, isFeed, multiplier }) => {
     const point = content.settlements.find((one) => one.node === node)
     const own = deliveries.filter(({ slot }) => point && slot === point.slot * 256 + index)
