@@ -64,7 +64,7 @@ function Group({ guard, findings, onGuard }: FindingGroup & { onGuard: (guard: G
       <ul>
         {(isExpanded ? findings : findings.slice(0, COLLAPSED_ROWS)).map((finding) => (
           <li
-            key={[finding.source, finding.corruption, finding.field, finding.down].join('\n')}
+            key={[finding.source, finding.corruption, finding.field, finding.down, finding.node].join('\n')}
             className="flex gap-x-3 gap-y-1 border-line border-t px-3 py-2 text-xs max-sm:flex-col"
           >
             <span className="shrink-0 sm:w-32">

@@ -206,13 +206,15 @@ it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test', async
   const findings = reached.map(({ corruption, field, value }) => `${corruption} ${field} gives ${value}`)
   expect(findings.filter((finding) => !(oneSource && plausible[slug]?.test(finding)))).toEqual([])
   const hasSources = expandGraph(graph).graph.nodes.some(({ brick }) => bricks.some(({ id, kind }) => id === brick && kind === 'observe'))
-  expect({ verdict, limited }).toEqual({ verdict: hasSources ? (slug in plausible ? 'reached' : 'safe') : 'no-sources', limited: false })
+  expect(verdict).toBe(hasSources ? (slug in plausible ? 'reached' : 'safe') : 'no-sources')
+  expect(limited).toBe(slug === 'price-feeds-demo')
 })
 
-it('stress-tests the first row of a table, and says so', async () => {
+it('stress-tests every row of a table, and says which reach the limit on cases', async () => {
   const result = await stressTest({ graph: graphOf('price-feeds-demo'), catalogue, http: sourcesFor(), nowMs: NOW_MS })
-  expect(result).toMatchObject({ incomplete: true, summary: expect.stringContaining('Not tested: the other rows of a table') })
-  expect(result.notes[0]).toContain('Only the row “BTC/USD”')
+  expect(result).toMatchObject({ incomplete: true, untested: ['old data from 1 of 4 sources', 'cases over the limit'] })
+  // The first row gets all its cases, and the other 19 share the rest.
+  expect(result.notes).toContainEqual(expect.stringMatching(/^Rows “ETH\/USD”, .* and 14 more: The limit of 1500 cases/))
 })
 
 it('corrupts the integers in a Substrate chain’s replies', async () => {

@@ -8,6 +8,8 @@ import type { Scenario, StressSource } from './sources'
 /** The most cases that one stress test tries. */
 export const MAX_CASES = 1500
 const MIN_CASES = 60
+/** A row of a table is only tested if this many cases are left for it, which is about ten corruptions for each of four sources. */
+export const MIN_ROW_CASES = 40
 /** Every case parses all replies again, so large replies lower the limit: it is this many characters divided by their total size. */
 const MAX_CHARACTERS = 30_000_000
 

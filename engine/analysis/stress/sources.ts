@@ -40,11 +40,8 @@ export interface Scenario {
 /** The replies of the clean run, by request key. */
 export type Replies = ReadonlyMap<string, RecordedRequest>
 
-/** Runs the workflow once against the real sources. This is the only time that the stress test uses the network. */
-export async function recordReplies(
-  runner: Runner,
-  send: (request: HttpRequest) => Promise<HttpReply>,
-): Promise<{ run: Run; replies: Replies }> {
+/** Runs the workflow once with uncorrupted responses, and records them. */
+export async function recordReplies(runner: Runner, send: Answer): Promise<{ run: Run; replies: Replies }> {
   const replies = new Map<string, RecordedRequest>()
   const { steps } = runner.bundle.content.plan
   const entries = entriesOf(steps)
@@ -57,7 +54,7 @@ export async function recordReplies(
     const recorded = replies.get(key) ?? { key, request, nodes: [], result: notRecorded(request), isByOffset }
     replies.set(key, recorded)
     if (!recorded.nodes.includes(node)) recorded.nodes.push(node)
-    const result = await send(request).catch(Fault.from)
+    const result = await send(request, node).catch(Fault.from)
     if (!isAnswered(recorded)) recorded.result = request.bytesOnly && !(result instanceof Fault) ? withText(result) : result
     if (result instanceof Fault) throw result
     return result

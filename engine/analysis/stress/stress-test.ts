@@ -10,16 +10,16 @@ import type { Case, Target } from './cases'
 import { resultsOf } from './compare'
 import { confirmedReadersOf } from './confirmed-readers'
 import { summarizeStress } from './describe'
-import { withFirstRows } from './first-rows'
 import { findGaps, type Gap } from './gaps'
 import { comparisonFixesOf } from './guards/compare-sources'
 import { findGuards } from './guards/find-guards'
 import { createJudge, type Outcome } from './judge'
 import { entriesOf } from './listed-sources'
 import { dependsOnOneSource } from './one-source'
-import { caseLimit, findTargets, planCases } from './plan-cases'
-import type { Finding, StressResult } from './result'
-import { createRunner, type Run } from './runner'
+import { caseLimit, findTargets, MIN_ROW_CASES, planCases } from './plan-cases'
+import type { Finding, StressResult, StressVerdict } from './result'
+import { cutRows, type GraphTest, testRows } from './rows'
+import { type Answer, createRunner, type Run, type StressContext } from './runner'
 import { groupSources, isAnswered, recordReplies, replay, type Scenario, type StressSource } from './sources'
 
 /** The input of {@link stressTest}. */
@@ -44,30 +44,51 @@ export interface StressInput {
  * const { reached } = await stressTest({ graph, catalogue, http: replayExchanges(exchanges), nowMs })
  * reached[0] // => { source: 'api.example.com', corruption: 'zero', field: '$.price', value: '0', expected: '3000', guard, … }
  */
-export async function stressTest({ graph: whole, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
-  const untested = { tried: 0, same: 0, refused: 0, reached: [], limited: false, incomplete: false, oneSource: false, notes: [] }
-  const { graph, gaps: rowGaps } = withFirstRows(whole)
-  const checked = compile(whole, catalogue)
-  const { compiled, diagnostics } = checked.ok && graph !== whole ? compile(graph, catalogue) : checked
+export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
+  const context = { catalogue, nowMs, given }
+  const send: Answer = (request) => http.request(request)
+  const whole = compile(graph, catalogue)
+  const [first, ...others] = whole.compiled ? cutRows(graph) : []
+  if (!whole.compiled || !first) return withSummary(await testGraph(graph, whole, context, send, 1))
+  // All rows are recorded in one run, so that no request is sent twice and all replies date from `nowMs`.
+  const { replies } = await recordReplies(createRunner(graph, whole.compiled, context), send)
+  const testRow = (row: Graph, share: number) => testGraph(row, compile(row, catalogue), context, replay(replies, { down: [] }), share)
+  return withSummary(await testRows([first, ...others], testRow))
+}
+
+const withoutCases = (verdict: StressVerdict, more: Partial<GraphTest['result']> = {}): GraphTest => ({
+  result: { verdict, tried: 0, same: 0, refused: 0, reached: [], limited: false, incomplete: false, oneSource: false, notes: [], ...more },
+  gaps: [],
+  usedShare: 0,
+})
+
+/** Tests one graph with a `share` of the limit on cases. `send` answers the requests of its clean run. */
+async function testGraph(
+  graph: Graph,
+  { compiled, diagnostics }: ReturnType<typeof compile>,
+  stressContext: StressContext,
+  send: Answer,
+  share: number,
+): Promise<GraphTest> {
   if (!compiled) {
     const errors = diagnostics.filter(({ severity }) => severity === 'error')
-    return withSummary({ verdict: 'inconclusive', ...untested, reason: 'The workflow does not compile.', diagnostics: errors })
+    return withoutCases('inconclusive', { reason: 'The workflow does not compile.', diagnostics: errors })
   }
+  const { catalogue, nowMs } = stressContext
   const oneSource = dependsOnOneSource(compiled, catalogue)
-  const stressContext = { catalogue, nowMs, given }
   const runner = createRunner(graph, compiled, stressContext)
-  const { run: clean, replies } = await recordReplies(runner, (request) => http.request(request))
-  if (clean.failure !== undefined)
-    return withSummary({ verdict: 'inconclusive', ...untested, oneSource, reason: `The clean run fails. ${clean.failure}` })
+  const { run: clean, replies } = await recordReplies(runner, send)
+  if (clean.failure !== undefined) return withoutCases('inconclusive', { oneSource, reason: `The clean run fails. ${clean.failure}` })
   const { hosts, chainsRead } = compiled.permissions
   const hasSources = compiled.plan.steps.some(({ kind }) => kind === 'observe') && hosts.length + chainsRead.length > 0
-  if (replies.size === 0 && !hasSources) return withSummary({ verdict: 'no-sources', ...untested })
+  if (replies.size === 0 && !hasSources) return withoutCases('no-sources')
 
   const unrecorded = new Set<string>()
   const run = (scenario: Scenario) => runner.run(replay(replies, scenario, (node) => unrecorded.add(node)))
   const sources = groupSources(replies, runner, catalogue)
   const answering = sources.filter(({ requests }) => requests.some(isAnswered))
-  const limit = caseLimit(sources)
+  const fullLimit = caseLimit(sources)
+  const limit = Math.max(MIN_ROW_CASES, Math.floor(fullLimit * share))
   const readersOf = (source: StressSource) => confirmedReadersOf(source, compiled, clean, catalogue)
   const { targets, limited: probesLimited } = await findTargets(answering, run, { limit, nowMs, readersOf })
   const judge = createJudge(run, clean, targets)
@@ -105,16 +126,16 @@ export async function stressTest({ graph: whole, catalogue, http, nowMs, given =
   })
   const limited = probesLimited || cases.length > limit
   const entries = entriesOf(compiled.plan.steps)
-  const gaps = [...rowGaps, ...findGaps({ sources, targets, entries, limit: limited ? limit : undefined, unrecorded, nowMs })]
-  const notes = [...gaps.map(({ note }) => note), ...warningsOf(clean)]
+  const gaps = findGaps({ sources, targets, entries, limit: limited ? fullLimit : undefined, unrecorded, nowMs })
+  const notes = warningsOf(clean)
   for (const { step } of holdersOf(runner.bundle.content.plan.steps, catalogue))
     notes.push(`${step.id} compared each case with the clean run’s value. It does not check a deployment’s first value.`)
   if (expansion.instances.size > 0 && reached.some(({ guard }) => !guard))
     notes.push('Guards inside custom bricks were not tried. Unpack a custom brick to get them.')
   const result = { ...counts, reached, limited, incomplete: gaps.length > 0, oneSource, notes }
-  if (reached.length > 0) return withSummary({ verdict: 'reached', ...result }, gaps)
-  const reason = whyInconclusive(clean, targets, gaps)
-  return withSummary(reason === undefined ? { verdict: 'safe', ...result } : { verdict: 'inconclusive', ...result, reason }, gaps)
+  const reason = reached.length > 0 ? undefined : whyInconclusive(clean, targets, gaps)
+  const verdict = reached.length > 0 ? 'reached' : reason === undefined ? 'safe' : 'inconclusive'
+  return { result: { verdict, ...result, ...(reason !== undefined && { reason }) }, gaps, usedShare: counts.tried / fullLimit }
 }
 
 const warningsOf = ({ traces }: Run): string[] =>
@@ -130,8 +151,8 @@ function whyInconclusive(clean: Run, targets: readonly Target[], gaps: readonly 
   return gaps.find(({ isBlind }) => isBlind)?.note
 }
 
-function withSummary(result: Omit<StressResult, 'summary'>, gaps: readonly Gap[] = []): StressResult {
-  const { verdict, ...rest } = result
+function withSummary({ result, gaps }: GraphTest): StressResult {
+  const { verdict, ...rest } = { ...result, notes: [...gaps.map(({ note }) => note), ...result.notes] }
   const untested = gaps.map(({ subject }) => subject)
   return { verdict, summary: summarizeStress(result, untested), ...rest, ...(untested.length > 0 && { untested: [...new Set(untested)] }) }
 }

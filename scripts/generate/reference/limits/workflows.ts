@@ -58,7 +58,7 @@ export const workflowLimits: LimitTables = {
     [
       'cases of a [stress test](testing.md#stress-test)',
       count(planCases.MAX_CASES),
-      'further cases are left out. If the responses exceed 20 kB, the test tries fewer cases, but at least 60',
+      'further cases are left out. If the responses exceed 20 kB, the test tries fewer cases, but at least 60. The rows of a table share this limit',
     ],
     ['runs of a [rehearsal](testing.md#rehearse-an-upgrade)', count(rehearse.REHEARSED_RUNS), 'older runs are left out'],
     ['size of the recorded responses of one rehearsed run', bytes(rehearse.MAX_RECORDING_BYTES), 'the run’s verdict is `cannot_tell`'],
