@@ -30,7 +30,7 @@ export function createAdmission({ store, clock, pool }: AdmissionDeps) {
   async function isStillAdmitted(address: Hex): Promise<boolean> {
     const members = await pool.read()
     // An outage of the pool’s chain must not disconnect its members.
-    if (members ? members.members.has(address) : pool.isNamed) return true
+    if (members ? members.members.has(address) : pool.location !== null) return true
     const [first] = await store.operatorDeployments(address, 1)
     return first?.isLive ?? false
   }

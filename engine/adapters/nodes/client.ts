@@ -13,6 +13,7 @@ import {
   MAX_TASKS_PER_POLL,
   NODE_PROTOCOL,
   type Poll,
+  type PoolLocation,
   pollReplySchema,
 } from './protocol'
 import { type NodeTask, nodeTaskSchema } from './task-schemas'
@@ -38,6 +39,8 @@ export interface NodeStatus {
   instance?: string
   /** The node’s clock minus the installation’s. */
   clockOffsetMs?: number
+  /** The installation’s open pool. Null if it has none, and undefined if its reply does not say. */
+  pool?: PoolLocation | null | undefined
   fault?: FaultData
 }
 
@@ -179,7 +182,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
       queue.push(() => serve(task, reply.instance))
     }
     if (wait && queue.length === queued && clock.monotonicMs() - startedMs < IDLE_PAUSE_MS) await clock.sleep(IDLE_PAUSE_MS, { signal })
-    return { isConnected: true, instance, clockOffsetMs }
+    return { isConnected: true, instance, clockOffsetMs, pool: reply.pool }
   }
 
   async function keepPolling() {

@@ -77,6 +77,7 @@ interface Verified {
 export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
   const { store, clock } = deps
   const admission = createAdmission(deps)
+  const pool = JSON.stringify(deps.pool.location)
   const notifications = shareNotifications(deps, 'phat_node_tasks')
   const quotas = new Map<Hex, () => QuotaUse>()
   const publicKeys = new Map<Hex, Hex>()
@@ -121,7 +122,7 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     const request = parsePoll(verified.text)
     const { id: instance } = await deps.instance()
     const reply = (tasks: readonly string[], checkpoint = 'null') =>
-      `{"instance":${JSON.stringify(instance)},"nowMs":${Math.round(clock.nowMs())},"checkpoint":${checkpoint},"tasks":[${tasks.join(',')}]}`
+      `{"instance":${JSON.stringify(instance)},"nowMs":${Math.round(clock.nowMs())},"pool":${pool},"checkpoint":${checkpoint},"tasks":[${tasks.join(',')}]}`
     if (request.instance === null) return reply([])
     if (request.instance !== instance) throw refusals.otherInstance(request.instance, instance)
     const { enclave, ...about } = request.about

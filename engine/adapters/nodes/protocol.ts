@@ -1,7 +1,7 @@
 /** The protocol between an installation and its operators’ nodes: its limits, how requests are signed, and the schemas of its messages. */
 
 import { createHash } from 'node:crypto'
-import type { Hex } from 'viem'
+import type { Address, Hex } from 'viem'
 import * as z from 'zod'
 import { chainFinalitySchema } from '../../../bricks/kit/chains/chain-finality'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
@@ -121,10 +121,23 @@ export const pollSchema = z.object({
 })
 export type Poll = z.output<typeof pollSchema>
 
+export const poolSchema = z.object({
+  chain: z.string().regex(/^eip155:[1-9]\d{0,14}$/),
+  address: z
+    .string()
+    .regex(/^0x[0-9a-fA-F]{40}$/)
+    .transform((text): Address => `0x${text.slice(2).toLowerCase()}`),
+})
+
+/** Where a pool is. Its bond is always read from the chain, and never taken from the installation. */
+export type PoolLocation = z.output<typeof poolSchema>
+
 /** The reply to a poll. Each task is parsed by itself, so that a malformed one does not hold back the others. */
 export const pollReplySchema = z.object({
   instance: instanceSchema,
   nowMs: z.int(),
+  /** The installation’s open pool, or null if it has none. Releases before 0.4.0 leave the field out. */
+  pool: poolSchema.nullish().catch(undefined),
   /** The node’s highest checkpoint. An installation that leaves the field out rejects answers that have one. */
   checkpoint: checkpointSchema.nullish(),
   tasks: z.array(z.looseObject({ id: taskIdSchema })).max(MAX_TASKS_PER_POLL),

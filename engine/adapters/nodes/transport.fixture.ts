@@ -27,7 +27,7 @@ export async function openTransport() {
   const clock = createRunningClock()
   const instance = async () => ({ id: INSTANCE, rosterSeed: HASH, rosterSize: 0 })
   const openEndpoint = () =>
-    createNodeEndpoint({ store, clock, instance, recover: recoverSigner, pool: { isNamed: false, read: async () => null } })
+    createNodeEndpoint({ store, clock, instance, recover: recoverSigner, pool: { location: null, read: async () => null } })
   const endpoint = openEndpoint()
   const server = await serveNodes({ serveNode: endpoint.serve })
   let operators = 0

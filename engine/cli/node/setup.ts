@@ -7,7 +7,7 @@ import { parseNodeArgs, readSecretInput } from './options'
 
 const EXISTING_KEY_WARNING = `Warning: this node does not know what its key has signed before, so it could sign a run twice.
 It refuses runs from before its first start, cannot join a pool, and serves only owners that you list.
-If the key has a bond in a pool, do not serve anybody with it: run “phat node leave-pool”, and create a node with a new key.
+If the key has a bond in the installation’s pool, the node refuses all runs. If it has a bond in any pool, run “phat node leave-pool”, and create a node with a new key.
 Make sure that no other node runs with this key.
 `
 

@@ -6,7 +6,7 @@ import { initFolder } from './folder'
 import { scratchDir } from './folder.fixture'
 import { findJournalRisk, requireCompleteJournal } from './incomplete-journal'
 import { allowAnyOwner, readPolicy } from './policy'
-import { parsePool, recordBond } from './pool/find-pool'
+import { parsePool, recordBond, recordBondCheck } from './pool/find-pool'
 import { readStatus } from './status'
 
 const POOL = parsePool(`eip155:1:0x${'ab'.repeat(20)}`)
@@ -25,6 +25,7 @@ test('a new key may join a pool, but not an existing key before its first start,
 test('an incomplete journal is a risk until the bond is withdrawn from the pool that holds it', () => {
   const folder = initFolder(scratchDir())
   const risk = (sinceMs: number) => findJournalRisk(folder, sinceMs, readPolicy(folder.paths.policy))?.code
+  recordBondCheck(folder, 1)
   expect(risk(1)).toBeUndefined()
   recordBond(folder, POOL, 'active')
   expect([risk(0), risk(1)]).toEqual([undefined, code])

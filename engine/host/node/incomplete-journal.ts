@@ -10,23 +10,31 @@ import { ensureJournalStart } from './database'
 import { isKeyUnused, type NodeFolder } from './folder'
 import { withJournalUrl } from './journal-url'
 import type { Policy } from './policy'
-import { readJoinedPool } from './pool/find-pool'
+import { isBondChecked, readJoinedPool } from './pool/find-pool'
 
 const NEW_KEY = 'create a node with a new key in another folder: phat node init --dir FOLDER'
 
-const incompleteJournal = (consequence: string, remedy: string): Fault =>
+const incompleteJournal = (consequence: string, remedy: string, retry = false): Fault =>
   new Fault('node_journal_incomplete', `The node’s journal began later than its key, so it could sign a run twice. ${consequence}`, {
     remedy,
+    retry,
   })
 
 const bondAtRisk = (): Fault =>
   incompleteJournal('It refuses runs while the key has a bond in a pool.', `Its operator should run “phat node leave-pool”, and ${NEW_KEY}`)
 
+const bondUnknown = (): Fault =>
+  incompleteJournal(
+    'It refuses runs until it has found out whether the key has a bond in the installation’s pool.',
+    'That normally takes a few seconds after it connects. Otherwise, its operator should read its log: it needs a working --rpc for the pool’s chain.',
+    true,
+  )
+
 /** Returns why a node must not take part in runs, or undefined if it may. @throws {Fault} `settings_invalid`. */
 export function findJournalRisk(folder: Pick<NodeFolder, 'paths'>, journalSinceMs: number, { owners }: Policy): Fault | undefined {
   if (journalSinceMs === 0) return undefined
   if (readJoinedPool(folder)?.hasBond) return bondAtRisk()
-  if (owners !== 'any') return undefined
+  if (owners !== 'any') return isBondChecked(folder, journalSinceMs) ? undefined : bondUnknown()
   return incompleteJournal(
     'It refuses runs while its policy admits any owner.',
     `Its operator should run “phat node leave-pool” if the key has a bond, and ${NEW_KEY}. A key without a bond can serve the owners that policy.json lists.`,

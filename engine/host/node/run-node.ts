@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { Fault } from '../../../bricks/kit'
 import { withChainReads } from '../../adapters/evm'
 import { createHttp, createHttpCache } from '../../adapters/http'
@@ -9,6 +10,7 @@ import type { Clock, Nodes } from '../../interfaces'
 import type { EnclaveClaim } from '../../protocol/enclave/claim'
 import { signSealingKey } from '../../protocol/sealing/sealing-key'
 import { createLruCache } from '../../runtime/async/lru-cache'
+import type { PollLoop } from '../../runtime/async/poll-loop'
 import { startPruning } from '../../runtime/maintenance/retention'
 import { createNodeMember } from '../../runtime/member/create-members'
 import type { NodeHost } from '../../runtime/member/deps'
@@ -136,13 +138,14 @@ export async function runNode({ folder, settings, database, chains, clock, encla
     }
   }
 
-  function onStatus({ isConnected, instance: found, clockOffsetMs, fault }: NodeStatus): void {
+  function onStatus({ isConnected, instance: found, clockOffsetMs, pool, fault }: NodeStatus): void {
     const isGuest = isConnected && !installations.isKnown(found)
     if (isGuest) warn(`${found} is another installation. ${GUEST_NOTE}`)
     if (isConnected && !wasConnected) log('notice', `Connected to ${at} (${found}).`)
     if (fault) warn(`Not connected (${fault.code}): ${fault.message} ${fault.remedy}`)
     if (wasServing && !isConnected)
       keepOutage(startedMs, { journal, node, clock }).catch((error: unknown) => warn(Fault.from(error).message))
+    if (isConnected) followPool(pool)
     wasConnected = isConnected
     wasServing = isConnected && !isGuest
     activity.update(({ connection, requested }) => ({
@@ -176,12 +179,25 @@ export async function runNode({ folder, settings, database, chains, clock, encla
   }
 
   const loops = [...watchChains(chains, context), startPruning({ store, clock, log: warn, retention: { days: null, runs: null } })]
-  let bondWatch = checkpoints.sinceMs() > 0 ? watchBond(folder, settings, clock) : undefined
+  let bondWatch: PollLoop | undefined
+  let polledPool: NodeStatus['pool']
+
+  /** Starts to watch the key’s bond once the installation has named its pool. A key that was created in an enclave cannot join one. */
+  function followPool(pool: NodeStatus['pool']): void {
+    const before = polledPool
+    polledPool = enclave ? null : pool
+    if (!isDeepStrictEqual(before, polledPool)) bondWatch?.kick()
+    bondWatch ??= watchBond({
+      ...{ folder, settings, clock, warn, journalSinceMs: checkpoints.sinceMs },
+      polledPool: () => polledPool,
+      onChecked: () => connection.refresh(),
+    })
+  }
 
   function onRollback(journalSinceMs: number): void {
     log('warn', ROLLBACK_WARNING)
     activity.update(() => ({ journalSinceMs, rolledBackMs: journalSinceMs }))
-    bondWatch ??= watchBond(folder, settings, clock)
+    bondWatch?.kick()
   }
 
   const connection = connectNode({

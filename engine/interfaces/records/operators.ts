@@ -71,9 +71,10 @@ export interface PoolSnapshot {
   members: ReadonlySet<Hex>
 }
 
-/** The open pool of operators. `isNamed` is true if the installation is configured with one. */
+/** The open pool of operators. */
 export interface OpenPool {
-  isNamed: boolean
+  /** The pool that the installation is configured with, or null. */
+  location: Pick<PoolSnapshot, 'chain' | 'address'> | null
   /** Returns a recent snapshot, or the last one while the chain is down. Null if there is no pool, or it could never be read. */
   read(): Promise<PoolSnapshot | null>
 }

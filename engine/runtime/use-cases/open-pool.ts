@@ -15,7 +15,7 @@ export function openPool(
   setting: { chain: string; address: Hex } | undefined,
   log: (message: string) => void,
 ): OpenPool {
-  if (!setting) return { isNamed: false, read: async () => null }
+  if (!setting) return { location: null, read: async () => null }
   const { chain: id, address } = setting
   let snapshot: PoolSnapshot | null = null
   let loadedMs = Number.NEGATIVE_INFINITY
@@ -43,7 +43,7 @@ export function openPool(
   }
 
   return {
-    isNamed: true,
+    location: { chain: id, address },
     async read() {
       if (!isLoading && clock.monotonicMs() - loadedMs >= MAX_AGE_MS) refresh()
       await waiting

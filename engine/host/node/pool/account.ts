@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Address, Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import type { PoolLocation } from '../../../adapters/nodes/protocol'
 import type { Chain, ChainCall } from '../../../interfaces'
 import { type PoolBond, readBond } from '../../../protocol/settle/pool'
 import { errorMessage } from '../../supervisor/errors'
 import { openNodeChains } from '../chains'
 import type { NodeFolder } from '../folder'
 import type { NodeSettings } from '../settings'
-import type { PoolLocation } from './find-pool'
 
 const RECEIPT_TIMEOUT_MS = 5 * 60_000
 /** More than any of the pool’s functions uses. It only sizes the amount that an account is asked to hold for gas. */

@@ -1,25 +1,14 @@
 import path from 'node:path'
-import type { Address } from 'viem'
 import * as z from 'zod'
 import { Fault } from '../../../../bricks/kit'
 import { describeNetworkError } from '../../../adapters/json-rpc/network-errors'
+import { type PoolLocation, poolSchema } from '../../../adapters/nodes/protocol'
 import type { PoolBond } from '../../../protocol/settle/pool'
 import { readPrivateJson, writePrivateJson } from '../files'
 import type { NodeFolder } from '../folder'
 
 const TIMEOUT_MS = 15_000
 const MAX_RESPONSE_BYTES = 16 * 1024 * 1024
-
-const poolSchema = z.object({
-  chain: z.string().regex(/^eip155:[1-9]\d{0,14}$/),
-  address: z
-    .string()
-    .regex(/^0x[0-9a-fA-F]{40}$/)
-    .transform((text): Address => `0x${text.slice(2).toLowerCase()}`),
-})
-
-/** Where a pool is. Its bond is always read from the chain, and never taken from the installation. */
-export type PoolLocation = z.output<typeof poolSchema>
 
 const POOL_FLAG_HINT = 'Ask the installation’s admin for its pool, and add --pool eip155:N:0x….'
 
@@ -33,11 +22,14 @@ export function parsePool(text: string): PoolLocation {
 
 /** Requests the pool that an installation names. It follows no redirect, which could lead into the operator’s network. @throws {Fault} `node_pool_unknown`. */
 export async function fetchPool(at: string): Promise<PoolLocation> {
-  const unknown = (problem: string, remedy = POOL_FLAG_HINT) => new Fault('node_pool_unknown', `${at} ${problem}.`, { remedy })
+  const unknown = (problem: string, remedy = POOL_FLAG_HINT, retry = false) =>
+    new Fault('node_pool_unknown', `${at} ${problem}.`, { remedy, retry })
   let body: unknown
   try {
     const response = await fetch(`${at}/api/v1/operators`, { redirect: 'manual', signal: AbortSignal.timeout(TIMEOUT_MS) })
-    if (!response.ok) throw unknown(`does not tell its pool: it responded with HTTP status ${response.status}`)
+    const { ok, status } = response
+    if (!ok)
+      throw unknown(`does not tell its pool: it responded with HTTP status ${status}`, POOL_FLAG_HINT, status >= 500 || status === 429)
     let size = 0
     const bounded = new TransformStream<Uint8Array, Uint8Array>({
       transform(chunk, output) {
@@ -48,7 +40,9 @@ export async function fetchPool(at: string): Promise<PoolLocation> {
     })
     body = await new Response(response.body?.pipeThrough(bounded)).json()
   } catch (error) {
-    throw error instanceof Fault ? error : unknown(describeNetworkError(error), 'Check the URL in --at, and that the installation runs.')
+    throw error instanceof Fault
+      ? error
+      : unknown(describeNetworkError(error), 'Check the URL in --at, and that the installation runs.', true)
   }
   const listed = z.object({ pool: poolSchema.nullable() }).safeParse(body).data
   if (!listed) throw unknown('did not respond like a Phat Bricks installation', 'Check the URL in --at.')
@@ -72,3 +66,13 @@ export function recordBond(folder: Pick<NodeFolder, 'paths'>, { chain, address }
   const hasBond = isBonded(status)
   if (hasBond || (joined?.chain === chain && joined.address === address)) writePrivateJson(fileOf(folder), { chain, address, hasBond })
 }
+
+const checkFileOf = ({ paths }: Pick<NodeFolder, 'paths'>): string => path.join(paths.dir, 'bond-check.json')
+
+/** Whether the node has looked for its key’s bond since its journal began. A rollback begins the journal again. */
+export const isBondChecked = (folder: Pick<NodeFolder, 'paths'>, journalSinceMs: number): boolean =>
+  readPrivateJson(checkFileOf(folder), z.object({ journalSinceMs: z.number() }).nullable(), null)?.journalSinceMs === journalSinceMs
+
+/** Records a completed check, so that a restart does not depend on the pool’s chain. */
+export const recordBondCheck = (folder: Pick<NodeFolder, 'paths'>, journalSinceMs: number): void =>
+  writePrivateJson(checkFileOf(folder), { journalSinceMs })
