@@ -137,7 +137,7 @@ test('deploying is refused while more than f operators lack something, and the o
   await close((await web.deploy({ signed: nonce.mock.results[0]?.value, bundleText: bundleOf(graph).text, name: graph.name })).deployment)
 })
 
-test('a node’s request limit must cover all of the owner’s running schedules, but never stops an upgrade that adds nothing', async () => {
+test('a node’s request limit must cover all of the owner’s running schedules, also on a resume, but never stops an upgrade that adds nothing', async () => {
   const { owner } = coordinator.installation
   const [small] = testOperators('Small')
   await (await add(small, { requestsPerDay: 3 })).stop()
@@ -161,8 +161,14 @@ test('a node’s request limit must cover all of the owner’s running schedules
   const signed = owner.upgrade(first, { ...termsOf(slower, 4), ...secondGeneration([small]) })
   await web.deploy({ signed, bundleText: slower.text, name: plain.name })
   await web.act(owner.act('pause', second.deployment))
+  await expect(web.act(owner.act('resume', second.deployment))).rejects.toMatchObject({
+    code: 'operators_not_ready',
+    message: expect.stringContaining('Small lacks a requestsPerDay of at least 3 for this owner’s schedules (it has 1).'),
+  })
   const loadOf = await web.readNodeLoads({ content: slower.content, owner: '0x01' })
   expect(loadOf(small.address)).toMatchObject({ owner: { least: 1 }, total: { least: 2 } })
+  await (await connect(small, { requestsPerDay: 3 })).stop()
+  await web.act(owner.act('resume', second.deployment))
   for (const id of [first, second.deployment]) await close(id)
 })
 
@@ -196,6 +202,9 @@ test('a bonded node connects, is not offered after it has left, and may stay whi
   const digest = joinDigest({ chainId: 31_337, pool: POOL_ADDRESS, node: member.address, payer: account.address, nonce: 0n })
   await send(encodeJoin(member.address, signerOf(member.key).sign(digest)), (await web.pool())?.bondWei)
   expect(await tryToConnect()).toBeUndefined()
+  const status = await connect(member)
+  await status.stop()
+  expect(status.pool).toEqual({ chain: 'eip155:31337', address: POOL_ADDRESS.toLowerCase() })
   expect(await offered()).toMatchObject({ source: 'pool', name: `Pool ${member.address.slice(2, 10)}`, isOnline: true })
 
   const id = await deploy(counterGraph(coordinator), [member])
