@@ -19,6 +19,16 @@ export interface JsonRules {
   number(literal: string, at: number): Json
   repeated(name: string, at: number, values: readonly [Json, Json]): void
   maxDepth: number
+  /** Called after each value has been read. */
+  located?(span: JsonSpan): void
+}
+
+/** Where a value is in the text. `key` is its name or index in its parent, and the top level has the depth 0. */
+export interface JsonSpan {
+  key: string
+  depth: number
+  from: number
+  to: number
 }
 
 // Matches any Unicode white space, and the invisible formatting characters that documents insert.
@@ -59,7 +69,9 @@ export class JsonReader {
     this.skip()
     const start = mistakeAtStart(this.text.slice(0, this.end), this.at)
     if (start) this.fail(start)
-    const value = this.value(this.at)
+    const from = this.at
+    const value = this.value(from)
+    this.locate('', from)
     this.skip()
     if (this.char() === ';') this.at++
     this.skip()
@@ -69,6 +81,10 @@ export class JsonReader {
 
   fail({ what, remedy }: JsonSyntaxProblem, at = this.at, code = 'not_json'): never {
     throw new TextFault(code, positionAt(this.text, at), { what, remedy })
+  }
+
+  private locate(key: string | number, from: number): void {
+    this.rules.located?.({ key: String(key), depth: this.depth, from, to: this.at })
   }
 
   private char(): string | undefined {
@@ -154,7 +170,9 @@ export class JsonReader {
     for (;;) {
       this.skip()
       if (this.closes(']', opener)) return items
+      const from = this.at
       items.push(this.value(opener))
+      this.locate(items.length - 1, from)
       this.comma(']', opener)
     }
   }
@@ -173,7 +191,9 @@ export class JsonReader {
       if (this.char() !== ':') this.fail(mistakeAfter(this.text, this.at, 'colon'))
       this.at++
       this.skip()
+      const from = this.at
       const value = this.value(opener)
+      this.locate(name, from)
       const known = Object.hasOwn(fields, name) ? fields[name] : undefined
       if (known !== undefined) this.rules.repeated(name, start, [known, value])
       if (name === '__proto__') Object.defineProperty(fields, name, { value, writable: true, enumerable: true, configurable: true })

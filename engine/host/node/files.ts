@@ -18,9 +18,12 @@ export function readIfPresent(file: string): Buffer | undefined {
 }
 
 /** Replaces a JSON file durably. Only its owner can read it. @throws {Fault} `node_folder_unusable`. */
-export function writePrivateJson(file: string, value: unknown): void {
+export const writePrivateJson = (file: string, value: unknown): void => writePrivateText(file, `${JSON.stringify(value, null, 2)}\n`)
+
+/** The same for any text. */
+export function writePrivateText(file: string, text: string): void {
   try {
-    writeFileAtomic(file, `${JSON.stringify(value, null, 2)}\n`, { flush: true })
+    writeFileAtomic(file, text, { flush: true })
   } catch (cause) {
     throw new Fault('node_folder_unusable', `Cannot write ${file}: ${describeWriteError(cause)}.`, {
       remedy: 'Check the disk and the folder’s permissions.',

@@ -85,6 +85,34 @@ test('an owner is admitted once under any spelling, and the refusal names the co
   expect(JSON.parse(readFileSync(file, 'utf8')).owners).toEqual([ALICE_SS58])
 })
 
+test('commands keep the comments of a policy beside what they describe', () => {
+  const file = fileWith(`// Reviewed in May.\n{\n  "owners": [\n    "${BOB}" // Bob, at example.org\n  ],\n  requestsPerDay: 5 # Low\n}\n`)
+  const hash = termsHash(terms)
+  allowOwner(file, ALICE, [hash])
+  expect(readFileSync(file, 'utf8')).toBe(
+    `// Reviewed in May.\n{\n  "owners": [\n    "${BOB}", // Bob, at example.org\n    "${ALICE}"\n  ],\n  requestsPerDay: 5, # Low\n  "terms": {"${ALICE}":["${hash}"]}\n}\n`,
+  )
+  allowAnyOwner(file)
+  expect(readFileSync(file, 'utf8')).toMatch(/^\/\/ Reviewed in May.*Bob, at example.org.*5, # Low/s)
+  expect(readPolicy(file)).toMatchObject({ owners: 'any', requestsPerDay: 5, totalRequestsPerDay: 200_000, terms: { [ALICE]: [hash] } })
+})
+
+test.each([
+  Buffer.from(EDITED),
+  Buffer.from(EDITED, 'utf16le'),
+  '{}',
+  '{owners: [ // Nobody, yet\n], terms: {/* None */},}',
+  `{“owners”: [], "owners": [], 'terms': {'${BOB}': []}}`,
+])('commands can edit any policy that the node can read (%#)', (content) => {
+  const file = fileWith(content)
+  const before = readPolicy(file)
+  const hash = termsHash(terms)
+  allowOwner(file, BOB, [hash])
+  expect(readPolicy(file)).toEqual({ ...before, owners: [...new Set([...before.owners, BOB])], terms: { [BOB]: [hash] } })
+  allowAnyOwner(file)
+  expect(readPolicy(file)).toMatchObject({ owners: 'any', refusedHosts: before.refusedHosts, terms: { [BOB]: [hash] } })
+})
+
 test('pinned terms bind only their owner, also when any owner is admitted', () => {
   const file = fileWith('{}')
   allowOwner(file, ALICE_SS58, [termsHash(terms)])

@@ -1,7 +1,8 @@
 import * as z from 'zod'
 import { Fault, readPlainJson, textOfBytes } from '../../../bricks/kit'
 import { ownerKeyOf } from '../../protocol/deploy/owner-key'
-import { readIfPresent, writePrivateJson } from './files'
+import { readIfPresent, writePrivateJson, writePrivateText } from './files'
+import { patchJson } from './patch-json'
 
 const DEFAULT_REQUESTS_PER_DAY = 100_000
 /** The default limits of a node that admits any owner. Anybody can create owner keys, so it also needs a limit for all owners together. */
@@ -137,11 +138,13 @@ export function replacePolicy(file: string, value: unknown, source: string): voi
 }
 
 function editPolicy(file: string, change: (written: PolicyFile) => PolicyFile): Policy {
-  const value = parseJson(file, readIfPresent(file))
+  const bytes = readIfPresent(file) ?? Buffer.from('{\n}\n')
+  const value = parseJson(file, bytes)
   parsePolicy(file, value)
-  const changed = change(fileSchema.parse(value))
-  const policy = parsePolicy(file, changed)
-  writePrivateJson(file, changed)
+  const written = fileSchema.parse(value)
+  const text = patchJson(textOfBytes(bytes), written, change(written))
+  const policy = parsePolicy(file, parseJson(file, Buffer.from(text)))
+  writePrivateText(file, text)
   return policy
 }
 
