@@ -25,6 +25,7 @@ Runs one committee member on your own machine, with your own key, RPC nodes and 
   init [--key [FILE]] [--json]           create the node’s key and print its address; --key reads an existing key instead
   start [--at URL] [--rpc eip155:N=URL]  serve the installation at URL; both options are remembered, and --rpc can be repeated
                                          for a Substrate chain, use --rpc polkadot:ID=URL, where ID is its genesis hash
+        [--rpc-file FILE]                read values of --rpc from the lines of FILE, so that their keys are not in the process list
         [--monitor [HOST:]PORT|off]      serve /healthz, /readyz and /metrics, on 127.0.0.1 unless HOST is given; remembered
   start --enclave SOCKET --config FILE   experimental: run in Intel TDX, with a quote from dstack’s guest agent at SOCKET
                                          it creates its own key, and reads {at, logUrl, rpc, policy} from the JSON in FILE
@@ -40,7 +41,7 @@ Runs one committee member on your own machine, with your own key, RPC nodes and 
 With --json, init prints {ok, address, dir}, secret list {ok, secrets}, tell {ok, acts}, and
 status {ok, address, isRunning, connection, chains, policy, deployments, answers, refusals, problems, …}.
 
-These commands are for the open pool, a public list of operators. Without --yes, a command only shows what it would send. Each takes --at, --rpc and --pool eip155:N:0x….
+These commands are for the open pool, a public list of operators. Without --yes, a command only shows what it would send. Each takes --at, --rpc, --rpc-file and --pool eip155:N:0x….
 
   join-pool [--yes] [--faucet]           pay the bond and admit any owner; --faucet funds the account on a local chain
   leave-pool [--yes]                     leave the pool; the bond stays locked for 14 days

@@ -2,8 +2,10 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { textOfBytes } from '../../../bricks/kit'
+import type { ConnectionFlags } from '../../host/node/settings'
 import { EXIT, UsageError } from '../command'
 import { readBytes } from '../read-graph'
+import { readSecretFile } from '../secret-file'
 
 const MAX_HIDDEN_BYTES = 1024 * 1024
 
@@ -11,7 +13,17 @@ const MAX_HIDDEN_BYTES = 1024 * 1024
 export const migrationsDir = path.resolve(import.meta.dirname, '../prisma/migrations')
 
 /** The options that say how to reach the installation and the chains. */
-export const CONNECTION_OPTIONS = { at: { type: 'string' }, rpc: { type: 'string', multiple: true } } as const
+export const CONNECTION_OPTIONS = {
+  at: { type: 'string' },
+  rpc: { type: 'string', multiple: true },
+  'rpc-file': { type: 'string' },
+} as const
+
+/** Reads the file of `--rpc-file`, which keeps the API keys in RPC URLs out of the process list. It may be a pipe, so call this once. */
+export function readConnection(values: ConnectionFlags & { 'rpc-file'?: string | undefined }): ConnectionFlags {
+  const { at, rpc, 'rpc-file': file } = values
+  return { at, rpc, rpcText: file === undefined ? undefined : readSecretFile(file, '--rpc-file') }
+}
 
 /**
  * Parses the arguments of a `phat node` command, which all take `--dir`. A surplus argument is not repeated in the error, because it may be

@@ -13,7 +13,7 @@ import { chainNumber } from '../../protocol/attest/families'
 import { encodeJoin, encodeLeave, encodeSlash, encodeWithdraw, joinDigest } from '../../protocol/settle/pool'
 import { EXIT, UsageError } from '../command'
 import { readPlain } from '../read-graph'
-import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs } from './options'
+import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs, readConnection } from './options'
 
 const POOL_OPTIONS = { ...CONNECTION_OPTIONS, pool: { type: 'string' }, yes: { type: 'boolean' } } as const
 const FAUCET_OPTIONS = { ...POOL_OPTIONS, faucet: { type: 'boolean' } } as const
@@ -23,12 +23,15 @@ const DATA_FEE_RESERVE_WEI = parseEther('0.00001')
 const formatCoins = (wei: bigint): string => `${formatEther(wei)} ${wei === parseEther('1') ? 'coin' : 'coins'}`
 const formatDate = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16).replace('T', ' ')} UTC`
 
-type PoolFlags = ConnectionFlags & { pool?: string | undefined }
-
 /** Opens the pool that `--pool` names, or else the one that `prefer` says: the installation’s, or the one that the node joined. */
-async function openPool(folder: NodeFolder, flags: PoolFlags, prefer: 'installation' | 'joined'): Promise<PoolAccount> {
+async function openPool(
+  folder: NodeFolder,
+  flags: ConnectionFlags,
+  pool: string | undefined,
+  prefer: 'installation' | 'joined',
+): Promise<PoolAccount> {
   const settings = withFlags(readSettings(folder), flags)
-  const known = flags.pool === undefined ? (prefer === 'joined' ? readJoinedPool(folder) : null) : parsePool(flags.pool)
+  const known = pool === undefined ? (prefer === 'joined' ? readJoinedPool(folder) : null) : parsePool(pool)
   return openPoolAccount(folder, settings, known ?? (await fetchPool(requireInstallation(settings))))
 }
 
@@ -74,10 +77,11 @@ export async function joinPool(args: string[]): Promise<number> {
   const folder = openFolder(dir)
   // An invalid policy must stop the command before it pays.
   readPolicy(folder.paths.policy)
-  const account = await openPool(folder, values, 'installation')
+  const connection = readConnection(values)
+  const account = await openPool(folder, connection, values.pool, 'installation')
   const { pool, address } = account
   const { status, bondWei, nonce, withdrawableAtMs } = await account.bondOf(address)
-  rememberFlags(folder, values)
+  rememberFlags(folder, connection)
   recordBond(folder, pool, status)
   if (status === 'slashed') throw poolRefusal('This key was slashed, and cannot join again.', 'Create a new node with “phat node init”.')
   await requireCompleteJournal(folder, migrationsDir, isBonded(status))
@@ -113,7 +117,7 @@ Joining lets any owner use this node, up to the daily limits in policy.json.`)
 export async function leavePool(args: string[]): Promise<number> {
   const { values, dir } = parseNodeArgs(args, POOL_OPTIONS)
   const folder = openFolder(dir)
-  const account = await openPool(folder, values, 'joined')
+  const account = await openPool(folder, readConnection(values), values.pool, 'joined')
   const { pool, address } = account
   const { status } = await account.bondOf(address)
   recordBond(folder, pool, status)
@@ -138,7 +142,7 @@ export async function withdraw(args: string[]): Promise<number> {
   const { to } = values
   if (to !== undefined && (!isAddress(to) || to === zeroAddress)) throw new UsageError('--to is not an address, or its checksum is wrong.')
   const folder = openFolder(dir)
-  const account = await openPool(folder, values, 'joined')
+  const account = await openPool(folder, readConnection(values), values.pool, 'joined')
   const { pool, chain, address } = account
   const { status, bondWei, withdrawableAtMs, payer } = await account.bondOf(address)
   recordBond(folder, pool, status)
@@ -172,7 +176,7 @@ export async function slash(args: string[]): Promise<number> {
   const { values, positionals, dir } = parseNodeArgs(args, FAUCET_OPTIONS, 2)
   if (positionals.length === 0) throw new UsageError('Specify two evidence files, or a phat.offence file.')
   const proofs = findDoubleSigning(await Promise.all(positionals.map(readPlain)))
-  const account = await openPool(openFolder(dir), values, 'installation')
+  const account = await openPool(openFolder(dir), readConnection(values), values.pool, 'installation')
   const bonded = []
   for (const proof of proofs) {
     const { status, bondWei } = await account.bondOf(proof.node)

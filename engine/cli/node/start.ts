@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Fault } from '../../../bricks/kit'
@@ -6,20 +5,19 @@ import { systemClock } from '../../adapters/clock/system-clock'
 import { openActivity } from '../../host/node/activity'
 import { openNodeChains } from '../../host/node/chains'
 import { startNodeDatabase } from '../../host/node/database'
-import { type NodeFolder, openFolder } from '../../host/node/folder'
+import { describeTemporaryJournal, type NodeFolder, openFolder } from '../../host/node/folder'
 import { lockFolder } from '../../host/node/lock'
 import { readPolicy } from '../../host/node/policy'
 import { createRedact } from '../../host/node/redact'
 import { runNode } from '../../host/node/run-node'
 import { readSecrets } from '../../host/node/secrets'
 import { type NodeSettings, readSettings, requireInstallation, saveSettings, withFlags, withStartOptions } from '../../host/node/settings'
-import { readFallbackDir } from '../../host/supervisor/postgres/fallback-dir'
 import { stopForwardingLog } from '../../host/telemetry/forward-log'
 import { checkLogSettings, log, warn } from '../../host/telemetry/log'
 import type { ProbeServer } from '../../host/telemetry/probe-server'
 import { EXIT, UsageError } from '../command'
 import { stopSignal } from '../terminal/stop-signal'
-import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs } from './options'
+import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs, readConnection } from './options'
 
 const OPTIONS = { ...CONNECTION_OPTIONS, monitor: { type: 'string' }, enclave: { type: 'string' }, config: { type: 'string' } } as const
 
@@ -39,7 +37,7 @@ export async function start(args: string[]): Promise<number> {
   try {
     const settings = enclave
       ? await enclave.applyEnclaveConfig(folder, enclave.config, process.env)
-      : withStartOptions(withFlags(readSettings(folder), values), values.monitor, process.env)
+      : withStartOptions(withFlags(readSettings(folder), readConnection(values)), values.monitor, process.env)
     redact = createRedact(settings.rpc)
     // The operator has no shell, so the log is the only place that shows the address, which an admin must add.
     if (enclave) log('notice', `The node ${folder.signer.address} starts in an enclave. That is experimental.`)
@@ -48,7 +46,7 @@ export async function start(args: string[]): Promise<number> {
     const { owners } = readPolicy(folder.paths.policy)
     readSecrets(folder.paths.secrets)
     const chains = openNodeChains(settings.rpc, { dataDir: folder.paths.dir })
-    if (values.rpc) await chains.checkChainIds()
+    if (values.rpc ?? values['rpc-file']) await chains.checkChainIds()
     // Opening the activity file clears the previous process’s connection, for which this one would count as ready while it starts.
     openActivity(folder.paths.activity)
     if (settings.monitor) monitor = await (await import('../../host/node/monitor')).openMonitor(folder, settings.monitor, systemClock)
@@ -90,22 +88,29 @@ export async function start(args: string[]): Promise<number> {
 }
 
 /** The socket has no default, so that a node contacts only the agent that its measured command names. @throws {UsageError} */
-async function loadEnclave(values: { enclave?: string; config?: string; at?: string; rpc?: string[]; monitor?: string }) {
+async function loadEnclave(values: {
+  enclave?: string
+  config?: string
+  at?: string
+  rpc?: string[]
+  'rpc-file'?: string
+  monitor?: string
+}) {
   const { enclave: socket, config } = values
   if (socket === undefined && config === undefined) return undefined
   if (!socket || !config) throw new UsageError('--enclave SOCKET and --config FILE are only used together.')
-  if ((values.at ?? values.rpc ?? values.monitor) !== undefined)
-    throw new UsageError('A node in an enclave takes its URLs from --config and opens no port. Remove --at, --rpc and --monitor.')
+  if ((values.at ?? values.rpc ?? values['rpc-file'] ?? values.monitor) !== undefined)
+    throw new UsageError(
+      'A node in an enclave takes its URLs from --config and opens no port. Remove --at, --rpc, --rpc-file and --monitor.',
+    )
   return { socket, config, ...(await import('../../host/node/enclave')) }
 }
 
-function warnAboutSetup({ paths }: NodeFolder, { rpc }: NodeSettings, at: string): void {
+function warnAboutSetup(folder: NodeFolder, { rpc }: NodeSettings, at: string): void {
   const { protocol, hostname } = new URL(at)
   if (Object.keys(rpc).length === 0) warn('It has no chain, so it refuses workflows that use one. Add --rpc eip155:N=URL.')
   if (protocol === 'http:' && !['localhost', '127.0.0.1', '[::1]'].includes(hostname))
     warn('The installation’s URL is not HTTPS, so others on the network can read and block the node’s traffic.')
-  if (!existsSync(path.join(paths.postgres, 'data')))
-    warn(
-      `Its journal is in ${readFallbackDir(paths.postgres)}, because Postgres cannot run as root. Prefer to run the node as an ordinary user.`,
-    )
+  const temporaryJournal = describeTemporaryJournal(folder)
+  if (temporaryJournal) warn(temporaryJournal)
 }

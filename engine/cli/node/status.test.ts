@@ -1,4 +1,5 @@
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { openActivity } from '../../host/node/activity'
 import { initFolder } from '../../host/node/folder'
@@ -18,6 +19,15 @@ test('the status of a node that has never run says what is missing, and reports 
   writeFileSync(paths.policy, '{"owners": 1}')
   const expected = { address: signer.address, isRunning: false, policy: null, problems: [{ code: 'node_policy_invalid' }] }
   expect(JSON.parse(await printed('--dir', paths.dir, '--json'))).toMatchObject(expected)
+})
+
+test('the status warns while the journal is in a temporary folder', async () => {
+  const { paths } = initFolder(scratchDir())
+  mkdirSync(paths.postgres)
+  writeFileSync(path.join(paths.postgres, 'shelter'), '/var/tmp/phat-0123\n')
+  expect(await printed('--dir', paths.dir)).toMatch(/^Warning +The node’s journal is in the temporary folder \/var\/tmp\/phat-0123/m)
+  mkdirSync(path.join(paths.postgres, 'data'))
+  expect(await printed('--dir', paths.dir)).not.toContain('Warning')
 })
 
 test('text from the installation can neither steer the terminal nor start a line', async () => {

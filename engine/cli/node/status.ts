@@ -45,6 +45,7 @@ function describeStatus(status: NodeStatus): string {
     ...(pool?.hasBond ? [row('Pool', `${pool.chain}:${pool.address}`)] : []),
     ...(journalSinceMs > 0 ? [row('Journal', `began ${time(journalSinceMs)}; earlier runs are refused`)] : []),
     ...(status.rolledBackMs === journalSinceMs ? [row('', 'It was restored from an older copy, or a second node used this key.')] : []),
+    ...(status.journalWarning ? [row('Warning', status.journalWarning)] : []),
     ...problems.map((fault) => row('Problem', explain(fault))),
     ...section('Deployments', describeDeployments(status)),
     ...section(

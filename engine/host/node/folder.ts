@@ -6,6 +6,7 @@ import { Fault } from '../../../bricks/kit'
 import { signerOf } from '../../adapters/vault/keys'
 import type { Signer } from '../../interfaces'
 import { describeWriteError } from '../supervisor/errors'
+import { readFallbackDir } from '../supervisor/postgres/fallback-dir'
 import { readIfPresent } from './files'
 import { createPolicyFile } from './policy'
 
@@ -87,6 +88,13 @@ export function openFolder(dir: string): NodeFolder {
 
 /** Whether the key was created in this folder, and has had no journal yet. */
 export const isKeyUnused = ({ paths, signer }: NodeFolder): boolean => readIfPresent(paths.unusedKey)?.toString() === signer.address
+
+/** Returns a warning if the journal is in a temporary folder, as it is under root when Postgres’s own user cannot enter the node’s folder. */
+export function describeTemporaryJournal({ paths }: Pick<NodeFolder, 'paths'>): string | null {
+  const fallback = readFallbackDir(paths.postgres)
+  if (fallback === undefined || existsSync(path.join(paths.postgres, 'data'))) return null
+  return `The node’s journal is in the temporary folder ${fallback}, which the system may delete. Postgres cannot run as root, and its user cannot enter ${paths.dir}. Stop the node, move its folder to a place such as /var/lib, and move ${path.join(fallback, 'data')} into its folder postgres.`
+}
 
 /** Refuses another user’s folder, also for root: the node could not read the private files that root would write there. */
 function checkOwner(dir: string): void {

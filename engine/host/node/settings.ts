@@ -30,10 +30,11 @@ const settingsSchema = z.strictObject({
 /** What a node remembers between starts. */
 export type NodeSettings = z.output<typeof settingsSchema>
 
-/** The values of `--at` and `--rpc`. */
+/** The values of `--at` and `--rpc`, and the text of the file that `--rpc-file` names. */
 export interface ConnectionFlags {
   at?: string | undefined
   rpc?: readonly string[] | undefined
+  rpcText?: string | undefined
 }
 
 /** @throws {Fault} `settings_invalid`. */
@@ -46,16 +47,21 @@ export const saveSettings = ({ paths }: Pick<NodeFolder, 'paths'>, settings: Nod
  * Applies flags to remembered settings. The URLs given for a chain replace its earlier ones, and `eip155:N=` without a URL removes the
  * chain. Errors never repeat a URL. @throws {Fault} `settings_invalid`.
  */
-export function withFlags(settings: NodeSettings, { at, rpc = [] }: ConnectionFlags): NodeSettings {
+export function withFlags(settings: NodeSettings, { at, rpc = [], rpcText = '' }: ConnectionFlags): NodeSettings {
   const given = new Map<string, string[]>()
-  for (const [index, flag] of rpc.entries()) {
+  const lines = rpcText.split('\n').map((flag, index) => ({ flag, source: `Line ${index + 1} of --rpc-file` }))
+  const entries = [
+    ...rpc.map((flag, index) => ({ flag, source: `--rpc number ${index + 1}` })),
+    ...lines.filter(({ flag }) => !/^\s*(?:#|$)/.test(flag)),
+  ]
+  for (const { flag, source } of entries) {
     const [, name = '', url = ''] = /^([^=]*)=(.*)$/s.exec(flag.trim()) ?? []
     const id = parseChainId(name)
     if (id === undefined || (url !== '' && !httpUrl.safeParse(url).success))
-      throw new Fault('settings_invalid', `--rpc number ${index + 1} is not a chain id with an HTTP URL.`, {
+      throw new Fault('settings_invalid', `${source} is not a chain id with an HTTP URL.`, {
         remedy: name.startsWith('polkadot')
           ? SUBSTRATE_FLAG_HINT
-          : (explainChainFamily(name) ?? explainWebSocket(url) ?? 'Write it as --rpc eip155:1=https://rpc.example.com/KEY.'),
+          : (explainChainFamily(name) ?? explainWebSocket(url) ?? 'Write it as eip155:1=https://rpc.example.com/KEY.'),
       })
     given.set(id, [...new Set([...(given.get(id) ?? []), url])].filter(Boolean))
   }
@@ -87,7 +93,7 @@ function parseMonitor(text: string): MonitorAddress | undefined {
 }
 
 const SUBSTRATE_FLAG_HINT =
-  'Write it as --rpc polkadot:ID=https://rpc.example.com/KEY, where ID is the chain’s genesis hash or its first 32 hex digits. Use the https:// form of a wss:// URL.'
+  'Write it as polkadot:ID=https://rpc.example.com/KEY, where ID is the chain’s genesis hash or its first 32 hex digits. Use the https:// form of a wss:// URL.'
 
 /** Accepts a CAIP-2 id, an EVM chain’s number alone, or `polkadot:` with a whole genesis hash. */
 function parseChainId(text: string): string | undefined {

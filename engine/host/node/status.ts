@@ -3,7 +3,7 @@ import { MAX_SKEW_MS } from '../../protocol/agree/observation-times'
 import { readFallbackDir } from '../supervisor/postgres/fallback-dir'
 import { readActivity } from './activity'
 import { checkDiskSpace } from './disk-space'
-import type { NodeFolder } from './folder'
+import { describeTemporaryJournal, type NodeFolder } from './folder'
 import { findJournalRisk } from './incomplete-journal'
 import { findHolder } from './lock'
 import { type Policy, readPolicy } from './policy'
@@ -66,6 +66,7 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
     requestsToday: readRequestCounts(paths.requests, nowMs),
     ...activity,
     movedDeployments,
+    journalWarning: describeTemporaryJournal(folder),
     problems,
   }
 }
