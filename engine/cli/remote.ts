@@ -13,6 +13,8 @@ export interface Remote {
   client: Client
   /** The installation’s URL without a trailing slash, for links to its pages. */
   url: string
+  /** Returns another client, which signs in as an owner to read their secrets. */
+  signInAs(owner: NonNullable<ClientOptions['owner']>): Client
 }
 
 /**
@@ -35,7 +37,11 @@ export function connect(
   }
   const { origin, pathname } = new URL(given)
   if (token) warnIfUnencrypted(given, 'token')
-  return { client, url: origin + pathname.replace(/\/+$/, '').replace(/\/api\/v1$/, '') }
+  return {
+    client,
+    url: origin + pathname.replace(/\/+$/, '').replace(/\/api\/v1$/, ''),
+    signInAs: (other) => createClient({ url: given, token, owner: other }),
+  }
 }
 
 /** Warns if a credential is sent to another machine over plain HTTP. */

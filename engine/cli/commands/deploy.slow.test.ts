@@ -7,10 +7,13 @@ import { Readable } from 'node:stream'
 import { promisify } from 'node:util'
 import { Keyring } from '@polkadot/keyring'
 import { mnemonicGenerate } from '@polkadot/util-crypto'
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { database } from '@/app/_server/database'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
-import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
+import { readyOperators } from '../../adapters/nodes/ready-operators.fixture'
+import { createStore } from '../../adapters/prisma/store'
+import { bundleOf, feedGraph, type Installation, termsOf, untilEnded } from '../../runtime/testing/installation.fixture'
+import { secondGeneration, testOperators } from '../../runtime/testing/second-generation.fixture'
 import { seededKey } from '../../runtime/testing/seed.fixture'
 import { type Client, createClient } from '../../sdk/client'
 import { type Graph, withReusables } from '../../workflow/graph/graph'
@@ -163,6 +166,31 @@ test('--state-from signs a new version of an unchanged workflow, and is not inhe
   expect(await deploy('--state-from', 'stored')).toMatchObject({ action: 'upgrade', changes: [{ subject: 'state', after: 'empty' }] })
   expect((await client.getDeployment({ params: { id } })).versions[0]).toMatchObject({ signed: { act: { terms: { stateFrom: 0 } } } })
   expect(await deploy()).toMatchObject({ action: 'none' })
+})
+
+test('--state-from signs above the newest action that the nodes have, and warns if they cannot be asked', async () => {
+  const [{ name, address }] = testOperators('Ada')
+  const store = createStore(installation.settings.databaseUrl, { connections: 1 })
+  onTestFinished(() => store.close())
+  const signed = installation.owner.deploy({ ...termsOf(bundleOf(graph), 1), ...secondGeneration([{ name, address }]) }, graph.name)
+  await readyOperators(store, {
+    signed: { ...signed, act: { ...signed.act, owner: signer.owner } },
+    bundleText: bundleOf(graph).text,
+    name,
+  })
+  const onNode = (...args: string[]) => phat(...deployArgs().slice(0, 4), '--operator', `${name}=${address}`, '--json', ...args)
+  const { id } = (await onNode()).deployment
+  intercept = async (operation, reply) => {
+    if (operation !== 'findRecoverableDeployments') return reply()
+    await store.raiseNonce(signer.owner, 50)
+    return Response.json({ deployments: [], operators: [{ name, address, problem: null }] })
+  }
+  expect(await onNode('--state-from', 'stored')).toMatchObject({ code: 0, text: expect.not.stringContaining('could not ask') })
+  expect((await client.getDeployment({ params: { id } })).versions).toMatchObject([{ signed: { act: { nonce: 50 } } }, {}])
+  intercept = async (operation, reply) => (operation === 'findRecoverableDeployments' ? new Response('', { status: 404 }) : reply())
+  expect(await onNode('--state-from', 'stored')).toMatchObject({ code: 0, text: expect.stringContaining('could not ask a quorum') })
+  await phat('deployments', 'close', id, '--key-file', keyFile)
+  await store.deleteOperator(address)
 })
 
 test('recover fails if no node answers, and reports each deployment that it could not recover', async () => {
@@ -329,6 +357,10 @@ test('an owner sets a secret from standard input, replaces its value, and remove
   }
   change('fetch', { headers: { 'x-key': '{secret:API_KEY}' } })
   expect((await deploy()).fault.remedy).toContain('phat secrets set API_KEY')
+  const secretWarnings = async () => (await deploy('--dry-run')).warnings.flatMap(({ code }) => (code.startsWith('secret_') ? code : []))
+  expect(await secretWarnings()).toContain('secret_missing')
+  const keyless = await phat(...deployArgs().slice(0, 2), '--dry-run', '--owner', signer.address)
+  expect(keyless).toMatchObject({ code: 0, text: expect.stringContaining('has not checked that these secrets exist: API_KEY.') })
   for (const args of [
     ['API_KEY', 'hunter2222'],
     ['API_KEY=hunter2222'],
@@ -340,7 +372,10 @@ test('an owner sets a secret from standard input, replaces its value, and remove
     expect(await secrets('hunter2222', 'set', ...args)).toEqual({ code: 2, text: expect.not.stringContaining('hunter') })
   expect(await secrets('\n', 'set', 'API_KEY')).toMatchObject({ code: 2 })
   expect(await secrets('short', 'set', 'API_KEY')).toEqual({ code: 3, text: expect.stringMatching(/8 characters.*\nNothing was stored/) })
+  await secrets('hunter2222', 'set', 'API_KEY', '--host', 'other.example.com')
+  expect(await secretWarnings()).toContain('secret_host')
   expect(await secrets('hunter2222\r\n', 'set', 'API_KEY', '--host', host)).toMatchObject({ code: 0 })
+  expect((await secretWarnings()).join()).not.toMatch(/secret_(missing|host)/)
   expect(await secrets('hunter3333', 'set', 'API_KEY', '--json')).toMatchObject({ secret: { hosts: [host] } })
   expect(await deploy()).toMatchObject({ action: 'deploy' })
   expect((await secrets('', 'list')).text).toContain(`API_KEY  ${host}  “${graph.name}”`)

@@ -11,6 +11,7 @@ import { type BrickRename, carryState } from '../../workflow/upgrade/carry-state
 import { setConfirmations } from '../../workflow/upgrade/set-confirmations'
 import { checkConfirmations } from '../approving/check-confirmations'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
+import { findSecretWarnings } from '../deploying/check-secrets'
 import { deployWorkflow } from '../deploying/deploy-workflow'
 import { withRemoteHostWarnings } from '../deploying/host-warnings'
 import { loadWorkflow, setParameters } from '../deploying/load-workflow'
@@ -61,6 +62,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --key-type TYPE                sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE           the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --dry-run                      print the changes, rehearse an upgrade over the last 100 runs, and change nothing
+                                 With --key-file, it signs in as the owner, and warns if a secret is missing
   --strict                       with --dry-run: exit with 1 if a rehearsed run differs
                                  Otherwise exit with 3 if the rehearsal fails, has no runs, cannot tell for a run, or has a caveat
   --owner ADDRESS                the owner’s address; a dry run can use it instead of --key-file
@@ -149,6 +151,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
         signer: isDryRun ? undefined : signer,
         mayAbandonFeeds: values['abandon-feeds'],
         mayDiscardState: values['discard-state'],
+        findWarnings: async (plan) => (isDryRun ? findSecretWarnings(remote, signer, bundle, plan) : []),
         async onPlan(plan) {
           diagnostics = await withRemoteHostWarnings(found, remote.client, graph, operatorsOf(plan.terms))
           printPlan(plan, diagnostics, subject, json)

@@ -1,10 +1,13 @@
 import { Fault } from '../../../bricks/kit'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
-import type { Client } from '../../sdk/client'
+import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { ApiError, type Client } from '../../sdk/client'
 import { type Proposal, propose } from '../approving/propose'
 import { type Deployment, getOwnDeployment, verifyFeedAddresses } from './find-deployment'
-import { type DeployRequest, type Plan, planDeployment } from './plan-deployment'
+import { type DeployRequest, type Plan, planDeployment, type Warning } from './plan-deployment'
 import type { Signer } from './read-key'
+import { openRecovery } from './recover-deployments'
 import { sealPlan } from './seal-secrets'
 import { createSender } from './sender'
 import { withRetries } from './signed-action'
@@ -17,6 +20,8 @@ export interface DeployOptions {
   mayAbandonFeeds: boolean
   /** Whether an upgrade may discard state that guards a call. */
   mayDiscardState: boolean
+  /** Returns warnings to add to a plan. */
+  findWarnings(plan: Plan): Promise<Warning[]>
   /** Called with each plan before it is applied. */
   onPlan(plan: Plan): Promise<void>
 }
@@ -28,16 +33,23 @@ export interface DeployOptions {
 export async function deployWorkflow(
   client: Client,
   request: DeployRequest,
-  { signer, mayAbandonFeeds, mayDiscardState, onPlan }: DeployOptions,
+  { signer, mayAbandonFeeds, mayDiscardState, findWarnings, onPlan }: DeployOptions,
 ): Promise<{ plan: Plan; deployment: Deployment | undefined; proposal: Proposal | undefined }> {
   const sender = createSender(client, request.graph)
   const sent = new Map<string, Plan>()
   let deployment: Deployment | undefined
   let proposal: Proposal | undefined
+  let hasAskedNodes = false
 
   async function attempt(): Promise<Plan> {
     deployment = undefined
-    const plan = await sealPlan(client, await planDeployment(client, request), request.seal)
+    let planned = await planDeployment(client, request)
+    if (signer && planned.terms.stateFrom !== undefined && operatorsOf(planned.terms) && !hasAskedNodes) {
+      hasAskedNodes = true
+      await learnNewestAction(client, signer, planned.terms)
+      planned = await planDeployment(client, request)
+    }
+    const plan = await sealPlan(client, { ...planned, warnings: [...planned.warnings, ...(await findWarnings(planned))] }, request.seal)
     deployment = plan.deployment
     // An earlier attempt took effect, and only its reply was lost.
     const applied = sent.get(plan.signature ?? '')
@@ -73,4 +85,22 @@ export async function deployWorkflow(
   } finally {
     await sender.cleanUp(deployment)
   }
+}
+
+/**
+ * Makes the installation ask the nodes for the owner’s actions, which raises the owner’s next nonce above them. After a rollback, the nodes
+ * would refuse a version with a lower nonce. Signing again after that refusal is left to the owner, because it resets the state again.
+ */
+async function learnNewestAction(client: Client, signer: Signer, terms: DeploymentTerms): Promise<void> {
+  const named = operatorsOf(terms) ?? []
+  try {
+    const { operators } = await (await openRecovery(client, signer)).list()
+    const answered = named.filter(({ address }) => operators.some((one) => one.address === address && one.problem === null))
+    if (answered.length >= quorumOfTerms(terms).q) return
+  } catch (error) {
+    if (!(error instanceof Fault || error instanceof ApiError)) throw error
+  }
+  console.error(
+    'Warning: the installation could not ask a quorum of the nodes for this key’s newest action. If they refuse the next run because the owner has signed a newer or different action, run this command again.',
+  )
 }
