@@ -29,7 +29,9 @@ import { warn } from '../telemetry/log'
 import { watchRuns } from '../telemetry/watch-runs'
 import { ssrfExemptionFor } from './allowed-addresses'
 import { isLocalChain } from './chains/behind/behind-rule'
+import { findFileDifferences } from './chains/file-differences'
 import { type ChainAccess, syncChainClients, syncSubstrateClients } from './chains/follow-chains'
+import { learnMinTip } from './chains/learned-tip'
 import type { NodeStats } from './chains/node-fetch'
 import { runChainSetups } from './chains/set-up-chain'
 import { stallSubjectsOf } from './chains/stall-subjects'
@@ -96,12 +98,15 @@ async function startLoops(
   const { homeChain, demoMarket, allow, threads, timeouts, retention, runsAtOnce } = settings
   const log = logOnce(warn)
   const relayerOn = openRelayers(vault)
-  const open = (chain: Chain['settings']) =>
-    createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch, post: nodes.post })
+  function open(chain: Chain['settings']) {
+    const client = createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch, post: nodes.post })
+    return learnMinTip(client, { store, clock, log })
+  }
   await importChainFiles(settings, store, vault.secrets, clock.nowMs())
   await followed.follow()
   const chains = new Map<string, Chain>()
   const atStart = followed.now()
+  for (const difference of findFileDifferences(settings, atStart)) log(difference)
   syncChainClients(chains, atStart.chains, open)
   const substrateChains = new Map<string, SubstrateChain>()
   syncSubstrateClients(substrateChains, atStart.substrateChains, nodes.fetch)
