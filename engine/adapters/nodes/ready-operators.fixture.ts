@@ -1,6 +1,6 @@
 import { bricks } from '../../../bricks'
 import { FEATURES } from '../../protocol/deploy/features'
-import { CATCH_UP_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
+import { CATCH_UP_FEATURE, IN_ENCLAVE_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { OWN_RUNTIME } from '../../runtime/own-runtime'
@@ -22,7 +22,13 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
       chains: needs.chains,
       secrets: needs.secrets.map((secret) => ({ ...secret, owner: act.owner })),
       owners: [act.owner],
-      features: [QUEUES_FEATURE, PENDING_WRITES_FEATURE, CATCH_UP_FEATURE, ...FEATURES.map(({ name }) => name)],
+      features: [
+        QUEUES_FEATURE,
+        PENDING_WRITES_FEATURE,
+        CATCH_UP_FEATURE,
+        ...FEATURES.map(({ name }) => name),
+        ...(act.terms.enclave ? [IN_ENCLAVE_FEATURE] : []),
+      ],
     }
     await store.deleteOperator(operator.address)
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())

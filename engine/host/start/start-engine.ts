@@ -143,6 +143,7 @@ async function startLoops(
         gaps: vault.gaps,
         findBehind: nodes.findBehind,
         recover: recoverSigner,
+        loadQuoteVerifier: loadCachingVerifier,
         roster: { seed: vault.rosterSeed, size: vault.rosterSize },
         log,
         watcher,

@@ -9,7 +9,9 @@ import type { Attestation, Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { isBlockedSkip } from '../../protocol/attest/tail-failures'
 import { isOperator } from '../../protocol/committee/committee'
+import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
 import type { NewRunEvent } from '../../protocol/record/events'
+import { checkStoredQuote } from '../../protocol/record/evidence-quotes'
 import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
@@ -37,6 +39,7 @@ import {
 } from './ask-members'
 import { effectsOf } from './effect'
 import { recordEquivocation } from './equivocation'
+import { cancelLateMessage, recordFeedMessages } from './late-message'
 import { addressTask, memberTask } from './member-task'
 import { whyExpiredInOutage } from './outage'
 import { settleAttested } from './settle'
@@ -45,8 +48,6 @@ import { settleAttested } from './settle'
 const STRAGGLER_WAIT_MS = 20
 /** Nodes are further apart. Without a longer wait, the evidence of nearly every run would lack an honest operator’s signature. */
 const OPERATOR_STRAGGLER_WAIT_MS = 250
-/** A signer without a valid quote does not count in evidence, so one fast node of that kind must not displace a slower one. */
-const ENCLAVE_STRAGGLER_WAIT_MS = 3_000
 /** The longest single wait. Deadlines are rechecked this often, because the system clock may be changed. */
 const MAX_WAIT_MS = 5_000
 
@@ -64,12 +65,15 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
     outcomeOf(deps, loaded),
     isFresh ? [] : deps.store.attestations(run.id),
   ])
+  if (await cancelLateMessage(deps, loaded, outcome)) return null
   const signed = new Set(stored.map(({ worker }) => worker))
   const responses = askMembers(
     committee.members.filter(({ address }) => !signed.has(address)),
     deps.clock,
     // Repeating this request after a crash is safe: a member returns the signatures that it gave before.
     async (worker) => {
+      // The quote is checked before the request, because anybody who holds a quorum of signatures can deliver the report.
+      if (terms.enclave) await requireQuote(deps, worker.address, terms.enclave, agreement.nowMs)
       const addressed = addressTask(deps, task, worker)
       const answer = await addressed.member.attest(addressed.task, agreement)
       if (answer.length === outcome.reports.length + 1) return verifiedAttestations(answer, outcome, run.id, worker.address, deps)
@@ -104,6 +108,26 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
   }
 }
 
+/**
+ * Refuses a member whose signature would not count in the evidence of a run that was agreed at `agreedMs`. Missing collateral is a
+ * transient fault, because the engine fetches it only after a deployment has named the node.
+ * @throws {Fault} `enclave_collateral`, and those of `checkStoredQuote`.
+ */
+async function requireQuote(
+  { store, loadQuoteVerifier }: RuntimeDeps,
+  operator: Hex,
+  policy: EnclavePolicy,
+  agreedMs: number,
+): Promise<void> {
+  const [stored = { operator, claim: null, collateral: null }] = await store.enclaveClaims([operator], agreedMs)
+  if (stored.claim && !stored.collateral)
+    throw new Fault('enclave_collateral', 'The installation has not been able to fetch Intel’s collateral for the node’s quote.', {
+      remedy: 'An admin should read the engine’s log, and check PHAT_COLLATERAL_URL.',
+      retry: true,
+    })
+  checkStoredQuote(stored, policy, await loadQuoteVerifier())
+}
+
 /** Waits until `need` members have signed, no member can still respond, or both the report’s validity and `attestMs` have run out. */
 async function waitForQuorum(
   deps: RuntimeDeps,
@@ -117,8 +141,7 @@ async function waitForQuorum(
   const endMs = Math.max(deadlineMs, agreement.nowMs + terms.validityMs)
   while (responses.answers.length < need && countPendingMembers(responses) > 0 && nowMs() < endMs)
     await responses.changed(Math.min(endMs - nowMs(), MAX_WAIT_MS))
-  const operatorWaitMs = terms.enclave ? ENCLAVE_STRAGGLER_WAIT_MS : OPERATOR_STRAGGLER_WAIT_MS
-  const waitMs = 'operators' in terms.committee ? operatorWaitMs : STRAGGLER_WAIT_MS
+  const waitMs = 'operators' in terms.committee ? OPERATOR_STRAGGLER_WAIT_MS : STRAGGLER_WAIT_MS
   for (const untilMs = nowMs() + waitMs; responses.working > 0 && nowMs() < untilMs; ) await responses.changed(untilMs - nowMs())
 }
 
@@ -192,6 +215,7 @@ async function conclude(
   change: Pick<RunChange, 'attestations' | 'events'>,
 ): Promise<AttestedRun | null> {
   const { run, bundle } = loaded
+  await recordFeedMessages(deps, loaded, outcome)
   const effects = outcome.kind === 'fail' ? {} : effectsOf(effectRowsOf(bundle, outcome))
   const { reason, code, remedy, blockedFeeds } = outcome
   const why = {

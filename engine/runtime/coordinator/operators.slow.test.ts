@@ -1,6 +1,8 @@
 import { type Hex, zeroAddress } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
+import { createTestVendor, TEST_POLICY } from '../../adapters/intel/test-vendor.fixture'
+import { createQuoteVerifier } from '../../adapters/intel/verify-quote'
 import { signerOf } from '../../adapters/vault/keys'
 import { acceptanceDigest } from '../../protocol/attest/acceptance'
 import { signObservation } from '../../protocol/observe/witness'
@@ -104,4 +106,29 @@ test('the installation responds to a webhook’s caller with what the operators 
   expect(await settleRun(coordinator, run)).toMatchObject({ status: 'settled' })
   expect(await deps.store.effects(run)).toMatchObject([{ step: 'reply', status: 'done', worker: zeroAddress }])
   expect(await installation.engine.answerOf(run)).toMatchObject({ status: 201, body: expect.stringContaining('12.5') })
+})
+
+test('under an enclave policy, only nodes with valid quotes are asked to sign, and a run waits for their collateral', async () => {
+  const { deps, installation } = coordinator
+  const vendor = createTestVendor(Date.now())
+  vi.spyOn(deps, 'loadQuoteVerifier').mockResolvedValue(createQuoteVerifier(vendor.root))
+  const nodes = operators.map((operator) => vi.spyOn(coordinator.startNode(operator), 'attest'))
+  let invalid = operators.slice(0, 1)
+  const asked = new Set<Hex>()
+  vi.spyOn(deps.store, 'enclaveClaims').mockImplementation(async ([operator]) => {
+    const claim = vendor.claim(invalid.some(({ address }) => address === operator) ? zeroAddress : operator)
+    const collateral = asked.has(operator) ? vendor.collateral : null
+    asked.add(operator)
+    return [{ operator, claim, collateral }]
+  })
+  const terms = { ...secondGeneration(operators, { controller: faulty.address }), enclave: TEST_POLICY }
+  const id = await deployGraph(installation, feedGraph(installation.source.origin), 4, terms)
+  expect(await runOnce(coordinator, id)).toMatchObject({ status: 'settled' })
+  expect(nodes.map(({ mock }) => mock.calls.length)).toEqual([0, 1, 1, 1])
+
+  invalid = operators.slice(0, 2)
+  expect(await runOnce(coordinator, id)).toMatchObject({
+    status: 'failed',
+    reason: expect.stringMatching(/^The quote is for another node.*2 of 4 members attested/),
+  })
 })
