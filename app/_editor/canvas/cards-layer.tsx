@@ -15,6 +15,7 @@ import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
 import { cardTexts } from '../texts/cards'
 import { useFix } from '../use-fix'
+import { useOfferedFixes } from '../use-offered-fixes'
 import { useZoneOutlines } from './elements-context'
 import { useBrickLayouts } from './nodes/brick-layouts-context'
 
@@ -81,7 +82,8 @@ function ProblemCard({
   const nodes = useEditor((state) => state.history.present.nodes)
   const node = nodes.find(({ id }) => id === diagnostic.node)
   const fix = useFix()
-  const readOnly = useEditor((state) => state.readOnly)
+  // The card has no room for alternatives.
+  const [offered] = useOfferedFixes(diagnostic.fix ? [diagnostic] : [])
   const brickLayout = node && brickLayouts.get(node.id)
   const warning = diagnostic.severity === 'warning'
   const Icon = warning ? TriangleAlert : CircleAlert
@@ -113,15 +115,10 @@ function ProblemCard({
           </TextLink>
         </header>
         <p className="mt-1.5 ml-6 text-ink-2 text-xs">{diagnostic.message}</p>
-        {diagnostic.fix && !readOnly && (
+        {offered && (
           <div className="mt-2.5 ml-6">
-            <Button
-              size="sm"
-              icon={<WandSparkles size={13} aria-hidden="true" />}
-              onClick={() => diagnostic.fix && fix(diagnostic.fix)}
-              className="text-accent"
-            >
-              {diagnostic.fix.title}
+            <Button size="sm" icon={<WandSparkles size={13} aria-hidden="true" />} onClick={() => fix(offered)} className="text-accent">
+              {offered.title}
             </Button>
           </div>
         )}

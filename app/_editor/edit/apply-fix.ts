@@ -3,7 +3,7 @@ import { allNodeIds, type Catalogue, type Fix, type Graph, newestBrick, type Wir
 import { isWithin } from '../parameters/bindings'
 import { pathIn, renameSetting, setNamed, upgradeNode } from './config'
 import { setDisabled } from './disable'
-import { freePosition } from './layout/place-next'
+import { freePosition, placeBeside } from './layout/place-next'
 import { addNode, connect, type Edit, removeNodes, removeWires, type SplicePorts, samePort, spliceNode } from './nodes'
 import { preserveParameterBindings } from './preserve-parameter-bindings'
 
@@ -55,7 +55,13 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
     }
     case 'add-node': {
       const brick = newestBrick(catalogue, fix.brick)
-      return brick && addNode(graph, brick, freePosition(graph, brick.kind === 'trigger' ? 'left' : 'right'))
+      const inputs = Object.entries(fix.inputs ?? {})
+      if (!brick || inputs.some(([, from]) => !graph.nodes.some(({ id }) => id === from.node))) return undefined
+      const after = inputs.at(-1)?.[1].node
+      const side = brick.kind === 'trigger' ? 'left' : 'right'
+      const position = after === undefined ? freePosition(graph, side) : placeBeside(graph, catalogue, after, brick)
+      const added = addNode(graph, brick, position, { ...fix.config })
+      return { ...added, graph: inputs.reduce((wired, [port, from]) => connect(wired, from, { node: added.id, port }).graph, added.graph) }
     }
     case 'insert': {
       const brick = newestBrick(catalogue, fix.brick)

@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import type { Brick } from '@/bricks/kit'
-import { type Diagnostic, fixesOf, type GraphNode } from '@/engine/core'
+import type { Diagnostic, GraphNode } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { PastButton } from '../dry-run/past/past-button'
@@ -16,7 +16,7 @@ import { useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { ExampleCallView } from './example-call'
-import { FixButtons } from './fix-buttons'
+import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
 import { defaultOf, defaultsOf, type FormField, formFields, isFieldRelevant, isWide } from './schema-fields'
@@ -150,7 +150,7 @@ function problemsOf(diagnostics: readonly Diagnostic[], name: string): Pick<Widg
   const found = diagnostics.filter(({ path }) => isWithin(path, name))
   // The field’s name is removed from the message, because its label already shows it.
   const messageOf = (severity: Diagnostic['severity']) => found.find((one) => one.severity === severity)?.message.replace(`“${name}”: `, '')
-  return { error: messageOf('error'), warning: messageOf('warning'), below: <FixButtons fixes={found.flatMap(fixesOf)} className="mt-1" /> }
+  return { error: messageOf('error'), warning: messageOf('warning'), below: <ProblemFixes diagnostics={found} className="mt-1" /> }
 }
 
 /** The field below which the decimals of the brick’s contract are offered. */

@@ -1,12 +1,18 @@
 'use client'
 import { WandSparkles } from 'lucide-react'
 import { Button } from '@/app/_ui/controls/button'
-import type { Fix } from '@/engine/core'
+import type { Diagnostic, Fix } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { useEditor } from '../state/context'
 import { useFix } from '../use-fix'
+import { useOfferedFixes } from '../use-offered-fixes'
 
-/** The one-click fixes of a diagnostic. Renders nothing if the graph is read-only. */
+/** The one-click fixes of the compiler’s diagnostics. */
+export function ProblemFixes({ diagnostics, className }: { diagnostics: readonly Diagnostic[]; className: string }) {
+  return <FixButtons fixes={useOfferedFixes(diagnostics)} className={className} />
+}
+
+/** A button for each one-click fix. Renders nothing if the graph is read-only. */
 export function FixButtons({ fixes, className }: { fixes: readonly Fix[]; className?: string }) {
   const fix = useFix()
   const readOnly = useEditor((state) => state.readOnly)

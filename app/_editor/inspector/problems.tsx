@@ -1,8 +1,8 @@
 'use client'
 import { Button } from '@/app/_ui/controls/button'
-import { type Diagnostic, fixesOf } from '@/engine/core'
+import type { Diagnostic } from '@/engine/core'
 import { useEditorStore } from '../state/context'
-import { FixButtons } from './fix-buttons'
+import { ProblemFixes } from './fix-buttons'
 import { instanceTexts } from './instance/texts'
 
 /** The problems of a brick as a whole, or of a setting that has no field. */
@@ -16,7 +16,7 @@ export function Problems({ diagnostics }: { diagnostics: readonly Diagnostic[] }
           className={`break-words rounded-2 px-2.5 py-2 text-xs ${one.severity === 'error' ? 'bg-bad-soft' : 'bg-warn-soft'}`}
         >
           <p>{one.message}</p>
-          <FixButtons fixes={fixesOf(one)} className="mt-1.5" />
+          <ProblemFixes diagnostics={[one]} className="mt-1.5" />
           <ShowInside diagnostic={one} />
         </li>
       ))}

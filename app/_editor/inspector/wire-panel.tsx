@@ -2,7 +2,7 @@
 import { ArrowRight, CircleAlert, Trash2 } from 'lucide-react'
 import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
 import { Button } from '@/app/_ui/controls/button'
-import { expandGraph, fixesOf, innerOutput, type Wire } from '@/engine/core'
+import { expandGraph, innerOutput, type Wire } from '@/engine/core'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { remove } from '../commands/edit'
 import { useMenuEntries } from '../commands/use-menu'
@@ -13,7 +13,7 @@ import { formatTypeName } from '../show/type-name'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { previewJson } from './data/preview-json'
-import { FixButtons } from './fix-buttons'
+import { ProblemFixes } from './fix-buttons'
 
 const texts = editorTexts.inspector.wire
 
@@ -76,7 +76,7 @@ export function WirePanel({ wire }: { wire: Wire }) {
           <CircleAlert size={13} aria-hidden="true" className="mt-0.5 shrink-0 text-bad" />
           <div className="min-w-0">
             <p className="break-words">{problem.message}</p>
-            <FixButtons fixes={fixesOf(problem)} className="mt-1.5" />
+            <ProblemFixes diagnostics={[problem]} className="mt-1.5" />
           </div>
         </div>
       ))}

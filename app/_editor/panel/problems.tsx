@@ -4,7 +4,7 @@ import { TextLink } from '@/app/_ui/controls/text-link'
 import { type Diagnostic, fixesOf } from '@/engine/core'
 import { docsHref } from '../../_ui/docs-href'
 import { focusField } from '../inspector/first-field'
-import { FixButtons } from '../inspector/fix-buttons'
+import { ProblemFixes } from '../inspector/fix-buttons'
 import { firstLine } from '../inspector/widgets/code/locate-issue'
 import { goToStep, useStepName } from '../show/step-names'
 import { useEditor, useEditorStore } from '../state/context'
@@ -66,8 +66,8 @@ export function Problems() {
               {one.code}
             </TextLink>
             {/* Several fixes get a line of their own, so that they do not squeeze the message. */}
-            <FixButtons
-              fixes={fixes}
+            <ProblemFixes
+              diagnostics={[one]}
               className={fixes.length > 1 ? 'basis-full pb-1 pl-6.5' : 'max-lg:basis-full max-lg:pl-6.5 lg:max-w-1/3'}
             />
           </li>

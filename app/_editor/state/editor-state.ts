@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Box, Point } from '@/app/_graph/geometry'
 import type { Brick } from '@/bricks/kit'
-import type { Catalogue, Graph } from '@/engine/core'
+import type { Catalogue, Diagnostic, Graph } from '@/engine/core'
 import type { Edit } from '../edit/nodes'
 import type { Compiled } from './compiled'
 import type { DryRunState } from './dry-run'
@@ -99,6 +99,8 @@ export interface EditorState {
   /** The id of a brick inside a custom brick selects the instance. */
   select: (ids: Iterable<string>, wires?: Iterable<string>) => void
   announce: (text: string) => void
+  /** Returns the problems that the editor would list for another graph. The definitions of its bricks must have loaded. */
+  diagnose: (graph: Graph) => readonly Diagnostic[]
   /** Replaces placeholders with loaded brick definitions, and runs any compilation that waited for them. */
   registerBricks: (definitions: readonly Brick[]) => void
   set: (

@@ -23,7 +23,6 @@ export const EMPTY_COMPILED: Compiled = {
         code: 'no_settle',
         message:
           'This workflow writes nothing to a chain and sends no message. Add a Feed write, a Contract write or a Notify before deploying.',
-        fix: { kind: 'add-node', title: 'Add a Feed write', brick: 'feed-write' },
       },
       {
         severity: 'error',

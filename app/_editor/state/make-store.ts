@@ -131,6 +131,7 @@ export function makeStore(
         }),
       // A live region is read out only when its text changes.
       announce: (text) => set(({ announcement }) => ({ announcement: announcement === text ? `${text}\u00a0` : text })),
+      diagnose: (other) => compiler()?.(other, catalogue).result.diagnostics ?? [],
       registerBricks: (definitions) => {
         const hadPlaceholders = bricks.some(isPlaceholderBrick)
         for (const [name, brick] of catalogueOf(definitions)) catalogue.set(name, brick)

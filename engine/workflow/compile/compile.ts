@@ -38,6 +38,7 @@ import { checkWakesItself } from './checks/check-wakes-itself'
 import { attributeToDisabledNodes, viewsOfDisabled } from './disabled'
 import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
+import { checkMissingOutput } from './missing-output'
 import { checkVersion } from './newer-version'
 import { type NodeView, viewOf } from './node-view'
 import { runOrder } from './order'
@@ -287,13 +288,5 @@ function checkGraphRules(
           : {}),
       })
   }
-  if (!resolved.some(({ brick }) => brick.kind === 'settle' || brick.kind === 'effect'))
-    diagnostics.push({
-      severity: deploying ? 'error' : 'warning',
-      code: 'no_settle',
-      message:
-        'This workflow writes nothing to a chain and sends no message. Add a Feed write, a Contract write or a Notify before deploying.',
-      fix: { kind: 'add-node', title: 'Add a Feed write', brick: 'feed-write' },
-    })
-  return diagnostics
+  return [...diagnostics, ...checkMissingOutput(resolved, deploying)]
 }

@@ -45,7 +45,7 @@ export function attributeToDisabledNodes(diagnostics: readonly Diagnostic[], ori
   const first = (test: (node: GraphNode) => boolean) => [...disabledNodes.values()].filter(test).sort((a, b) => (a.id < b.id ? -1 : 1))[0]
   const kindOf = ({ brick, version }: GraphNode) => findBrick(catalogue, brick, version)?.kind
   return diagnostics.map((one): Diagnostic => {
-    if (one.code === 'no_trigger')
+    if (one.code === 'no_trigger' || (one.code === 'answer_without_request' && !one.fix))
       return offer(
         one,
         first((node) => kindOf(node) === 'trigger'),
@@ -54,6 +54,11 @@ export function attributeToDisabledNodes(diagnostics: readonly Diagnostic[], ori
       return offer(
         one,
         first((node) => kindOf(node) === 'settle' || kindOf(node) === 'effect'),
+      )
+    if (one.code === 'answer_missing')
+      return offer(
+        one,
+        first(({ brick, version }) => findBrick(catalogue, brick, version)?.settle?.answers !== undefined),
       )
     const wires = original.wires.filter(({ from, to }) => disabledNodes.has(from.node) && to.node === one.node)
     if (one.code === 'unreachable')

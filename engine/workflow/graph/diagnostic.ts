@@ -63,7 +63,13 @@ export const fixSchema = z.discriminatedUnion('kind', [
       name: z.string().meta({ description: 'The suggested name of the secret.' }),
     })
     .meta({ description: 'Store the key as a secret first, then write {secret:NAME} in its place.' }),
-  z.object({ kind: z.literal('add-node'), title, brick: z.string() }),
+  z.object({
+    kind: z.literal('add-node'),
+    title,
+    brick: z.string(),
+    config: z.record(z.string(), z.json()).exactOptional().meta({ description: 'Settings that differ from the brick’s defaults.' }),
+    inputs: z.record(z.string(), endOfWire).exactOptional().meta({ description: 'The outputs to wire to the new brick, by its inputs.' }),
+  }),
   z.object({ kind: z.literal('add-wire'), title, from: endOfWire, to: endOfWire }),
   z.object({
     kind: z.literal('add-bricks'),

@@ -28,6 +28,7 @@ export function useBrickStore(definition: BrickDefinition, available: readonly B
       store.setState({ compiled })
     }
     filter(store.getState().compiled)
+    store.setState({ diagnose: (graph) => ownDiagnostics(store.getInitialState().diagnose(graph), ports) })
     return store.subscribe(() => {
       const { compiled } = store.getState()
       if (!unfiltered.has(compiled)) filter(compiled)

@@ -1,16 +1,6 @@
 'use client'
 import type { Brick } from '@/bricks/kit'
-import {
-  type BrickDefinition,
-  type Diagnostic,
-  expandGraph,
-  fixesOf,
-  type GraphNode,
-  type Parameter,
-  ROWS,
-  repeatOf,
-  valueAt,
-} from '@/engine/core'
+import { type BrickDefinition, type Diagnostic, expandGraph, type GraphNode, type Parameter, ROWS, repeatOf, valueAt } from '@/engine/core'
 import { commitSetting } from '../../parameters/commit-setting'
 import { ParameterField } from '../../parameters/fields/parameter-field'
 import { messagesOf } from '../../parameters/fields/parameter-problems'
@@ -18,7 +8,7 @@ import { resolveField } from '../../parameters/fields/resolve-field'
 import { Promotable } from '../../parameters/promotable'
 import { proposeParameter } from '../../parameters/propose-parameter'
 import { useEditor, useEditorStore } from '../../state/context'
-import { FixButtons } from '../fix-buttons'
+import { ProblemFixes } from '../fix-buttons'
 import { ShowInside } from '../problems'
 import { instanceTexts } from './texts'
 
@@ -73,7 +63,7 @@ export function InstanceForm({ node, brick, definition, diagnostics }: InstanceF
                   action={action}
                   below={
                     <>
-                      <FixButtons fixes={problems.slice(0, MAX_FIXED_PROBLEMS).flatMap(fixesOf)} className="mt-1" />
+                      <ProblemFixes diagnostics={problems.slice(0, MAX_FIXED_PROBLEMS)} className="mt-1" />
                       {inner && <ShowInside diagnostic={inner} />}
                     </>
                   }

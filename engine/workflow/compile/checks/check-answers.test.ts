@@ -40,14 +40,14 @@ describe('a request trigger and its Answer', () => {
   })
 
   it('need an Answer before deploying, which one click adds', () => {
-    const fix = { kind: 'add-node', brick: 'answer' }
+    const fix = { kind: 'add-node', brick: 'answer', config: { protocol: 'any-api' }, inputs: { request: { node: 'trigger' } } }
     expect(problems(only(anyApi, 'trigger'))).toMatchObject([{ code: 'answer_missing', severity: 'error', fix }])
     expect(problems(only(anyApi, 'trigger'), false)).toMatchObject([{ code: 'answer_missing', severity: 'warning' }])
   })
 
   it('need a request', () => {
     const alone = changed(only(functions, 'answer'), 'answer', { config: { protocol: 'vrf' } })
-    expect(problems(alone)).toMatchObject([{ code: 'answer_without_request', fix: { kind: 'add-node', brick: 'request' } }])
+    expect(problems(alone).map(({ code, fix }) => [code, fix])).toEqual([['answer_without_request', undefined]])
     const manual = { id: 'trigger', brick: 'manual', version: 1, config: {}, position: { x: 0, y: 0 } }
     expect(problems({ ...alone, nodes: [manual, ...alone.nodes] })).toMatchObject([{ fix: { kind: 'remove-node', node: 'answer' } }])
   })

@@ -1,6 +1,7 @@
 import { Fault } from '../../../../bricks/kit'
 import type { RequestProtocol } from '../../../../bricks/kit/requests/protocol'
 import type { Diagnostic } from '../../graph/diagnostic'
+import { wireLastValue } from '../missing-output'
 import type { SettlementPoint } from '../plan'
 import type { ResolvedNode } from '../resolve'
 
@@ -39,12 +40,15 @@ export function withAnswerChecks(diagnostics: readonly Diagnostic[], nodes: read
     // Like a workflow without any write, one that is still being built can be dry-run.
     const severity = diagnostics.find(({ code }) => code === 'no_settle')?.severity ?? 'error'
     const message = `Nothing answers the requests that ${trigger.brick.title} receives. Add an Answer before deploying.`
+    // A VRF request is answered without a response.
+    const response = protocol === 'vrf' ? undefined : wireLastValue(nodes, 'response', { title: 'Response', accepts: ['any'] })
+    const inputs = { request: { node: trigger.node.id, port: 'request' }, ...response }
     const missing: Diagnostic = {
       severity,
       code: 'answer_missing',
       node: trigger.node.id,
       message,
-      fix: { kind: 'add-node', title: 'Add an Answer', brick: 'answer' },
+      fix: { kind: 'add-node', title: 'Add an Answer', brick: 'answer', config: { protocol }, inputs },
     }
     return [...diagnostics.filter(({ code }) => code !== 'no_settle'), missing]
   }
@@ -79,9 +83,8 @@ const withoutRequest = ({ node, brick }: ResolvedNode, trigger: ResolvedNode | u
   code: 'answer_without_request',
   node: node.id,
   message: `${brick.title} needs a request, but the workflow ${trigger ? `starts on ${trigger.brick.title}` : 'has no trigger'}. Use the trigger Request or Random request, or a Contract write instead.`,
-  fix: trigger
-    ? { kind: 'remove-node', title: `Remove ${brick.title}`, node: node.id }
-    : { kind: 'add-node', title: 'Add a Request trigger', brick: 'request' },
+  // No fix adds the trigger, because only the owner knows its consumers and their source code.
+  ...(trigger && { fix: { kind: 'remove-node', title: `Remove ${brick.title}`, node: node.id } }),
 })
 
 function checkProtocol({ node, brick, config }: ResolvedNode, trigger: ResolvedNode, protocol: RequestProtocol): Diagnostic[] {

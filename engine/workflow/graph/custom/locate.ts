@@ -35,7 +35,15 @@ export function locateDiagnostic(expansion: Expansion, diagnostic: Diagnostic): 
 export function locateFix(expansion: Expansion, fix: Fix): Fix | undefined {
   const isInside = (id: string) => expansion.parents.has(id)
   switch (fix.kind) {
-    case 'add-node':
+    case 'add-node': {
+      const inputs: Record<string, PortRef> = {}
+      for (const [port, inner] of Object.entries(fix.inputs ?? {})) {
+        const from = outerOutput(expansion, inner)
+        if (!from) return undefined
+        inputs[port] = from
+      }
+      return fix.inputs ? { ...fix, inputs } : fix
+    }
     // This fix unpacks the custom bricks that it changes.
     case 'use-sources':
       return fix
