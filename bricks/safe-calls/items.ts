@@ -45,12 +45,12 @@ export function encodeItems(context: Context): EncodedItem[] {
   return items
 }
 
-/** Returns the key of each listed id, whether or not its item can be encoded. It is undefined for an item without a valid id. */
+/** Returns the key of each listed id, whether or not its item can be encoded. It is undefined for an item or a single payment without a valid id. */
 export function listedKeys(context: Context): (Hex | undefined)[] {
   const items: (Typed | undefined)[] = context.config.forEach ? (unlessFault(() => listOf(context)) ?? []) : [undefined]
-  return items.flatMap((item) => {
+  return items.map((item) => {
     const id = unlessFault(() => idOf(context, item))
-    return id !== undefined ? [hashName(id)] : item ? [undefined] : []
+    return id === undefined ? undefined : hashName(id)
   })
 }
 

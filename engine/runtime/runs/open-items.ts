@@ -15,7 +15,7 @@ import { itemKeysOf } from '../../protocol/settle/safe-batch/item-keys'
 import type { RuntimeDeps } from '../deps'
 import { ruleOf, writePoliciesOf } from './policy'
 import { failureOf, isComplete, type SlotResult, writeResultsOf } from './results/slot-results'
-import type { FaultItems } from './safe/fault-items'
+import { type FaultItems, MISSED_REMEDY } from './safe/fault-items'
 
 type Items = Pick<RunChange, 'openItems' | 'itemScope' | 'supersedes' | 'itemsSentMs'>
 type Effect = Pick<EffectChange, 'status' | 'detail' | 'remedy'> & { dependsOnWrite?: boolean }
@@ -67,7 +67,6 @@ const RETRY_REMEDY = 'Once the report has expired, you can have the call signed 
 const NO_STEPS_REMEDY = 'A call that is signed again runs no steps after the write.'
 const REPEATED_REMEDY = 'The workflow makes this call again if a later run finds it due, so it cannot be signed again.'
 const UNRECORDED_REMEDY = 'The workflow does not count this call as made. Once the report has expired, have the message sent as a new one.'
-const MISSED_REMEDY = 'Earlier runs have failed too. This item replaces theirs, so see the list of runs for all that were missed.'
 const LAST_WRITE_REMEDY = 'The workflow writes only once, so no later run makes up for this.'
 
 /** Adds a warning to the remedy of an event from before a restore. The chain shows its writes, but not its messages. */

@@ -14,11 +14,13 @@ export interface FaultItems {
 }
 
 const RELIST_REMEDY = 'This item closes when a later run lists all of this run’s ids. Otherwise, check that they are paid, and dismiss it.'
-const DISMISS_REMEDY = 'No later run closes this item. Check that everything in this run’s list is paid, and then dismiss it.'
+const DISMISS_REMEDY = 'No later run closes this item. Check that all of this run’s payments are made, and then dismiss it.'
+export const MISSED_REMEDY = 'Earlier runs have failed too. This item replaces theirs, so see the list of runs for all that were missed.'
 
 /**
  * Returns the item of a scheduled run whose payments could not be encoded, for example because the list is too long. None of its ids was
- * paid, and an API that lists only recent ones may drop them, so only a run that lists them all replaces the item.
+ * paid, and an API that lists only recent ones may drop them, so only a run that lists them all replaces the item. A payment without an id is
+ * never listed again, so its item waits for the owner.
  */
 export function faultItemsOf(
   { content }: Bundle,
@@ -39,6 +41,7 @@ export function faultItemsOf(
   const own = faultKeysOf(failed.jobKey, listed, true, openKeys)
   const reason = [failed, ...others].map(({ node, fault }) => `${node}: ${fault.message}`).join(' ')
   const closing = own.needsOwner ? [DISMISS_REMEDY] : listed.length > 0 ? [RELIST_REMEDY] : []
+  if (own.needsOwner && openKeys.includes(own.key)) closing.push(MISSED_REMEDY)
   const item = triggerItem({ reason, remedy: [failed.fault.remedy, ...closing].join(' ') })
   return { openItems: [{ ...item, key: own.key }], supersedes: [...supersedes, ...own.supersedes] }
 }
