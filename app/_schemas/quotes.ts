@@ -107,9 +107,9 @@ export const deploymentWarningSchema = warningSchema.extend({
   chain: chainId.exactOptional(),
   /** The deploy sheet lets the owner sign only after confirming this warning. Other clients should show it prominently. */
   needsConfirmation: z.literal(true).exactOptional(),
-  /** For `state_discarded` and `deduplication_changed`: the running version’s brick whose state is lost. */
+  /** For the warnings about state: the running version’s brick that has it. */
   node: z.string().exactOptional(),
-  /** For `state_discarded`: the brick `id` would keep its state if it were deployed under `formerId`. */
+  /** For `state_discarded` and `state_restarted`: the brick `id` would keep its state if it were deployed under `formerId`. */
   renamed: z.object({ id: z.string(), formerId: z.string() }).exactOptional(),
 })
 export type DeploymentWarning = z.output<typeof deploymentWarningSchema>

@@ -30,6 +30,7 @@ export default defineBrick({
   config,
   ...scriptDefinition,
   stateful: true,
+  state: { code: ({ code }) => code },
   check: ({ config }) => [...scriptDefinition.check({ config }), ...checkInputNames(config)],
   summaryPhrase: () => 'run code that keeps state between runs',
   codes: {

@@ -24,6 +24,8 @@ export interface StateTraits<Config> {
    * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.
    */
   storedKeys?(config: Config): { input: string; format: string; capacity: number }
+  /** For bricks whose state is written and read by the user’s code: that code. An upgrade that changes it gets a warning. */
+  code?(config: Config): string
   /** The outputs of a stateful brick whose values depend on earlier runs, if its others only pass an input on or filter it. The default is all. */
   accumulatingOutputs?: readonly string[]
   /** Set if the brick’s `value` output is its `value` input of the previous run, even if that run was stopped. */

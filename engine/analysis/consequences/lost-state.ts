@@ -9,7 +9,7 @@ const texts = consequenceTexts.state
 export type StateReset = 'changeover' | 'empty' | 'earlier'
 
 /** The codes of the quote’s warnings that {@link listLostState} covers. */
-export const STATE_CODES = ['state_discarded', 'deduplication_changed', 'changeover_final']
+export const STATE_CODES = ['state_discarded', 'deduplication_changed', 'state_restarted', 'state_code_changed', 'changeover_final']
 
 /**
  * The state that an upgrade discards. A reset of the whole state stands for every brick, but not for a trigger’s message keys, nor for a
@@ -21,20 +21,41 @@ export function listLostState(
   versions: Versions | undefined,
 ): Consequence[] {
   const reset = stateReset && (stateReset === 'changeover' ? texts.changeover : texts.rewound(stateReset === 'empty'))
-  const quoted = warnings.filter(({ code }) => code === 'deduplication_changed' || (code === 'state_discarded' && !reset))
+  const stepOf = (side: keyof Versions, node: string | undefined) => versions?.[side].plan.steps.find(({ id }) => id === node)
+  const isListed = ({ code, node }: VersionWarning) => {
+    if (code !== 'state_restarted') return code === 'deduplication_changed' || (code === 'state_discarded' && !reset)
+    const step = stepOf('was', node)
+    // A renamed or removed brick gets more specific words from `listForgotten`.
+    return step?.kind === 'trigger' || (!reset && step?.brick === stepOf('now', node)?.brick)
+  }
+  const quoted = warnings.filter(isListed)
   const lost = quoted.map(({ code, message, remedy, renamed, node }): Consequence => {
-    const step = versions?.was.plan.steps.find(({ id }) => id === node)
-    const result = step && brickOf(step)?.flow?.hold ? texts.releases : code === 'deduplication_changed' ? texts.replays : texts.repeats
+    const step = stepOf('was', node)
+    const isReplay = code === 'deduplication_changed' || step?.kind === 'trigger'
+    const repeats = code === 'state_restarted' ? texts.restarts : texts.repeats
+    const result = step && brickOf(step)?.flow?.hold ? texts.releases : isReplay ? texts.replays : repeats
     return {
       ...{ harm: 'state', code, result, cause: splitFirstSentence(message)[0], remedy: splitFirstSentence(remedy)[0] },
       ...(renamed && { fix: { kind: 'carry-state', rename: renamed } }),
     }
   })
   const forgotten = versions ? listForgotten(versions, quoted, reset !== undefined) : []
-  return [...(reset ? [{ harm: 'state' as const, ...reset }] : []), ...lost, ...forgotten]
+  const isEmptied = stateReset === 'changeover' || stateReset === 'empty'
+  const misread = warnings
+    .filter(({ code }) => code === 'state_code_changed' && !isEmptied)
+    .map(
+      ({ code, message, remedy }): Consequence => ({
+        harm: 'data',
+        code,
+        result: texts.misread,
+        cause: splitFirstSentence(message)[0],
+        remedy,
+      }),
+    )
+  return [...(reset ? [{ harm: 'state' as const, ...reset }] : []), ...lost, ...forgotten, ...misread]
 }
 
-/** The quote warns only of state that guards a call. This adds the rest, such as a counter or the window of an average. */
+/** Lists the renamed and removed bricks whose state guards no call, such as a counter or the window of an average. */
 function listForgotten({ was, now }: Versions, quoted: readonly VersionWarning[], isReset: boolean): Consequence[] {
   // A gate compares with the value on chain, so it loses nothing that matters.
   const stateful = was.plan.steps.filter((step) => brickOf(step)?.stateful && !brickOf(step)?.flow?.gate)

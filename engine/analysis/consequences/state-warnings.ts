@@ -2,9 +2,9 @@ import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { findBrick } from '../../workflow/compile/resolve'
-import { type DiscardedState, listDiscardedState } from '../../workflow/upgrade/discarded-state'
+import { type DiscardedState, listDiscardedState, type VersionSteps, withAllWrites } from '../../workflow/upgrade/discarded-state'
 import type { VersionWarning } from './consequence'
-import { catalogue } from './version'
+import { brickOf, catalogue } from './version'
 
 const DEDUPLICATION: readonly DiscardedState['cause'][] = ['deduplication', 'job', 'ids']
 
@@ -15,15 +15,24 @@ interface StatefulVersion {
 }
 
 /**
- * Warns about each brick whose state an upgrade discards, if that may repeat a call or release a held value. An owner who signs
- * `stateFrom` has accepted that for the workflow’s state, which includes neither a trigger’s message keys nor a job’s paid ids.
+ * Warns about each brick whose state an upgrade discards, or hands to other code. `phat deploy` refuses only a loss that may repeat a call
+ * or release a held value, so the others have codes of their own. An owner who signs `stateFrom` has accepted the loss of the workflow’s
+ * state, which includes neither a trigger’s message keys nor a job’s paid ids.
  */
 export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): VersionWarning[] {
   if (!running) return []
+  const { stateFrom } = next.terms
   const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
-  return listDiscardedState(withCalls(running), withCalls(next), catalogue, { isChangeover })
-    .filter(({ cause }) => DEDUPLICATION.includes(cause) || next.terms.stateFrom === undefined)
-    .map(warningOf)
+  const list = (stepsOf: (version: StatefulVersion) => VersionSteps) =>
+    listDiscardedState(stepsOf(running), stepsOf(next), catalogue, { isChangeover }).filter(({ cause }) =>
+      cause === 'code' ? stateFrom !== 0 : DEDUPLICATION.includes(cause) || stateFrom === undefined,
+    )
+  const beforeCalls = list(withCalls).filter(({ cause }) => cause !== 'code')
+  // A changeover has a warning of its own for the whole state. A gate such as Deviation at worst lets one more value through.
+  const others = list(withAllWrites).filter(
+    ({ step, cause }) => cause !== 'changeover' && !brickOf(step)?.flow?.gate && !beforeCalls.some((one) => one.step === step),
+  )
+  return [...beforeCalls.map(warningOf), ...others.map(noticeOf)]
 }
 
 /** A Feed write whose target is a contract of the owner calls that contract. */
@@ -37,11 +46,13 @@ function withCalls({ content, terms }: StatefulVersion) {
 
 const titleOf = ({ brick, version }: DiscardedState['step']): string => findBrick(catalogue, brick, version)?.title ?? brick
 
+const quoteIds = (ids: readonly string[]): string => ids.map((id) => `“${id}”`).join(', ')
+
 function warningOf(discarded: DiscardedState): VersionWarning {
   const { step, calls } = discarded
   const canHold = findBrick(catalogue, step.brick, step.version)?.flow?.hold !== undefined
   const [change, remedy] = explain(discarded, canHold ? CHECK_VALUE : CHECK_WORK)
-  const writes = calls.map((id) => `“${id}”`).join(', ')
+  const writes = quoteIds(calls)
   const risk = canHold ? `A value that it would hold may then reach ${writes}.` : `Earlier calls of ${writes} may be repeated.`
   return {
     code: DEDUPLICATION.includes(discarded.cause) ? 'deduplication_changed' : 'state_discarded',
@@ -53,6 +64,20 @@ function warningOf(discarded: DiscardedState): VersionWarning {
   }
 }
 
+function noticeOf(discarded: DiscardedState): VersionWarning {
+  const { step, calls, cause } = discarded
+  const [change, remedy] = explain(discarded, CHECK_RESTART)
+  const risk = cause === 'code' ? 'If the new code misreads it, a wrong value may reach' : 'That can change or repeat what reaches'
+  return {
+    code: cause === 'code' ? 'state_code_changed' : 'state_restarted',
+    message: `The ${titleOf(step)} brick “${step.id}” ${change}. ${risk} ${quoteIds(calls)}.`,
+    remedy,
+    node: step.id,
+    ...(cause === 'renamed' && { renamed: { id: discarded.newId, formerId: step.id } }),
+  }
+}
+
+const CHECK_RESTART = 'check that the workflow is right without what the brick has stored'
 const CHECK_WORK = 'make sure that the source no longer offers work that is already done'
 const CHECK_VALUE = 'make sure that the source’s current value is right'
 
@@ -91,6 +116,8 @@ function explain(discarded: DiscardedState, checkSource: string): [change: strin
         'takes its ids from somewhere else, so those that are paid may no longer match',
         `Check that the same item still has the same id, or ${checkSource}.`,
       ]
+    case 'code':
+      return ['gets new code, but keeps the state that the old code stored', 'Check that the new code can read the old state.']
     case 'deduplication':
       return [
         'detects duplicates in another way, so a retry of an earlier message starts a new run, and messages that are still queued become open items',

@@ -169,6 +169,8 @@ export const consequenceTexts = {
   state: {
     repeats: 'Calls or messages that already went out, such as payments, may go out again.',
     replays: 'A webhook message that was already handled may be handled again.',
+    restarts: 'A value or a message that already went out may go out again.',
+    misread: 'A script may misread what it stored in earlier runs.',
     releases: 'A sudden jump that would be held back today can be written.',
     changeover: {
       result: 'The workflow forgets all earlier runs, so counters restart and calls or payments may be repeated.',

@@ -156,6 +156,7 @@ function resolveStateFrom({ stateFrom }: TermsOverrides, stored: number | null):
  * about both.
  */
 const isChosen = ({ code, chain = '' }: Warning, { controllers, keepsAll, stateFrom }: TermsOverrides): boolean =>
-  (code === 'state_discarded' && stateFrom !== undefined) ||
+  ((code === 'state_discarded' || code === 'state_restarted') && stateFrom !== undefined) ||
+  (code === 'state_code_changed' && stateFrom === 0) ||
   (code === 'no_controller' && controllers.has(chain)) ||
   (code === 'short_history' && keepsAll.has(chain))

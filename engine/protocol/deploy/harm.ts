@@ -5,9 +5,17 @@ export type Harm = (typeof HARMS)[number]
 /** The codes of the compiler’s and the quote’s warnings, by their harm. */
 const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
   consumers: ['feed_left', 'feed_writer_changed', 'router_moved'],
-  state: ['state_discarded', 'deduplication_changed'],
+  state: ['state_discarded', 'deduplication_changed', 'state_restarted'],
   data: [
-    ...['demo_data', 'demo_beacon', 'randomness_simulated', 'known_draw', 'feed_description_differs'],
+    ...[
+      'demo_data',
+      'demo_beacon',
+      'randomness_simulated',
+      'known_draw',
+      'feed_description_differs',
+      'state_code_changed',
+      'unguarded_source',
+    ],
     ...['secret_over_http', 'insecure_url', 'group_partial_writes', 'native_events_missed', 'receiver_must_verify', 'unverified_state'],
     ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
   ],

@@ -9,12 +9,12 @@ export interface VersionSteps {
   calls: readonly string[]
 }
 
-/** Why a step’s state is of no use to the next version. */
+/** Why a step’s state is of no use to the next version. With `code` it is kept, but other code reads it than wrote it. */
 export type StateLoss =
   /** `newId` is the id of the brick that would continue from this state if it had the step’s id. */
   | { cause: 'renamed'; newId: string }
   | { cause: 'replaced'; by: BundleStep }
-  | { cause: 'changeover' | 'removed' | 'keys' | 'input' | 'capacity' | 'deduplication' | 'job' | 'ids' }
+  | { cause: 'changeover' | 'removed' | 'keys' | 'input' | 'capacity' | 'deduplication' | 'job' | 'ids' | 'code' }
 
 /** A step of the running version whose state is lost, and the calls that may be repeated as a result, or the writes that a hold protects. */
 export type DiscardedState = StateLoss & { step: BundleStep; calls: string[] }
@@ -35,6 +35,7 @@ export function listDiscardedState(
 ): DiscardedState[] {
   const [oldSteps, newSteps] = [running.content.plan.steps, next.content.plan.steps]
   const brickOf = ({ brick, version }: BundleStep) => findBrick(catalogue, brick, version)
+  const codeOf = (step: BundleStep) => brickOf(step)?.state?.code?.(step.config)
   const isSameInput = compareInputs(running.content, next.content)
   /** The steps with this step’s brick that the other version does not have under their id. */
   const unmatched = (steps: BundleStep[], others: BundleStep[], { brick }: BundleStep) =>
@@ -64,7 +65,8 @@ export function listDiscardedState(
 
   function lossOf(old: BundleStep, now: BundleStep | undefined): StateLoss | undefined {
     if (isChangeover) return { cause: 'changeover' }
-    if (now) return now.brick === old.brick ? compareKeys(old, now) : { cause: 'replaced', by: now }
+    if (now && now.brick !== old.brick) return { cause: 'replaced', by: now }
+    if (now) return codeOf(old) === codeOf(now) ? compareKeys(old, now) : { cause: 'code' }
     const renamed = findRenamed(old)
     return renamed ? { cause: 'renamed', newId: renamed.id } : { cause: 'removed' }
   }
@@ -111,7 +113,7 @@ export function listDiscardedState(
 }
 
 /** Counts feed writes and effects as calls. A brick that tracks writes exists to keep a second or a wrong value from them too. */
-const withAllWrites = ({ content }: VersionSteps): VersionSteps => ({
+export const withAllWrites = ({ content }: Pick<VersionSteps, 'content'>): VersionSteps => ({
   content,
   calls: content.plan.steps.flatMap(({ id, kind }) => (kind === 'settle' || kind === 'effect' ? id : [])),
 })

@@ -212,6 +212,12 @@ export const ownerCodes: CodeGroup = {
         'A brick reads the demo market or a local chain, and a target is on a chain that is not local. Some brick versions read the demo market if their URL is left out.',
       remedy: 'Set the bricks that the message names to real sources. For a test, confirm the warning in the deploy sheet.',
     },
+    unguarded_source: {
+      title: 'An unchecked number would reach a real chain',
+      cause:
+        'A write depends on a number from a URL, and nothing checks the number’s age or range. That is usual for an imported job, and for a draft whose source was not confirmed.',
+      remedy: 'Confirm the source in the editor, or add a Max age or a Bound after it. For a test, accept the warning in the deploy sheet.',
+    },
     no_controller: {
       title: 'The feed has no controller',
       cause:
@@ -271,6 +277,18 @@ export const ownerCodes: CodeGroup = {
         'The new version loses what a brick remembers from earlier runs (its state). That happens if the brick is renamed, removed or replaced. It also happens if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made, or write a value that a Jump limit would have blocked.',
       remedy:
         'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or accept the loss of state in the deploy sheet or with --discard-state.',
+    },
+    state_restarted: {
+      title: 'The upgrade discards state before a feed or a message',
+      cause:
+        'The new version loses what a brick remembers from earlier runs, for one of the causes of state_discarded or deduplication_changed. No contract call depends on it, but an average or a counter starts again, and a message may be sent twice.',
+      remedy:
+        'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. This warning does not stop “phat deploy”.',
+    },
+    state_code_changed: {
+      title: 'New code gets the old state',
+      cause: 'The new version changes the code of a Stateful script. The script keeps its state, which the old code has written.',
+      remedy: 'Check that the new code can read the old state, or let it convert that state in its first run.',
     },
     deduplication_changed: {
       title: 'The upgrade changes how duplicates are detected',
