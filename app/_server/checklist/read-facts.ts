@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { type Deployment, deploymentSchema } from '@/app/_schemas'
+import { listUnguardedSources } from '@/engine/analysis/consequences'
 import { addressOf, dependsOnOneSource, readBundle, usesDemoData } from '@/engine/core'
 import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -35,6 +36,7 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
     sources: {
       count: sourceStepsOf(content, catalogue).length,
       lost: deployment.health.lostSources?.length ?? 0,
+      unguarded: listUnguardedSources(content).map(({ name }) => name),
       isDemo: usesDemoData(content, catalogue) || content.permissions.chainsRead.some(isEmbeddedChain),
       isSingle: dependsOnOneSource(content, catalogue),
       trustsGateway: content.permissions.gatewayTrust,

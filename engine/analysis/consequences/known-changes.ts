@@ -37,7 +37,8 @@ function withoutKeys(url: string, { kind }: BundleStep): string {
 
 const HARMLESS_IN_REQUEST = ['timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'headers', 'authValue', 'authKey', 'authPhrase']
 
-const entriesOf = (sources: unknown) => listedSourceSchema.array().safeParse(sources).data ?? []
+/** Returns the entries of a Sources brick’s setting `sources`, or none for any other value. */
+export const entriesOf = (sources: unknown) => listedSourceSchema.array().safeParse(sources).data ?? []
 const minSourcesOf = ({ config }: BundleStep): number => Number(config.minSources ?? defaultMinSources(entriesOf(config.sources).length))
 
 /** Identifies what an entry of Sources reads. Its name, keys and guards do not count. */

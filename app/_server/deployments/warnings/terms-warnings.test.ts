@@ -1,6 +1,8 @@
 import { zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
+import { contentOf } from '@/engine/analysis/consequences'
 import { type ChainTerms, type DeploymentTerms, findBrick } from '@/engine/core'
+import { draftText } from '@/engine/importers'
 import { catalogue } from '../../catalogue'
 import { type ChainFacts, termsWarnings, type Version } from './terms-warnings'
 
@@ -61,6 +63,20 @@ test('real sources, and a message to the demo host, are not demo data', () => {
     ['http-send', 1, { url: 'https://market.demo.invalid/hook' }],
   ]
   expect(sources.flatMap((source) => (source ? codesOf(versionOn(BASE, { source })) : []))).toEqual([])
+})
+
+test('a draft with an unconfirmed URL needs a confirmation when it first writes to a chain that is not local', () => {
+  const draftOn = (chain: string, host = 'api.example.com'): Version => {
+    const { graph } = draftText(`Every hour, write $.price from https://${host}/gold to a feed`, { catalogue, answers: {} })
+    const content = graph && contentOf(graph)
+    if (!content) throw new Error('The draft does not compile.')
+    return { ...versionOn(chain), content }
+  }
+  const [onBase, onLocal] = [draftOn(BASE), draftOn(LOCAL)]
+  for (const running of [undefined, onLocal, draftOn(BASE, 'other.example.com')])
+    expect(codesOf(onBase, running)).toEqual(['unguarded_source!'])
+  expect(termsWarnings(onBase, undefined, chains)[0]?.message).toMatch(/can reach Base\. .* from api\.example\.com\.$/)
+  expect([codesOf(onLocal), codesOf(onBase, onBase)]).toEqual([[], []])
 })
 
 test('a missing controller and a short history are warned of where a feed or a router is created', () => {

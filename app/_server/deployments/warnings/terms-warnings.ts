@@ -1,7 +1,7 @@
 import { zeroAddress } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import { unverifiedWarnings } from '@/engine/analysis/consequences'
+import { listUnguardedSources, unverifiedWarnings } from '@/engine/analysis/consequences'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
 import { CREATE2_PROXY, isDemoUrl } from '@/engine/server'
 import { catalogue } from '../../catalogue'
@@ -9,7 +9,7 @@ import { reviveWarnings } from './revive-warnings'
 
 /** A version of a deployment, signed or not. */
 export interface Version {
-  content: Pick<BundleContent, 'plan' | 'settlements'>
+  content: Pick<BundleContent, 'plan' | 'settlements' | 'types'>
   terms: Pick<DeploymentTerms, 'targets' | 'committee' | 'chains' | 'approvers'>
 }
 
@@ -46,6 +46,7 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
   const createsOn = (id: string, kind: string) => created.some(({ chain, contract }) => chain === id && contract === kind)
   const general = [
     ...demoWarnings(next, targetChains, chains),
+    ...unguardedWarnings(next, running, targetChains),
     ...chains.flatMap((chain) => (chain.isRevive ? reviveWarnings(next.content, next.terms, chain) : [])),
     ...approverWarnings(next),
     ...unverifiedWarnings(next.content, running?.content),
@@ -85,16 +86,39 @@ function demoWarnings({ content }: Version, targetChains: readonly ChainFacts[],
     return source === undefined ? [] : `${id} reads ${source}`
   })
   if (reads.length === 0) return []
-  const more = reads.length > MAX_NAMED ? `, and ${reads.length - MAX_NAMED} more` : ''
   return [
     {
       code: 'demo_data',
-      message: `The workflow writes to ${namesOf(nonLocalChains)}, but uses demo data: ${reads.slice(0, MAX_NAMED).join(', ')}${more}. Consumers cannot tell these simulated values from real ones.`,
+      message: `The workflow writes to ${namesOf(nonLocalChains)}, but uses demo data: ${nameFirst(reads)}. Consumers cannot tell these simulated values from real ones.`,
       remedy: 'Set each of these bricks to a real source, or deploy to the local chain.',
       needsConfirmation: true,
     },
   ]
 }
+
+/** Warns once for each source and chain, in the version that first combines them. The go-live checklist shows the risk from then on. */
+function unguardedWarnings(next: Version, running: Version | undefined, targetChains: readonly ChainFacts[]): DeploymentWarning[] {
+  const nonLocalChains = targetChains.filter(({ local }) => !local)
+  if (nonLocalChains.length === 0) return []
+  const written = Object.values(running?.terms.targets ?? {}).flatMap((targets) => targets.map(({ chain }) => chain))
+  const accepted = running && nonLocalChains.every(({ id }) => written.includes(id)) ? listUnguardedSources(running.content) : []
+  const sources = listUnguardedSources(next.content).filter(
+    // The demo market has a warning of its own.
+    ({ name }) => !isDemoUrl(`https://${name}`) && !accepted.some((source) => source.name === name),
+  )
+  if (sources.length === 0) return []
+  return [
+    {
+      code: 'unguarded_source',
+      message: `A stale or absurd number can reach ${namesOf(nonLocalChains)}. Nothing checks the age or the range of the number from ${nameFirst(sources.map(({ name }) => name))}.`,
+      remedy: 'Confirm the source in the editor, or add a Max age or a Bound after it.',
+      needsConfirmation: true,
+    },
+  ]
+}
+
+const nameFirst = (names: readonly string[]): string =>
+  `${names.slice(0, MAX_NAMED).join(', ')}${names.length > MAX_NAMED ? `, and ${names.length - MAX_NAMED} more` : ''}`
 
 /** The warning for an upgrade that replaces the owner. */
 export const OWNER_REPLACED_WARNING: DeploymentWarning = {

@@ -51,7 +51,7 @@ export const checkSafe = ({ safeFindings = [] }: ChecklistFacts): Check => ({
   findings: safeFindings,
 })
 
-export function checkSources({ sources: { count, lost, isDemo, isSingle, trustsGateway } }: ChecklistFacts): Check {
+export function checkSources({ sources: { count, lost, unguarded, isDemo, isSingle, trustsGateway } }: ChecklistFacts): Check {
   const findings = [
     isDemo &&
       finding(
@@ -64,6 +64,13 @@ export function checkSources({ sources: { count, lost, isDemo, isSingle, trustsG
         'single',
         'A written value depends on one source, so a plausible wrong number goes unnoticed.',
         'Add a source on another host in the editor, and deploy a new version.',
+      ),
+    unguarded.length > 0 &&
+      finding(
+        'unguarded',
+        `Nothing checks the age or the range of the number from ${unguarded.join(', ')}.`,
+        'Confirm the source in the editor, or add a Max age or a Bound after it. Then deploy a new version.',
+        unguarded.length,
       ),
     lost > 0 &&
       finding(

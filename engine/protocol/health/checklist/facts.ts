@@ -23,7 +23,8 @@ export interface ChecklistFacts extends Safeguards {
   chains: ChecklistChain[]
   /** The findings about what Safes have granted. Absent if no job is in use or left over. */
   safeFindings?: Finding[] | undefined
-  sources: { count: number; lost: number; isDemo: boolean; isSingle: boolean; trustsGateway: boolean }
+  /** `unguarded` names the sources of numbers whose age and range nothing checks. */
+  sources: { count: number; lost: number; unguarded: string[]; isDemo: boolean; isSingle: boolean; trustsGateway: boolean }
   /** Null for simulated workers. `pendingChains` are not known to have the operators as their signers. */
   operators: { count: number; offline: string[]; pendingChains: string[]; hasCopies: boolean } | null
   approvers: { count: number; threshold: number; unconfirmed: string[] } | null
