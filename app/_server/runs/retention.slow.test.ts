@@ -86,8 +86,12 @@ test('a packed run reads as before; a cleared run looks the same in lists and ch
   // The chain goes back to before the cleared run: its transaction is sent again, and the run stays as it ended.
   const chain = readerOf(installation)
   const [settlement] = body.settlements
-  const depth = Number(await chain.getBlockNumber()) - (settlement?.blockNumber ?? 0) + 1
-  await chain.request<{ Method: 'anvil_rollback'; Parameters: [number]; ReturnType: null }>({ method: 'anvil_rollback', params: [depth] })
+  const blockNumber = BigInt(settlement?.blockNumber ?? 0)
+  // A block that is mined between the two requests makes the rollback one block too short.
+  while ((await chain.getBlock({ blockNumber }).catch(() => null))?.hash === settlement?.blockHash) {
+    const depth = Number((await chain.getBlockNumber({ cacheTime: 0 })) - blockNumber) + 1
+    await chain.request<{ Method: 'anvil_rollback'; Parameters: [number]; ReturnType: null }>({ method: 'anvil_rollback', params: [depth] })
+  }
   const minedAgain = `select 1 from nonce where ref like $1 || '%' and status = 'mined' and block_hash <> $2`
   await expect.poll(async () => (await client.query(minedAgain, [first, settlement?.blockHash])).rowCount, { timeout: 60_000 }).toBe(1)
   await client.end()
