@@ -1,4 +1,5 @@
 import { formatDuration, type QuorumPolicy } from '../../../bricks/kit'
+import { excerpt } from '../rehearse/excerpt'
 
 const listFormat = new Intl.ListFormat('en-GB')
 const UNDO = 'Undo the change, or deploy this as a new deployment.'
@@ -243,11 +244,8 @@ export const consequenceTexts = {
       otherTarget: (runs: string) => `${runs} would have written or sent to another target.`,
       different: (runs: string) => `${runs} would have had another outcome with this version.`,
     },
-    otherOutput: (run: number, was: string, now: string) =>
-      clip(was) === clip(now)
-        ? `Run #${run} differs further into the value.`
-        : `Run #${run} would give ${clip(now)} instead of ${clip(was)}.`,
-    otherTarget: (run: number, was: string, now: string) => `Run #${run} would go to ${clip(now)} instead of ${clip(was)}.`,
+    otherOutput: (run: number, was: string, now: string) => `Run #${run} would give ${contrast(now, was)}.`,
+    otherTarget: (run: number, was: string, now: string) => `Run #${run} would go to ${contrast(now, was)}.`,
     runReason: (run: number, reason: string) => `Run #${run}: ${clip(reason).replace(/\.$/, '')}.`,
     compareRuns: 'Compare the runs under Rehearsal.',
     gateway: {
@@ -262,8 +260,14 @@ export const consequenceTexts = {
 const goesWithout = (wasMs: number, nowMs: number | null): string =>
   `can go ${nowMs === null ? 'any length of time' : formatGap(nowMs)} without an update, instead of ${formatGap(wasMs)}`
 
+const MAX_TEXT_LENGTH = 120
+
 function clip(text: string): string {
-  return text.length > 120 ? `${text.slice(0, 119)}…` : text
+  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text
+}
+
+function contrast(now: string, was: string): string {
+  return `${excerpt(now, was, MAX_TEXT_LENGTH)} instead of ${excerpt(was, now, MAX_TEXT_LENGTH)}`
 }
 
 /** A gap is a heartbeat plus an interval, so it reads better in two units: “1 d 1 min” instead of “1441 min”. */
