@@ -33,7 +33,7 @@ export default defineBrick({
   inputs: {},
   outputs: ({ config }) => ({ value: config.type }),
   check: ({ config }) => checkValue(config),
-  summaryPhrase: ({ value }) => `take ${shorten(value)}`,
+  summaryPhrase: ({ value }) => `use the constant ${shorten(value)}`,
   editor: {
     subtitle: ({ value }) => shorten(value),
     rows: ({ value, type }) => [

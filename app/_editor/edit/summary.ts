@@ -87,7 +87,7 @@ export function summariseGraph(
       .map((branch) => join(phrases(branch)))
       .filter(Boolean),
   )
-  const first = [trigger && `${capitalise(trigger)},`, texts.workers(n), texts.each(head.length > 0 ? join(head) : texts.takePart)]
+  const first = [trigger && `${capitalise(trigger)},`, texts.workers(n), texts.each(head.length > 0 ? join(head) : texts.checkTrigger)]
   return [
     ...(trigger || head.length > 0 ? [`${first.filter(Boolean).join(' ')}.`] : []),
     ...(agree.length > 0 ? [texts.together(join(agree), quorumOf(n).q, n)] : []),

@@ -36,7 +36,7 @@ export const cardTexts = {
   sentences: {
     workers: (n: number) => `${n} workers`,
     each: (acts: string) => `each ${acts}`,
-    takePart: 'take part',
+    checkTrigger: 'check the trigger',
     together: (acts: string, q: number, n: number) => `Together they ${acts}; ${q} of ${n} must agree.`,
     on: (signal: string) => `on “${signal}”`,
     repeats: (name: string, rows: number) =>

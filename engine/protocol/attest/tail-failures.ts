@@ -35,7 +35,8 @@ export function withBlockedOutputs(
 ): Why {
   const blocked = whyBlocked(bundle, traces, { values, absent, idle }, outputsOf(bundle.content.plan.steps))
   if (!blocked) return { reason }
-  const text = `Part of the workflow failed. ${blocked.reason} The rest went ahead${isUnconditional(reason) ? '.' : `: ${reason}`}`
+  const sentence = /[.!?]$/.test(blocked.reason) ? blocked.reason : `${blocked.reason}.`
+  const text = `Part of the workflow failed. ${sentence} The rest went ahead${isUnconditional(reason) ? '.' : `: ${reason}`}`
   return { ...blocked, reason: text, ...blockedFeedsOf(bundle, traces, absent) }
 }
 
