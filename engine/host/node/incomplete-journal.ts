@@ -26,7 +26,7 @@ const bondAtRisk = (): Fault =>
 const bondUnknown = (): Fault =>
   incompleteJournal(
     'It refuses runs until it has found out whether the key has a bond in the installation’s pool.',
-    'That normally takes a few seconds after it connects. Otherwise, its operator should read its log: it needs a working --rpc for the pool’s chain.',
+    'That normally takes a few seconds after it connects. Otherwise, its operator should read its log, and check the RPC URL for the pool’s chain.',
     true,
   )
 

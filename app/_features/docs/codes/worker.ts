@@ -106,7 +106,7 @@ export const workerCodes: CodeGroup = {
       cause:
         'The node has no complete record of what its key has signed, because it was created from an existing key or lost its database. It could sign two results for one run, and so lose its deposit in the open pool. It also refuses runs until it has read from the pool’s chain whether it has a deposit.',
       remedy:
-        'Leave the pool with “phat node leave-pool”, and create a node with a new key. If the old key has no deposit, it can still run deployments for the owners that the node’s policy lists. For that, the node needs an RPC URL for the pool’s chain.',
+        'Leave the pool with “phat node leave-pool”, and create a node with a new key. If the old key has no deposit, it can still run deployments for the owners that the node’s policy lists. If the node waits for the pool’s chain, check its RPC URL for that chain.',
     },
     node_pool_unknown: {
       title: 'No open pool was found',

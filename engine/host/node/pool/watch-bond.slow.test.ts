@@ -1,4 +1,5 @@
-import { createWalletClient, http, publicActions } from 'viem'
+import { setImmediate } from 'node:timers/promises'
+import { createWalletClient, http, publicActions, zeroAddress } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { startLoopback } from '../../../adapters/http/loopback.fixture'
@@ -47,7 +48,9 @@ function restoreNode() {
 test('a restored key is refused until the pool has been read, and again after a rollback', async () => {
   const { risk, check } = restoreNode()
   expect(risk()).toMatchObject(UNKNOWN)
-  expect(await check({ rpc: {} }, pool)).toContain(`Add --rpc ${LOCAL_CHAIN}=URL`)
+  const down = await startLoopback(() => {})
+  await down.close()
+  expect(await check({ rpc: { [LOCAL_CHAIN]: [down.origin] } }, pool)).toContain('cannot find out whether its key has a bond')
   expect(risk()).toMatchObject(UNKNOWN)
   await check({ rpc }, pool)
   expect(risk()).toBeUndefined()
@@ -66,6 +69,26 @@ test('a restored key with a bond stays refused', async () => {
   expect(risk()).toMatchObject({ retry: false, message: expect.stringContaining('while the key has a bond') })
 })
 
+test('a node that could never read the pool warns and signs', async () => {
+  const [withoutChain, withoutPool] = [restoreNode(), restoreNode()]
+  expect(await withoutChain.check({ rpc: {} }, pool)).toMatch(/signs although.*no RPC URL for eip155:31337/)
+  expect(await withoutPool.check({ rpc }, { ...pool, address: zeroAddress })).toMatch(/signs although.*There is no pool/)
+  expect([withoutChain.risk(), withoutPool.risk()]).toEqual([undefined, undefined])
+})
+
+test('a kick does not start a check right after another', async () => {
+  const { folder } = restoreNode()
+  const polledPool = vi.fn(() => null)
+  const deps = { folder, settings: { rpc }, clock: createRunningClock(), warn() {}, journalSinceMs: () => 1, polledPool }
+  const onChecked = vi.fn()
+  const watch = watchBond({ ...deps, onChecked })
+  await vi.waitUntil(() => onChecked.mock.calls.length > 0, 30_000)
+  watch.kick()
+  await setImmediate()
+  await watch.stop()
+  expect(polledPool).toHaveBeenCalledOnce()
+})
+
 test('an installation without a pool leaves nothing to check', async () => {
   const { risk, check } = restoreNode()
   await check({ rpc: {} }, null)
@@ -74,7 +97,7 @@ test('an installation without a pool leaves nothing to check', async () => {
 
 test.each([
   [503, '{}', true],
-  [200, JSON.stringify({ pool }), true],
+  [200, JSON.stringify({ pool }), false],
   [200, '{"pool": null}', false],
   [401, '{}', false],
 ])('if an older installation lists its operators with %i %s, a node without chains waits: %s', async (status, body, waits) => {

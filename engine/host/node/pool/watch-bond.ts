@@ -14,7 +14,7 @@ const RETRY_MS = 15_000
 type PolledPool = PoolLocation | null | undefined
 
 /** Reads from the chain whether the key has a bond, and records that. It throws unless the result is all that the node can find out. */
-async function checkBond(folder: NodeFolder, settings: NodeSettings, polled: PolledPool): Promise<void> {
+async function checkBond({ folder, settings, polledPool, warn }: BondWatchDeps): Promise<void> {
   async function read(pool: PoolLocation) {
     const account = await openPoolAccount(folder, settings, pool)
     recordBond(folder, pool, (await account.bondOf(account.address)).status)
@@ -22,8 +22,19 @@ async function checkBond(folder: NodeFolder, settings: NodeSettings, polled: Pol
   const joined = readJoinedPool(folder)
   if (joined?.hasBond) await read(joined)
   if (readJoinedPool(folder)?.hasBond) return
+  const polled = polledPool()
   const named = polled === undefined ? await fetchPool(requireInstallation(settings)).catch(nullUnlessTransient) : polled
-  if (named) await read(named)
+  if (!named) return
+  try {
+    await read(named)
+  } catch (error) {
+    // Waiting would stop the node for good: it has no URL for the pool’s chain, or the address holds no pool.
+    const { code, message } = Fault.from(error)
+    if (code !== 'chain_unknown' && code !== 'node_pool_unknown') throw error
+    warn(
+      `The node cannot read the installation’s pool, and signs although its journal is incomplete. ${message} If its key has a bond, stop the node and run “phat node leave-pool” with --rpc for the pool’s chain.`,
+    )
+  }
 }
 
 /** An older installation that has no pool, or requires sign-in, will not name one later either. */
@@ -44,19 +55,25 @@ interface BondWatchDeps {
 }
 
 /** Keeps checking the bond of a key whose journal is incomplete, because the local record of the bond is lost with the node’s disk. */
-export const watchBond = ({ folder, settings, clock, journalSinceMs, polledPool, warn, onChecked }: BondWatchDeps): PollLoop =>
-  startPollLoop({ clock, retryMs: RETRY_MS, onError: warn }, async () => {
+export function watchBond(deps: BondWatchDeps): PollLoop {
+  const { folder, clock, journalSinceMs, warn, onChecked } = deps
+  return startPollLoop({ clock, retryMs: RETRY_MS, onError: warn }, async ({ sleep }) => {
     const sinceMs = journalSinceMs()
     if (sinceMs === 0) return INTERVAL_MS
-    try {
-      await checkBond(folder, settings, polledPool())
-    } catch (error) {
-      const { message, remedy } = Fault.from(error)
-      warn(`The node cannot find out whether its key has a bond. ${message} ${remedy}`)
-      return RETRY_MS
+    const hasFailed = await checkBond(deps).then(
+      () => false,
+      (error: unknown) => {
+        const { message, remedy } = Fault.from(error)
+        warn(`The node cannot find out whether its key has a bond. ${message} ${remedy}`)
+        return true
+      },
+    )
+    if (!hasFailed && !isBondChecked(folder, sinceMs)) {
+      recordBondCheck(folder, sinceMs)
+      onChecked()
     }
-    if (isBondChecked(folder, sinceMs)) return INTERVAL_MS
-    recordBondCheck(folder, sinceMs)
-    onChecked()
-    return INTERVAL_MS
+    // A kick does not end this wait, so an installation cannot use up the operator’s RPC quota by naming another pool in each reply.
+    await sleep(RETRY_MS)
+    return hasFailed ? 0 : INTERVAL_MS
   })
+}
