@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { initFolder, openFolder } from './folder'
+import { findJournalDir, initFolder, openFolder } from './folder'
 import { scratchDir, thrownBy } from './folder.fixture'
 import { findHolder, lockFolder } from './lock'
 import { readPolicy } from './policy'
@@ -15,6 +15,16 @@ test('a new node has a private key that is marked as unused, and admits nobody',
   const { paths, signer } = initFolder(scratchDir())
   expect(openFolder(paths.dir).signer.address).toBe(signer.address)
   expect([modeOf(paths.key), existsSync(paths.unusedKey), readPolicy(paths.policy).owners]).toEqual([0o600, true, []])
+})
+
+test('a journal that was moved out of its temporary folder is no longer looked for there', () => {
+  const folder = initFolder(scratchDir())
+  const { postgres } = folder.paths
+  mkdirSync(postgres)
+  writeFileSync(`${postgres}/shelter`, '/var/tmp/phat-0123\n')
+  expect(findJournalDir(folder)).toBe('/var/tmp/phat-0123')
+  mkdirSync(`${postgres}/data`)
+  expect(findJournalDir(folder)).toBe(postgres)
 })
 
 test('init never replaces a key, and other commands say where they looked for one', () => {

@@ -89,10 +89,14 @@ export function openFolder(dir: string): NodeFolder {
 /** Whether the key was created in this folder, and has had no journal yet. */
 export const isKeyUnused = ({ paths, signer }: NodeFolder): boolean => readIfPresent(paths.unusedKey)?.toString() === signer.address
 
+/** Returns the folder that holds the journal. The record of a fallback folder remains after the journal has been moved out of it. */
+export const findJournalDir = ({ paths }: Pick<NodeFolder, 'paths'>): string =>
+  existsSync(path.join(paths.postgres, 'data')) ? paths.postgres : (readFallbackDir(paths.postgres) ?? paths.postgres)
+
 /** Returns a warning if the journal is in a temporary folder, as it is under root when Postgres’s own user cannot enter the node’s folder. */
 export function describeTemporaryJournal({ paths }: Pick<NodeFolder, 'paths'>): string | null {
-  const fallback = readFallbackDir(paths.postgres)
-  if (fallback === undefined || existsSync(path.join(paths.postgres, 'data'))) return null
+  const fallback = findJournalDir({ paths })
+  if (fallback === paths.postgres) return null
   return `The node’s journal is in the temporary folder ${fallback}, which the system may delete. Postgres cannot run as root, and its user cannot enter ${paths.dir}. Stop the node, move its folder to a place such as /var/lib, and move ${path.join(fallback, 'data')} into its folder postgres.`
 }
 

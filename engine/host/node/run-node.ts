@@ -18,7 +18,6 @@ import { keepOutage } from '../../runtime/member/recovery/contact'
 import { ssrfExemptionFor } from '../start/allowed-addresses'
 import { loadWholeCatalogue } from '../start/load-catalogue'
 import { logOnce } from '../start/log-once'
-import { readFallbackDir } from '../supervisor/postgres/fallback-dir'
 import { log } from '../telemetry/log'
 import { openActivity } from './activity'
 import { checkAdmission, checkPlainNode } from './admit'
@@ -27,7 +26,7 @@ import { openCheckpoints } from './checkpoints'
 import type { NodeDatabase } from './database'
 import { describeNode } from './describe-node'
 import { checkDiskSpace } from './disk-space'
-import type { NodeFolder } from './folder'
+import { findJournalDir, type NodeFolder } from './folder'
 import { handleTask } from './handle-task'
 import { findJournalRisk } from './incomplete-journal'
 import { GUEST_NOTE, openInstallations } from './installations'
@@ -122,7 +121,7 @@ export async function runNode({ folder, settings, database, chains, clock, encla
     return { ...base, signExtrinsic: (task) => chains.surveySubstrate(task.request.chain).then(() => base.signExtrinsic(task)) }
   }
   const members = createLruCache<Nodes>(1)
-  const journalDir = readFallbackDir(paths.postgres) ?? paths.postgres
+  const journalDir = findJournalDir(folder)
   const journalRisk = () => findJournalRisk(folder, checkpoints.sinceMs(), policy())
   const checkDisk = () => checkDiskSpace(journalDir)
   const context = { address: signer.address, journal, clock, activity, redact, warn, journalRisk, checkDisk }

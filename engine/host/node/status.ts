@@ -1,9 +1,8 @@
 import { Fault, type FaultData } from '../../../bricks/kit'
 import { MAX_SKEW_MS } from '../../protocol/agree/observation-times'
-import { readFallbackDir } from '../supervisor/postgres/fallback-dir'
 import { readActivity } from './activity'
 import { checkDiskSpace } from './disk-space'
-import { describeTemporaryJournal, type NodeFolder } from './folder'
+import { describeTemporaryJournal, findJournalDir, type NodeFolder } from './folder'
 import { findJournalRisk } from './incomplete-journal'
 import { findHolder } from './lock'
 import { type Policy, readPolicy } from './policy'
@@ -35,7 +34,7 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
   const pool = attempt(() => readJoinedPool(folder))
   const risk = policy && problems.length === 0 && findJournalRisk(folder, activity.journalSinceMs, policy)
   if (risk) problems.push(risk.toJSON())
-  if (holder?.databasePort !== undefined) attempt(() => checkDiskSpace(readFallbackDir(paths.postgres) ?? paths.postgres))
+  if (holder?.databasePort !== undefined) attempt(() => checkDiskSpace(findJournalDir(folder)))
   const secrets = attempt(() => listSecrets(paths.secrets)) ?? []
   const isConnected = pid !== null && connection.isConnected && nowMs - (connection.contactMs ?? 0) < STALE_AFTER_MS
   const movedDeployments = requested.filter(({ hasMoved }) => hasMoved).map(({ id }) => id)
