@@ -55,7 +55,11 @@ export async function checkResumedLoad(deps: CaseDeps, { id, owner, version }: D
     const about = listed.find((one) => one.address === address)?.about
     return about ? missingRequests(about, loadOf(address)).map((limit) => `${name} lacks ${limit}.`) : []
   })
-  requireQuorum(terms, problems, 'Ask those operators to raise the limit in policy.json, or pause another deployment on their nodes.')
+  requireQuorum(
+    terms,
+    problems,
+    'Ask those operators to raise the limit in policy.json. Or pause another deployment on their nodes, or deploy a version that runs less often, and then resume.',
+  )
 }
 
 /** Throws if more operators have one of the `problems` than the committee tolerates. */
