@@ -260,7 +260,9 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   operators: z.array(namedOperatorSchema).nullable(),
   /** One entry for each target chain, and for each earlier one on which the deployment is open. Empty without operators. */
   handovers: z.array(handoverSchema),
-  runtimeWarnings: recoverabilitySchema.shape.problems.exactOptional().meta({ description: 'How its nodes can differ in their results.' }),
+  runtimeWarnings: recoverabilitySchema.shape.problems
+    .exactOptional()
+    .meta({ description: 'How its nodes can differ in their results, and whether a resume may exceed their request limits.' }),
   validityMs: z.int(),
   permissions: permissionsSchema,
   versions: z.array(

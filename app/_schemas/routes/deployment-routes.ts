@@ -155,7 +155,7 @@ export const deploymentRoutes = {
     'resume',
     'Resume deployment',
     'Resumes a paused deployment. With `catchUp` in the action, it runs the chain events that it missed.',
-    ['operator_stopped', 'approval_needed', 'operators_not_ready'],
+    ['operator_stopped', 'approval_needed'],
   ),
   closeDeployment: act('close', 'Close deployment', 'Closes a deployment permanently and returns its stake.', ['approval_needed']),
   findRecoverableDeployments: defineRoute('POST', 'recoverable-deployments', {

@@ -30,6 +30,7 @@ import { findAccounts, viewSubstrateAccounts, viewSubstrateTargets } from './sub
 import { summarize } from './summaries'
 import { viewTargetsOn } from './target-views'
 import { findVersionGraph } from './version-graphs'
+import { resumeWarnings } from './warnings/request-limit-warnings'
 import { viewWatch } from './watch-view'
 
 /** Returns a deployment with its versions and its feeds’ current values. @throws {Fault} `deployment_unknown`. */
@@ -76,6 +77,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
     viewEarlierGroups(id, signedTerms, targets, chains),
   ])
   const warnings = row.status === 'closed' ? [] : await runtimeWarnings(content, terms)
+  if (row.status === 'paused') warnings.push(...(await resumeWarnings({ content, owner: summary.owner }, terms)))
   const lastFailure = (await findFailing(db, [id], 1)).get(id)
   return {
     ...summary,

@@ -1,8 +1,9 @@
 import type { Quote } from '@/app/_schemas'
 import { type BundleContent, type OwnerKey, operatorsOf } from '@/engine/core'
-import { exceededLimit, findCallOnlyChains, missingCapabilities, operatorNeeds } from '@/engine/server'
+import { findCallOnlyChains, missingCapabilities, operatorNeeds } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { recoveryWarnings, runtimeWarnings, withPresence } from '../deployments/operator-views'
+import { requestLimitWarnings } from '../deployments/warnings/request-limit-warnings'
 import { installation } from '../installation'
 import type { QuotedTerms } from './check-quoted-terms'
 
@@ -20,7 +21,6 @@ export async function quoteOperators(
   const callOnlyChains = operatorsByAddress.size > 0 ? await findCallOnlyChains(installation(), terms) : []
   const needs = operatorNeeds(content, terms, owner ?? '0x', catalogue, callOnlyChains)
   const loadOf = operatorsByAddress.size > 0 ? await installation().readNodeLoads(planned) : undefined
-  const mayExceed: string[] = []
   const operators = [...named.values(), ...[...operatorsByAddress.values()].filter(({ address }) => !named.has(address))].map(
     (operator) => {
       const record = operatorsByAddress.get(operator.address)
@@ -29,22 +29,18 @@ export async function quoteOperators(
       const lacks = owner
         ? missingCapabilities(about, needs, load)
         : missingCapabilities(about && { ...about, owners: 'any' }, { ...needs, secrets: [] }, load)
-      const isNamed = named.has(operator.address)
-      const exceeded = isNamed && lacks.length === 0 && about && load && exceededLimit(about, load, 'most')
-      if (exceeded)
-        mayExceed.push(
-          `${operator.name} has a ${exceeded.setting} of ${exceeded.limit}, and ${exceeded.whose} schedules may need ${exceeded.requests}.`,
-        )
-      return { ...withPresence(operator, record), isNamed, lacks }
+      return { ...withPresence(operator, record), isNamed: named.has(operator.address), lacks }
     },
   )
-  const warning = {
-    code: 'node_request_limit',
-    message: `Nodes may reach their daily request limit, and then refuse runs until 00:00 UTC. ${mayExceed.join(' ')}`,
-    remedy: 'Run less often, or ask those operators to raise the limit in policy.json.',
-  }
+  const ready = operators.flatMap(({ name, address, isNamed, lacks }) =>
+    isNamed && lacks.length === 0 ? [{ name, address, about: operatorsByAddress.get(address)?.about }] : [],
+  )
   return {
     operators,
-    warnings: [...(mayExceed.length > 0 ? [warning] : []), ...(await recoveryWarnings(terms)), ...(await runtimeWarnings(content, terms))],
+    warnings: [
+      ...(loadOf ? requestLimitWarnings(ready, loadOf) : []),
+      ...(await recoveryWarnings(terms)),
+      ...(await runtimeWarnings(content, terms)),
+    ],
   }
 }

@@ -166,6 +166,31 @@ test('a deployment writes the quoted feed, and an upgrade warns where its addres
   expect(await next(secondGeneration())).toMatchObject({ code: 'act_unfit' })
 })
 
+test('a paused deployment warns if it no longer fits its nodes’ request limits, and can still be resumed', async () => {
+  const { address } = operators[1]
+  const { about } = await database().operator.findUniqueOrThrow({ where: { address } })
+  const limitTo = (requestsPerDay: number) =>
+    database().operator.update({
+      where: { address },
+      data: { about: { ...Object(about), bricks: { ...Object(about).bricks, interval: [1] }, requestsPerDay } },
+    })
+  await limitTo(2)
+  const manual = graph
+  graph = { ...graph, nodes: graph.nodes.with(0, { ...graph.nodes[0], brick: 'interval', version: 1, config: { everyMs: 43_200_000 } }) }
+  const { id } = await sign(secondGeneration([operators[1]]))
+  graph = manual
+  const act = async (action: 'pause' | 'resume' | 'close') =>
+    installation.engine.act(alice.sign({ action, deployment: id, ...commonOf(await quote(), 2) }))
+  const warning = async () => (await read(id)).runtimeWarnings?.find(({ code }) => code === 'node_request_limit')?.message
+  await act('pause')
+  expect(await warning()).toBeUndefined()
+  await limitTo(1)
+  expect(await warning()).toContain('has a requestsPerDay of 1, and this owner’s schedules may need 2.')
+  await act('resume')
+  expect((await read(id)).status).toBe('running')
+  await act('close')
+})
+
 // This test moves the chain’s clock, so it comes last.
 test('a feed is taken over with the dialog’s transactions, and only its writer looks healthy', async () => {
   const old = await sign(MOVABLE)

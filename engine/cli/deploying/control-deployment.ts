@@ -96,6 +96,8 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
     if (deployment.status === status && (action === 'close' || (operatorStop?.ownerPaused ?? true))) return { name, status, changed }
     if (action === 'resume' && !catchUp && !changed && deployment.wokenBy?.kind === 'event')
       console.error('Warning: without --catch-up, the chain events of the pause start no runs. An open item names their blocks.')
+    const limit = action === 'resume' && !changed && deployment.runtimeWarnings?.find(({ code }) => code === 'node_request_limit')
+    if (limit) console.error(`Warning: ${limit.message} ${limit.remedy}`)
     if (proposeAct) return { proposal: await proposeAct() }
     changed = true
     await client[`${action}Deployment`](sign())

@@ -94,14 +94,6 @@ export function exceededLimit({ requestsPerDay, totalRequestsPerDay }: NodeAbout
   return limits.find(({ limit, requests }) => limit !== undefined && requests > limit)
 }
 
-/** Names the request limit that a node lacks for a version that adds to its load, as a phrase that completes “It lacks …”. */
-export function missingRequests(about: NodeAbout, load: NodeLoad): string[] {
-  const exceeded = load.added > 0 && exceededLimit(about, load, 'least')
-  return exceeded
-    ? [`a ${exceeded.setting} of at least ${exceeded.requests} for ${exceeded.whose} schedules (it has ${exceeded.limit})`]
-    : []
-}
-
 /**
  * Lists what a node lacks according to its own report, as phrases that complete “It lacks …”. `about` is null if the node has never
  * connected. A request limit counts only if the version adds to the `load`, so that an owner who is over it can still upgrade.
@@ -113,6 +105,7 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
   if (!about) return ['a node that has connected']
   const { owner, bricks, chains, calls, secrets, hosts, privateHosts } = needs
   const { allowedHosts, refusedHosts } = about
+  const exceeded = load && load.added > 0 && exceededLimit(about, load, 'least')
   const versions = new Map(Object.entries(about.bricks))
   const missingChains = chains.filter((chain) => !about.chains.includes(chain))
   const isOutdated = !about.families?.includes('substrate') && missingChains.some((chain) => familyOf(chain) === 'substrate')
@@ -134,7 +127,9 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
       .filter((host) => isHostRefused(host.replace(/\.*(:\d+)?$/, ''), refusedHosts))
       .map((host) => `a policy that allows the host ${host}`),
     ...privateHosts.filter((host) => allowedHosts && !isHostAllowed(host, allowedHosts)).map((host) => `${host} in its PHAT_ALLOW_HOSTS`),
-    ...(load ? missingRequests(about, load) : []),
+    ...(exceeded
+      ? [`a ${exceeded.setting} of at least ${exceeded.requests} for ${exceeded.whose} schedules (it has ${exceeded.limit})`]
+      : []),
     ...secrets.flatMap(({ name, hosts }) => {
       const secret = about.secrets.find((one) => one.owner === owner && one.name === name)
       if (!secret) return [`the secret ${name}`]

@@ -6,7 +6,6 @@ import { actMessage } from '../../protocol/deploy/message'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, admitAct, checkName, commitAct, notRunning, requireAuthorized } from './admit-act'
 import { checkCatchUp } from './checks/check-catch-up'
-import { checkResumedLoad } from './checks/check-operators'
 import { checkRunLimit, startManualRun } from './manual-run'
 import { releaseValues } from './releases/release-values'
 import { retryCall } from './retry-call'
@@ -21,8 +20,7 @@ export interface ActResult {
 /**
  * Executes an owner’s signed act: pauses, resumes or closes a deployment, starts a manual run, releases held values, or has a call signed again.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
- * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`, `approval_needed`, `operators_not_ready`,
- * and those of `retryCall`.
+ * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`, `approval_needed`, and those of `retryCall`.
  */
 export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> {
   // Check the rate limit first, because verifying the signature is more expensive.
@@ -42,7 +40,6 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
   checkName(ownerAct, name)
   const next = stateAfter(ownerAct.action, seen)
   await checkCatchUp(deps, ownerAct, seen)
-  if (ownerAct.action === 'resume') await checkResumedLoad(deps, seen)
   const isApplied = await commitAct(deps, {
     signed,
     message: actMessage(ownerAct),

@@ -137,7 +137,7 @@ test('deploying is refused while more than f operators lack something, and the o
   await close((await web.deploy({ signed: nonce.mock.results[0]?.value, bundleText: bundleOf(graph).text, name: graph.name })).deployment)
 })
 
-test('a node’s request limit must cover all of the owner’s running schedules, also on a resume, but never stops an upgrade that adds nothing', async () => {
+test('a node’s request limit must cover all of the owner’s running schedules, but never stops a resume or an upgrade that adds nothing', async () => {
   const { owner } = coordinator.installation
   const [small] = testOperators('Small')
   await (await add(small, { requestsPerDay: 3 })).stop()
@@ -161,13 +161,8 @@ test('a node’s request limit must cover all of the owner’s running schedules
   const signed = owner.upgrade(first, { ...termsOf(slower, 4), ...secondGeneration([small]) })
   await web.deploy({ signed, bundleText: slower.text, name: plain.name })
   await web.act(owner.act('pause', second.deployment))
-  await expect(web.act(owner.act('resume', second.deployment))).rejects.toMatchObject({
-    code: 'operators_not_ready',
-    message: expect.stringContaining('Small lacks a requestsPerDay of at least 3 for this owner’s schedules (it has 1).'),
-  })
   const loadOf = await web.readNodeLoads({ content: slower.content, owner: '0x01' })
   expect(loadOf(small.address)).toMatchObject({ owner: { least: 1 }, total: { least: 2 } })
-  await (await connect(small, { requestsPerDay: 3 })).stop()
   await web.act(owner.act('resume', second.deployment))
   for (const id of [first, second.deployment]) await close(id)
 })

@@ -1,11 +1,10 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
-import type { DeploymentRecord, NodeAbout } from '../../../interfaces'
+import type { NodeAbout } from '../../../interfaces'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { featuresOfTerms } from '../../../protocol/deploy/features'
-import { missingCapabilities, missingRequests, operatorNeeds } from '../../../protocol/deploy/operator-needs'
+import { missingCapabilities, operatorNeeds } from '../../../protocol/deploy/operator-needs'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
-import { loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
 import type { OperatorCases } from '../operators'
 import { findCallOnlyChains } from './check-collections'
@@ -34,40 +33,12 @@ export async function checkOperators(
     const missing = missingCapabilities(about, needs, loadOf(address))
     return missing.length > 0 ? [`${name} lacks ${new Intl.ListFormat('en-GB').format(missing)}.`] : []
   })
-  requireQuorum(
-    terms,
-    problems,
-    'Ask those operators to add what their nodes lack, or name others. An admin adds an operator with “phat operators add”.',
-  )
-  await checkOutgoing(deps, planned.deployment, terms, known)
-}
-
-/**
- * Checks that a paused deployment’s schedule fits the daily request limits of a quorum of its nodes. Other deployments may have taken its
- * share during the pause. @throws {Fault} `operators_not_ready`.
- */
-export async function checkResumedLoad(deps: CaseDeps, { id, owner, version }: DeploymentRecord): Promise<void> {
-  const { bundle, terms } = await loadVersion(deps, id, version)
-  const namedOperators = operatorsOf(terms)
-  if (!namedOperators) return
-  const [listed, loadOf] = await Promise.all([deps.store.operators(), readNodeLoads(deps, { content: bundle.content, owner })])
-  const problems = namedOperators.flatMap(({ name, address }) => {
-    const about = listed.find((one) => one.address === address)?.about
-    return about ? missingRequests(about, loadOf(address)).map((limit) => `${name} lacks ${limit}.`) : []
-  })
-  requireQuorum(
-    terms,
-    problems,
-    'Ask those operators to raise the limit in policy.json. Or pause another deployment on their nodes, or deploy a version that runs less often, and then resume.',
-  )
-}
-
-/** Throws if more operators have one of the `problems` than the committee tolerates. */
-function requireQuorum(terms: DeploymentTerms, problems: readonly string[], remedy: string): void {
   const { n, f } = quorumOfTerms(terms)
-  if (problems.length <= f) return
+  if (problems.length <= f) return checkOutgoing(deps, planned.deployment, terms, known)
   const count = `${problems.length} of ${n} operators cannot run this deployment, and the committee tolerates ${f}.`
-  throw new Fault('operators_not_ready', [count, ...problems].join(' '), { remedy })
+  throw new Fault('operators_not_ready', [count, ...problems].join(' '), {
+    remedy: 'Ask those operators to add what their nodes lack, or name others. An admin adds an operator with “phat operators add”.',
+  })
 }
 
 /** The current operators sign the handover to the next, and a node cannot do so for terms with a feature that its version lacks. */
