@@ -5,6 +5,7 @@ import { Fault } from '../../../bricks/kit'
 import { openVault } from '../../adapters/vault'
 import { type ChainCheckOptions, checkChain } from '../../host/start/chains/check/check-chain'
 import { formatCheckReport } from '../../host/start/chains/check/check-report'
+import { withLearnedTip } from '../../host/start/chains/learned-tip'
 import { openGasAccounts } from '../../host/start/gas-accounts'
 import type { Chain } from '../../interfaces'
 import { type Command, EXIT, UsageError, wholeNumber } from '../command'
@@ -59,7 +60,8 @@ export const command: Command = {
       const stop = new AbortController()
       void lock.lost.then(() => stop.abort())
       const report = await checkChain({
-        ...{ chain, relayer, fetch, maxCostWei, finalityTimeoutMs: timeoutS * 1_000, signal: stop.signal, onProgress: console.error },
+        ...{ chain, fetch, maxCostWei, finalityTimeoutMs: timeoutS * 1_000, signal: stop.signal, onProgress: console.error },
+        relayer: withLearnedTip(relayer, store),
         registrars: openVault(settings.phatDir).registrars(),
         async confirm(cost) {
           await confirmCost(chain, cost, values.yes)
