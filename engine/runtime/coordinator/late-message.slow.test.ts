@@ -69,6 +69,25 @@ test('a late message is not written by a version that no longer has the gate', a
   expect(await valuesOf(queue)).toEqual([100])
 })
 
+test('an upgrade does not change what becomes of a late message in a workflow without a gate', async () => {
+  const queue = await openQueue(coordinator, rowGraph(feedWrite), secondGeneration())
+  await queue.upgrade(rowGraph(feedWrite))
+  const send = senderOf(queue, [100, 120])
+  for (const value of [120, 100]) await send(value)
+  expect(await queue.finish()).toMatchObject([
+    { status: 'settled', version: 2 },
+    { status: 'settled', reason: expect.stringContaining('ignored this value') },
+  ])
+})
+
+test('a message that was filtered out while the clock was ahead does not make later ones late', async () => {
+  const queue = await openQueue(coordinator, rowGraph(deviation, feedWrite), secondGeneration())
+  const sentMs = coordinator.clock.nowMs() + 86_400_000
+  await coordinator.deps.store.saveFeedMessages(queue.id, [{ node: feedWrite.id, sentMs, isFiltered: true }])
+  await queue.send(100).then(queue.finish)
+  expect(await valuesOf(queue)).toEqual([100])
+})
+
 test('a late message is no open item if one feed has filtered the newer one out and another has taken it', async () => {
   const graph = withUngated(rowGraph(deviation, feedWrite), { ...feedWrite, id: 'every' })
   const queue = await openQueue(coordinator, graph, secondGeneration())

@@ -28,12 +28,15 @@ const NOT_CARRIED_OUT: EndReason = {
   remedy: 'Have it sent as a new message if it is still needed. To accept late messages, write that feed in a workflow of its own.',
 }
 
+const gatesOf = ({ catalogue }: RuntimeDeps, { bundle }: PreparedRun) =>
+  bundle.content.plan.steps.filter(({ brick, version, guards }) => guards?.length && findBrick(catalogue, brick, version)?.flow?.gate)
+
 /** Returns what a run’s message does to each feed that it writes or that a gate keeps it from. It is empty if their order does not matter. */
-function feedMessagesOf({ catalogue }: RuntimeDeps, loaded: PreparedRun, { reports, traces }: TailResult): FeedMessage[] {
+function feedMessagesOf(deps: RuntimeDeps, loaded: PreparedRun, { reports, traces }: TailResult): FeedMessage[] {
+  const { catalogue } = deps
   const { run, bundle } = loaded
   if (run.turn === null || isRetry(run)) return []
-  const { plan, settlements } = bundle.content
-  const gates = plan.steps.filter(({ brick, version, guards }) => guards?.length && findBrick(catalogue, brick, version)?.flow?.gate)
+  const gates = gatesOf(deps, loaded)
   // An earlier version may have had a gate.
   if (gates.length === 0 && run.version === 1) return []
   const trigger = triggerOf(bundle.content, catalogue)
@@ -48,7 +51,7 @@ function feedMessagesOf({ catalogue }: RuntimeDeps, loaded: PreparedRun, { repor
     }),
   )
   const sentMs = sentMsOf(trigger, run)
-  return settlements.flatMap(({ node, feed }) =>
+  return bundle.content.settlements.flatMap(({ node, feed }) =>
     feed && (written.has(node) || filtered.has(node)) ? [{ node, sentMs, isFiltered: !written.has(node) }] : [],
   )
 }
@@ -60,19 +63,22 @@ export async function recordFeedMessages(deps: RuntimeDeps, loaded: PreparedRun,
 
 /**
  * Cancels a run that would write a feed which has seen a newer message, and returns whether it did. The run is not `skipped`, because evidence
- * must show that verdict with signatures. A run that has other work too goes on if the newer message was written, because the feed then
- * ignores it. Otherwise it becomes an open item.
+ * must show that verdict with signatures. If the newer message was written, the feed ignores the late one, so a run goes on if it has no gate
+ * or has other work too. If it was filtered out, a run with other work becomes an open item.
  */
 export async function cancelLateMessage(deps: RuntimeDeps, loaded: PreparedRun, outcome: TailResult): Promise<boolean> {
   const { run } = loaded
   const own = feedMessagesOf(deps, loaded, outcome)
   if (own.every(({ isFiltered }) => isFiltered)) return false
-  const newer = (await deps.store.feedMessages(run.deploymentId)).filter((newest) =>
-    own.some(({ node, sentMs, isFiltered }) => node === newest.node && !isFiltered && sentMs < newest.sentMs),
-  )
+  // A message that arrived while the system clock was ahead has a time in the future, and must not make all later ones late.
+  const nowMs = Math.max(deps.clock.nowMs(), run.dueMs)
+  const newer = (await deps.store.feedMessages(run.deploymentId))
+    .filter(({ sentMs }) => sentMs <= nowMs)
+    .filter((newest) => own.some(({ node, sentMs, isFiltered }) => node === newest.node && !isFiltered && sentMs < newest.sentMs))
   if (newer.length === 0) return false
   const losesWork = hasOtherWork(deps, loaded, outcome, newer)
-  if (losesWork && !newer.some(({ isFiltered }) => isFiltered)) return false
+  const isIgnoredByFeeds = !newer.some(({ isFiltered }) => isFiltered)
+  if (isIgnoredByFeeds && (losesWork || gatesOf(deps, loaded).length === 0)) return false
   await deps.store.saveFeedMessages(
     run.deploymentId,
     own.filter(({ isFiltered }) => isFiltered),
