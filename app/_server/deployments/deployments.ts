@@ -77,7 +77,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
     viewEarlierGroups(id, signedTerms, targets, chains),
   ])
   const warnings = row.status === 'closed' ? [] : await runtimeWarnings(content, terms)
-  if (row.status === 'paused') warnings.push(...(await resumeWarnings({ content, owner: summary.owner }, terms)))
+  if (row.status === 'paused') warnings.push(...(await resumeWarnings({ content, owner: ownerKeySchema.parse(row.ownerKey) }, terms)))
   const lastFailure = (await findFailing(db, [id], 1)).get(id)
   return {
     ...summary,
