@@ -83,7 +83,7 @@ function ProblemCard({
   const node = nodes.find(({ id }) => id === diagnostic.node)
   const fix = useFix()
   // The card has no room for alternatives.
-  const [offered] = useOfferedFixes(diagnostic.fix ? [diagnostic] : [])
+  const [offered] = useOfferedFixes([{ ...diagnostic, choices: [] }])
   const brickLayout = node && brickLayouts.get(node.id)
   const warning = diagnostic.severity === 'warning'
   const Icon = warning ? TriangleAlert : CircleAlert

@@ -4,11 +4,15 @@ import { TextLink } from '@/app/_ui/controls/text-link'
 import { type Diagnostic, fixesOf } from '@/engine/core'
 import { docsHref } from '../../_ui/docs-href'
 import { focusField } from '../inspector/first-field'
-import { ProblemFixes } from '../inspector/fix-buttons'
+import { FixButtons, ProblemFixes } from '../inspector/fix-buttons'
 import { firstLine } from '../inspector/widgets/code/locate-issue'
 import { goToStep, useStepName } from '../show/step-names'
+import { needsTrial } from '../state/can-offer-fix'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
+
+/** Each trial of a fix compiles the whole graph again after every edit. Later rows get their trial in the inspector of their brick. */
+const MAX_TRIED_ROWS = 10
 
 /** Lists all diagnostics of the compiler, each with its location and its fix, if it has one. */
 export function Problems() {
@@ -31,11 +35,14 @@ export function Problems() {
         {editorTexts.problemCount(0)}
       </p>
     )
+  const untried = new Set(diagnostics.filter((one) => fixesOf(one).some(needsTrial)).slice(MAX_TRIED_ROWS))
   return (
     <ul>
       {diagnostics.map((one, index) => {
         const Icon = one.severity === 'error' ? CircleAlert : TriangleAlert
         const fixes = fixesOf(one)
+        // Several fixes get a line of their own, so that they do not squeeze the message.
+        const layout = fixes.length > 1 ? 'basis-full pb-1 pl-6.5' : 'max-lg:basis-full max-lg:pl-6.5 lg:max-w-1/3'
         return (
           <li
             // biome-ignore lint/suspicious/noArrayIndexKey: the list is rebuilt by each compilation
@@ -65,11 +72,11 @@ export function Problems() {
             <TextLink href={docsHref(one.code)} className="figures shrink-0 font-normal text-2xs">
               {one.code}
             </TextLink>
-            {/* Several fixes get a line of their own, so that they do not squeeze the message. */}
-            <ProblemFixes
-              diagnostics={[one]}
-              className={fixes.length > 1 ? 'basis-full pb-1 pl-6.5' : 'max-lg:basis-full max-lg:pl-6.5 lg:max-w-1/3'}
-            />
+            {untried.has(one) ? (
+              <FixButtons fixes={fixes.filter((fix) => !needsTrial(fix))} className={layout} />
+            ) : (
+              <ProblemFixes diagnostics={[one]} className={layout} />
+            )}
           </li>
         )
       })}

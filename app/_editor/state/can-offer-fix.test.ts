@@ -9,7 +9,7 @@ import { setDisabled } from '../edit/disable'
 import { keepSecret } from '../edit/keep-secret'
 import { addNode, removeNodes, removeWires } from '../edit/nodes'
 import { replaceWithSources } from '../edit/sources/replace-with-sources'
-import { canOfferFix } from './can-offer-fix'
+import { canOfferFix, needsTrial } from './can-offer-fix'
 import { createEditorStore } from './store'
 
 const read = (file: string): Graph => graphSchema.parse(JSON.parse(readFileSync(file, 'utf8')))
@@ -49,11 +49,28 @@ function tryFixes(graph: Graph) {
   )
 }
 
-it('offers a quick fix exactly if it leaves no more problems than it found', () => {
+it('offers to add or remove a brick or to remove a wire exactly if that leaves no more problems than it found', () => {
   const graphs = [emptyGraph(), ...bricks.map(lone), ...fc.sample(damaged, 80), ...fc.sample(randomGraph(bricks), 8)]
-  const tried = graphs.flatMap(tryFixes)
+  const tried = graphs.flatMap(tryFixes).filter(({ fix }) => needsTrial(fix))
   expect(tried.filter(({ isOffered, before, after }) => isOffered !== after.length <= before.length)).toEqual([])
   expect(tried.filter(({ isOffered }) => isOffered).length).toBeGreaterThan(tried.length / 2)
+})
+
+it('offers a fix that only uncovers problems which an error hid', () => {
+  const graph = read('public/templates/eth-usd-feed.json')
+  const median = graph.nodes.find(({ brick }) => brick === 'median')
+  if (!median) throw new Error('The template has no Median.')
+  const spares = ['a', 'b'].map((id) => ({ ...median, id }))
+  const wires = spares.flatMap(({ id }) =>
+    graph.wires.filter(({ to }) => to.node === median.id).map(({ from, to }) => ({ from, to: { ...to, node: id } })),
+  )
+  const invalid = graph.nodes.map((node) => (node === median ? { ...node, config: { maxDispersion: '1,000' } } : node))
+  const [tried] = tryFixes({ ...graph, nodes: [...invalid, ...spares], wires: [...graph.wires, ...wires] })
+  expect(tried).toMatchObject({
+    isOffered: true,
+    before: [{ severity: 'error' }],
+    after: [{ code: 'unused_result' }, { code: 'unused_result' }],
+  })
 })
 
 it('withholds the removal of a brick that would leave several others unused', () => {

@@ -4,12 +4,17 @@ import { applyFix } from '../edit/apply-fix'
 import type { EditorState } from './editor-state'
 
 /**
- * Tries a diagnostic’s fix on a copy of the graph, and says whether it leaves at most as many problems as it found. The compiler proposes
- * each fix from one brick or wire, so only a compilation shows its effect on the others.
+ * Whether a fix can leave ports unconnected. The other fixes are always offered: the compiler skips its later checks for a brick with an
+ * error, so the problems that appear after a corrected setting or an inserted Agree brick were there before.
+ */
+export const needsTrial = ({ kind }: Fix): boolean => kind === 'remove-node' || kind === 'remove-wire' || kind === 'add-node'
+
+/**
+ * Says whether to offer a diagnostic’s fix. One that needs a trial is applied to a copy of the graph, and must leave at most as many problems
+ * as it found. The compiler proposes each fix from one brick or wire, so only a compilation shows its effect on the others.
  */
 export function canOfferFix({ history: { present }, catalogue, compiled, diagnose }: EditorState, fix: Fix): boolean {
-  // These two make their edit after a dialog or a download. They replace a text or a whole branch, and leave no port unconnected.
-  if (fix.kind === 'keep-secret' || fix.kind === 'use-sources') return true
+  if (!needsTrial(fix)) return true
   try {
     const edit = applyFix(present, fix, catalogue)
     return edit !== undefined && diagnose(syncParameters(present, edit.graph)).length <= compiled.result.diagnostics.length
