@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { draftText } from '../../importers'
 import { type Graph, type GraphNode, graphSchema } from '../../workflow/graph/graph'
@@ -48,9 +48,16 @@ it('finds the URL of an imported job', () => {
   expect(unguardedIn(draft(JSON.stringify({ tasks })))).toEqual(['api.example.com'])
 })
 
-it.each(['eth-usd-feed', 'http-json-feed', 'gold-price', 'fund-nav', 'backup-source', 'random-draw', 'uniswap-v3'])(
-  'finds none in the template %s',
-  (name) => {
-    expect(unguardedIn(graphSchema.parse(JSON.parse(readFileSync(`public/templates/${name}.json`, 'utf8'))))).toEqual([])
-  },
-)
+it('counts a script as a check only if it throws at a limit', () => {
+  const graph = draft('Every hour, write $.price from https://api.example.com/gold to a feed')
+  const throwingIf = (condition: string) => {
+    const code = `function main({ value }) {\n  if (${condition}) throw new Error('Bad price.')\n  return value\n}`
+    return unguardedIn(withBrick(graph, 'script', { code, inputs: { value: 'decimal' }, output: 'decimal' }))
+  }
+  expect(['Number(value) > 9000', '!value', 'value.length < 1'].map(throwingIf)).toEqual([[], ['api.example.com'], ['api.example.com']])
+})
+
+it('finds none in a shipped template', () => {
+  const read = (file: string) => graphSchema.parse(JSON.parse(readFileSync(`public/templates/${file}`, 'utf8')))
+  expect(readdirSync('public/templates').flatMap((file) => unguardedIn(read(file)).map((name) => `${file}: ${name}`))).toEqual([])
+})

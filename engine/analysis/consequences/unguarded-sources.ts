@@ -1,3 +1,4 @@
+import { isDemoUrl } from '../../../bricks/kit/http/demo-host'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { sourceNames } from '../dry-run/source-faults'
 import { type Source, sourcesOf } from '../dry-run/sources-of'
@@ -11,10 +12,19 @@ type Content = Pick<BundleContent, 'plan' | 'types'>
  * unconfirmed URL have such sources. A bundle does not record where it came from, so the check looks for the guards themselves.
  */
 export function listUnguardedSources(content: Content): Source[] {
-  return sourcesOf(content, catalogue).filter(
-    ({ kind, name, nodes }) =>
-      kind === 'http' && content.plan.steps.some((step) => nodes.includes(step.id) && isUnguarded(step, name, content)),
-  )
+  const { steps } = content.plan
+  const sources = sourcesOf(content, catalogue).map((source) => {
+    const requests = steps.filter(({ id }) => source.nodes.includes(id))
+    const stops = requests.flatMap((request) => stepsAfter(request, steps, () => true).filter((step) => brickOf(step)?.flow?.stopsRun))
+    return { source, requests, stops }
+  })
+  return sources.flatMap(({ source, requests, stops }) => {
+    // The demo market has a warning of its own.
+    if (source.kind !== 'http' || isDemoUrl(`https://${source.name}`)) return []
+    // A Stop that depends on several sources compares them, which also catches a stale or absurd number.
+    const isCompared = sources.some((other) => other.source !== source && other.stops.some((stop) => stops.includes(stop)))
+    return !isCompared && requests.some((request) => isUnguarded(request, source.name, content)) ? source : []
+  })
 }
 
 function isUnguarded(request: BundleStep, name: string, { plan: { steps }, types }: Content): boolean {
@@ -36,7 +46,17 @@ function guardsItself(step: BundleStep, name: string): boolean {
     .every(({ guards: { maxAgeMs, range } }) => maxAgeMs !== undefined || Boolean(range?.min || range?.max))
 }
 
-const limitsValue = ({ brick }: BundleStep): boolean => ['stale', 'range', 'jump'].includes(GUARDS[brick] ?? '')
+/** Besides a guard brick, the limits of a List count, and so does a script that checks a limit. */
+const limitsValue = ({ brick, config: { minValue, maxValue, code } }: BundleStep): boolean =>
+  ['stale', 'range', 'jump'].includes(GUARDS[brick] ?? '') ||
+  (minValue ?? maxValue) !== undefined ||
+  (typeof code === 'string' && code.split('\n').some(throwsAtLimit))
+
+/**
+ * Recognises a line such as `if (price > 9000) throw …`. A `throw` alone is no evidence, because imported code throws for missing data. Nor
+ * is a limit on a length, a size or a date, which the importers’ shims have.
+ */
+const throwsAtLimit = (line: string): boolean => /\bthrow\b/.test(line) && /(?<!length|size|\bms) [<>]=? /.test(line)
 
 /** Returns the steps that depend on a step through the inputs that `follows` accepts. */
 function stepsAfter({ id }: BundleStep, steps: readonly BundleStep[], follows: (port: string) => boolean): BundleStep[] {

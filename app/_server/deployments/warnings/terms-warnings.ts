@@ -102,10 +102,7 @@ function unguardedWarnings(next: Version, running: Version | undefined, targetCh
   if (nonLocalChains.length === 0) return []
   const written = Object.values(running?.terms.targets ?? {}).flatMap((targets) => targets.map(({ chain }) => chain))
   const accepted = running && nonLocalChains.every(({ id }) => written.includes(id)) ? listUnguardedSources(running.content) : []
-  const sources = listUnguardedSources(next.content).filter(
-    // The demo market has a warning of its own.
-    ({ name }) => !isDemoUrl(`https://${name}`) && !accepted.some((source) => source.name === name),
-  )
+  const sources = listUnguardedSources(next.content).filter(({ name }) => !accepted.some((source) => source.name === name))
   if (sources.length === 0) return []
   return [
     {
