@@ -51,7 +51,9 @@ test('a sender is chosen, and its messages start runs of a workflow that was dra
       await choose(page, sender)
       await page.getByRole('button', { name: 'Deploy', exact: true }).click()
       const sheet = page.getByRole('dialog')
-      if (index > 0) await sheet.getByRole('checkbox', { name: /^I accept this.*current sender/ }).check()
+      // The two senders differ in their signature and in how duplicates are detected.
+      const losses = index > 0 ? [/^I accept this.*current sender/, /^I accept this.*handled again/] : []
+      for (const loss of losses) await sheet.getByRole('checkbox', { name: loss }).check()
       await sheet.getByRole('button', { name: index === 0 ? 'Sign and deploy' : 'Sign the new version' }).click()
       await sheet.getByRole('link', { name: 'Open the deployment' }).click()
       await page.waitForURL(/\/deployments\/0x/)
