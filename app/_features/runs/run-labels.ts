@@ -2,7 +2,7 @@ import type { WorkerMark, WorkerState } from '@/app/_graph/marks/workers'
 import type { Tone } from '@/app/_ui/display/badge'
 import { formatClock, formatCount } from '@/app/_ui/format'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import type { GraphNode, MemberView, RunView, StageId, StageView } from '@/engine/core'
+import { type GraphNode, type MemberView, type RunView, rewordFault, type StageId, type StageView } from '@/engine/core'
 import { endedByUpload } from './cards/held-reports'
 import { formatFixedPercent } from './figures'
 import { labelOfStatus, statusLabels } from './status-labels'
@@ -127,7 +127,8 @@ export function formatStageTime(stage: StageView): string | undefined {
 export function faultsOf({ sight }: Pick<RunView['members'][number], 'sight'>): string | undefined {
   if (!('observation' in sight) || !sight.observation || Object.keys(sight.observation.values).length > 0) return undefined
   const codes = [...new Set(Object.values(sight.observation.faults))]
-  return codes.length === 0 ? undefined : codes.join(', ')
+  // One text with a line for each message, because rewordFault limits its work per call, and a node chooses the number of messages.
+  return codes.length === 0 ? undefined : rewordFault(codes.join('\n')).replaceAll('\n', ', ')
 }
 
 /** Whether a confirmed reader refused its response at any member. Other sources may still have given the run a value. */

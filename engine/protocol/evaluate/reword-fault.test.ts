@@ -34,7 +34,11 @@ test.each([
   expect(rewordFault(message)).toBe(shown)
 })
 
-test('quoted text stays as it is', () => {
-  const message = 'a.example answered 503: “Sorry. $.price is gone. There is no $.a, because $ is down”.'
+test.each([
+  ['quoted text', 'a.example answered 503: “Sorry. $.price is gone. There is no $.a, because $ is down”.'],
+  ['a quotation that was cut', 'a.example answered 503: “Sorry. $.price is go…'],
+  ['an amount', 'We skip items of $5 or less.'],
+  ['a very long text', `$.price has no value. ${'“'.repeat(100_000)}`],
+])('%s stays as it is', (_, message) => {
   expect(rewordFault(message)).toBe(message)
 })

@@ -1,11 +1,14 @@
 import { formatDuration } from '../../../bricks/kit'
 import { pathName } from '../../../bricks/kit/json/path-name'
 
-/** A JSONPath. Its brackets may hold quoted names. */
-const PATH = String.raw`\$(?:\.[\w@#-]+|~|\[(?:[^\]'"]|'[^']*'|"[^"]*")*\])*`
-const SENTENCE_START = '(?<=^|[.:] )'
+/** A JSONPath. Its brackets may hold quoted names. An amount such as “$5” is not a path. */
+const PATH = String.raw`\$(?!\w)(?:\.[\w@#-]+|~|\[(?:[^\]'"]|'[^']*'|"[^"]*")*\])*`
+const SENTENCE_START = String.raw`(?<=^|\n|[.:] )`
 const QUOTED = '“[^”]*”'
 const FIELDS = `(?:${QUOTED}|…)(?:, (?:${QUOTED}|…))*`
+
+/** Matching takes quadratic time on some texts, and a node or a source can choose them. A longer text is shown as it is. */
+const MAX_LENGTH = 3_000
 
 const placeOf = (path: string): string => (path === '$' ? 'the response' : `the field “${pathName(path)}”`)
 const subjectOf = (path: string): string => placeOf(path).replace('t', 'T')
@@ -34,8 +37,8 @@ const REWORDINGS: [pattern: string, reword: (...groups: string[]) => string][] =
   [String.raw`\.(?=; (?:used )?value\d)`, () => ''],
 ]
 
-/** Each pattern also matches any other quoted text, which comes from a user or a source and must stay as it is. */
-const RULES = REWORDINGS.map(([pattern, reword]) => ({ pattern: new RegExp(`(${pattern})|${QUOTED}`, 'g'), reword }))
+/** Each pattern also matches any other quoted text, which comes from a user or a source and must stay as it is, even if it was cut. */
+const RULES = REWORDINGS.map(([pattern, reword]) => ({ pattern: new RegExp(`(${pattern})|${QUOTED}?`, 'g'), reword }))
 
 /**
  * Rewords the fault messages in a text for display. The messages of released bricks cannot change, because On failure outputs them and
@@ -45,7 +48,7 @@ const RULES = REWORDINGS.map(([pattern, reword]) => ({ pattern: new RegExp(`(${p
  * rewordFault('There is no $.price, because $ is an object with “last”.') // => 'The response has no field “price”. It has “last”.'
  */
 export const rewordFault = (text: string): string =>
-  RULES.reduce(
+  (text.length > MAX_LENGTH ? [] : RULES).reduce(
     (reworded, { pattern, reword }) =>
       reworded.replace(pattern, (match, own: string | undefined, ...groups: string[]) => (own === undefined ? match : reword(...groups))),
     text,

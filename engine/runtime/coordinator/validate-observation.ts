@@ -3,7 +3,6 @@ import { Fault } from '../../../bricks/kit'
 import type { MemberObservation } from '../../interfaces'
 import type { basisOf } from '../../protocol/agree/basis'
 import { isOperator, type WorkerCard } from '../../protocol/committee/committee'
-import { rewordFault } from '../../protocol/evaluate/reword-fault'
 import { exchangeSchema, type ObservationBody, observationSchema } from '../../protocol/observe/observation'
 import { isStorable } from '../../protocol/observe/storable'
 import { MAX_VOTE_BYTES } from '../../protocol/observe/vote'
@@ -92,7 +91,7 @@ export function observationReceivedEvent({
   answer: { body, hash, worker, trace, tookMs },
   atMs,
 }: MemberResponse<MemberObservation>): NewRunEvent {
-  const faults = Object.entries(trace).flatMap(([step, { fault }]) => (fault ? [[step, rewordFault(fault.message)] as const] : []))
+  const faults = Object.entries(trace).flatMap(([step, { fault }]) => (fault ? [[step, fault.message] as const] : []))
   const data = {
     worker,
     observedAtMs: body.observedAtMs,
