@@ -49,9 +49,11 @@ function tryFixes(graph: Graph) {
   )
 }
 
-it('offers to add or remove a brick or to remove a wire exactly if that leaves no more problems than it found', () => {
-  const graphs = [emptyGraph(), ...bricks.map(lone), ...fc.sample(damaged, 80), ...fc.sample(randomGraph(bricks), 8)]
-  const tried = graphs.flatMap(tryFixes).filter(({ fix }) => needsTrial(fix))
+it('offers a quick fix exactly if it leaves no more problems than it found', () => {
+  const unfinished = [emptyGraph(), ...bricks.map(lone), ...fc.sample(damaged, 80)].flatMap(tryFixes)
+  // A random graph has errors that hide other problems, which a fix without a trial may uncover.
+  const random = fc.sample(randomGraph(bricks), 8).flatMap(tryFixes)
+  const tried = [...unfinished, ...random.filter(({ fix }) => needsTrial(fix))]
   expect(tried.filter(({ isOffered, before, after }) => isOffered !== after.length <= before.length)).toEqual([])
   expect(tried.filter(({ isOffered }) => isOffered).length).toBeGreaterThan(tried.length / 2)
 })

@@ -4,10 +4,10 @@ import { applyFix } from '../edit/apply-fix'
 import type { EditorState } from './editor-state'
 
 /**
- * Whether a fix can leave ports unconnected. The other fixes are always offered: the compiler skips its later checks for a brick with an
+ * Whether a fix can leave ports unconnected, or make a broken branch run. The other fixes are always offered: the compiler skips its later checks for a brick with an
  * error, so the problems that appear after a corrected setting or an inserted Agree brick were there before.
  */
-export const needsTrial = ({ kind }: Fix): boolean => kind === 'remove-node' || kind === 'remove-wire' || kind === 'add-node'
+export const needsTrial = ({ kind }: Fix): boolean => ['remove-node', 'remove-wire', 'add-node', 'add-wire'].includes(kind)
 
 /**
  * Says whether to offer a diagnostic’s fix. One that needs a trial is applied to a copy of the graph, and must leave at most as many problems
