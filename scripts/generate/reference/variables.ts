@@ -44,7 +44,7 @@ export const variableTables: Record<string, Record<string, [description: string,
     PHAT_RELAYER_ADDRESS: ['The account for which the remote signer signs.'],
     PHAT_KEEP_DETAILS: [
       'How long the details of runs are [kept](monitoring.md#data-retention). `30 days` limits their age, and `1000 runs` limits their number for each deployment. `30 days, 1000 runs` applies both limits, and `all` keeps everything. Add `, delete after 90 days` to [delete whole runs](monitoring.md#delete-old-runs). Set it for both the engine and the web app.',
-      'the value under Settings',
+      'the value on the Settings page. A new installation keeps details for 30 days, and deletes no runs',
     ],
     PHAT_OS_USER: [
       'The operating system user that runs the embedded Postgres when you start as root.',
