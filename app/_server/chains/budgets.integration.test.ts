@@ -112,4 +112,8 @@ test('a relayer’s balance gives its days of gas, and on a public chain an aler
   const told = low.map((incident) => ({ ...incident, state: 'told' }))
   const later = [depsWith(() => Promise.reject(new Error('down'))), holding(wei), holding(31n * wei)]
   expect(await Promise.all(later.map(async (deps) => (await findLowFunds(deps, told)).length))).toEqual([1, 1, 0])
+
+  // The balance must also cover the gas limit of a large call.
+  await database().$executeRaw`update settlement set report = jsonb_set(report, '{deliveryGas}', '1000000000000000000')`
+  expect(await findLowFunds(holding(wei), [])).toMatchObject([{ deploymentId }])
 })

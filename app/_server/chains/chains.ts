@@ -1,4 +1,3 @@
-import * as z from 'zod'
 import type { ChainInfo } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { MIN_FEEDS_TO_GROUP } from '@/engine/core'
@@ -69,7 +68,7 @@ async function viewChain(
     isUp ? chain.gasPriceWei().catch(() => null) : null,
     isUp ? readMetering(chain, { maxAgeMs: SCHEDULE_MAX_AGE_MS }) : lastMeteringOf(chain),
     isUp ? readForkRules(chain).catch(() => null) : null,
-    account && !local ? readRecentDeliveryGas(id, account.address) : 0,
+    account && !local ? installation().recentDeliveryGas(id, account.address) : 0,
     local ? 0n : installation().dailySpending(id),
   ])
   const load = { metering, gasPriceWei: gasPriceWei ?? 0n, dailyWei, deliveryGas }
@@ -117,11 +116,4 @@ async function stateOf(chain: Chain): Promise<Pick<ChainInfo, 'state' | 'problem
   } catch (error) {
     return { state: 'down', problem: Fault.from(error).message, head: null }
   }
-}
-
-/** Returns the most gas that one of a relayer’s last 100 reports has given its receiver. */
-async function readRecentDeliveryGas(chain: string, relayer: string): Promise<number> {
-  const rows = await database().$queryRaw`select coalesce(max((report->>'deliveryGas')::float8), 0) as gas
-    from (select report from settlement where chain = ${chain} and account = ${relayer.toLowerCase()} order by nonce desc limit 100) recent`
-  return z.tuple([z.object({ gas: z.number() })]).parse(rows)[0].gas
 }

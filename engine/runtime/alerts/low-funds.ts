@@ -34,7 +34,8 @@ async function scanChain({ store, clock }: Deps, chain: Chain, alerts: readonly 
   // An outage is reported elsewhere, and does not end this alert.
   if (!funds) return open
   const [balanceWei, gasPriceWei] = funds
-  const load = { metering: lastMeteringOf(chain), gasPriceWei, dailyWei: await store.dailySpending(dayOf(clock.nowMs()), id) }
+  const [dailyWei, deliveryGas] = await Promise.all([store.dailySpending(dayOf(clock.nowMs()), id), store.recentDeliveryGas(id, address)])
+  const load = { metering: lastMeteringOf(chain), gasPriceWei, dailyWei, deliveryGas }
   // Hysteresis keeps a changing gas price from ending the alert and raising it again.
   if (balanceWei >= (open.length > 0 ? 2n : 1n) * lowBalanceOf(load)) return []
   const symbol = symbolOf(id, local)

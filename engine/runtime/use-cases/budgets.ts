@@ -24,6 +24,8 @@ export interface BudgetCases {
   viewBudgets(chain: string): Promise<BudgetsView>
   /** Returns what deployments have spent on a chain today or yesterday, whichever is more. */
   dailySpending(chain: string): Promise<bigint>
+  /** Returns the most gas that one of a relayer’s recent reports has given its receiver. */
+  recentDeliveryGas(chain: string, relayer: string): Promise<number>
   saveBudget(budget: GasBudget): Promise<void>
   deleteBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
   /** Returns the reason why a spender’s runs would be skipped today, or undefined if they would not be, after spending `plannedWei`. */
@@ -48,6 +50,7 @@ export function budgetCases(deps: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 
 
   return {
     dailySpending,
+    recentDeliveryGas: (chain, relayer) => store.recentDeliveryGas(chain, relayer),
     async viewBudgets(chain) {
       const day = dayOf(clock.nowMs())
       const [budgets, { all }, spenders] = await Promise.all([

@@ -23,6 +23,8 @@ export interface BudgetStore {
   spentOn(day: number, spender: Spender): Promise<Spent>
   /** Returns what all deployments spent on a chain on `day` or on the day before, whichever is more. */
   dailySpending(day: number, chain: string): Promise<bigint>
+  /** Returns the most gas that one of a relayer’s last 100 reports has given its receiver. */
+  recentDeliveryGas(chain: string, relayer: string): Promise<number>
   /** Charges the installation for transactions of the relayer that have no stored nonce. */
   chargeInstallation(chain: string, wei: bigint, atMs: number): Promise<void>
   /** Returns the deployments that spent the most on a chain on a day, highest first. */
@@ -76,6 +78,15 @@ export function createBudgetStore(db: Database, sql: Sql): BudgetStore {
         [chain, day],
       )
       return BigInt(row?.wei ?? 0)
+    },
+    async recentDeliveryGas(chain, relayer) {
+      const [row] = await sql.ask<{ gas: number | null }>(
+        'recent_delivery_gas',
+        `select max((report->>'deliveryGas')::float8) as gas
+         from (select report from settlement where chain = $1 and account = $2 order by nonce desc limit 100) recent`,
+        [chain, relayer.toLowerCase()],
+      )
+      return row?.gas ?? 0
     },
     async chargeInstallation(chain, wei, atMs) {
       await db.$queryRaw`select count_day(${chain}, ${atMs}::bigint, null, ${String(wei)}::numeric)::text`
