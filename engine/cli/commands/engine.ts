@@ -26,7 +26,7 @@ import { stopSignal } from '../terminal/stop-signal'
 const help = `Usage: phat engine [--follow-migrations]
 
 Runs the engine, which schedules runs, runs the workers and sends transactions. Any number of engines can share one database.
-SIGTERM or Ctrl-C drains it: it starts no new runs, finishes those in progress, and exits. A second signal exits immediately.
+SIGTERM or Ctrl-C drains it: it starts no new runs, finishes those in progress, and exits. A second signal, more than a second later, ends it at once.
 On another machine, first run “phat restore” on a file from “phat pack-engine” to install the keys and addresses.
 It finds the database and the chain of a running “phat start” through PHAT_DIR.
 

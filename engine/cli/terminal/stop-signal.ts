@@ -3,7 +3,7 @@ import { EXIT } from '../command'
 
 const signals = ['SIGINT', 'SIGTERM'] as const
 
-/** Resolves on the first stop signal. A second signal exits immediately. */
+/** Resolves on the first stop signal. A second signal, more than a second later, exits immediately. */
 export function stopSignal(
   on: EventEmitter = process,
   exit: (code: number) => void = process.exit,

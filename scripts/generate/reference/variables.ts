@@ -38,7 +38,7 @@ export const variableTables: Record<string, Record<string, [description: string,
     ],
     PHAT_RELAYER_KEY: ['The private key of the account that pays for gas, 32 bytes in hex.', 'the key in `keys.json`'],
     PHAT_RELAYER_SIGNER: [
-      'The URL of a [remote signer](chains.md#relayer-key-and-remote-signer) that holds the relayer’s key. To use it for one chain only, write `eip155:8453=URL`. Separate several entries with commas.',
+      'The URL of a [remote signer](chains.md#relayer-key-and-remote-signer) that holds the relayer’s key. To use the signer for one chain only, write `eip155:8453=URL`. Separate several entries with commas.',
       'the relayer key signs locally',
     ],
     PHAT_RELAYER_ADDRESS: ['The account for which the remote signer signs.'],
@@ -73,7 +73,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       '127.0.0.1',
     ],
     PHAT_COLLATERAL_URL: [
-      'The service from which the engine, `phat deploy` and `phat approve` fetch Intel’s collateral for [nodes in enclaves](nodes.md#run-nodes-in-enclaves), such as a PCCS. It is contacted only for the quotes of nodes that an enclave policy applies to.',
+      'The service from which the engine, `phat deploy` and `phat approve` fetch Intel’s certificates and ratings (the collateral) for [nodes in enclaves](nodes.md#run-nodes-in-enclaves). It can be your own caching server (PCCS). It is contacted only for nodes that an enclave policy applies to.',
       `\`${INTEL_PCS_URL}\``,
     ],
     PHAT_POOL: [
@@ -168,7 +168,9 @@ export const variableTables: Record<string, Record<string, [description: string,
     OTEL_SDK_DISABLED: ['`true` disables tracing.'],
   },
   'Variables for CLI commands': {
-    PHAT_SECRET_NAME: ['The value of `{secret:NAME}` in `phat dry-run`, `phat brick run` and `phat deploy --seal`.'],
+    PHAT_SECRET_NAME: [
+      'The value of `{secret:NAME}` in `phat dry-run`, `phat brick run` and `phat deploy --seal`. Replace `NAME` with the secret’s name.',
+    ],
     PHAT_PASSPHRASE: [
       'The passphrase that encrypts and decrypts a [backup](backup.md), or the file of `phat pack-engine`. Set it for scripts and scheduled jobs, where nobody can type the passphrase at a prompt.',
     ],
