@@ -15,7 +15,7 @@ export const checklistRoutes = {
   }),
   waiveChecklistItem: defineRoute('PUT', 'deployments/{id}/checklist/{item}/waiver', {
     tag: 'Deployments',
-    summary: 'Waives a checklist item until its facts get worse. Gas, budget, monitor and backup need an admin.',
+    summary: 'Waives a checklist item. It opens again if its risk gets worse. Only an admin can waive gas, budget, monitor and backup.',
     params: waiverParams,
     body: waiverRequestSchema,
     reply: waiverReplySchema,

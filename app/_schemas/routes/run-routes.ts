@@ -74,7 +74,8 @@ export const runRoutes = {
   }),
   resendEffect: defineRoute('POST', 'runs/{id}/effects/{step}/resend', {
     tag: 'Runs',
-    summary: 'Sends a message or upload again that was given up, with the same idempotency key. Needs the session of the run’s owner.',
+    summary:
+      'Retries a message or upload that the engine has stopped trying to send, with the same idempotency key. Needs the session of the run’s owner.',
     params: runs.runEffectParams,
     reply: runs.controlledRunSchema,
     status: 202,

@@ -41,7 +41,8 @@ export const secretRoutes = {
   }),
   openOwnerSession: defineRoute('POST', 'owner-session', {
     tag: 'Secrets',
-    summary: 'Exchanges an owner’s signature for a session cookie that manages secrets. Version 3 of the text adds runs, and 4 publishing.',
+    summary:
+      'Exchanges an owner’s signature for a session cookie that manages secrets. Version 3 of the signed text also covers runs, version 4 adds publishing, and version 5 adds status pages.',
     body: secrets.ownerSessionRequestSchema,
     reply: secrets.ownerSessionSchema,
     problems: ['act_foreign', 'act_expired', 'act_altered', 'bad_signature'],

@@ -70,7 +70,8 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --set NAME=VALUE               set a parameter of the workflow or of a shipped template; repeatable
                                  Write numbers, booleans, lists and objects as JSON
   --confirmations N              make a chain trigger and Perform once wait for N blocks, from 1 to 1000, instead of finality
-                                 A deeper reorg can repeat a call, or remove an event that was acted on. Like --set, repeat it in each upgrade
+                                 A deeper reorg can repeat a call, or remove an event that was acted on
+                                 An upgrade does not remember --confirmations or --set, so pass them again each time
   --name NAME                    deploy under this name instead of the workflow’s
   --deployment ID                upgrade this deployment, whatever its name
   --recreate                     deploy again if the deployment of this name was closed
@@ -94,7 +95,8 @@ These options set the deployment’s terms, which are the settings that the owne
                                  It always signs a new version. Later versions keep the seal while their operators and hosts stay the same
   --approver ADDRESS|none        a Polkadot or Ethereum key that must approve later changes; repeat it for the whole list, or give none
                                  A multisig, such as a Safe, cannot approve: name its signers instead
-                                 The command prints a link at which each new approver confirms their key. Until they have, it asks at a terminal
+                                 The command prints a link at which each new approver confirms their key
+                                 If one has not confirmed, and you are at a terminal, it asks whether to sign anyway
   --approvals M                  how many of the approvers must sign
   --stake PHA                    the stake in test PHA (default: 1000)
   --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers to contracts’ requests)
@@ -112,7 +114,7 @@ These options set the deployment’s terms, which are the settings that the owne
 Warnings are printed before signing, the most harmful first. They stop the command only if an upgrade would stop writing a feed, or would discard state.
 If you pass --controller, --history or --state-from, you get no warning about that setting.
 If the deployment has approvers, the command only creates a proposal, and prints its link for phat approve. Repeating it prints the same link.
-With --seal, repeating it creates a new proposal, and withdraws the earlier one.
+With --seal, repeating it creates a new proposal. It withdraws an earlier proposal only if the two differ in nothing but the secrets that it seals again.
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused. 4: only proposed, so nothing has changed yet.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })

@@ -89,9 +89,14 @@ If the deployment has approvers, run, release, retry, resume and close only crea
 proposals prints the approvers and the open proposals, and withdraw withdraws one.
 replace-owner proposes the running version under a new key, without the former one. Use a key that has signed nothing yet.
 With --from, replace-owner needs no installation, and writes the proposal to a file. Approvers run phat approve FILE, operators run phat node tell FILE, and the new owner runs phat recover on another installation. Nodes in enclaves cannot be told, so --from refuses a deployment with an enclave policy.
-This does not work for simulated workers. Nodes refuse a replacement from the evidence of an older workflow, or without these signed actions in --keep:
-the last transfer, if the deployment was recovered since its approvers or owner last changed, the version that last changed the workflow’s state, and any newer version that nodes have recorded.
-If a withheld version changes both the workflow and the approvers, pass it with --keep: the replacement takes only its approvers. Leave out a withheld version that changes the workflow but no keys.
+--from does not work for simulated workers. EVIDENCE must come from a run of the newest workflow that has run, or the nodes refuse the replacement.
+The nodes also refuse it unless you pass these signed actions with --keep:
+- The last transfer. It is needed only if the deployment was recovered after its approvers or owner last changed.
+- The version that last changed the workflow’s state.
+- Any newer version that the nodes have recorded.
+The installation may have withheld an approved version from the nodes. If that version changes the workflow, there are two cases:
+- It also changes the approvers. Pass it with --keep. The replacement takes the approvers from it, but not the workflow.
+- It changes neither the approvers nor the owner. Do not pass it with --keep.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)

@@ -40,7 +40,8 @@ phat approve LINK|FILE --key ADDRESS --signature HEX [--yes HASH]
 
 Shows what a proposal changes, and signs it as one of the deployment’s approvers after asking you. Without a key, it only shows the proposal.
 It verifies the owner’s signature and both versions, and computes their differences and consequences on this machine. You must accept each harmful consequence. The rehearsal is the installation’s claim.
-It has the deployment’s nodes sign a random challenge with their version, and refuses a proposal for another one. After the last approval, it asks whether they have the change. Without a quorum’s answers, it prints NOT CHECKED.
+It asks each of the deployment’s nodes for the newest version that the node knows. The node signs its answer together with a random challenge, so that an old answer cannot be reused. If the nodes’ version is not the one that the proposal is based on, the command refuses to approve.
+After the last approval, it asks the nodes whether they have recorded the change. Either check prints NOT CHECKED if it lacks answers from a quorum.
 If the proposed version has an enclave policy, it verifies the proposed operators’ quotes as phat deploy does, and warns if one fails.
 The approval that reaches the required number applies the action. For a transfer, the owner then runs phat recover again.
 FILE comes from phat deployments replace-owner --out. Your approval is added to the file, so pass it from one approver to the next.

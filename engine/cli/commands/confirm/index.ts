@@ -54,9 +54,11 @@ In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options 
 --extra-hour last|repeated|unknown (which hour has the number 25 when the clocks go back)
 --take one|newest|current|oldest|first|last|all  --where FIELD=TEXT…
 --valid from-time|until-time|until-next  --end-time FIELD… (both for the current row)
---entry newest|same (of a dated list around the rows)  --table N (of a web page)
+--entry newest|same (if the rows are inside one of several dated entries: read the newest entry, or always the one you picked)
+--table N (which table of a web page)
 --label-by FIELD…  --include LABEL…  --leave-out LABEL…  --total LABEL  --total-field FIELD
---combine sum|mean|median|min|max|count  --changes none|added|same-count|any (expected of rows)
+--combine sum|mean|median|min|max|count
+--changes none|added|same-count|any (how the set of rows may change: not at all, by new rows, by other rows of the same number, or in any way)
 --check FIELD… (must keep its text)  --when FIELD=TEXT… (no value until then)
 --final (with --when: a result that no longer changes; --no-final for a live value)
 --publishes continuously|hourly|daily|working-days|weekly|monthly|quarterly|yearly

@@ -90,7 +90,7 @@ export const requestLimits: LimitTables = {
       '`act_unfit` for that deployment, until its owner is replaced',
     ],
     [
-      'open proposals of one proposer for one deployment, and as many that replace its owner',
+      'open proposals of one proposer for one deployment; proposals to replace the owner are counted separately',
       count(propose.MAX_OPEN_PROPOSALS),
       '409 `too_many_proposals`',
     ],
@@ -114,7 +114,11 @@ export const requestLimits: LimitTables = {
       count(proposals.PROPOSAL_REQUESTS_PER_MINUTE.challenge),
       '429 `proposal_busy`',
     ],
-    ['those requests from all addresses together', `${proposals.MAX_BUSY_CLIENTS} times as many`, '429 `proposal_busy`'],
+    [
+      'reads, approvals or challenges for one proposal per minute and web process, from all client addresses together, without sign-in',
+      `${proposals.MAX_BUSY_CLIENTS} times the limit for one address`,
+      '429 `proposal_busy`',
+    ],
     ['request body of an approval', bytes(proposalRoutes.MAX_APPROVAL_BYTES), '413 `too_large`'],
     ['time for which an owner can stay signed in with a wallet', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
     ['read-only links that one browser remembers', count(caller.MAX_LINKS), 'the oldest is removed'],
@@ -139,7 +143,7 @@ export const requestLimits: LimitTables = {
     [
       '[invalid webhook requests](api.md#webhook-rate-limits) per minute, per deployment and web process',
       `${count(webhookRateLimit.REQUESTS_PER_RUN)} times the trigger’s rate limit`,
-      `429 \`too_many_messages\`, and their checks get ${count(webhookRateLimit.FLOOD_CPU_SHARE * 100)} % of the process’s time; valid messages are still accepted`,
+      `429 \`too_many_messages\`; verifying further invalid requests may take up to ${count(webhookRateLimit.FLOOD_CPU_SHARE * 100)} % of the process’s time; valid messages are still accepted`,
     ],
     [
       'webhook and manual runs per minute, per deployment',

@@ -76,9 +76,9 @@ export const substrateWriteCodes: CodeGroup = {
     delivery_overtaken: {
       title: 'A later run was carried first',
       cause:
-        'A Substrate chain accepts a deployment’s runs only in order. A newer run or a newer committee reached the chain first, so this run can no longer be written.',
+        'A Substrate chain accepts a deployment’s runs only in order. Either a newer run or committee reached the chain first, so this run can no longer be written. Or runs came faster than the chain finalizes them, and this run was dropped from the backlog in favour of a later one.',
       remedy:
-        'For a feed, no action is needed, because it already holds the newer value. If this run should have made a call, start a new run.',
+        'For a feed, no action is needed, because a later run writes a newer value. If this run should have made a call, start a new run. To avoid a backlog, run the workflow less often. If every call must be made, deploy it with a longer validity.',
     },
     call_not_repeated: {
       title: 'The call was not sent again',
