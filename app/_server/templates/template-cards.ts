@@ -28,7 +28,7 @@ const CARDS: Record<Group, Record<string, [icon: string, action: string, reads: 
   },
   data: {
     'http-json-feed': ['braces', 'Writes a number from any JSON API', 'One number from any JSON API'],
-    'protocol-tvl': ['vault', 'Writes the value deposited in Aave', 'Aave’s deposits, from DefiLlama'],
+    'protocol-tvl': ['coins', 'Writes the value deposited in Aave', 'Aave’s deposits, from DefiLlama'],
     'subgraph-feed': ['database', 'Writes a number from GraphQL', 'A pool in a GraphQL indexer'],
     'page-views': ['globe', 'Writes a week of Wikipedia views', 'A Wikipedia article’s daily views'],
     'bitcoin-fees': ['bitcoin', 'Writes the fee rate in sat/vB', 'The estimate of mempool.space'],
@@ -50,7 +50,7 @@ const CARDS: Record<Group, Record<string, [icon: string, action: string, reads: 
     harvest: ['clock', 'Calls harvest() once a day', 'Nothing: it runs once a day'],
   },
   records: {
-    'proof-of-reserve': ['vault', 'Writes a bitcoin wallet’s balance', 'A bitcoin wallet, on two explorers'],
+    'proof-of-reserve': ['bitcoin', 'Writes a bitcoin wallet’s balance', 'A bitcoin wallet, on two explorers'],
     'ipfs-attestation': ['shield-check', 'Writes reserves divided by liabilities', 'An auditor’s report, by its content id'],
     'fund-nav': ['calculator', 'Writes the net asset value each day', 'An administrator’s statement'],
     'treasury-balance': ['landmark', 'Copies a balance to another chain', 'An account’s balance on one chain'],
