@@ -55,7 +55,7 @@ export const deploymentLimits: LimitTables = {
     [
       'requests per second of one node to one web process',
       `${nodeQuota.REQUESTS_PER_SECOND} on average, and ${nodeQuota.BURST} in a burst. Every ${bytes(nodeQuota.BYTES_PER_TOKEN)} of data counts as another request`,
-      'the request is rejected',
+      '429 `node_rate_limited`. The node retries later',
     ],
     [
       'time that a node may take to answer, in addition to the workflow’s time limit for a run',
@@ -80,7 +80,7 @@ export const deploymentLimits: LimitTables = {
       count(listFilter.MAX_ROWS),
       'search or filter to reach the others',
     ],
-    ['days of uptime and gas history', count(gasSpent.WINDOW_DAYS), 'older days are not shown'],
+    ['days of uptime and gas history, including today', count(gasSpent.WINDOW_DAYS), 'older days are not shown'],
     ['runs included in source statistics', count(sourceStatistics.MAX_RUNS), 'older runs are left out'],
     [
       'recent runs that are searched for data for the source statistics',
@@ -100,7 +100,11 @@ export const deploymentLimits: LimitTables = {
       'older runs can be compressed',
     ],
     ['size of a run that can be compressed', bytes(packRuns.MAX_TEXT_BYTES), 'the run stays uncompressed'],
-    ['time for which workers keep the data needed to retry a run', duration(retention.KEEP_SIGNATURES_MS), 'the data is deleted'],
+    [
+      'time for which workers keep their own copies of their signatures, to return them again if a run is retried',
+      duration(retention.KEEP_SIGNATURES_MS),
+      'the copies are deleted. The signatures that are stored with the run remain',
+    ],
     [
       'time that `info` and `debug` log lines stay in a buffer, where `kill -9` would lose them',
       duration(log.BATCH_MS),
@@ -118,14 +122,14 @@ export const deploymentLimits: LimitTables = {
       'further runs are not archived, and the API returns 409 `publication_backlog`',
     ],
     [
-      'time for which a waiting upload protects its run from [pruning](monitoring.md#data-retention)',
+      'time for which a waiting or failed upload protects its run from [pruning](monitoring.md#data-retention)',
       duration(prunableRuns.PUBLICATION_HOLD_MS),
       'the run can be pruned',
     ],
     [
       'concurrent uploads per engine. Each owner has at most one of them',
       count(publishLoop.MAX_CONCURRENT_UPLOADS),
-      'the owners take turns',
+      'further uploads wait',
     ],
     [
       'archived [bundles](concepts.md#building-a-workflow) listed for a deployment',
@@ -141,9 +145,9 @@ export const deploymentLimits: LimitTables = {
     [
       'recent successful runs that a status page searches for the signatures of a feed’s value',
       count(recentWrites.MAX_SEARCHED_RUNS),
-      'the runs at the time of the value are searched',
+      'the page looks for the signatures in the runs from the time of the value',
     ],
-    ['runs whose evidence a status page serves', count(loadStatus.MAX_PUBLIC_RUNS), '409 `evidence_private`'],
+    ['recent runs that wrote a feed and whose evidence a status page serves', count(loadStatus.MAX_PUBLIC_RUNS), '409 `evidence_private`'],
     [
       'size of evidence on a status page',
       `${bytes(loadEvidence.MAX_PUBLIC_EVIDENCE_BYTES)}, of which ${bytes(runSize.LARGE_EVIDENCE_BYTES)} can be recorded responses`,
@@ -159,15 +163,23 @@ export const deploymentLimits: LimitTables = {
     ],
     ['length of the cause in an alert', count(alertMessages.MAX_CAUSE_LENGTH, 'characters'), 'truncated'],
     ['length of the remedy in an alert', count(alertMessages.MAX_REMEDY_LENGTH, 'characters'), 'truncated'],
-    ['simultaneous alerts on one channel', count(alertLoop.MAX_MESSAGES), 'they are combined into one'],
+    [
+      'simultaneous alerts on one channel',
+      count(alertLoop.MAX_MESSAGES),
+      'they are combined into one message. Alerts about held values are combined separately',
+    ],
     ['lines in a combined alert', count(alertMessages.MAX_DIGEST_LINES), 'the rest are shown as a count'],
     ['line length in a combined alert', count(alertMessages.MAX_DIGEST_LINE_LENGTH, 'characters'), 'truncated'],
-    ['minimum time between two alerts about the same recurring problem', duration(alertState.ALERT_COOLDOWN_MS), 'the alert is sent'],
+    [
+      'minimum time between two alerts about the same recurring problem',
+      duration(alertState.ALERT_COOLDOWN_MS),
+      'a problem that returns sooner is reported when this time has passed, if it still lasts',
+    ],
     [
       'attempts to deliver a “Recovered” message',
       count(alertState.RESOLVED_RETRIES.maxTries),
       'the message is dropped. Alerts themselves are retried for as long as the problem lasts',
     ],
-    ['stored incidents per deployment', count(recordIncidents.MAX_PAST_INCIDENTS), 'the oldest is deleted'],
+    ['ended incidents that are stored for each deployment', count(recordIncidents.MAX_PAST_INCIDENTS), 'the oldest is deleted'],
   ],
 }

@@ -51,7 +51,7 @@ export const requestLimits: LimitTables = {
       '422 `job_too_large`. The web app’s own heap limit applies if it is lower',
     ],
     [
-      'concurrent background jobs of one kind. Dry runs and status pages have their own limits',
+      'concurrent background jobs of one kind per web process. Dry runs and status pages have their own limits',
       count(lanes.CONCURRENCY.download),
       'further jobs wait',
     ],
@@ -82,12 +82,17 @@ export const requestLimits: LimitTables = {
       duration(verifyAct.MAX_ACT_LIFE_MS),
       '403 `act_expired`',
     ],
-    ['approvers of a deployment', count(act.APPROVER_LIMITS.keys), '400 `bad_request`'],
-    ['changes of a deployment’s approvers or owner', count(act.APPROVER_LIMITS.keyChanges), '`act_unfit`'],
     [
-      'actions of an owner, on any deployment, since a deployment’s approvers or owner last changed',
+      'time for which an action that approvers must also sign can be valid, unless it can start a run',
+      duration(verifyAct.maxProposalLifeMs({ action: 'upgrade' })),
+      '403 `act_expired`',
+    ],
+    ['approvers of a deployment', count(act.APPROVER_LIMITS.keys), '400 `bad_request`'],
+    ['changes of a deployment’s approvers or owner', count(act.APPROVER_LIMITS.keyChanges), '400 `act_unfit`'],
+    [
+      'increase of an owner’s nonce since the approvers or the owner of a deployment with approvers last changed. Actions on any deployment increase the nonce',
       count(keyChanges.NONCE_WINDOW),
-      '`act_unfit` for that deployment, until its owner is replaced',
+      '400 `act_unfit` for that deployment, until its owner is replaced',
     ],
     [
       'open proposals of one proposer for one deployment; proposals to replace the owner are counted separately',
@@ -136,13 +141,13 @@ export const requestLimits: LimitTables = {
       '413 `message_too_large`',
     ],
     [
-      'valid webhook messages per minute',
+      'valid webhook messages per minute, per deployment',
       `${count(webhookConfig.webhookConfigV1.shape.perMinute.parse(undefined))} by default, up to ${count(maxOf(webhookConfig.webhookConfigV1.shape.perMinute))}`,
       '429 `too_many_messages`',
     ],
     [
       '[invalid webhook requests](api.md#webhook-rate-limits) per minute, per deployment and web process',
-      `${count(webhookRateLimit.REQUESTS_PER_RUN)} times the trigger’s rate limit`,
+      `up to ${count(webhookRateLimit.REQUESTS_PER_RUN)} times the trigger’s rate limit`,
       `429 \`too_many_messages\`; verifying further invalid requests may take up to ${count(webhookRateLimit.FLOOD_CPU_SHARE * 100)} % of the process’s time; valid messages are still accepted`,
     ],
     [
@@ -158,15 +163,23 @@ export const requestLimits: LimitTables = {
     [
       '[runs that can wait](api.md#backlog-limit) before new webhooks and manual runs are rejected',
       `\`PHAT_MAX_BACKLOG\`, ${count(startSettings.ENGINE_DEFAULTS.maxBacklog)} by default`,
-      '429 `backlog_full`',
+      '429 `backlog_full`. A deployment with few waiting runs can start more until the backlog is twice the limit',
     ],
-    ['messages in a deployment’s [queue](deployment-health.md#queue)', count(queue.MAX_QUEUE_LENGTH), '429 `queue_full`'],
+    [
+      'messages or chain events in a deployment’s [queue](deployment-health.md#queue)',
+      count(queue.MAX_QUEUE_LENGTH),
+      'a message gets 429 `queue_full`. A chain trigger stops reading new blocks until the queue has room',
+    ],
     [
       'concurrent scheduled runs',
       `\`PHAT_RUNS_AT_ONCE\`, ${count(startSettings.ENGINE_DEFAULTS.runsAtOnce)} by default`,
-      'further runs wait',
+      'further runs wait. A run is skipped if it is still waiting when its deployment is due again',
     ],
-    ['missed scheduled runs that are started late to catch up', count(turn.MAX_CATCH_UP_RUNS), 'older ones are skipped'],
+    [
+      'missed scheduled runs that are started late, if the trigger’s **After downtime** setting is `all`',
+      count(turn.MAX_CATCH_UP_RUNS),
+      'older ones are skipped',
+    ],
   ],
   'Limits of contract requests': [
     ['consumer contracts whose requests one trigger accepts', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],

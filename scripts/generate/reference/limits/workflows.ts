@@ -51,7 +51,7 @@ export const workflowLimits: LimitTables = {
     ['notes in a workflow', count(maxOf(graph.graphSchema.shape.meta.shape.notes)), '`bad_graph`'],
     ['groups in a workflow', count(maxOf(graph.graphSchema.shape.meta.shape.groups)), '`bad_graph`'],
     [
-      'workflow embedded in a share link',
+      'length of a compressed workflow in a share link',
       count(share.MAX_SHARE_CHARS, 'characters'),
       'the workflow is stored on the server, and the link contains its id',
     ],
@@ -71,20 +71,32 @@ export const workflowLimits: LimitTables = {
   'Backtest limits': [
     ['runs that a [backtest](testing.md#backtest) replays', count(runs.MAX_BACKTEST_RUNS), '`backtest_too_large`'],
     ['combinations of threshold and heartbeat in one backtest', count(grid.MAX_SETTINGS), '`backtest_too_large`'],
-    ['days of [history](testing.md#choose-a-history)', count(history.MAX_HISTORY_DAYS), '`history_too_large`'],
+    [
+      'days of [history](testing.md#choose-a-history)',
+      count(history.MAX_HISTORY_DAYS),
+      '`history_too_large`, or `backtest_too_large` if the history is already loaded',
+    ],
     ['rows of history', count(history.MAX_HISTORY_ROWS), '`history_too_large`'],
     ['size of a CSV file with history', bytes(decode.MAX_CSV_BYTES), '`history_too_large`, before the file is read'],
     ['requests to an exchange for one history', count(candleHistory.MAX_CANDLE_REQUESTS), 'candles with a longer interval are used'],
-    ['time that a backtest waits when an exchange sends `Retry-After`', duration(fetchPage.MAX_WAIT_MS), '`history_source_failed`'],
-    ['runs per page when the API lists a deployment’s agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '`bad_request`'],
+    [
+      'pause that an exchange can ask for with a `Retry-After` header while a backtest downloads history',
+      duration(fetchPage.MAX_WAIT_MS),
+      '`history_source_failed`',
+    ],
+    ['runs per page when the API lists a deployment’s agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '400 `bad_request`'],
   ],
   'Import limits': [
-    ['size of an imported file', bytes(job.MAX_CHARACTERS), 'the import is rejected'],
+    ['length of an imported file', count(job.MAX_CHARACTERS, 'characters'), 'the import is rejected'],
     ['nesting depth of an imported file', count(readText.MAX_LEVELS, 'levels'), 'the import is rejected'],
     ['tasks of a job', count(parts.MAX_TASKS), 'the import is rejected'],
-    ['variables of a job', count(readTasks.MAX_VARIABLES), 'the import is rejected'],
+    ['uses of variables in a Chainlink job', count(readTasks.MAX_VARIABLES), 'the import is rejected'],
     ['nodes of a flow', count(draftFlow.MAX_NODES), 'the import is rejected'],
     ['wires of a flow', count(draftFlow.MAX_WIRES), 'the import is rejected'],
-    ['total size of the settings of a flow’s nodes', bytes(draftFlow.MAX_SETTINGS_CHARACTERS), 'further nodes are not converted'],
+    [
+      'total length of the settings of a flow’s nodes. A node counts once for each item that reaches it',
+      count(draftFlow.MAX_SETTINGS_CHARACTERS, 'characters'),
+      'nodes that do not fit are not converted',
+    ],
   ],
 }
