@@ -49,7 +49,7 @@ Environment:
   PHAT_ALLOW_HOSTS       private addresses that workers may reach, such as 127.0.0.1:8080 (default: none)
   PHAT_IGNORE_BODY_ERRORS
                          hosts whose 2xx responses always count as sent, for HTTP send 1 and Notify’s webhooks (default: none)
-  PHAT_RUNS_AT_ONCE      max concurrent runs across all engines; further scheduled runs are queued (default: 500)
+  PHAT_RUNS_AT_ONCE      max concurrent scheduled runs across all engines; further ones are queued (default: 500)
   PHAT_NETWORK_BLOCK_MS  the block time of the simulated network (default: 12000)
   PHAT_KEEP_DETAILS      how long run details are stored, such as “30 days” (default: the value in Settings)`
 
