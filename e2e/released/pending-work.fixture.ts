@@ -44,7 +44,8 @@ const migrationsDir = path.resolve(import.meta.dirname, '../../prisma/migrations
 async function restoreChain(home: string, nowMs: () => number, defer: Defer) {
   const launch: LaunchAnvil = (state) => startAnvil({ ...state, cwd: home, logFile: path.join(home, 'chain.log'), onPid() {} })
   const { node, divergence } = await (await openChainStorage(path.join(home, 'chain'), launch)).restore(launch)
-  defer(() => node.stop())
+  // The log is flushed after the process has ended, which would create its file again while the folder is being removed.
+  defer(() => node.stop().then(() => node.exited))
   if (divergence) throw new Error(`The recorded chain cannot be replayed: ${divergence}`)
   const chain = createTestClient({ mode: 'anvil', transport: http(node.url), cacheTime: 0 }).extend(publicActions)
   await chain.setNextBlockTimestamp({ timestamp: BigInt(Math.floor(nowMs() / 1_000)) })
