@@ -1,5 +1,5 @@
 import { formatDuration, type QuorumPolicy } from '../../../bricks/kit'
-import { excerpt } from '../rehearse/excerpt'
+import { excerpt } from '../dry-run/excerpt'
 
 const listFormat = new Intl.ListFormat('en-GB')
 const UNDO = 'Undo the change, or deploy this as a new deployment.'

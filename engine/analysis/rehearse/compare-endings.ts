@@ -1,6 +1,6 @@
+import { excerpt } from '../dry-run/excerpt'
 import { describeOutcome } from './describe'
 import type { Action, Ending } from './ending'
-import { excerpt } from './excerpt'
 import type { DifferentRun, RunEnding } from './result'
 
 /** Returns the actions that have no equal among `others`. Each of the others is matched once, so a repeated message is a difference. */

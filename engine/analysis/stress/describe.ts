@@ -1,6 +1,6 @@
 import { pathName } from '../../../bricks/kit/json/path-name'
 import { groupBy } from '../../protocol/agree/group-by'
-import { excerpt } from '../rehearse/excerpt'
+import { excerpt } from '../dry-run/excerpt'
 import type { Finding, Guard, StressResult } from './result'
 
 /** Findings that one guard stops, or those for which no guard was found. */
