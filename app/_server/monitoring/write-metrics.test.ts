@@ -6,7 +6,7 @@ type Report = Awaited<ReturnType<Engine['health']>>
 
 const other = { id: 'eip155:1', name: 'Ethereum', local: false, head: 7 }
 const chain = { id: 'eip155:137', name: 'Polygon', local: false, head: 7 }
-const trouble = { id: chain.id, name: chain.name, problem: 'It is in trouble.', remedy: 'Wait.' }
+const problem = { id: chain.id, name: chain.name, problem: 'It is down.', remedy: 'Wait.' }
 const blocking = { chain: chain.id, nonce: 3, deployment: null, message: 'It is blocked.', remedy: 'Wait.', sinceMs: 0 }
 
 test.each<[string, Partial<Report>, number]>([
@@ -14,9 +14,9 @@ test.each<[string, Partial<Report>, number]>([
   ['does not respond', { chains: [other, { ...chain, head: null, problem: 'It does not respond.' }] }, 0],
   ['rejects a transaction', { blockingNonces: [{ ...blocking, code: 'transaction_refused' }] }, 0],
   ['does not mine a transaction', { blockingNonces: [{ ...blocking, code: 'not_mined_yet' }] }, 0],
-  ['is stalled', { stalls: [trouble] }, 0],
-  ['has only nodes that are behind', { lags: [trouble] }, 0],
-  ['is only read, from nodes that are behind', { chains: [other], lags: [trouble] }, 0],
+  ['is stalled', { stalls: [problem] }, 0],
+  ['has only nodes that are behind', { lags: [problem] }, 0],
+  ['is only read, from nodes that are behind', { chains: [other], lags: [problem] }, 0],
 ])('phat_chain_up follows the health check for a chain that %s', async (_, change, value) => {
   const health = { database: true, engines: 1, instance: null, chains: [other, chain], stalls: [], lags: [], blockingNonces: [], ...change }
   const text = await writeMetrics({ nowMs: 0, health, assessed: undefined, tallies: undefined, relayers: undefined, diskSpace: undefined })
