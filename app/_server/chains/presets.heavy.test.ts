@@ -75,8 +75,8 @@ test('a new feed fits under Polygon’s fee cap at the peak fee, by giving up it
 
 test('a budget counts the operator fee', async () => {
   const { chain } = await journeyOf(OPERATOR_CHAIN)
-  // The first six transactions belong to the setup, which has a limit of its own.
-  const chargedWei = totalWei(chain.node.charges.slice(6))
+  // The deployer pays for the first three transactions of the setup, which count against no budget.
+  const chargedWei = totalWei(chain.node.charges.slice(3))
   const { spentWei } = await opened.engine.viewBudgets(chain.id)
   expect(Number(spentWei) / Number(chargedWei)).toBeCloseTo(1, 5)
 })
