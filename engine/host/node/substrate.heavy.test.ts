@@ -175,5 +175,8 @@ test('a new installation writes to the same Substrate account, although one of i
     engine: next.engine,
     owner: { ...owner, act: (...args) => owner.sign({ ...owner.act(...args).act, ...here }) },
   }
+  // The nodes were stopped while the former installation still answered them, so they may have missed a pause.
+  expect(offer).toMatchObject({ status: 'paused', isStatusUnknown: true })
+  await next.engine.act(installation.owner.act('resume', deployment))
   expect((await settle(deployment, 11n, nodes)).target.anchor).toBe(address)
 }, 900_000)
