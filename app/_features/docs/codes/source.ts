@@ -70,9 +70,8 @@ export const sourceCodes: CodeGroup = {
     },
     http_unreachable: {
       title: 'The source is unreachable',
-      cause:
-        'The DNS lookup failed, or the host refused or dropped the connection. A dry run in the browser can reach only the demo market.',
-      remedy: 'Check the URL and whether the source is up, or add a second source.',
+      cause: 'The DNS lookup failed, the host refused or dropped the connection, or its certificate is not trusted.',
+      remedy: 'Check the URL and whether the source is up, or add more sources.',
     },
     http_status: {
       title: 'HTTP error status',
