@@ -54,6 +54,14 @@ test('bad health is explained once, and a failed run does not hide a stale feed'
   expect(show({ lastFailure, notices: [stale] })).toContain('Feed is stale.')
 })
 
+test.each([null, { status: 'paused', reason: 'Too costly', atMs: 0 }])(
+  'a paused deployment says that a resume may exceed its nodes’ limits (admin’s stop: %j)',
+  (operatorStop) => {
+    const runtimeWarnings = [{ code: 'node_request_limit', message: 'Nodes may reach their limit.', remedy: 'Run less often.' }]
+    expect(show({ status: 'paused', operatorStop, runtimeWarnings })).toContain('Nodes may reach their limit. Run less often.')
+  },
+)
+
 test('a pending handover is not hidden in a tab', () => {
   expect(show({ handovers: [{ state: 'pending' }] })).toMatch(/must keep running.*\?tab=settings/)
   expect(show({ handovers: [{ state: 'current' }] })).toBe('')

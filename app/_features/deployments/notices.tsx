@@ -201,14 +201,16 @@ function OutdatedBricks({ deployment: { outdatedBricks, role }, workflowId }: { 
 }
 
 /** Explains who stopped the deployment, and the consequences. */
-function NotRunning({ deployment: { status, operatorStop: stop, wokenBy } }: { deployment: Deployment }) {
+function NotRunning({ deployment: { status, operatorStop: stop, wokenBy, runtimeWarnings } }: { deployment: Deployment }) {
   const icon = <CircleSlash size={14} />
   if (status === 'running') return null
   const missed = wokenBy?.protocol ? texts.pausedRequests : wokenBy?.kind === 'state' ? texts.pausedThreshold : texts.pausedWatch
   const missedTriggersText = status === 'paused' && wokenBy && wokenBy.kind !== 'block' && ` ${missed}`
+  const limit = runtimeWarnings?.find(({ code }) => code === 'node_request_limit')
+  const details = limit && <p className="wrap-anywhere basis-full text-ink-2">{`${limit.message} ${limit.remedy}`}</p>
   if (!stop)
     return (
-      <Notice icon={icon} lead={texts[`${status}Lead`]}>
+      <Notice icon={icon} lead={texts[`${status}Lead`]} details={details}>
         {texts[status]}
         {missedTriggersText}
       </Notice>
@@ -216,7 +218,7 @@ function NotRunning({ deployment: { status, operatorStop: stop, wokenBy } }: { d
   // An owner may close a deployment that an admin has paused.
   const lead = `${status === stop.status ? '' : `${texts.closedLead} `}${texts.operatorLead[stop.status]}`
   return (
-    <Notice icon={icon} lead={lead} action={<TimeAgo atMs={stop.atMs} className="text-ink-2" />}>
+    <Notice icon={icon} lead={lead} action={<TimeAgo atMs={stop.atMs} className="text-ink-2" />} details={details}>
       <q className="break-words font-medium text-ink">{stop.reason}</q>{' '}
       {status === 'closed' ? texts.closed : texts.operatorPaused(stop.ownerPaused)}
       {missedTriggersText}

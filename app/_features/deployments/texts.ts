@@ -20,8 +20,8 @@ export const deploymentTexts = {
   noRun: 'No runs yet',
   next: {
     none: 'when triggered',
-    stopped: 'none while paused',
-    closed: 'none (closed)',
+    stopped: 'after a resume',
+    closed: 'never',
     now: 'due now',
     chainTrigger: { event: 'on an event', state: 'on a threshold crossing', block: 'on a new block', request: 'on a request' },
   },
