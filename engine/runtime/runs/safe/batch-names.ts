@@ -10,7 +10,9 @@ export async function loadBatchNames(deps: Pick<RuntimeDeps, 'store' | 'catalogu
   if (isRetry(loaded.run)) {
     const { report } = retryInputSchema.parse(loaded.run.input)
     const old = await deps.store.run(report.run)
-    return old ? loadBatchNames(deps, await withVersion(deps, old), report.slot) : { ids: new Map() }
+    // A run has no agreement if it is pruned, or if a restore has lost the attempt that signed the batch.
+    if (!old || (!isRetry(old) && !(await deps.store.agreement(old.id)))) return { ids: new Map() }
+    return loadBatchNames(deps, await withVersion(deps, old), report.slot)
   }
   if (!isPrepared(loaded)) return { ids: new Map() }
   const { content } = loaded.bundle
