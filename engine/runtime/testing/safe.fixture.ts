@@ -39,6 +39,12 @@ interface TestGrant {
   allowances: readonly { asset: Address; limit: bigint; periodS: number }[]
 }
 
+/**
+ * Wallets add a margin to a gas estimate, and anvil does not. `allow` stores the block’s time, so its estimate is too low if it is made in
+ * the second that is already stored, and the transaction is mined in the next.
+ */
+const GAS_MARGIN = 50_000n
+
 /** Sends transactions from `SAFE_OWNER` to anvil, and waits for each. @throws if one reverts. */
 async function openOwnerWallet(url: string) {
   const miner = minerOf(url)
@@ -46,7 +52,8 @@ async function openOwnerWallet(url: string) {
   await miner.setBalance({ address: SAFE_OWNER, value: parseEther('1000') })
   const client = createWalletClient({ account: SAFE_OWNER, transport: http(url), cacheTime: 0 }).extend(publicActions)
   async function send(call: Partial<OwnerCall>) {
-    const hash = await client.sendTransaction({ chain: null, ...call })
+    const gas = (await client.estimateGas(call)) + GAS_MARGIN
+    const hash = await client.sendTransaction({ chain: null, gas, ...call })
     const findReceipt = () => client.getTransactionReceipt({ hash })
     const receipt = await findReceipt().catch(() => miner.mine({ blocks: 1, interval: 0 }).then(findReceipt))
     if (receipt.status !== 'success') throw new Error(`The transaction to ${call.to} reverted.`)
