@@ -31,7 +31,7 @@ export function DocsSearch() {
         aria-keyshortcuts="/"
         aria-haspopup="dialog"
         onClick={() => setOpen(true)}
-        className="flex h-control w-full items-center gap-2 rounded-2 border border-line-strong bg-field px-2 text-ink-3 text-sm transition-colors duration-hover hover:border-line-field pointer-coarse:h-11"
+        className="flex h-control w-full shrink-0 items-center gap-2 rounded-2 border border-line-strong bg-field px-2 text-ink-3 text-sm transition-colors duration-hover hover:border-line-field pointer-coarse:h-11"
       >
         <Search size={14} aria-hidden="true" className="shrink-0" />
         <span className="flex-1 truncate text-left">{docsTexts.search.title}</span>
