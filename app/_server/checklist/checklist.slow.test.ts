@@ -85,6 +85,9 @@ test('an owner with a key file empties the checklist, and the command then exits
   expect(await phat('deploy', file, '--target', `write=${CHAIN}`, '--controller', `${CHAIN}=0x${'c0'.repeat(20)}`, '--json')).toBe(0)
   const own = JSON.parse(log.mock.lastCall?.[0]).deployment.id
   const checklist = (...args: string[]) => phat('deployments', 'checklist', own, ...args)
+  // A number of days could change between two reads of the checklist, because it follows the fees and the relayer’s balance.
+  await fundLocal(team.anvil.url, (await root.does('listChains')).chains[0].relayer.address, parseEther('10000'))
+  await expect.poll(() => itemOf('gas', own)).toMatchObject({ summary: 'It lasts more than a year.' })
 
   expect(await checklist('--waive', 'backup')).toBe(2)
   expect(await checklist('--alert-channel', fileOf('channel.json', JSON.stringify({ channel: 'webhook', url: team.source.origin })))).toBe(
