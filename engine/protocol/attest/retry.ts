@@ -35,6 +35,12 @@ export const retryKey = ({ run, slot }: Pick<RetryAct, 'run' | 'slot'>): string 
 /** Whether a run signs an expired call again. */
 export const isRetry = ({ triggerKey }: { triggerKey: string }): boolean => triggerKey.startsWith('retry/')
 
+/** Returns the call that a retry signs again. It reads the trigger key, because pruning deletes the input of an earlier retry. */
+export function retriedCallOf({ triggerKey }: { triggerKey: string }): Pick<RetryAct, 'run' | 'slot'> {
+  const [, run, slot] = triggerKey.split('/')
+  return { run: hexSchema().parse(run), slot: Number(slot) }
+}
+
 const emptyPlans = new WeakMap<Bundle, Bundle>()
 
 /** Returns the bundle that a run executes: its version’s, or for a retry the same one without steps. */

@@ -220,3 +220,18 @@ test('an item that was open in a backup closes by itself if its call was signed 
   expect((await again.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
   await restored.close()
 })
+
+test('a second retry is delivered although the first one is pruned while it waits', async () => {
+  const queue = await afterExpiredCall(rowGraph(pay))
+  await queue.receivers[0].setCode(revertingWith('paused'))
+  const [, first] = await queue.retry(queue.run, 0).then(queue.finish)
+  await expire()
+  await queue.finish()
+  await queue.receivers[0].setCode(LOGGING)
+  await queue.retry(first.id, 0)
+  const { store } = coordinator.deps
+  await store.pruneRuns({ days: 7, runs: null }, coordinator.clock.nowMs() + 30 * 24 * 60 * MINUTE_MS, 1_000)
+  expect(await store.run(first.id)).toMatchObject({ input: null })
+  await queue.finish()
+  expect([await queue.paid(), await openItems(queue)]).toEqual([[[7]], []])
+})

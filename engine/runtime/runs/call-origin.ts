@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../interfaces'
-import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
+import { isRetry, retriedCallOf } from '../../protocol/attest/retry'
 import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
@@ -41,9 +41,9 @@ interface CallOrigin {
 export async function originOfCall(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, run: RunRecord, slot: number): Promise<CallOrigin> {
   const { version } = run
   if (isRetry(run)) {
-    const { report } = retryInputSchema.parse(run.input)
-    const old = await deps.store.run(report.run)
-    return old ? originOfCall(deps, old, report.slot) : { version, isLatestValue: false }
+    const call = retriedCallOf(run)
+    const old = await deps.store.run(call.run)
+    return old ? originOfCall(deps, old, call.slot) : { version, isLatestValue: false }
   }
   const writes = namedWritesOf(deps.catalogue, await loadVersion(deps, run.deploymentId, version))
   const write = writes.find((one) => one.slot === slot)

@@ -1,4 +1,4 @@
-import { isRetry, retryInputSchema } from '../../../protocol/attest/retry'
+import { isRetry, retriedCallOf } from '../../../protocol/attest/retry'
 import type { BatchNames } from '../../../protocol/settle/safe-batch/batch'
 import { accountItemsOf, accountOf } from '../../../workflow/compile/accounts'
 import type { RuntimeDeps } from '../../deps'
@@ -8,11 +8,11 @@ import { outcomeOf } from '../outcome'
 /** Finds the names of the batch in a run’s slot. A payload has only hashes, so the ids come from the run that first signed it. */
 export async function loadBatchNames(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: LoadedRun, slot: number): Promise<BatchNames> {
   if (isRetry(loaded.run)) {
-    const { report } = retryInputSchema.parse(loaded.run.input)
-    const old = await deps.store.run(report.run)
-    // A run has no agreement if it is pruned, or if a restore has lost the attempt that signed the batch.
+    const call = retriedCallOf(loaded.run)
+    const old = await deps.store.run(call.run)
+    // A run has no agreement if a restore has lost the attempt that signed the batch.
     if (!old || (!isRetry(old) && !(await deps.store.agreement(old.id)))) return { ids: new Map() }
-    return loadBatchNames(deps, await withVersion(deps, old), report.slot)
+    return loadBatchNames(deps, await withVersion(deps, old), call.slot)
   }
   if (!isPrepared(loaded)) return { ids: new Map() }
   const { content } = loaded.bundle
