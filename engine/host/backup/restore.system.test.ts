@@ -5,9 +5,11 @@ import { Readable } from 'node:stream'
 import { brotliDecompressSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
 import { readReleased, releases } from '../../../e2e/released/releases.fixture'
+import { connect } from '../../adapters/prisma/connect'
 import { openSnapshot } from '../../adapters/prisma/queries/snapshot'
 import { hasMembers } from '../../adapters/prisma/schema/database-occupancy'
 import { applyMigrations, readMigrations } from '../../adapters/prisma/schema/migrate'
+import { addSettledRuns } from '../../adapters/prisma/settled-runs.fixture'
 import { closeRestoreGap, openVault } from '../../adapters/vault'
 import { loadSavedEnv } from '../start/saved-env'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
@@ -56,6 +58,37 @@ test('a backup has neither what is written while it reads, nor the engines’ he
   await snapshot.close()
   expect(filled).toContain('instance')
   expect(filled).not.toContain('engine_heartbeat')
+})
+
+test('only the messages that simulated workers are still observing lose their observations', async () => {
+  const { at, url, file, env } = await original()
+  const client = await connect(url)
+  const id = await addSettledRuns(client, { name: 'orders', count: 8, nowMs: Date.now() }).finally(() => client.end())
+  // Run 2 is parked, 3 runs on nodes, 4 was signed before, 5 has an agreement, 6 is scheduled, 7 is manual, and 8 has ended.
+  await ask(
+    url,
+    `insert into bundle values ('cid', '', 0);
+      insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms)
+        values ('${id}', 1, 'cid', '{}', 0), ('${id}', 2, 'cid', '{"act":{"terms":{"committee":{"operators":[]}}}}', 0);
+      insert into workers.observation select id, 'w', '0x', '{}', 0 from run;
+      update run set status = 'observing', ended_ms = null, wake_ms = 0 where number < 8;
+      update run set released = true, wake_ms = null where number = 2;
+      update run set version = 2 where number = 3;
+      insert into workers.worker_bind select id, 'w', '0x', 0 from run where number = 4;
+      update run set status = 'attesting' where number = 5;
+      update run set trigger_key = 'cron:' || due_ms where number = 6;
+      update run set trigger_key = 'act:2' where number = 7`,
+  )
+  await backUpTo(file, env)
+  const target = await plainDatabase()
+  await restoreFrom(file, { PHAT_DIR: at('new'), DATABASE_URL: target.url })
+  const rows = await ask(
+    target.url,
+    `select last_seq, (select max(seq) from event where run_id = r.id) as events, id in (select run_id from observation) as received,
+      id in (select run from workers.observation) as journal from run r order by number`,
+  )
+  const whole = { last_seq: 5, events: 5, received: true, journal: true }
+  expect(rows).toEqual([{ last_seq: 1, events: 1, received: false, journal: false }, ...Array(7).fill(whole)])
 })
 
 test.each(releases)('the stopped installation of release $commit is backed up, restored and brought up to date', async ({ folder }) => {

@@ -6,6 +6,7 @@ import { beginRestore } from '../../adapters/prisma/queries/load-snapshot'
 import type { Layout } from '../../adapters/prisma/queries/snapshot'
 import { withQuery } from '../../adapters/prisma/safeguards/query'
 import { recordBackup } from '../../adapters/prisma/safeguards/record-backup'
+import { restartObserving } from '../../adapters/prisma/safeguards/restart-observing'
 import { markRestored } from '../../adapters/prisma/safeguards/restore-review'
 import { recordRestore } from '../../adapters/vault'
 import { DATABASE_VARIABLES, pickVariables, variablesFile } from '../start/saved-env'
@@ -132,6 +133,7 @@ async function load({ file, passphrase, home, backup, database, hold, writeFiles
     }
     const backupMs = Date.parse(madeAt)
     await markRestored(loading.query, { backupMs, restoredMs: Date.now(), state: hold ? 'held' : 'unconfirmed' })
+    await restartObserving(loading.query)
     if (!backup.manifest.lacks?.length) await recordBackup(loading.query, backupMs)
     writeFileSync(restoreMarkerPath(home), committing, { flush: true })
     await loading.commit()

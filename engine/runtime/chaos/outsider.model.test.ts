@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { minCountOf, shareOf } from '../../contracts/model-share.fixture'
+import { driveRun } from '../coordinator/drive'
 import { SCHEDULED_SEQUENCES, sampleBatches, WEBHOOK_SEQUENCES } from './model/batches.fixture'
 import { CONFIRMATIONS, VALIDITY_MS } from './model/chain.fixture'
 import { count, originalRun } from './model/ledger.fixture'
@@ -45,6 +46,12 @@ async function finishRuns() {
   expect(await engine.database.unfinishedRuns()).toEqual([])
 }
 
+/** The faults are in the assertion’s message, because the report of a test run shortens the compared values. */
+async function expectNoFaults(webhooks, when, counts = {}) {
+  const faults = await model.findFaults(webhooks, counts)
+  expect.soft(faults.length, [when, ...faults].join('\n')).toBe(0)
+}
+
 /** Once its receiver accepts, the engine must make a scheduled payment by itself. A later run must not repeat it. */
 async function payScheduled(scheduled) {
   const paid = () => Promise.all(scheduled.map(scheduler.paid))
@@ -85,7 +92,7 @@ test.for(sampleBatches(BATCHES))(
     for (const subject of webhooks) await owner.play(subject, 'resume')
     await payScheduled(scheduled)
     await finishRuns()
-    expect.soft((await model.findFaults(webhooks)).join('\n'), 'while receivers are still locked').toBe('')
+    await expectNoFaults(webhooks, 'while receivers are still locked')
 
     // The owner repairs the receivers and has every open call signed again. The outsider then submits the old reports and the new ones.
     for (const subject of webhooks) await outsider.setLocked(subject, false)
@@ -97,7 +104,7 @@ test.for(sampleBatches(BATCHES))(
       if (subject.isDisturbed) await outsider.submitAll(subject, new Set(retried))
     }
     await finishRuns()
-    expect.soft((await model.findFaults(webhooks, tally)).join('\n'), 'after the retries').toBe('')
+    await expectNoFaults(webhooks, 'after the retries', tally)
     expect.soft((await Promise.all(webhooks.map(owner.listItems))).flat().filter(({ canRetry }) => canRetry)).toEqual([])
 
     for (const subject of scheduled) {
@@ -158,7 +165,49 @@ test('a feed does not step back when an older message comes again, minutes after
   await restore()
   for (const subject of subjects.webhooks) await model.send(subject, { kind: 'repeat', message: 2 })
   await finishRuns()
-  expect((await model.findFaults(subjects.webhooks)).join('\n')).toBe('')
+  await expectNoFaults(subjects.webhooks, 'after the restore')
+})
+
+/** Drives a run until the engine dies: at its first write of the status `before`, or once it has stored `observers` observations. */
+async function interrupt(run, { before, observers = Number.POSITIVE_INFINITY }) {
+  const { store, workers, ...deps } = engine.deps()
+  let [asked, stored] = [0, 0]
+  const observe = (task) => (asked++ < observers ? workers.observe(task) : new Promise(() => {}))
+  async function advance(change) {
+    if (change.to === before) throw new Error('killed')
+    const result = await store.advance(change)
+    stored += change.observations?.length ?? 0
+    if (stored >= observers) throw new Error('killed')
+    return result
+  }
+  await store.advanceQueues(engine.clock.nowMs())
+  const dying = { ...deps, store: { ...store, advance }, workers: { ...workers, observe } }
+  await expect(driveRun(dying, await store.run(run))).rejects.toThrow('killed')
+}
+
+test('Dedupe filters the copy of an order that was paid after a backup, however far its run had come in that backup', async () => {
+  // Every third subject runs on nodes.
+  const stops = [
+    ...[{ before: 'attesting' }, { before: 'attesting' }, { before: 'attesting' }],
+    ...[{ before: 'settling' }, { before: 'settling' }, { before: 'settling' }],
+    ...[{ observers: 0 }, { observers: 2 }],
+  ]
+  const subjects = await model.deploy([], Array(stops.length).fill({ payrolls: 1, hasDedupe: true, isDisturbed: false }))
+  const paid = () => Promise.all(subjects.webhooks.map(({ payroll }) => chain.paidIds(payroll)))
+  await finishRuns()
+  for (const [at, subject] of subjects.webhooks.entries()) {
+    await model.send(subject, { kind: 'send', message: 0 })
+    await interrupt(subject.accepted.at(-1).run, stops[at])
+  }
+  const restore = await model.backUp(subjects)
+  await finishRuns()
+  expect(await paid()).toEqual(stops.map(() => [1, 2]))
+  await chain.mine(1, 2 * VALIDITY_MS)
+  await restore()
+  for (const subject of subjects.webhooks) for (const kind of ['signAgain', 'send']) await model.send(subject, { kind, message: 0 })
+  await finishRuns()
+  expect(await paid()).toEqual(stops.map(() => [1, 2, 3]))
+  await expectNoFaults(subjects.webhooks, 'after the restore')
 })
 
 async function runRounds(count) {

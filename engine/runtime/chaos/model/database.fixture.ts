@@ -1,5 +1,7 @@
 import pg from 'pg'
 import type { Hex } from 'viem'
+import { withQuery } from '../../../adapters/prisma/safeguards/query'
+import { restartObserving } from '../../../adapters/prisma/safeguards/restart-observing'
 
 /** An item in the list that a deployment’s owner sees. `receiver` is null if it stands for the whole trigger. */
 export interface ListedItem {
@@ -31,10 +33,12 @@ export async function openModelDatabase(url: string, nodes: readonly Hex[]) {
     /** Copies every table, and replaces the previous copy. */
     backUp: () =>
       inTransaction(backedUp.map(({ copy, rows }) => `drop table if exists ${copy}; create temp table ${copy} as select * from ${rows}`)),
-    restore: () =>
-      inTransaction(
+    async restore() {
+      await inTransaction(
         backedUp.map(({ name, copy, rows }) => `delete from ${rows}; insert into ${name} overriding system value table ${copy}`),
-      ),
+      )
+      await withQuery(url, restartObserving)
+    },
     /** Returns the runs that an engine would claim now. */
     async dueRuns(nowMs: number): Promise<Hex[]> {
       const text = `select id from run where wake_ms <= $1 and status <> 'skipped' order by created_ms, number`
