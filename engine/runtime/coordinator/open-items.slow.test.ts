@@ -235,3 +235,14 @@ test('a second retry is delivered although the first one is pruned while it wait
   await queue.finish()
   expect([await queue.paid(), await openItems(queue)]).toEqual([[[7]], []])
 })
+
+test('behind Deviation, a call of an earlier version is not signed again after a newer call has been pruned', async () => {
+  const queue = await afterExpiredCall(rowGraph(deviation, pay))
+  await queue.upgrade(rowGraph({ ...deviation, config: { percent: '6' } }, pay))
+  for (const key of ['written', 'second', 'third', 'fourth']) await queue.send(20, { key })
+  const [, newer] = await queue.finish()
+  const { store } = coordinator.deps
+  await store.pruneRuns({ days: 7, runs: null }, coordinator.clock.nowMs() + 30 * 24 * 60 * MINUTE_MS, 1_000)
+  expect(await store.run(newer.id)).toMatchObject({ input: null })
+  await expect(queue.retry(queue.run, 0)).rejects.toThrow('A later run has signed this call')
+})

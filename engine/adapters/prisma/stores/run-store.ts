@@ -67,7 +67,7 @@ export interface RunStore {
    * settling. Only a deployment’s last 1,000 prepared runs from run `sinceRun` on are searched. Null if there is none.
    */
   lastUndeliveredRun(deployment: Hex, sinceRun: Hex | null): Promise<Hex | null>
-  /** Whether a newer run of the same deployment has a signature for this slot. A retry does not count, because it repeats an older call. */
+  /** Whether a newer run of the same deployment has signed this slot. A retry does not count, because it repeats an older call. */
   hasNewerAttestation(run: Pick<RunRecord, 'deploymentId' | 'number'>, slot: number, version?: number): Promise<boolean>
   /** Whether a newer run of the same deployment has neither been attested nor ended yet. */
   hasNewerRunInProgress(run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<boolean>
@@ -260,14 +260,18 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       return row ? toHex(row.id) : null
     },
     async hasNewerAttestation({ deploymentId, number }, slot, version) {
-      const where = {
-        deploymentId,
-        ...(version !== undefined && { version }),
-        number: { gt: number },
-        NOT: { triggerKey: { startsWith: 'retry/' } },
-        OR: [{ attestations: { some: { slot } } }, { packed: { slots: { has: slot } } }],
-      }
-      return (await db.run.findFirst({ where, select: { number: true } })) !== null
+      // Pruning deletes a run’s signatures, and keeps the events of its settlements.
+      const rows = await sql.ask(
+        'newer_attestation',
+        `select 1 from run r cross join lateral (
+           select from attestation where run_id = r.id and slot = $3::int
+           union all select from packed_run where run_id = r.id and $3 = any(slots)
+           union all select from event where r.cleared_ms is not null and run_id = r.id and type like 'settlement.%' and data->'slot' = to_jsonb($3)
+           limit 1) signed
+         where deployment_id = $1 and number > $2 and version = coalesce($4::int, version) and not starts_with(trigger_key, 'retry/') limit 1`,
+        [deploymentId, number, slot, version ?? null],
+      )
+      return rows.length > 0
     },
     async hasNewerRunInProgress({ deploymentId, number }) {
       const where = { deploymentId, number: { gt: number }, released: false, status: { in: ['due', 'observing', 'attesting'] } }
