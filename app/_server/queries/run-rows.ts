@@ -5,7 +5,7 @@ import type { Database } from '../database'
 import { findDemoRuns } from './demo-runs'
 import { findIdleRuns } from './idle-runs'
 import { findMessageOnly } from './message-only'
-import { findRetriedCalls } from './retried-calls'
+import { findRetriedCalls, RETRY_KEY } from './retried-calls'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
 import { withSightings } from './run-sightings'
 
@@ -33,6 +33,7 @@ type RunRow = Prisma.RunGetPayload<{ select: typeof summaryColumns }>
 
 /** A run as lists show it. */
 export function toRunSummary(row: RunRow): RunSummaryRow {
+  const isParked = row.status === 'observing' && row.released && !RETRY_KEY.test(row.triggerKey)
   return {
     id: row.id,
     number: row.number,
@@ -46,7 +47,7 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
     endedMs: row.endedMs === null ? null : Number(row.endedMs),
     // A waiting run has no reason until an attempt has failed.
     ...(row.retryingSinceMs === null || row.reason === '' ? {} : { retryingSinceMs: Number(row.retryingSinceMs) }),
-    ...((row.turn === 'waiting' && row.status === 'due') || (row.status === 'observing' && row.released) ? { queued: true } : {}),
+    ...((row.turn === 'waiting' && row.status === 'due') || isParked ? { queued: true } : {}),
     ...(row.status === 'settled' && row.settlements.length === 0 ? { offChain: true } : {}),
     lastSeq: row.lastSeq,
   }

@@ -123,7 +123,7 @@ export interface RunRecord {
   act: SignedAct | null
   /** Null for a scheduled or manual run, which is not queued. */
   turn: Turn | null
-  /** Whether the run lets later runs start, although its writes are not final. A released run that is `observing` is parked. */
+  /** Whether the run lets later runs start, although its writes are not final. A parked run is released too (`isParked`). */
   isReleased: boolean
   prepared: Prepared | null
   deadlineMs: number | null

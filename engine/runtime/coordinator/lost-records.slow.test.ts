@@ -145,7 +145,8 @@ test('the call of such a run that nobody has delivered stays an open item', asyn
   ])
 })
 
-test('a retry that cannot be sent holds up no feed, and is not sent after a newer value', async () => {
+/** Deploys a workflow with a feed and a call, lets the call of 7 expire, and queues its retry. */
+async function retryBesideFeed() {
   const receiver = await placeReceiver(installation, revertingWith('paused'))
   const base = feedGraph(installation.source.origin)
   const wire = (from, port, to, into) => ({ from: { node: from, port }, to: { node: to, port: into } })
@@ -162,6 +163,40 @@ test('a retry that cannot be sent holds up no feed, and is not sent after a newe
   await expire().then(queue.step)
   await receiver.setCode(LOGGING)
   const retry = await queue.retry(id, (await openItems(queue))[0].slot)
+  return { queue, receiver, run, retry }
+}
+
+async function crashWhileObserving(queue) {
+  const { advance } = deps.store
+  const observing = vi.spyOn(deps.workers, 'observe').mockReturnValue(new Promise(() => {}))
+  const crashing = vi.spyOn(deps.store, 'advance').mockImplementation(async (change) => {
+    const result = await advance(change)
+    if (change.to === 'observing') throw new Error('killed')
+    return result
+  })
+  await expect(queue.step()).rejects.toThrow('killed')
+  for (const spy of [observing, crashing]) spy.mockRestore()
+}
+
+test('an admin’s pause cancels a retry beside a feed, and leaves an open item', async () => {
+  const { queue, receiver, retry } = await retryBesideFeed()
+  await crashWhileObserving(queue)
+  await installation.engine.applyAdminOrder(queue.id, { action: 'pause', reason: 'Maintenance' })
+  expect((await queue.finish()).at(-1)).toMatchObject({ id: retry.run, status: 'cancelled' })
+  expect([await queue.paid(receiver.address), await openItems(queue)]).toMatchObject([[], [{ run: 2 }]])
+})
+
+test('a retry beside a feed continues after a crash while its members observe', async () => {
+  const { queue, receiver, retry } = await retryBesideFeed()
+  await crashWhileObserving(queue)
+  expect(await deps.store.run(retry.run)).toMatchObject({ status: 'observing', isReleased: true })
+  expect(await deps.store.deploymentActivity([queue.id])).toMatchObject([{ openRuns: [{ runId: retry.run }] }])
+  await queue.finish()
+  expect([await queue.paid(receiver.address), await openItems(queue)]).toEqual([[7], []])
+})
+
+test('a retry that cannot be sent holds up no feed, and is not sent after a newer value', async () => {
+  const { queue, receiver, run, retry } = await retryBesideFeed()
   const chain = chainOf(deps, CHAIN)
   const { simulate } = chain
   const failing = vi.spyOn(chain, 'simulate').mockImplementation(async (call, ...rest) => {

@@ -17,8 +17,8 @@ import type { PreparedRun } from '../runs/load'
 import { openItemsOf, withRestoreWarning } from '../runs/open-items'
 import type { MemberRefusal } from './ask-members'
 
-/** Whether a run waits for its owner to retry or dismiss its event. */
-export const isParked = ({ status, isReleased }: RunRecord): boolean => status === 'observing' && isReleased
+/** Whether a run waits for its owner to retry or dismiss its event. A call’s retry can be released while observing, but is never parked. */
+export const isParked = (run: RunRecord): boolean => run.status === 'observing' && run.isReleased && !isRetry(run)
 
 /** Nodes before 0.4.0 report a pruned trigger as `not_on_chain`. */
 const isPruned = ({ code, message }: Pick<FaultData, 'code' | 'message'>): boolean =>

@@ -43,8 +43,8 @@ async function cancelRuns(tx: Transaction, deployment: string, why: NonNullable<
   const [{ runs }] = countSchema.parse(
     await tx.$queryRaw`select count(*) filter (where advance_run(${toStorableJson(change)}::jsonb || jsonb_build_object('run', id,
         'openItems', case when turn is null then '[]' else ${toStorableJson([triggerItem(why)])}::jsonb end)))::int as runs
-      from (select id, turn from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]}) and not released
-        order by id collate "C") as waiting`,
+      from (select id, turn from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]})
+        and (not released or starts_with(trigger_key, 'retry/')) order by id collate "C") as waiting`,
   )
   return runs
 }
