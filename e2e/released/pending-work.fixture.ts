@@ -1,6 +1,7 @@
 import { renameSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { createTestClient, type Hex, http, publicActions } from 'viem'
+import { expect } from 'vitest'
 import { serveNodes } from '@/engine/adapters/nodes/serve-nodes.fixture'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { applyMigrations } from '@/engine/adapters/prisma/schema/migrate'
@@ -14,6 +15,7 @@ import { startEngineInProcess } from '@/engine/runtime/testing/in-process-worker
 import { createRunningClock } from '@/engine/runtime/testing/test-clock.fixture'
 import { openTestEngine } from '@/engine/runtime/testing/test-engine.fixture'
 import { startUnpackedPostgres, unpackInstallation } from '../../scripts/release/formats/stored-formats'
+import { signAct } from '../../scripts/release/owner-actions'
 import { LOCAL_CHAIN, type THROWAWAY } from '../../scripts/release/throwaway'
 
 interface Proposal {
@@ -24,7 +26,6 @@ interface Proposal {
 
 /** The `expected.json` of a recording with pending work. */
 export interface PendingWork {
-  instance: string
   deployments: { id: Hex; is: string; name: string; status: string; runs: number; versions: number }[]
   evidence: Record<string, Hex>
   feeds: { deployment: Hex; address: Hex; now: { state: string } }[]
@@ -38,6 +39,8 @@ export interface PendingWork {
 
 /** Registers a step of the clean-up. The steps must run in reverse order. */
 type Defer = (step: () => unknown) => void
+
+export const POLL = { timeout: 100_000, interval: 200 }
 
 const migrationsDir = path.resolve(import.meta.dirname, '../../prisma/migrations')
 
@@ -56,9 +59,9 @@ async function restoreChain(home: string, nowMs: () => number, defer: Defer) {
 
 /**
  * Opens a copy of a recording with the current engine, in this process and without the web app. The clocks of the engine, the database, the
- * chain and the node all run on from `startMs`. The engine and the node are not started.
+ * chain and the node all run on from `startMs`. The engine and the node are not started. Workers may reach the hosts in `allow`.
  */
-export async function openAt(folder: string, startMs: number, defer: Defer) {
+export async function openAt(folder: string, startMs: number, defer: Defer, allow: string[] = []) {
   const temporary = unpackInstallation(folder)
   defer(() => rmSync(temporary, { recursive: true, force: true }))
   const home = path.join(temporary, 'phat')
@@ -76,7 +79,7 @@ export async function openAt(folder: string, startMs: number, defer: Defer) {
 
   const { chain, rpcUrl } = await restoreChain(home, clock.nowMs, defer)
   const settings = settingsFromEnv({ NODE_ENV: 'test', DATABASE_URL: url, PHAT_DIR: home, CHAIN_RPC_URL: rpcUrl })
-  const engine = openTestEngine({ ...settings, threads: 1 }, { clock, run: startEngineInProcess, connections: 4 })
+  const engine = openTestEngine({ ...settings, allow, threads: 1 }, { clock, run: startEngineInProcess, connections: 4 })
   defer(() => engine.close())
 
   async function startNode() {
@@ -90,5 +93,20 @@ export async function openAt(folder: string, startMs: number, defer: Defer) {
     defer(node.close)
     await node.start({ clockOffsetMs: clock.nowMs() - Date.now() })
   }
-  return { engine, clock, chain, database, startNode }
+
+  /** Mines blocks until a run has ended, which must be with one of `statuses`. */
+  async function expectEnd(id: Hex, ...statuses: string[]) {
+    const mineAndRead = () => chain.mine({ blocks: 1, interval: 0 }).then(async () => (await engine.getRun(id)).run)
+    await expect.poll(mineAndRead, POLL).toMatchObject({ endedMs: expect.any(Number) })
+    const ended = await engine.getRun(id)
+    expect(statuses, ended.run.reason).toContain(ended.run.status)
+    return ended
+  }
+
+  async function signAs(owner: typeof THROWAWAY.owner, deployment: Hex, fields: object) {
+    const [{ nextNonce: nonce }, { id: instance }] = await Promise.all([engine.owner(owner.key), engine.instance()])
+    const text = { version: 2, name: (await engine.getDeployment(deployment)).name, address: owner.address }
+    return signAct(owner, { instance, owner: owner.key, nonce, text, expiryMs: clock.nowMs() + 300_000, deployment, ...fields })
+  }
+  return { engine, clock, chain, database, startNode, expectEnd, signAs }
 }

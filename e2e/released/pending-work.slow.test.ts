@@ -8,7 +8,6 @@ import { openAt, type PendingWork } from './pending-work.fixture'
 import { readReleased, recordingsWith } from './releases.fixture'
 
 const HOUR_MS = 3_600_000
-const POLL = { timeout: 100_000, interval: 200 }
 const feedAbi = parseAbi([
   'function decimals() view returns (uint8)',
   'function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)',
@@ -16,7 +15,7 @@ const feedAbi = parseAbi([
 
 describe.each(recordingsWith('proposal.json'))('the pending work of $name', ({ folder }) => {
   const expected = readReleased<PendingWork>(folder, 'expected.json')
-  const { instance, queued, proposals } = expected
+  const { queued, proposals } = expected
   const { owner, sender, newOwner, approvers } = expected.throwaway
   const idOf = (purpose: string) => expected.deployments.find(({ is }) => is === purpose)?.id ?? '0x'
   let opened: Awaited<ReturnType<typeof openAt>>
@@ -32,22 +31,9 @@ describe.each(recordingsWith('proposal.json'))('the pending work of $name', ({ f
     })
   }
 
-  async function expectEnd(id: Hex, ...statuses: string[]) {
-    const { engine, chain } = opened
-    const mineAndRead = () => chain.mine({ blocks: 1, interval: 0 }).then(async () => (await engine.getRun(id)).run)
-    await expect.poll(mineAndRead, POLL).toMatchObject({ endedMs: expect.any(Number) })
-    const ended = await engine.getRun(id)
-    expect(statuses, ended.run.reason).toContain(ended.run.status)
-    return ended
-  }
-
-  async function act(purpose: string, fields: object): Promise<Hex> {
-    const { engine, clock } = opened
-    const { nextNonce: nonce } = await engine.owner(owner.key)
-    const text = { version: 2, name: (await engine.getDeployment(idOf(purpose))).name, address: owner.address }
-    const common = { instance, owner: owner.key, nonce, text, expiryMs: clock.nowMs() + 300_000, deployment: idOf(purpose) }
-    return (await engine.act(signAct(owner, { ...common, ...fields }))).run ?? '0x'
-  }
+  const expectEnd = (id: Hex, ...statuses: string[]) => opened.expectEnd(id, ...statuses)
+  const act = async (purpose: string, fields: object) =>
+    (await opened.engine.act(await opened.signAs(owner, idOf(purpose), fields))).run ?? '0x'
 
   async function send(purpose: string, body: object): Promise<Hex> {
     const result = await opened.engine.deliver(idOf(purpose), signedMessage(sender, body, opened.clock.nowMs()))

@@ -18,7 +18,7 @@ export async function addDeployments(running: Running) {
   }
 
   async function answerRequest(kind: 'functions' | 'vrf') {
-    const id = deploy(running, shipped(`public/templates/${kind}-request.json`), [])
+    const id = await deploy(running, shipped(`public/templates/${kind}-request.json`), [])
     const router = await waitFor(`the ${kind} contract`, async () => {
       const { contract } = await client.listRequests({ params: { id } })
       return contract?.exists === true && contract.address
@@ -27,29 +27,34 @@ export async function addDeployments(running: Running) {
   }
 
   const toLocalFeed = ['--target', `feed=${LOCAL_CHAIN}`]
-  await run(running, deploy(running, workflows.feed, SMALL_COMMITTEE))
-  const feed = await run(running, deploy(running, workflows.feed, ['--set', 'tolerance=2']))
+  await run(running, await deploy(running, workflows.feed, SMALL_COMMITTEE))
+  const feed = await run(running, await deploy(running, workflows.feed, ['--set', 'tolerance=2']))
   await client.putSecret({ params: { name: secret.name }, body: { value: secret.value, hosts: [] } })
-  const webhook = deploy(running, workflows.webhook, SMALL_COMMITTEE)
+  const webhook = await deploy(running, workflows.webhook, SMALL_COMMITTEE)
   const { functions: sampleConsumer } = await client.listSampleConsumers({ params: { chain: LOCAL_CHAIN } })
   const group = workflows.feedsWithOneFailing(shipped('public/templates/price-feeds-demo.json'))
   const groupFlags = [...SMALL_COMMITTEE, '--target', `feeds=${LOCAL_CHAIN}`, '--group', `${LOCAL_CHAIN}=on`]
   const sealFlags = [...operatorFlags(running), '--seal', sealedSecret.name, '--approver', 'none']
   return {
     feed,
-    group: await run(running, deploy(running, group, groupFlags), undefined, 'partly_settled'),
-    sealed: await run(running, deploy(running, workflows.feedWithApiKey, sealFlags)),
-    stateful: await runTwice(deploy(running, workflows.sum('Sum of prices'), SMALL_COMMITTEE)),
+    group: await run(running, await deploy(running, group, groupFlags), undefined, 'partly_settled'),
+    sealed: await run(running, await deploy(running, workflows.feedWithApiKey, sealFlags)),
+    stateful: await runTwice(await deploy(running, workflows.sum('Sum of prices'), SMALL_COMMITTEE)),
     webhookHmac: await run(running, webhook, () => sendPrice(url, webhook, secret.value, '1999.25')),
-    reverts: await run(running, deploy(running, workflows.revertingCall(sampleConsumer.address), SMALL_COMMITTEE), undefined, 'failed'),
-    operator: await runTwice(deploy(running, workflows.sum('Sum on an operator’s node'), operatorFlags(running))),
-    table: await run(running, deploy(running, shipped('bricks/csv/example.json'), [...SMALL_COMMITTEE, ...toLocalFeed])),
+    reverts: await run(
+      running,
+      await deploy(running, workflows.revertingCall(sampleConsumer.address), SMALL_COMMITTEE),
+      undefined,
+      'failed',
+    ),
+    operator: await runTwice(await deploy(running, workflows.sum('Sum on an operator’s node'), operatorFlags(running))),
+    table: await run(running, await deploy(running, shipped('bricks/csv/example.json'), [...SMALL_COMMITTEE, ...toLocalFeed])),
     functions: await answerRequest('functions'),
     vrf: await answerRequest('vrf'),
     // The draw runs every minute by itself. It comes last, so that it adds few runs.
     schedule: await run(
       running,
-      deploy(running, shipped('public/templates/random-draw-demo.json'), [...SMALL_COMMITTEE, ...toLocalFeed]),
+      await deploy(running, shipped('public/templates/random-draw-demo.json'), [...SMALL_COMMITTEE, ...toLocalFeed]),
       async () => {},
     ),
   }
@@ -59,7 +64,7 @@ export async function addDeployments(running: Running) {
 export async function addOffence(running: Running) {
   const { client } = running
   await client.saveWorkerFaults({ body: { parts: { equivocate: 100 } } })
-  const offence = await run(running, deploy(running, workflows.sum('Workers that equivocate'), SMALL_COMMITTEE), undefined, 'failed')
+  const offence = await run(running, await deploy(running, workflows.sum('Workers that equivocate'), SMALL_COMMITTEE), undefined, 'failed')
   await client.saveWorkerFaults({ body: { parts: {} } })
   const { worker } = await waitFor('the offence', async () => (await client.listOffences()).offences.find(({ level }) => level === 4))
   return { offence, proof: await download(running, `network/offences/${offence.runId}/${worker}?level=4`) }

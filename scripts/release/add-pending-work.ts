@@ -3,51 +3,52 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createTestClient, type Hex, http } from 'viem'
 import { encodeSs58 } from '../../bricks/kit/chains/ss58'
-import { approvalOf, publicKeyOf, sendMessage, signedMessage, waitFor } from './owner-actions'
-import { deploy, download, operatorFlags, phatAs, type Running, run, SMALL_COMMITTEE } from './running-release'
+import { approvalOf, publicKeyOf, waitFor } from './owner-actions'
+import { deploy, download, operatorFlags, phatAs, type Running, run, runWith, SMALL_COMMITTEE, send } from './running-release'
 import { LOCAL_CHAIN, THROWAWAY } from './throwaway'
 import * as workflows from './workflows'
 
-const { owner, sender, approvers, newOwner, nextOwner } = THROWAWAY
+const { owner, approvers, newOwner, nextOwner } = THROWAWAY
 /** A call is signed again only once a final block is past its expiry. */
 const FINALITY_MS = 20_000
 const RECEIVER: Hex = `0x${'11'.repeat(20)}`
 const RECEIVER_CODE = { accepts: '0x00', reverts: '0x5f5ffd' } as const
 
-const send = ({ url }: Running, id: string, body: object) => sendMessage(url, id, signedMessage(sender, body, Date.now()))
-const runWith = (running: Running, id: string, body: object, wanted?: string) => run(running, id, () => send(running, id, body), wanted)
-
 /** Adds a held value, an open item, a call that was signed again, and the deployments for `fillQueues` and `addProposals`. */
 export async function addPendingWork(running: Running) {
   const chain = createTestClient({ mode: 'anvil', transport: http(running.chainRpcUrl) })
   await chain.setCode({ address: RECEIVER, bytecode: RECEIVER_CODE.reverts })
-  const items = deploy(running, workflows.orders('Orders with an open item', RECEIVER), [...SMALL_COMMITTEE, '--validity', '2'])
+  const items = await deploy(running, workflows.orders('Orders with an open item', RECEIVER), [...SMALL_COMMITTEE, '--validity', '2'])
   for (const id of ['1', '2']) await runWith(running, items, { id }, 'failed')
 
-  const held = deploy(running, workflows.heldPrice, SMALL_COMMITTEE)
+  const held = await deploy(running, workflows.heldPrice, SMALL_COMMITTEE)
   await runWith(running, held, { price: '400' })
   const onNode = operatorFlags(running)
   const approverFlags = [...approvers.flatMap((approver) => ['--approver', encodeSs58(publicKeyOf(approver))]), '--approvals', '2']
-  const nodeQueue = deploy(running, workflows.sumOfMessages('Queued for a node'), onNode)
+  const nodeQueue = await deploy(running, workflows.sumOfMessages('Queued for a node'), onNode)
   // This deployment has an owner of its own, so that no other act uses the nonce of its proposal.
-  const approved = deploy(running, workflows.sumOfMessages('Sum with approvers'), [...onNode, ...approverFlags], newOwner)
+  const approved = await deploy(running, workflows.sumOfMessages('Sum with approvers'), [...onNode, ...approverFlags], newOwner)
   const added = {
     held: await runWith(running, held, { price: '40' }, 'skipped'),
     nodeQueue: await runWith(running, nodeQueue, { price: '100' }),
     approvers: await runWith(running, approved, { price: '300' }),
   }
 
-  await waitFor('the expiry of the reverted calls', async () => {
-    const listed = await running.client.listOpenItems({ params: { id: items } })
-    return listed.items.filter(({ canRetry, validUntilMs }) => canRetry && Date.now() > (validUntilMs ?? 0) + FINALITY_MS).length === 2
-  })
+  await waitForExpiredCalls(running, items, 2)
   await chain.setCode({ address: RECEIVER, bytecode: RECEIVER_CODE.accepts })
   return {
     ...added,
     items: await run(running, items, () => phatAs(running, owner, ['deployments', 'retry', items, '--item', '1/0'])),
-    queue: await runWith(running, deploy(running, workflows.orders('Queued orders', RECEIVER), SMALL_COMMITTEE), { id: '1' }),
+    queue: await runWith(running, await deploy(running, workflows.orders('Queued orders', RECEIVER), SMALL_COMMITTEE), { id: '1' }),
   }
 }
+
+/** Waits until a deployment has `count` open calls that can be signed again. */
+export const waitForExpiredCalls = ({ client }: Running, id: string, count: number) =>
+  waitFor('the expiry of the open calls', async () => {
+    const { items } = await client.listOpenItems({ params: { id } })
+    return items.filter(({ canRetry, validUntilMs }) => canRetry && Date.now() > (validUntilMs ?? 0) + FINALITY_MS).length === count
+  })
 
 type PendingWork = Awaited<ReturnType<typeof addPendingWork>>
 
@@ -55,8 +56,8 @@ type PendingWork = Awaited<ReturnType<typeof addPendingWork>>
 export async function addProposals(running: Running, { approvers: { id, runId } }: PendingWork) {
   const { client, release } = running
   writeFileSync(path.join(release.workFolder, 'evidence.json'), await download(running, `runs/${runId}/evidence`))
-  phatAs(running, nextOwner, ['deployments', 'replace-owner', id, '--from', 'evidence.json', '--out', 'proposal.json'])
-  deploy(running, workflows.sumOfMessages('Sum with approvers', '9000'), [], newOwner)
+  await phatAs(running, nextOwner, ['deployments', 'replace-owner', id, '--from', 'evidence.json', '--out', 'proposal.json'])
+  await deploy(running, workflows.sumOfMessages('Sum with approvers', '9000'), [], newOwner)
   const proposal = await waitFor('the proposal', async () => (await client.listProposals({ params: { id } })).proposals[0])
   const { status, signed } = await client.approveProposal({
     params: { id: proposal.id },

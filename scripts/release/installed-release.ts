@@ -1,4 +1,4 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { execFile, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -16,7 +16,7 @@ export interface InstalledRelease {
   /** The release’s source, for what the tarball lacks: the bricks’ examples and the Solidity package. */
   sourceFolder: string
   /** Runs a `phat` command and returns its output. @throws if it fails */
-  phat(args: string[], variables?: Variables): string
+  phat(args: string[], variables?: Variables): Promise<string>
   /** Starts a `phat` command that keeps running, and waits for a line of its output that matches `ready`. `output` ends with that line. */
   start(args: string[], ready: RegExp, variables?: Variables): Promise<{ output: string; stop(): Promise<void> }>
 }
@@ -47,6 +47,15 @@ export function installRelease(workFolder: string, commit: string, tarball = pac
   if (JSON.stringify(readJson(packageFolder, 'package.json')) !== JSON.stringify(readJson(sourceFolder, 'package.json')))
     throw new Error(`${tarball} was not packed from ${commit}: their package.json files differ. Check both arguments.`)
 
+  return releaseIn(workFolder, { packageFolder, sourceFolder })
+}
+
+/** Returns an installed release whose commands run in `workFolder`. */
+export function releaseIn(
+  workFolder: string,
+  { packageFolder, sourceFolder }: Pick<InstalledRelease, 'packageFolder' | 'sourceFolder'>,
+): InstalledRelease {
+  mkdirSync(workFolder, { recursive: true })
   const executable = path.join(packageFolder, 'phat.mjs')
   // The developer’s own variables, such as DATABASE_URL, must not reach the release.
   const optionsOf = (variables: Variables = {}) => ({
@@ -55,12 +64,13 @@ export function installRelease(workFolder: string, commit: string, tarball = pac
   })
   return {
     ...{ workFolder, packageFolder, sourceFolder },
-    phat: (args, variables) => {
-      const options = { ...optionsOf(variables), stdio: 'pipe', encoding: 'utf8', maxBuffer: 2 ** 26 } as const
-      const { status, stdout, stderr, error } = spawnSync(process.execPath, [executable, ...args], options)
-      if (status === 0 || status === EXIT_PROPOSED) return stdout
-      throw new Error(`“phat ${args.join(' ')}” failed:\n${error?.message ?? stdout + stderr}`)
-    },
+    phat: (args, variables) =>
+      new Promise((resolve, reject) => {
+        execFile(process.execPath, [executable, ...args], { ...optionsOf(variables), maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
+          if (!error || error.code === EXIT_PROPOSED) resolve(stdout)
+          else reject(new Error(`“phat ${args.join(' ')}” failed:\n${stdout + stderr || error.message}`))
+        }).stdin?.end()
+      }),
     async start(args, ready, variables) {
       const child = spawn(process.execPath, [executable, ...args], optionsOf(variables))
       const closed = once(child, 'close')

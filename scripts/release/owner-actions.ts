@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ed25519 } from '@noble/curves/ed25519.js'
+import { blake2b } from '@noble/hashes/blake2.js'
 import { bytesToHex } from 'viem'
 import { actMessage, ownerActSchema, textBytes } from '../../engine/core'
 import { approvalMessage } from '../../engine/protocol/deploy/approvers/approval'
@@ -31,6 +32,12 @@ export function signAct(owner: Signer, fields: object) {
 export const approvalOf = (approver: Signer, act: object) => ({
   key: publicKeyOf(approver),
   signature: bytesToHex(signAs(approver, textBytes(approvalMessage(ownerActSchema.parse(act))))),
+})
+
+/** Approves as Ledger’s Polkadot app does, which signs the hash of a long text. */
+export const ledgerApprovalOf = (approver: Signer, act: object) => ({
+  key: publicKeyOf(approver),
+  signature: bytesToHex(signAs(approver, blake2b(textBytes(approvalMessage(ownerActSchema.parse(act))), { dkLen: 32 }))),
 })
 
 /** Creates an API client that is also signed in as `owner`. */

@@ -4,12 +4,13 @@ import { addDeployments, addOffence } from './add-deployments'
 import { addPendingWork, addProposals, fillQueues, readPendingWork } from './add-pending-work'
 import { addTeam } from './add-team'
 import { archiveInstallation } from './archive-installation'
-import { type InstalledRelease, readJson } from './installed-release'
-import { monitorUrlIn, readMetricNames } from './metric-names'
-import { connectAsOwner, publicKeyOf, waitFor } from './owner-actions'
+import type { InstalledRelease } from './installed-release'
+import { readMetricNames } from './metric-names'
+import { waitFor } from './owner-actions'
 import type { Files } from './record-interfaces'
 import { download, type Running } from './running-release'
-import { LOCAL_CHAIN, THROWAWAY } from './throwaway'
+import { THROWAWAY } from './throwaway'
+import { withInstallation } from './with-installation'
 import { customBrickFile, feed } from './workflows'
 
 /** How long an installation may take to stop. No scheduled run may be due within this time. */
@@ -32,36 +33,12 @@ const EVIDENCE_FILES = [
 
 /** Starts a release and a node, uses them as an owner and an admin would, and records what they then hold. */
 export async function recordInstallation(release: InstalledRelease): Promise<Files> {
-  const { accessToken, owner, newOwner } = THROWAWAY
-  const installation = await release.start(['start', '--port', '0'], /^Open /, {
-    PHAT_DIR: 'phat',
-    PHAT_ACCESS_TOKEN: accessToken,
-    PHAT_COIN_PRICES: 'off',
-  })
-  const started = [installation]
-  let files: Files
-  try {
-    const { origin: url } = new URL(/^Open (\S+)/m.exec(installation.output)?.[1] ?? '')
-    const client = connectAsOwner(url, accessToken, owner)
-    const [address = ''] = /0x[0-9a-f]{40}/.exec(release.phat(['node', 'init', '--dir', 'node']).toLowerCase()) ?? []
-    const operator = { name: 'Operator', address }
-    await client.addOperator({ body: operator })
-    for (const signer of [owner, newOwner]) release.phat(['node', 'allow', publicKeyOf(signer), '--dir', 'node'])
-    const ports = readJson<{ chain: number; engine: number }>(release.workFolder, 'phat/ports.json')
-    const chainRpcUrl = `http://127.0.0.1:${ports.chain}`
-    const flags = ['--dir', 'node', '--at', url, '--rpc', `${LOCAL_CHAIN}=${chainRpcUrl}`, '--monitor', '0']
-    const node = await release.start(['node', 'start', ...flags], /Connected to/)
-    started.push(node)
-    const origins = { web: url, engine: `http://127.0.0.1:${ports.engine}`, node: monitorUrlIn(node.output) }
-    files = await fillAndRecord({ release, url, chainRpcUrl, client, operator }, origins, node.stop)
-  } finally {
-    await Promise.all(started.map(({ stop }) => stop()))
-  }
+  const files = await withInstallation(release, {}, fillAndRecord)
   return { ...files, 'installation.tar.br': archiveInstallation(release.workFolder, ['phat', 'node']) }
 }
 
-async function fillAndRecord(running: Running, metricsOrigins: Record<string, string>, stopNode: () => Promise<void>): Promise<Files> {
-  const { release, client, operator } = running
+async function fillAndRecord(running: Running): Promise<Files> {
+  const { release, client, operator, metricsOrigins, stopNode } = running
   const members = await addTeam(running)
   const { id: customBrick } = await client.saveCustomBrick({ body: { file: customBrickFile } })
   await client.publishTemplate({ body: { graph: feed } })
@@ -91,7 +68,7 @@ async function fillAndRecord(running: Running, metricsOrigins: Record<string, st
     const hasTime = () => (nextDueMs ?? 0) - Date.now() > STOP_MS
     const found = hasTime() && (await readContents(running, added, queuedRuns))
     if (found)
-      release.phat(['backup', 'installation.backup', '--replace'], { PHAT_DIR: 'phat', PHAT_PASSPHRASE: THROWAWAY.backupPassphrase })
+      await release.phat(['backup', 'installation.backup', '--replace'], { PHAT_DIR: 'phat', PHAT_PASSPHRASE: THROWAWAY.backupPassphrase })
     return hasTime() && found
   })
   const rest = { evidence, pinnedRun: added.feed.runId, customBrick: { id: customBrick }, statusPage: { slug: page?.slug }, operator }

@@ -15,25 +15,27 @@ export type Files = Record<string, unknown>
 
 /** Records what a release offers without running an installation. */
 export async function recordInterfaces(release: InstalledRelease): Promise<Files> {
-  const overview = release.phat(['--help'])
+  const overview = await release.phat(['--help'])
   const commands = [...overview.matchAll(/^ {2}([a-z][\w-]*) {2,}/gm)].flatMap(([, name]) => name ?? [])
-  const sections = commands.map((name) => `### phat ${name} --help\n${release.phat([name, '--help'])}`)
+  const sections: string[] = []
+  for (const name of commands) sections.push(`### phat ${name} --help\n${await release.phat([name, '--help'])}`)
   const hasContractsPackage = existsSync(path.join(release.sourceFolder, 'packaging/contracts'))
   return {
     'cli-help.txt': [`### phat  --help\n${overview}`, ...sections].join('\n'),
-    ...recordBricks(release),
+    ...(await recordBricks(release)),
     ...(await recordGraphs(release)),
     'migrations.json': hashMigrations(path.join(release.packageFolder, 'prisma/migrations')),
     'sdk.json': await recordSdk(release),
-    ...(commands.includes('init') && { 'init-project.json': recordNewProject(release) }),
+    ...(commands.includes('init') && { 'init-project.json': await recordNewProject(release) }),
     ...(hasContractsPackage && { 'contracts-package.json': { contracts: describeContracts(release.sourceFolder), receiver: RECEIVER } }),
   }
 }
 
-function recordBricks({ phat }: InstalledRelease): Files {
-  const list = (...flags: string[]): { id: string; version: number }[] => JSON.parse(phat(['brick', 'list', '--json', ...flags]))
-  const newest = list()
-  const earlier = list('--all').filter(({ id, version }) => !newest.some((brick) => brick.id === id && brick.version === version))
+async function recordBricks({ phat }: InstalledRelease): Promise<Files> {
+  const list = async (...flags: string[]): Promise<{ id: string; version: number }[]> =>
+    JSON.parse(await phat(['brick', 'list', '--json', ...flags]))
+  const newest = await list()
+  const earlier = (await list('--all')).filter(({ id, version }) => !newest.some((brick) => brick.id === id && brick.version === version))
   return { 'bricks.json': newest, 'bricks-earlier.json': earlier }
 }
 
@@ -99,8 +101,8 @@ async function listMcpTools({ packageFolder, workFolder }: InstalledRelease): Pr
   return tools.map(({ name, inputSchema }) => ({ name, inputSchema }))
 }
 
-function recordNewProject({ phat, workFolder }: InstalledRelease): Files {
-  phat(['init', 'project'])
+async function recordNewProject({ phat, workFolder }: InstalledRelease): Promise<Files> {
+  await phat(['init', 'project'])
   const folder = path.join(workFolder, 'project')
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
   const files = entries.map(({ parentPath, name }) => path.join(parentPath, name)).sort()

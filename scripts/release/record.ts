@@ -9,10 +9,12 @@ import { resolveCommit } from '../provide-version.mjs'
 import { completeRecording } from './formats/complete-recording'
 import { openFixtures } from './formats/fixture-formats'
 import { findSourceFormats } from './formats/source-formats'
-import { installRelease, readJson } from './installed-release'
+import { installRelease, readJson, releaseIn } from './installed-release'
+import { recordInterrupted } from './interrupted/record-interrupted'
+import { openStore } from './record-brick-results/store.mjs'
 import { recordBrickResults } from './record-brick-results.mjs'
 import { recordInstallation } from './record-installation'
-import { recordInterfaces } from './record-interfaces'
+import { type Files, recordInterfaces } from './record-interfaces'
 import { checkVersions, RELEASED_FOLDER, readReleases, UNRELEASED_FOLDER, writeReleases } from './release-list.mjs'
 
 /** Formats JSON with a line for each entry of its first `depth` levels. Full indentation would double the files’ size. */
@@ -21,6 +23,15 @@ function formatJson(value: unknown, depth: number): string {
   if (Array.isArray(value)) return `[\n${value.map((item) => formatJson(item, depth - 1)).join(',\n')}\n]`
   const lines = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}: ${formatJson(item, depth - 1)}`)
   return `{\n${lines.join(',\n')}\n}`
+}
+
+function writeFiles(folder: string, files: Files): void {
+  mkdirSync(folder)
+  for (const [file, content] of Object.entries(files))
+    writeFileSync(
+      path.join(folder, file),
+      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^(bricks|graphs)/.test(file) ? 1 : 2)}\n`,
+    )
 }
 
 async function record(workFolder: string, revision: string, tarball: string | undefined): Promise<void> {
@@ -34,21 +45,20 @@ async function record(workFolder: string, revision: string, tarball: string | un
 
   console.log(`Installing ${name}.`)
   const release = installRelease(workFolder, commit, tarball)
-  if (!listed) releases.push({ version: readJson<{ version: string }>(release.packageFolder, 'package.json').version, commit: name })
+  const { version } = readJson<{ version: string }>(release.packageFolder, 'package.json')
+  if (!listed) releases.push({ version, commit: name })
   const [problem] = checkVersions(releases)
   if (problem) throw new Error(problem)
 
   console.log('Recording its commands, bricks, graphs and SDK.')
   const interfaces = await recordInterfaces(release)
-  console.log('Recording an installation.')
-  const files = { ...interfaces, ...(await recordInstallation(release)) }
+  console.log('Recording two installations.')
+  const recordings = [recordInstallation(release), recordInterrupted(releaseIn(path.join(workFolder, 'interrupted'), release))] as const
+  // Both must have stopped their processes before a failure removes their folders.
+  await Promise.allSettled(recordings)
   const draft = path.join(workFolder, 'recording')
-  mkdirSync(draft)
-  for (const [file, content] of Object.entries(files))
-    writeFileSync(
-      path.join(draft, file),
-      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^(bricks|graphs)/.test(file) ? 1 : 2)}\n`,
-    )
+  writeFiles(draft, { ...interfaces, ...(await recordings[0]) })
+  writeFiles(path.join(draft, 'interrupted'), await recordings[1])
 
   console.log('Checking that no format is missing.')
   const position = releases.findIndex((one) => one.commit === name)
@@ -56,7 +66,8 @@ async function record(workFolder: string, revision: string, tarball: string | un
   await completeRecording(draft, await findSourceFormats(release.sourceFolder), earlier)
 
   console.log('Recording the results of its bricks.')
-  await recordBrickResults({ name, packageFolder: release.packageFolder })
+  // Results that were recorded before the release was tagged are named after its version.
+  await recordBrickResults({ name: openStore().listSets().includes(version) ? version : name, packageFolder: release.packageFolder })
 
   // The folder is written last, so that a failure leaves no incomplete release.
   cpSync(draft, folder, { recursive: true })

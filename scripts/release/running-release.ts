@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Client } from '../../engine/sdk/client'
 import type { InstalledRelease } from './installed-release'
-import { startRun, waitFor } from './owner-actions'
+import { sendMessage, signedMessage, startRun, waitFor } from './owner-actions'
 import { THROWAWAY } from './throwaway'
 
 /** A release’s running installation. */
@@ -12,6 +12,9 @@ export interface Running {
   chainRpcUrl: string
   client: Client
   operator: { name: string; address: string }
+  /** Where the web app, the engine and the node serve their metrics. */
+  metricsOrigins: Record<string, string>
+  stopNode(): Promise<void>
 }
 
 /** A deployment and its last run. */
@@ -20,7 +23,7 @@ export interface Added {
   runId: string
 }
 
-const { owner, accessToken, sealedSecret } = THROWAWAY
+const { owner, sender, accessToken, sealedSecret } = THROWAWAY
 
 /** An owner’s balance covers only ten deployments with the default stake. */
 const LOW_STAKE = ['--stake', '100']
@@ -28,16 +31,16 @@ export const SMALL_COMMITTEE = ['--committee', '4']
 export const operatorFlags = ({ operator }: Running) => ['--operator', `${operator.name}=${operator.address}`]
 
 /** Runs a `phat` command that signs with the key of `seed`, and returns its JSON output. */
-export function phatAs({ release, url }: Running, { seed }: { seed: string }, args: string[]): string {
+export function phatAs({ release, url }: Running, { seed }: { seed: string }, args: string[]): Promise<string> {
   writeFileSync(path.join(release.workFolder, 'signer.key'), `0x${seed}\n`, { mode: 0o600 })
   const variables = { PHAT_URL: url, PHAT_TOKEN: accessToken, [`PHAT_SECRET_${sealedSecret.name}`]: sealedSecret.value }
   return release.phat([...args, '--key-file', 'signer.key', '--key-type', 'ed25519', '--json'], variables)
 }
 
 /** Deploys or upgrades a workflow, and returns the deployment’s id. */
-export function deploy(running: Running, graph: object, flags: string[], signer: { seed: string } = owner): string {
+export async function deploy(running: Running, graph: object, flags: string[], signer: { seed: string } = owner): Promise<string> {
   writeFileSync(path.join(running.release.workFolder, 'workflow.json'), JSON.stringify(graph))
-  return JSON.parse(phatAs(running, signer, ['deploy', 'workflow.json', ...LOW_STAKE, ...flags])).deployment.id
+  return JSON.parse(await phatAs(running, signer, ['deploy', 'workflow.json', ...LOW_STAKE, ...flags])).deployment.id
 }
 
 /** Calls `trigger`, and waits until the run that follows has the status `wanted`. */
@@ -58,6 +61,11 @@ export async function run(
   if (ended.status !== wanted) throw new Error(`That run should be ${wanted}. Its reason: ${ended.reason}`)
   return { id, runId: ended.id }
 }
+
+/** Sends a signed message to a deployment’s webhook, and returns the id of its run. */
+export const send = ({ url }: Running, id: string, body: object) => sendMessage(url, id, signedMessage(sender, body, Date.now()))
+export const runWith = (running: Running, id: string, body: object, wanted?: string) =>
+  run(running, id, () => send(running, id, body), wanted)
 
 /** Returns a file of the API byte for byte. `route` is relative to `/api/v1/`. */
 export async function download({ url }: Running, route: string): Promise<string> {

@@ -6,7 +6,7 @@ import { LOCAL_CHAIN, THROWAWAY } from './throwaway'
 const TICKER_URL = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
 const PRIVATE_URL = 'https://market.demo.invalid/private/eth-usd'
 
-type Step = [id: string, brick: string, version: number, config?: Record<string, Json>]
+export type Step = [id: string, brick: string, version: number, config?: Record<string, Json>]
 
 /** Builds nodes and wires. A wire is written as `node.port > node.port`. */
 function draw(steps: Step[], wires: string[]) {
@@ -37,7 +37,7 @@ const CHECKED_PRICE: NonNullable<Graph['meta']['definitions']>[number] = {
   targets: {},
 }
 
-function graphOf(name: string, steps: Step[], wires: string[], meta: Partial<Graph['meta']> = {}): Graph {
+export function graphOf(name: string, steps: Step[], wires: string[], meta: Partial<Graph['meta']> = {}): Graph {
   const usesCustomBrick = steps.some(([, brick]) => brick === CHECKED_PRICE.id)
   const targets = steps.some(([id]) => id === 'feed') ? { feed: [{ chain: LOCAL_CHAIN, contract: 'feed' }] } : {}
   return {
@@ -48,7 +48,7 @@ function graphOf(name: string, steps: Step[], wires: string[], meta: Partial<Gra
   }
 }
 
-const FEED: Step = ['feed', 'feed-write', 1, { decimals: 8, description: 'ETH / USD' }]
+export const FEED: Step = ['feed', 'feed-write', 1, { decimals: 8, description: 'ETH / USD' }]
 const PRICE: Step[] = [
   ['trigger', 'manual', 1],
   ['price', CHECKED_PRICE.id, 1],
@@ -87,7 +87,7 @@ export const revertingCall = (contract: string) =>
     { targets: { write: [{ chain: LOCAL_CHAIN, contract }] } },
   )
 
-const signedWebhook = (fields: Record<string, string>): Step => [
+export const signedWebhook = (fields: Record<string, string>): Step => [
   'trigger',
   'webhook',
   2,

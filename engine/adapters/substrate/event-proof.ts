@@ -12,7 +12,7 @@ import { EVENTS_KEY } from './split-events'
 import { openStorageProof } from './storage-proof'
 
 /** The storage key of `System.LastRuntimeUpgrade`, which has the name and version of the runtime that executed a block. */
-const RUNTIME_KEY = '0x26aa394eea5630e07c48ae0c9558cef7f9cce9c888469bb1a0dceaa129672ef8'
+export const RUNTIME_KEY = '0x26aa394eea5630e07c48ae0c9558cef7f9cce9c888469bb1a0dceaa129672ef8'
 
 const readProofSchema = z.object({ proof: z.array(bytesSchema) })
 const rootedHeaderSchema = headerSchema.extend({ stateRoot: hashSchema })

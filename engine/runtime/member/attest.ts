@@ -62,6 +62,10 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   return standing
 }
 
+/** One set has different outcomes with and without a release, so a worker’s journal binds it to both. */
+export const journalBindingOf = (setHash: Agreement['setHash'], releases: MemberTask['prepared']['releases']) =>
+  releases?.length ? hashOf('phat.released-set/1', [setHash, releases.map(({ act }) => act)]) : setHash
+
 /**
  * Stores signatures in the journal, and returns those that it holds for the run. The journal records which set was signed before any
  * signature is returned, so a crash cannot lead to signing a second set. @throws {Fault} `bound_elsewhere`.
@@ -72,9 +76,7 @@ export async function signOnce(
   signed: readonly Pick<Attestation, 'slot' | 'digest' | 'signature'>[],
   deps: MemberDeps,
 ): Promise<Attestation[]> {
-  // One set has different outcomes with and without a release, so the worker is bound to both.
-  const { setHash } = agreement
-  const binding = releases?.length ? hashOf('phat.released-set/1', [setHash, releases.map(({ act }) => act)]) : setHash
+  const binding = journalBindingOf(agreement.setHash, releases)
   const { bound, standing } = await deps.journal.sign(run.id, worker.address, binding, signed, deps.clock.nowMs())
   crashAfter('worker.signed')
   if (bound === binding) return standing

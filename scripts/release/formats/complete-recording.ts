@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { recordingsIn } from '../release-list.mjs'
 import { findUncovered } from './coverage'
 import { computeDigests } from './digests'
 import { openFixtures } from './fixture-formats'
@@ -12,10 +13,15 @@ import { readStoredFormats, STORED_FORMATS } from './stored-formats'
  * @throws if the recording misses a format
  */
 export async function completeRecording(folder: string, formats: readonly string[], earlier: readonly string[]): Promise<void> {
-  const write = (file: string, content: object) => writeFileSync(path.join(folder, file), `${JSON.stringify(content, null, 2)}\n`)
+  const write = (file: string, content: object) => writeFileSync(path.resolve(folder, file), `${JSON.stringify(content, null, 2)}\n`)
   // The package does not export these functions, so the vectors come from this clone, in which the release was packed.
   write('digests.json', Object.fromEntries(Object.entries(computeDigests()).filter(([domain]) => formats.includes(domain))))
-  write(STORED_FORMATS, await readStoredFormats(folder, earlier))
+  const known = [...earlier]
+  for (const recording of recordingsIn(folder)) {
+    const stored = await readStoredFormats(recording, known)
+    write(path.join(recording, STORED_FORMATS), stored)
+    known.push(...Object.values(stored).flat())
+  }
   const missing = findUncovered(formats, [...earlier, ...(await openFixtures([folder]))])
   if (missing.length > 0)
     throw new Error(

@@ -28,13 +28,10 @@ export const EXEMPTIONS: Readonly<Record<string, readonly string[]>> = {
   'It only matches a call whose state was not stored with a later one, and the recorded calls store theirs when signed.': domains('work/1'),
   'It needs a processor with Intel TDX.': ['feature:enclaves', ...domains('enclave-claim/1'), ...tables('enclave_claim')],
   'It needs the local Asset Hub, whose state includes a runtime under the GPL.': tables('extrinsic multisig_proposal substrate_account'),
-  'It needs a receiver, a store or a second chain, and a recording must start without another host.': [
-    ...domains('effect/1 greeting/1 notice/1 notices/1'),
-    ...tables('alert_setting auto_publish chain effect publication'),
-  ],
-  'Its rows last only while an overload, a stall or a rate limit does.': tables('chain_stall node_lag fair_turn host_limit'),
+  'It only names a message for its receiver, and no recorded file has that name.': domains('effect/1 greeting/1 notice/1 notices/1'),
+  'It needs a store for published files, which the recorder does not serve.': tables('auto_publish publication'),
+  'Its rows last only while an overload or a stall does.': tables('chain_stall node_lag fair_turn'),
   'It needs a change of epoch or of operators, and a recording has one of each.': tables('replaced_epoch workers.set_vouch'),
-  'The recorder fills it, but did not yet when the existing installations were recorded.': tables('offence published_template'),
 }
 
 /** Returns the formats of a source tree that have neither a fixture nor an exemption. */

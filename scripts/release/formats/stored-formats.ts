@@ -77,6 +77,7 @@ export async function readStoredFormats(folder: string, known: readonly string[]
   try {
     const stored: StoredFormats = {}
     for (const part of ['phat', 'node', 'backup'] as const) {
+      if (part === 'backup' && !existsSync(path.join(folder, 'installation.backup'))) continue
       const formats = await (part === 'backup' ? readBackupFormats(folder) : readFolderFormats(path.join(temporary, part)))
       const covered = [...known, ...Object.values(stored).flat()]
       if (formats.some((format) => !covered.includes(format))) stored[part] = formats

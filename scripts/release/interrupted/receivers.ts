@@ -1,0 +1,21 @@
+import { createTestClient, http } from 'viem'
+import type { Running } from '../running-release'
+
+/** The contract that each deployment calls. */
+export const RECEIVERS = {
+  recovered: `0x${'21'.repeat(20)}`,
+  retry: `0x${'22'.repeat(20)}`,
+  events: `0x${'23'.repeat(20)}`,
+  afterWrite: `0x${'24'.repeat(20)}`,
+  upkeep: `0x${'25'.repeat(20)}`,
+} as const
+
+/** `logs` emits the data of each call, so that a test can count the calls. */
+const BYTECODES = {
+  logs: '0x365f5f37365fa000',
+  reverts: '0x5f5ffd',
+  logsUnlessOrder2: '0x600435600214601157365f5f37365fa0005b5f5ffd',
+} as const
+
+export const setReceiver = ({ chainRpcUrl }: Running, name: keyof typeof RECEIVERS, behaviour: keyof typeof BYTECODES) =>
+  createTestClient({ mode: 'anvil', transport: http(chainRpcUrl) }).setCode({ address: RECEIVERS[name], bytecode: BYTECODES[behaviour] })

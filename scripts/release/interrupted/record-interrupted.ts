@@ -1,0 +1,107 @@
+// An installation that is stopped while its runs wait. e2e/released/interrupted.slow.test.ts finishes them with the current code.
+import { rmSync } from 'node:fs'
+import path from 'node:path'
+import { startAnvil } from '../../../engine/adapters/evm/anvil'
+import { waitForExpiredCalls } from '../add-pending-work'
+import { archiveInstallation } from '../archive-installation'
+import type { InstalledRelease } from '../installed-release'
+import { waitFor } from '../owner-actions'
+import type { Files } from '../record-interfaces'
+import { deploy, download, operatorFlags, phatAs, type Running, run, runWith, SMALL_COMMITTEE } from '../running-release'
+import { LOCAL_CHAIN, THROWAWAY } from '../throwaway'
+import { withInstallation } from '../with-installation'
+import { orders } from '../workflows'
+import { addAwaitedWrites } from './add-awaited-writes'
+import { addForm, addUnsentAlert } from './add-form'
+import { addWaivers } from './add-waivers'
+import { OUTSIDE_HOST, type Outside, serveOutside } from './outside.fixture'
+import { RECEIVERS, setReceiver } from './receivers'
+import { SUBSTRATE_CHAIN } from './substrate-node.fixture'
+import { balanceAtEvent, gatedFeed } from './workflows'
+
+const VARIABLES = { PHAT_DIR: 'phat', PHAT_PASSPHRASE: THROWAWAY.backupPassphrase }
+const SHORT_VALIDITY = ['--validity', '2']
+
+const retry = async (running: Running, id: string, item: string): Promise<string> =>
+  JSON.parse(await phatAs(running, THROWAWAY.owner, ['deployments', 'retry', id, '--item', item])).runId
+
+/** Records an installation with a recovered call, a parked event, a waiting retry, awaited writes, a release and an unsent alert. */
+export async function recordInterrupted(release: InstalledRelease): Promise<Files> {
+  const substrate = { genesisMs: Date.now() - 86_400_000, transferBlocks: [] }
+  const outside = await serveOutside(substrate, Date.now)
+  const secondChain = await startAnvil({ chainId: 7_331, blockTimeSeconds: 1 })
+  const allowed = { PHAT_ALLOW_HOSTS: `${OUTSIDE_HOST},127.0.0.1:${secondChain.port}` }
+  try {
+    const { waived, recovered } = await withInstallation(release, allowed, async (running) => ({
+      waived: await addWaivers(running, secondChain.url),
+      recovered: await signCallAfterBackup(running),
+    }))
+    rmSync(path.join(release.workFolder, 'phat'), { recursive: true })
+    for (const argument of ['installation.backup', '--confirm']) await release.phat(['restore', argument], VARIABLES)
+    const { files, work } = await withInstallation(release, allowed, (running) => addWaitingWork(running, outside, recovered))
+    return {
+      ...files,
+      'interrupted.json': { ...work, waived, substrate, stoppedMs: Date.now() },
+      'installation.tar.br': archiveInstallation(release.workFolder, ['phat', 'node']),
+    }
+  } finally {
+    outside.close()
+    await secondChain.stop()
+  }
+}
+
+/** Only the node knows this call once the backup is restored. */
+async function signCallAfterBackup(running: Running) {
+  await setReceiver(running, 'recovered', 'logs')
+  const id = await deploy(running, orders('Orders with a recovered call', RECEIVERS.recovered), [
+    ...operatorFlags(running),
+    ...SHORT_VALIDITY,
+  ])
+  await runWith(running, id, { id: '1' })
+  await running.release.phat(['backup', 'installation.backup'], VARIABLES)
+  await setReceiver(running, 'recovered', 'reverts')
+  return runWith(running, id, { id: '2' }, 'failed')
+}
+
+async function addWaitingWork(running: Running, outside: Outside, recovered: { id: string }) {
+  const { client } = running
+  await setReceiver(running, 'retry', 'reverts')
+  const id = await deploy(running, orders('Orders with a waiting retry', RECEIVERS.retry), [...SMALL_COMMITTEE, ...SHORT_VALIDITY])
+  await runWith(running, id, { id: '1' }, 'failed')
+  const gatedId = await deploy(running, gatedFeed, SMALL_COMMITTEE)
+  await runWith(running, gatedId, { price: '100' })
+  const gated = await runWith(running, gatedId, { price: '100.1' }, 'skipped')
+  const form = await addForm(running)
+  await addUnsentAlert(running, outside, form.id)
+  const { retried, parked } = await addParkedEvent(running, outside)
+
+  for (const deployment of [recovered.id, id]) await waitForExpiredCalls(running, deployment, 1)
+  await setReceiver(running, 'retry', 'logs')
+  await client.saveBudget({ params: { chain: LOCAL_CHAIN }, body: { kind: 'deployment', of: id, weiPerDay: '0' } })
+  const waitingRetry = { id, runId: await retry(running, id, '1/0') }
+
+  const { reported, awaited } = await addAwaitedWrites(running)
+  const evidence = { 'evidence.json': reported.runId, 'evidence-release.json': form.runId, 'evidence-event-retry.json': retried.runId }
+  const files: Files = {}
+  for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
+  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, evidence } }
+}
+
+/** Parks two events whose state is pruned, and retries the first. */
+async function addParkedEvent(running: Running, { substrate }: Outside) {
+  const { client } = running
+  await setReceiver(running, 'events', 'logs')
+  await client.addSubstrateChain({ body: { name: 'Pruning chain', rpcUrls: [`http://${OUTSIDE_HOST}/substrate`] } })
+  const entryOf = async (name: string) => JSON.parse(await download(running, `chains/${SUBSTRATE_CHAIN}/entries/${name}`)).excerpt
+  const entries = { event: await entryOf('event/Balances/Transfer'), balance: await entryOf('api/ReviveApi/balance') }
+  const id = await deploy(running, balanceAtEvent(entries, RECEIVERS.events), SMALL_COMMITTEE)
+  async function park() {
+    substrate.pruned.balances = true
+    substrate.addTransfer()
+    const { runId } = await waitFor('a parked event', async () => (await client.listOpenItems({ params: { id } })).items[0])
+    substrate.pruned.balances = false
+    return { id, runId }
+  }
+  await park()
+  return { retried: await run(running, id, () => retry(running, id, '1')), parked: await park() }
+}
