@@ -15,3 +15,19 @@ test('the replies and the recording of an RPC node also serve a read that follow
   for (const sources of [{ replies }, { recording }])
     expect((await dryRun(reading('v4'), { ...sources, committee: 1 })).steps.read.outputs).toMatchObject({ block: '7' })
 })
+
+test.each([
+  ['https://example.com/^GSPC', 'https://example.com/^GSPC'],
+  ['https://example.com/^GSPC', 'https://example.com/%5EGSPC'],
+  ['https://example.com/^GSPC?range=1d', 'https://example.com/^GSPC'],
+  ['https://Example.com:443/zürich?q=ü', 'https://Example.com:443/zürich?q=ü'],
+])('a request for %s gets the reply under %s', async (url, key) => {
+  const flow = workflow('Index')
+  flow.add('api', bricks.httpFetch.v5({ url }, { run: flow.add('trigger', bricks.manual.v1()).run }))
+  const replies = {
+    'not a URL': { status: 404 },
+    'https://example.com/^GSPC?range=5d': { status: 404 },
+    [key]: { json: { price: '6000' } },
+  }
+  expect((await dryRun(flow, { replies, committee: 1 })).steps.api.outputs).toMatchObject({ body: { price: '6000' } })
+})

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
 import { chainDefaultOf } from '../../../bricks/kit/chains/chain-finality'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import type { DryRunOverrides } from '../../analysis/dry-run/dry-options'
 import { withRecordedReplies } from '../../analysis/dry-run/recording'
 import { describeRequest, sampleData } from '../../analysis/dry-run/sample/sample-data'
@@ -77,8 +78,13 @@ function defaultFinality(error: unknown, clock: WallClock): HttpReply {
 
 async function inlineReply(replies: RunOptions['replies'], { method, url, headers, body }: HttpRequest): Promise<Reply | undefined> {
   if (typeof replies === 'function') return replies({ method, url, headers, ...(body !== undefined && { body }) })
-  return replies?.[url] ?? replies?.[url.replace(/\?.*/s, '')]
+  const replyAt = (wanted: string) =>
+    replies?.[wanted] ?? Object.entries(replies ?? {}).find(([key]) => normalizeUrl(key) === normalizeUrl(wanted))?.[1]
+  return replyAt(url) ?? replyAt(url.replace(/\?.*/s, ''))
 }
+
+/** Spells a URL as bricks request it, so that a reply under the workflow’s own spelling matches. */
+const normalizeUrl = (text: string): string => tryParseUrl(text)?.href ?? text
 
 function toHttpReply(reply: Reply, request: HttpRequest, nowMs: number): HttpReply {
   const unknownKey = Object.keys(reply).find((key) => !['status', 'headers', 'json', 'body'].includes(key))
