@@ -28,6 +28,10 @@ const firstSchema = firstConfirmedSchema.refine(
   'The step “newest” needs the newest version of this brick.',
 )
 
+/** Whether the first version of a reader accepts these settings, and can read their time. */
+export const fitsFirstReaders = (confirmed: Confirmed): boolean =>
+  firstSchema.safeParse(confirmed).success && !(confirmed.time && hasNewerNotation(confirmed.time))
+
 const clockChangeRisk = ({ confirmed }: Config): string | undefined =>
   confirmed?.time?.timeZone?.includes('/')
     ? 'This version cannot tell apart the two hours that have the same local time when the clocks go back; the newest version can.'

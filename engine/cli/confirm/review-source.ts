@@ -20,6 +20,11 @@ export function reviewSource(
   const proposal = proposeSource(text, choices, { nowMs, combine, openingHours: given.openingHours })
   // A max age that the user gave answers how often the source publishes.
   if ('maxAgeMs' in given) proposal.optionalQuestions = proposal.optionalQuestions.filter(({ choice }) => choice !== 'publishes')
+  return askAboutValue(proposal, choices, combine)
+}
+
+/** Adds the questions of {@link reviewSource} to a proposal. */
+export function askAboutValue(proposal: SourceProposal, choices: SourceChoices, combine: Combination | undefined): SourceProposal {
   const { suggestions, confirmed } = proposal
   if (proposal.questions[0]?.choice === 'table') return { ...proposal, questions: proposal.questions.slice(0, 1) }
   const rows = confirmed?.rows

@@ -6,13 +6,14 @@ import { graphNodeSchema } from '../../workflow/graph/graph'
 import { COMBINATIONS, sourceChoicesSchema } from '../../workflow/source'
 import { withRoomFor } from '../../workflow/source/entries/size-limit'
 import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from '../source-types'
-import { reviewForAnyVersion } from './review-for-any-version'
+import { READERS, reviewForReader } from './review-for-reader'
 import { withSources } from './sources'
 
 const argumentsSchema = z.object({
   source: z.union([z.strictObject({ response: z.string() }), z.looseObject({ url: z.string() })], 'Pass { response } or { url }.'),
   choices: sourceChoicesSchema,
   combine: z.enum(COMBINATIONS).optional(),
+  reader: z.enum(Object.keys(READERS)).optional(),
 })
 
 const ASSUMED_FINAL = 'The value is taken as a final result, so it has no max age. For a live value, choose final: false.'
@@ -21,7 +22,7 @@ const reasonOf = ({ code, message, remedy }: FaultData) => ({ reason: { code, me
 
 /** Implements `confirmSource`. */
 export async function confirmResponse(source: Source, choices: SourceChoices, options: ConfirmOptions): Promise<ConfirmResult> {
-  const { error } = argumentsSchema.safeParse({ source, choices, combine: options.combine })
+  const { error } = argumentsSchema.safeParse({ source, choices, combine: options.combine, reader: options.reader })
   if (error) throw new RangeError(`The arguments of confirmSource are not valid:\n${z.prettifyError(error)}`)
   let response: FetchedResponse
   try {
@@ -34,7 +35,10 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     throw error
   }
   // A reader with a condition gives null until it is met, which no age guard accepts.
-  const proposal = reviewForAnyVersion(response, { ...choices, final: choices.final ?? true }, options.combine)
+  const proposal = reviewForReader(
+    { response, choices: { ...choices, final: choices.final ?? true }, combine: options.combine },
+    options.reader,
+  )
   const { response: opened, confirmed, result, rows, guards, doubts, questions, fault } = proposal
   if (!opened || !confirmed || !result || questions.length > 0) return { ok: false, questions, ...(fault && reasonOf(fault)) }
   const request = source.response === undefined ? settingsOf(source) : {}

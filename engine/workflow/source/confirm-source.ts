@@ -49,6 +49,8 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
   combine?: Combination | undefined
   /** Keeps a field with a zone from being added to the time. */
   omitsZoneField?: boolean
+  /** Proposes no JSON inside texts, date in a title, newest entry, length of periods or current row, which the first readers lack. */
+  isForFirstReaders?: boolean
 }
 
 /**
@@ -61,7 +63,7 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
 export function proposeSource(
   text: string,
   choices: SourceChoices,
-  { nowMs, combine, omitsZoneField = false, ...context }: ProposalOptions,
+  { nowMs, combine, omitsZoneField = false, isForFirstReaders = false, ...context }: ProposalOptions,
 ): SourceProposal {
   const proposal: SourceProposal = {
     suggestions: [],
@@ -73,13 +75,14 @@ export function proposeSource(
     optionalQuestions: [],
   }
   try {
-    const response = openResponse(text, choices)
+    const response = openResponse(text, choices, isForFirstReaders)
     proposal.response = response
     if (response.page) proposal.questions.push(...askForTable(response.page, choices))
     proposal.suggestions = suggestValues(response.source, choices.words)
     const clicked =
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
-    const { confirmed: proposed, rows } = proposeConfirmed({ response, text, nowMs, omitsZoneField }, clicked, choices, proposal)
+    const given = { response, text, nowMs, omitsZoneField, isForFirstReaders }
+    const { confirmed: proposed, rows } = proposeConfirmed(given, clicked, choices, proposal)
     proposal.rows = rows
     proposal.optionalQuestions.push(...askForExtraHour(proposed.time, choices))
     proposal.confirmed = validate(proposed, response)

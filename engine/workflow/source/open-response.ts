@@ -22,7 +22,7 @@ export type OpenResponse =
   | { format: 'csv'; source: CsvSource; csv?: never; page: Page }
 
 /** Opens a response in the chosen or the detected format. @throws {Fault} `not_json`, `not_xml`, `not_csv`, `text_too_large`. */
-export function openResponse(response: string, choices: SourceChoices = {}): OpenResponse {
+export function openResponse(response: string, choices: SourceChoices = {}, isForFirstReaders = false): OpenResponse {
   const text = documentText(response)
   const sniffed = sniffFormat(text)
   if (text.trim() === '')
@@ -45,7 +45,7 @@ export function openResponse(response: string, choices: SourceChoices = {}): Ope
   const format = choices.format ?? (isJson ? 'json' : sniffed === 'xml' && !/^<\w+>[,;\t]/.test(text) ? 'xml' : 'csv')
   if (format !== 'csv') {
     const plain = format === 'json' ? { tree: parseLossless(text) } : openXml(text)
-    const opened = attempt(() => withJsonInText(plain)) ?? plain
+    const opened = isForFirstReaders ? plain : (attempt(() => withJsonInText(plain)) ?? plain)
     // The value may be such a text as a whole.
     const hasValue = (source: Source) => attempt(() => textAt(source, readPath(choices.value ?? '$'))) !== undefined
     return { format, plain, source: choices.value !== undefined && hasValue(plain) && !hasValue(opened) ? plain : opened }
@@ -54,7 +54,7 @@ export function openResponse(response: string, choices: SourceChoices = {}): Ope
   if (choices.headerRow === undefined && layout.headerRow > 0) layout.headerRow = findRowWithColumn(text, layout, choices.value)
   const undated = { ...layout, ...(layout.headerRow === 0 && { width }) }
   const plain = openCsv(text, undated, [])
-  const dateLine = plain.columns.includes(TITLE_DATE) ? undefined : proposeDateLine(plain.around)
+  const dateLine = isForFirstReaders || plain.columns.includes(TITLE_DATE) ? undefined : proposeDateLine(plain.around)
   const csv = { ...undated, ...(dateLine !== undefined && { dateLine }) }
   const source = dateLine === undefined ? plain : (attempt(() => openCsv(text, csv, [])) ?? plain)
   // Rows may be shorter than most if the file shows that they are, but never longer.

@@ -24,15 +24,17 @@ import { proposePeriod } from './time/periods'
 import { describeTimeDoubts } from './time/time-doubts'
 import { describeUncheckedTexts } from './unchecked-texts'
 
+type Given = { response: OpenResponse; text: string; nowMs: number; omitsZoneField: boolean; isForFirstReaders: boolean }
+
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
 export function proposeConfirmed(
-  { response, text, nowMs, omitsZoneField }: { response: OpenResponse; text: string; nowMs: number; omitsZoneField: boolean },
+  { response, text, nowMs, omitsZoneField, isForFirstReaders }: Given,
   clicked: readonly Step[],
   choices: SourceChoices,
   findings: Findings,
 ): { confirmed: Confirmed; rows: ProposedRow[] } {
   const { source } = response
-  const { steps, list, lengths: ofValue } = proposePath(source, clicked, choices, findings)
+  const { steps, list, lengths: ofValue } = proposePath(source, clicked, choices, findings, isForFirstReaders)
   const fieldAt = (field: string) => readField(field, source, steps, list?.row)
   const textsAt = (texts: Record<string, string>) =>
     Object.fromEntries(Object.entries(texts).map(([field, text]) => [formatPath(fieldAt(field)), text]))
@@ -46,7 +48,7 @@ export function proposeConfirmed(
   if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings, reachesAhead(source, list.dateFields, list.rows, nowMs))
   const notes = list && (isAll || !filter.where) ? countNotes(source, steps, list) : {}
   const period =
-    list && !isAll && !list.time.some((field) => formatPath(field) in where)
+    list && !isAll && !isForFirstReaders && !list.time.some((field) => formatPath(field) in where)
       ? proposePeriod(source, list.time, list.rows, isColumn ? undefined : list.row)
       : {}
   if (period.period && isColumn)
@@ -83,7 +85,9 @@ export function proposeConfirmed(
       ? proposeTime(source, timeFields, list ? [...data, ...list.rows] : [undefined], { ...choices, nowMs }, findings)
       : undefined
   const current =
-    list && ownTime && !table ? proposeCurrent(source, { list, steps, data, time: ownTime, isColumn, nowMs }, choices, findings) : undefined
+    list && ownTime && !table && !isForFirstReaders
+      ? proposeCurrent(source, { list, steps, data, time: ownTime, isColumn, nowMs }, choices, findings)
+      : undefined
   const time = current?.time ?? ownTime
   if (!time && !choices.when) findings.doubts.push('This source has no time, so a run cannot tell whether its value is current.')
 
