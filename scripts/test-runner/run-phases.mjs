@@ -3,6 +3,7 @@ import path from 'node:path'
 import { provideGeneratedSources } from '../generate/untracked.mjs'
 import { providePrismaClient } from '../prisma/client.mjs'
 import { add, formatCount } from './count.mjs'
+import { formatCpuTime, measureCpuTime } from './cpu-time.mjs'
 import { formatFailures } from './failures.mjs'
 import { printRow, runProgram } from './run-program.mjs'
 import { formatSlowest } from './slowest.mjs'
@@ -17,8 +18,8 @@ const formatMinutes = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.fl
 
 /**
  * Runs stages in order, the lanes of a stage concurrently, and the phases of a lane in order. A failed phase does not stop the others.
- * Prints the progress meanwhile, then the slowest files, the failures and each phase's time. A runner's output and the times of
- * all its files are kept beside its report.
+ * Prints the progress meanwhile, then the slowest files, the failures, each phase's time and each stage's CPU time. A runner's output
+ * and the times of all its files are kept beside its report.
  * @param {...Phase[][]} stages @returns {Promise<import('./count.mjs').Count>} the total over all phases
  */
 export async function runPhases(...stages) {
@@ -57,12 +58,15 @@ export async function runPhases(...stages) {
     const phases = [...running].map(([name, progress]) => `${name} ${progress}`.trim())
     console.log(`  ${formatMinutes(elapsed())} running: ${phases.join(', ')}`)
   }, PROGRESS_INTERVAL_MS)
-  for (const lanes of stages)
-    await Promise.all(
-      lanes.map(async (lane) => {
-        for (const phase of lane) await runPhase(phase)
-      }),
-    )
+  /** @param {Phase[]} lane */
+  async function runLane(lane) {
+    for (const phase of lane) await runPhase(phase)
+  }
+  const cpuTimes = []
+  for (const lanes of stages) {
+    const names = lanes.flat().map(({ name }) => name)
+    if (names.length > 0) cpuTimes.push(formatCpuTime(names.join(', '), await measureCpuTime(() => Promise.all(lanes.map(runLane)))))
+  }
   clearInterval(timer)
 
   for (const { name, times } of finished)
@@ -71,6 +75,7 @@ export async function runPhases(...stages) {
   console.log(`\n${formatFailures(finished.flatMap(({ failures }) => failures))}`)
   for (const { name, count, seconds } of finished) printRow(name, formatCount(count), seconds)
   printRow('wall time', formatMinutes(elapsed()), elapsed())
+  console.log(cpuTimes.join('\n'))
   return add(finished.map(({ count }) => count))
 }
 
