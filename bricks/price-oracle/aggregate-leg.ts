@@ -11,11 +11,11 @@ import {
   writeDecimal,
 } from '../kit'
 import { tooFewSources } from '../kit/sources/majority'
-import { noteKeyOf } from '../kit/sources/note-key'
+import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
 import type { Answer, ExcludedAnswer, PricedAnswer } from './ask'
 import type { PriceOracleConfig } from './config'
 import { findDissenters, timeOfMedian } from './dissenters'
-import { type Leg, quotesInStablecoin } from './sources'
+import { type Leg, MIN_RATE_SOURCES, quotesInStablecoin, type Rate } from './sources'
 
 /** The price aggregated from all sources of one pair. */
 export interface LegPrice {
@@ -29,13 +29,34 @@ export interface LegPrice {
 /** `rate` is set if the market responded but its stablecoin’s USD rate is missing, and names that rate. */
 type ExcludedSource = ExcludedAnswer & { rate?: string }
 
+/** A stablecoin’s price in dollars, or why there is none. */
+type UsdRate = { ok: true; amount: string; timeMs: number } | { ok: false; name: string; fault: Fault }
+
+type Reporter = Pick<ExecuteContext<PriceOracleConfig, 'http'>, 'explain' | 'note'> & { warn(doubt: string): void }
+
+/** Compares the markets of a rate like those of any pair. A failure is returned, because markets that quote dollars need no rate. */
+export function aggregateRate(config: PriceOracleConfig, { coin, sources }: Rate, answers: readonly Answer[], reporter: Reporter): UsdRate {
+  const [only, second] = answers
+  if (only && !second) return only.ok ? only : { ...only, name: `${only.source.title}’s ${only.source.symbol}` }
+  const name = `${coin}/USD`
+  const rules = { ...config, minSources: MIN_RATE_SOURCES, outliers: undefined }
+  // The same exchange may also quote the main pair, so its exclusion here must not read like one there.
+  const named = answers.map((answer) => ({ ...answer, source: { ...answer.source, title: `${answer.source.title} ${name}` } }))
+  try {
+    const { amount, timeMs } = aggregateLeg(rules, { base: coin, quote: 'USD', sources }, named, new Map(), reporter, true)
+    return { ok: true, amount: writeDecimal(amount), timeMs }
+  } catch (error) {
+    return { ok: false, name, fault: Fault.from(error) }
+  }
+}
+
 /** Returns the median price of one pair, excluding failed sources and outliers. @throws {Fault} `too_few_sources`, `sources_disagree`. */
 export function aggregateLeg(
   config: PriceOracleConfig,
   leg: Leg,
   answers: readonly Answer[],
-  rates: ReadonlyMap<string, Answer>,
-  { explain, note }: Pick<ExecuteContext<PriceOracleConfig, 'http'>, 'explain' | 'note'>,
+  rates: ReadonlyMap<string, UsdRate>,
+  { explain, note, warn }: Reporter,
   namesFailedRate: boolean,
 ): LegPrice {
   const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates, namesFailedRate) : answer))
@@ -45,18 +66,24 @@ export function aggregateLeg(
     explain(`${source.title} excluded: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
   failed.forEach(explainExclusion)
   const { maxSpread } = config
-  const dropped = findDissenters(leg, priced, config)
+  const { dropped, median, apart } = findDissenters(leg, priced, config)
   dropped.forEach(explainExclusion)
   for (const { source } of dropped) note(noteKeyOf(source), 'source_deviates')
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
   const excluded = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
   if (accepted.length < config.minSources) throw tooFewSourcesFault(config, leg, accepted.length, excluded)
-  const amount = medianOf(
-    accepted.map((answer) => readDecimal(answer.amount)),
-    config.convention,
-  )
+  const amount =
+    median ??
+    medianOf(
+      accepted.map((answer) => readDecimal(answer.amount)),
+      config.convention,
+    )
   const timeMs = maxSpread === undefined ? lowerMedian(accepted.map((answer) => answer.timeMs)) : timeOfMedian(accepted)
   if (!amount || timeMs === undefined) throw tooFewSourcesFault(config, leg, 0, excluded)
+  if (apart) {
+    note(spreadKeyOf(leg.sources[0]?.group), APART_CODE)
+    warn(apart)
+  }
   return { amount, timeMs, sources: accepted.map(({ source }) => source.reportedName).sort() }
 }
 
@@ -78,7 +105,7 @@ const ONE: Exact = { coefficient: 1n, scale: 0 }
 function convertToUsd(
   leg: Leg,
   answer: Answer,
-  rates: ReadonlyMap<string, Answer>,
+  rates: ReadonlyMap<string, UsdRate>,
   namesFailedRate: boolean,
 ): PricedAnswer | ExcludedSource {
   if (!answer.ok || !quotesInStablecoin(leg, answer.source)) return answer
@@ -89,7 +116,7 @@ function convertToUsd(
       ok: false,
       source: answer.source,
       fault: rate.fault,
-      ...(namesFailedRate && { rate: `${rate.source.title}’s ${rate.source.symbol}` }),
+      ...(namesFailedRate && { rate: rate.name }),
     }
   const product = multiply(readDecimal(answer.amount), readDecimal(rate.amount))
   const source = { ...answer.source, reportedName: answer.source.id }

@@ -117,3 +117,36 @@ it('version 2 keeps its results', async () => {
   expect(await priceOf(quotes(-37.6, -37.7, -37.6, 18.3, 18.2), {}, {}, version2)).toMatchObject({ amount: '18.25' })
   expect(await priceOf([{ price: 1, date: '2020-01-01' }], {}, {}, version2)).toMatchObject({ timeMs: nowMs })
 })
+
+describe('a stablecoin’s dollar rate', () => {
+  const config = { pair: 'TKN/USD', sources: ['binance', 'mexc'], minSources: 2, convertTether: true }
+  const tickers = {
+    kraken: (last) => ({ result: { USDTUSD: { c: [last] } } }),
+    bitstamp: (last) => ({ last, timestamp: nowMs / 1000 }),
+    coinbase: (price) => ({ price, time: new Date(nowMs).toISOString() }),
+    TKNUSDT: (lastPrice) => ({ symbol: 'TKNUSDT', lastPrice, closeTime: nowMs }),
+  }
+  function convertAt(rates) {
+    const { http } = fakeHttp(({ url }) => {
+      const [name, price] = Object.entries({ ...rates, TKNUSDT: '50' }).find(([name]) => url.includes(name)) ?? []
+      return name ? { body: JSON.stringify(tickers[name](price)), receivedAtMs: nowMs } : { status: 503 }
+    })
+    return runBrick(priceOracle, { config, http, nowMs })
+  }
+
+  it.each([
+    [{ kraken: '0.8', bitstamp: '1', coinbase: '1' }, '50'],
+    [{ bitstamp: '1', coinbase: '1' }, '50'],
+    [{ kraken: '0.8', bitstamp: '0.85', coinbase: '0.9' }, '42.5'],
+  ])('is the median of %j', async (rates, amount) => {
+    expect((await convertAt(rates)).outputs.price.amount).toBe(amount)
+  })
+  it('is never taken from one market', async () => {
+    await expect(convertAt({ kraken: '0.8' })).rejects.toThrow('1 of 2 needed markets gave a price of USDT/USD')
+    await expect(convertAt({ kraken: '0.8', bitstamp: '1' })).rejects.toThrow('The sources of USDT/USD disagree')
+  })
+  it('gets a warning in version 4', () => {
+    const v4 = priceOracle.earlier[3]
+    expect(v4.replaced.differs(v4.config.parse(config))).toContain('one ticker of Kraken')
+  })
+})

@@ -1,5 +1,6 @@
 import { type ConfigIssue, checkUrl, compilePath, Fault, splitPair } from '../kit'
 import { exchanges } from '../kit/exchanges'
+import { defaultMinSources } from '../kit/sources/limits'
 import type { PriceOracleConfig } from './config'
 import { findObsoleteSymbol, sharedUpstreams } from './known-problems'
 import { type Leg, legsOf, type MarketContext, measureOf, quotesInStablecoin, ratesOf, supportsMeasure } from './sources'
@@ -9,6 +10,7 @@ export function checkSources(config: PriceOracleConfig, marketContext: MarketCon
   const legs = legsOf(config, marketContext)
   return [
     ...legs.flatMap((leg) => [...checkCount(config, leg), ...checkListed(config, leg), ...checkQuotes(config, leg, marketContext)]),
+    ...(marketContext.version >= 5 ? checkSpare(config, legs) : []),
     ...checkMeasure(config),
     ...checkSharedUpstreams(legs),
     ...checkSymbols(config),
@@ -31,6 +33,14 @@ function checkCount(config: PriceOracleConfig, leg: Leg): ConfigIssue[] {
       ...(found > 0 ? { fix: { title: `Require ${found}`, path: 'minSources', value: found } } : {}),
     },
   ]
+}
+
+function checkSpare({ minSources }: PriceOracleConfig, legs: readonly Leg[]): ConfigIssue[] {
+  const value = defaultMinSources(minSources)
+  if (value === minSources || Math.min(...legs.map(({ sources }) => sources.length)) !== minSources) return []
+  const message = `All ${minSources} sources must respond and agree, so one that is down or wrong stops the price.`
+  const fix = { title: `Require ${value}`, path: 'minSources', value }
+  return [{ code: 'every_source_needed', severity: 'warning', path: 'minSources', message, fix }]
 }
 
 function checkListed(config: PriceOracleConfig, leg: Leg): ConfigIssue[] {

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { currencySetting, decimalSetting, durationSetting, MEDIAN_CONVENTIONS, pairSetting } from '../kit'
 import { EXCHANGE_IDS, exchanges, FIRST_EXCHANGE_IDS, MEASURES } from '../kit/exchanges'
+import { spreadLimitSetting } from '../kit/sources/spread-limit'
 import { httpUrl } from '../kit/standards/url/http-url'
 import { dateOrderSetting } from '../kit/time/date-order'
 
@@ -145,13 +146,21 @@ const guardedConfig = () => {
   })
 }
 
+const comparedConfig = () => {
+  const guarded = guardedConfig()
+  const { convertTether } = guarded.shape
+  const description = 'Multiplies prices in USDT or USDC by that stablecoin’s median price on several dollar markets.'
+  return guarded.extend({ convertTether: convertTether.meta({ ...convertTether.meta(), description }), spreadLimit: spreadLimitSetting() })
+}
+
 /** Returns the settings of the price oracle at a version. */
-export const priceOracleConfigAt = (version: 1 | 2 | 3) => (version === 3 ? guardedConfig() : baseConfigAt(version))
+export const priceOracleConfigAt = (version: 1 | 2 | 3 | 5) =>
+  version === 5 ? comparedConfig() : version === 3 ? guardedConfig() : baseConfigAt(version)
 
-type GuardedConfig = z.output<ReturnType<typeof guardedConfig>>
-type Guards = 'maxSpread' | 'allowNegative'
+type GuardedConfig = z.output<ReturnType<typeof comparedConfig>>
+type Guards = 'maxSpread' | 'allowNegative' | 'spreadLimit'
 
-/** The settings of the price oracle, with defaults applied. Versions 1 and 2 lack the guards. */
+/** The settings of the price oracle, with defaults applied. Versions 1 and 2 lack the guards, and only version 5 has a spread limit. */
 export type PriceOracleConfig = Omit<GuardedConfig, Guards> & Partial<Pick<GuardedConfig, Guards>>
 
 /** The settings of one of the user’s own sources. */

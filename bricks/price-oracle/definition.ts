@@ -2,7 +2,7 @@ import { defineBrick, type ExecuteContext, hadRule, hostOf, type Price, splitPai
 import { noteKeyOf } from '../kit/sources/note-key'
 import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
-import { aggregateLeg, combine } from './aggregate-leg'
+import { aggregateLeg, aggregateRate, combine } from './aggregate-leg'
 import { ask } from './ask'
 import { checkSources } from './check'
 import { type PriceOracleConfig, priceOracleConfigAt } from './config'
@@ -11,6 +11,7 @@ import { everySource, legsOf, type MarketContext, maxSourceBytes, ratesOf, type 
 /**
  * Defines one version of the brick. From version 2, a price names any stablecoin that was treated as dollars, and each market’s own symbols
  * and times are used. From version 3, a majority of the sources must agree, and frozen tickers and stale custom sources are left out.
+ * Version 5 follows markets that are apart, and compares conversion rates.
  */
 export const definePriceOracle = (version: MarketContext['version']) => {
   const currentMarkets: MarketContext = { version, atMs: Number.POSITIVE_INFINITY }
@@ -73,6 +74,11 @@ export const definePriceOracle = (version: MarketContext['version']) => {
         remedy:
           'Correct or remove the source that is wrong, or add one to break the tie. Raise “Max spread” only if the difference is normal.',
       },
+      every_source_needed: {
+        title: 'One source can stop the price',
+        cause: '“Min sources” equals the number of sources, so there is no price while one of them is down or wrong.',
+        remedy: 'Require more than half of the sources, or add another.',
+      },
       measure_missing: {
         title: 'The market does not report this price type',
         cause: 'The exchange’s ticker has no bid and ask, or no volume-weighted average, so Price oracle excludes it.',
@@ -117,18 +123,16 @@ async function fetchPrice({ config, host, nowMs, explain, note }: ExecuteContext
   const doubts: string[] = []
   const warn = (doubt: string) => void doubts.push(doubt)
   const fetchAll = (all: readonly Source[]) => Promise.all(all.map((source) => ask(host.http, source, config, nowMs, warn)))
-  const coins = ratesOf(config, marketContext)
-  const [rates, ...legResults] = await Promise.all([
-    fetchAll(coins.map(({ source }) => source)),
-    ...legsOf(config, marketContext).map(async (leg) => ({ leg, answers: await fetchAll(leg.sources) })),
+  const [rates, legResults] = await Promise.all([
+    Promise.all(ratesOf(config, marketContext).map(async (rate) => ({ rate, answers: await fetchAll(rate.sources) }))),
+    Promise.all(legsOf(config, marketContext).map(async (leg) => ({ leg, answers: await fetchAll(leg.sources) }))),
   ])
-  const usdRates = new Map(coins.flatMap(({ coin }, index) => (rates[index] ? [[coin, rates[index]] as const] : [])))
-  for (const answer of [...rates, ...legResults.flatMap(({ answers }) => answers)])
+  for (const answer of [...rates, ...legResults].flatMap(({ answers }) => answers))
     note(noteKeyOf(answer.source), answer.ok ? answer.amount : answer.fault.code)
+  const reporter = { explain, note, warn }
+  const usdRates = new Map(rates.map(({ rate, answers }) => [rate.coin, aggregateRate(config, rate, answers, reporter)]))
   try {
-    const legs = legResults.map(({ leg, answers }) =>
-      aggregateLeg(config, leg, answers, usdRates, { explain, note }, !marketContext.isFirstRelease),
-    )
+    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, reporter, !marketContext.isFirstRelease))
     const { amount, timeMs, sources } = combine(legs, config)
     const price: Price = { amount: writeDecimal(amount), ...splitPair(config.pair), timeMs, sources }
     return { price }

@@ -1,4 +1,5 @@
-import { Fault, lowerMedian, readDecimal } from '../kit'
+import { type Exact, Fault, lowerMedian, readDecimal } from '../kit'
+import { type Comparison, compareSources } from '../kit/sources/compare'
 import { DISAGREE_REMEDY, findMajority, findOutliers, sortByAmount } from '../kit/sources/majority'
 import type { ExcludedAnswer, PricedAnswer } from './ask'
 import type { PriceOracleConfig } from './config'
@@ -7,19 +8,32 @@ import type { Leg } from './sources'
 const OUTLIER_REMEDY = 'Remove this source if it keeps deviating from the others.'
 const NOT_POSITIVE_REMEDY = 'If this price can be zero or negative, turn on “Allow zero and negative prices”. Otherwise check the sources.'
 
-/** Returns the prices to leave out: the outliers and, from version 3, those outside the majority. @throws {Fault} `sources_disagree`. */
-export function findDissenters({ base, quote }: Leg, priced: readonly PricedAnswer[], config: PriceOracleConfig): ExcludedAnswer[] {
-  const { maxSpread, allowNegative = false } = config
+/**
+ * Returns the prices to leave out: the outliers and, from version 3, those outside the majority. From version 5, the comparison also gives the
+ * median, and a warning if the prices are apart.
+ * @throws {Fault} `sources_disagree`.
+ */
+export function findDissenters(
+  { base, quote }: Leg,
+  priced: readonly PricedAnswer[],
+  config: PriceOracleConfig,
+): { dropped: ExcludedAnswer[]; median?: Exact | undefined; apart?: string | undefined } {
+  const { maxSpread, spreadLimit, allowNegative = false } = config
   const excludeOutlier = excluding(`is more than ${config.outliers} median deviations from the others`, OUTLIER_REMEDY)
   const far = findOutliers(priced, config.outliers)
-  if (maxSpread === undefined) return far.map(excludeOutlier)
-  const { majority, outliers, dissenters } = findMajority(priced, far, { maxSpread }, `The sources of ${base}/${quote}`)
+  if (maxSpread === undefined) return { dropped: far.map(excludeOutlier) }
+  const subject = `The sources of ${base}/${quote}`
+  const { majority, outliers, dissenters, median, apart }: Comparison<PricedAnswer> =
+    spreadLimit === undefined
+      ? { ...findMajority(priced, far, { maxSpread }, subject), median: undefined }
+      : compareSources(priced, { ...config, maxSpread, spreadLimit }, subject)
   const nonPositive = allowNegative ? [] : majority.filter(({ amount }) => readDecimal(amount).coefficient <= 0n)
-  return [
+  const dropped = [
     ...nonPositive.map(excluding('is not a positive price', NOT_POSITIVE_REMEDY)),
     ...outliers.map(excludeOutlier),
     ...dissenters.map(excluding(`is not within ${maxSpread}\u00a0% of the majority’s prices`, DISAGREE_REMEDY)),
   ]
+  return { dropped, median: nonPositive.length > 0 ? undefined : median, apart }
 }
 
 /** Returns the time of a median: the median of the answers’ times, but no later than the one or two answers that give its amount. */

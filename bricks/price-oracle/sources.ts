@@ -9,6 +9,7 @@ import {
   type Quote,
   readQuoteByMeasure,
 } from '../kit/exchanges'
+import { providerOf } from '../kit/sources/provider'
 import type { readTimestamp } from '../kit/time/timestamp'
 import type { PriceOracleConfig } from './config'
 import { readCustomPrice, readCustomTime } from './custom-source'
@@ -20,6 +21,10 @@ export interface Source {
   title: string
   symbol: string
   url: string
+  /** Sources with the same provider share one vote. */
+  provider: string
+  /** Set if its group needs another number of sources than “Min sources”. */
+  minSources?: number
   /** The pair of a source that does not quote the first pair. */
   group?: string | undefined
   /** Its actual quote currency. */
@@ -47,7 +52,7 @@ export interface Leg {
 
 /** The brick version and the time, in Unix ms, for which markets are chosen. */
 export interface MarketContext {
-  version: 1 | 2 | 3
+  version: 1 | 2 | 3 | 5
   atMs: number
   /** Set to replay the first release, which lacked two symbols, and blamed a missing USDT rate on the market that needed it. */
   isFirstRelease?: boolean
@@ -58,6 +63,14 @@ export interface MarketContext {
 /** The reserved host that the engine answers itself, in local mode only. */
 const DEMO_ORIGIN = 'https://market.demo.invalid'
 const MAX_BYTES = 65_536
+
+const providers: Partial<Record<ExchangeId, string>> = {}
+
+/** Binance.US has the same traders and software as Binance. */
+function exchangeProvider(id: ExchangeId): string {
+  providers[id] ??= providerOf(exchanges[id === 'binanceus' ? 'binance' : id].origin)
+  return providers[id]
+}
 
 function exchangeSource(
   config: PriceOracleConfig,
@@ -79,6 +92,7 @@ function exchangeSource(
     title: exchange.title,
     symbol: market.symbol,
     url: `${config.demo ? `${DEMO_ORIGIN}/${id}` : exchange.origin}${market.path}`,
+    provider: exchangeProvider(id),
     quote: market.quote,
     reportedName: isVersion1 || market.quote === pair[1] ? id : `${id} (${market.quote})`,
     exchange: id,
@@ -122,18 +136,35 @@ const customSources = (config: PriceOracleConfig, quote: string, { version, read
   config.custom.map((custom): Source => {
     const { name, url, path } = custom
     const read = (body: Json) => ({ amount: readCustomPrice(body, path) })
-    const source = { id: name, title: name, symbol: hostOf(url), url, quote, reportedName: name, cacheTtlMs: 0, read }
+    const source = {
+      id: name,
+      title: name,
+      symbol: hostOf(url),
+      url,
+      provider: providerOf(url),
+      quote,
+      reportedName: name,
+      cacheTtlMs: 0,
+      read,
+    }
     return version < 3 ? source : { ...source, readTime: (body, nowMs, warn) => readCustomTime(body, custom, nowMs, warn, readAny) }
   })
 
 /** Whether a source quotes a USD pair in a stablecoin. */
 export const quotesInStablecoin = ({ quote }: Pick<Leg, 'quote'>, source: Source): boolean => quote === 'USD' && source.quote !== 'USD'
 
-/** The source of a stablecoin’s USD rate. */
+/** The sources of a stablecoin’s USD rate. Before version 5, there is only Kraken. */
 export interface Rate {
   coin: string
-  source: Source
+  sources: Source[]
 }
+
+/** How many markets must confirm a rate. */
+export const MIN_RATE_SOURCES = 2
+
+/** Coinbase treats USDC as dollars, so it has no market between them. */
+const rateMarketsOf = (coin: string): ExchangeId[] =>
+  coin === 'USDC' ? ['kraken', 'bitstamp', 'bitfinex'] : ['kraken', 'bitstamp', 'bitfinex', 'coinbase', 'cryptocom']
 
 /** Returns the rates of all stablecoins that are converted. Version 1 converts only USDT. */
 export function ratesOf(config: PriceOracleConfig, marketContext: MarketContext): Rate[] {
@@ -141,16 +172,17 @@ export function ratesOf(config: PriceOracleConfig, marketContext: MarketContext)
   const stablecoinSources = legsOf(config, marketContext).flatMap((leg) => leg.sources.filter((source) => quotesInStablecoin(leg, source)))
   return [...new Set(stablecoinSources.map(({ quote }) => quote))]
     .filter((coin) => marketContext.version > 1 || coin === 'USDT')
-    .flatMap((coin) => {
-      const source = exchangeSource({ ...config, measure: 'last' }, 'kraken', [coin, 'USD'], marketContext)
-      return source ? [{ coin, source: { ...source, group: `${coin}/USD` } }] : []
+    .map((coin) => {
+      const markets: ExchangeId[] = marketContext.version < 5 ? ['kraken'] : rateMarketsOf(coin)
+      const sources = markets.flatMap((id) => exchangeSource({ ...config, measure: 'last' }, id, [coin, 'USD'], marketContext) ?? [])
+      return { coin, sources: sources.map((source) => ({ ...source, group: `${coin}/USD`, minSources: MIN_RATE_SOURCES })) }
     })
 }
 
 /** Returns all sources that a run requests. */
 export const everySource = (config: PriceOracleConfig, marketContext: MarketContext): Source[] => [
   ...legsOf(config, marketContext).flatMap(({ sources }) => sources),
-  ...ratesOf(config, marketContext).map(({ source }) => source),
+  ...ratesOf(config, marketContext).flatMap(({ sources }) => sources),
 ]
 
 /** The size limit of one source’s reply, in bytes. */

@@ -1,7 +1,11 @@
 import { type ExecuteContext, Fault, medianOf, readDecimal, writeDecimal } from '../kit'
+import { refuseOutside } from '../kit/sources/check-guards'
+import { type Comparison, compareSources, countProviders, type Vote } from '../kit/sources/compare'
 import { defaultMinSources } from '../kit/sources/limits'
 import { DISAGREE_REMEDY, describeSpread, findMajority, findOutliers, type Quote, tooFewSources } from '../kit/sources/majority'
+import { APART_CODE, spreadKeyOf } from '../kit/sources/note-key'
 import type { SourcesConfig } from '../kit/sources/schema'
+import { asWarning } from '../kit/warning'
 import type { Answer } from './read-source'
 
 /** Returns how many sources must answer and agree. */
@@ -11,7 +15,8 @@ export const minSourcesOf = ({ minSources, sources }: SourcesConfig): number => 
  * Returns the median of the sources that agree, or null while so many are closed or waiting that the others could not reach the minimum.
  * @throws {Fault} `too_few_sources`, `sources_disagree`, or the fault of the only source.
  */
-export function aggregate(answers: readonly Answer[], { config, explain, note }: ExecuteContext<SourcesConfig, 'http'>): string | null {
+export function aggregate(given: readonly Answer[], { config, explain, note }: ExecuteContext<SourcesConfig, 'http'>): string | null {
+  const answers = applyProposedRanges(given, config)
   const minSources = minSourcesOf(config)
   const excluded: { title: string; fault: Fault }[] = []
   const exclude = ({ title }: Quote['source'], fault: Fault) => {
@@ -27,14 +32,34 @@ export function aggregate(answers: readonly Answer[], { config, explain, note }:
   if (answers.filter(({ state }) => state === 'ok' || state === 'failed').length < minSources) return null
 
   const quotes = answers.filter((answer) => answer.state === 'ok')
-  const { majority, outliers, dissenters } = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')
+  const { median, majority, outliers, dissenters, apart } = compare(quotes, config)
   const deviates = (message: string) => new Fault('source_deviates', message, { remedy: DISAGREE_REMEDY, retry: true })
   for (const { source, amount } of outliers)
     exclude(source, deviates(`${amount} is more than ${config.outliers} median deviations from the others.`))
   for (const { source, amount } of dissenters)
     exclude(source, deviates(`${amount} is not within ${describeSpread(config)} of the other sources.`))
-  const amounts = majority.map(({ amount }) => readDecimal(amount))
-  const median = medianOf(amounts, 'mean-of-two')
-  if (median && majority.length >= minSources) return writeDecimal(median)
-  throw tooFewSources(`${majority.length} of ${minSources} needed sources gave a value.`, excluded, 'Add another source.')
+  if (!median || majority.length < minSources)
+    throw tooFewSources(`${majority.length} of ${minSources} needed sources gave a value.`, excluded, 'Add another source.')
+  if (apart) {
+    note(spreadKeyOf(), APART_CODE)
+    explain(asWarning(apart))
+  }
+  return writeDecimal(median)
+}
+
+/** Applies the proposed ranges if only one provider has answered. Otherwise any majority has two providers, which outrank those ranges. */
+function applyProposedRanges(answers: readonly Answer[], { sources }: SourcesConfig): readonly Answer[] {
+  if (countProviders(answers.filter(({ state }) => state === 'ok')) > 1) return answers
+  return answers.map((answer, index) => {
+    const fault = answer.state === 'ok' && refuseOutside(answer.amount, sources[index]?.guards.proposedRange)
+    return fault ? { ...answer, state: 'failed', fault } : answer
+  })
+}
+
+function compare(quotes: readonly Vote[], config: SourcesConfig): Comparison<Vote> {
+  const { spreadLimit } = config
+  if (spreadLimit !== undefined) return compareSources(quotes, { ...config, spreadLimit, minSources: minSourcesOf(config) }, 'The sources')
+  const found = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')
+  const amounts = found.majority.map(({ amount }) => readDecimal(amount))
+  return { ...found, median: medianOf(amounts, 'mean-of-two') }
 }

@@ -56,9 +56,11 @@ function checkReader({ format, confirmed, combine, guards }: ListedSource): Conf
       path: 'guards.maxAgeMs',
       message: 'A max age needs a time. Confirm one, or remove the max age.',
     })
-  const { min, max } = guards.range ?? {}
-  if (min && max && compareDecimals(readDecimal(min), readDecimal(max)) > 0)
-    issues.push({ code: 'bad_bounds', path: 'guards.range', message: `The range’s min (${min}) is above its max (${max}).` })
+  for (const name of ['range', 'proposedRange'] as const) {
+    const { min, max } = guards[name] ?? {}
+    if (min && max && compareDecimals(readDecimal(min), readDecimal(max)) > 0)
+      issues.push({ code: 'bad_bounds', path: `guards.${name}`, message: `The range’s min (${min}) is above its max (${max}).` })
+  }
   return issues
 }
 

@@ -4,6 +4,7 @@ import { Fault } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { underTzdata } from '../kit/standards/time-zones'
 import brick from '.'
+import v1 from './v1'
 
 const NOW_MS = Date.UTC(2026, 10, 20, 14)
 const value = { path: '$.price', as: 'decimal' }
@@ -28,7 +29,7 @@ const LOSSES = {
 }
 
 /** Runs the brick with one source for each reply. A number is a fresh price. */
-async function read(replies, settings = {}) {
+async function read(replies, settings = {}, version = brick) {
   const { http, asked } = fakeHttp(({ url }) => {
     const reply = replies[Number(/\d/.exec(url))]
     return typeof reply === 'number' ? priced(reply) : typeof reply === 'function' ? reply(url) : reply
@@ -36,11 +37,11 @@ async function read(replies, settings = {}) {
   const notes = {}
   const config = { sources: replies.map((_, at) => source(at)), ...settings }
   const note = (name, text) => Object.assign(notes, { [name]: text })
-  const result = await runBrick(brick, { config, http, nowMs: NOW_MS, note }).catch((fault) => ({ fault }))
+  const result = await runBrick(version, { config, http, nowMs: NOW_MS, note }).catch((fault) => ({ fault }))
   return { ...result, value: result.outputs?.value, notes, asked }
 }
 
-it('gives a value within the spread of a right one, or none, with any number of sources lost and one wrong', async () => {
+it('version 1 gives a value within the spread of a right one, or none, with any number of sources lost and one wrong', async () => {
   const other = fc.oneof(fc.integer({ min: 2600, max: 2700 }), fc.constantFrom(...Object.values(LOSSES)))
   const scenario = fc.record({
     others: fc.array(other, { minLength: 2, maxLength: 6 }),
@@ -51,7 +52,7 @@ it('gives a value within the spread of a right one, or none, with any number of 
     outliers: fc.constantFrom(undefined, '3'),
   })
   const property = fc.asyncProperty(scenario, async ({ others, wrong, position, ...settings }) => {
-    const { value, fault } = await read(others.toSpliced(position, 0, wrong), settings)
+    const { value, fault } = await read(others.toSpliced(position, 0, wrong), settings, v1)
     const right = others.filter((each) => typeof each === 'number')
     if (fault) expect(['too_few_sources', 'sources_disagree']).toContain(fault.code)
     else expect(right.some((each) => Math.abs(value - each) <= (each * settings.maxSpread) / 100)).toBe(true)
@@ -118,4 +119,33 @@ it.each([
 ])('reports %s at %s', (code, path, second, minSources = undefined) => {
   const sources = [source(0, { confirmed: { value: { ...value, unit: 'USD' } }, guards: {} }), source(1, second)]
   expect(brick.check({ config: brick.config.parse({ sources, minSources }), inputs: {} })).toMatchObject([{ code, path }])
+})
+
+describe('a range', () => {
+  const range = { min: '16', max: '400' }
+  const guarded = (guards, host = 'example') => ({
+    sources: [0, 1, 2].map((at) => source(at, { guards, request: { url: `https://s${at}.${host}/`, retries: 0 } })),
+  })
+
+  it('that was proposed yields to two providers', async () => {
+    expect(await read([12, 12.02, 80], guarded({ proposedRange: range }))).toMatchObject({ value: '12.01' })
+    expect(await read([12, 12.02, LOSSES.http_server], guarded({ proposedRange: range }))).toMatchObject({ value: '12.01' })
+  })
+
+  it.each([
+    ['the owner typed it', 12, guarded({ range })],
+    ['one provider has all URLs', 12, guarded({ proposedRange: range }, 'one.example')],
+    ['the price is zero', 0, guarded({ positive: true })],
+  ])('holds against all sources if %s, also in a backtest', async (_, price, settings) => {
+    expect(await read([price, price, price], settings)).toMatchObject({
+      fault: { code: 'too_few_sources' },
+      notes: { s0: 'out_of_bounds' },
+    })
+    expect(brick.source.refuseAmount(brick.config.parse(settings), String(price))).toMatchObject({ code: 'out_of_bounds' })
+  })
+
+  it('gets a warning in version 1 if several providers could outrank it', () => {
+    expect(v1.replaced.differs(v1.config.parse(guarded({ range })))).toContain('refuses a crash')
+    expect(v1.replaced.differs(v1.config.parse(guarded({ range }, 'one.example')))).toBeUndefined()
+  })
 })

@@ -10,11 +10,13 @@ import { isOpenAt } from '../kit/hours/schedule'
 import { type Reading, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkGuards } from '../kit/sources/check-guards'
 import { combineRows } from '../kit/sources/combine-rows'
+import type { Vote } from '../kit/sources/compare'
+import { providerOf } from '../kit/sources/provider'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
 import { bindTzdata } from '../kit/standards/time-zones'
 
 /** What one source gave. A source that is `closed` or `waiting` has no value by design, so it has not failed. `remarks` may include warnings. */
-export type Answer = { source: { title: string }; remarks: string[] } & (
+export type Answer = { source: Vote['source']; remarks: string[] } & (
   | { state: 'ok'; amount: string }
   | { state: 'closed' | 'waiting' }
   | { state: 'failed'; fault: Fault }
@@ -23,11 +25,14 @@ export type Answer = { source: { title: string }; remarks: string[] } & (
 /** Returns the settings with which HTTP fetch would request a source. */
 export const fetchSettingsOf = ({ request, format }: ListedSource) => ({ ...request, expect: format === 'json' ? 'json' : 'text' }) as const
 
+/** Returns how a comparison identifies a source. */
+export const voterOf = ({ name, request }: ListedSource) => ({ source: { title: name, provider: providerOf(request.url) } })
+
 /** Requests, reads and checks one source. A failure is returned instead of thrown, so that it cannot stop the other sources. */
 export async function readSource(listed: ListedSource, { host, nowMs }: ExecuteContext<SourcesConfig, 'http'>): Promise<Answer> {
-  const { name, format, confirmed, combine, guards } = listed
+  const { format, confirmed, combine, guards } = listed
   const remarks: string[] = []
-  const base = { source: { title: name }, remarks }
+  const base = { ...voterOf(listed), remarks }
   try {
     const hours = guards.openingHours ? parseOpeningHours(guards.openingHours) : undefined
     if (hours && !isOpenAt(hours, nowMs)) return { ...base, state: 'closed' }

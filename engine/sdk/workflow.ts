@@ -20,7 +20,7 @@ export interface Workflow {
    * @throws {TypeError} if the id is invalid or taken, or an input is neither text nor an output of this workflow.
    *
    * @example
-   * const oracle = flow.add('oracle', bricks.priceOracle.v4({ pair: 'ETH/USD' }, { run: trigger.run }))
+   * const oracle = flow.add('oracle', bricks.priceOracle.v5({ pair: 'ETH/USD' }, { run: trigger.run }))
    */
   add<Outputs, Disabled extends boolean = false>(
     id: string,

@@ -26,6 +26,8 @@ export interface SourceTraits<Config> {
     symbol?: string
     id?: string
     group?: string | undefined
+    /** How many sources of its group are needed, if that differs from `redundancy`. */
+    minSources?: number
     isConfirmed?: boolean
     read?(body: Json): unknown
   }[]

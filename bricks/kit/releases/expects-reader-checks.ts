@@ -25,7 +25,17 @@ const SETTINGS = new Map([
 ])
 
 /** The versions of the bricks that fetch a reader’s input, which the editor of that release added to every new workflow, and their successors. */
-const SOURCES = ['graphql@3', 'graphql@4', 'graphql@5', 'http-fetch@4', 'http-fetch@5', 'http-fetch@6', 'sources@1', 'storage-read@6']
+const SOURCES = [
+  'graphql@3',
+  'graphql@4',
+  'graphql@5',
+  'http-fetch@4',
+  'http-fetch@5',
+  'http-fetch@6',
+  'sources@1',
+  'sources@2',
+  'storage-read@6',
+]
 
 /**
  * Whether a workflow has a setting or a source that release 50df2656 introduced. No earlier release can have run it, so its owner signed

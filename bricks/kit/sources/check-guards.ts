@@ -46,8 +46,19 @@ export function isValueDate(
   return (guards.maxAgeMs ?? 0) > DAY_MS && confirmed.time !== undefined && isMidnight(timeMs, confirmed.time)
 }
 
-/** Returns the fault for an amount outside a source’s range. */
-export function refuseOutOfRange(amount: string, { range }: ListedSource['guards']): Fault | undefined {
+/** Returns the fault for an amount that is refused even if all sources give it: one outside the owner’s range, or a price of zero. */
+export function refuseOutOfRange(amount: string, { range, proposedRange, positive }: ListedSource['guards']): Fault | undefined {
+  if ((positive || isPositive(proposedRange?.min || '0')) && !isPositive(amount))
+    return new Fault('out_of_bounds', `${amount} is not above zero.`, {
+      remedy: 'Check the source. If the number can be zero or negative, give the source a range that includes it.',
+    })
+  return refuseOutside(amount, range)
+}
+
+const isPositive = (amount: string): boolean => readDecimal(amount).coefficient > 0n
+
+/** Returns the fault for an amount outside a range. */
+export function refuseOutside(amount: string, range: ListedSource['guards']['range']): Fault | undefined {
   const { min = '', max = '' } = range ?? {}
   const compareWith = (limit: string) => (limit === '' ? 0 : compareDecimals(readDecimal(amount), readDecimal(limit)))
   const problem = compareWith(min) < 0 ? `below ${min}` : compareWith(max) > 0 ? `above ${max}` : undefined

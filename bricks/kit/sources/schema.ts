@@ -6,6 +6,7 @@ import { isDecimal } from '../numbers/decimal'
 import { decimalSetting, durationSetting } from '../settings'
 import { COMBINATIONS } from './combine-rows'
 import { DEFAULT_MAX_SPREAD, MAX_HOURS_LENGTH, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
+import { spreadLimitSetting } from './spread-limit'
 
 /** The settings of HTTP fetch. The format follows from the source, and a fallback value would count as an answer. */
 const request = checkedFetchConfig
@@ -15,10 +16,17 @@ const request = checkedFetchConfig
 
 const limit = z.string().refine((text) => text === '' || isDecimal(text), 'Use a plain number such as -0.5, or leave it empty.')
 
+/** An empty limit means no limit. */
+const range = z.strictObject({ min: limit.default(''), max: limit.default('') })
+
 const guards = z.strictObject({
   maxAgeMs: durationSetting(0, 3650 * 86_400_000).optional(),
-  /** An empty limit means no limit. */
-  range: z.strictObject({ min: limit.default(''), max: limit.default('') }).optional(),
+  /** The owner’s range, which always applies. */
+  range: range.optional(),
+  /** Applies only while no other provider answers, so it cannot stop a move that independent sources show. */
+  proposedRange: range.optional(),
+  /** Refuses zero and negative values. A proposed range that starts above zero implies it. */
+  positive: z.boolean().optional(),
   /** In Pyth’s market schedule notation. Without it, the source is always open. */
   openingHours: z.string().trim().max(MAX_HOURS_LENGTH).optional(),
 })
@@ -35,6 +43,9 @@ export const listedSourceSchema = z.strictObject({
   guards: guards.default({}),
 })
 
+const listOf = <Entry extends z.ZodType>(entry: Entry) =>
+  z.array(entry).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'sources' })
+
 /** The settings of the Sources brick. */
 export const sourcesConfig = z.object({
   name: z.string().trim().max(MAX_NAME_LENGTH).default('').meta({
@@ -43,7 +54,7 @@ export const sourcesConfig = z.object({
     placeholder: 'Gold in USD',
     description: 'What the number is. Runs and alerts call it by this name.',
   }),
-  sources: z.array(listedSourceSchema).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'sources' }),
+  sources: listOf(listedSourceSchema),
   minSources: z.int().min(1).max(MAX_SOURCES).optional().meta({
     title: 'Min sources',
     widget: 'number',
@@ -56,6 +67,7 @@ export const sourcesConfig = z.object({
     unit: '%',
     description: 'More than half of the values must be this close to each other. The others are excluded.',
   }),
+  spreadLimit: spreadLimitSetting(),
   maxSpreadAbs: decimalSetting().default('0').meta({
     title: 'Absolute spread',
     widget: 'number',
@@ -71,5 +83,13 @@ export const sourcesConfig = z.object({
   }),
 })
 
+/** Returns the settings of version 1. */
+export const sourcesConfigV1 = () =>
+  sourcesConfig.omit({ spreadLimit: true }).extend({
+    sources: listOf(listedSourceSchema.extend({ guards: guards.omit({ proposedRange: true, positive: true }).default({}) })),
+  })
+
 export type ListedSource = z.output<typeof listedSourceSchema>
-export type SourcesConfig = z.output<typeof sourcesConfig>
+
+/** The settings of any version, with defaults applied. Version 1 has no spread limit. */
+export type SourcesConfig = Omit<z.output<typeof sourcesConfig>, 'spreadLimit'> & { spreadLimit?: string }

@@ -1,0 +1,11 @@
+import { decimalSetting } from '../settings'
+
+/** The setting with which Sources and Price oracle follow markets that are apart. */
+export const spreadLimitSetting = () =>
+  decimalSetting().default('25').meta({
+    title: 'Spread limit',
+    widget: 'number',
+    unit: '%',
+    description: 'Three or more independent sources may be this far apart. Their median is used, and you get an alert. 0 turns this off.',
+    advanced: true,
+  })
