@@ -55,6 +55,7 @@ export const deploymentTexts = {
     toOperators: 'View operators',
     staleLead: 'Feed is stale.',
     sourceLead: 'A source is lost.',
+    apartLead: 'The sources are far apart.',
     compare: 'Compare responses',
     mendGone: 'The workflow no longer has this brick. Open it in the editor.',
     mendFailed: 'The fix was not applied',

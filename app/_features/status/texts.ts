@@ -66,7 +66,7 @@ export const statusTexts = {
       chain: 'A chain produced no blocks',
       gas_budget: 'The gas budget was used up',
       trigger: 'The trigger fell behind',
-      source: 'A data source was unavailable',
+      source: 'A data source was unavailable or disagreed',
       message: 'A message or an upload was delayed',
       stopped: 'An admin stopped the deployment',
       engine: 'No engine was running',

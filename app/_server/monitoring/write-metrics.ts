@@ -85,7 +85,7 @@ function healthMetric(assessed: EngineResult<'deploymentHealth'>): Metric {
 
 function lostSourcesMetric(assessed: EngineResult<'deploymentHealth'>): Metric {
   const count = [...assessed.values()].filter(({ lostSources }) => lostSources).length
-  return ['phat_deployments_degraded', 'Running deployments that have lost a source.', count]
+  return ['phat_deployments_degraded', 'Running deployments that have lost a source, or whose sources are far apart.', count]
 }
 
 function runMetrics(

@@ -17,6 +17,7 @@ const KINDS = new Map<string, PublicIncident['kind']>([
   ['trigger_behind', 'trigger'],
   ['chain_not_followed', 'trigger'],
   ['source_gone', 'source'],
+  ['sources_apart', 'source'],
   ['effect_retrying', 'message'],
   ['operator_stopped', 'stopped'],
 ])

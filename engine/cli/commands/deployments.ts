@@ -202,6 +202,9 @@ async function list(client: Client, query: NonNullable<InputOf<'listDeployments'
     ]),
   ])
   for (const { name, health } of deployments)
-    for (const lost of health.lostSources ?? []) console.log(oneLine(`“${name}” has lost the source ${lost.name} (${lost.code}).`))
+    for (const lost of health.lostSources ?? []) {
+      const what = lost.code === 'sources_apart' ? 'uses the median of sources that are far apart' : `has lost the source ${lost.name}`
+      console.log(oneLine(`“${name}” ${what} (${lost.code}).`))
+    }
   printRecoverability(deployments)
 }

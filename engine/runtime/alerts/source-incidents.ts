@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { truncate } from '../../../bricks/kit'
+import { APART_CODE } from '../../../bricks/kit/sources/note-key'
 import type { Incident, IncidentFix } from '../../interfaces'
 import { AVERAGED_CODE, type findLostSources, type LostSource } from '../../protocol/health/sources/lost-sources'
 import type { PlannedSource } from '../../protocol/health/sources/source-plan'
@@ -31,6 +32,14 @@ export function lostSourceIncident(
     mend,
     sinceMs,
   }
+  if (code === APART_CODE)
+    return {
+      ...incident,
+      code,
+      text: `${name} in the brick “${node}” differ by more than its max spread${why} Their median is still used.`,
+      remedy: 'Compare the value with the markets. Correct a source that is wrong, or raise “Max spread” if the difference is normal.',
+      overText: `${name} in the brick “${node}” agree again.`,
+    }
   if (code !== AVERAGED_CODE) return incident
   return {
     ...incident,

@@ -1,8 +1,9 @@
+import { APART_CODE } from '../../../bricks/kit/sources/note-key'
 import type { AlertRecord, SourceCheck, Store, WatchedDeployment } from '../../adapters/prisma/store'
 import type { Clock, Incident, OpenIncident } from '../../interfaces'
 import { groupBy } from '../../protocol/agree/group-by'
 import { advanceStreaks, findLostSources, type SourceStreak } from '../../protocol/health/sources/lost-sources'
-import { listSources, sourceStepsOf } from '../../protocol/health/sources/source-plan'
+import { listSources, sourceStepsOf, withSpreads } from '../../protocol/health/sources/source-plan'
 import { sourceResultsOf, sourcesToBlame } from '../../protocol/health/sources/source-results'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
@@ -28,14 +29,14 @@ export function watchSources({ store, catalogue, clock }: { store: Store; catalo
   async function check({ id, bundleId }: WatchedDeployment, last: SourceCheck | undefined, alerts: readonly Incident[]) {
     const { content, sources, hasRedundancy, resultsOf } = await planOf(bundleId)
     const known = last?.streaks ?? alerts.map((alert) => streakOfAlert(alert, bundleId))
-    let streaks = known.filter(({ subject }) => sources.some((source) => source.subject === subject))
+    let streaks = known.filter(({ subject }) => withSpreads(sources).some((source) => source.subject === subject))
     const runs = hasRedundancy || streaks.length > 0 ? await store.observedRuns(id, bundleId, last?.runNumber ?? 0, MAX_RUNS) : []
     const judged = []
     for (const run of runs) {
       const results = await resultsOf(run.id)
       judged.unshift({ ...run, bundleId, results })
       // What failed before a flawless run is over, so a healthy deployment costs one run per check.
-      if (streaks.length === 0 && results.length > 0 && results.every(({ state }) => state === 'ok')) break
+      if (streaks.length === 0 && results.length > 0 && results.every(({ state, isApart }) => state === 'ok' && !isApart)) break
     }
     for (const run of judged) streaks = advanceStreaks(streaks, run)
     const found = findLostSources(sources, streaks)
@@ -50,7 +51,8 @@ export function watchSources({ store, catalogue, clock }: { store: Store; catalo
     /** Returns the incidents of lost sources. A deployment whose turn has not come keeps those that it has. */
     async scan(watched: readonly WatchedDeployment[], alerts: readonly AlertRecord[]): Promise<Incident[]> {
       const checks = new Map((await store.sourceChecks()).map((one) => [one.deploymentId, one]))
-      const isOpen = ({ code, state }: AlertRecord) => code === 'source_gone' && (state === 'new' || state === 'told')
+      const isOpen = ({ code, state }: AlertRecord) =>
+        (code === 'source_gone' || code === APART_CODE) && (state === 'new' || state === 'told')
       const open = groupBy<Incident, string>(alerts.filter(isOpen), ({ deploymentId }) => deploymentId)
       const oldestFirst = watched.toSorted((a, b) => (checks.get(a.id)?.checkedMs ?? 0) - (checks.get(b.id)?.checkedMs ?? 0))
       for (const queue of groupBy(oldestFirst, ({ id }) => Boolean(checks.get(id)?.streaks.length)).values())

@@ -14,6 +14,7 @@ const texts = deploymentTexts.notices
 export const ALERT_HEADLINES: Readonly<Record<string, string>> = {
   unapproved_action: texts.unapprovedLead,
   source_gone: texts.sourceLead,
+  sources_apart: texts.apartLead,
   feed_stopped: texts.staleLead,
   write_late: `${HEALTH_LABELS.late.label}.`,
   run_late: `${HEALTH_LABELS.late.label}.`,

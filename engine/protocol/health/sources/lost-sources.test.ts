@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
+import { spreadKeyOf } from '../../../../bricks/kit/sources/note-key'
 import type { BundleStep } from '../../../workflow/bundle/bundle'
 import { makeBundle } from '../../../workflow/bundle/make-bundle'
 import { compile } from '../../../workflow/compile/compile'
@@ -161,4 +162,13 @@ test('a sole source is watched if On failure handles its errors', () => {
   const caught: BundleStep = { id: 'caught', brick: 'on-failure', version: 1, kind: 'flow', part: 'head', config: {}, inputs }
   const found = [fetch, [...fetch, caught]].flatMap((steps) => sourceStepsOf({ plan: { steps } }, catalogue))
   expect(found.map(({ isRedundant }) => isRedundant)).toEqual([false, true])
+})
+
+test('sources that are apart degrade a deployment at once and as one, until they have agreed for three runs', () => {
+  const { observe, follow } = planOf('sources')
+  const apart = observe(['80', '85', '90'], { gold: { notes: { [spreadKeyOf()]: 'sources_apart' } } })
+  const run = follow(120_000, apart)
+  expect(run(observe([]))).toEqual([])
+  expect(run(apart)).toMatchObject([{ node: 'gold', code: 'sources_apart' }])
+  expect([1, 2, 3].map(() => run(observe([])).length)).toEqual([1, 1, 0])
 })

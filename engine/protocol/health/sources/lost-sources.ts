@@ -1,7 +1,9 @@
 import * as z from 'zod'
+import { APART_CODE } from '../../../../bricks/kit/sources/note-key'
+import { groupBy } from '../../agree/group-by'
 import { rewordFault } from '../../evaluate/reword-fault'
 import { MAX_SOURCE_WAIT_MS } from './max-wait'
-import type { PlannedSource } from './source-plan'
+import { type PlannedSource, spreadOf, withSpreads } from './source-plan'
 import { countLeft, type SourceResult } from './source-results'
 
 /** A source is lost, or has recovered, after this many consecutive runs over at least this long. */
@@ -36,7 +38,7 @@ export const sourceStreakSchema = z.object({
 })
 export type SourceStreak = z.output<typeof sourceStreakSchema>
 
-/** A source that no longer counts. It quotes no response and no URL, so anyone who may see the deployment may read it. */
+/** A source that no longer counts, or sources that are apart. It quotes no response and no URL, so anyone who may see the deployment may read it. */
 export const lostSourceSchema = failureSchema.extend({
   node: z.string(),
   entry: z.string().optional(),
@@ -56,7 +58,7 @@ interface JudgedRun {
 /** Applies the results of the next run. Loss and recovery have the same threshold (hysteresis), so an unreliable source does not flap. */
 export function advanceStreaks(streaks: readonly SourceStreak[], run: JudgedRun): SourceStreak[] {
   const next = new Map(streaks.map((streak) => [streak.subject, streak]))
-  for (const result of run.results) {
+  for (const result of [...run.results, ...spreadResultsOf(run.results)]) {
     const { subject, step } = result.source
     const before = next.get(subject)
     // A source that every run needs is reported through the failed runs.
@@ -68,6 +70,16 @@ export function advanceStreaks(streaks: readonly SourceStreak[], run: JudgedRun)
   return [...next.values()]
 }
 
+/** Returns a result for the spread of each group. A run without a value does not show that the sources are close again. */
+function spreadResultsOf(results: readonly SourceResult[]): SourceResult[] {
+  const counted = results.filter(({ source, state, isBlocked }) => source.entry && state === 'ok' && !isBlocked)
+  return [...groupBy(counted, ({ source }) => spreadOf(source).subject).values()].flatMap((group) => {
+    const [first] = group
+    const message = group.flatMap(({ source, amount }) => (amount === null ? [] : `${source.name} ${amount}`)).join(', ')
+    return first ? { ...first, source: spreadOf(first.source), code: first.isApart ? APART_CODE : null, message, reader: undefined } : []
+  })
+}
+
 function advance(before: SourceStreak | undefined, result: SourceResult, { id, atMs, bundleId }: JudgedRun): SourceStreak | undefined {
   const { source, state, code, message, reader, isBlocked } = result
   const pending = { runs: (before?.pending?.runs ?? 0) + 1, sinceMs: before?.pending?.sinceMs ?? atMs }
@@ -77,7 +89,8 @@ function advance(before: SourceStreak | undefined, result: SourceResult, { id, a
     ...{ lostSinceMs: before?.lostSinceMs ?? sinceMs, pending: null, waitingSinceMs: before?.waitingSinceMs },
   })
   if (code !== null) {
-    const streak = streakOf(code, message, hasLasted ? pending.sinceMs : null)
+    // The median of sources that are apart may have been written, so one run is enough.
+    const streak = streakOf(code, message, hasLasted || code === APART_CODE ? pending.sinceMs : null)
     return streak.lostSinceMs === null ? { ...streak, pending } : streak
   }
   // The median of these values may have been written, so one run is enough.
@@ -100,7 +113,7 @@ function advance(before: SourceStreak | undefined, result: SourceResult, { id, a
 
 /** Returns the lost ones among `sources`, each with its last error message and its entry for the deployment’s health. */
 export function findLostSources(sources: readonly PlannedSource[], streaks: readonly SourceStreak[]) {
-  const found = sources.flatMap((source) => {
+  const found = withSpreads(sources).flatMap((source) => {
     const streak = streaks.find(({ subject }) => subject === source.subject)
     return streak && streak.lostSinceMs !== null ? { ...streak, source, sinceMs: streak.lostSinceMs } : []
   })

@@ -1,5 +1,5 @@
 import { hostOf, type Json, truncate } from '../../../../bricks/kit'
-import { noteKeyOf } from '../../../../bricks/kit/sources/note-key'
+import { noteKeyOf, spreadKeyOf } from '../../../../bricks/kit/sources/note-key'
 import type { BundleContent, BundleStep } from '../../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../../workflow/compile/resolve'
 
@@ -12,6 +12,8 @@ export interface ListedSource {
   symbol: string | null
   /** Only the sources of one group can replace each other. */
   group: string | undefined
+  /** Set if its group needs another number of sources than the step. */
+  minSources?: number | undefined
   isConfirmed: boolean
   read: ((body: Json) => unknown) | undefined
 }
@@ -98,8 +100,10 @@ function describe(step: BundleStep, catalogue: Catalogue, dependsOnMessage: bool
   const endpoints = brick?.source?.endpoints?.(config) ?? []
   const listed = endpoints
     .filter(({ id, url }, index) => endpoints.findIndex((other) => other.id === id && other.url === url) === index)
-    .flatMap(({ id, url, title, symbol = null, group, isConfirmed = false, read }) =>
-      id === undefined ? [] : [{ id: noteKeyOf({ id, group }), url, name: title ?? hostOf(url), symbol, group, isConfirmed, read }],
+    .flatMap(({ id, url, title, symbol = null, group, minSources, isConfirmed = false, read }) =>
+      id === undefined
+        ? []
+        : [{ id: noteKeyOf({ id, group }), url, name: title ?? hostOf(url), symbol, group, minSources, isConfirmed, read }],
     )
   const minSources = brick?.source?.redundancy?.(config)?.minSources
   return {
@@ -143,9 +147,25 @@ export function listSources(steps: readonly SourceStep[]): PlannedSource[] {
   )
 }
 
+/** Returns the spread of a listed source’s group. It is followed like a source, so sources that are apart share one alert. */
+export const spreadOf = ({ step, index, entry }: PlannedSource): PlannedSource => ({
+  subject: `${step.node} ${spreadKeyOf(entry?.group)}`,
+  name: entry?.group ? `The sources of ${entry.group}` : 'The sources',
+  step,
+  index,
+  entry: undefined,
+  pool: undefined,
+})
+
+/** Adds the spread of each group to a list of sources. */
+export function withSpreads(sources: readonly PlannedSource[]): PlannedSource[] {
+  const spreads = sources.filter(({ entry }) => entry).map(spreadOf)
+  return [...sources, ...new Map(spreads.map((spread) => [spread.subject, spread])).values()]
+}
+
 function poolOf({ node, listed, minSources, join }: SourceStep, entry: ListedSource | undefined, steps: readonly SourceStep[]) {
   const total = listed.filter(({ group }) => group === entry?.group).length
-  if (total > 1) return { id: `${node} ${entry?.group ?? ''}`, total, needed: minSources }
+  if (total > 1) return { id: `${node} ${entry?.group ?? ''}`, total, needed: entry?.minSources ?? minSources }
   if (!join) return undefined
   const joined = steps.filter((step) => step.join?.node === join.node)
   const ports = new Set(joined.flatMap((step) => (step.listed.length > 1 ? [] : [step.join?.port])))

@@ -1,3 +1,4 @@
+import { APART_CODE, spreadKeyOf } from '../../../../bricks/kit/sources/note-key'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { groupBy } from '../../agree/group-by'
 import { identicalText, sharedText } from '../../agree/shared-text'
@@ -13,6 +14,8 @@ export interface SourceResult extends Pick<SourceSample, 'state' | 'amount' | 'm
   reader: string | undefined
   /** Whether the value that the source contributes to did not reach its agree brick. */
   isBlocked: boolean
+  /** Whether the median of its group was used although the sources were outside their max spread. */
+  isApart: boolean
 }
 
 /** The observations of a run, and how many of its workers may lie. */
@@ -47,6 +50,7 @@ export function sourceResultsOf(content: Pick<BundleContent, 'plan'>, steps: rea
       amount: amounts.length > f ? (amounts[Math.floor((amounts.length - 1) / 2)] ?? null) : null,
       reader: entry?.isConfirmed ? step.node : (step.readers.find((node) => isMostly(node, 'fault')) ?? step.readers[0]),
       isBlocked: step.agreeNode !== undefined && !isMostly(step.agreeNode, 'ok'),
+      isApart: isMost(observations.filter((one) => one.steps[step.node]?.notes?.[spreadKeyOf(entry?.group)] === APART_CODE)),
     }
   })
 }

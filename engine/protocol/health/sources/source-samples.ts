@@ -142,9 +142,10 @@ const noteOf = (step: StepDigest | undefined, key: string) => own(step?.notes ??
 const shorten = (text: string | null | undefined) => (text ? truncate(text, MAX_MESSAGE_LENGTH).toWellFormed() : null)
 
 /** Returns why a step left out a listed source. A step that succeeds explains that as `NAME excluded: why`, with semicolons between remarks. */
-function exclusionOf({ code, text, missed }: StepDigest, { name }: ListedSource, listed: readonly ListedSource[]): string | null {
+function exclusionOf({ code, text, missed }: StepDigest, { name, group }: ListedSource, listed: readonly ListedSource[]): string | null {
   if (code) return shorten(missed?.find(({ title }) => title === name)?.message ?? (listed.length === 1 ? text : null))
-  return shorten(`; ${text}`.split(`; ${name} excluded: `)[1]?.split('; ')[0])
+  const reasonOf = (title: string) => `; ${text}`.split(`; ${title} excluded: `)[1]?.split('; ')[0]
+  return shorten((group && reasonOf(`${name} ${group}`)) ?? reasonOf(name))
 }
 
 /** A note holds an error code, or the price as the source wrote it, such as `3459.50` or `1.2e-5`. */
