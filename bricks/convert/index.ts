@@ -37,6 +37,7 @@ export default defineBrick({
   outputs: ({ config, inputs }) => outputsOf(config, inputs),
   check: ({ config, inputs }) => checkTypes(config, inputs),
   data: {
+    products: ({ to }) => (to === 'inverse' ? [{ factors: [['value', -1]], isScaled: false }] : undefined),
     decimalShift: ({ to, decimals = 0 }) => {
       if (to === 'to-raw') return { places: decimals, without: { path: 'to', value: 'scale' } }
       return to === 'rate' || to === 'inverse' || to === 'from-raw' ? undefined : { places: 0 }

@@ -1,7 +1,7 @@
 import { decodeAbiParameters, type Hex, size } from 'viem'
 import { Fault } from '../kit'
+import { matchPair } from '../kit/pairs/match-pair'
 import { bytes32Text, stripNulPadding } from '../kit/types/same-value'
-import { matchPair } from './match-pair'
 import { callOptional } from './optional-call'
 import type { CallContext } from './reading'
 

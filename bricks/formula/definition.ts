@@ -148,7 +148,13 @@ export const formulaAt = (version: number, expression: string) =>
         remedy: 'Add a Convert units or Convert brick before the formula, so that both have the same unit.',
       },
     },
-    data: { decimalShift: ({ expression }) => shiftOf(expression) },
+    data: {
+      decimalShift: ({ expression }) => shiftOf(expression),
+      products({ expression, inputs }) {
+        const compiled = tryCompile(expression, inputs)
+        return compiled instanceof Fault ? undefined : compiled.products
+      },
+    },
     summaryPhrase: ({ expression }) => `compute ${expression}`,
     editor: {
       searchPresets: [

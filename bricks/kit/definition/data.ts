@@ -1,6 +1,13 @@
 import type { ItemUse } from './execute'
 import type { RowChoice } from './row-choice'
 
+/** A product of inputs. `a * a / b` has the factors `[['a', 1], ['a', 1], ['b', -1]]`. */
+export interface Product {
+  factors: readonly (readonly [port: string, exponent: number])[]
+  /** Whether it also has a constant other than 1, which may stand for a quantity or a fixed rate. */
+  isScaled: boolean
+}
+
 /** What a brick does with the numbers, lists and documents that it receives. The compiler follows values through a workflow with it. */
 export interface DataTraits<Config> {
   /** A name for the brick’s `value` output, such as the field that it selects. Later bricks use it in their explanations. */
@@ -11,6 +18,8 @@ export interface DataTraits<Config> {
    * called on transform bricks.
    */
   decimalShift?(config: Config): { places: number; without?: { path: string; value: string } } | undefined
+  /** For bricks that calculate: the products that the result adds up or chooses from, or undefined if it is computed in another way. */
+  products?(config: Config): readonly Product[] | undefined
   /** For bricks that gather inputs into a list and leave out the failed ones: the length of the complete list. */
   fullListLength?(config: Config): number | undefined
   /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */

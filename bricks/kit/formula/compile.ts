@@ -1,5 +1,6 @@
 import type { ASTNode, Context } from '@marcbachmann/cel-js'
 import { amountOf, Fault, formatType, type PortValues, parseType, readDecimal, type Value, type WireType, writeDecimal } from '..'
+import type { Product } from '../definition/data'
 import { costOf, refuseItems, stepsOf } from './cost'
 import { createLanguage, FormulaDecimal, NUMBER_TYPE } from './decimal-type'
 import { badFormula, describeError, readable } from './errors'
@@ -30,6 +31,35 @@ function namesOf(node: ASTNode): string[] {
   return preservesUnit ? childrenOf(node).flatMap(({ child }) => namesOf(child)) : []
 }
 
+/** Multiplying out sums takes exponential time, so longer expansions are given up. */
+const MAX_PRODUCTS = 32
+
+/** Expands an expression into the products that determine its unit. Returns undefined if an operation hides the unit. */
+function productsOf(node: ASTNode): Product[] | undefined {
+  if (node.op === 'id') return [{ factors: [[node.args, 1]], isScaled: false }]
+  if (node.op === 'value') return [{ factors: [], isScaled: Number(node.args) !== 1 }]
+  if (node.op === 'call' && UNIT_PRESERVING.has(node.args[0])) return node.args[1][0] && productsOf(node.args[1][0])
+  const parts = childrenOf(node)
+    .slice(node.op === '?:' ? 1 : 0)
+    .map(({ child }) => productsOf(child))
+  if (!parts.every((part) => part !== undefined)) return undefined
+  const variable = parts.flat().filter(({ factors }) => factors.length > 0)
+  if (variable.length === 0) return [{ factors: [], isScaled: true }]
+  if (['+', 'list', '?:'].includes(node.op) || (node.op === 'call' && AGGREGATES.has(node.args[0]))) return variable
+  if (node.op === '-') return variable.map((product) => ({ ...product, isScaled: true }))
+  const [left = [], right = []] = parts
+  if ((node.op !== '*' && node.op !== '/') || left.length * right.length > MAX_PRODUCTS) return undefined
+  const sign = node.op === '*' ? 1 : -1
+  return left.flatMap((a) =>
+    right.map(
+      (b): Product => ({
+        factors: [...a.factors, ...b.factors.map(([port, exponent]) => [port, sign * exponent] as const)],
+        isScaled: a.isScaled || b.isScaled,
+      }),
+    ),
+  )
+}
+
 /** The wire types that a formula can return. */
 export type FormulaResult = 'decimal' | 'bool' | 'text' | 'list<decimal>'
 
@@ -38,6 +68,7 @@ export interface CompiledFormula {
   result: FormulaResult
   /** Groups of inputs that must have the same unit, because the formula adds or compares them. */
   sameUnitInputs: readonly (readonly string[])[]
+  products: readonly Product[] | undefined
   /** Checks the cost of evaluating the formula once for each of `count` items. @throws {Fault} `formula_too_costly`. */
   refuseItems(count: number): void
   /** @throws {Fault} `input_missing`, `division_by_zero`, `overflow`, `formula_too_costly`, `formula_failed`. */
@@ -108,6 +139,7 @@ function compile(expression: string, inputTypes: Readonly<Record<string, string>
   return {
     result,
     sameUnitInputs: sameUnitGroups(first.ast),
+    products: productsOf(first.ast),
     refuseItems: (count) => refuseItems(steps, count),
     evaluate(inputs) {
       checkCost?.(inputs)

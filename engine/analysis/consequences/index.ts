@@ -2,6 +2,7 @@
 
 export { type Consequence, type ConsequenceText, consequenceKey, splitFirstSentence } from './consequence'
 export { changesWriter, listFeedChanges } from './feed-changes'
+export { feedNameWarnings } from './feed-name-warnings'
 export {
   listProposedConsequences,
   listRehearsedConsequences,

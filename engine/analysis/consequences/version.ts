@@ -4,6 +4,7 @@ import { type Brick, canonicalJson, settingApplies } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
+import type { WiredBrick } from '../../workflow/compile/passed-inputs'
 import { catalogueOf, findBrick } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
 import { formatSetting } from '../../workflow/upgrade/format-setting'
@@ -25,6 +26,12 @@ export function contentOf(graph: Graph): BundleContent | undefined {
 
 export const brickOf = ({ brick, version }: BundleStep): Brick | undefined => findBrick(catalogue, brick, version)
 export const titleOf = (step: BundleStep): string => brickOf(step)?.title ?? step.brick
+
+/** Returns a step in the form in which values are followed through it, or undefined if this release lacks its brick. */
+export function wiredBrickOf(step: BundleStep | undefined): WiredBrick | undefined {
+  const brick = step && brickOf(step)
+  return step && brick && { brick, config: step.config, from: step.inputs }
+}
 
 /** Caches a function by its arguments. The sheet compares the same two versions after every keystroke, once for each of up to 200 feeds. */
 function memoize<First extends object, Second, Result>(compute: (first: First, second: Second) => Result): typeof compute {

@@ -1,4 +1,4 @@
-import { HARMS, type Harm, harmOf } from '../../protocol/deploy/harm'
+import { HARMS, type Harm, harmOf, withoutConfirmed } from '../../protocol/deploy/harm'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import { type Proposal, printProposed } from '../approving/propose'
 import { formatDiagnostic } from '../commands/compile'
@@ -41,7 +41,10 @@ export function printPlan(
     console.log([oneLine(`${action} on ${url}, as ${owner}:`), ...changes.map((change) => `  ${formatChange(change)}`), ''].join('\n'))
   if (!json && plan.timing) console.log([...formatTiming(plan.timing), ''].map(oneLine).join('\n'))
   const all = [
-    ...(json ? [] : diagnostics).map((diagnostic) => ({ harm: harmOf(diagnostic.code), text: oneLine(formatDiagnostic(diagnostic)) })),
+    ...(json ? [] : withoutConfirmed(diagnostics, warnings)).map((diagnostic) => ({
+      harm: harmOf(diagnostic.code),
+      text: oneLine(formatDiagnostic(diagnostic)),
+    })),
     ...(json ? warnings.filter(isProminent) : warnings).map((warning) => ({ harm: harmOf(warning.code), text: formatWarning(warning) })),
   ]
   if (!json && all.length > 0) console.error(countWarnings(all.map(({ harm }) => harm)))

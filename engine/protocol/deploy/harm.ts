@@ -15,6 +15,9 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
       'feed_description_differs',
       'state_code_changed',
       'unguarded_source',
+      'feed_name_differs',
+      'range_stops_feed',
+      'range_loosened',
     ],
     ...['secret_over_http', 'insecure_url', 'group_partial_writes', 'native_events_missed', 'receiver_must_verify', 'unverified_state'],
     ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
@@ -35,3 +38,9 @@ export const HARM_TITLES: Readonly<Record<Harm, string>> = {
 
 /** Whether everybody who signs must accept each consequence of this kind. */
 export const isSevere = (harm: Harm): harm is 'consumers' | 'state' => harm === 'consumers' || harm === 'state'
+
+/** Leaves out the compiler’s warnings that the quote repeats in order to have them confirmed. */
+export const withoutConfirmed = <Diagnostic extends { code: string }>(
+  diagnostics: readonly Diagnostic[],
+  quoted: readonly { code: string }[],
+): Diagnostic[] => diagnostics.filter(({ code }) => code !== 'feed_name_differs' || !quoted.some((warning) => warning.code === code))

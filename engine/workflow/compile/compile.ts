@@ -36,6 +36,7 @@ import { checkUpkeepTarget } from './checks/check-upkeep-target'
 import { checkWake } from './checks/check-wake'
 import { checkWakesItself } from './checks/check-wakes-itself'
 import { attributeToDisabledNodes, viewsOfDisabled } from './disabled'
+import { checkFeedNames } from './feed-names/check-feed-names'
 import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
 import { checkMissingOutput } from './missing-output'
@@ -157,6 +158,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     ...checkChance(validNodes),
     ...checkBeacons(resolved, loops, original.meta.targets),
     ...checkScale(validNodes),
+    ...checkFeedNames(validNodes, [...original.nodes, ...graph.nodes], catalogue),
     ...checkPartialTotals(validNodes),
     ...checkUncompared(resolved, reusables),
     ...checkTextReaders(resolved),

@@ -19,6 +19,7 @@ import {
   isSevere,
   type Rehearsal,
   type StressResult,
+  withoutConfirmed,
 } from '@/engine/core'
 import type { OfferedChain } from '../chain-terms'
 import type { LastDryRun } from '../checks/dry-run-check'
@@ -62,7 +63,7 @@ export function listConsequences(facts: ConsequenceFacts): Consequence[] {
     ...risks.map((text): Consequence => ({ harm: 'data', ...text })),
     ...(quote ? listQuotedWarnings(quote) : []),
     ...(facts.isThrowaway ? listThrowawayControllers(form, facts.chains) : []),
-    ...listDiagnostics(graph, diagnostics),
+    ...listDiagnostics(graph, withoutConfirmed(diagnostics, quote?.warnings ?? [])),
   ]
   const distinct = [...new Map(all.map((consequence) => [consequenceKey(consequence), consequence])).values()]
   const needsNoConfirmation = (consequence: Consequence) => Number(confirmationOf(consequence) === undefined)

@@ -212,6 +212,17 @@ export const ownerCodes: CodeGroup = {
         'A brick reads the demo market or a local chain, and a target is on a chain that is not local. Some brick versions read the demo market if their URL is left out.',
       remedy: 'Set the bricks that the message names to real sources. For a test, confirm the warning in the deploy sheet.',
     },
+    range_stops_feed: {
+      title: 'A range would stop the feed in a crash',
+      cause:
+        'A Bound or a source’s range has a lower limit. A true value below it is not written, and consumers may go on using the last one.',
+      remedy: 'Lower the limit if the value can really fall that far. With several independent sources, let them outrank the range.',
+    },
+    range_loosened: {
+      title: 'The new version loosens a range',
+      cause: 'A range is widened or removed, or sources that agree may now outrank it.',
+      remedy: 'Undo that change, unless you intend it.',
+    },
     unguarded_source: {
       title: 'An unchecked number would reach a real chain',
       cause:

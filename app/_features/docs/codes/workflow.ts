@@ -190,6 +190,13 @@ export const workflowCodes: CodeGroup = {
         'This installation has no brick with that name and version. The brick stays in the workflow and is shown, but cannot be edited or run.',
       remedy: 'Install the brick, or replace it with another.',
     },
+    feed_name_differs: {
+      title: 'A feed’s name contradicts its value',
+      cause:
+        'The feed’s description names another pair or currency than the value has, as when a price in ETH is published as “TKN / USD”.',
+      remedy:
+        'Apply the missing rate or the inverse with Convert. If the value is right, correct the description or the source’s unit. A new description gives a running feed a new address.',
+    },
     newer_version: {
       title: 'The brick version is outdated',
       cause:

@@ -1,7 +1,7 @@
 import { zeroAddress } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import { listUnguardedSources, unverifiedWarnings } from '@/engine/analysis/consequences'
+import { feedNameWarnings, listUnguardedSources, unverifiedWarnings } from '@/engine/analysis/consequences'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
 import { CREATE2_PROXY, isDemoUrl } from '@/engine/server'
 import { catalogue } from '../../catalogue'
@@ -47,6 +47,7 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
   const general = [
     ...demoWarnings(next, targetChains, chains),
     ...unguardedWarnings(next, running, targetChains),
+    ...(targetChains.some(({ local }) => !local) ? feedNameWarnings(next.content) : []),
     ...chains.flatMap((chain) => (chain.isRevive ? reviveWarnings(next.content, next.terms, chain) : [])),
     ...approverWarnings(next),
     ...unverifiedWarnings(next.content, running?.content),

@@ -1,4 +1,4 @@
-import { splitPair } from '../kit'
+import { splitPair } from '..'
 
 /** How a feed’s name relates to the expected pair. */
 export type PairMatch = 'same' | 'inverse' | 'other' | 'not-a-price' | 'unknown'
@@ -20,7 +20,7 @@ const FULL_NAMES: readonly [RegExp, string][] = [
   [/^Bitcoin(?=\s*\/)/i, 'BTC'],
 ]
 
-const symbolOf = (word: string): string => word.toUpperCase().replace(/[^A-Z0-9]/g, '')
+export const symbolOf = (word: string): string => word.toUpperCase().replace(/[^A-Z0-9]/g, '')
 
 /**
  * Compares a feed’s name with a pair such as `ETH/USD`.
@@ -30,15 +30,20 @@ const symbolOf = (word: string): string => word.toUpperCase().replace(/[^A-Z0-9]
  */
 export function matchPair(name: string, pair: string): PairMatch {
   const { base, quote } = splitPair(pair)
-  const abbreviated = FULL_NAMES.reduce((result, [fullName, symbol]) => result.replace(fullName, symbol), name)
-  const text = abbreviated.replace(/\([^)]*\)|_FUNDAMENTAL(?=\/)/g, '').replace(PYTH_PREFIX, '')
-  if (NOT_A_PRICE.test(text) && text.split(/[\s/_-]+/).some((word) => symbolOf(word) === base)) return 'not-a-price'
-  const named = findPair(text.trim(), base, quote) ?? findPair(name.replace(/[()]/g, ' ').trim(), base, quote)
-  if (!named) return 'unknown'
+  const named = readNamedPair(name, base, quote)
+  if (typeof named === 'string') return named
   const [namedBase, namedQuote] = named.map((word) => (word === undefined ? undefined : symbolOf(word)))
   if (namedBase === base && namedQuote === quote) return 'same'
   if (namedBase === quote && namedQuote === base) return 'inverse'
   return (namedBase ?? base) === base && (namedQuote ?? quote) === quote ? 'unknown' : 'other'
+}
+
+/** Returns the two sides of a name as they are written. The expected `base` and `quote` help to find them, and may be empty. */
+export function readNamedPair(name: string, base: string, quote: string): NamedPair | 'not-a-price' | 'unknown' {
+  const abbreviated = FULL_NAMES.reduce((result, [fullName, symbol]) => result.replace(fullName, symbol), name)
+  const text = abbreviated.replace(/\([^)]*\)|_FUNDAMENTAL(?=\/)/g, '').replace(PYTH_PREFIX, '')
+  if (NOT_A_PRICE.test(text) && text.split(/[\s/_-]+/).some((word) => symbolOf(word) === base)) return 'not-a-price'
+  return findPair(text.trim(), base, quote) ?? findPair(name.replace(/[()]/g, ' ').trim(), base, quote) ?? 'unknown'
 }
 
 function findPair(text: string, base: string, quote: string): NamedPair | undefined {
